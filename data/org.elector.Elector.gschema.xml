@@ -85,6 +85,16 @@
       <summary>Whether the timeline shows messages</summary>
       <description>If false, the timeline shows only the roles and the timeouts.</description>
     </key>
+    <key name="diagram-axis" type="s">
+      <choices>
+        <choice value="default"/>
+        <choice value="events"/>
+        <choice value="time"/>
+      </choices>
+      <default>"default"</default>
+      <summary>The axis of the timeline</summary>
+      <description>“events” gives each event a step, and “time” draws to scale. The default is by event, unless durations are the point.</description>
+    </key>
     <key name="has-crashed-node" type="b">
       <default>false</default>
       <summary>Whether the user has ever crashed a node</summary>

@@ -27,6 +27,7 @@ typedef struct
   char *paper;
   char *events;
   char *timers;
+  char *axis;
   gboolean all;
   gboolean no_messages;
 } Options;
@@ -52,6 +53,9 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
     { "timers", 0, 0, G_OPTION_ARG_STRING, &self->timers,
       N_("Timeline: the timers to show, like lease,renewal, or none (the decisive ones)"), N_("LIST") },
     { "no-messages", 0, 0, G_OPTION_ARG_NONE, &self->no_messages, N_("Timeline: hide the messages"), NULL },
+    { "axis", 0, 0, G_OPTION_ARG_STRING, &self->axis,
+      N_("Timeline: events gives each event a step, and time draws to scale (events, unless durations are the point)"),
+      N_("AXIS") },
     G_OPTION_ENTRY_NULL
   };
 
@@ -164,9 +168,14 @@ find_events (const Options *options, ElectorExport *export, GArray *numbers, GEr
 static gboolean
 find_choice (const Options *options, ElectorExport *export, GError **error)
 {
-  if (export->subject != ELECTOR_EXPORT_TIMELINE && (options->timers != NULL || options->no_messages))
+  if (export->subject != ELECTOR_EXPORT_TIMELINE && (options->timers != NULL || options->no_messages || options->axis != NULL))
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("%s applies only to the timeline"),
-                           options->no_messages ? "--no-messages" : "--timers");
+                           options->no_messages ? "--no-messages" : options->timers != NULL ? "--timers" : "--axis");
+  if (options->axis != NULL && (export->choice.axis = elector_timeline_find_axis (options->axis)) == ELECTOR_TIMELINE_DEFAULT_AXIS)
+    {
+      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is neither events nor time"), options->axis);
+      return elector_cli_blame ("--axis", error);
+    }
   export->choice.hides_messages = options->no_messages;
   return options->timers == NULL
          || elector_timeline_choice_parse_timers (&export->choice, options->timers,
@@ -180,7 +189,7 @@ find_times (const Options *options, ElectorExport *export, ElectorTime until, GE
 {
   export->at = export->until = until;
   /* A timeline without a duration shows next to nothing. */
-  if (until == 0 && options->what == NULL && export->subject == ELECTOR_EXPORT_TIMELINE
+  if (until == 0 && options->what == NULL && options->axis == NULL && export->subject == ELECTOR_EXPORT_TIMELINE
       && elector_export_has_format (ELECTOR_EXPORT_STAGE, export->format))
     export->subject = ELECTOR_EXPORT_STAGE;
   if (options->at != NULL && !elector_parse_duration (options->at, &export->at, error))
@@ -237,7 +246,7 @@ write_slides (const Options *options, GArray *events, GError **error)
   g_autofree char *text = NULL;
 
   if (options->at != NULL || options->since != NULL || options->what != NULL || options->paper != NULL
-      || options->timers != NULL || options->no_messages)
+      || options->timers != NULL || options->no_messages || options->axis != NULL)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("only --events and --until choose what a lesson shows"));
   if (find_events (options, &(ElectorExport) { .subject = ELECTOR_EXPORT_PAGE }, events, error))
     run = elector_cli_scenario_make_run (&options->scenario, error);
@@ -296,7 +305,10 @@ elector_cli_draw (int argc, char **argv, GError **error)
     return ELECTOR_CLI_USAGE;
   export.span_hint = _("Choose a part with --since and --until.");
   export.has_stills = &(gboolean) { FALSE };
+  export.is_too_long = &(gboolean) { FALSE };
   bytes = elector_export_make (&export, error);
+  if (*export.is_too_long)
+    g_printerr ("%s %s\n", _("The run has too many events for four rows, so it is drawn to scale."), export.span_hint);
   if (*export.has_stills)
     {
       g_autofree char *limits = elector_web_page_describe_limits ();

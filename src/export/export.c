@@ -177,7 +177,8 @@ elector_export_make (const ElectorExport *self, GError **error)
       return elector_paper_print_stages (self->format, &shot, self->at, error);
     case ELECTOR_EXPORT_TIMELINE:
     case ELECTOR_EXPORT_TIMELINES:
-      return elector_paper_print_timelines (self->format, &shot, self->since, self->until, &self->choice, error);
+      return elector_paper_print_timelines (self->format, &shot, self->since, self->until, &self->choice,
+                                            self->is_too_long, error);
     case ELECTOR_EXPORT_STRIP:
     case ELECTOR_EXPORT_PAGE:
       return make_hand_out (self, error);

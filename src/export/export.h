@@ -43,6 +43,7 @@ typedef struct
   const GArray *events;   /* of guint: the key events of a strip or a page, from 1; NULL: the most decisive ones */
   ElectorTimelineChoice choice; /* of a timeline */
   gboolean *has_stills; /* or NULL; set if a step of a page is past a limit of recordings */
+  gboolean *is_too_long; /* or NULL; set if a timeline is drawn to scale because it has too many events */
   const char *span_hint; /* or NULL; tells the user how to shorten an animation that is too long */
 } ElectorExport;
 

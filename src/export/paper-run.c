@@ -22,6 +22,10 @@
 #define USEC_PER_POINT 2500.0
 #define LANES_WIDTH_MIN 680.0
 #define LANES_WIDTH_MAX 1100.0
+#define LANES_WIDTH_MAX_BY_EVENT 1152.0
+
+/* Between the rows into which a timeline wraps. */
+#define ROW_GAP 22.0
 
 /* A narrower picture, in multiples of the font size, is a thumbnail without the log grid. */
 #define GRID_MIN_WIDTH 15.0
@@ -288,7 +292,8 @@ elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const Ele
 char *
 elector_paper_describe_lanes (const ElectorTimelineScene *scene, ElectorTrace *trace, const ElectorState *end)
 {
-  guint first, n = elector_hand_out_find_beats (trace, scene->start, end->time, &first);
+  guint first, n = elector_hand_out_find_beats (trace, elector_timeline_scene_get_time (scene, scene->left),
+                                                end->time, &first);
   g_autofree char *timeouts = elector_timeline_scene_describe (scene, elector_trace_get_history (trace));
   g_autofree char *standing = elector_describe_standing (end, NULL), *until = elector_format_seconds (end->time);
   GString *text = g_string_new (_("A timeline with a lane for each node."));
@@ -309,59 +314,96 @@ elector_paper_describe_lanes (const ElectorTimelineScene *scene, ElectorTrace *t
   return g_string_free (text, FALSE);
 }
 
+/* What the rows of a timeline show without a label. */
+typedef struct
+{
+  guint64 drawn; /* bit i: messages of type i */
+  guint64 named;
+  gboolean marks[ELECTOR_N_MARKS];
+  gboolean has_canceled_timer;
+  gboolean has_bare_expiry;
+  gboolean has_wait;
+} Unlabeled;
+
 static void
-add_marks (Legend *legend, const ElectorTimelineScene *scene)
+paint_row (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config, Unlabeled *seen)
+{
+  g_autoptr (GArray) labels = elector_timeline_place_labels (pen, scene, config);
+  guint n_timeouts = 0;
+
+  elector_timeline_paint (pen, scene, config, labels);
+  for (guint i = 0; i < labels->len; i++)
+    {
+      const ElectorTimelineLabel *label = &g_array_index (labels, ElectorTimelineLabel, i);
+
+      seen->named |= (guint64) (label->kind == ELECTOR_TIMELINE_LABEL_MESSAGE) << label->type;
+      seen->marks[ELECTOR_MARK_FAULT] |= label->text[0] == '\0';
+      n_timeouts += label->kind == ELECTOR_TIMELINE_LABEL_TIMER;
+    }
+  for (guint i = 0; i < scene->marks->len; i++)
+    if (g_array_index (scene->marks, ElectorTimelineMark, i).kind != ELECTOR_MARK_FAULT)
+      seen->marks[g_array_index (scene->marks, ElectorTimelineMark, i).kind] = TRUE;
+  for (guint i = 0; i < scene->arrows->len; i++)
+    {
+      const ElectorTimelineArrow *arrow = &g_array_index (scene->arrows, ElectorTimelineArrow, i);
+
+      seen->drawn |= G_GUINT64_CONSTANT (1) << arrow->type;
+      seen->marks[ELECTOR_MARK_LOST] |= arrow->fate == ELECTOR_TIMELINE_LOST && !arrow->faint;
+    }
+  for (guint i = 0; i < scene->timers->len; i++)
+    if (g_array_index (scene->timers, ElectorTimelineTimer, i).run.fate != ELECTOR_TIMER_EXPIRED)
+      seen->has_canceled_timer = TRUE;
+    else
+      seen->has_bare_expiry |= !scene->by_event || n_timeouts < scene->timers->len;
+  seen->has_wait |= scene->waits->len > 0;
+}
+
+static void
+add_unlabeled (Legend *legend, const Unlabeled *seen, const ElectorProtocol *protocol)
 {
   const char *const words[ELECTOR_N_MARKS] = { [ELECTOR_MARK_MENDED] = N_("repair"),
                                                [ELECTOR_MARK_FAULT] = N_("fault"),
                                                [ELECTOR_MARK_BROKEN] = N_("violation, not guaranteed"),
                                                [ELECTOR_MARK_BROKEN_PROMISE] = N_("violated guarantee"),
                                                [ELECTOR_MARK_LOST] = N_("lost") };
-  gboolean seen[ELECTOR_N_MARKS] = { FALSE };
 
-  for (guint i = 0; i < scene->marks->len; i++)
-    seen[g_array_index (scene->marks, ElectorTimelineMark, i).kind] = TRUE;
-  for (guint i = 0; i < scene->arrows->len; i++)
-    {
-      const ElectorTimelineArrow *arrow = &g_array_index (scene->arrows, ElectorTimelineArrow, i);
+  if (seen->has_wait)
+    add_sign (legend, elector_timeline_get_wait_sign (), _("wait, with routine messages hidden"));
+  if (seen->has_bare_expiry)
+    add_sign (legend, elector_timeline_get_timer_sign (TRUE), _("timer expires"));
+  if (seen->has_canceled_timer)
+    add_sign (legend, elector_timeline_get_timer_sign (FALSE), _("time left on a timer"));
+  for (guint i = 0; i < protocol->messages.length; i++)
+    if (((seen->drawn & ~seen->named) >> i & 1) != 0)
+      {
+        ElectorSign message = elector_sign_for_message (protocol, i, ELECTOR_ALL_FLAGS, MESSAGE_SIZE);
 
-      seen[ELECTOR_MARK_LOST] |= arrow->fate == ELECTOR_TIMELINE_LOST && !arrow->faint;
-    }
+        add_sign (legend, elector_timeline_get_arrow_sign (&message), elector_protocol_get_message_name (protocol, i));
+      }
   for (guint i = 0; i < ELECTOR_N_MARKS; i++)
-    if (seen[i])
+    if (seen->marks[i])
       add_sign (legend, elector_sign_for_mark (i, MARK_SIZE), _(words[i]));
 }
 
-static void
-add_timers (Legend *legend, const ElectorTimelineScene *scene)
-{
-  gboolean seen[2] = { FALSE };
-
-  for (guint i = 0; i < scene->timers->len; i++)
-    seen[g_array_index (scene->timers, ElectorTimelineTimer, i).run.fate == ELECTOR_TIMER_EXPIRED] = TRUE;
-  if (seen[TRUE])
-    add_sign (legend, elector_timeline_get_timer_sign (TRUE), _("timer expires"));
-  if (seen[FALSE])
-    add_sign (legend, elector_timeline_get_timer_sign (FALSE), _("time left on a timer"));
-}
-
-/* Paints the lanes, whose upper left corner is at left and top. Below them come the signs of the timers, messages and
- * marks that occur, in rows as wide as the lanes. Returns the middle of the last row. */
+/* Paints the rows of a timeline, one below the other from left and top. Below them comes a legend of what has no label,
+ * as wide as the widest row. Returns the middle of its last line. */
 double
-elector_paper_paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config, double left,
-                           double top)
+elector_paper_paint_lanes (ElectorPen *pen, const ElectorTimelineScene *rows, guint n_rows, const ElectorConfig *config,
+                           double left, double top)
 {
-  guint8 meanings[ELECTOR_MAX_MESSAGE_TYPES] = { 0 };
-  Legend legend = { pen, left, left + scene->width, left, top + scene->height + ELECTOR_PAPER_LEGEND_HEIGHT * 0.75 };
+  Legend legend = { pen, left, left, left };
+  Unlabeled seen = { 0 };
 
-  pen->push (pen, left, top, 0);
-  elector_timeline_paint (pen, scene, config);
-  pen->pop (pen);
-  for (guint i = 0; i < scene->arrows->len; i++)
-    meanings[g_array_index (scene->arrows, ElectorTimelineArrow, i).type] = 1 << ELECTOR_MEANING_OTHER;
-  add_timers (&legend, scene);
-  add_messages (&legend, config->protocol, meanings);
-  add_marks (&legend, scene);
+  for (guint i = 0; i < n_rows; i++)
+    {
+      pen->push (pen, left, top, 0);
+      paint_row (pen, &rows[i], config, &seen);
+      pen->pop (pen);
+      legend.right = MAX (legend.right, left + rows[i].width);
+      legend.y = top + rows[i].height + ELECTOR_PAPER_LEGEND_HEIGHT * 0.75;
+      top += rows[i].height + ROW_GAP;
+    }
+  add_unlabeled (&legend, &seen, config->protocol);
   return legend.y;
 }
 
@@ -409,7 +451,10 @@ typedef struct
   ElectorState states[ELECTOR_SHOWDOWN_MAX];
   ElectorCounts counts[ELECTOR_SHOWDOWN_MAX];
   GPtrArray *quantities; /* of ElectorQuantity: those of which there is anything to count in any of the runs */
-  ElectorTimelineScene lanes[ELECTOR_SHOWDOWN_MAX];
+  ElectorTimelineScene lanes[ELECTOR_SHOWDOWN_MAX]; /* in one row each */
+  ElectorTimelineScene rows[ELECTOR_TIMELINE_MAX_WRAPS]; /* A single run by event is painted from these. */
+  guint n_rows;
+  gboolean is_too_long; /* for the axis by event */
 } Sheet;
 
 static void
@@ -619,7 +664,8 @@ format_quantities (const Sheet *self, const ElectorCounts *counts)
 static double
 get_lanes_height (const Sheet *self, guint i)
 {
-  return LANES_HEAD_HEIGHT + get_note_height (self) + self->lanes[i].height + 2.5 * ELECTOR_PAPER_LEGEND_HEIGHT;
+  return LANES_HEAD_HEIGHT + get_note_height (self) + MAX (self->n_rows, 1) * (self->lanes[i].height + ROW_GAP) - ROW_GAP
+         + (self->n_rows > 0 ? 1.6 : 2.5) * ELECTOR_PAPER_LEGEND_HEIGHT;
 }
 
 static void
@@ -639,38 +685,57 @@ paint_timelines (ElectorPen *pen, gpointer user_data)
       double right = self->width - ELECTOR_PAPER_MARGIN, room = right - ELECTOR_PAPER_MARGIN;
 
       room -= elector_pen_write (pen, self->shot->sides[i].name, &name_ink, ELECTOR_PAPER_MARGIN, y + 10, 0, room);
-      write_fitting (pen, numbers, &small_ink, right, y + 10, 1, room - 16);
+      write_fitting (pen, self->is_too_long ? _("Drawn to scale: too many events to draw one by one") : numbers,
+                     &small_ink, right, y + 10, 1, room - 16);
       write_two_leaders (pen, self, i, ELECTOR_PAPER_MARGIN, y + LANES_HEAD_HEIGHT + 4, right - ELECTOR_PAPER_MARGIN);
       elector_paper_begin_element (pen, ELECTOR_PAPER_FIGURE, description);
-      elector_paper_paint_lanes (pen, &self->lanes[i], self->states[i].config, ELECTOR_PAPER_MARGIN,
+      elector_paper_paint_lanes (pen, self->n_rows > 0 ? self->rows : &self->lanes[i], MAX (self->n_rows, 1),
+                                 self->states[i].config, ELECTOR_PAPER_MARGIN,
                                  y + LANES_HEAD_HEIGHT + get_note_height (self));
       elector_paper_end_element (pen);
       y += get_lanes_height (self, i) + LANES_GAP;
     }
 }
 
-/* Prints the timelines from since to until, which is later; all runs must be recorded up to it. choice may be NULL.
- * Errors: see elector_paper_print(). */
+/* Prints the timelines from since to until, which is later; all runs must be recorded up to it. Several runs are compared
+ * to scale. So is one that is too long for the axis by event, and then *is_too_long is set, unless that is NULL. So may wanted
+ * be. Errors:
+ * see elector_paper_print(). */
 GBytes *
 elector_paper_print_timelines (ElectorExportFormat format, const ElectorShowdownShot *shot, ElectorTime since,
-                               ElectorTime until, const ElectorTimelineChoice *choice, GError **error)
+                               ElectorTime until, const ElectorTimelineChoice *wanted, gboolean *is_too_long,
+                               GError **error)
 {
   Sheet self = { .shot = shot, .since = since, .time = until };
+  const ElectorRange span = { since, until };
+  ElectorTimelineChoice choice = wanted != NULL ? *wanted : (ElectorTimelineChoice) { 0 };
   double width = CLAMP ((double) (until - since) / USEC_PER_POINT, LANES_WIDTH_MIN, LANES_WIDTH_MAX);
   double height = HEAD_HEIGHT + ELECTOR_PAPER_MARGIN - LANES_GAP;
   GBytes *bytes;
 
   init_states (&self);
+  if (shot->n_sides == 1 && elector_timeline_choice_get_axis (&choice, shot->sides[0].trace) == ELECTOR_TIMELINE_BY_EVENT)
+    {
+      self.n_rows = elector_timeline_scene_init_wrapped (self.rows, shot->sides[0].trace, span, &choice, LANES_WIDTH_MIN,
+                                                         LANES_WIDTH_MAX_BY_EVENT);
+      self.is_too_long = self.n_rows == 0;
+    }
+  choice.axis = self.n_rows > 0 ? ELECTOR_TIMELINE_BY_EVENT : ELECTOR_TIMELINE_TO_SCALE;
+  for (guint i = 0; i < self.n_rows; i++)
+    width = MAX (i > 0 ? width : 0, self.rows[i].width);
   for (guint i = 0; i < shot->n_sides; i++)
     {
-      elector_timeline_scene_init_for (&self.lanes[i], shot->sides[i].trace, (ElectorRange) { since, until }, choice,
-                                       width);
+      elector_timeline_scene_init_for (&self.lanes[i], shot->sides[i].trace, span, &choice, width);
       self.width = MAX (self.width, self.lanes[i].width + 2 * ELECTOR_PAPER_MARGIN);
       height += get_lanes_height (&self, i) + LANES_GAP;
     }
   bytes = elector_paper_print (format, self.width, height, get_title (&self), paint_timelines, &self, error);
   for (guint i = 0; i < shot->n_sides; i++)
     elector_timeline_scene_clear (&self.lanes[i]);
+  for (guint i = 0; i < self.n_rows; i++)
+    elector_timeline_scene_clear (&self.rows[i]);
   clear_states (&self);
+  if (is_too_long != NULL)
+    *is_too_long = self.is_too_long;
   return bytes;
 }

@@ -62,15 +62,16 @@ double elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *st
 
 /* A timeline from elector_timeline_scene_init_for(), with its legend. */
 char *elector_paper_describe_lanes (const ElectorTimelineScene *scene, ElectorTrace *trace, const ElectorState *end);
-double elector_paper_paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
-                                  double left, double top);
+double elector_paper_paint_lanes (ElectorPen *pen, const ElectorTimelineScene *rows, guint n_rows,
+                                  const ElectorConfig *config, double left, double top);
 
 /* A showdown on paper: its stages side by side, with what each run has cost; or its timelines, one above the other, at
  * the same scale. A run is a showdown with one side, which costs nothing worth a word. */
 GBytes *elector_paper_print_stages (ElectorExportFormat format, const ElectorShowdownShot *shot, ElectorTime time,
                                     GError **error);
 GBytes *elector_paper_print_timelines (ElectorExportFormat format, const ElectorShowdownShot *shot, ElectorTime since,
-                                       ElectorTime until, const ElectorTimelineChoice *choice, GError **error);
+                                       ElectorTime until, const ElectorTimelineChoice *choice, gboolean *is_too_long,
+                                       GError **error);
 
 /* Hand-outs tell a run by its beats, each with a picture, a sentence and a time: side by side as a strip, or as a web
  * page that is one file and needs nothing else. */

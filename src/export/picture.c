@@ -77,14 +77,23 @@ has_diagram (const ElectorLessonPicture *self)
   return self->diagram.chart == 0 && self->diagram.span.high > 0 && self->diagram.span.low <= self->state.time;
 }
 
+/* To scale, a step's diagram shows messages only if the step is about some. */
+ElectorTimelineChoice
+elector_picture_get_diagram_choice (const ElectorLessonDiagram *diagram, const ElectorFocus *focus)
+{
+  return (ElectorTimelineChoice) { diagram->timers, diagram->nodes,
+                                   .hides_messages = focus->n_messages == 0 && !diagram->by_event,
+                                   .axis = diagram->by_event ? ELECTOR_TIMELINE_BY_EVENT : ELECTOR_TIMELINE_TO_SCALE };
+}
+
 /* Lays out the diagram, which shows nothing of what comes after the picture. */
 static void
 init_lanes (ElectorTimelineScene *lanes, const ElectorLessonPicture *self, const ElectorPictureLayout *layout)
 {
-  const ElectorTimelineChoice choice = { self->diagram.timers, self->diagram.nodes,
-                                         .hides_messages = self->focus.n_messages == 0, .text_scale = TEXT_SCALE };
+  ElectorTimelineChoice choice = elector_picture_get_diagram_choice (&self->diagram, &self->focus);
   ElectorRange span = self->diagram.span;
 
+  choice.text_scale = TEXT_SCALE;
   if (elector_trace_get_end (self->trace)->time > self->state.time)
     span.high = MIN (span.high, self->state.time);
   elector_timeline_scene_init_for (lanes, self->trace, span, &choice, layout->width - 2 * MARGIN);
@@ -106,7 +115,7 @@ paint_diagram (const ElectorLessonPicture *self, ElectorPen *pen, const ElectorP
   if (!has_diagram (self))
     return 0;
   init_lanes (&lanes, self, layout);
-  last_row = elector_paper_paint_lanes (pen, &lanes, self->state.config, MARGIN, top + MARGIN);
+  last_row = elector_paper_paint_lanes (pen, &lanes, 1, self->state.config, MARGIN, top + MARGIN);
   elector_timeline_scene_clear (&lanes);
   return ceil (last_row + ELECTOR_PAPER_LEGEND_HEIGHT / 2 - top);
 }

@@ -61,3 +61,6 @@ void elector_picture_seek (ElectorLessonPicture *self, const ElectorBeat *beat, 
 /* Draws the point of a scenario, which is at time, like a step. Errors: see elector_paper_print(). */
 GBytes *elector_picture_print_point (ElectorScenario *scenario, ElectorTime time, ElectorExportFormat format,
                                      GError **error);
+
+ElectorTimelineChoice elector_picture_get_diagram_choice (const ElectorLessonDiagram *diagram,
+                                                          const ElectorFocus *focus);

@@ -6,7 +6,7 @@
 #include "base/text-template.h"
 #include "base/units.h"
 #include "core/node-text.h"
-#include "trace/history.h"
+#include "scene/timeline-scene.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -48,6 +48,7 @@ typedef struct
   const Language *language;
   ElectorTrace *trace;
   const ElectorConfig *config;
+  const ElectorStory *story;
   gboolean all;
   GString *text;
 } Sequence;
@@ -93,8 +94,9 @@ append_participants (Sequence *self)
 {
   const char *quote = self->language->quote;
 
-  for (guint i = 1; i <= self->config->n_nodes; i++)
+  for (guint lane = 0; lane < self->config->n_nodes; lane++)
     {
+      ElectorNodeId i = elector_story_get_node (self->story, lane);
       g_autofree char *name = elector_config_title_node (self->config, i);
 
       g_string_append_printf (self->text, "%sparticipant n%u as %s", self->language->indent,
@@ -105,66 +107,108 @@ append_participants (Sequence *self)
 }
 
 static void
-append_message (Sequence *self, Arrow arrow, ElectorNodeId from, ElectorNodeId to, guint type,
-                guint32 value)
+append_message (Sequence *self, Arrow arrow, const ElectorRecord *sent)
 {
-  const ElectorProtocol *protocol = self->config->protocol;
-  g_autofree char *word = elector_config_format_message (self->config, type, &value, 1), *line = NULL;
+  g_autofree char *word = elector_story_format_message (self->config, sent, &sent->c, 1), *line = NULL;
 
-  if (!self->all && (protocol->quiet_messages >> type & 1) != 0)
-    return;
-  g_string_append_printf (self->text, "%sn%u%sn%u", self->language->indent, elector_config_get_id (self->config, from),
-                          self->language->arrows[arrow], elector_config_get_id (self->config, to));
+  g_string_append_printf (self->text, "%sn%u%sn%u", self->language->indent, elector_config_get_id (self->config, sent->node),
+                          self->language->arrows[arrow], elector_config_get_id (self->config, sent->peer));
   /* Translators: a message */
   line = arrow == ARROW_FLYING ? g_strdup_printf (_("%s, in flight"), word) : g_strdup (word);
   append_text (self, line);
 }
 
-/* Something that was done to a node, a link or all, or a new leader. */
+/* Writes a note over one node, over two, or without a node over all. Takes text. */
 static void
-append_note (Sequence *self, const ElectorRecord *record)
+append_note (Sequence *self, ElectorNodeId node, ElectorNodeId peer, char *text)
 {
-  g_autofree char *clock = elector_format_seconds (record->time), *text = elector_record_format (record, self->config);
-  g_autofree char *line = g_strdup_printf ("%s %s", clock, text);
-  ElectorNodeId first = 1, last;
+  guint first = 0, last = self->config->n_nodes - 1;
 
-  if (record->node == ELECTOR_NO_NODE)
-    last = (ElectorNodeId) self->config->n_nodes;
-  else if (elector_record_is_network (record) && record->peer != ELECTOR_NO_NODE)
+  if (node != ELECTOR_NO_NODE)
     {
-      first = MIN (record->node, record->peer);
-      last = MAX (record->node, record->peer);
+      guint other = elector_story_get_lane (self->story, peer != ELECTOR_NO_NODE ? peer : node);
+
+      first = MIN (elector_story_get_lane (self->story, node), other);
+      last = MAX (elector_story_get_lane (self->story, node), other);
     }
-  else
-    first = last = record->node;
   g_string_append_printf (self->text, "%s%sn%u", self->language->indent, self->language->note,
-                          elector_config_get_id (self->config, first));
+                          elector_config_get_id (self->config, elector_story_get_node (self->story, first)));
   if (first != last)
-    g_string_append_printf (self->text, ",n%u", elector_config_get_id (self->config, last));
-  append_text (self, line);
+    g_string_append_printf (self->text, ",n%u", elector_config_get_id (self->config, elector_story_get_node (self->story, last)));
+  append_text (self, text);
+  g_free (text);
 }
 
-static gboolean
-is_noted (const ElectorRecord *record)
+/* Takes text. */
+static char *
+add_time (const ElectorRecord *record, char *text)
 {
-  if (record->kind == ELECTOR_RECORD_ROLE)
-    return record->detail == ELECTOR_ROLE_LEADER;
-  return elector_record_is_fault (record) && !elector_record_is_message (record)
-         && record->kind != ELECTOR_RECORD_GROUP;
+  g_autofree char *clock = elector_format_seconds (record->time), *rest = text;
+
+  return g_strdup_printf ("%s %s", clock, rest);
+}
+
+/* Writes the wait before a step, and its timeout. */
+static void
+append_step (Sequence *self, const ElectorStoryStep *step, ElectorTime since)
+{
+  const ElectorRecord *record = elector_trace_get_record (self->trace, step->position);
+  g_autofree char *length = elector_timeline_format_timeout (step->timer_length);
+
+  if (step->follows_wait && !self->all && step->time > since)
+    {
+      g_autofree char *wait = elector_timeline_format_wait (step->time - MAX (step[-1].time, since));
+
+      /* Translators: a duration */
+      append_note (self, ELECTOR_NO_NODE, ELECTOR_NO_NODE, g_strdup_printf (_("%s later"), wait));
+    }
+  if (step->kind == ELECTOR_STORY_TIMEOUT && self->config->start == 0)
+    {
+      g_autofree char *name = elector_story_format_timeout (self->config->protocol, record->detail);
+
+      append_note (self, record->node, ELECTOR_NO_NODE,
+                   g_strjoin (" · ", name, step->timer_length > 0 ? length : NULL, NULL));
+    }
 }
 
 static void
-append_record (Sequence *self, const ElectorRecord *record)
+append_record (Sequence *self, guint position, const ElectorStoryStep *step)
 {
+  const ElectorRecord *record = elector_trace_get_record (self->trace, position);
+
   if (record->kind == ELECTOR_RECORD_DELIVER || record->kind == ELECTOR_RECORD_DROP)
     {
-      const ElectorRecord *sent = elector_trace_get_record (self->trace, record->cause);
-
-      append_message (self, record->kind == ELECTOR_RECORD_DELIVER ? ARROW_ARRIVED : ARROW_LOST, sent->node,
-                      sent->peer, sent->detail, sent->c);
+      if (self->all || (step->position == position && step->kind == ELECTOR_STORY_MESSAGE))
+        append_message (self, record->kind == ELECTOR_RECORD_DELIVER ? ARROW_ARRIVED : ARROW_LOST,
+                        elector_trace_get_record (self->trace, record->cause));
     }
-  else if (is_noted (record))
-    append_note (self, record);
+  else if (record->kind == ELECTOR_RECORD_ROLE)
+    append_note (self, record->node, ELECTOR_NO_NODE, add_time (record, elector_record_format (record, self->config)));
+  else if (step->position == position && step->kind == ELECTOR_STORY_FAULT && record->kind != ELECTOR_RECORD_WRITE)
+    append_note (self, record->node, elector_record_is_network (record) ? record->peer : ELECTOR_NO_NODE,
+                 add_time (record, elector_story_format_fault (self->story, self->trace, position)));
+  else if (record->kind == ELECTOR_RECORD_CRASH && (record->code & (ELECTOR_RECORD_GIVEN | ELECTOR_RECORD_FAILED)) != 0)
+    append_note (self, record->node, ELECTOR_NO_NODE, add_time (record, elector_record_format (record, self->config)));
+}
+
+static void
+append_events (Sequence *self, guint start, guint stop, ElectorTime since)
+{
+  guint n_steps, n_writes;
+  const ElectorStoryStep *steps = elector_story_get_steps (self->story, &n_steps);
+  const ElectorStoryWrite *writes = elector_story_get_writes (self->story, &n_writes);
+  guint step = elector_story_find_step (self->story, start);
+  guint write = ELECTOR_BISECT (i, 0, n_writes, writes[i].position < start);
+
+  for (guint i = start; i < stop; i++)
+    {
+      step += step + 1 < n_steps && steps[step + 1].position == i;
+      if (steps[step].position == i)
+        append_step (self, &steps[step], since);
+      append_record (self, i, &steps[step]);
+      for (; write < n_writes && writes[write].position <= i; write++)
+        append_note (self, writes[write].node, ELECTOR_NO_NODE, elector_story_format_write (&writes[write]));
+    }
 }
 
 /* What is under way before the record at stop, in the order in which it was sent. */
@@ -178,8 +222,9 @@ append_flying (Sequence *self, guint stop)
       const ElectorRecord *record = elector_trace_get_record (self->trace, i);
 
       if ((record->kind == ELECTOR_RECORD_SEND || record->kind == ELECTOR_RECORD_DUPLICATE)
+          && (self->all || (self->config->protocol->quiet_messages >> record->detail & 1) == 0)
           && elector_history_find_end (history, i) >= stop)
-        append_message (self, ARROW_FLYING, record->node, record->peer, record->detail, record->c);
+        append_message (self, ARROW_FLYING, record);
     }
 }
 
@@ -189,7 +234,8 @@ char *
 elector_sequence_format (ElectorTrace *trace, ElectorSequenceLanguage language, const char *title, ElectorTime since,
                          ElectorTime until, gboolean all)
 {
-  Sequence self = { .trace = trace, .config = elector_trace_get_config (trace), .all = all };
+  Sequence self = { .trace = trace, .config = elector_trace_get_config (trace),
+                    .story = elector_story_get (trace, TRUE), .all = all };
   guint stop = elector_trace_find_time (trace, until);
 
   g_return_val_if_fail (language < ELECTOR_N_SEQUENCES, NULL);
@@ -201,8 +247,7 @@ elector_sequence_format (ElectorTrace *trace, ElectorSequenceLanguage language, 
       g_string_append (self.text, self.language->after_title);
     }
   append_participants (&self);
-  for (guint i = elector_trace_find_time (trace, since - 1); i < stop; i++)
-    append_record (&self, elector_trace_get_record (trace, i));
+  append_events (&self, elector_trace_find_time (trace, since - 1), stop, since);
   append_flying (&self, stop);
   g_string_append (self.text, self.language->end);
   return g_string_free (self.text, FALSE);

@@ -2,8 +2,8 @@
 
 /* The messages of a run as a sequence diagram, in the languages that other programs draw them from.
  *
- * A message stands where it ended: arrived, or was lost. One that is still on its way stands at the end. Notes tell of
- * faults and new leaders. */
+ * A message stands where it ended: arrived, or was lost. One that is still on its way stands at the end. Lanes, messages and
+ * notes are those of the story (trace/story.h), as in the diagram by event. */
 
 #pragma once
 

@@ -557,6 +557,7 @@ check_combination (Reader *self, GError **error)
     { "wrong", "ask" },  { "click", "until" }, { "click", "task" },  { "solution", "click" },
     { "control", "values" }, { "control", "until" }, { "control", "set", "do-1" }, { "values", "control" },
     { "set", "control" }, { "initial", "control" }, { "timers", "diagram" }, { "timers-of", "diagram" },
+    { "axis", "diagram" },
   };
   static const char *const excludes[][2] = { { "click", "wait" }, { "control", "ask" }, { "outcome", "ask" },
                                              { "size", "ids" } };
@@ -582,7 +583,7 @@ read_step (gpointer reader, GError **error)
                                 "votes", "majorities", "diagram", "timers", "timers-of", "sites", "faults", "chart",
                                 "control", "values", "set", "initial", "outcome", "do-1", "do-2", "do-3", "do-4", "do-5",
                                 "do-6", "do-7", "do-8", "size", "title", "ids", "initiators", "crashed", "detected",
-                                "spoilers", NULL };
+                                "spoilers", "axis", NULL };
   Reader *self = reader;
   GArray *steps = self->lesson->steps;
   ElectorLessonStep *step;

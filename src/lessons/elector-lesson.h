@@ -52,6 +52,7 @@ typedef struct
   guint64 timers;    /* bit i: timer i of the algorithm; 0: the decisive ones */
   guint64 nodes;     /* bit i: the timers of node i + 1; 0: those of all nodes */
   guint chart;       /* 1 + the timer whose chart replaces the diagram in a wide window, or 0 */
+  gboolean by_event; /* rather than to scale */
 } ElectorLessonDiagram;
 
 /* A bar in a step's chart of failover times. */

@@ -104,6 +104,15 @@ parse_span (char *item, const ElectorConfig *config, ElectorLessonStep *step, GE
          || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("write one span of time, like “1s..3s”"));
 }
 
+/* "events" or "time" */
+static gboolean
+parse_axis (char *item, const ElectorConfig *config, ElectorLessonStep *step, GError **error)
+{
+  step->diagram.by_event = g_ascii_strcasecmp (item, "events") == 0;
+  return step->diagram.by_event || g_ascii_strcasecmp (item, "time") == 0
+         || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("“%s” is neither events nor time"), item);
+}
+
 /* "election" */
 static gboolean
 parse_timer (char *item, const ElectorConfig *config, ElectorLessonStep *step, GError **error)
@@ -195,7 +204,7 @@ elector_lesson_read_focus (const ElectorKeyReader *keys, const ElectorConfig *co
   } lists[] = {
     { "nodes", parse_node },           { "messages", parse_messages }, { "entries", parse_entries },
     { "majorities", parse_majority },  { "diagram", parse_span },      { "timers", parse_timer },
-    { "timers-of", parse_timer_node },
+    { "timers-of", parse_timer_node }, { "axis", parse_axis },
   };
 
   step->focus.is_step = TRUE;

@@ -12,15 +12,17 @@
 /* Routine messages like heartbeats are faint if there is more than one on this many pixels. */
 #define ROUTINE_DISTANCE 30.0
 
-/* Arrows carry the sign of their message if they are this long, and if a picture of the usual width has at most this
- * many. */
-#define SIGN_LENGTH 34.0
-#define MAX_SIGNS 48
-#define USUAL_WIDTH 900.0
+/* A lost message ends this far before the lane that it has not reached. */
+#define LOSS_DISTANCE 8.0
 
-/* The most that a character of a value takes, and the height of a value. */
-#define VALUE_LETTER_WIDTH 7.7
-#define VALUE_HEIGHT 18.0
+/* By event, a message in flight is a stub: it points at most this far ahead, and covers this share of its way at least
+ * and at most. */
+#define STUB_STEPS 1.2
+#define STUB_MIN 0.3
+#define STUB_MAX 0.8
+
+/* By event, this many steps after the picture are searched for messages that cross it. */
+#define MAX_STEPS_AHEAD 4096u
 
 /* Routine messages, or the others. */
 typedef struct
@@ -36,172 +38,111 @@ is_sent (const ElectorRecord *record)
   return record->kind == ELECTOR_RECORD_SEND || record->kind == ELECTOR_RECORD_DUPLICATE;
 }
 
-/* Where signs lie between the band of a row and that of the next: below the timers if there is room. */
-static double
-get_space_y (const ElectorTimelineScene *self, guint row)
-{
-  double space = self->row_height - elector_timeline_scene_get_band_height (self);
-  double tracks = elector_timeline_scene_has_tracks (self) ? MAX (self->n_tracks, 1) * ELECTOR_TIMELINE_TRACK_HEIGHT : 0;
-
-  return elector_timeline_scene_get_row_y (self, row) + self->row_height / 2
-         + CLAMP (space - ELECTOR_TIMELINE_MESSAGE_SIZE - 4, 0, tracks) / 2;
-}
-
 static gboolean
-lies_on_timer (const ElectorTimelineScene *self, ElectorPoint sign)
+has_band (const ElectorHistorySpan *span)
 {
-  const double reach = ELECTOR_TIMELINE_MESSAGE_SIZE / 2 + 4;
-
-  for (guint i = 0; i < self->timers->len; i++)
-    {
-      const ElectorTimelineTimer *bar = &g_array_index (self->timers, ElectorTimelineTimer, i);
-
-      if (sign.x > bar->x - reach && sign.x < (bar->margin > 0 ? bar->free_right : bar->right) + reach
-          && fabs (sign.y - elector_timeline_scene_get_timer_y (self, bar)) < reach)
-        return TRUE;
-    }
-  return FALSE;
+  return span->condition == ELECTOR_CONDITION_PAUSED
+         || (span->condition == ELECTOR_CONDITION_UP && span->role != ELECTOR_ROLE_FOLLOWER);
 }
 
-/* Moves the end of a lost message out of the band that would hide it, toward its sender. */
-static void
-show_loss (const ElectorTimelineScene *self, ElectorSegment *line)
-{
-  double first = elector_timeline_scene_get_row_y (self, 0), side = line->end.y > line->start.y ? -1 : 1;
-  double lane = first + round ((line->end.y - first) / self->row_height) * self->row_height;
-  double reach = MIN ((elector_timeline_scene_get_band_height (self) + ELECTOR_TIMELINE_MESSAGE_SIZE) / 2 - 1,
-                      self->row_height / 2);
-
-  if (fabs (line->start.y - lane) < reach)
-    side = -side;
-  if (fabs (line->end.y - lane) < reach)
-    line->end.y = lane + side * reach;
-}
-
-/* Puts the sign between two bands, near the middle of the line, if there is room. */
-static void
-place_sign (const ElectorTimelineScene *self, ElectorTimelineArrow *arrow)
-{
-  const ElectorSegment *line = &arrow->line;
-  double y = elector_segment_get_point (line, 0.51).y, share;
-  double length = hypot (line->end.x - line->start.x, line->end.y - line->start.y);
-
-  y = get_space_y (self, (guint) MAX (0, round ((y - get_space_y (self, 0)) / self->row_height)));
-  if (line->end.y == line->start.y)
-    return;
-  share = (y - line->start.y) / (line->end.y - line->start.y);
-  arrow->sign = elector_segment_get_point (line, share);
-  arrow->has_sign = share > 0 && (1 - share) * length >= ELECTOR_TIMELINE_MESSAGE_SIZE
-                    && arrow->sign.x >= self->left + ELECTOR_TIMELINE_MESSAGE_SIZE / 2
-                    && length >= SIGN_LENGTH
-                    && self->row_height - elector_timeline_scene_get_band_height (self) >= ELECTOR_TIMELINE_MESSAGE_SIZE;
-}
-
-/* Takes away the signs that would lie on timers or on each other, or all if there are too many. */
-static void
-thin_out_signs (ElectorTimelineScene *self)
-{
-  ElectorTimelineArrow *arrows = (ElectorTimelineArrow *) (gpointer) self->arrows->data;
-  guint n_clear = 0;
-
-  for (guint i = 0; i < self->arrows->len; i++)
-    n_clear += !arrows[i].faint;
-  for (guint i = 0; i < self->arrows->len; i++)
-    {
-      arrows[i].has_sign &= !arrows[i].faint && n_clear * USUAL_WIDTH / self->width <= MAX_SIGNS
-                            && !lies_on_timer (self, arrows[i].sign);
-      for (guint j = 0; j < i && arrows[i].has_sign; j++)
-        arrows[i].has_sign = !arrows[j].has_sign
-                             || hypot (arrows[i].sign.x - arrows[j].sign.x, arrows[i].sign.y - arrows[j].sign.y)
-                                  >= ELECTOR_TIMELINE_MESSAGE_SIZE;
-    }
-}
-
+/* Returns where an arrow meets a lane, from below (side 1) or above (-1): at its line, or at the edge of the band that
+ * lasts, begins or ends there. */
 static double
-get_sign_width (const char *value)
+meet_lane (const ElectorTimelineScene *self, const ElectorHistory *history, ElectorNodeId node, gint64 place, int side)
 {
-  return *value != '\0' ? (g_utf8_strlen (value, -1) + 1) * VALUE_LETTER_WIDTH : ELECTOR_TIMELINE_MESSAGE_SIZE;
+  gboolean is_wide = self->nodes_per_row > 1 || has_band (elector_timeline_scene_find_span (self, history, node, place, NULL))
+                     || has_band (elector_timeline_scene_find_span (self, history, node, place - 1, NULL));
+
+  return elector_timeline_scene_get_y (self, node)
+         + side * (is_wide ? elector_timeline_scene_get_band_height (self) / 2 : 1);
 }
 
-static gboolean
-has_room_for_value (const ElectorTimelineScene *self, const ElectorTimelineArrow *arrow, const char *value)
+/* A message ends at the wall or the cut that stops it, just before a node that is down, and otherwise half way. */
+static double
+find_loss (const ElectorTimelineScene *self, ElectorTrace *trace, const ElectorTimelineArrow *arrow, int side)
 {
-  const ElectorTimelineArrow *arrows = (const ElectorTimelineArrow *) (gpointer) self->arrows->data;
-  double half = get_sign_width (value) / 2;
+  const ElectorRecord *sent = elector_trace_get_record (trace, arrow->sent);
+  guint reason = elector_trace_get_record (trace, arrow->end)->code;
+  int row = (int) (elector_timeline_scene_get_row (self, sent->node) + elector_timeline_scene_get_row (self, sent->peer));
+  double y;
 
-  for (const ElectorTimelineArrow *other = arrows; other < arrows + self->arrows->len; other++)
-    if (other != arrow && other->has_sign && fabs (other->sign.y - arrow->sign.y) < VALUE_HEIGHT
-        && fabs (other->sign.x - arrow->sign.x) < half + get_sign_width (other->value) / 2 - 2)
-      return FALSE;
-  return *value != '\0' && strlen (value) < sizeof arrow->value && arrow->sign.x - half >= self->left
-         && arrow->sign.x + half <= self->width;
+  if (reason == ELECTOR_DROP_CRASHED)
+    return elector_timeline_scene_get_y (self, sent->peer) - side * MIN (LOSS_DISTANCE, self->row_height / 3);
+  if (reason == ELECTOR_DROP_CUT && elector_timeline_scene_find_barrier (self, sent, arrow->sent, arrow->end, &y))
+    return y;
+  return elector_timeline_scene_get_gap_y (self, (row - (side < 0)) / 2);
 }
 
-/* Replaces each sign by the longest form of its message's value that has room, or leaves it out if none has. */
 static void
-add_values (ElectorTimelineScene *self, ElectorTrace *trace)
+name_arrow (ElectorTimelineArrow *arrow, ElectorTrace *trace)
 {
   const ElectorConfig *config = elector_trace_get_config (trace);
+  const ElectorRecord *sent = elector_trace_get_record (trace, arrow->sent);
+  ElectorMessageValues values = elector_config_read_message_values (config, arrow->type, sent->c);
+  const char *forms[] = { values.text, values.brief,
+                          values.about != ELECTOR_NO_NODE ? elector_config_name_node (config, values.about) : "" };
+  guint n = 0;
 
-  for (guint i = 0; i < self->arrows->len; i++)
-    {
-      ElectorTimelineArrow *arrow = &g_array_index (self->arrows, ElectorTimelineArrow, i);
-      ElectorMessageValues values;
-      const char *forms[] = { values.text, values.brief, "" };
-
-      if (!arrow->has_sign)
-        continue;
-      values = elector_config_read_message_values (config, arrow->type, elector_trace_get_record (trace, arrow->sent)->c);
-      if (values.about != ELECTOR_NO_NODE)
-        forms[2] = elector_config_name_node (config, values.about);
-      for (gsize k = 0; k < G_N_ELEMENTS (forms) && arrow->value[0] == '\0'; k++)
-        if (has_room_for_value (self, arrow, forms[k]))
-          g_strlcpy (arrow->value, forms[k], sizeof arrow->value);
-      arrow->has_sign = arrow->value[0] != '\0' || (*forms[0] == '\0' && *forms[2] == '\0');
-    }
+  arrow->name = elector_story_name_message (config->protocol, sent);
+  arrow->broadcast = sent->cause;
+  for (gsize i = 0; i < G_N_ELEMENTS (forms) && n < G_N_ELEMENTS (arrow->values); i++)
+    if (*forms[i] != '\0' && strlen (forms[i]) < sizeof arrow->values[0])
+      g_strlcpy (arrow->values[n++], forms[i], sizeof arrow->values[0]);
 }
 
-/* Returns the arrow of a message, visible or not, as far as its way is recorded. sent: position of its SEND or
- * DUPLICATE. */
-ElectorTimelineArrow
-elector_timeline_scene_get_arrow (const ElectorTimelineScene *self, const ElectorHistory *history, guint sent)
+/* end: the position of its DELIVER or DROP, or ELECTOR_NO_RECORD. */
+static ElectorTimelineArrow
+make_arrow (const ElectorTimelineScene *self, const ElectorHistory *history, guint sent, guint end)
 {
   ElectorTrace *trace = elector_history_get_trace (history);
   const ElectorRecord *record = elector_trace_get_record (trace, sent);
-  ElectorTime due = record->time + record->b, stop = MIN (due, MAX (self->end, record->time));
-  ElectorTimelineArrow arrow = { .sent = sent, .end = elector_history_find_end (history, sent), .type = record->detail,
-                                 .flags = (guint8) record->code, .fate = ELECTOR_TIMELINE_FLYING };
-  double from = elector_timeline_scene_get_y (self, record->node), to = elector_timeline_scene_get_y (self, record->peer);
-  double edge = ((to > from) - (to < from)) * elector_timeline_scene_get_band_height (self) / 2;
+  ElectorTimelineArrow arrow = { .sent = sent, .end = end, .type = record->detail, .flags = (guint8) record->code,
+                                 .fate = ELECTOR_TIMELINE_FLYING };
+  guint from = elector_timeline_scene_get_row (self, record->node), to = elector_timeline_scene_get_row (self, record->peer);
+  int side = (to > from) - (to < from);
+  gint64 start = elector_timeline_scene_place_record (self, trace, sent), stop;
+  double share = record->b > 0 ? MIN ((double) (elector_trace_get_end (trace)->time - record->time) / record->b, 1) : 0;
 
-  if (arrow.end != ELECTOR_NO_RECORD)
+  if (end != ELECTOR_NO_RECORD)
     {
-      const ElectorRecord *end = elector_trace_get_record (trace, arrow.end);
-
-      stop = end->time;
-      due = MAX (due, stop);
-      arrow.fate = end->kind == ELECTOR_RECORD_DELIVER ? ELECTOR_TIMELINE_ARRIVED : ELECTOR_TIMELINE_LOST;
+      stop = elector_timeline_scene_place_record (self, trace, end);
+      arrow.fate = elector_trace_get_record (trace, end)->kind == ELECTOR_RECORD_DELIVER ? ELECTOR_TIMELINE_ARRIVED
+                                                                                         : ELECTOR_TIMELINE_LOST;
     }
-  arrow.line.start.x = elector_timeline_scene_get_x (self, record->time);
-  arrow.line.start.y = from + edge;
-  arrow.line.end.x = elector_timeline_scene_get_x (self, due);
-  arrow.line.end.y = to - edge;
-  if (due > record->time)
-    arrow.line.end = elector_segment_get_point (&arrow.line, (double) (stop - record->time)
-                                                               / (double) (due - record->time));
-  if (arrow.fate == ELECTOR_TIMELINE_LOST && edge != 0)
-    show_loss (self, &arrow.line);
-  place_sign (self, &arrow);
+  else
+    stop = start + (self->by_event ? (gint64) (STUB_STEPS * ELECTOR_STORY_STEP) : (gint64) record->b);
+  arrow.line.start = (ElectorPoint) { elector_timeline_scene_get_x (self, start),
+                                      meet_lane (self, history, record->node, start, side) };
+  arrow.line.end = (ElectorPoint) { elector_timeline_scene_get_x (self, stop),
+                                    meet_lane (self, history, record->peer, stop, -side) };
+  if (side == 0) /* A message to the sender itself runs along its lane. */
+    arrow.line.start.y = arrow.line.end.y = arrow.line.start.y - elector_timeline_scene_get_band_height (self) / 2 - 2;
+  else if (arrow.fate == ELECTOR_TIMELINE_LOST)
+    arrow.line.end.y = find_loss (self, trace, &arrow, side);
+  if (arrow.fate == ELECTOR_TIMELINE_FLYING)
+    arrow.line.end = elector_segment_get_point (&arrow.line, self->by_event ? STUB_MIN + share * (STUB_MAX - STUB_MIN) : share);
   return arrow;
 }
+
+/* Returns the arrow of a message, visible or not, as far as its way is recorded. It has no name. sent: position of its
+ * SEND or DUPLICATE. */
+ElectorTimelineArrow
+elector_timeline_scene_get_arrow (const ElectorTimelineScene *self, const ElectorHistory *history, guint sent)
+{
+  return make_arrow (self, history, sent, elector_history_find_end (history, sent));
+}
+
+/* --- To scale --- */
 
 /* Adds the arrow of a message unless it ended before the left edge, or its nodes share a row. */
 static void
 add_arrow (ElectorTimelineScene *self, const ElectorHistory *history, guint sent, const Group *group)
 {
   ElectorTimelineArrow arrow = elector_timeline_scene_get_arrow (self, history, sent);
+  const ElectorRecord *record = elector_trace_get_record (elector_history_get_trace (history), sent);
 
-  if (arrow.line.end.x < self->left || arrow.line.start.y == arrow.line.end.y)
+  if (arrow.line.end.x < self->left
+      || elector_timeline_scene_get_row (self, record->node) == elector_timeline_scene_get_row (self, record->peer))
     return;
   arrow.faint = group->faint;
   if (group->count > ELECTOR_TIMELINE_MAX_ARROWS) /* upright lines are drawn much faster */
@@ -223,9 +164,9 @@ add_late_arrows (ElectorTimelineScene *self, const ElectorHistory *history, guin
       add_arrow (self, history, late[i - 1].sent, &(Group) { 0 });
 }
 
-/* Finds the visible messages. Where there are too many, some are shown for all. */
-void
-elector_timeline_scene_update_messages (ElectorTimelineScene *self, const ElectorHistory *history)
+/* Where there are too many, some are shown for all. */
+static void
+find_to_scale (ElectorTimelineScene *self, const ElectorHistory *history)
 {
   ElectorTrace *trace = elector_history_get_trace (history);
   guint64 routine = elector_trace_get_config (trace)->protocol->quiet_messages;
@@ -258,6 +199,59 @@ elector_timeline_scene_update_messages (ElectorTimelineScene *self, const Electo
       if (is_sent (record) && elector_rng_next (&(ElectorRng) { i }) % group->share == 0)
         add_arrow (self, history, i, group);
     }
-  thin_out_signs (self);
-  add_values (self, trace);
+}
+
+/* --- By event --- */
+
+/* Adds the messages that end in the picture, then those that cross it, and then those in flight. If there are more steps
+ * than arrows can show, a sample of them is faint. */
+static void
+find_by_event (ElectorTimelineScene *self, const ElectorHistory *history)
+{
+  ElectorTrace *trace = elector_history_get_trace (history);
+  double margin = elector_timeline_scene_get_margin (self);
+  guint n_steps, n_slots, stride = 1;
+  const ElectorStoryStep *steps = elector_story_get_steps (self->story, &n_steps);
+  const guint32 *flights = elector_story_get_flights (self->story, &n_slots);
+  gint64 start = elector_timeline_scene_get_place (self, self->left - margin);
+  guint first = ELECTOR_BISECT (i, 0, n_steps, steps[i].place < start);
+  guint stop = elector_story_find_place (self->story, elector_timeline_scene_get_place (self, self->width + margin)) + 1;
+  guint sent_before = stop < n_steps ? steps[stop].position : G_MAXUINT;
+
+  while (stop > first && (stop - first) / stride > ELECTOR_TIMELINE_MAX_FAINT)
+    stride *= 2;
+  for (guint i = (first + stride - 1) / stride * stride; i < MIN (n_steps, stop + MAX_STEPS_AHEAD); i += stride)
+    {
+      guint sent = steps[i].kind == ELECTOR_STORY_MESSAGE ? elector_trace_get_record (trace, steps[i].position)->cause : 0;
+      ElectorTimelineArrow arrow;
+
+      if (i >= stop && self->arrows->len >= ELECTOR_TIMELINE_MAX_ARROWS)
+        break;
+      if (sent == 0 || sent >= sent_before || !elector_story_has_record (self->story, sent))
+        continue;
+      arrow = make_arrow (self, history, sent, steps[i].position);
+      arrow.faint = steps[i].is_faded || stop - first > ELECTOR_TIMELINE_MAX_ARROWS;
+      if (arrow.line.start.x <= self->width + margin)
+        g_array_append_val (self->arrows, arrow);
+    }
+  for (guint i = 0; i < MIN (n_slots, ELECTOR_TIMELINE_MAX_RECORDS) && self->arrows->len < ELECTOR_TIMELINE_MAX_ARROWS; i++)
+    if (flights[i] != 0 && first < n_steps && flights[i] >= steps[first].position && flights[i] < sent_before)
+      {
+        ElectorTimelineArrow arrow = make_arrow (self, history, flights[i], ELECTOR_NO_RECORD);
+
+        g_array_append_val (self->arrows, arrow);
+      }
+}
+
+/* Finds the visible messages, and names those that are not faint. */
+void
+elector_timeline_scene_update_messages (ElectorTimelineScene *self, const ElectorHistory *history)
+{
+  if (self->by_event)
+    find_by_event (self, history);
+  else
+    find_to_scale (self, history);
+  for (guint i = 0; i < self->arrows->len; i++)
+    if (!g_array_index (self->arrows, ElectorTimelineArrow, i).faint)
+      name_arrow (&g_array_index (self->arrows, ElectorTimelineArrow, i), elector_history_get_trace (history));
 }

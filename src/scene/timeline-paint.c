@@ -24,8 +24,18 @@
 #define MEASURE_HEAD 6.0
 #define BOUND_PITCH 6.0
 
-/* A gap of one pixel has a label only in a picture with fewer periods than this. */
-#define MAX_THIN_LABELS 16
+/* The opacity of the shade of a wait, of a time without a leader or with several, and of the tint of a side. */
+#define WAIT_ALPHA 0.055
+#define VACANT_ALPHA 0.045
+#define OVERLAP_ALPHA 0.08
+#define SIDE_ALPHA 0.1
+
+/* The thickness of a lane, the height of a wall, and the dashes of a wall and of a lost message. */
+#define LANE_THICKNESS 1.25
+#define WALL_HEIGHT 8.0
+#define WALL_PITCH 10.0
+#define LOST_PITCH 7.0
+#define MAX_DASHES 48
 
 /* The opacity of faint messages. Where there are more than this many for each pixel, they are paler still. */
 #define FAINT_ALPHA 0.25
@@ -35,9 +45,9 @@
 /* Arrows are cut off this far outside the picture: cairo cannot draw with very large numbers. */
 #define ARROW_REACH 16.0
 
-/* The dashes of a candidate's band. Thinner bands are too small for a pattern. */
-#define DASH_LENGTH 7.0
-#define DASH_PITCH 11.0
+/* The dashes of a pre-candidate's band. Thinner bands are too small for a pattern. */
+#define DASH_LENGTH 4.0
+#define DASH_PITCH 7.0
 #define PATTERN_HEIGHT 4.0
 
 /* How much of the background covers the fills after the cursor. Edges and words keep their contrast. */
@@ -64,31 +74,72 @@ paint_mark (ElectorPen *pen, ElectorMark mark, double x, double y)
   pen->sign (pen, &sign, x, y);
 }
 
-/* Shades a part of the lanes where it has no leader, or several. */
 static void
-shade (ElectorPen *pen, const ElectorTimelineScene *scene, double x, double y, double width, double height)
+fill_part (ElectorPen *pen, ElectorColor color, double alpha, const ElectorBox *whole, const ElectorBox *part)
 {
+  double left = MAX (whole->x, part->x), right = MIN (whole->x + whole->width, part->x + part->width);
+  double top = MAX (whole->y, part->y), bottom = MIN (whole->y + whole->height, part->y + part->height);
+
+  left = elector_pen_snap (pen, left);
+  right = elector_pen_snap (pen, right);
+  if (right > left && bottom > top)
+    elector_pen_fill (pen, color, alpha, left, top, right - left, bottom - top);
+}
+
+/* Shades a part of the picture: the waits, the sides that have no wall, and the times with several leaders. To scale,
+ * there are no waits, and their shade is for the times without a leader. */
+static void
+shade (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorBox *part)
+{
+  static const ElectorColor sides[] = { ELECTOR_COLOR_FOLLOWER, ELECTOR_COLOR_FOCUS, ELECTOR_COLOR_TEAL, ELECTOR_COLOR_PINK };
+  double top = scene->reigns_bottom + 1, bottom = scene->by_event ? scene->bottom : scene->height;
+
+  for (guint i = 0; i < scene->waits->len; i++)
+    {
+      const ElectorTimelineWait *wait = &g_array_index (scene->waits, ElectorTimelineWait, i);
+
+      fill_part (pen, ELECTOR_COLOR_FOREGROUND, WAIT_ALPHA, &(ElectorBox) { wait->x, top, wait->width, scene->height - top }, part);
+    }
   for (guint i = 0; i < scene->reigns->len; i++)
     {
       const ElectorTimelineReign *reign = &g_array_index (scene->reigns, ElectorTimelineReign, i);
-      double from = MAX (reign->x, x), to = MIN (reign->x + reign->width, x + width);
 
-      if (reign->n_leaders != 1 && to > from)
-        elector_pen_fill (pen, reign->n_leaders == 0 ? ELECTOR_COLOR_FOREGROUND : ELECTOR_COLOR_CUT,
-                          reign->n_leaders == 0 ? 0.045 : 0.08, from, y, to - from, height);
+      if (reign->n_leaders > 1 || (reign->n_leaders == 0 && !scene->by_event))
+        fill_part (pen, reign->n_leaders == 0 ? ELECTOR_COLOR_FOREGROUND : ELECTOR_COLOR_CUT,
+                   reign->n_leaders == 0 ? VACANT_ALPHA : scene->by_event ? OVERLAP_ALPHA / 2 : OVERLAP_ALPHA,
+                   &(ElectorBox) { reign->x, scene->marks_bottom, reign->width, bottom - scene->marks_bottom }, part);
+    }
+  for (guint i = 0; i < scene->barriers->len; i++)
+    {
+      const ElectorTimelineBarrier *tint = &g_array_index (scene->barriers, ElectorTimelineBarrier, i);
+
+      if (tint->kind == ELECTOR_TIMELINE_TINT)
+        fill_part (pen, sides[tint->side % G_N_ELEMENTS (sides)], SIDE_ALPHA,
+                   &(ElectorBox) { tint->x, tint->y + 1, tint->right - tint->x, scene->row_height - 2 }, part);
     }
 }
 
 /* Erases the lines behind a label. */
-void
-elector_timeline_clear_behind (ElectorPen *pen, const ElectorTimelineScene *scene, double x, double y, double width,
-                               double height)
+static void
+clear_behind (ElectorPen *pen, const ElectorTimelineScene *scene, double x, double y, double width, double height)
 {
-  x = elector_pen_snap (pen, x);
-  y = elector_pen_snap (pen, y);
-  width = ceil (width);
-  elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, 1, x, y, width, height);
-  shade (pen, scene, x, y, width, height);
+  ElectorBox box = { elector_pen_snap (pen, x), elector_pen_snap (pen, y), ceil (width), height };
+
+  elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, 1, box.x, box.y, box.width, box.height);
+  shade (pen, scene, &box);
+}
+
+/* The dashes keep their places while the view moves. */
+static void
+paint_dashes (ElectorPen *pen, const ElectorTimelineScene *scene, ElectorColor color, const ElectorBox *line,
+              double length, double pitch)
+{
+  double left = MAX (line->x, scene->left), right = MIN (line->x + line->width, scene->width);
+  double phase = fmod (left - round (elector_timeline_scene_get_x (scene, 0)), pitch);
+
+  for (double x = left - phase; x < right; x += pitch)
+    if (x + length > left)
+      elector_pen_fill (pen, color, 1, MAX (x, left), line->y, MIN (x + length, right) - MAX (x, left), line->height);
 }
 
 /* --- Ruler and names --- */
@@ -116,12 +167,11 @@ paint_names (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorCo
   const ElectorInk ink = get_ink (pen, TRUE, ELECTOR_COLOR_FOREGROUND);
   double half_line = 6 * ink.size / TEXT_SIZE, free_from = scene->top - half_line;
 
-  elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, 1, 0, 0, scene->left, scene->height);
   paint_mark (pen, ELECTOR_MARK_CROWN, scene->left - 14, (scene->marks_bottom + scene->reigns_bottom) / 2);
   for (guint row = 0; row < scene->n_rows; row++)
     {
       double y = elector_timeline_scene_get_row_y (scene, row);
-      const char *text = elector_config_name_node (config, row * scene->nodes_per_row + 1);
+      const char *text = elector_config_name_node (config, elector_timeline_scene_get_node (scene, row));
 
       if (y - half_line < free_from)
         continue;
@@ -141,51 +191,20 @@ format_with_term (const ElectorConfig *config, const char *subject, guint32 term
   return g_strdup_printf (elector_translate_format ("%s %u", format), subject, term);
 }
 
-/* Writes the longest text that fits: the word with its term, the word, or its first letter. Only a term needs config. */
-static void
-write_word (ElectorPen *pen, const ElectorConfig *config, const char *word, guint32 term, const ElectorInk *ink,
-            double x, double y, double room)
+/* Returns the longest text that fits, or NULL: the word with its term, the word, or its first letter. */
+static char *
+choose_word (ElectorPen *pen, const ElectorConfig *config, const char *word, guint32 term, const ElectorInk *ink,
+             double room, double *width)
 {
   char letter[8] = { 0 };
+  g_autofree char *full = term > 0 ? format_with_term (config, word, term) : NULL;
+  const char *forms[] = { full, word, letter };
 
-  if (term > 0)
-    {
-      g_autofree char *text = format_with_term (config, word, term);
-
-      if (elector_pen_write (pen, text, ink, x, y, 0, room) > 0)
-        return;
-    }
-  if (elector_pen_write (pen, word, ink, x, y, 0, room) > 0)
-    return;
   g_unichar_to_utf8 (g_unichar_toupper (g_utf8_get_char (word)), letter);
-  elector_pen_write (pen, letter, ink, x, y, 0, room);
-}
-
-/* Paints a crashed node as a thin line, and a paused node as an empty frame. */
-static void
-paint_gap (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTimelineBand *band, gboolean has_word)
-{
-  double height = elector_timeline_scene_get_band_height (scene);
-  double middle = elector_timeline_scene_get_row_y (scene, band->row);
-  gboolean crashed = band->state == ELECTOR_TIMELINE_CRASHED;
-  ElectorCondition condition = crashed ? ELECTOR_CONDITION_CRASHED : ELECTOR_CONDITION_PAUSED;
-  ElectorInk ink = get_lane_ink (pen, height, FALSE, crashed ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_DIM);
-  const char *word = band->failed ? _("Error") : elector_condition_to_text (condition);
-  double width;
-
-  if (crashed)
-    elector_pen_fill (pen, ELECTOR_COLOR_CUT, ELECTOR_LINE_ALPHA, band->x, elector_pen_snap (pen, middle), band->width,
-                      1);
-  else
-    elector_pen_frame (pen, ELECTOR_COLOR_OUTLINE, 1, band->x, elector_pen_snap (pen, middle - height / 2),
-                       band->width, height);
-  if (!has_word || band->width <= 2 * WORD_ROOM)
-    return;
-  width = elector_pen_measure (pen, word, &ink, NULL) + WORD_ROOM;
-  if (crashed && width <= band->width)
-    elector_timeline_clear_behind (pen, scene, band->x + 1, middle - height / 2, width, height);
-  if (!crashed || width <= band->width)
-    write_word (pen, NULL, word, 0, &ink, band->x + 4, middle, band->width - WORD_ROOM);
+  for (gsize i = full == NULL; i < G_N_ELEMENTS (forms); i++)
+    if ((*width = elector_pen_measure (pen, forms[i], ink, NULL)) <= room)
+      return g_strdup (forms[i]);
+  return NULL;
 }
 
 static ElectorRole
@@ -208,101 +227,170 @@ get_color (const ElectorTimelineBand *band)
                                                                     : elector_color_for_role (get_role (band));
 }
 
+/* A follower and a node that is down have only a line. */
 static gboolean
-is_gap (const ElectorTimelineBand *band)
+is_line (const ElectorTimelineBand *band)
 {
-  return band->state == ELECTOR_TIMELINE_CRASHED || band->state == ELECTOR_TIMELINE_PAUSED;
+  return band->state == ELECTOR_TIMELINE_FOLLOWER || band->state == ELECTOR_TIMELINE_CRASHED;
 }
 
-static double
-get_band_top (const ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTimelineBand *band)
-{
-  return elector_pen_snap (pen, elector_timeline_scene_get_row_y (scene, band->row)
-                                  - elector_timeline_scene_get_band_height (scene) / 2);
-}
-
-/* Leaves a gap between terms. */
-static double
-get_band_width (const ElectorTimelineBand *band)
-{
-  return MAX (band->width - (band->term > 0), 1);
-}
-
-static void
-fill_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTimelineBand *band)
+/* The box leaves a gap between terms. */
+static ElectorBox
+get_box (const ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTimelineBand *band)
 {
   double height = elector_timeline_scene_get_band_height (scene);
+
+  return (ElectorBox) { band->x, round (elector_timeline_scene_get_row_y (scene, band->row) - height / 2),
+                        MAX (band->width - (band->term > 0 && !is_line (band)), 1), height };
+}
+
+/* Fills a part of a band. It is pale after the cursor. */
+static void
+fill_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTimelineBand *band, const ElectorBox *part)
+{
   gboolean is_solid = band->state == ELECTOR_TIMELINE_LEADER
-                      || (band->state == ELECTOR_TIMELINE_CANDIDATE && height < PATTERN_HEIGHT);
+                      || (band->state == ELECTOR_TIMELINE_CANDIDATE && part->height < PATTERN_HEIGHT);
+  double cursor = scene->cursor < scene->end ? MAX (elector_timeline_scene_get_x (scene, scene->cursor), 0) : scene->width;
 
-  if (band->state != ELECTOR_TIMELINE_CRASHED)
-    elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, 1, band->x, get_band_top (pen, scene, band), band->width, height);
-  if (!is_gap (band))
-    elector_pen_fill (pen, get_color (band), is_solid ? 1 : ELECTOR_TINT_ALPHA * 0.8, band->x,
-                      get_band_top (pen, scene, band), get_band_width (band), height);
+  elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, 1, part->x, part->y, part->width, part->height);
+  if (band->state == ELECTOR_TIMELINE_PAUSED)
+    return;
+  elector_pen_fill (pen, get_color (band),
+                    is_solid ? 1 : ELECTOR_TINT_ALPHA * (band->state == ELECTOR_TIMELINE_CANDIDATE ? 0.8 : 0.4), part->x,
+                    part->y, part->width, part->height);
+  fill_part (pen, ELECTOR_COLOR_BACKGROUND, VEIL_ALPHA, &(ElectorBox) { cursor, 0, scene->width - cursor, scene->height },
+             part);
 }
 
-/* The dashes stay where they are in time while the view moves. */
+/* The shape shows the state without its hue. A follower is a line, and a crashed node a dashed one that begins with a
+ * cross. A pre-candidate's band has dashes, and a candidate's a frame. A leader's is solid and has a heavy base, and the
+ * lane of a paused node runs through an empty frame. */
 static void
-paint_dashes (ElectorPen *pen, const ElectorTimelineScene *scene, double left, double right, double y, double height)
+paint_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTimelineBand *band)
 {
-  double phase = fmod (left - round (elector_timeline_scene_get_x (scene, 0)), DASH_PITCH);
+  ElectorBox box = get_box (pen, scene, band);
+  ElectorColor color = band->state == ELECTOR_TIMELINE_PAUSED ? ELECTOR_COLOR_OUTLINE : elector_color_for_line (get_color (band));
+  double middle = elector_timeline_scene_get_row_y (scene, band->row);
+  double thickness = box.height >= 2 * PATTERN_HEIGHT && !pen->snaps ? LANE_THICKNESS : 1;
 
-  if (right - left < DASH_PITCH)
-    elector_pen_fill (pen, ELECTOR_COLOR_CANDIDATE, 1, left, y, right - left, height);
-  else
-    for (double x = left - phase; x < right; x += DASH_PITCH)
-      if (x + DASH_LENGTH > left)
-        elector_pen_fill (pen, ELECTOR_COLOR_CANDIDATE, 1, MAX (x, left), y,
-                          MIN (x + DASH_LENGTH, right) - MAX (x, left), height);
-}
-
-/* The edges show the role without its hue: a follower is underlined, a pre-candidate has dashes below it, a candidate
- * above and below it, and a leader has a heavy line on both sides. */
-static void
-paint_edges (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTimelineBand *band)
-{
-  ElectorColor color = elector_color_for_line (get_color (band));
-  double height = elector_timeline_scene_get_band_height (scene), top = get_band_top (pen, scene, band);
-  double width = get_band_width (band), thickness = height >= 2 * PATTERN_HEIGHT ? 2 : 1;
-
-  if (band->state == ELECTOR_TIMELINE_FOLLOWER || height < PATTERN_HEIGHT)
-    elector_pen_fill (pen, color, ELECTOR_LINE_ALPHA, band->x, top + height - 1, width, 1);
-  else if (band->state == ELECTOR_TIMELINE_LEADER)
+  if (band->state == ELECTOR_TIMELINE_CRASHED)
     {
-      elector_pen_fill (pen, color, 1, band->x, top - 1, width, 2);
-      elector_pen_fill (pen, color, 1, band->x, top + height - 1, width, 2);
-    }
-  else
-    {
-      paint_dashes (pen, scene, band->x, band->x + width, top + height - 1, thickness);
-      if (band->state == ELECTOR_TIMELINE_CANDIDATE)
-        paint_dashes (pen, scene, band->x, band->x + width, top + 1 - thickness, thickness);
-    }
-}
+      ElectorBox line = { box.x, round (middle - 0.5), box.width, 1 };
 
-/* Paints all of a band but its fill. */
-static void
-paint_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
-            const ElectorTimelineBand *band)
-{
-  double height = elector_timeline_scene_get_band_height (scene);
-  double y = elector_timeline_scene_get_row_y (scene, band->row), room = band->width - WORD_ROOM;
-  gboolean has_word = height >= LETTER_HEIGHT && scene->nodes_per_row == 1;
-  const ElectorInk ink = get_lane_ink (
-    pen, height, FALSE, band->state == ELECTOR_TIMELINE_LEADER ? ELECTOR_COLOR_ON_LEADER : ELECTOR_COLOR_FOREGROUND);
-
-  if (is_gap (band))
-    {
-      paint_gap (pen, scene, band, has_word);
+      if (box.height >= PATTERN_HEIGHT)
+        paint_dashes (pen, scene, ELECTOR_COLOR_CUT, &line, 2, WALL_PITCH);
+      else
+        elector_pen_fill (pen, ELECTOR_COLOR_CUT, ELECTOR_LINE_ALPHA, line.x, line.y, line.width, line.height);
+      if (box.height >= 2 * PATTERN_HEIGHT && box.x > scene->left)
+        paint_mark (pen, ELECTOR_MARK_LOST, box.x, middle);
       return;
     }
-  paint_edges (pen, scene, band);
-  if (has_word && band->value[0] != '\0')
-    room -= elector_pen_write (pen, band->value, &ink, band->x + band->width - 4, y, 1, room) + WORD_ROOM;
-  if (has_word && room >= 6)
-    write_word (pen, config, elector_node_label_get_role (config, band->row + 1, get_role (band)), band->term,
-                &ink, band->x + 4, y, room);
+  if (is_line (band))
+    {
+      elector_pen_fill (pen, color, ELECTOR_LINE_ALPHA, box.x,
+                        round (middle - 0.5), box.width, thickness);
+      return;
+    }
+  fill_band (pen, scene, band, &box);
+  if (band->state == ELECTOR_TIMELINE_PRE_CANDIDATE && box.height >= PATTERN_HEIGHT)
+    for (int is_low = FALSE; is_low <= TRUE; is_low++)
+      paint_dashes (pen, scene, color, &(ElectorBox) { box.x, box.y + is_low * (box.height - 1), box.width, 1 }, DASH_LENGTH,
+                    DASH_PITCH);
+  else if (box.height >= PATTERN_HEIGHT || band->state == ELECTOR_TIMELINE_PAUSED)
+    elector_pen_frame (pen, color, 1, box.x, box.y, box.width, box.height);
+  if (band->state == ELECTOR_TIMELINE_PAUSED || (band->state == ELECTOR_TIMELINE_LEADER && box.height >= PATTERN_HEIGHT))
+    elector_pen_fill (pen, color, 1, box.x,
+                      band->state == ELECTOR_TIMELINE_PAUSED ? round (middle - 0.5) : box.y + box.height, box.width, 1);
+}
+
+/* Returns where a word on a band may begin after the arrows and dots that it meets at x. */
+static double
+pass_obstacles (const ElectorTimelineScene *scene, const ElectorBox *box, double x, double width)
+{
+  double after = x;
+
+  for (guint i = 0; i < scene->arrows->len; i++)
+    {
+      const ElectorTimelineArrow *arrow = &g_array_index (scene->arrows, ElectorTimelineArrow, i);
+      const ElectorSegment *line = &arrow->line;
+      double rise = line->end.y - line->start.y, first, last;
+
+      if (arrow->faint || rise == 0)
+        continue;
+      first = MAX ((box->y + (rise > 0 ? 1 : box->height - 1) - line->start.y) / rise, 0);
+      last = MIN ((box->y + (rise > 0 ? box->height - 1 : 1) - line->start.y) / rise, 1);
+      if (first <= last && elector_segment_get_point (line, first).x < x + width + 3)
+        after = MAX (after, elector_segment_get_point (line, last).x + 3);
+    }
+  for (guint i = 0; i < scene->timers->len && scene->by_event; i++)
+    {
+      const ElectorTimelineTimer *dot = &g_array_index (scene->timers, ElectorTimelineTimer, i);
+
+      if (fabs (elector_timeline_scene_get_timer_y (scene, dot) - box->y - box->height / 2) < 2 && dot->x < x + width + 5)
+        after = MAX (after, dot->x + WORD_ROOM);
+    }
+  return after;
+}
+
+/* Returns the first x from which a word of this width meets nothing, or else the start. In a picture that grows, a word
+ * stays at the start. */
+static double
+find_clear_x (const ElectorTimelineScene *scene, const ElectorBox *box, double start, double last, double width)
+{
+  double x = start, next;
+
+  if (scene->horizon == ELECTOR_NEVER)
+    return start;
+  while (x <= last && (next = pass_obstacles (scene, box, x, width)) > x)
+    x = next;
+  return x <= last ? x : start;
+}
+
+static void
+write_on_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTimelineBand *band, const char *text,
+               const ElectorInk *ink, double x, double width)
+{
+  ElectorBox box = get_box (pen, scene, band);
+
+  if (is_line (band))
+    clear_behind (pen, scene, x - 3, box.y + 1, width + 6, box.height - 2);
+  else
+    fill_band (pen, scene, band, &(ElectorBox) { floor (x - 2), box.y + 1, ceil (width + 4), box.height - 2 });
+  elector_pen_write (pen, text, ink, x, box.y + box.height / 2, 0, G_MAXDOUBLE);
+}
+
+/* A follower needs no word, except once for a server. */
+static void
+write_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
+            const ElectorTimelineBand *band)
+{
+  ElectorBox box = get_box (pen, scene, band);
+  gboolean is_up = band->state != ELECTOR_TIMELINE_CRASHED && band->state != ELECTOR_TIMELINE_PAUSED;
+  const ElectorInk ink = get_lane_ink (pen, box.height - 3, FALSE,
+                                       band->state == ELECTOR_TIMELINE_LEADER    ? ELECTOR_COLOR_ON_LEADER
+                                       : band->state == ELECTOR_TIMELINE_CRASHED ? ELECTOR_COLOR_CUT
+                                       : is_up && !is_line (band)                ? ELECTOR_COLOR_FOREGROUND
+                                                                                 : ELECTOR_COLOR_DIM);
+  double x = box.x + (scene->by_event || is_line (band) ? WORD_ROOM + 1 : WORD_ROOM / 2), width;
+  double end = box.x + box.width - WORD_ROOM / 2;
+  const char *word = band->failed ? _("Error")
+                     : is_up      ? elector_node_label_get_role (config, band->node, get_role (band))
+                                  : elector_condition_to_text (band->state == ELECTOR_TIMELINE_CRASHED
+                                                                 ? ELECTOR_CONDITION_CRASHED : ELECTOR_CONDITION_PAUSED);
+  gboolean continues = (const void *) band != scene->bands->data && band[-1].row == band->row && band[-1].state == band->state;
+  g_autofree char *text = NULL;
+
+  if (box.height < LETTER_HEIGHT || scene->nodes_per_row > 1 || end - x < 6
+      || (band->state == ELECTOR_TIMELINE_FOLLOWER && (!band->is_store || continues)))
+    return;
+  if (band->value[0] != '\0' && (width = elector_pen_measure (pen, band->value, &ink, NULL)) <= end - x)
+    {
+      write_on_band (pen, scene, band, band->value, &ink, end - width, width);
+      end -= width + WORD_ROOM;
+    }
+  text = choose_word (pen, config, word, is_up && !is_line (band) ? band->term : 0, &ink, end - x, &width);
+  if (text != NULL && (!is_line (band) || g_str_equal (text, word)))
+    write_on_band (pen, scene, band, text, &ink, find_clear_x (scene, &box, x, end - width, width), width);
 }
 
 /* --- Who is in charge --- */
@@ -433,60 +521,29 @@ elector_timeline_get_gap_sign (void)
   return (ElectorSign) { .draw = draw_measure, .size = 18, .reach = 10, .color = ELECTOR_COLOR_FOREGROUND };
 }
 
-/* Whether a label above a gap would lie on a mark, or leave the picture. */
-static gboolean
-is_taken (const ElectorTimelineScene *scene, double left, double right)
+/* Returns the longest label that fits into the line of a gap or an overlap, or NULL. */
+static char *
+choose_measure (ElectorPen *pen, const ElectorConfig *config, const ElectorTimelineReign *reign, const ElectorInk *ink,
+                double *width)
 {
-  for (guint i = 0; i < scene->marks->len; i++)
-    {
-      double x = g_array_index (scene->marks, ElectorTimelineMark, i).x;
-
-      if (x > left - SIGN_SIZE / 2 && x < right + SIGN_SIZE / 2)
-        return TRUE;
-    }
-  return left < scene->left || right > scene->width;
-}
-
-/* Writes the label of a gap or an overlap in its line. If it is too narrow, the label is above it and right of
- * *free_x, which is then moved on. */
-static void
-write_measure (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
-               const ElectorTimelineReign *reign, ElectorColor color, double *free_x)
-{
-  const ElectorInk ink = get_ink (pen, TRUE, color);
   g_autofree char *full = elector_timeline_reign_format (reign, config);
   g_autofree char *brief = reign->duration > 0 ? elector_timeline_format_period (reign->duration) : g_strdup (full);
   const char *const texts[] = { full, brief };
-  double middle = reign->x + reign->width / 2, top = scene->marks_bottom, height = scene->reigns_bottom - top;
-  gboolean may_be_above = reign->duration > 0 && reign->x > scene->left && pen->text_scale == 1;
 
-  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
-    {
-      double width = elector_pen_measure (pen, texts[i], &ink, NULL) + WORD_ROOM;
+  for (guint i = 0; i < G_N_ELEMENTS (texts) && reign->width > 4 * MEASURE_HEAD; i++)
+    if ((*width = elector_pen_measure (pen, texts[i], ink, NULL) + WORD_ROOM) + 2 * MEASURE_HEAD + 4 <= reign->width)
+      return g_strdup (texts[i]);
+  return NULL;
+}
 
-      if (width + 2 * MEASURE_HEAD + 4 <= reign->width)
-        {
-          elector_timeline_clear_behind (pen, scene, middle - width / 2, top, width, height);
-          elector_pen_write (pen, texts[i], &ink, middle, top + height / 2, 0.5, G_MAXDOUBLE);
-          return;
-        }
-    }
-  for (guint i = 0; i < G_N_ELEMENTS (texts) && may_be_above; i++)
-    {
-      double width = elector_pen_measure (pen, texts[i], &ink, NULL) + WORD_ROOM;
-      const double lefts[] = { middle - width / 2, reign->x + reign->width + SIGN_SIZE / 2,
-                               reign->x - SIGN_SIZE / 2 - width };
+gboolean
+elector_timeline_measure_has_label (ElectorPen *pen, const ElectorConfig *config, const ElectorTimelineReign *reign)
+{
+  const ElectorInk ink = get_ink (pen, TRUE, ELECTOR_COLOR_FOREGROUND);
+  double width;
+  g_autofree char *text = choose_measure (pen, config, reign, &ink, &width);
 
-      for (guint j = 0; j < G_N_ELEMENTS (lefts); j++)
-        if (lefts[j] >= *free_x && !is_taken (scene, lefts[j], lefts[j] + width))
-          {
-            elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, 1, lefts[j], scene->ruler_bottom, width,
-                              ELECTOR_TIMELINE_MARKS_HEIGHT - 3);
-            elector_pen_write (pen, texts[i], &ink, lefts[j] + WORD_ROOM / 2, scene->ruler_bottom + 5, 0, G_MAXDOUBLE);
-            *free_x = lefts[j] + width;
-            return;
-          }
-    }
+  return text != NULL;
 }
 
 static ElectorColor
@@ -518,15 +575,22 @@ elector_timeline_paint_dimension (ElectorPen *pen, ElectorColor color, double le
     }
 }
 
+/* In a picture that grows, the label stays at the start of the line. */
 static void
 paint_measure (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
-               const ElectorTimelineReign *reign, double *free_x)
+               const ElectorTimelineReign *reign)
 {
-  elector_timeline_paint_dimension (pen, get_measure_color (reign), reign->x, reign->x + reign->width,
-                                    elector_pen_snap (pen, (scene->marks_bottom + scene->reigns_bottom) / 2),
+  const ElectorInk ink = get_ink (pen, TRUE, get_measure_color (reign));
+  double width, x, y = (scene->marks_bottom + scene->reigns_bottom) / 2;
+  g_autofree char *text = choose_measure (pen, config, reign, &ink, &width);
+
+  elector_timeline_paint_dimension (pen, ink.color, reign->x, reign->x + reign->width, elector_pen_snap (pen, y),
                                     shows_bound (scene, reign, TRUE), shows_bound (scene, reign, FALSE));
-  if (reign->width > 1 || scene->reigns->len < MAX_THIN_LABELS)
-    write_measure (pen, scene, config, reign, get_measure_color (reign), free_x);
+  if (text == NULL)
+    return;
+  x = reign->x + (elector_timeline_scene_get_margin (scene) > 0 ? MEASURE_HEAD + 4 : (reign->width - width) / 2);
+  clear_behind (pen, scene, x, scene->marks_bottom, width, scene->reigns_bottom - scene->marks_bottom);
+  elector_pen_write (pen, text, &ink, x + WORD_ROOM / 2, y, 0, G_MAXDOUBLE);
 }
 
 /* Dashed lines lead from the ends of a gap or an overlap down through the lanes. */
@@ -540,27 +604,127 @@ paint_bounds (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorT
                         BOUND_PITCH / 2);
 }
 
-/* --- Marks --- */
+/* --- Marks, waits and walls --- */
 
+/* A fault is a line through all lanes, and its name is a label. A verdict has a sign. */
 static void
 paint_marks (ElectorPen *pen, const ElectorTimelineScene *scene)
 {
+  double bottom = scene->by_event ? scene->bottom : scene->height;
+
   for (guint i = 0; i < scene->breaks->len; i++)
     {
       const ElectorTimelineBreak *seen = &g_array_index (scene->breaks, ElectorTimelineBreak, i);
 
       elector_pen_fill (pen, seen->promise ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_WARNING, 0.9, seen->x,
-                        scene->marks_bottom - 3, seen->width, 2);
+                        scene->by_event ? bottom : scene->marks_bottom - 2, seen->width, 1.5);
     }
   for (guint i = 0; i < scene->marks->len; i++)
     {
       const ElectorTimelineMark *mark = &g_array_index (scene->marks, ElectorTimelineMark, i);
       ElectorSign sign = elector_sign_for_mark (mark->kind, SIGN_SIZE);
-      double x = elector_pen_snap (pen, mark->x);
+      gboolean is_fault = mark->kind == ELECTOR_MARK_FAULT;
+      double x = elector_pen_snap (pen, mark->x), top = scene->marks_bottom - 2 * is_fault;
 
-      elector_pen_fill (pen, sign.color, mark->kind >= ELECTOR_MARK_BROKEN ? 0.5 : 0.25, x, scene->marks_bottom, 1,
-                        scene->height - scene->marks_bottom);
-      pen->sign (pen, &sign, x, scene->marks_bottom - ELECTOR_TIMELINE_MARKS_HEIGHT / 2 - 1);
+      if (is_fault || !scene->by_event)
+        elector_pen_fill (pen, sign.color, is_fault ? 0.55 : mark->kind >= ELECTOR_MARK_BROKEN ? 0.5 : 0.25,
+                          x - (pen->snaps ? 0 : 0.5), top, 1, bottom - top);
+      if (!is_fault)
+        pen->sign (pen, &sign, x, elector_timeline_scene_get_mark_y (scene, mark));
+    }
+}
+
+static void
+write_waits (ElectorPen *pen, const ElectorTimelineScene *scene)
+{
+  const ElectorInk ink = get_ink (pen, FALSE, ELECTOR_COLOR_FOREGROUND);
+
+  for (guint i = 0; i < scene->waits->len; i++)
+    {
+      const ElectorTimelineWait *seen = &g_array_index (scene->waits, ElectorTimelineWait, i);
+      g_autofree char *length = elector_timeline_format_wait (seen->wait.duration);
+      double left = seen->x, right = seen->x + seen->width;
+
+      if (elector_timeline_scene_get_margin (scene) == 0)
+        {
+          left = MAX (left, scene->left);
+          right = MIN (right, scene->width);
+        }
+      elector_pen_write (pen, length, &ink, (left + right) / 2, scene->bottom + 0.75 * ink.size, 0.5, right - left);
+    }
+}
+
+static void
+draw_wait (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palette)
+{
+  cairo_rectangle (cr, -self->size / 2, -self->size / 2, self->size, self->size);
+  elector_palette_set_source (palette, cr, ELECTOR_COLOR_FOREGROUND, 2 * WAIT_ALPHA);
+  cairo_fill (cr);
+}
+
+/* The shade of a wait, for a legend. */
+ElectorSign
+elector_timeline_get_wait_sign (void)
+{
+  return (ElectorSign) { .draw = draw_wait, .size = 14, .reach = 8 };
+}
+
+static void
+draw_wall (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palette)
+{
+  cairo_rectangle (cr, -self->size / 2, -WALL_HEIGHT / 2, self->size, WALL_HEIGHT);
+  elector_palette_set_source (palette, cr, ELECTOR_COLOR_CUT, 0.16);
+  cairo_fill (cr);
+  cairo_rectangle (cr, -self->size / 2 + 1, -1, WALL_PITCH - 4, 2);
+  cairo_rectangle (cr, -self->size / 2 + 1 + WALL_PITCH, -1, WALL_PITCH - 4, 2);
+  elector_palette_set_source (palette, cr, ELECTOR_COLOR_CUT, 1);
+  cairo_fill (cr);
+}
+
+/* Likewise a piece of a wall. */
+ElectorSign
+elector_timeline_get_wall_sign (void)
+{
+  return (ElectorSign) { .draw = draw_wall, .size = 18, .reach = 10 };
+}
+
+/* A wall is a dashed band, and a cut link a thin line with ticks at its ends. */
+static void
+paint_barriers (ElectorPen *pen, const ElectorTimelineScene *scene)
+{
+  const ElectorBox picture = { scene->left, 0, scene->width - scene->left, scene->height };
+
+  for (guint i = 0; i < scene->barriers->len; i++)
+    {
+      const ElectorTimelineBarrier *part = &g_array_index (scene->barriers, ElectorTimelineBarrier, i);
+      double y = elector_pen_snap (pen, part->y), width = part->right - part->x;
+      double half = MIN (WALL_HEIGHT, scene->row_height / 3) / 2;
+
+      if (part->kind == ELECTOR_TIMELINE_WALL)
+        {
+          fill_part (pen, ELECTOR_COLOR_CUT, 0.16, &(ElectorBox) { part->x, y - half, width, 2 * half }, &picture);
+          paint_dashes (pen, scene, ELECTOR_COLOR_CUT, &(ElectorBox) { part->x, y - 1, width, 2 }, WALL_PITCH - 4, WALL_PITCH);
+        }
+      else if (part->kind == ELECTOR_TIMELINE_CUT)
+        {
+          fill_part (pen, ELECTOR_COLOR_CUT, 1, &(ElectorBox) { part->x, y - half, 2, 2 * half }, &picture);
+          paint_dashes (pen, scene, ELECTOR_COLOR_CUT, &(ElectorBox) { part->x, y - 0.5, width, 1 }, WALL_PITCH - 4, WALL_PITCH);
+        }
+    }
+}
+
+static void
+paint_writes (ElectorPen *pen, const ElectorTimelineScene *scene)
+{
+  for (guint i = 0; i < scene->writes->len; i++)
+    {
+      const ElectorTimelineWrite *seen = &g_array_index (scene->writes, ElectorTimelineWrite, i);
+      double size = MIN (7, scene->row_height);
+      double y = elector_timeline_scene_get_y (scene, seen->write.node) - (seen->is_on_band ? elector_timeline_scene_get_band_height (scene) / 2 : 0);
+
+      pen->box (pen, seen->write.kind >= ELECTOR_STORY_WRITE_REJECTED ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND, 1,
+                elector_pen_snap (pen, seen->x - size / 2),
+                elector_pen_snap (pen, y - size / 2), size, size, 0, FALSE);
     }
 }
 
@@ -584,6 +748,41 @@ clip_line (const ElectorTimelineScene *scene, ElectorSegment *line)
 }
 
 static void
+paint_lost (ElectorPen *pen, const ElectorSign *message, const ElectorSegment *line, double thickness)
+{
+  double length = hypot (line->end.x - line->start.x, line->end.y - line->start.y);
+  double pitch = MAX (LOST_PITCH, length / MAX_DASHES);
+  ElectorSign cross = elector_sign_for_mark (ELECTOR_MARK_LOST, SIGN_SIZE - 2);
+
+  pen->push (pen, line->start.x, line->start.y, elector_segment_get_angle (line));
+  for (double x = 0; x < length - 3; x += pitch)
+    elector_pen_fill (pen, elector_color_for_line (message->color), ELECTOR_LINE_ALPHA, x, -thickness / 2,
+                      MIN (pitch * 0.6, length - 3 - x), thickness);
+  pen->pop (pen);
+  pen->box (pen, ELECTOR_COLOR_BACKGROUND, 0.85, line->end.x - 5, line->end.y - 5, 10, 10, 5, FALSE); /* on a wall */
+  pen->sign (pen, &cross, line->end.x, line->end.y);
+}
+
+static void
+draw_arrow (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palette)
+{
+  ElectorSign head = elector_sign_get_head (self, 0);
+
+  elector_palette_set_source (palette, cr, head.color, 1);
+  cairo_rectangle (cr, -self->size / 2, -0.75, self->size - head.size, 1.5);
+  cairo_fill (cr);
+  cairo_translate (cr, self->size / 2, 0);
+  elector_sign_draw (&head, cr, palette);
+}
+
+/* The arrow of a message, for a legend. */
+ElectorSign
+elector_timeline_get_arrow_sign (const ElectorSign *message)
+{
+  return (ElectorSign) { .draw = draw_arrow, .size = 18, .reach = 10, .color = message->color, .hollow = message->hollow };
+}
+
+static void
 paint_arrow (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTimelineArrow *arrow,
              const ElectorSign *message, gboolean strong)
 {
@@ -603,63 +802,43 @@ paint_arrow (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTi
                         MIN (line.start.y, line.end.y), 1, fabs (line.end.y - line.start.y));
       return;
     }
-  elector_pen_arrow (pen, message, &line, strong ? 2.5 : 1.25, strong ? 1 : ELECTOR_LINE_ALPHA,
-                     arrow->fate == ELECTOR_TIMELINE_ARRIVED);
   if (arrow->fate == ELECTOR_TIMELINE_LOST)
-    paint_mark (pen, ELECTOR_MARK_LOST, line.end.x, line.end.y);
+    paint_lost (pen, message, &line, strong ? 2.5 : 1.1);
+  else
+    elector_pen_arrow (pen, message, &line, strong ? 2.5 : 1.4, strong || scene->by_event ? 1 : ELECTOR_LINE_ALPHA,
+                       arrow->fate == ELECTOR_TIMELINE_ARRIVED);
 }
 
-/* Paints messages as arrows. strong: highlight them. */
+/* Paints messages as arrows, the faint ones first. strong: highlight them. */
 void
 elector_timeline_paint_arrows (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorProtocol *protocol,
                                const ElectorTimelineArrow *arrows, guint n_arrows, gboolean strong)
 {
   pen->clip (pen, scene->left, 0, scene->width - scene->left, scene->height);
-  for (int signs = FALSE; signs <= TRUE; signs++)
+  for (int faint = TRUE; faint >= FALSE; faint--)
     for (guint i = 0; i < n_arrows; i++)
-      if (!signs || (arrows[i].has_sign && arrows[i].sign.x <= scene->width))
+      if (arrows[i].faint == faint)
         {
           ElectorSign message =
             elector_sign_for_message (protocol, arrows[i].type, arrows[i].flags, ELECTOR_TIMELINE_MESSAGE_SIZE);
 
-          if (signs && arrows[i].value[0] != '\0')
-            elector_pen_write_value (pen, &message, arrows[i].value, arrows[i].sign.x, arrows[i].sign.y);
-          else if (signs)
-            pen->sign (pen, &message, arrows[i].sign.x, arrows[i].sign.y);
-          else
-            paint_arrow (pen, scene, &arrows[i], &message, strong);
+          paint_arrow (pen, scene, &arrows[i], &message, strong);
         }
   pen->unclip (pen);
 }
 
 /* --- All of it --- */
 
-/* Makes the fills of the bands pale after the cursor. */
-static void
-paint_veil (ElectorPen *pen, const ElectorTimelineScene *scene)
-{
-  double from, end = MIN (elector_timeline_scene_get_x (scene, scene->end), scene->width);
-
-  if (scene->cursor >= scene->end)
-    return;
-  from = MAX (elector_timeline_scene_get_x (scene, scene->cursor), scene->left);
-  for (guint i = 0; i < scene->bands->len; i++)
-    {
-      const ElectorTimelineBand *band = &g_array_index (scene->bands, ElectorTimelineBand, i);
-      double left = MAX (band->x, from), right = MIN (band->x + band->width, end);
-
-      if (right > left && !is_gap (band))
-        elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, VEIL_ALPHA, left, get_band_top (pen, scene, band), right - left,
-                          elector_timeline_scene_get_band_height (scene));
-    }
-}
-
 void
-elector_timeline_paint_ground (ElectorPen *pen, const ElectorTimelineScene *scene)
+elector_timeline_paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config)
 {
-  paint_ruler (pen, scene);
-  shade (pen, scene, scene->left, scene->marks_bottom, scene->width - scene->left, scene->height - scene->marks_bottom);
-  for (guint i = 0; i < scene->reigns->len; i++)
+  paint_names (pen, scene, config);
+  pen->clip (pen, scene->left - scene->by_event, 0, scene->width, scene->height);
+  if (!scene->by_event)
+    paint_ruler (pen, scene);
+  shade (pen, scene, &(ElectorBox) { scene->left, 0, scene->width - scene->left, scene->height });
+  write_waits (pen, scene);
+  for (guint i = 0; i < scene->reigns->len && !scene->by_event; i++)
     {
       const ElectorTimelineReign *reign = &g_array_index (scene->reigns, ElectorTimelineReign, i);
 
@@ -667,13 +846,6 @@ elector_timeline_paint_ground (ElectorPen *pen, const ElectorTimelineScene *scen
         paint_bounds (pen, scene, reign);
     }
   paint_marks (pen, scene);
-}
-
-void
-elector_timeline_paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config)
-{
-  double free_x = 0;
-
   for (guint i = 0; i < scene->reigns->len; i++)
     {
       const ElectorTimelineReign *reign = &g_array_index (scene->reigns, ElectorTimelineReign, i);
@@ -681,25 +853,57 @@ elector_timeline_paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene
       if (reign->n_leaders == 1)
         elector_timeline_paint_reign (pen, config, reign, scene->marks_bottom, scene->reigns_bottom - scene->marks_bottom);
       else
-        paint_measure (pen, scene, config, reign, &free_x);
+        paint_measure (pen, scene, config, reign);
     }
   for (guint i = 0; i < scene->bands->len; i++)
-    fill_band (pen, scene, &g_array_index (scene->bands, ElectorTimelineBand, i));
-  paint_veil (pen, scene);
+    paint_band (pen, scene, &g_array_index (scene->bands, ElectorTimelineBand, i));
+  /* The words on a line must not hide the arrows that end there. */
   for (guint i = 0; i < scene->bands->len; i++)
-    paint_band (pen, scene, config, &g_array_index (scene->bands, ElectorTimelineBand, i));
-  elector_timeline_paint_timers (pen, scene, config);
-  paint_names (pen, scene, config);
+    if (is_line (&g_array_index (scene->bands, ElectorTimelineBand, i)))
+      write_band (pen, scene, config, &g_array_index (scene->bands, ElectorTimelineBand, i));
+  paint_barriers (pen, scene);
+  pen->unclip (pen);
 }
 
 void
-elector_timeline_paint (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config)
+elector_timeline_paint_words (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
+                              const GArray *labels)
 {
-  elector_timeline_paint_ground (pen, scene);
+  pen->clip (pen, scene->left - 3, 0, scene->width, scene->height);
+  for (guint i = 0; i < scene->bands->len; i++)
+    if (!is_line (&g_array_index (scene->bands, ElectorTimelineBand, i)))
+      write_band (pen, scene, config, &g_array_index (scene->bands, ElectorTimelineBand, i));
+  elector_timeline_paint_timers (pen, scene);
+  paint_writes (pen, scene);
+  for (guint i = 0; i < labels->len; i++)
+    {
+      const ElectorTimelineLabel *label = &g_array_index (labels, ElectorTimelineLabel, i);
+      const ElectorBox *box = &label->box;
+
+      if (box->x + box->width < scene->left || box->x > scene->width)
+        continue;
+      if (label->text[0] == '\0')
+        paint_mark (pen, ELECTOR_MARK_FAULT, box->x + box->width / 2, box->y + box->height / 2);
+      else
+        {
+          clear_behind (pen, scene, box->x + 1, box->y + 1, box->width - 2, box->height - 1);
+          elector_pen_write (pen, label->text, &label->ink, box->x + box->width / 2, box->y + box->height / 2, 0.5,
+                             G_MAXDOUBLE);
+        }
+    }
+  pen->unclip (pen);
+}
+
+/* labels: from elector_timeline_place_labels(). */
+void
+elector_timeline_paint (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
+                        const GArray *labels)
+{
+  elector_timeline_paint_lanes (pen, scene, config);
   elector_timeline_paint_arrows (pen, scene, config->protocol,
                                  (const ElectorTimelineArrow *) (gpointer) scene->arrows->data, scene->arrows->len,
                                  FALSE);
-  elector_timeline_paint_lanes (pen, scene, config);
+  elector_timeline_paint_words (pen, scene, config, labels);
 }
 
 /* The scene must have a cursor. */

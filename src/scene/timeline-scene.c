@@ -4,6 +4,7 @@
 
 #include "base/units.h"
 #include "core/deciding-values.h"
+#include "core/lease.h"
 #include "core/node-ids.h"
 #include "core/stores.h"
 
@@ -23,12 +24,25 @@
 
 /* A lower row has no room for timers. */
 #define ROW_HEIGHT_FOR_TRACKS 8.0
-#define BAND_HEIGHT_MAX 20.0
+#define BAND_HEIGHT_MAX 15.0
 
-/* Where the height is free: that of a row with one track, what the signs of messages add, and all rows at most. */
-#define ROW_HEIGHT 44.0
-#define SIGNS_HEIGHT 12.0
+/* Where the height is free: that of a row with one track, what the names of messages add, that of a row by event, and
+ * all rows at most. */
+#define ROW_HEIGHT 39.0
+#define NAMES_HEIGHT 17.0
+#define EVENT_ROW_HEIGHT 50.0
 #define ROWS_HEIGHT_MAX 800.0
+
+/* By event: the foot, and how far outside the picture things are laid out, so that scrolling moves no label. */
+#define FOOT_HEIGHT 15.0
+#define MARGIN 160.0
+
+/* In a file, the last step has this much room for its words, and no step is wider than this. */
+#define TAIL (ELECTOR_STORY_STEP * 5 / 2)
+#define STEP_WIDTH_MAX 40.0
+
+/* In larger clusters an election has too many steps to read, so their default axis is to scale. */
+#define MAX_NODES_BY_EVENT 50
 
 /* From a microsecond over a hundred pixels to an hour in one. */
 #define SCALE_MIN 0.01
@@ -40,8 +54,9 @@
 
 #define TICK_DISTANCE 84.0
 
-/* Marks that are nearer to each other than this are drawn as one. */
+/* Marks that are nearer to each other than this are drawn as one, unless they have names. Only so many have. */
 #define MARK_DISTANCE 9.0
+#define MAX_NAMED_MARKS 48u
 
 /* To find out what is broken at the left edge, this many marks before it are read. */
 #define MAX_MARKS_BACK 512u
@@ -54,8 +69,9 @@ set_text_scale (ElectorTimelineScene *self, double scale)
 {
   self->text_scale = scale;
   self->left = round (LEFT * scale);
-  self->ruler_bottom = round (ELECTOR_TIMELINE_RULER_HEIGHT * scale);
-  self->marks_bottom = self->ruler_bottom + ELECTOR_TIMELINE_MARKS_HEIGHT;
+  /* By event the ruler has no ticks. Only the window needs it, for the cursor's handle. */
+  self->ruler_bottom = self->by_event && self->horizon != ELECTOR_NEVER ? 0 : round (ELECTOR_TIMELINE_RULER_HEIGHT * scale);
+  self->marks_bottom = self->ruler_bottom + round (ELECTOR_TIMELINE_MARKS_HEIGHT * scale);
   self->reigns_bottom = self->marks_bottom + round (ELECTOR_TIMELINE_REIGN_HEIGHT * scale);
   self->top = self->reigns_bottom + GAP;
 }
@@ -69,35 +85,191 @@ elector_timeline_scene_init (ElectorTimelineScene *self)
   elector_timeline_scene_forget (self);
 }
 
+const char *const elector_timeline_axis_ids[ELECTOR_TIMELINE_N_AXES] = { "default", "events", "time" };
+
+/* An unknown id is the default. */
+ElectorTimelineAxis
+elector_timeline_find_axis (const char *id)
+{
+  for (ElectorTimelineAxis axis = 0; axis < ELECTOR_TIMELINE_N_AXES; axis++)
+    if (g_ascii_strcasecmp (id, elector_timeline_axis_ids[axis]) == 0)
+      return axis;
+  return ELECTOR_TIMELINE_DEFAULT_AXIS;
+}
+
+/* The default is by event, except where durations are the point: for locks, for imported logs, and if timers are chosen
+ * or messages hidden. */
+ElectorTimelineAxis
+elector_timeline_choice_get_axis (const ElectorTimelineChoice *self, ElectorTrace *trace)
+{
+  const ElectorConfig *config = elector_trace_get_config (trace);
+
+  if (self->axis != ELECTOR_TIMELINE_DEFAULT_AXIS)
+    return self->axis;
+  return self->timers != 0 || self->hides_timers || self->hides_messages || elector_trace_is_partial (trace)
+             || elector_protocol_is_lease (config->protocol) || config->n_nodes > MAX_NODES_BY_EVENT
+           ? ELECTOR_TIMELINE_TO_SCALE
+           : ELECTOR_TIMELINE_BY_EVENT;
+}
+
+/* Returns whether the axis has changed. Then the view is at the start, and needs its size and a scale. */
+gboolean
+elector_timeline_scene_choose_axis (ElectorTimelineScene *self, ElectorTrace *trace)
+{
+  gboolean by_event = elector_timeline_choice_get_axis (&self->choice, trace) == ELECTOR_TIMELINE_BY_EVENT;
+
+  if (by_event == self->by_event)
+    return FALSE;
+  self->by_event = by_event;
+  self->start = 0;
+  elector_timeline_scene_forget (self);
+  return TRUE;
+}
+
+/* Learns the places of what is recorded. By event, nothing has a place before. */
+void
+elector_timeline_scene_read (ElectorTimelineScene *self, ElectorTrace *trace)
+{
+  guint n;
+
+  self->story = elector_story_get (trace, self->by_event);
+  self->end = elector_timeline_scene_place_moment (self, elector_trace_get_length (trace),
+                                                   elector_trace_get_end (trace)->time + self->by_event);
+  if (self->by_event && self->horizon != ELECTOR_NEVER)
+    self->end = MAX (self->end, (elector_story_get_steps (self->story, &n) + n - 1)->place + TAIL);
+}
+
+static void
+begin_picture (ElectorTimelineScene *self, ElectorTrace *trace, ElectorTime horizon, const ElectorTimelineChoice *choice)
+{
+  elector_timeline_scene_init (self);
+  if (choice != NULL)
+    self->choice = *choice;
+  self->horizon = horizon;
+  elector_timeline_scene_choose_axis (self, trace);
+  elector_timeline_scene_fit_text (self, elector_trace_get_config (trace), MAX (self->choice.text_scale, 1));
+  elector_timeline_scene_read (self, trace);
+}
+
+/* Returns the places of a span of time. By event, they have room for the words of the first and the last step. */
+static ElectorRange
+place_span (const ElectorTimelineScene *self, ElectorTrace *trace, ElectorRange span)
+{
+  guint n, first = elector_trace_find_time (trace, span.low - 1), last = elector_trace_find_time (trace, span.high);
+  const ElectorStoryStep *steps;
+  ElectorRange places = { 0, self->end };
+  guint index;
+
+  if (!self->by_event)
+    return span;
+  steps = elector_story_get_steps (self->story, &n);
+  index = ELECTOR_BISECT (i, 0, n, steps[i].position < first);
+  if (index > 0)
+    places.low = MIN (elector_story_place_moment (self->story, first, span.low),
+                      index < n ? steps[index].place - ELECTOR_STORY_STEP / 2 : self->end - TAIL);
+  index = ELECTOR_BISECT (i, 0, n, steps[i].position < last);
+  if (index < n)
+    places.high = steps[index].place - ELECTOR_STORY_STEP / 4;
+  return places;
+}
+
+static void
+lay_out (ElectorTimelineScene *self, ElectorTrace *trace, ElectorRange places, double width)
+{
+  guint n_nodes = elector_trace_get_config (trace)->n_nodes, n_tracks = 0;
+
+  do
+    {
+      double row_height = ROW_HEIGHT + (self->choice.hides_messages || self->choice.hides_timers ? 0 : NAMES_HEIGHT);
+
+      n_tracks = MAX (self->n_tracks, 1);
+      row_height = self->by_event ? EVENT_ROW_HEIGHT : row_height + (n_tracks - 1) * ELECTOR_TIMELINE_TRACK_HEIGHT;
+      elector_timeline_scene_set_size (self, n_nodes, width,
+                                       self->top + MIN (n_nodes * row_height * self->text_scale, ROWS_HEIGHT_MAX)
+                                         + (self->by_event ? round (FOOT_HEIGHT * self->text_scale) : GAP));
+      elector_timeline_scene_show (self, places.low, MAX (places.high - places.low, 1));
+      if (self->by_event)
+        self->start = places.low;
+      elector_timeline_scene_update (self, elector_trace_get_history (trace));
+    }
+  while (self->n_tracks > n_tracks);
+}
+
 /* Lays out a span of a run at a width, and as high as its lanes and timers need. It tells nothing of what comes
  * after the span. choice may be NULL. */
 void
 elector_timeline_scene_init_for (ElectorTimelineScene *self, ElectorTrace *trace, ElectorRange span,
                                  const ElectorTimelineChoice *choice, double width)
 {
-  const ElectorConfig *config = elector_trace_get_config (trace);
-  guint n_tracks = 0;
+  begin_picture (self, trace, span.high, choice);
+  lay_out (self, trace, place_span (self, trace, span), width);
+}
 
-  elector_timeline_scene_init (self);
-  if (choice != NULL)
-    self->choice = *choice;
-  elector_timeline_scene_fit_text (self, config, MAX (self->choice.text_scale, 1));
-  self->end = elector_trace_get_end (trace)->time;
-  self->horizon = span.high;
-  do
+/* Returns where to end a row, between two places and near a third. The start of a wait is best, because no arrow
+ * crosses it. Otherwise the fewer arrows, the better. */
+static gint64
+find_wrap (const ElectorStory *story, gint64 low, gint64 high, gint64 wanted)
+{
+  guint n;
+  const ElectorStoryStep *steps = elector_story_get_steps (story, &n);
+  gint64 best = wanted, least = G_MAXINT64;
+
+  for (guint i = elector_story_find_place (story, low); i + 1 < n && steps[i].place < high; i++)
     {
-      double row_height;
+      gint64 place = steps[i].place + ELECTOR_STORY_STEP / 4;
+      gint64 cost = ABS (place - wanted) + (steps[i + 1].follows_wait ? 0 : 12 + 3 * steps[i].n_in_flight) * ELECTOR_STORY_STEP;
 
-      n_tracks = MAX (self->n_tracks, 1);
-      row_height = ROW_HEIGHT + (n_tracks - 1) * ELECTOR_TIMELINE_TRACK_HEIGHT
-                   + (self->choice.hides_messages || self->choice.hides_timers ? 0 : SIGNS_HEIGHT);
-      elector_timeline_scene_set_size (self, config->n_nodes, width,
-                                       self->top + MIN (config->n_nodes * row_height * self->text_scale, ROWS_HEIGHT_MAX)
-                                         + GAP);
-      elector_timeline_scene_show (self, span.low, MAX (span.high - span.low, 1));
-      elector_timeline_scene_update (self, elector_trace_get_history (trace));
+      if (steps[i].kind == ELECTOR_STORY_FAULT) /* Its name would have no room, so it begins the next row. */
+        {
+          place = steps[i].place - ELECTOR_STORY_STEP / 4;
+          cost = ABS (place - wanted) + 3 * steps[i].n_in_flight * ELECTOR_STORY_STEP;
+        }
+      if (place >= low && place <= high && cost < least)
+        {
+          best = place;
+          least = cost;
+        }
     }
-  while (self->n_tracks > n_tracks);
+  return best;
+}
+
+/* Lays out a span by event, in as few rows as it needs, all at one scale. Returns their number, or 0 if
+ * ELECTOR_TIMELINE_MAX_WRAPS are too few. */
+guint
+elector_timeline_scene_init_wrapped (ElectorTimelineScene *rows, ElectorTrace *trace, ElectorRange span,
+                                     const ElectorTimelineChoice *choice, double min_width, double max_width)
+{
+  gint64 cuts[ELECTOR_TIMELINE_MAX_WRAPS + 1], longest = 1, capacity, length;
+  ElectorRange places;
+  double pixels, left;
+  guint n;
+
+  begin_picture (&rows[0], trace, span.high, choice);
+  places = place_span (&rows[0], trace, span);
+  left = rows[0].left;
+  length = MAX (places.high - places.low, 1);
+  capacity = (gint64) ((max_width - left) / ELECTOR_TIMELINE_MIN_STEP_WIDTH * ELECTOR_STORY_STEP);
+  /* Several rows leave some slack, so that each can end at a wait. */
+  n = length <= capacity ? 1 : (guint) MIN ((length * 8 / 7 + capacity - 1) / capacity, ELECTOR_TIMELINE_MAX_WRAPS);
+  cuts[0] = places.low;
+  for (guint i = 1; i <= n && length <= n * capacity; i++)
+    {
+      cuts[i] = i == n ? places.low + length
+                       : find_wrap (rows[0].story, MAX (places.high - (n - i) * capacity, cuts[i - 1] + capacity / 3),
+                                    cuts[i - 1] + capacity, cuts[i - 1] + (places.high - cuts[i - 1]) / (n - i + 1));
+      longest = MAX (longest, cuts[i] - cuts[i - 1]);
+    }
+  elector_timeline_scene_clear (&rows[0]);
+  if (length > n * capacity)
+    return 0;
+  pixels = CLAMP (STEP_WIDTH_MAX / ELECTOR_STORY_STEP, (min_width - left) / (double) longest,
+                  (max_width - left) / (double) longest);
+  for (guint i = 0; i < n; i++)
+    {
+      begin_picture (&rows[i], trace, span.high, choice);
+      lay_out (&rows[i], trace, (ElectorRange) { cuts[i], cuts[i + 1] }, left + round (pixels * (double) (cuts[i + 1] - cuts[i])));
+    }
+  return n;
 }
 
 void
@@ -109,6 +281,10 @@ elector_timeline_scene_clear (ElectorTimelineScene *self)
   g_clear_pointer (&self->timers, g_array_unref);
   g_clear_pointer (&self->marks, g_array_unref);
   g_clear_pointer (&self->breaks, g_array_unref);
+  g_clear_pointer (&self->writes, g_array_unref);
+  g_clear_pointer (&self->waits, g_array_unref);
+  g_clear_pointer (&self->barriers, g_array_unref);
+  self->story = NULL;
 }
 
 /* Makes room for text of this scale, and for the longest id at the left. Returns whether that has changed anything;
@@ -133,32 +309,86 @@ elector_timeline_scene_set_size (ElectorTimelineScene *self, guint n_nodes, doub
   self->n_nodes = MAX (n_nodes, 1);
   self->width = MAX (width, self->left + 1);
   self->height = height;
-  room = MAX (height - self->top - GAP, ROW_HEIGHT_MIN);
+  room = MAX (height - self->top - (self->by_event ? round (FOOT_HEIGHT * self->text_scale) : GAP), ROW_HEIGHT_MIN);
   self->nodes_per_row = (guint) ceil (self->n_nodes / MAX (1, floor (room / ROW_HEIGHT_MIN)));
   self->n_rows = (self->n_nodes + self->nodes_per_row - 1) / self->nodes_per_row;
   self->row_height = MIN (room / self->n_rows, ROW_HEIGHT_MAX * self->text_scale);
+  self->bottom = self->top + self->n_rows * self->row_height;
 }
 
-/* --- Time --- */
+/* --- Places --- */
+
+/* The place of a moment: a time, after so many records. */
+gint64
+elector_timeline_scene_place_moment (const ElectorTimelineScene *self, guint position, ElectorTime time)
+{
+  if (!self->by_event)
+    return time;
+  return self->story != NULL ? elector_story_place_moment (self->story, position, time) : 0;
+}
+
+gint64
+elector_timeline_scene_place_record (const ElectorTimelineScene *self, ElectorTrace *trace, guint position)
+{
+  return self->by_event ? elector_story_place_record (self->story, position)
+                        : elector_trace_get_record (trace, position)->time;
+}
 
 double
-elector_timeline_scene_get_x (const ElectorTimelineScene *self, ElectorTime time)
+elector_timeline_scene_get_x (const ElectorTimelineScene *self, gint64 place)
 {
-  return self->left + (double) (time - self->start) / self->usec_per_pixel;
+  return self->left + (double) (place - self->start) / self->usec_per_pixel;
 }
 
-/* The time at x; it may lie before 0. */
+/* The place at x; it may lie before 0. */
+gint64
+elector_timeline_scene_get_place (const ElectorTimelineScene *self, double x)
+{
+  return self->start + (gint64) floor ((x - self->left) * self->usec_per_pixel + 0.5);
+}
+
+/* The time at x. To scale, it may lie outside the run. */
 ElectorTime
 elector_timeline_scene_get_time (const ElectorTimelineScene *self, double x)
 {
-  return self->start + (ElectorTime) floor ((x - self->left) * self->usec_per_pixel + 0.5);
+  gint64 place = elector_timeline_scene_get_place (self, x);
+
+  if (!self->by_event)
+    return place;
+  return self->story != NULL ? elector_story_get_time (self->story, place) : 0;
 }
 
-/* Returns how much time is visible. */
-ElectorTime
+/* By event, x may stand for a step rather than a time: near it, or where no time passes. Returns the position of that
+ * step, or ELECTOR_NO_RECORD. */
+guint
+elector_timeline_scene_find_step (const ElectorTimelineScene *self, double x)
+{
+  gint64 place = elector_timeline_scene_get_place (self, x), reach = ELECTOR_STORY_STEP / 4;
+  const ElectorStoryStep *steps;
+  guint n, i;
+
+  if (!self->by_event || self->story == NULL)
+    return ELECTOR_NO_RECORD;
+  steps = elector_story_get_steps (self->story, &n);
+  i = elector_story_find_place (self->story, place + reach);
+  return steps[i].end > steps[i].position
+             && (place - steps[i].place <= reach || (i + 1 < n && steps[i + 1].time == steps[i].time))
+           ? steps[i].end - 1
+           : ELECTOR_NO_RECORD;
+}
+
+/* Returns the length of the visible part of the axis. */
+gint64
 elector_timeline_scene_get_span (const ElectorTimelineScene *self)
 {
-  return (ElectorTime) ((self->width - self->left) * self->usec_per_pixel);
+  return (gint64) ((self->width - self->left) * self->usec_per_pixel);
+}
+
+/* Returns how far outside the picture things are laid out. It is 0 unless the picture grows by event. */
+double
+elector_timeline_scene_get_margin (const ElectorTimelineScene *self)
+{
+  return self->by_event && self->horizon == ELECTOR_NEVER ? MARGIN * self->text_scale : 0;
 }
 
 /* Keeps the view between the start of the run and its end, so that there is always something to see. */
@@ -171,9 +401,9 @@ stay_in_run (ElectorTimelineScene *self)
   self->start = MAX (self->start, 0);
 }
 
-/* Shows the time from start to start + span. */
+/* Shows the places from start to start + span. */
 void
-elector_timeline_scene_show (ElectorTimelineScene *self, ElectorTime start, ElectorTime span)
+elector_timeline_scene_show (ElectorTimelineScene *self, gint64 start, gint64 span)
 {
   self->usec_per_pixel = CLAMP ((double) span / (self->width - self->left), SCALE_MIN, SCALE_MAX);
   self->start = start;
@@ -202,24 +432,25 @@ elector_timeline_scene_pan (ElectorTimelineScene *self, double distance)
 
 /* Shows the whole run, which ends at end. */
 void
-elector_timeline_scene_fit (ElectorTimelineScene *self, ElectorTime end)
+elector_timeline_scene_fit (ElectorTimelineScene *self, gint64 end)
 {
   self->end = end;
-  elector_timeline_scene_show (self, 0, MAX ((ElectorTime) ((double) end * (1 + ROOM_AT_END)), 10 * ELECTOR_MSEC));
+  elector_timeline_scene_show (self, 0, MAX ((ElectorTime) ((double) end * (1 + ROOM_AT_END)),
+                                             self->by_event ? 4 * TAIL : 10 * ELECTOR_MSEC));
 }
 
-/* Moves the view if time is not visible or lies beyond limit. Then time comes to place. Both are shares of the width,
- * and place <= limit. Returns whether the view was moved. */
+/* Moves the view if a place is not visible or lies beyond limit. Then it comes to share. Both are shares of the width,
+ * and share <= limit. Returns whether the view was moved. */
 gboolean
-elector_timeline_scene_reveal (ElectorTimelineScene *self, ElectorTime time, double place, double limit)
+elector_timeline_scene_reveal (ElectorTimelineScene *self, gint64 place, double share, double limit)
 {
-  double room = self->width - self->left, x = elector_timeline_scene_get_x (self, time) - self->left;
-  ElectorTime before = self->start;
+  double room = self->width - self->left, x = elector_timeline_scene_get_x (self, place) - self->left;
+  gint64 before = self->start;
 
   if (x > room * limit)
-    self->start = time - (ElectorTime) (room * place * self->usec_per_pixel);
+    self->start = place - (gint64) (room * share * self->usec_per_pixel);
   else if (x < 0)
-    self->start = time - (ElectorTime) (room * (1 - place) * self->usec_per_pixel);
+    self->start = place - (gint64) (room * (1 - share) * self->usec_per_pixel);
   self->start = MAX (self->start, 0);
   return self->start != before;
 }
@@ -230,7 +461,8 @@ elector_timeline_scene_reveal (ElectorTimelineScene *self, ElectorTime time, dou
 gboolean
 elector_timeline_scene_has_tracks (const ElectorTimelineScene *self)
 {
-  return !self->choice.hides_timers && self->nodes_per_row == 1 && self->row_height >= ROW_HEIGHT_FOR_TRACKS;
+  return !self->by_event && !self->choice.hides_timers && self->nodes_per_row == 1
+         && self->row_height >= ROW_HEIGHT_FOR_TRACKS;
 }
 
 /* The middle of a row's band. */
@@ -243,11 +475,62 @@ elector_timeline_scene_get_row_y (const ElectorTimelineScene *self, guint row)
   return self->top + (row + 0.5) * self->row_height;
 }
 
+/* Nodes that share rows keep their order. */
+guint
+elector_timeline_scene_get_row (const ElectorTimelineScene *self, ElectorNodeId node)
+{
+  return self->story != NULL && self->nodes_per_row == 1 ? elector_story_get_lane (self->story, node)
+                                                         : (node - 1u) / self->nodes_per_row;
+}
+
+/* The first node of a row. */
+ElectorNodeId
+elector_timeline_scene_get_node (const ElectorTimelineScene *self, guint row)
+{
+  return self->story != NULL && self->nodes_per_row == 1 ? elector_story_get_node (self->story, row)
+                                                         : (ElectorNodeId) (row * self->nodes_per_row + 1);
+}
+
 /* The middle of the row that a node is in. */
 double
 elector_timeline_scene_get_y (const ElectorTimelineScene *self, ElectorNodeId node)
 {
-  return elector_timeline_scene_get_row_y (self, (node - 1u) / self->nodes_per_row);
+  return elector_timeline_scene_get_row_y (self, elector_timeline_scene_get_row (self, node));
+}
+
+/* The middle of the free space below the band of a row, and below its timers if there is room. Row -1 is above all. */
+double
+elector_timeline_scene_get_gap_y (const ElectorTimelineScene *self, int row)
+{
+  double space = self->row_height - elector_timeline_scene_get_band_height (self);
+  double tracks = elector_timeline_scene_has_tracks (self) ? MAX (self->n_tracks, 1) * ELECTOR_TIMELINE_TRACK_HEIGHT : 0;
+
+  return elector_timeline_scene_get_row_y (self, 0) + (row + 0.5) * self->row_height
+         + CLAMP (space - 4, 0, tracks * self->text_scale) / 2;
+}
+
+/* By event, the row of the marks belongs to the names of faults, and verdicts stand in the foot. */
+double
+elector_timeline_scene_get_mark_y (const ElectorTimelineScene *self, const ElectorTimelineMark *mark)
+{
+  if (self->by_event && mark->kind != ELECTOR_MARK_FAULT)
+    return self->bottom + round (FOOT_HEIGHT * self->text_scale) / 2;
+  return (self->ruler_bottom + self->marks_bottom) / 2 - 1;
+}
+
+/* Returns what a node is at a place. n_left gets the number of spans from that one on. Their times are places. */
+const ElectorHistorySpan *
+elector_timeline_scene_find_span (const ElectorTimelineScene *self, const ElectorHistory *history, ElectorNodeId node,
+                                  gint64 place, guint *n_left)
+{
+  guint n, index;
+  const ElectorHistorySpan *spans = self->by_event ? elector_story_get_spans (self->story, node, &n)
+                                                   : elector_history_get_spans (history, node, &n);
+
+  index = ELECTOR_BISECT (i, 1, n, spans[i].time <= place) - 1;
+  if (n_left != NULL)
+    *n_left = n - index;
+  return &spans[index];
 }
 
 /* The height of a band. */
@@ -256,7 +539,7 @@ elector_timeline_scene_get_band_height (const ElectorTimelineScene *self)
 {
   if (self->row_height < 6)
     return MAX (1, floor (self->row_height - 0.5));
-  return floor (CLAMP (self->row_height * (elector_timeline_scene_has_tracks (self) ? 0.48 : 0.56), 4,
+  return floor (CLAMP (self->row_height * 0.46, 4,
                        BAND_HEIGHT_MAX * self->text_scale));
 }
 
@@ -279,9 +562,9 @@ elector_timeline_get_state (ElectorRole role, ElectorCondition condition)
 #define COLUMN_SHIFT 28
 #define COLUMN_INDEX(value) ((value) & ((1u << COLUMN_SHIFT) - 1))
 
-/* Paints a value into the columns that the times from .. to cover, at least one, except where something rarer is. */
+/* Paints a value into the columns that the places from .. to cover, at least one, except where something rarer is. */
 static void
-paint_columns (const ElectorTimelineScene *self, ElectorTime from, ElectorTime to, guint32 value, guint32 *columns)
+paint_columns (const ElectorTimelineScene *self, gint64 from, gint64 to, guint32 value, guint32 *columns)
 {
   double n = ceil (self->width - self->left);
   double low = floor (elector_timeline_scene_get_x (self, from) - self->left);
@@ -300,10 +583,10 @@ static void
 paint_node (const ElectorTimelineScene *self, const ElectorHistory *history, ElectorNodeId node, guint32 *columns)
 {
   guint n;
-  const ElectorHistorySpan *spans = elector_history_get_spans (history, node, &n);
-  ElectorTime stop = MIN (elector_timeline_scene_get_time (self, self->width), self->end);
+  const ElectorHistorySpan *spans = elector_timeline_scene_find_span (self, history, node, self->start, &n);
+  gint64 stop = MIN (elector_timeline_scene_get_place (self, self->width), self->end);
 
-  for (guint i = elector_history_find_span (history, node, self->start); i < n && spans[i].time <= stop; i++)
+  for (guint i = 0; i < n && spans[i].time <= stop; i++)
     {
       ElectorTimelineState state = elector_timeline_get_state ((ElectorRole) spans[i].role,
                                                                (ElectorCondition) spans[i].condition);
@@ -316,21 +599,29 @@ paint_node (const ElectorTimelineScene *self, const ElectorHistory *history, Ele
 /* Narrower bands have no room for a value. */
 #define MIN_VALUE_WIDTH 36
 
-/* Reads the deciding value with which a node ends the candidacy in one of its spans. */
+/* Reads the deciding value with which a node ends the candidacy in a span. next is the span after it, or NULL. */
 static void
-read_value (ElectorTimelineBand *band, const ElectorHistory *history, guint index)
+read_value (const ElectorTimelineScene *self, ElectorTimelineBand *band, ElectorTrace *trace,
+            const ElectorHistorySpan *next)
 {
-  ElectorTrace *trace = elector_history_get_trace (history);
-  guint n, position = G_MAXUINT;
-  const ElectorHistorySpan *spans = elector_history_get_spans (history, band->row + 1, &n);
-  ElectorTime end = index + 1 < n ? spans[index + 1].time - 1 : elector_trace_get_end (trace)->time;
+  guint n, position = G_MAXUINT, target;
+  ElectorTime end = next != NULL && !self->by_event ? next->time - 1 : elector_trace_get_end (trace)->time;
   ElectorState state = { 0 };
   ElectorLabelValues values;
 
-  if (elector_trace_find_time (trace, end) <= elector_trace_get_first (trace))
+  target = elector_trace_find_time (trace, end);
+  if (next != NULL && self->by_event)
+    {
+      const ElectorStoryStep *step =
+        elector_story_get_steps (self->story, &n) + elector_story_find_place (self->story, next->time);
+
+      target = step->position;
+      end = step->time;
+    }
+  if (target <= elector_trace_get_first (trace))
     return;
-  elector_trace_seek (trace, &state, &position, elector_trace_find_time (trace, end), end);
-  values = elector_state_read_node_values (&state, (ElectorNodeId) (band->row + 1));
+  elector_trace_seek (trace, &state, &position, target, end);
+  values = elector_state_read_node_values (&state, band->node);
   g_strlcpy (band->value, values.lines[0], sizeof band->value);
   elector_state_clear (&state);
 }
@@ -346,7 +637,7 @@ update_bands (ElectorTimelineScene *self, const ElectorHistory *history)
 
   for (guint row = 0; row < self->n_rows; row++)
     {
-      guint first = row * self->nodes_per_row, stop = MIN (first + self->nodes_per_row, self->n_nodes);
+      guint first = elector_timeline_scene_get_node (self, row) - 1u, stop = MIN (first + self->nodes_per_row, self->n_nodes);
 
       memset (columns, 0, (n + 1) * sizeof *columns);
       for (guint i = first; i < stop; i++)
@@ -354,7 +645,8 @@ update_bands (ElectorTimelineScene *self, const ElectorHistory *history)
       for (guint from = 0, to; from < n; from = to)
         {
           /* The band that the column belongs to. */
-          ElectorTimelineBand band = { .row = row, .state = columns[from] >> COLUMN_SHIFT, .x = self->left + from };
+          ElectorTimelineBand band = { .row = row, .node = (ElectorNodeId) (first + 1),
+                                       .state = columns[from] >> COLUMN_SHIFT, .x = self->left + from };
 
           for (to = from + 1; to < n && columns[to] == columns[from]; to++)
             ;
@@ -363,14 +655,15 @@ update_bands (ElectorTimelineScene *self, const ElectorHistory *history)
           band.width = to - from;
           if (self->nodes_per_row == 1)
             {
+              guint n_spans, index = COLUMN_INDEX (columns[from]);
               const ElectorHistorySpan *span =
-                elector_history_get_spans (history, row + 1, NULL) + COLUMN_INDEX (columns[from]);
+                elector_timeline_scene_find_span (self, history, band.node, self->start, &n_spans) + index;
 
               band.term = span->term;
               band.failed = span->failed;
-              band.is_store = elector_config_is_server (config, row + 1);
+              band.is_store = elector_config_is_server (config, band.node);
               if (has_values && band.state == ELECTOR_TIMELINE_CANDIDATE && band.width >= MIN_VALUE_WIDTH)
-                read_value (&band, history, COLUMN_INDEX (columns[from]));
+                read_value (self, &band, elector_history_get_trace (history), index + 1 < n_spans ? span + 1 : NULL);
             }
           g_array_append_val (self->bands, band);
         }
@@ -386,7 +679,7 @@ add_reigns (ElectorTimelineScene *self, const ElectorHistoryReign *reigns, guint
   for (guint from = 0, to; from < n; from = to)
     {
       const ElectorHistoryReign *reign = &reigns[COLUMN_INDEX (columns[from])];
-      ElectorTimelineReign seen = { .x = self->left + from };
+      ElectorTimelineReign seen = { .x = self->left + from, .index = COLUMN_INDEX (columns[from]) };
 
       for (to = from + 1; to < n && columns[to] == columns[from]; to++)
         ;
@@ -397,10 +690,21 @@ add_reigns (ElectorTimelineScene *self, const ElectorHistoryReign *reigns, guint
       seen.leader = reign->n_in_charge == 1 ? reign->leader : ELECTOR_NO_NODE;
       seen.has_old_leader = reign->n_in_charge < reign->n_leaders;
       seen.term = reign->term;
-      if (reign->n_in_charge != 1 && reign + 1 < reigns + n_reigns && reign[1].time <= self->horizon)
+      if ((reign->n_in_charge != 1 || self->by_event) && reign + 1 < reigns + n_reigns && reign[1].time <= self->horizon)
         seen.duration = reign[1].time - reign->time;
       g_array_append_val (self->reigns, seen);
     }
+}
+
+static gint64
+place_reign (const ElectorTimelineScene *self, const ElectorHistoryReign *reigns, guint i)
+{
+  if (!self->by_event)
+    return reigns[i].time;
+  /* The first step has no past. */
+  return elector_story_find_step (self->story, reigns[i].position) > 0
+           ? elector_story_place_record (self->story, reigns[i].position)
+           : 0;
 }
 
 static void
@@ -408,14 +712,20 @@ update_reigns (ElectorTimelineScene *self, const ElectorHistory *history)
 {
   guint n, n_columns = (guint) ceil (self->width - self->left);
   const ElectorHistoryReign *reigns = elector_history_get_reigns (history, &n);
-  ElectorTime stop = MIN (elector_timeline_scene_get_time (self, self->width), self->end);
+  gint64 stop = MIN (elector_timeline_scene_get_place (self, self->width), self->end);
   g_autofree guint32 *columns = g_new0 (guint32, n_columns + 1);
 
-  for (guint i = elector_history_find_reign (history, self->start); i < n && reigns[i].time <= stop; i++)
-    if (i + 1 == n || reigns[i + 1].time > reigns[i].time)
-      paint_columns (self, reigns[i].time, i + 1 < n ? reigns[i + 1].time : self->end,
-                     /* the rarest is that nobody leads, then that several do */
-                     (reigns[i].n_in_charge == 0 ? 3 : MIN (reigns[i].n_in_charge, 2u)) << COLUMN_SHIFT | i, columns);
+  for (guint i = ELECTOR_BISECT (k, 1, n, place_reign (self, reigns, k) <= self->start) - 1; i < n; i++)
+    {
+      gint64 from = place_reign (self, reigns, i), to = i + 1 < n ? place_reign (self, reigns, i + 1) : self->end;
+
+      if (from > stop)
+        break;
+      if (i + 1 == n || to > from)
+        paint_columns (self, from, to,
+                       /* the rarest is that nobody leads, then that several do */
+                       (reigns[i].n_in_charge == 0 ? 3 : MIN (reigns[i].n_in_charge, 2u)) << COLUMN_SHIFT | i, columns);
+    }
   add_reigns (self, reigns, n, columns, n_columns);
 }
 
@@ -431,28 +741,56 @@ get_mark_kind (const ElectorRecord *record)
   return record->code == ELECTOR_VERDICT_BROKEN ? ELECTOR_MARK_BROKEN : ELECTOR_MARK_MENDED;
 }
 
+/* An arrow or a dot shows what was delivered or forced by hand. */
+static gboolean
+is_shown_otherwise (const ElectorTimelineScene *self, const ElectorRecord *record)
+{
+  return record->kind == ELECTOR_RECORD_DELIVER || record->kind == ELECTOR_RECORD_HOLD
+         || (self->by_event && record->kind == ELECTOR_RECORD_FIRE);
+}
+
 static void
-add_mark (ElectorTimelineScene *self, const ElectorTimelineMark *mark)
+name_mark (const ElectorTimelineScene *self, ElectorTimelineMark *mark, ElectorTrace *trace)
+{
+  const ElectorRecord *record = elector_trace_get_record (trace, mark->position);
+  g_autofree char *name = elector_story_format_fault (self->story, trace, mark->position);
+  g_autofree char *time = elector_config_format_seconds (elector_trace_get_config (trace), record->time);
+  g_autofree char *timed = g_strconcat (name, " · ", time, NULL);
+
+  mark->has_span = record->kind == ELECTOR_RECORD_CUT && self->nodes_per_row == 1;
+  if (strlen (timed) < sizeof mark->names[0] && self->by_event)
+    g_strlcpy (mark->names[0], timed, sizeof mark->names[0]);
+  if (strlen (name) < sizeof mark->names[1])
+    g_strlcpy (mark->names[1], name, sizeof mark->names[1]);
+}
+
+/* Of the verdicts in one place the worst is kept, and so is one of the faults if they are too many to name. */
+static void
+add_mark (ElectorTimelineScene *self, ElectorTimelineMark *mark, ElectorTrace *trace)
 {
   GArray *marks = self->marks;
+  gboolean is_fault = mark->kind == ELECTOR_MARK_FAULT;
 
-  if (marks->len > 0)
+  if (is_fault && marks->len < MAX_NAMED_MARKS)
+    name_mark (self, mark, trace);
+  for (guint i = marks->len; i > 0 && !(is_fault && marks->len < MAX_NAMED_MARKS); i--)
     {
-      ElectorTimelineMark *last = &g_array_index (marks, ElectorTimelineMark, marks->len - 1);
+      ElectorTimelineMark *last = &g_array_index (marks, ElectorTimelineMark, i - 1);
 
-      if (mark->x - last->x < MARK_DISTANCE)
-        {
-          if (mark->kind > last->kind)
-            *last = *mark;
-          return;
-        }
+      if (mark->x - last->x >= MARK_DISTANCE)
+        break;
+      if ((last->kind == ELECTOR_MARK_FAULT) != is_fault)
+        continue;
+      if (mark->kind > last->kind)
+        *last = *mark;
+      return;
     }
-  g_array_append_val (marks, *mark);
+  g_array_append_vals (marks, mark, 1);
 }
 
 /* Adds the time during which the worst verdict was this one. */
 static void
-add_break (ElectorTimelineScene *self, ElectorVerdict verdict, ElectorTime from, ElectorTime to)
+add_break (ElectorTimelineScene *self, ElectorVerdict verdict, gint64 from, gint64 to)
 {
   ElectorTimelineBreak seen = { .promise = verdict == ELECTOR_VERDICT_BROKEN_PROMISE };
   double right;
@@ -480,32 +818,31 @@ static void
 update_marks (ElectorTimelineScene *self, const ElectorHistory *history)
 {
   ElectorTrace *trace = elector_history_get_trace (history);
-  guint n, first = 0;
+  guint n, first;
   const guint32 *marks = elector_history_get_marks (history, &n);
-  ElectorTime stop = elector_timeline_scene_get_time (self, self->width), since = 0;
+  gint64 start = elector_timeline_scene_get_place (self, self->left - elector_timeline_scene_get_margin (self));
+  gint64 stop = elector_timeline_scene_get_place (self, self->width), since = 0;
   ElectorVerdict verdicts[ELECTOR_N_PROPERTIES] = { ELECTOR_VERDICT_HOLDS };
 
-  for (guint step = 1u << 31; step > 0; step /= 2)
-    if (first + step <= n && elector_trace_get_record (trace, marks[first + step - 1])->time < self->start)
-      first += step;
+  first = ELECTOR_BISECT (i, 0, n, elector_timeline_scene_place_record (self, trace, marks[i]) < start);
   for (guint i = first > MAX_MARKS_BACK ? first - MAX_MARKS_BACK : 0; i < n; i++)
     {
       const ElectorRecord *record = elector_trace_get_record (trace, marks[i]);
-      ElectorTimelineMark mark = { .position = marks[i], .kind = get_mark_kind (record) };
+      gint64 place = elector_timeline_scene_place_record (self, trace, marks[i]);
       ElectorVerdict before = get_worst (verdicts);
 
-      if (record->time > stop)
+      if (place > stop)
         break;
-      mark.x = elector_timeline_scene_get_x (self, record->time);
-      if (i >= first)
-        add_mark (self, &mark);
+      if (i >= first && !is_shown_otherwise (self, record) && elector_story_has_record (self->story, marks[i]))
+        add_mark (self, &(ElectorTimelineMark) { marks[i], get_mark_kind (record), elector_timeline_scene_get_x (self, place) },
+                  trace);
       if (record->kind != ELECTOR_RECORD_VERDICT)
         continue;
       verdicts[record->detail] = (ElectorVerdict) record->code;
       if (get_worst (verdicts) != before)
         {
-          add_break (self, before, since, record->time);
-          since = record->time;
+          add_break (self, before, since, place);
+          since = place;
         }
     }
   add_break (self, get_worst (verdicts), since, self->end);
@@ -561,6 +898,9 @@ elector_timeline_scene_forget (ElectorTimelineScene *self)
   self->timers = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineTimer));
   self->marks = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineMark));
   self->breaks = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineBreak));
+  self->writes = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineWrite));
+  self->waits = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineWait));
+  self->barriers = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineBarrier));
 }
 
 /* Finds what is visible. */
@@ -568,12 +908,13 @@ void
 elector_timeline_scene_update (ElectorTimelineScene *self, const ElectorHistory *history)
 {
   elector_timeline_scene_forget (self);
-  self->end = elector_trace_get_end (elector_history_get_trace (history))->time;
+  elector_timeline_scene_read (self, elector_history_get_trace (history));
   self->tick_step = find_tick_step (TICK_DISTANCE * self->text_scale * self->usec_per_pixel);
   update_bands (self, history);
   update_reigns (self, history);
   update_marks (self, history);
   elector_timeline_scene_update_timers (self, elector_history_get_trace (history));
+  elector_timeline_scene_update_story (self, elector_history_get_trace (history));
   if (!self->choice.hides_messages)
     elector_timeline_scene_update_messages (self, history);
 }
@@ -603,7 +944,7 @@ hit_arrow (const ElectorTimelineScene *self, double x, double y, ElectorTimeline
 }
 
 static void
-hit_mark (const ElectorTimelineScene *self, double x, ElectorTimelineHit *hit)
+hit_mark (const ElectorTimelineScene *self, double x, double y, ElectorTimelineHit *hit)
 {
   double best = ELECTOR_TIMELINE_REACH + 1;
 
@@ -611,7 +952,7 @@ hit_mark (const ElectorTimelineScene *self, double x, ElectorTimelineHit *hit)
     {
       const ElectorTimelineMark *mark = &g_array_index (self->marks, ElectorTimelineMark, i);
 
-      if (fabs (mark->x - x) < best)
+      if (fabs (mark->x - x) < best && (elector_timeline_scene_get_mark_y (self, mark) < self->top) == (y < self->top))
         {
           best = fabs (mark->x - x);
           *hit = (ElectorTimelineHit) { ELECTOR_TIMELINE_HIT_MARK, i, mark->position };
@@ -626,7 +967,7 @@ hit_timer (const ElectorTimelineScene *self, double x, double y, ElectorTimeline
     {
       const ElectorTimelineTimer *bar = &g_array_index (self->timers, ElectorTimelineTimer, i);
 
-      if (x >= bar->x && x <= bar->right + ELECTOR_TIMELINE_REACH
+      if (x >= bar->x - (self->by_event ? ELECTOR_TIMELINE_REACH : 0) && x <= bar->right + ELECTOR_TIMELINE_REACH
           && fabs (y - elector_timeline_scene_get_timer_y (self, bar)) < MIN (ELECTOR_TIMELINE_REACH, self->row_height / 4))
         {
           *hit = (ElectorTimelineHit) { .kind = ELECTOR_TIMELINE_HIT_TIMER, .index = i };
@@ -644,9 +985,9 @@ elector_timeline_scene_hit (const ElectorTimelineScene *self, double x, double y
 
   if (y < self->ruler_bottom || y >= self->height)
     return hit;
-  if (y < self->marks_bottom)
+  if (y < self->marks_bottom || (self->by_event && y >= self->bottom))
     {
-      hit_mark (self, x, &hit);
+      hit_mark (self, x, y, &hit);
       return hit;
     }
   for (guint i = 0; i < self->reigns->len && y < self->reigns_bottom; i++)
@@ -656,6 +997,8 @@ elector_timeline_scene_hit (const ElectorTimelineScene *self, double x, double y
       if (x >= reign->x && x < reign->x + reign->width)
         return (ElectorTimelineHit) { .kind = ELECTOR_TIMELINE_HIT_REIGN, .index = i };
     }
+  if (self->by_event && x >= self->left && hit_timer (self, x, y, &hit)) /* Arrows begin at its dot. */
+    return hit;
   if (y < self->top || (x >= self->left && hit_arrow (self, x, y, &hit) && hit.kind == ELECTOR_TIMELINE_HIT_ARROW))
     return hit;
   if ((x >= self->left && hit_timer (self, x, y, &hit)) || hit.kind == ELECTOR_TIMELINE_HIT_FAINT)

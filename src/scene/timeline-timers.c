@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The timeouts on a timeline: bars under the lanes, to scale. A part of the scene.
+/* The timeouts on a timeline: bars under the lanes to scale, and dots on them by event. A part of the scene.
  *
  * A bar is solid while its timer runs, and dotted for the time that it had left. It is orange and ends in a disc if the
  * timer expires; otherwise it is gray, and a ring marks when it was due. */
@@ -112,6 +112,42 @@ is_remnant (const ElectorTimelineScene *self, const ElectorTimerRun *run)
   return run->fate == ELECTOR_TIMER_CANCELED && run->end - self->start < self->start - run->start;
 }
 
+static gboolean
+is_chosen (const ElectorTimelineScene *self, ElectorNodeId node)
+{
+  return self->choice.nodes == 0 || (node <= 64 && (self->choice.nodes >> (node - 1) & 1) != 0);
+}
+
+static void
+add_dots (ElectorTimelineScene *self, ElectorTrace *trace)
+{
+  double margin = elector_timeline_scene_get_margin (self);
+  gint64 start = elector_timeline_scene_get_place (self, self->left - margin);
+  gint64 stop = elector_timeline_scene_get_place (self, self->width + margin);
+  guint n = 0;
+  const ElectorStoryStep *steps = elector_story_get_steps (self->story, &n);
+  guint first = ELECTOR_BISECT (i, 0, n, steps[i].place < start);
+
+  if (elector_story_find_place (self->story, stop) > first + ELECTOR_TIMELINE_MAX_FAINT)
+    return;
+  for (guint i = first; i < n && steps[i].place <= stop; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, steps[i].position);
+      double x = elector_timeline_scene_get_x (self, steps[i].place);
+      ElectorTime due = steps[i].timer_start + steps[i].timer_length;
+      ElectorTimelineTimer dot = {
+        .run = { steps[i].timer_start, due, steps[i].time, record->node, record->detail, ELECTOR_TIMER_EXPIRED },
+        .position = steps[i].position,
+        .x = x,
+        .right = x,
+      };
+
+      if (steps[i].kind == ELECTOR_STORY_TIMEOUT && is_chosen (self, record->node)
+          && (self->choice.timers == 0 || (self->choice.timers >> record->detail & 1) != 0))
+        g_array_append_val (self->timers, dot);
+    }
+}
+
 void
 elector_timeline_scene_update_timers (ElectorTimelineScene *self, ElectorTrace *trace)
 {
@@ -119,6 +155,8 @@ elector_timeline_scene_update_timers (ElectorTimelineScene *self, ElectorTrace *
   g_autofree guint *last = NULL;
 
   self->n_tracks = 0;
+  if (self->by_event && !self->choice.hides_timers)
+    add_dots (self, trace);
   if (!elector_timeline_scene_has_tracks (self))
     return;
   runs = elector_timeouts_find (trace, self->start, elector_timeline_scene_get_time (self, self->width), self->horizon,
@@ -128,8 +166,7 @@ elector_timeline_scene_update_timers (ElectorTimelineScene *self, ElectorTrace *
     {
       const ElectorTimerRun *run = &g_array_index (runs, ElectorTimerRun, i);
 
-      if ((self->choice.nodes == 0 || (run->node <= 64 && (self->choice.nodes >> (run->node - 1) & 1) != 0))
-          && (self->choice.timers != 0 || !is_remnant (self, run)))
+      if (is_chosen (self, run->node) && (self->choice.timers != 0 || !is_remnant (self, run)))
         add_timer (self, run, &last[(gsize) (run->node - 1) * MAX_TRACKS]);
     }
   for (guint i = 0; i < self->timers->len && elector_protocol_is_lease (elector_trace_get_config (trace)->protocol);
@@ -144,12 +181,14 @@ get_track_height (const ElectorTimelineScene *self)
               ELECTOR_TIMELINE_TRACK_HEIGHT * self->text_scale);
 }
 
-/* Returns the middle of a bar, or -1 if its lane has no room for its track. */
+/* Returns the middle of a bar or a dot, or -1 if its lane has no room for its track. */
 double
 elector_timeline_scene_get_timer_y (const ElectorTimelineScene *self, const ElectorTimelineTimer *bar)
 {
   double band = elector_timeline_scene_get_band_height (self), track = get_track_height (self);
 
+  if (self->by_event)
+    return elector_timeline_scene_get_y (self, bar->run.node);
   if (band + (bar->track + 1) * track > self->row_height + 0.5)
     return -1;
   return elector_timeline_scene_get_y (self, bar->run.node) + band / 2 + (bar->track + 0.5) * track;
@@ -213,10 +252,9 @@ paint_dots (ElectorPen *pen, const ElectorTimelineScene *scene, ElectorColor col
 }
 
 static void
-paint_end (ElectorPen *pen, const ElectorTimelineScene *scene, gboolean has_expired, ElectorTime time, double y)
+paint_end (ElectorPen *pen, const ElectorTimelineScene *scene, gboolean has_expired, double x, double y)
 {
   ElectorSign sign = get_end_sign (has_expired, CLAMP (floor (get_track_height (scene)), END_SIZE / 1.5, END_SIZE));
-  double x = elector_timeline_scene_get_x (scene, time);
 
   if (x >= scene->left && x <= scene->width)
     pen->sign (pen, &sign, elector_pen_snap (pen, x), y);
@@ -239,10 +277,10 @@ paint_bar (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTime
     elector_pen_fill (pen, color, 1, elector_pen_snap (pen, bar->x), y - tick, 2, 2 * tick);
   paint_dots (pen, scene, color, solid_end - 2, bar->right, y);
   if (!bar->is_cut && (!has_expired || run->end < run->due))
-    paint_end (pen, scene, FALSE, run->due, y);
+    paint_end (pen, scene, FALSE, elector_timeline_scene_get_x (scene, run->due), y);
 }
 
-/* Whether a label there would hide the sign or the head of a message. */
+/* Whether a label there would hide the head of a message. */
 static gboolean
 hides_message (const ElectorTimelineScene *scene, double left, double right, double y)
 {
@@ -251,11 +289,10 @@ hides_message (const ElectorTimelineScene *scene, double left, double right, dou
   for (guint i = 0; i < scene->arrows->len; i++)
     {
       const ElectorTimelineArrow *arrow = &g_array_index (scene->arrows, ElectorTimelineArrow, i);
-      const ElectorPoint points[] = { arrow->line.end, arrow->sign };
+      ElectorPoint head = arrow->line.end;
 
-      for (int j = 0; j <= arrow->has_sign && !arrow->faint; j++)
-        if (points[j].x > left - reach && points[j].x < right + reach && fabs (points[j].y - y) < height)
-          return TRUE;
+      if (!arrow->faint && head.x > left - reach && head.x < right + reach && fabs (head.y - y) < height)
+        return TRUE;
     }
   return FALSE;
 }
@@ -298,14 +335,22 @@ get_ink (const ElectorPen *pen, const ElectorTimelineScene *scene, gboolean is_s
                         is_strong, is_strong ? ELECTOR_COLOR_FOREGROUND : ELECTOR_COLOR_DIM, 1 };
 }
 
-static void
-write_over (ElectorPen *pen, const ElectorTimelineScene *scene, const char *text, const ElectorInk *ink, double x,
-            double y, double width)
+/* Returns FALSE if another label is in its way. */
+static gboolean
+add_label (GArray *labels, const ElectorTimelineScene *scene, const char *text, const ElectorInk *ink, double x,
+           double y, double width)
 {
   double half = MIN (floor (get_track_height (scene) / 2), ceil (0.65 * ink->size));
+  ElectorTimelineLabel label = { .kind = ELECTOR_TIMELINE_LABEL_TIMER,
+                                 .position = ELECTOR_NO_RECORD,
+                                 .box = { x, y - half, width, 2 * half },
+                                 .ink = *ink };
 
-  elector_timeline_clear_behind (pen, scene, x, y - half, width, 2 * half);
-  elector_pen_write (pen, text, ink, x + LABEL_PADDING, y, 0, G_MAXDOUBLE);
+  if (elector_timeline_labels_cover (labels, &label.box)
+      || g_strlcpy (label.text, text, sizeof label.text) >= sizeof label.text)
+    return FALSE;
+  g_array_append_val (labels, label);
+  return TRUE;
 }
 
 static gboolean
@@ -317,11 +362,11 @@ shows_expiry (const ElectorTimelineScene *scene, guint timer)
   return FALSE;
 }
 
-/* Writes the longest label that fits, like "election timer · 712 ms". It hides a message only if a lesson has chosen
+/* Adds the longest label that fits, like "election timer · 712 ms". It hides a message only if a lesson has chosen
  * its timer, and it has no other place. */
 static void
-write_label (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
-             const ElectorTimelineTimer *bar, double y)
+label_bar (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
+           const ElectorTimelineTimer *bar, double y, GArray *labels)
 {
   const ElectorInk ink = get_ink (pen, scene, bar->run.fate == ELECTOR_TIMER_EXPIRED);
   const char *name = elector_protocol_get_timer_name (config->protocol, bar->run.timer);
@@ -349,37 +394,84 @@ write_label (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorCo
       double width = elector_pen_measure (pen, forms[i].text, &ink, NULL) + 2 * LABEL_PADDING;
       double x = place_label (scene, bar, width, forms[i].place, forms[i].may_hide && matters);
 
-      if (x < 0 || (is_rival && forms[i].text != duration))
-        continue;
-      write_over (pen, scene, forms[i].text, &ink, x, y, width);
-      return;
+      if (x >= 0 && (!is_rival || forms[i].text == duration)
+          && add_label (labels, scene, forms[i].text, &ink, x, y, width))
+        return;
     }
 }
 
-/* Measures the margin from the end of the holder's bar, with a dashed line to the end of the other's. */
+/* The margin reaches from the end of the holder's bar to that of the other's. Returns FALSE if it is not drawn. */
+static gboolean
+find_margin_ends (const ElectorTimelineScene *scene, const ElectorTimelineTimer *bar, double *left, double *right)
+{
+  const ElectorTimelineTimer *other = bar->margin > 0 ? get_timer (scene, bar->margin - 1) : NULL;
+
+  if (other == NULL || get_track_height (scene) < LABEL_HEIGHT || elector_timeline_scene_get_timer_y (scene, other) < 0)
+    return FALSE;
+  *left = bar->right + END_SIZE / 2;
+  *right = elector_timeline_scene_get_x (scene, other->run.end);
+  return *left >= scene->left && *right > *left && *right <= bar->free_right;
+}
+
+static void
+label_margin (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTimelineTimer *bar, double y,
+              GArray *labels)
+{
+  const ElectorInk ink = get_ink (pen, scene, TRUE);
+  g_autofree char *duration = NULL;
+  g_autofree char *text = NULL;
+  double left = 0;
+  double right = 0;
+  double width = 0;
+
+  if (!find_margin_ends (scene, bar, &left, &right))
+    return;
+  duration = elector_timeline_format_period (get_timer (scene, bar->margin - 1)->run.end - bar->run.end);
+  /* Translators: how much earlier the holder of a lock stops than another node may take it */
+  text = g_strdup_printf (_ ("margin · %s"), duration);
+  width = elector_pen_measure (pen, text, &ink, NULL) + 2 * LABEL_PADDING;
+  if (width + LABEL_INSET + LABEL_PADDING <= right - left)
+    add_label (labels, scene, text, &ink, (left + right - width) / 2, y, width);
+  else if (right + width + 2 <= bar->free_right)
+    add_label (labels, scene, text, &ink, right + 2, y, width);
+}
+
+/* Adds the labels of the bars. */
+void
+elector_timeline_place_timer_labels (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
+                                     GArray *labels)
+{
+  for (guint i = 0; i < scene->timers->len && get_track_height (scene) >= LABEL_HEIGHT; i++)
+    {
+      const ElectorTimelineTimer *bar = get_timer (scene, i);
+      double y = elector_pen_snap (pen, elector_timeline_scene_get_timer_y (scene, bar));
+
+      if (y < 0)
+        continue;
+      label_margin (pen, scene, bar, y, labels);
+      if (bar->free_right - MIN (bar->x, bar->free_left) > 4 * LABEL_INSET)
+        label_bar (pen, scene, config, bar, y, labels);
+    }
+}
+
+/* Measures the margin, with a dashed line to the end of the other bar. */
 static void
 paint_margin (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTimelineTimer *bar, double y)
 {
-  const ElectorTimelineTimer *other = get_timer (scene, bar->margin - 1);
-  const ElectorInk ink = get_ink (pen, scene, TRUE);
-  double left = bar->right + END_SIZE / 2, right = elector_timeline_scene_get_x (scene, other->run.end);
-  double other_y = elector_timeline_scene_get_timer_y (scene, other);
-  g_autofree char *duration = elector_timeline_format_period (other->run.end - bar->run.end);
-  /* Translators: how much earlier the holder of a lock stops than another node may take it */
-  g_autofree char *text = g_strdup_printf (_ ("margin · %s"), duration);
-  double width = elector_pen_measure (pen, text, &ink, NULL) + 2 * LABEL_PADDING;
-  gboolean is_inside = width + LABEL_INSET + LABEL_PADDING <= right - left;
+  double left = 0;
+  double right = 0;
+  double other_y = 0;
 
-  if (left < scene->left || other_y < 0 || right <= left || right + (is_inside ? 0 : width + 2) > bar->free_right)
+  if (!find_margin_ends (scene, bar, &left, &right))
     return;
+  other_y = elector_timeline_scene_get_timer_y (scene, get_timer (scene, bar->margin - 1));
   for (guint i = 0; 6 * i + 3 < fabs (other_y - y); i++)
     elector_pen_fill (pen, ELECTOR_COLOR_FOCUS, 1, elector_pen_snap (pen, right - 0.5), MIN (y, other_y) + 6 * i, 1, 3);
   elector_timeline_paint_dimension (pen, ELECTOR_COLOR_FOREGROUND, left, right, y, TRUE, TRUE);
-  write_over (pen, scene, text, &ink, is_inside ? (left + right - width) / 2 : right + 2, y, width);
 }
 
 void
-elector_timeline_paint_timers (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config)
+elector_timeline_paint_timers (ElectorPen *pen, const ElectorTimelineScene *scene)
 {
   /* From the last to the first, so that a disc lies on the start of the next bar. */
   for (guint i = scene->timers->len; i > 0; i--)
@@ -389,12 +481,10 @@ elector_timeline_paint_timers (ElectorPen *pen, const ElectorTimelineScene *scen
 
       if (y < 0)
         continue;
-      paint_bar (pen, scene, bar, y);
-      if (bar->margin > 0 && get_track_height (scene) >= LABEL_HEIGHT)
-        paint_margin (pen, scene, bar, y);
-      if (get_track_height (scene) >= LABEL_HEIGHT && bar->free_right - MIN (bar->x, bar->free_left) > 4 * LABEL_INSET)
-        write_label (pen, scene, config, bar, y);
+      if (!scene->by_event)
+        paint_bar (pen, scene, bar, y);
+      paint_margin (pen, scene, bar, y);
       if (bar->run.fate == ELECTOR_TIMER_EXPIRED)
-        paint_end (pen, scene, TRUE, bar->run.end, y);
+        paint_end (pen, scene, TRUE, scene->by_event ? bar->x : elector_timeline_scene_get_x (scene, bar->run.end), y);
     }
 }

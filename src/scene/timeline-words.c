@@ -14,6 +14,9 @@
 /* The text alternative lists at most this many timeouts, and as many gaps and overlaps. */
 #define MAX_DESCRIBED 24u
 
+/* Likewise for faults and messages, except in a file. */
+#define MAX_DESCRIBED_STEPS 300u
+
 /* "40 ms" or "4.0 s" */
 char *
 elector_timeline_format_period (ElectorTime duration)
@@ -36,6 +39,13 @@ elector_timeline_format_timeout (ElectorTime duration)
   return g_strdup_printf (_("%.3g ms"), (double) duration / ELECTOR_MSEC);
 }
 
+/* "418 ms" or "1.1 s" */
+char *
+elector_timeline_format_wait (ElectorTime duration)
+{
+  return duration < ELECTOR_SEC ? elector_timeline_format_timeout (duration) : elector_timeline_format_period (duration);
+}
+
 static char *
 format_timer (const ElectorTimerRun *run, const ElectorConfig *config)
 {
@@ -45,6 +55,8 @@ format_timer (const ElectorTimerRun *run, const ElectorConfig *config)
   g_autofree char *start = elector_format_seconds (run->start), *end = elector_format_seconds (run->end);
   g_autofree char *due = elector_format_seconds (run->due);
 
+  if (run->fate == ELECTOR_TIMER_EXPIRED && run->due == run->start)
+    return g_strdup_printf (_("Node %s: the %s timer expires at %s"), node, name, end);
   if (run->fate == ELECTOR_TIMER_EXPIRED)
     /* Translators: a node, the name of a timer, its duration, and two times; likewise in the next two */
     return g_strdup_printf (_("Node %s: the %s timer of %s starts at %s and expires at %s"), node, name, duration, start,
@@ -71,9 +83,9 @@ format_record (const ElectorHistory *history, guint position)
 }
 
 static char *
-format_reign (const ElectorHistory *history, ElectorTime time)
+format_reign (const ElectorHistory *history, guint i)
 {
-  guint n, i = elector_history_find_reign (history, time);
+  guint n;
   const ElectorHistoryReign *reigns = elector_history_get_reigns (history, &n);
   ElectorTime end = i + 1 < n ? reigns[i + 1].time : elector_trace_get_end (elector_history_get_trace (history))->time;
   g_autofree char *from = elector_format_seconds (reigns[i].time), *to = elector_format_seconds (end);
@@ -90,9 +102,10 @@ format_reign (const ElectorHistory *history, ElectorTime time)
 }
 
 static char *
-format_row (const ElectorTimelineScene *scene, const ElectorHistory *history, guint row, ElectorTime time)
+format_row (const ElectorTimelineScene *scene, const ElectorHistory *history, guint row, double x)
 {
-  guint first = row * scene->nodes_per_row + 1, last = MIN (first + scene->nodes_per_row - 1, scene->n_nodes);
+  ElectorTime time = elector_timeline_scene_get_time (scene, x);
+  guint first = elector_timeline_scene_get_node (scene, row), last = MIN (first + scene->nodes_per_row - 1, scene->n_nodes);
   const ElectorConfig *config = elector_trace_get_config (elector_history_get_trace (history));
   const char *name = elector_config_name_node (config, first), *last_name = elector_config_name_node (config, last);
   g_autofree char *clock = elector_format_seconds (time);
@@ -100,8 +113,8 @@ format_row (const ElectorTimelineScene *scene, const ElectorHistory *history, gu
 
   if (first != last)
     return g_strdup_printf (_("Nodes %s to %s, %s"), name, last_name, clock);
-  span = elector_history_get_spans (history, (ElectorNodeId) first, NULL)
-         + elector_history_find_span (history, (ElectorNodeId) first, time);
+  span = elector_timeline_scene_find_span (scene, history, (ElectorNodeId) first,
+                                           elector_timeline_scene_get_place (scene, x), NULL);
   /* Translators: a node, a time, and what the node was then: leader, follower, crashed … */
   return g_strdup_printf (_("Node %s, %s: %s"), name, clock,
                           span->failed ? _("Stopped by an error")
@@ -115,7 +128,7 @@ char *
 elector_timeline_hit_format (const ElectorTimelineHit *self, const ElectorTimelineScene *scene,
                              const ElectorHistory *history, double x)
 {
-  ElectorTime time = elector_timeline_scene_get_time (scene, x);
+  gint64 place = elector_timeline_scene_get_place (scene, x);
 
   switch (self->kind)
     {
@@ -126,21 +139,88 @@ elector_timeline_hit_format (const ElectorTimelineHit *self, const ElectorTimeli
     case ELECTOR_TIMELINE_HIT_MARK:
       return format_record (history, self->position);
     case ELECTOR_TIMELINE_HIT_REIGN:
-      return format_reign (history, time);
+      return format_reign (history, g_array_index (scene->reigns, ElectorTimelineReign, self->index).index);
     case ELECTOR_TIMELINE_HIT_TIMER:
       return format_timer (&g_array_index (scene->timers, ElectorTimelineTimer, self->index).run,
                            elector_trace_get_config (elector_history_get_trace (history)));
     case ELECTOR_TIMELINE_HIT_ROW:
-      if (x < scene->left || time < 0 || time > scene->end)
+      if (x < scene->left || place < 0 || place > scene->end || (scene->by_event && scene->story == NULL))
         return NULL;
-      return format_row (scene, history, self->index, time);
+      return format_row (scene, history, self->index, x);
     case ELECTOR_TIMELINE_HIT_NOTHING:
     default:
       return NULL;
     }
 }
 
-/* Returns a line for each gap, overlap and timeout in view; it is empty if there are none. Translated. */
+typedef struct
+{
+  guint32 position;
+  char *text;
+} Line;
+
+static int
+compare_lines (gconstpointer a, gconstpointer b)
+{
+  const Line *one = a, *other = b;
+
+  return (one->position > other->position) - (one->position < other->position);
+}
+
+/* Takes name. */
+static void
+add_line (GArray *lines, ElectorTrace *trace, guint position, char *name)
+{
+  g_autofree char *clock = elector_format_seconds (elector_trace_get_record (trace, position)->time);
+
+  g_array_append_vals (lines, &(Line) { position, g_strdup_printf (_("%s: %s"), clock, name) }, 1);
+  g_free (name);
+}
+
+/* Appends the faults, writes and named messages in view, in the order in which they happened or ended. */
+static void
+append_story (GString *text, const ElectorTimelineScene *self, const ElectorHistory *history)
+{
+  ElectorTrace *trace = elector_history_get_trace (history);
+  g_autoptr (GArray) lines = g_array_new (FALSE, FALSE, sizeof (Line));
+  guint max = self->horizon != ELECTOR_NEVER ? MAX_DESCRIBED_STEPS : MAX_DESCRIBED;
+
+  for (guint i = 0; i < self->marks->len; i++)
+    {
+      const ElectorTimelineMark *mark = &g_array_index (self->marks, ElectorTimelineMark, i);
+
+      if (mark->kind == ELECTOR_MARK_FAULT && mark->x >= self->left)
+        add_line (lines, trace, mark->position, elector_story_format_fault (self->story, trace, mark->position));
+    }
+  for (guint i = 0; i < self->writes->len; i++)
+    {
+      const ElectorTimelineWrite *seen = &g_array_index (self->writes, ElectorTimelineWrite, i);
+
+      if (seen->x >= self->left && seen->x <= self->width)
+        add_line (lines, trace, seen->write.position, elector_story_format_write (&seen->write));
+    }
+  for (guint i = 0; i < self->arrows->len; i++)
+    {
+      const ElectorTimelineArrow *arrow = &g_array_index (self->arrows, ElectorTimelineArrow, i);
+      gboolean is_routine = (elector_trace_get_config (trace)->protocol->quiet_messages >> arrow->type & 1) != 0;
+
+      if (!arrow->faint && (self->by_event || !is_routine) && arrow->line.end.x >= self->left
+          && arrow->line.end.x <= self->width)
+        g_array_append_vals (lines, &(Line) { arrow->end, elector_history_format_message (history, arrow->sent) }, 1);
+    }
+  g_array_sort (lines, compare_lines);
+  for (guint i = 0; i < lines->len; i++)
+    {
+      g_autofree char *line = g_array_index (lines, Line, i).text;
+
+      if (i < max)
+        g_string_append_printf (text, "%s.\n", line);
+    }
+  if (lines->len > max)
+    g_string_append_printf (text, _("%u of %u messages and faults"), max, lines->len);
+}
+
+/* Returns a line for each gap, overlap, timeout, fault and named message in view; it is empty if there are none. Translated. */
 char *
 elector_timeline_scene_describe (const ElectorTimelineScene *self, const ElectorHistory *history)
 {
@@ -150,11 +230,11 @@ elector_timeline_scene_describe (const ElectorTimelineScene *self, const Elector
   const ElectorHistoryReign *reigns = elector_history_get_reigns (history, &n);
   GString *text = g_string_new (NULL);
 
-  for (guint i = elector_history_find_reign (history, self->start);
+  for (guint i = elector_history_find_reign (history, elector_timeline_scene_get_time (self, self->left));
        i + 1 < n && reigns[i].time < stop && n_described < MAX_DESCRIBED; i++)
     if (reigns[i].n_in_charge != 1 && reigns[i + 1].time > reigns[i].time && reigns[i + 1].time <= self->horizon)
       {
-        g_autofree char *period = format_reign (history, reigns[i].time);
+        g_autofree char *period = format_reign (history, i);
         g_autofree char *duration = elector_timeline_format_period (reigns[i + 1].time - reigns[i].time);
 
         /* Translators: who is in charge from when to when, and for how long */
@@ -167,6 +247,8 @@ elector_timeline_scene_describe (const ElectorTimelineScene *self, const Elector
       const ElectorTimelineTimer *bar = &g_array_index (self->timers, ElectorTimelineTimer, i);
       g_autofree char *timer = format_timer (&bar->run, config), *margin = NULL;
 
+      if (self->by_event && (bar->x < self->left || bar->x > self->width))
+        continue;
       g_string_append_printf (text, "%s.\n", timer);
       if (bar->margin == 0)
         continue;
@@ -176,7 +258,11 @@ elector_timeline_scene_describe (const ElectorTimelineScene *self, const Elector
       g_string_append_c (text, '\n');
     }
   if (self->timers->len > MAX_DESCRIBED)
-    g_string_append_printf (text, _("%u of %u timeouts"), MAX_DESCRIBED, self->timers->len);
+    {
+      g_string_append_printf (text, _("%u of %u timeouts"), MAX_DESCRIBED, self->timers->len);
+      g_string_append_c (text, '\n');
+    }
+  append_story (text, self, history);
   return g_strchomp (g_string_free (text, FALSE));
 }
 

@@ -24,6 +24,8 @@ trace_sources = files(
   'quantity.c',
   'raft-rules.c',
   'steps.c',
+  'story-text.c',
+  'story.c',
   'timeouts.c',
   'warning.c',
 )

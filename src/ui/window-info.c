@@ -59,6 +59,7 @@ static const struct
   { NC_ ("shortcuts", "Show or hide the diagram"), "<Ctrl>d", "win.show-timeline" },
   { NC_ ("shortcuts", "Zoom in, zoom out"), "plus minus" },
   { NC_ ("shortcuts", "Fit the whole run"), "0" },
+  { NC_ ("shortcuts", "Draw by event, or to scale"), "a" },
   { NC_ ("shortcuts", "Show or hide the messages"), "m" },
   { NC_ ("shortcuts", "Scroll back or forward in time"), "<Shift>Page_Up <Shift>Page_Down" },
 

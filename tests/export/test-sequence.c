@@ -3,6 +3,7 @@
 #include "run-fixture.h"
 
 #include "export/sequence.h"
+#include "run/elector-library.h"
 
 #include <string.h>
 
@@ -40,12 +41,22 @@ test_mermaid (void)
                    "  participant n1 as Node 1\n"
                    "  participant n2 as Node 2\n"
                    "  participant n3 as Node 3\n"
-                   "  Note over n3: 0.800 s Node 3 crashes.\n"
-                   "  Note over n1,n2: 1.000 s The link from node 1 to node 2 is cut.\n"
+                   "  Note over n1,n3: 100 ms later\n"
+                   "  Note over n3: 0.800 s Node 3 crashes\n"
+                   "  Note over n1,n3: 200 ms later\n"
+                   "  Note over n1,n2: 1.000 s Link 1→2 cut\n"
+                   "  Note over n1,n3: 190 ms later\n"
+                   "  Note over n2: leader timeout · 540 ms\n"
+                   "  Note over n2: 1.190 s Node 2 becomes a candidate.\n"
+                   "  Note over n1: leader timeout · 545 ms\n"
+                   "  Note over n1: 1.195 s Node 1 becomes a candidate.\n"
                    "  n1-xn2: ELECTION\n"
                    "  n2-xn3: ELECTION\n"
                    "  n1-xn3: ELECTION\n"
+                   "  Note over n1,n3: 95 ms later\n"
+                   "  Note over n2: answer timeout · 150 ms\n"
                    "  Note over n2: 1.340 s Node 2 is the new LEADER.\n"
+                   "  Note over n1: answer timeout · 150 ms\n"
                    "  Note over n1: 1.345 s Node 1 is the new LEADER.\n"
                    "  n2-)n1: VICTORY, in flight\n");
 }
@@ -63,12 +74,22 @@ test_plantuml (void)
                    "participant n1 as \"Node 1\"\n"
                    "participant n2 as \"Node 2\"\n"
                    "participant n3 as \"Node 3\"\n"
-                   "note over n3 : 0.800 s Node 3 crashes.\n"
-                   "note over n1,n2 : 1.000 s The link from node 1 to node 2 is cut.\n"
+                   "note over n1,n3 : 100 ms later\n"
+                   "note over n3 : 0.800 s Node 3 crashes\n"
+                   "note over n1,n3 : 200 ms later\n"
+                   "note over n1,n2 : 1.000 s Link 1→2 cut\n"
+                   "note over n1,n3 : 190 ms later\n"
+                   "note over n2 : leader timeout · 540 ms\n"
+                   "note over n2 : 1.190 s Node 2 becomes a candidate.\n"
+                   "note over n1 : leader timeout · 545 ms\n"
+                   "note over n1 : 1.195 s Node 1 becomes a candidate.\n"
                    "n1 ->x n2 : ELECTION\n"
                    "n2 ->x n3 : ELECTION\n"
                    "n1 ->x n3 : ELECTION\n"
+                   "note over n1,n3 : 95 ms later\n"
+                   "note over n2 : answer timeout · 150 ms\n"
                    "note over n2 : 1.340 s Node 2 is the new LEADER.\n"
+                   "note over n1 : answer timeout · 150 ms\n"
                    "note over n1 : 1.345 s Node 1 is the new LEADER.\n"
                    "n2 ->> n1 : VICTORY, in flight\n"
                    "@enduml\n");
@@ -84,6 +105,19 @@ test_term (void)
   g_autofree char *text = format (run, ELECTOR_SEQUENCE_MERMAID, 0, ELECTOR_SEC, FALSE);
 
   g_assert_nonnull (strstr (text, " (term 1)\n"));
+}
+
+/* Node 3 has a stale log, so three nodes refuse it. */
+static void
+test_refusals (void)
+{
+  g_autoptr (ElectorScenario) scenario = elector_library_load ("stale-log", NULL);
+  g_autoptr (ElectorRun) run = make_run (scenario, UNTIL);
+  g_autofree char *text = format (run, ELECTOR_SEQUENCE_MERMAID, 0, UNTIL, FALSE);
+
+  g_assert_nonnull (strstr (text, "n2->>n3: Refused (term 3)\n  n4->>n3: Refused (term 3)\n  n1->>n3: Refused (term 3)\n"));
+  g_assert_null (strstr (text, ": Vote (term 3)"));
+  g_assert_nonnull (strstr (text, "Note over n1,n3: 1.000 s Partition 1, 2, 4, 5 | 3\n"));
 }
 
 /* What a title says is no markup, and ends no line. */
@@ -166,7 +200,7 @@ test_random (void)
       check_run (run, 0, UNTIL);
       check_run (run, 0, middle);
       check_run (run, middle, UNTIL);
-      g_assert_null (strstr (quiet, "HEARTBEAT"));
+      g_assert_cmpuint (count (quiet, "HEARTBEAT"), <=, count (quiet, " is a follower") + count (quiet, "ELECTION") + count (quiet, "VICTORY"));
     }
 }
 
@@ -177,6 +211,7 @@ main (int argc, char **argv)
   g_test_add_func ("/sequence/mermaid", test_mermaid);
   g_test_add_func ("/sequence/plantuml", test_plantuml);
   g_test_add_func ("/sequence/term", test_term);
+  g_test_add_func ("/sequence/refusals", test_refusals);
   g_test_add_func ("/sequence/title", test_title);
   g_test_add_func ("/sequence/random", test_random);
   return g_test_run ();

@@ -373,11 +373,13 @@ test_durations (void)
   g_autoptr (GRegex) duration = g_regex_new ("([0-9.]+)\\Ws\\b", 0, 0, NULL);
   g_autoptr (Canvas) canvas = canvas_new (&step->end);
   g_autoptr (GMatchInfo) match = NULL;
+  g_autoptr (GArray) labels = NULL;
   ElectorTimelineScene lanes;
   guint n = 0;
 
   elector_timeline_scene_init_for (&lanes, step->end.trace, step->end.diagram.span, NULL, STAGE_WIDTH);
-  elector_timeline_paint (&canvas->pen, &lanes, step->end.state.config);
+  labels = elector_timeline_place_labels (&canvas->pen, &lanes, step->end.state.config);
+  elector_timeline_paint (&canvas->pen, &lanes, step->end.state.config, labels);
   elector_timeline_scene_clear (&lanes);
   for (g_regex_match (duration, text, 0, &match); g_match_info_matches (match); g_match_info_next (match, NULL), n++)
     {

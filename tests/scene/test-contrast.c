@@ -350,14 +350,23 @@ paint_run (Canvas *canvas, ElectorRun *run, const ElectorHandOut *events)
       elector_paper_paint_stage (&canvas->pen, &events->states[i], events->grids != NULL ? &events->grids[i] : NULL,
                                  events->beats[i], events->states[i].time, WIDTH, HEIGHT);
     }
-  elector_timeline_scene_init (&lanes);
-  elector_timeline_scene_set_size (&lanes, config->n_nodes, WIDTH, HEIGHT);
-  elector_timeline_scene_fit (&lanes, elector_trace_get_end (trace)->time);
-  elector_timeline_scene_update (&lanes, elector_trace_get_history (trace));
-  lanes.cursor = lanes.end / 3;
-  canvas_wipe (canvas);
-  elector_timeline_paint (&canvas->pen, &lanes, config);
-  elector_timeline_scene_clear (&lanes);
+  for (ElectorTimelineAxis axis = ELECTOR_TIMELINE_BY_EVENT; axis < ELECTOR_TIMELINE_N_AXES; axis++)
+    {
+      g_autoptr (GArray) labels = NULL;
+
+      elector_timeline_scene_init (&lanes);
+      lanes.choice.axis = axis;
+      elector_timeline_scene_choose_axis (&lanes, trace);
+      elector_timeline_scene_set_size (&lanes, config->n_nodes, WIDTH, HEIGHT);
+      elector_timeline_scene_read (&lanes, trace);
+      elector_timeline_scene_fit (&lanes, lanes.end);
+      elector_timeline_scene_update (&lanes, elector_trace_get_history (trace));
+      lanes.cursor = lanes.end / 3;
+      canvas_wipe (canvas);
+      labels = elector_timeline_place_labels (&canvas->pen, &lanes, config);
+      elector_timeline_paint (&canvas->pen, &lanes, config, labels);
+      elector_timeline_scene_clear (&lanes);
+    }
 }
 
 static void
@@ -394,7 +403,7 @@ static char *
 trace_lane (ElectorTheme theme, ElectorTimelineState state)
 {
   g_autoptr (ElectorScenario) scenario = run_fixture_make ("[run]\nnodes=1\n");
-  const ElectorTimelineBand band = { .state = state, .x = 100, .width = 40 };
+  const ElectorTimelineBand band = { .node = 1, .state = state, .x = 100, .width = 40 };
   GString *pixels = g_string_new (NULL);
   ElectorTimelineScene lanes;
   Canvas canvas;
@@ -405,7 +414,7 @@ trace_lane (ElectorTheme theme, ElectorTimelineState state)
   elector_timeline_scene_set_size (&lanes, 1, WIDTH, lanes.top + 17);
   lanes.tick_step = ELECTOR_SEC;
   g_array_append_val (lanes.bands, band);
-  elector_timeline_paint (&canvas.pen, &lanes, elector_scenario_get_config (scenario));
+  elector_timeline_paint_lanes (&canvas.pen, &lanes, elector_scenario_get_config (scenario));
   for (int y = (int) lanes.top; y < lanes.height; y++)
     for (int x = 105; x < 135; x++)
       g_string_append_c (pixels, find_strongest (&canvas, x, y, 1, 1) >= GRAPHICS ? '#' : ' ');

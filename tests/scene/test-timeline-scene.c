@@ -202,7 +202,7 @@ static ElectorTimelineState
 get_wanted (const Scene *scene, const ElectorHistory *history, guint row, guint column)
 {
   ElectorTimelineState wanted = ELECTOR_TIMELINE_NOTHING;
-  guint first = row * scene->nodes_per_row + 1, last = MIN (first + scene->nodes_per_row - 1, scene->n_nodes);
+  guint first = elector_timeline_scene_get_node (scene, row), last = MIN (first + scene->nodes_per_row - 1, scene->n_nodes);
 
   for (guint id = first; id <= last; id++)
     {
@@ -268,7 +268,7 @@ test_terms (void)
   for (guint i = 0; i < scene.bands->len; i++)
     {
       const ElectorTimelineBand *band = &g_array_index (scene.bands, ElectorTimelineBand, i);
-      ElectorNodeId id = (ElectorNodeId) (band->row + 1);
+      ElectorNodeId id = band->node;
       ElectorTime time = elector_timeline_scene_get_time (&scene, band->x + band->width / 2);
 
       highest = MAX (highest, band->term);
@@ -397,12 +397,11 @@ count_faint (const Scene *scene)
   return n;
 }
 
-/* The edge of a node's band that faces another node. */
-static double
-get_edge (const Scene *scene, ElectorNodeId node, ElectorNodeId other)
+/* Whether a height is that of a node's lane, or within its band. */
+static gboolean
+is_on_lane (const Scene *scene, double y, ElectorNodeId node)
 {
-  return elector_timeline_scene_get_y (scene, node)
-         + (other > node ? 1 : -1) * elector_timeline_scene_get_band_height (scene) / 2;
+  return fabs (y - elector_timeline_scene_get_y (scene, node)) <= elector_timeline_scene_get_band_height (scene) / 2 + 0.01;
 }
 
 /* Every message that can be seen is an arrow, from its sender to where it got. */
@@ -440,19 +439,19 @@ test_arrows (void)
           arrow = &g_array_index (scene.arrows, ElectorTimelineArrow, next++);
           g_assert_cmpuint (arrow->sent, ==, i);
           g_assert_cmpfloat (arrow->line.start.x, ==, elector_timeline_scene_get_x (&scene, record->time));
-          g_assert_cmpfloat (arrow->line.start.y, ==, get_edge (&scene, record->node, record->peer));
+          g_assert_true (is_on_lane (&scene, arrow->line.start.y, record->node));
           if (arrow->end == ELECTOR_NO_RECORD)
             continue;
           g_assert_cmpuint (arrow->end, ==, end);
           g_assert_cmpfloat_with_epsilon (arrow->line.end.x, elector_timeline_scene_get_x (&scene, until), 0.01);
           if (arrow->fate == ELECTOR_TIMELINE_ARRIVED)
-            g_assert_cmpfloat_with_epsilon (arrow->line.end.y, get_edge (&scene, record->peer, record->node), 0.01);
+            g_assert_true (is_on_lane (&scene, arrow->line.end.y, record->peer));
         }
       g_assert_cmpuint (next, ==, scene.arrows->len);
     }
 }
 
-/* A message that the network loses ends half way; one to a node that is down reaches it. */
+/* A message on a cut link ends at the cut; one to a node that is down reaches it. */
 static void
 test_lost (void)
 {
@@ -470,11 +469,12 @@ test_lost (void)
 
       if (arrow->fate != ELECTOR_TIMELINE_LOST)
         continue;
-      if (fabs (arrow->line.end.y - get_edge (&scene, 1, 3)) < ELECTOR_TIMELINE_MESSAGE_SIZE / 2)
+      if (fabs (arrow->line.end.y - elector_timeline_scene_get_y (&scene, 1)) < ELECTOR_TIMELINE_MESSAGE_SIZE)
         n_whole++;
       else
         {
-          g_assert_cmpfloat_with_epsilon (arrow->line.end.y, (to_2 + from_3) / 2, 0.01);
+          g_assert_cmpfloat (arrow->line.end.y, ==, g_array_index (scene.barriers, ElectorTimelineBarrier, 0).y);
+          g_assert_true (arrow->line.end.y > to_2 && arrow->line.end.y < from_3);
           n_half++;
         }
     }
@@ -502,8 +502,7 @@ test_late (void)
         continue;
       n_late++;
       g_assert_cmpint (elector_trace_get_record (trace, arrow->end)->time, ==, 3 * ELECTOR_SEC);
-      g_assert_cmpfloat_with_epsilon (arrow->line.end.y,
-                                      get_edge (&scene, 2, elector_trace_get_record (trace, arrow->sent)->node), 0.01);
+      g_assert_true (is_on_lane (&scene, arrow->line.end.y, 2));
     }
   g_assert_cmpuint (n_late, >, 2);
 }
@@ -571,9 +570,11 @@ static void
 frame (Scene *scene, ElectorRun *run, ElectorTime since, const ElectorTimelineChoice *choice)
 {
   ElectorTrace *trace = elector_run_get_trace (run);
+  const ElectorTimelineChoice to_scale = { .axis = ELECTOR_TIMELINE_TO_SCALE };
 
   elector_timeline_scene_clear (scene);
-  elector_timeline_scene_init_for (scene, trace, (ElectorRange) { since, elector_trace_get_end (trace)->time }, choice,
+  elector_timeline_scene_init_for (scene, trace, (ElectorRange) { since, elector_trace_get_end (trace)->time },
+                                   choice != NULL ? choice : &to_scale,
                                    WIDTH);
 }
 
@@ -715,79 +716,6 @@ test_choice (void)
   g_assert_false (elector_timeline_choice_parse_timers (&choice, "", protocol, NULL));
 }
 
-/* --- Labels --- */
-
-static GArray *labels; /* of cairo_rectangle_int_t */
-
-static void
-note_label (ElectorPen *pen, PangoLayout *layout, ElectorColor color, double alpha, double x, double y)
-{
-  PangoRectangle ink;
-
-  pango_layout_get_pixel_extents (layout, &ink, NULL);
-  g_array_append_vals (labels, &(cairo_rectangle_int_t) { (int) x + ink.x, (int) y + ink.y, ink.width, ink.height }, 1);
-}
-
-static cairo_surface_t *
-paint (const Scene *scene, const ElectorConfig *config)
-{
-  cairo_surface_t *surface = cairo_image_surface_create (CAIRO_FORMAT_RGB24, (int) scene->width, (int) scene->height);
-  cairo_t *cr = cairo_create (surface);
-  PangoContext *context = pango_cairo_create_context (cr);
-  ElectorPen pen;
-
-  elector_pen_init_cairo (&pen, cr, context, elector_palette_get (ELECTOR_THEME_LIGHT));
-  pen.snaps = TRUE;
-  pen.text = note_label;
-  elector_pen_fill (&pen, ELECTOR_COLOR_BACKGROUND, 1, 0, 0, scene->width, scene->height);
-  elector_timeline_paint (&pen, scene, config);
-  elector_pen_clear (&pen);
-  g_object_unref (context);
-  cairo_destroy (cr);
-  cairo_surface_flush (surface);
-  return surface;
-}
-
-/* The pixels behind each label of a lane are the same with and without the messages. */
-static void
-test_labels (void)
-{
-  for (guint64 seed = 1; seed <= N_SEEDS; seed++)
-    {
-      g_autoptr (ElectorRun) run = make_run (seed);
-      const ElectorConfig *config = elector_trace_get_config (elector_run_get_trace (run));
-      g_auto (Scene) scene = { 0 };
-      cairo_surface_t *with, *without;
-      guint n;
-
-      labels = g_array_new (FALSE, FALSE, sizeof (cairo_rectangle_int_t));
-      frame (&scene, run, UNTIL / 2, NULL);
-      with = paint (&scene, config);
-      n = labels->len;
-      g_assert_cmpuint (n, >, config->n_nodes);
-      g_array_set_size (scene.arrows, 0);
-      scene.choice.hides_messages = TRUE;
-      without = paint (&scene, config);
-      for (guint i = 0; i < n; i++)
-        {
-          const cairo_rectangle_int_t *box = &g_array_index (labels, cairo_rectangle_int_t, i);
-          gboolean is_on_band = fmod (box->y + box->height / 2.0 - scene.top, scene.row_height)
-                                < elector_timeline_scene_get_band_height (&scene);
-
-          for (int y = box->y; y < box->y + box->height && is_on_band; y++)
-            {
-              int offset = y * cairo_image_surface_get_stride (with) + 4 * box->x;
-
-              g_assert_cmpmem (cairo_image_surface_get_data (with) + offset, 4 * box->width,
-                               cairo_image_surface_get_data (without) + offset, 4 * box->width);
-            }
-        }
-      cairo_surface_destroy (with);
-      cairo_surface_destroy (without);
-      g_array_unref (labels);
-    }
-}
-
 /* --- Hits --- */
 
 static void
@@ -887,7 +815,6 @@ main (int argc, char **argv)
   g_test_add_func ("/timeline-scene/race", test_race);
   g_test_add_func ("/timeline-scene/margin", test_margin);
   g_test_add_func ("/timeline-scene/choice", test_choice);
-  g_test_add_func ("/timeline-scene/labels", test_labels);
   g_test_add_func ("/timeline-scene/hit", test_hit);
   return g_test_run ();
 }

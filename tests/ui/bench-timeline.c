@@ -11,7 +11,7 @@
 #define N_RECORDS 1000000u
 #define N_FRAMES 60
 #define WIDTH 1280
-#define HEIGHT 170
+#define HEIGHT 290
 
 typedef struct
 {
@@ -71,7 +71,7 @@ measure (Bench *self, const char *name, void (*change) (Bench *, guint))
 }
 
 static void
-bench (const char *text)
+bench (const char *text, ElectorTime until)
 {
   g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
   Bench self = { .simulation = elector_simulation_new (scenario) };
@@ -79,7 +79,7 @@ bench (const char *text)
   GtkWidget *window;
 
   elector_simulation_set_clock (self.simulation, bench_clock, &self);
-  for (ElectorTime time = 0; elector_trace_get_length (trace) < N_RECORDS; time += 20 * ELECTOR_MSEC)
+  for (ElectorTime time = 0; until > 0 ? time <= until : elector_trace_get_length (trace) < N_RECORDS; time += 20 * ELECTOR_MSEC)
     elector_simulation_seek_time (self.simulation, time);
   self.timeline = g_object_new (ELECTOR_TYPE_TIMELINE, "simulation", self.simulation, NULL);
   window = ui_fixture_show (self.timeline, WIDTH, HEIGHT);
@@ -103,9 +103,11 @@ int
 main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
-  bench ("[run]\nnodes=5\n");
-  bench ("[run]\nalgorithm=raft\nnodes=50\n");
-  bench ("[run]\nalgorithm=raft\nnodes=1000\n");
-  bench ("[run]\nalgorithm=bully\nnodes=1000\n[faults]\n1=500ms crash 1000\n");
+  bench ("[run]\nnodes=5\n", 0);
+  bench ("[run]\nnodes=5\n[faults]\n1=800ms crash 5\n", 1200 * ELECTOR_MSEC);
+  bench ("[run]\nalgorithm=raft\n[faults]\n1=3599s partition 1,5|2,3,4\n", 3600 * ELECTOR_SEC);
+  bench ("[run]\nalgorithm=raft\nnodes=50\n", 0);
+  bench ("[run]\nalgorithm=raft\nnodes=1000\n", 0);
+  bench ("[run]\nalgorithm=bully\nnodes=1000\n[faults]\n1=500ms crash 1000\n", 0);
   return 0;
 }

@@ -397,7 +397,8 @@ check_pictures (ElectorShowdown *showdown, const Count *counts)
   ElectorShowdownShot *shot = elector_showdown_shot_new (showdown);
 
   check_picture (elector_paper_print_stages (ELECTOR_EXPORT_PDF, shot, shot->time, NULL), counts, TRUE);
-  check_picture (elector_paper_print_timelines (ELECTOR_EXPORT_PDF, shot, 0, shot->time, NULL, NULL), counts, FALSE);
+  check_picture (elector_paper_print_timelines (ELECTOR_EXPORT_PDF, shot, 0, shot->time, NULL, NULL, NULL), counts,
+                 FALSE);
   elector_showdown_shot_free (shot);
 }
 

@@ -23,7 +23,7 @@ fixture_new_unzoomed (const char *scenario, ElectorTime time)
   Fixture *self = g_new0 (Fixture, 1);
 
   self->simulation = ui_fixture_simulate (scenario, time);
-  self->timeline = g_object_new (ELECTOR_TYPE_TIMELINE, "simulation", self->simulation, NULL);
+  self->timeline = g_object_new (ELECTOR_TYPE_TIMELINE, "axis", "time", "simulation", self->simulation, NULL);
   self->window = ui_fixture_show (self->timeline, WIDTH, HEIGHT);
   ui_fixture_wait_frame (self->timeline);
   return self;
@@ -482,6 +482,81 @@ test_span (void)
   g_assert_true (shows (self, 10 * ELECTOR_SEC));
 }
 
+/* --- By event --- */
+
+static Fixture *
+fixture_new_by_event (const char *scenario, ElectorTime time)
+{
+  Fixture *self = fixture_new (scenario, time);
+
+  ui_fixture_act (self->timeline, "timeline.to-scale");
+  ui_fixture_wait_frame (self->timeline);
+  g_assert_true (get_scene (self)->by_event);
+  return self;
+}
+
+static gboolean
+sees_place (Fixture *self, gint64 place)
+{
+  return get_x (self, place) >= get_scene (self)->left && get_x (self, place) <= get_scene (self)->width;
+}
+
+/* It opens on the last election, from the crash on. Clicks, drags, hovering and zooming work as they do to scale. */
+static void
+test_by_event (void)
+{
+  g_autoptr (Fixture) self = fixture_new_by_event ("[run]\nnodes=5\nseed=29\n[faults]\n1=800ms crash 5\n", 9 * ELECTOR_SEC);
+  const ElectorTimelineScene *scene = get_scene (self);
+  ElectorTrace *trace = elector_simulation_get_trace (self->simulation);
+  const ElectorTimelineArrow arrow = g_array_index (scene->arrows, ElectorTimelineArrow, scene->arrows->len - 1);
+  const ElectorTimelineTimer dot = g_array_index (scene->timers, ElectorTimelineTimer, 0);
+  ElectorPoint late = elector_segment_get_point (&arrow.line, 0.9);
+  double scale = scene->usec_per_pixel;
+  GskRenderNode *node;
+
+  g_assert_cmpfloat (g_array_index (scene->marks, ElectorTimelineMark, 0).x, >, scene->left);
+  g_assert_cmpfloat (arrow.line.end.x, <, scene->width);
+  hover (self, late.x, late.y);
+  node = draw (self);
+  g_assert_cmpuint (count_nodes (node, GSK_OPACITY_NODE), ==, 1);
+  gsk_render_node_unref (node);
+  click (self, late.x, late.y);
+  g_assert_cmpuint (elector_simulation_get_position (self->simulation), ==, elector_trace_find_event_end (trace, arrow.end));
+  click (self, dot.x, get_lane (self, dot.run.node));
+  g_assert_cmpint (elector_simulation_get_time (self->simulation), ==, dot.run.end);
+  g_assert_cmpfloat_with_epsilon (get_x (self, scene->cursor), dot.x, 0.01);
+  click (self, dot.x - 40, 5); /* into the wait before it */
+  g_assert_cmpint (elector_simulation_get_time (self->simulation), >, 800 * ELECTOR_MSEC);
+  g_assert_cmpint (elector_simulation_get_time (self->simulation), <, dot.run.end);
+  ui_fixture_act (self->timeline, "timeline.zoom-in");
+  g_assert_cmpfloat (scene->usec_per_pixel, <, scale);
+  ui_fixture_act (self->timeline, "timeline.fit");
+  g_assert_true (sees_place (self, 0) && sees_place (self, scene->end));
+}
+
+/* It follows the cursor, also into another run. A lock is drawn to scale, unless the user has chosen otherwise. */
+static void
+test_follow_by_event (void)
+{
+  g_autoptr (Fixture) self = fixture_new_by_event ("[run]\nalgorithm=raft\n[faults]\n1=1s partition 1|2,3,4,5\n", 0);
+  g_autoptr (ElectorScenario) lock = run_fixture_make ("[run]\nalgorithm=lease\n");
+
+  for (ElectorTime time = 0; time < 12 * ELECTOR_SEC; time += 1500 * ELECTOR_MSEC)
+    {
+      elector_simulation_seek_time (self->simulation, time);
+      ui_fixture_wait_frame (self->timeline);
+      g_assert_true (sees_place (self, get_scene (self)->cursor));
+    }
+  g_assert_cmpint (get_scene (self)->start, >, 0);
+  elector_player_reset (ELECTOR_PLAYER (self->simulation));
+  hover (self, 300, 100);
+  g_assert_true (sees_place (self, get_scene (self)->cursor));
+  elector_simulation_set_scenario (self->simulation, lock);
+  g_assert_false (get_scene (self)->by_event);
+  ui_fixture_act (self->timeline, "timeline.to-scale");
+  g_assert_true (get_scene (self)->by_event);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -504,5 +579,7 @@ main (int argc, char **argv)
   g_test_add_func ("/timeline/opens-on-election", test_opens_on_election);
   g_test_add_func ("/timeline/hide-messages", test_hide_messages);
   g_test_add_func ("/timeline/span", test_span);
+  g_test_add_func ("/timeline/by-event", test_by_event);
+  g_test_add_func ("/timeline/follow-by-event", test_follow_by_event);
   return g_test_run ();
 }

@@ -2,6 +2,7 @@
 
 #include "elector-simulate-page.h"
 
+#include "export/picture.h"
 #include "protocols/registry.h"
 #include "run/scenario-point.h"
 #include "trace/landmark.h"
@@ -456,6 +457,7 @@ bind_diagram (ElectorSimulatePage *self)
 {
   g_settings_bind (elector_settings_get (), "show-timeline", self->timeline, "visible", G_SETTINGS_BIND_DEFAULT);
   g_settings_bind (elector_settings_get (), "show-messages", self->timeline, "messages", G_SETTINGS_BIND_DEFAULT);
+  g_settings_bind (elector_settings_get (), "diagram-axis", self->timeline, "axis", G_SETTINGS_BIND_DEFAULT);
 }
 
 /* Shows the diagram of a lesson's step. The user's settings are left alone, and apply again after it. */
@@ -473,13 +475,14 @@ update_diagram (ElectorSimulatePage *self)
     {
       g_settings_unbind (self->timeline, "visible");
       g_settings_unbind (self->timeline, "messages");
+      g_settings_unbind (self->timeline, "axis");
     }
   if (step != NULL)
     {
+      ElectorTimelineChoice choice = elector_picture_get_diagram_choice (&step->diagram, &step->focus);
+
       gtk_widget_set_visible (GTK_WIDGET (self->timeline), !shows_chart (self, step));
-      elector_timeline_show_span (self->timeline, &step->diagram.span,
-                                  &(ElectorTimelineChoice) { step->diagram.timers, step->diagram.nodes,
-                                                             .hides_messages = step->focus.n_messages == 0 });
+      elector_timeline_show_span (self->timeline, &step->diagram.span, &choice);
     }
   else if (self->diagram_step != NULL)
     {
@@ -1053,8 +1056,8 @@ elector_simulate_page_get_seen (ElectorSimulatePage *self, ElectorTime *since, E
   if (!gtk_widget_get_mapped (GTK_WIDGET (self->timeline)))
     return;
   scene = elector_timeline_get_scene (self->timeline);
-  *since = scene->start;
-  *until = scene->start + elector_timeline_scene_get_span (scene);
+  *since = elector_timeline_scene_get_time (scene, scene->left);
+  *until = elector_timeline_scene_get_time (scene, scene->width);
 }
 
 /* See elector_side_panel_add_tab(). */

@@ -14,6 +14,9 @@
 #define FOLLOW_PLACE 0.8
 #define KEEP_PLACE 0.97
 
+/* By event, this much after the cursor's step is kept in view: room for its name, and for a wait. */
+#define LOOKAHEAD (ELECTOR_STORY_STEP * 37 / 10)
+
 #define MIN_WIDTH 260
 #define MIN_HEIGHT 84
 #define HEIGHT_FOR_TEXT 100 /* how much more text of twice the size needs; the pane clips what it has no room for */
@@ -41,6 +44,9 @@
 #define ELECTION_MARGIN 0.05
 #define ELECTION_ZOOM 4.0
 
+/* The pen remembers the widths of so many texts. */
+#define MAX_EXTENTS 4000
+
 typedef enum
 {
   DRAG_NOTHING,
@@ -56,7 +62,9 @@ struct _ElectorTimeline
   GtkWidget *tools; /* zoom and fit, above the ruler's end */
 
   ElectorTimelineScene scene;
+  GArray *labels;     /* of the scene; NULL until they are placed */
   guint read_length;  /* of the trace when it was read last; 0: another part of it is in view since */
+  ElectorTime read_time; /* its end then */
   gboolean zoomed;    /* the user has chosen the scale */
   gboolean following; /* the cursor is kept in view while time runs on */
 
@@ -83,7 +91,9 @@ struct _ElectorTimeline
 
 enum
 {
-  PROP_MESSAGES = 1
+  PROP_MESSAGES = 1,
+  PROP_AXIS,
+  PROP_TO_SCALE
 };
 
 G_DEFINE_FINAL_TYPE (ElectorTimeline, elector_timeline, ELECTOR_TYPE_VIEW)
@@ -96,7 +106,21 @@ get_trace (ElectorTimeline *self)
   return self->simulation != NULL ? elector_simulation_get_trace (self->simulation) : NULL;
 }
 
-/* Chooses the scale by the timeouts and by the delay of the scenario's network. A recorded run has neither. */
+static gint64
+place_cursor (ElectorTimeline *self)
+{
+  return elector_timeline_scene_place_moment (&self->scene, elector_simulation_get_position (self->simulation),
+                                              elector_simulation_get_time (self->simulation));
+}
+
+static double
+get_cursor_x (ElectorTimeline *self)
+{
+  return elector_timeline_scene_get_x (&self->scene, place_cursor (self));
+}
+
+/* By event, a step has its usual width. To scale, this chooses the scale by the timeouts and by the delay of the
+ * scenario's network; a recorded run has neither. */
 static void
 choose_scale (ElectorTimeline *self)
 {
@@ -108,8 +132,10 @@ choose_scale (ElectorTimeline *self)
   /* A scenario that forces its elections has timeouts that are far longer than it lasts. Its messages set the scale. */
   if (until > 0 && until < timeout)
     span = MIN ((double) until, FLIGHTS_IN_VIEW * (double) (delay.low + delay.high));
-  if (!self->zoomed && self->scene.n_nodes > 0
-      && !elector_run_is_recorded (elector_simulation_get_run (self->simulation)))
+  if (!self->zoomed && self->scene.by_event)
+    self->scene.usec_per_pixel = ELECTOR_STORY_STEP / (ELECTOR_TIMELINE_STEP_WIDTH * self->scene.text_scale);
+  else if (!self->zoomed && self->scene.n_nodes > 0
+           && !elector_run_is_recorded (elector_simulation_get_run (self->simulation)))
     self->scene.usec_per_pixel = span / (self->scene.width - self->scene.left);
 }
 
@@ -147,22 +173,43 @@ find_election (ElectorTimeline *self, ElectorRange *election)
   return found;
 }
 
+/* By event, an election begins with the faults and waits before it, and ends with room for the winner's words. */
+static ElectorRange
+place_election (ElectorTimeline *self, ElectorRange election)
+{
+  ElectorTrace *trace = get_trace (self);
+  guint n, first = elector_story_find_step (self->scene.story, elector_trace_find_time (trace, election.low - 1));
+  const ElectorStoryStep *steps = elector_story_get_steps (self->scene.story, &n);
+  guint last = elector_story_find_step (self->scene.story, MAX (elector_trace_find_time (trace, election.high), 1) - 1);
+  ElectorTime earliest = election.low - 2 * elector_config_get_leader_timeout (elector_trace_get_config (trace));
+  gint64 low = steps[first].place - (steps[first].follows_wait ? 4 * ELECTOR_STORY_STEP : 0);
+
+  for (guint i = first; i > 0 && first - i < 16 && steps[i - 1].time >= earliest; i--)
+    if (steps[i - 1].kind == ELECTOR_STORY_FAULT)
+      {
+        low = steps[i - 1].place - ELECTOR_STORY_STEP / 2;
+        break;
+      }
+  return (ElectorRange) { MAX (low, 0), steps[last].place + ELECTOR_STORY_STEP };
+}
+
 /* Shows the last election with the timeouts that led to it, if it is over. Of one that is too long, the end is shown. */
 static void
 show_election (ElectorTimeline *self)
 {
   ElectorRange election = { 0 };
-  ElectorTime span, needed;
+  double zoom = self->scene.by_event ? ELECTOR_TIMELINE_STEP_WIDTH / ELECTOR_TIMELINE_MIN_STEP_WIDTH : ELECTION_ZOOM;
+  gint64 span, needed;
 
   if (!find_election (self, &election) || election.high >= elector_simulation_get_time (self->simulation))
     return;
-  election = elector_timeouts_widen (get_trace (self), election);
+  elector_timeline_scene_read (&self->scene, get_trace (self));
+  election = self->scene.by_event ? place_election (self, election) : elector_timeouts_widen (get_trace (self), election);
   choose_scale (self);
   span = elector_timeline_scene_get_span (&self->scene);
   needed = (ElectorTime) ((double) (election.high - election.low) / (1 - 2 * ELECTION_MARGIN));
   if (!self->zoomed)
-    span = CLAMP (needed, span, (ElectorTime) ((double) span * ELECTION_ZOOM));
-  self->scene.end = elector_trace_get_end (get_trace (self))->time;
+    span = CLAMP (needed, span, (ElectorTime) ((double) span * zoom));
   elector_timeline_scene_show (&self->scene,
                                needed > span ? election.high - (ElectorTime) ((double) span * (1 - ELECTION_MARGIN))
                                              : (election.low + election.high - span) / 2,
@@ -183,6 +230,28 @@ stop_resting (ElectorTimeline *self)
   choose_scale (self);
 }
 
+/* Scrolls no more than it must, so that as much of the past stays in view as can. Returns whether it has. */
+static gboolean
+reveal_step (ElectorTimeline *self)
+{
+  ElectorTimelineScene *scene = &self->scene;
+  gint64 cursor, ahead;
+  const ElectorStoryStep *steps;
+  gboolean is_at_end = elector_simulation_get_time (self->simulation) == elector_trace_get_end (get_trace (self))->time;
+  gboolean has_moved;
+  guint n, index;
+
+  elector_timeline_scene_read (scene, get_trace (self));
+  cursor = place_cursor (self);
+  steps = elector_story_get_steps (scene->story, &n);
+  index = elector_story_find_place (scene->story, cursor);
+  ahead = MAX (steps[index].place + LOOKAHEAD, cursor);
+  /* A click into the past must not move the view under the pointer. */
+  has_moved = (is_at_end || elector_simulation_get_playing (self->simulation))
+              && elector_timeline_scene_get_x (scene, ahead) > scene->width && elector_timeline_scene_reveal (scene, ahead, 1, 1);
+  return elector_timeline_scene_reveal (scene, cursor, FOLLOW_PLACE, 1.001) || has_moved;
+}
+
 /* Moves the view to the cursor, unless the user looks elsewhere. */
 static void
 reveal_cursor (ElectorTimeline *self)
@@ -196,8 +265,10 @@ reveal_cursor (ElectorTimeline *self)
                         || (playing ? time < self->resting_time : time != self->resting_time)))
     stop_resting (self);
   self->resting_time = time;
-  if (self->scene.n_nodes > 0 && !self->dragging && !self->resting && (self->following || !playing)
-      && elector_timeline_scene_reveal (&self->scene, time, FOLLOW_PLACE, playing ? FOLLOW_PLACE : KEEP_PLACE))
+  if (self->scene.n_nodes == 0 || self->dragging || self->resting || (playing && !self->following))
+    return;
+  if (self->scene.by_event ? self->scene.story != NULL && reveal_step (self)
+                           : elector_timeline_scene_reveal (&self->scene, time, FOLLOW_PLACE, playing ? FOLLOW_PLACE : KEEP_PLACE))
     self->read_length = 0;
 }
 
@@ -214,21 +285,41 @@ describe (ElectorTimeline *self, ElectorTrace *trace)
   self->speaks = FALSE;
 }
 
+/* A step's span of a lesson may not have been played yet. */
+static void
+show_span (ElectorTimeline *self, ElectorTrace *trace)
+{
+  ElectorTimelineScene *scene = &self->scene;
+  gint64 low = elector_timeline_scene_place_moment (scene, elector_trace_find_time (trace, self->span.low - 1), self->span.low);
+  gint64 high = elector_timeline_scene_place_moment (scene, elector_trace_find_time (trace, self->span.high), self->span.high);
+
+  if (scene->by_event)
+    {
+      low = MAX (low - ELECTOR_STORY_STEP / 2, 0);
+      high = MAX (high + ELECTOR_STORY_STEP,
+                  low + (gint64) ((scene->width - scene->left) / (ELECTOR_TIMELINE_STEP_WIDTH * scene->text_scale)) * ELECTOR_STORY_STEP);
+    }
+  scene->end = high;
+  elector_timeline_scene_show (scene, low, high - low);
+}
+
 /* Reads what there is to see now. Returns FALSE if there is nothing. */
 static gboolean
 update_scene (ElectorTimeline *self)
 {
   ElectorTrace *trace = get_trace (self);
   int width = gtk_widget_get_width (GTK_WIDGET (self)), height = gtk_widget_get_height (GTK_WIDGET (self));
+  gboolean is_new = self->scene.story == NULL;
   guint n_nodes;
 
   if (trace == NULL || width <= 0)
     return FALSE;
   n_nodes = elector_trace_get_config (trace)->n_nodes;
-  self->scene.cursor = elector_simulation_get_time (self->simulation);
+  elector_timeline_scene_read (&self->scene, trace);
   if (elector_timeline_scene_fit_text (&self->scene, elector_trace_get_config (trace),
                                        elector_view_get_pen (self, NULL)->text_scale)
-      || self->scene.n_nodes != n_nodes || self->scene.width != width || self->scene.height != height)
+      || self->scene.n_nodes != n_nodes || self->scene.width != width || self->scene.height != height
+      || (is_new && self->scene.by_event))
     {
       elector_timeline_scene_set_size (&self->scene, n_nodes, width, height);
       self->read_length = 0;
@@ -236,23 +327,25 @@ update_scene (ElectorTimeline *self)
         show_election (self);
       else
         choose_scale (self);
+      if (self->scene.by_event)
+        elector_timeline_scene_pan (&self->scene, 0);
       if (self->following)
         reveal_cursor (self);
     }
   if (self->opening)
     show_election (self);
   self->opening = FALSE;
-  if (self->read_length != elector_trace_get_length (trace) || self->scene.end != elector_trace_get_end (trace)->time)
+  if (self->read_length != elector_trace_get_length (trace) || self->read_time != elector_trace_get_end (trace)->time)
     {
       if (self->span.high > self->span.low)
-        {
-          self->scene.end = self->span.high; /* The run need not have got there yet. */
-          elector_timeline_scene_show (&self->scene, self->span.low, self->span.high - self->span.low);
-        }
+        show_span (self, trace);
       elector_timeline_scene_update (&self->scene, elector_trace_get_history (trace));
+      g_clear_pointer (&self->labels, g_array_unref);
       self->read_length = elector_trace_get_length (trace);
+      self->read_time = elector_trace_get_end (trace)->time;
       self->is_described = FALSE;
     }
+  self->scene.cursor = place_cursor (self);
   if (!self->is_described && !elector_simulation_get_playing (self->simulation))
     describe (self, trace);
   return TRUE;
@@ -272,9 +365,12 @@ paint_related (ElectorTimeline *self, ElectorPen *pen, ElectorTrace *trace)
     return;
   if (messages->len == 0 && position > 0 && !elector_simulation_get_playing (self->simulation))
     {
-      guint32 sent = elector_history_find_sent (history, elector_trace_find_event (trace, position - 1));
+      guint n, event = elector_trace_find_event (trace, position - 1);
+      guint32 sent = elector_history_find_sent (history, event);
+      const ElectorStoryStep *step =
+        elector_story_get_steps (self->scene.story, &n) + elector_story_find_step (self->scene.story, event);
 
-      if (sent != ELECTOR_NO_RECORD)
+      if (sent != ELECTOR_NO_RECORD && (!self->scene.by_event || (step->position == event && step->kind == ELECTOR_STORY_MESSAGE)))
         g_array_append_val (messages, sent);
     }
   for (guint i = 0; i < messages->len; i++)
@@ -300,7 +396,15 @@ elector_timeline_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
       const ElectorConfig *config = elector_trace_get_config (trace);
 
       pen = elector_view_get_pen (self, snapshot);
-      elector_timeline_paint_ground (pen, &self->scene);
+      if (pen->extents == NULL || g_hash_table_size (pen->extents) > MAX_EXTENTS)
+        {
+          g_clear_pointer (&pen->extents, g_hash_table_unref);
+          g_clear_pointer (&self->labels, g_array_unref); /* The pen may have another font. */
+          elector_pen_cache_extents (pen);
+        }
+      if (self->labels == NULL)
+        self->labels = elector_timeline_place_labels (pen, &self->scene, config);
+      elector_timeline_paint_lanes (pen, &self->scene, config);
       if (self->related->len > 0)
         gtk_snapshot_push_opacity (snapshot, PALE);
       elector_timeline_paint_arrows (pen, &self->scene, config->protocol,
@@ -309,8 +413,8 @@ elector_timeline_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
       if (self->related->len > 0)
         gtk_snapshot_pop (snapshot);
       paint_related (self, pen, trace);
-      elector_timeline_paint_lanes (pen, &self->scene, config);
       elector_timeline_paint_cursor (pen, &self->scene);
+      elector_timeline_paint_words (pen, &self->scene, config, self->labels);
     }
   gtk_widget_snapshot_child (widget, self->tools, snapshot);
 }
@@ -374,18 +478,36 @@ visible_cb (ElectorTimeline *self)
   self->opening = gtk_widget_get_visible (GTK_WIDGET (self));
 }
 
+/* Another axis has its own scale, and opens on the last election. */
+static void
+update_axis (ElectorTimeline *self)
+{
+  if (self->simulation == NULL || !elector_timeline_scene_choose_axis (&self->scene, get_trace (self)))
+    return;
+  self->zoomed = self->resting = FALSE;
+  self->following = TRUE;
+  self->opening = !elector_simulation_get_playing (self->simulation) && self->span.high == self->span.low;
+  self->scene.height = 0; /* The rows are divided anew. */
+  self->read_length = 0;
+  g_array_set_size (self->related, 0);
+  choose_scale (self);
+  g_object_notify (G_OBJECT (self), "to-scale");
+}
+
 static void
 trace_cb (ElectorTimeline *self)
 {
   g_array_set_size (self->related, 0);
   elector_timeline_scene_forget (&self->scene);
   self->resting = FALSE;
+  update_axis (self);
   choose_scale (self);
   self->read_length = 0;
   self->told_time = -1;
+  if (self->scene.n_nodes == 0 || self->scene.by_event) /* The places are read when it is drawn. */
+    return;
   self->scene.end = elector_trace_get_end (get_trace (self))->time;
-  if (self->scene.n_nodes > 0)
-    elector_timeline_scene_pan (&self->scene, 0);
+  elector_timeline_scene_pan (&self->scene, 0);
 }
 
 static void
@@ -398,6 +520,7 @@ elector_timeline_changed (ElectorView *view, ElectorSimulation *simulation)
   cancel_cb (self);
   g_array_set_size (self->related, 0);
   gtk_widget_queue_draw (GTK_WIDGET (self));
+  self->scene.story = NULL;
   if (simulation == NULL)
     return;
   trace_cb (self);
@@ -412,7 +535,7 @@ view_changed (ElectorTimeline *self)
   double x = 0;
 
   if (self->simulation != NULL)
-    x = elector_timeline_scene_get_x (&self->scene, elector_simulation_get_time (self->simulation));
+    x = get_cursor_x (self);
   self->following = x >= self->scene.left && x <= self->scene.width;
   self->resting = FALSE;
   self->span = (ElectorRange) { 0 };
@@ -447,9 +570,7 @@ relate (ElectorTimeline *self, guint sent)
 static gboolean
 is_at_cursor (ElectorTimeline *self, double x, double y)
 {
-  double cursor = elector_timeline_scene_get_x (&self->scene, elector_simulation_get_time (self->simulation));
-
-  return y < self->scene.ruler_bottom || fabs (x - cursor) <= CURSOR_REACH;
+  return y < self->scene.ruler_bottom || fabs (x - get_cursor_x (self)) <= CURSOR_REACH;
 }
 
 /* Puts the cursor to x; never behind what is recorded, which only playing adds to. */
@@ -458,8 +579,12 @@ drag_cursor (ElectorTimeline *self, double x)
 {
   ElectorTrace *trace = elector_simulation_get_trace (self->simulation);
   ElectorTime time = elector_timeline_scene_get_time (&self->scene, CLAMP (x, self->scene.left, self->scene.width));
+  guint step = elector_timeline_scene_find_step (&self->scene, CLAMP (x, self->scene.left, self->scene.width));
 
-  elector_simulation_seek_time (self->simulation, CLAMP (time, 0, elector_trace_get_end (trace)->time));
+  if (step != ELECTOR_NO_RECORD)
+    elector_simulation_seek (self->simulation, step + 1);
+  else
+    elector_simulation_seek_time (self->simulation, CLAMP (time, 0, elector_trace_get_end (trace)->time));
 }
 
 static void
@@ -621,7 +746,7 @@ zoom_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
   if (self->simulation == NULL)
     return;
-  x = elector_timeline_scene_get_x (&self->scene, elector_simulation_get_time (self->simulation));
+  x = get_cursor_x (self);
   if (x < self->scene.left || x > self->scene.width)
     x = (self->scene.left + self->scene.width) / 2;
   elector_timeline_scene_zoom (&self->scene, x, g_str_equal (name, "timeline.zoom-in") ? ZOOM_STEP : 1 / ZOOM_STEP);
@@ -637,7 +762,8 @@ fit_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
   if (self->simulation == NULL)
     return;
-  elector_timeline_scene_fit (&self->scene, elector_trace_get_end (get_trace (self))->time);
+  elector_timeline_scene_read (&self->scene, get_trace (self));
+  elector_timeline_scene_fit (&self->scene, self->scene.end);
   self->zoomed = TRUE;
   self->speaks = TRUE;
   view_changed (self);
@@ -662,6 +788,8 @@ install_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "timeline.fit", NULL, fit_action);
   gtk_widget_class_install_action (klass, "timeline.page", "i", page_action);
   gtk_widget_class_install_property_action (klass, "timeline.messages", "messages");
+  gtk_widget_class_install_property_action (klass, "timeline.to-scale", "to-scale");
+  gtk_widget_class_add_binding_action (klass, GDK_KEY_a, 0, "timeline.to-scale", NULL);
   gtk_widget_class_add_binding_action (klass, GDK_KEY_m, 0, "timeline.messages", NULL);
   gtk_widget_class_add_binding_action (klass, GDK_KEY_plus, 0, "timeline.zoom-in", NULL);
   gtk_widget_class_add_binding_action (klass, GDK_KEY_KP_Add, 0, "timeline.zoom-in", NULL);
@@ -688,7 +816,25 @@ elector_timeline_restyled (ElectorView *view)
 static void
 elector_timeline_get_property (GObject *object, guint id, GValue *value, GParamSpec *pspec)
 {
-  g_value_set_boolean (value, !ELECTOR_TIMELINE (object)->scene.choice.hides_messages);
+  const ElectorTimelineScene *scene = &ELECTOR_TIMELINE (object)->scene;
+
+  if (id == PROP_AXIS)
+    g_value_set_string (value, elector_timeline_axis_ids[scene->choice.axis]);
+  else
+    g_value_set_boolean (value, id == PROP_MESSAGES ? !scene->choice.hides_messages : !scene->by_event);
+}
+
+/* Switching back to the run's default axis gives up the choice, so that a lock is again drawn to scale. */
+static void
+set_to_scale (ElectorTimeline *self, gboolean to_scale)
+{
+  ElectorTimelineAxis axis = to_scale ? ELECTOR_TIMELINE_TO_SCALE : ELECTOR_TIMELINE_BY_EVENT;
+
+  self->scene.choice.axis = ELECTOR_TIMELINE_DEFAULT_AXIS;
+  if (self->simulation == NULL || elector_timeline_choice_get_axis (&self->scene.choice, get_trace (self)) != axis)
+    self->scene.choice.axis = axis;
+  self->speaks = TRUE;
+  g_object_notify (G_OBJECT (self), "axis");
 }
 
 static void
@@ -696,7 +842,13 @@ elector_timeline_set_property (GObject *object, guint id, const GValue *value, G
 {
   ElectorTimeline *self = ELECTOR_TIMELINE (object);
 
-  self->scene.choice.hides_messages = !g_value_get_boolean (value);
+  if (id == PROP_MESSAGES)
+    self->scene.choice.hides_messages = !g_value_get_boolean (value);
+  else if (id == PROP_AXIS)
+    self->scene.choice.axis = elector_timeline_find_axis (g_value_get_string (value));
+  else
+    set_to_scale (self, g_value_get_boolean (value));
+  update_axis (self);
   g_array_set_size (self->related, 0);
   self->read_length = 0;
   gtk_widget_queue_draw (GTK_WIDGET (self));
@@ -708,6 +860,7 @@ elector_timeline_finalize (GObject *object)
   ElectorTimeline *self = ELECTOR_TIMELINE (object);
 
   g_clear_pointer (&self->related, g_array_unref);
+  g_clear_pointer (&self->labels, g_array_unref);
   elector_timeline_scene_clear (&self->scene);
   G_OBJECT_CLASS (elector_timeline_parent_class)->finalize (object);
 }
@@ -729,6 +882,11 @@ elector_timeline_class_init (ElectorTimelineClass *klass)
   g_object_class_install_property (
     object_class, PROP_MESSAGES,
     g_param_spec_boolean ("messages", NULL, NULL, TRUE, G_PARAM_READWRITE | G_PARAM_STATIC_STRINGS));
+  g_object_class_install_property (
+    object_class, PROP_AXIS, g_param_spec_string ("axis", NULL, NULL, "default", G_PARAM_READWRITE | G_PARAM_STATIC_STRINGS));
+  g_object_class_install_property (
+    object_class, PROP_TO_SCALE,
+    g_param_spec_boolean ("to-scale", NULL, NULL, TRUE, G_PARAM_READWRITE | G_PARAM_STATIC_STRINGS));
   install_actions (widget_class);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-timeline.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorTimeline, tools);

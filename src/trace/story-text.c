@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The names of the messages, faults and writes in a story. */
+
+#include "core/node-text.h"
+#include "core/vocabulary.h"
+#include "trace/story.h"
+
+#include <glib/gi18n-lib.h>
+
+/* A side with more nodes is counted, and a partition with more sides is not spelled out. */
+#define MAX_NAMED 8
+
+const char *
+elector_story_name_message (const ElectorProtocol *protocol, const ElectorRecord *sent)
+{
+  if (elector_protocol_get_meaning (protocol, sent->detail, sent->code) == ELECTOR_MEANING_NO
+      && elector_protocol_get_meaning (protocol, sent->detail, ELECTOR_ALL_FLAGS) != ELECTOR_MEANING_NO)
+    /* Translators: the name of a reply that says no, on an arrow */
+    return C_ ("message", "Refused");
+  return elector_protocol_get_message_name (protocol, sent->detail);
+}
+
+char *
+elector_story_format_message (const ElectorConfig *config, const ElectorRecord *sent, const guint32 *values,
+                              guint n_values)
+{
+  g_autofree char *text = elector_config_format_message (config, sent->detail, values, n_values);
+
+  return g_strconcat (elector_story_name_message (config->protocol, sent),
+                      text + strlen (elector_protocol_get_message_name (config->protocol, sent->detail)), NULL);
+}
+
+static void
+append_side (GString *text, const ElectorStoryBarrier *barrier, const ElectorConfig *config, guint side)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < config->n_nodes; i++)
+    n += barrier->sides[i] == side;
+  if (n > MAX_NAMED)
+    {
+      g_string_append_printf (text, g_dngettext (GETTEXT_PACKAGE, "%u node", "%u nodes", n), n);
+      return;
+    }
+  for (guint i = 0; i < config->n_nodes; i++)
+    if (barrier->sides[i] == side)
+      g_string_append_printf (text, "%s%s", elector_config_name_node (config, i + 1), --n > 0 ? ", " : "");
+}
+
+char *
+elector_story_format_barrier (const ElectorStoryBarrier *barrier, const ElectorConfig *config)
+{
+  g_autoptr (GString) sides = g_string_new (NULL);
+
+  if (barrier->sides == NULL)
+    /* Translators: two nodes; in the second, only messages from the first to the second are lost */
+    return g_strdup_printf (barrier->is_two_way ? _ ("Link %s–%s cut") : _ ("Link %s→%s cut"),
+                            elector_config_name_node (config, barrier->node),
+                            elector_config_name_node (config, barrier->peer));
+  if (barrier->n_sides > MAX_NAMED)
+    return g_strdup_printf (_ ("Partition into %u sides"), barrier->n_sides);
+  for (guint side = 0; side < barrier->n_sides; side++)
+    append_side (g_string_append (sides, side > 0 ? " | " : ""), barrier, config, side);
+  /* Translators: the sides of a network partition, like "1, 5 | 2, 3, 4" */
+  return g_strdup_printf (_ ("Partition %s"), sides->str);
+}
+
+/* Returns NULL where the sentence of the event log is short enough. */
+static char *
+format_short_name (ElectorTrace *trace, guint position)
+{
+  const ElectorRecord *record = elector_trace_get_record (trace, position);
+  const ElectorConfig *config = elector_trace_get_config (trace);
+  const char *node = record->node != ELECTOR_NO_NODE ? elector_config_name_node (config, record->node) : NULL;
+  const char *peer = record->peer != ELECTOR_NO_NODE ? elector_config_name_node (config, record->peer) : NULL;
+  gboolean has_second = position + 1 < elector_trace_get_length (trace)
+                        && elector_trace_get_record (trace, position + 1)->kind == record->kind
+                        && elector_trace_get_record (trace, position + 1)->cause == position;
+
+  switch ((int) record->kind)
+    {
+    case ELECTOR_RECORD_HEAL:
+    case ELECTOR_RECORD_PARTITION: /* into one side */
+      /* Translators: the network, after a partition */
+      return g_strdup (_ ("Healed"));
+    case ELECTOR_RECORD_RESTORE:
+      return g_strdup_printf (has_second ? _ ("Link %s–%s restored") : _ ("Link %s→%s restored"), node, peer);
+    case ELECTOR_RECORD_SHUTDOWN:
+      return g_strdup_printf (_ ("Node %s shuts down"), node);
+    case ELECTOR_RECORD_CAMPAIGN:
+      return g_strdup_printf (_ ("Node %s told to campaign"), node);
+    case ELECTOR_RECORD_TRANSFER:
+      /* Translators: of leadership, from one node to another */
+      return g_strdup_printf (_ ("Transfer from %s to %s"), node, peer);
+    case ELECTOR_RECORD_DROP:
+      return g_strdup (_ ("Message dropped"));
+    case ELECTOR_RECORD_DUPLICATE:
+      return g_strdup (_ ("Message duplicated"));
+    case ELECTOR_RECORD_POSTPONE:
+      return g_strdup (_ ("Message delayed"));
+    default:
+      return NULL;
+    }
+}
+
+char *
+elector_story_format_fault (const ElectorStory *story, ElectorTrace *trace, guint position)
+{
+  const ElectorRecord *record = elector_trace_get_record (trace, position);
+  guint n = 0;
+  const ElectorStoryBarrier *barriers = elector_story_get_barriers (story, &n);
+  guint index = ELECTOR_BISECT (i, 0, n, barriers[i].from < position);
+  char *text = NULL;
+
+  if (index < n && barriers[index].from == position && record->kind != ELECTOR_RECORD_RESTORE)
+    return elector_story_format_barrier (&barriers[index], elector_trace_get_config (trace));
+  text = format_short_name (trace, position);
+  if (text != NULL)
+    return text;
+  text = elector_record_format (record, elector_trace_get_config (trace));
+  if (g_str_has_suffix (text, "."))
+    text[strlen (text) - 1] = '\0';
+  return text;
+}
+
+char *
+elector_story_format_timeout (const ElectorProtocol *protocol, guint timer)
+{
+  const char *name = elector_protocol_get_timer_name (protocol, timer);
+
+  /* Translators: the name of a timer, like "election" */
+  return strstr (name, "timeout") != NULL ? g_strdup (name) : g_strdup_printf (_ ("%s timeout"), name);
+}
+
+char *
+elector_story_format_write (const ElectorStoryWrite *write)
+{
+  switch ((ElectorStoryWriteKind) write->kind)
+    {
+    case ELECTOR_STORY_WRITE_SENT:
+      /* Translators: the number of a client's write; likewise in the next three */
+      return g_strdup_printf (_ ("Write %u"), write->number);
+    case ELECTOR_STORY_WRITE_ACCEPTED:
+      return g_strdup_printf (_ ("Write %u accepted"), write->number);
+    case ELECTOR_STORY_WRITE_REJECTED:
+      return g_strdup_printf (_ ("Write %u rejected"), write->number);
+    case ELECTOR_STORY_WRITE_LOST:
+    default:
+      return write->count == 1
+                 ? g_strdup_printf (_ ("Write %u lost"), write->number)
+                 : g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u write lost", "%u writes lost", write->count),
+                                    write->count);
+    }
+}

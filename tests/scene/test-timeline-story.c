@@ -1,0 +1,504 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* What the diagram tells, on both axes. The oracles read the records of the trace, and not the story. */
+
+#include "protocols/registry.h"
+#include "run-fixture.h"
+#include "run/elector-library.h"
+#include "scene/paper.h"
+#include "scene/timeline-scene.h"
+#include "script/shipped/shipped.h"
+#include "size.h"
+
+#include <math.h>
+
+#define UNTIL (6 * ELECTOR_SEC)
+#define WIDTH 2600
+#define HEIGHT 330
+#define N_FRAMES 12
+
+typedef ElectorTimelineScene Scene;
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Scene, elector_timeline_scene_clear)
+
+#define ITEM(array, type, i) (&g_array_index ((array), ElectorTimeline##type, (i)))
+
+typedef struct
+{
+  ElectorPen pen;
+  GArray *boxes; /* of the ink of each text */
+  GPtrArray *texts;
+} Canvas;
+
+static Canvas canvas;
+
+static void
+note_text (ElectorPen *pen, PangoLayout *layout, ElectorColor color, double alpha, double x, double y)
+{
+  PangoRectangle ink;
+
+  pango_layout_get_pixel_extents (layout, &ink, NULL);
+  g_array_append_vals (canvas.boxes, &(ElectorBox) { x + ink.x + 0.5, y + ink.y + 1, ink.width - 1, ink.height - 2 },
+                       1);
+  g_ptr_array_add (canvas.texts, g_strdup (pango_layout_get_text (layout)));
+}
+
+/* Paints a scene, and returns its labels. No two texts may overlap. */
+static GArray *
+paint (const Scene *scene, ElectorTrace *trace)
+{
+  GArray *labels = elector_timeline_place_labels (&canvas.pen, scene, elector_trace_get_config (trace));
+
+  g_array_set_size (canvas.boxes, 0);
+  g_ptr_array_set_size (canvas.texts, 0);
+  elector_timeline_paint (&canvas.pen, scene, elector_trace_get_config (trace), labels);
+  for (guint i = 0; i < canvas.boxes->len; i++)
+    for (guint j = 0; j < i; j++)
+      {
+        const ElectorBox *one = &g_array_index (canvas.boxes, ElectorBox, i);
+        const ElectorBox *other = &g_array_index (canvas.boxes, ElectorBox, j);
+
+        if (one->x < other->x + other->width && other->x < one->x + one->width && one->y < other->y + other->height
+            && other->y < one->y + one->height)
+          g_error ("“%s” overlaps “%s” at %.0f, %.0f", (char *) canvas.texts->pdata[i], (char *) canvas.texts->pdata[j],
+                   one->x, one->y);
+      }
+  return labels;
+}
+
+static guint
+count_texts (const char *pattern)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < canvas.texts->len; i++)
+    n += g_pattern_match_simple (pattern, canvas.texts->pdata[i]);
+  return n;
+}
+
+/* Looks at the beginning of a run by event, as the window does. */
+static void
+watch (Scene *scene, ElectorTrace *trace)
+{
+  elector_timeline_scene_init (scene);
+  scene->choice.axis = ELECTOR_TIMELINE_BY_EVENT;
+  elector_timeline_scene_choose_axis (scene, trace);
+  elector_timeline_scene_set_size (scene, elector_trace_get_config (trace)->n_nodes, WIDTH, HEIGHT);
+  scene->usec_per_pixel = ELECTOR_STORY_STEP / ELECTOR_TIMELINE_STEP_WIDTH;
+  elector_timeline_scene_update (scene, elector_trace_get_history (trace));
+}
+
+/* --- Random runs --- */
+
+static void
+check_arrows (const Scene *scene, ElectorTrace *trace)
+{
+  double reach = elector_timeline_scene_get_band_height (scene) / 2 + 2.01;
+
+  for (guint i = 0; i < scene->arrows->len; i++)
+    {
+      const ElectorTimelineArrow *arrow = ITEM (scene->arrows, Arrow, i);
+      const ElectorRecord *sent = elector_trace_get_record (trace, arrow->sent);
+      double from = elector_timeline_scene_get_y (scene, sent->node);
+      double to = elector_timeline_scene_get_y (scene, sent->peer);
+
+      g_assert_true (sent->kind == ELECTOR_RECORD_SEND || sent->kind == ELECTOR_RECORD_DUPLICATE);
+      g_assert_cmpfloat_with_epsilon (arrow->line.start.y, from, reach);
+      if (arrow->end == ELECTOR_NO_RECORD)
+        continue;
+      g_assert_cmpuint (elector_trace_get_record (trace, arrow->end)->cause, ==, arrow->sent);
+      g_assert_cmpint (arrow->fate == ELECTOR_TIMELINE_ARRIVED, ==,
+                       elector_trace_get_record (trace, arrow->end)->kind == ELECTOR_RECORD_DELIVER);
+      if (arrow->fate == ELECTOR_TIMELINE_ARRIVED || from == to)
+        g_assert_cmpfloat_with_epsilon (arrow->line.end.y, to, reach);
+      else
+        g_assert_cmpfloat ((arrow->line.end.y - from) * (arrow->line.end.y - to), <, 0);
+    }
+}
+
+/* By event, each end of a message has an x of its own, in the order of the trace. */
+static void
+check_order (const Scene *scene)
+{
+  for (guint i = 0; i < scene->arrows->len; i++)
+    for (guint j = 0; j < scene->arrows->len; j++)
+      {
+        const ElectorTimelineArrow *one = ITEM (scene->arrows, Arrow, i);
+        const ElectorTimelineArrow *other = ITEM (scene->arrows, Arrow, j);
+
+        if (one->sent < other->sent)
+          g_assert_cmpfloat (one->line.start.x, <=, other->line.start.x);
+        if (one->end < other->sent)
+          g_assert_cmpfloat (one->line.end.x, <=, other->line.start.x);
+        if (other->end != ELECTOR_NO_RECORD && one->sent < other->end)
+          g_assert_cmpfloat (one->line.start.x, <, other->line.end.x);
+        if (other->end != ELECTOR_NO_RECORD && one->end < other->end)
+          g_assert_cmpfloat (one->line.end.x, <, other->line.end.x);
+      }
+}
+
+/* Returns the x of what shows the event that begins at a position, or -1. */
+static double
+find_cause (const Scene *scene, guint head)
+{
+  for (guint i = 0; i < scene->arrows->len; i++)
+    if (ITEM (scene->arrows, Arrow, i)->end == head && !ITEM (scene->arrows, Arrow, i)->faint)
+      return ITEM (scene->arrows, Arrow, i)->line.end.x;
+  for (guint i = 0; i < scene->timers->len; i++)
+    if (ITEM (scene->timers, Timer, i)->position == head)
+      return ITEM (scene->timers, Timer, i)->x;
+  for (guint i = 0; i < scene->marks->len; i++)
+    if (ITEM (scene->marks, Mark, i)->position == head)
+      return ITEM (scene->marks, Mark, i)->x;
+  for (guint i = 0; i < scene->writes->len; i++)
+    if (ITEM (scene->writes, Write, i)->write.position == head)
+      return ITEM (scene->writes, Write, i)->x;
+  return -1;
+}
+
+/* Each change of role after the boot has its cause drawn, where the node's band changes. Returns their number. */
+static guint
+check_causes (const Scene *scene, ElectorTrace *trace)
+{
+  g_autofree guint8 *roles = g_new0 (guint8, scene->n_nodes + 1);
+  ElectorTime stop = elector_timeline_scene_get_time (scene, scene->width - 2);
+  guint head = 0;
+  guint n = 0;
+
+  for (guint i = 0; i < elector_trace_get_length (trace) && elector_trace_get_record (trace, i)->time < stop; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+      gboolean has_border = FALSE;
+
+      head = elector_record_is_head (record) ? i : head;
+      if (record->kind == ELECTOR_RECORD_CRASH)
+        roles[record->node] = ELECTOR_ROLE_FOLLOWER;
+      if (record->kind != ELECTOR_RECORD_ROLE)
+        continue;
+      for (guint k = 0; k < scene->bands->len; k++)
+        has_border |= ITEM (scene->bands, Band, k)->node == record->node
+                      && fabs (ITEM (scene->bands, Band, k)->x - find_cause (scene, head)) <= 1;
+      if (roles[record->node] != record->detail && elector_trace_get_record (trace, head)->kind != ELECTOR_RECORD_BOOT)
+        {
+          g_assert_cmpfloat (find_cause (scene, head), >, 0);
+          n += has_border;
+        }
+      roles[record->node] = record->detail;
+    }
+  return n;
+}
+
+static gboolean
+has_label (const GArray *labels, const ElectorTimelineLabel *wanted)
+{
+  for (guint i = 0; i < labels->len; i++)
+    if (g_str_equal (ITEM (labels, Label, i)->text, wanted->text)
+        && fabs (ITEM (labels, Label, i)->box.x - wanted->box.x) + fabs (ITEM (labels, Label, i)->box.y - wanted->box.y)
+               < 0.01)
+      return TRUE;
+  return FALSE;
+}
+
+/* All that had ended is where it was. The count of lost writes may have grown. */
+static void
+check_still (const Scene *before, const GArray *old_labels, const Scene *after, const GArray *labels)
+{
+  for (guint i = 0; i < before->arrows->len; i++)
+    if (ITEM (before->arrows, Arrow, i)->end != ELECTOR_NO_RECORD)
+      g_assert_cmpmem (&ITEM (before->arrows, Arrow, i)->line, sizeof (ElectorSegment),
+                       &ITEM (after->arrows, Arrow, i)->line, sizeof (ElectorSegment));
+  for (guint i = 0; i < before->timers->len; i++)
+    g_assert_cmpfloat (ITEM (before->timers, Timer, i)->x, ==, ITEM (after->timers, Timer, i)->x);
+  for (guint i = 0; i < before->marks->len; i++)
+    g_assert_cmpfloat (ITEM (before->marks, Mark, i)->x, ==, ITEM (after->marks, Mark, i)->x);
+  for (guint i = 0; i < old_labels->len; i++)
+    if (ITEM (old_labels, Label, i)->position != ELECTOR_NO_RECORD
+        && strstr (ITEM (old_labels, Label, i)->text, "lost") == NULL
+        && !has_label (labels, ITEM (old_labels, Label, i)))
+      g_error ("“%s” has moved", ITEM (old_labels, Label, i)->text);
+  g_assert_cmpint (after->end, >=, before->end);
+}
+
+static gboolean
+has_partition (ElectorTrace *trace)
+{
+  for (guint i = 0; i < elector_trace_get_length (trace); i++)
+    if (elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_PARTITION
+        && elector_trace_get_record (trace, i)->a > 1)
+      return TRUE;
+  return FALSE;
+}
+
+static guint
+check_growing (ElectorRun *run)
+{
+  ElectorTrace *trace = elector_run_get_trace (run);
+  g_auto (Scene) before = { 0 };
+  g_autoptr (GArray) old_labels = NULL;
+  gboolean was_partitioned = FALSE;
+
+  for (guint frame = 1; frame <= N_FRAMES; frame++)
+    {
+      GArray *labels = NULL;
+      Scene scene;
+
+      elector_run_advance (run, UNTIL * frame / N_FRAMES);
+      watch (&scene, trace);
+      labels = paint (&scene, trace);
+      if (old_labels != NULL && was_partitioned == has_partition (trace))
+        check_still (&before, old_labels, &scene, labels);
+      was_partitioned = has_partition (trace);
+      elector_timeline_scene_clear (&before);
+      g_clear_pointer (&old_labels, g_array_unref);
+      before = scene;
+      old_labels = labels;
+    }
+  check_arrows (&before, trace);
+  check_order (&before);
+  return check_causes (&before, trace);
+}
+
+static void
+check_pictures (ElectorTrace *trace)
+{
+  Scene rows[ELECTOR_TIMELINE_MAX_WRAPS + 1];
+  const ElectorRange span = { 0, UNTIL / 2 };
+  guint n = elector_timeline_scene_init_wrapped (
+      rows, trace, span, &(ElectorTimelineChoice) { .axis = ELECTOR_TIMELINE_BY_EVENT }, 680, 1152);
+
+  elector_timeline_scene_init_for (&rows[n], trace, span,
+                                   &(ElectorTimelineChoice) { .axis = ELECTOR_TIMELINE_TO_SCALE }, 1100);
+  for (guint i = 0; i <= n; i++)
+    {
+      g_array_unref (paint (&rows[i], trace));
+      check_arrows (&rows[i], trace);
+      g_assert_cmpfloat (rows[i].width, <=, 1152);
+      if (i + 1 < n)
+        g_assert_cmpfloat_with_epsilon (elector_timeline_scene_get_x (&rows[i], rows[i + 1].start), rows[i].width,
+                                        0.01);
+    }
+  for (guint i = 0; i <= n; i++)
+    elector_timeline_scene_clear (&rows[i]);
+}
+
+static void
+test_random (void)
+{
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    {
+      const char *id = elector_registry_get_protocol (i)->id;
+      guint n_causes = 0;
+
+      for (guint64 seed = 1; seed <= elector_test_scale (24); seed++)
+        {
+          g_autoptr (ElectorScenario) scenario = run_fixture_make_random_of (id, seed, 3 + seed % 3, UNTIL);
+          g_autoptr (ElectorRun) run = elector_run_new (scenario);
+
+          g_test_message ("%s, seed %" G_GUINT64_FORMAT, id, seed);
+          n_causes += check_growing (run);
+          check_pictures (elector_run_get_trace (run));
+        }
+      g_assert_cmpuint (n_causes, >, 0);
+    }
+}
+
+/* --- Scenarios --- */
+
+static ElectorRun *
+play (ElectorScenario *scenario, Scene *scene)
+{
+  ElectorRun *run = elector_run_new (scenario);
+
+  elector_run_advance (run, MIN (elector_scenario_get_until (scenario), UNTIL));
+  g_object_unref (scenario);
+  watch (scene, elector_run_get_trace (run));
+  g_array_unref (paint (scene, elector_run_get_trace (run)));
+  return run;
+}
+
+static void
+test_programs (void)
+{
+  static const char *const ids[] = { "zookeeper", "ring-list", "two-way-ring" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
+    {
+      g_autoptr (ElectorScenario) scenario = elector_library_load (ids[i], NULL);
+      g_autoptr (ElectorRun) run = elector_run_new (scenario);
+
+      g_assert_cmpuint (check_growing (run), >, 0);
+      check_pictures (elector_run_get_trace (run));
+    }
+}
+
+/* Each message of an election has its name, once for a broadcast, and no heartbeat is drawn. */
+static void
+test_election (void)
+{
+  g_auto (Scene) scene = { 0 };
+  g_autoptr (ElectorRun) run = play (elector_library_load ("leader-crash", NULL), &scene);
+
+  g_assert_cmpuint (count_texts ("Node 5 crashes"), ==, 1);
+  g_assert_cmpuint (count_texts ("*timeout · 575 ms"), ==, 1);
+  g_assert_cmpuint (count_texts ("418 ms"), ==, 1);
+  g_assert_cmpuint (count_texts ("VICTORY"), ==, 3);
+  g_assert_cmpuint (count_texts ("ELECTION"), >=, 2); /* of three, one of which is only lost */
+  g_assert_cmpuint (count_texts ("OK"), ==, 3);
+  g_assert_cmpuint (count_texts ("HEARTBEAT"), ==, 0);
+}
+
+static void
+test_refusals (void)
+{
+  g_auto (Scene) scene = { 0 };
+  g_autoptr (ElectorRun) run = play (elector_library_load ("stale-log", NULL), &scene);
+  g_autofree char *text = NULL;
+
+  g_assert_cmpuint (count_texts ("Refused"), ==, 3);
+  scene.horizon = UNTIL;
+  text = elector_timeline_scene_describe (&scene, elector_trace_get_history (elector_run_get_trace (run)));
+  g_assert_nonnull (strstr (text, "Refused (term 3) from node 2 to node 3"));
+  g_assert_null (strstr (text, "\nVote (term 3)"));
+  g_assert_nonnull (strstr (text, "Partition 1, 2, 4, 5 | 3"));
+}
+
+static guint
+count_barriers (const Scene *scene, ElectorTimelineBarrierKind kind)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < scene->barriers->len; i++)
+    n += ITEM (scene->barriers, Barrier, i)->kind == kind;
+  return n;
+}
+
+/* The first partition orders the lanes, and messages end at its wall. The second does not fit that order. */
+static void
+test_walls (void)
+{
+  g_auto (Scene) scene = { 0 };
+  g_autoptr (ElectorRun) run =
+      play (run_fixture_make ("[run]\nalgorithm=raft\nseed=1\n[faults]\n1=1.2s partition 1,5|2,3,4\n2=3s heal\n"
+                              "3=4s partition 1,2|3,4,5\n4=4.2s heal\n5=5s cut 2-3\n6=5.1s restore 3>2\n"),
+            &scene);
+  const ElectorTimelineBarrier *wall = ITEM (scene.barriers, Barrier, 0);
+  guint n_stopped = 0;
+
+  g_assert_cmpfloat (wall->y, >,
+                     MAX (elector_timeline_scene_get_y (&scene, 1), elector_timeline_scene_get_y (&scene, 5)));
+  for (ElectorNodeId node = 2; node <= 4; node++)
+    g_assert_cmpfloat (wall->y, <, elector_timeline_scene_get_y (&scene, node));
+  for (guint i = 0; i < scene.arrows->len; i++)
+    if (ITEM (scene.arrows, Arrow, i)->fate == ELECTOR_TIMELINE_LOST
+        && ITEM (scene.arrows, Arrow, i)->line.end.x < wall->right)
+      {
+        g_assert_cmpfloat (ITEM (scene.arrows, Arrow, i)->line.end.y, ==, wall->y);
+        n_stopped++;
+      }
+  g_assert_cmpuint (n_stopped, ==, 4); /* two requests for votes, and two first heartbeats */
+  g_assert_cmpuint (count_barriers (&scene, ELECTOR_TIMELINE_WALL), ==, 1);
+  g_assert_cmpuint (count_barriers (&scene, ELECTOR_TIMELINE_TINT), ==, 5);
+  g_assert_cmpuint (count_texts ("Healed"), ==, 2);
+  g_assert_cmpuint (count_texts ("Link 2–3 cut") + count_texts ("Link 2→3 cut"), ==, 2);
+}
+
+static void
+test_writes (void)
+{
+  g_auto (Scene) scene = { 0 };
+  g_autoptr (ElectorRun) run = play (elector_library_load ("lost-commit", NULL), &scene);
+
+  g_assert_cmpuint (count_texts ("Write 2"), ==, 1);
+  g_assert_cmpuint (count_texts ("Write 2 lost"), ==, 1);
+  g_assert_cmpuint (count_texts ("Write 1 lost"), ==, 0);
+}
+
+/* With a fixed delay, a broadcast reaches the lanes in their order. */
+static void
+test_fan (void)
+{
+  g_auto (Scene) scene = { 0 };
+  g_autoptr (ElectorRun) run = play (
+      run_fixture_make ("[run]\nalgorithm=raft\nuntil=140ms\n[network]\ndelay=40ms\n[faults]\n1=90ms campaign 1\n"),
+      &scene);
+
+  for (guint i = 1; i < 4; i++)
+    {
+      ElectorPoint tip = ITEM (scene.arrows, Arrow, i - 1)->line.end;
+
+      g_assert_cmpint (ITEM (scene.arrows, Arrow, i)->fate, ==, ELECTOR_TIMELINE_ARRIVED);
+      g_assert_cmpfloat (elector_segment_get_distance (&ITEM (scene.arrows, Arrow, i)->line, tip.x, tip.y), >, 7);
+    }
+}
+
+/* The events of a counterexample all happen in one instant. */
+static void
+test_one_instant (void)
+{
+  g_auto (Scene) scene = { 0 };
+  g_autoptr (ElectorRun) run =
+      play (run_fixture_make ("[run]\nalgorithm=raft\nnodes=3\n[faults]\n1=0s hold on\n2=0s fire 1 election\n"
+                              "3=0s deliver 1>2 VOTE\n4=0s deliver 2>1 VOTE-REPLY\n"),
+            &scene);
+
+  g_assert_cmpuint (scene.timers->len, ==, 1);
+  g_assert_cmpuint (scene.marks->len > 0 ? ITEM (scene.marks, Mark, 0)->kind : 0, !=, ELECTOR_MARK_FAULT);
+  g_assert_cmpuint (count_texts ("Vote"), ==, 1);
+  g_assert_cmpuint (count_texts ("C*"), ==, 1);
+  check_order (&scene);
+}
+
+/* A trace that has forgotten its beginning still has a story. */
+static void
+test_forgotten (void)
+{
+  g_autoptr (ElectorScenario) scenario =
+      run_fixture_make ("[run]\nalgorithm=raft\n[faults]\n1=1.2s partition 1,5|2,3,4\n2=299s heal\n");
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+
+  elector_trace_set_limit (1 << 20);
+  for (ElectorTime until = 100 * ELECTOR_SEC; until <= 300 * ELECTOR_SEC; until += 100 * ELECTOR_SEC)
+    {
+      g_auto (Scene) scene = { 0 };
+
+      elector_run_advance (run, until);
+      watch (&scene, elector_run_get_trace (run));
+      g_array_unref (paint (&scene, elector_run_get_trace (run)));
+      g_assert_cmpuint (count_barriers (&scene, ELECTOR_TIMELINE_WALL), ==, 1);
+    }
+  g_assert_cmpuint (elector_trace_get_first (elector_run_get_trace (run)), >, 0);
+  g_assert_cmpuint (count_texts ("Healed"), ==, 1);
+  elector_trace_set_limit (ELECTOR_TRACE_LIMIT);
+}
+
+int
+main (int argc, char **argv)
+{
+  cairo_surface_t *surface = cairo_image_surface_create (CAIRO_FORMAT_RGB24, 1, 1);
+  cairo_t *cr = cairo_create (surface);
+  PangoContext *context = elector_paper_create_context (cr);
+  int status = 0;
+
+  g_test_init (&argc, &argv, NULL);
+  elector_shipped_register ();
+  elector_pen_init_cairo (&canvas.pen, cr, context, elector_palette_get (ELECTOR_THEME_LIGHT));
+  canvas.pen.text = note_text;
+  canvas.boxes = g_array_new (FALSE, FALSE, sizeof (ElectorBox));
+  canvas.texts = g_ptr_array_new_with_free_func (g_free);
+  g_test_add_func ("/timeline-story/election", test_election);
+  g_test_add_func ("/timeline-story/refusals", test_refusals);
+  g_test_add_func ("/timeline-story/walls", test_walls);
+  g_test_add_func ("/timeline-story/writes", test_writes);
+  g_test_add_func ("/timeline-story/fan", test_fan);
+  g_test_add_func ("/timeline-story/one-instant", test_one_instant);
+  g_test_add_func ("/timeline-story/forgotten", test_forgotten);
+  g_test_add_func ("/timeline-story/programs", test_programs);
+  g_test_add_func ("/timeline-story/random", test_random);
+  status = g_test_run ();
+  g_array_unref (canvas.boxes);
+  g_ptr_array_unref (canvas.texts);
+  elector_pen_clear (&canvas.pen);
+  g_object_unref (context);
+  cairo_destroy (cr);
+  cairo_surface_destroy (surface);
+  return status;
+}
