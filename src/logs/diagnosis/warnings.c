@@ -425,7 +425,7 @@ has_incident (const ElectorLeadership *leadership, const ElectorMemberProcess *p
 }
 
 /* The report states every absence. Three things deserve a warning: a crash that no incident explains, a loop of
- * restarts, and a voter that stays down while the cluster goes on. The candidates for a lock do not vote. */
+ * restarts, and a voter that stays down while the cluster goes on. Most candidates for a lock come and go. */
 static void
 warn_of_absences (ElectorWarning **table, const ElectorLeadership *leadership, guint number)
 {
@@ -442,7 +442,7 @@ warn_of_absences (ElectorWarning **table, const ElectorLeadership *leadership, g
       if (process->exit == ELECTOR_PROCESS_END_CRASH && process->end->kind != ELECTOR_FACT_DIED
           && !has_incident (leadership, process))
         add_line (table, cluster, ELECTOR_WARNING_MEMBER_DIED, number, process->end);
-      if (process->end != NULL && process->down_to == G_MAXINT64 && cluster->system->election != ELECTOR_ELECTION_LOCK
+      if (process->end != NULL && process->down_to == G_MAXINT64 && cluster->system->has_fixed_members
           && (member->is_observer || elector_member_is_voter_at (member, leadership->last))
           && is_outlived (leadership, process->signal != NULL ? process->signal->time : process->down_from))
         add_line (table, cluster, ELECTOR_WARNING_MEMBER_STOPPED, number,

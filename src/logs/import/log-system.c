@@ -182,7 +182,7 @@ elector_log_system_set_up (const ElectorLogSystem *self, guint n_nodes, ElectorS
 #define FORMAT_KEYS \
   "Name", "Id", "Election", "FirstTerm", "Layer", "Protocol", "Settings", "Rules", "Vocabulary", "PreVote", \
       "PreVoteSince", "DeadlineSince", "Lines", "Topic", "Names", "Companions", "RoutineFields", "Dump", "ProcessId", \
-      "ForcedStepDown", "SilentStop", "Preset", PRODUCT_KEYS
+      "ForcedStepDown", "SilentStop", "FixedMembers", "Preset", PRODUCT_KEYS
 #define PATTERN_KEYS \
   "Event", "Contains", "Match", "Example", "Generic", "Companion", "Unsupported", "Product", "Continues", "Unit", \
       "EachVoter", "DecimalVoters", "Reason", "Message", "Proves"
@@ -427,7 +427,9 @@ read_format (ElectorLogSystem *self, Keys *keys, GError **error)
       || !read_model (self, keys, &defaults, error))
     return FALSE;
   self->election = (ElectorElection) election;
-  return read_product (self, keys, name, &defaults, error);
+  self->has_fixed_members = self->election != ELECTOR_ELECTION_LOCK;
+  return read_boolean (keys, "FixedMembers", &self->has_fixed_members, error)
+         && read_product (self, keys, name, &defaults, error);
 }
 
 static gboolean

@@ -95,6 +95,7 @@ typedef struct
   char **companions;               /* likewise, of the programs that run beside it */
   gboolean has_forced_step_down;   /* a leader can step down on request without calling an election */
   gboolean has_silent_stop;        /* a process that is told to stop may log nothing */
+  gboolean has_fixed_members;      /* a member that stays down is missed, and not replaced under another name */
   char **routine_fields;           /* of JSON records, which quotations leave out */
   char *dump;                      /* a quotation ends before this text; or NULL */
   GRegex *topic;                   /* finds lines that the patterns should understand; or NULL */

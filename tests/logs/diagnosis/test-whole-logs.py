@@ -65,6 +65,7 @@ class Processes(DiagnosisTest):
         answer = self.diagnose(load("patroni-dead-primary"))
         self.assertEqual(absences(answer), [("n2", "14:11:43", None)])
         self.assertEqual(changes(answer), [("n2", "n3", "crash")])
+        self.assertEqual(warnings(answer), ["member-stopped n2"])
         self.assertAlmostEqual(answer["incidents"][0]["downtime_ms"], 22400, delta=500)
 
     def test_a_leader_that_refuses_its_replicas_is_not_said_to_lead(self):
@@ -142,6 +143,11 @@ class Outages(DiagnosisTest):
         self.assertEqual(re.findall("no writes for [^\n(]*s", text),
                          ["no writes for at least 9.3 s", "no writes for 10 s"])
 
+    def test_a_slow_setup_is_no_incident_and_a_wide_timeout_no_measure(self):
+        answer = self.diagnose(load("vault-slow-setup"))
+        self.assertEqual((changes(answer), warnings(answer)), ([("n1", "n2", "crash")], ["member-stopped n1"]))
+        self.assertEqual(answer["incidents"][0]["downtime_bound"], "at-least")  # The lines give 6.7 of 10.7 s.
+
     def test_voters_in_hexadecimal(self):
         files = load("etcd-hex-voters")
         digits = {name: re.sub(r"\b7105\w{12}\b", lambda id: re.sub("[a-f]", "9", id[0]), text)
@@ -162,6 +168,9 @@ class Text(DiagnosisTest):
             (warning,) = re.findall(r"^  \S.*", self.text(load(name), "--all").partition("\nWarnings\n")[2], re.M)
             self.assertIn(f"process of {member} ended", warning)
             self.assertEqual("still down" in warning, name == "mongodb-frozen")
+
+    def test_each_dead_sentinel_is_named(self):
+        self.assertRegex(self.text(load("sentinel-two-dead")), "does not answer: 127.0.0.1 27122; .* 127.0.0.1 27121")
 
     def test_the_parts_of_an_outage_are_in_order(self):
         for name in "zookeeper-last-outage", "zookeeper-early-death", "mongodb-slow-start":
