@@ -19,6 +19,13 @@ test('conformance-scorer', python,
   timeout: test_timeout,
 )
 
+test('recorded-absences', python,
+  args: ['-B', files('test-absences.py'), elector_cli],
+  env: run_env,
+  suite: 'diagnosis',
+  timeout: test_timeout,
+)
+
 # meson compile real-etcd, real-mongodb, ...: applies faults to a real cluster, and scores the diagnosis of its logs.
 # These need root and the system's programs on PATH. The recordings stay in this folder of the build directory.
 foreach system : ['etcd', 'mongodb', 'kubernetes', 'vault', 'zookeeper', 'sentinel', 'patroni', 'patroni-files',
