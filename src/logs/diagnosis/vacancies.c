@@ -56,9 +56,23 @@ is_doubt (const ElectorFact *fact, guint leader, gboolean accepts_weak)
   return accepts_weak && (elector_fact_is_campaign (fact) || fact->kind == ELECTOR_FACT_NO_LEADER);
 }
 
+/* Whether a member only falls back on the leader that it knows, after an election that has failed: the line does not
+ * prove that it has heard that leader, and one timeout later it misses it again, or another member leads. */
+static gboolean
+is_fallback (const ElectorMember *member, const ElectorVacancy *vacancy, const ElectorFact *belief)
+{
+  gint64 due = belief->time + vacancy->timers->timeout * 5 / 4;
+  gboolean is_replaced = vacancy->after != NULL && vacancy->after->leader != vacancy->before->leader;
+
+  return belief->term != 0 && !elector_fact_proves (belief, ELECTOR_PROOF_PEER_ALIVE)
+         && ((is_replaced && vacancy->horizon <= due)
+             || elector_member_find_first (member, ELECTOR_FACT_BIT (TIMEOUT), belief->time + 1, due) != NULL);
+}
+
 /* Whether a fact shows that its writer has found the same leader again. */
 static gboolean
-ends_doubt (const ElectorVacancy *vacancy, const ElectorFact *doubt, const ElectorFact *fact)
+ends_doubt (const ElectorMember *member, const ElectorVacancy *vacancy, const ElectorFact *doubt,
+            const ElectorFact *fact)
 {
   const ElectorTenure *tenure = vacancy->before;
 
@@ -67,7 +81,7 @@ ends_doubt (const ElectorVacancy *vacancy, const ElectorFact *doubt, const Elect
     return FALSE;
   if (fact->kind == ELECTOR_FACT_LEADER)
     return fact->peer == tenure->leader && (fact->term == 0 || tenure->term == 0 || fact->term == tenure->term)
-           && (tenure->term_max == 0 || fact->term <= tenure->term_max);
+           && (tenure->term_max == 0 || fact->term <= tenure->term_max) && !is_fallback (member, vacancy, fact);
   if (fact->kind == ELECTOR_FACT_VOTE)
     return fact->peer == tenure->leader && fact->term == tenure->term && fact->flags == ELECTOR_FACT_IS_PRE
            && (tenure->step_down == NULL || tenure->step_down->time > fact->time)
@@ -99,7 +113,7 @@ find_member_doubt (const ElectorMember *member, const ElectorVacancy *vacancy, g
       if (doubt != NULL && elector_fact_has (doubt, ELECTOR_FACT_IS_IMMEDIATE) && fact->peer == tenure->leader
           && elector_fact_has (fact, ELECTOR_FACT_IS_REFUSED))
         has_lost = TRUE;
-      if (doubt != NULL && ends_doubt (vacancy, doubt, fact) && !(has_lost && fact->kind == ELECTOR_FACT_ROLE))
+      if (doubt != NULL && ends_doubt (member, vacancy, doubt, fact) && !(has_lost && fact->kind == ELECTOR_FACT_ROLE))
         {
           doubt = NULL;
           has_lost = FALSE;

@@ -148,6 +148,11 @@ class Outages(DiagnosisTest):
         self.assertEqual((changes(answer), warnings(answer)), ([("n1", "n2", "crash")], ["member-stopped n1"]))
         self.assertEqual(answer["incidents"][0]["downtime_bound"], "at-least")  # The lines give 6.7 of 10.7 s.
 
+    def test_falling_back_on_a_dead_leader_does_not_end_the_outage(self):
+        answer = self.diagnose(load("kafka-no-majority"))
+        self.assertAlmostEqual(answer["incidents"][-1]["downtime_ms"], 25400, delta=1000)
+        self.assertNotIn("failing-elections n3", warnings(answer))
+
     def test_voters_in_hexadecimal(self):
         files = load("etcd-hex-voters")
         digits = {name: re.sub(r"\b7105\w{12}\b", lambda id: re.sub("[a-f]", "9", id[0]), text)

@@ -143,13 +143,13 @@ def false_alarm(oracle, answer):
 
 
 def reports_absence(oracle, warning, voter, since):
-    kind, name = warning["kind"], warning["member"]
+    kind, names = warning["kind"], [warning["member"]]
     if kind == "error":  # Its member is the sentinel that complains.
-        name = (warning["reason"] or "").partition("sentinel does not answer: ")[2]
+        names = [reason.partition("sentinel does not answer: ")[2] for reason in (warning["reason"] or "").split("; ")]
     elif kind not in ("member-died", "member-stopped", "peer-unreachable"):
         return False
     current = kind == "member-stopped" or period(oracle, warning, "first", "last")[1] >= since - ROUNDING
-    return current and oracle.process(name) == voter
+    return current and voter in map(oracle.process, names)
 
 
 def silence(oracle, answer):
