@@ -361,10 +361,10 @@ paint_row (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConf
 static void
 add_unlabeled (Legend *legend, const Unlabeled *seen, const ElectorProtocol *protocol)
 {
-  const char *const words[ELECTOR_N_MARKS] = { [ELECTOR_MARK_MENDED] = N_("repair"),
+  const char *const words[ELECTOR_N_MARKS] = { [ELECTOR_MARK_MENDED] = N_("a violation ends"),
                                                [ELECTOR_MARK_FAULT] = N_("fault"),
-                                               [ELECTOR_MARK_BROKEN] = N_("violation, not guaranteed"),
-                                               [ELECTOR_MARK_BROKEN_PROMISE] = N_("violated guarantee"),
+                                               [ELECTOR_MARK_BROKEN] = N_("allowed violation, and how long it lasts"),
+                                               [ELECTOR_MARK_BROKEN_PROMISE] = N_("violated guarantee, and for how long"),
                                                [ELECTOR_MARK_LOST] = N_("lost") };
 
   if (seen->has_wait)

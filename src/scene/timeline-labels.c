@@ -49,6 +49,7 @@ typedef enum
   THING_WRITE,
   THING_TIMEOUT,
   THING_ARROW,
+  THING_VIOLATION,
   THING_WAIT,
 } ThingKind;
 
@@ -429,7 +430,7 @@ label_arrow (Placer *self, guint index)
   gboolean has_value = arrow->values[0][0] != '\0';
   g_autofree char *full = has_value ? g_strjoin (" ", arrow->name, arrow->values[0], NULL) : g_strdup (arrow->name);
   g_autofree char *brief = arrow->values[1][0] != '\0' ? g_strjoin (" ", arrow->name, arrow->values[1], NULL) : NULL;
-  const char *forms[] = { full, brief != NULL ? brief : "", arrow->values[brief != NULL],
+  const char *forms[] = { full, brief != NULL ? brief : "", sign.hollow ? "" : arrow->values[brief != NULL],
                           has_value ? arrow->name : "" };
 
   self->label.kind = ELECTOR_TIMELINE_LABEL_MESSAGE;
@@ -447,6 +448,24 @@ label_arrow (Placer *self, guint index)
           self->is_named[i] |= are_siblings (get_arrow (self, i), arrow);
     }
   self->own = NULL;
+}
+
+/* The name stands above the sign in the foot, or higher up if arrows are in its way. */
+static void
+label_violation (Placer *self, const ElectorTimelineMark *mark)
+{
+  int last = (int) self->scene->n_rows - 1;
+  double high = 0;
+  double low = 0;
+
+  if (!begin (self, mark->names[1], get_ink (self, FALSE, elector_sign_for_mark (mark->kind, 1).color), COST_ARROW))
+    return;
+  for (int row = last; row >= last - 1 && find_gap (self, row, &high, &low); row--)
+    {
+      offer (self, mark->x - REACH, low, 3 * (last - row));
+      offer (self, mark->x + REACH - self->label.box.width, low, 3 * (last - row) + 1);
+    }
+  finish (self);
 }
 
 /* The length of a wait stands in the foot, and its hidden messages above that. */
@@ -534,6 +553,9 @@ list_things (const Placer *self)
   for (guint i = 0; i < scene->arrows->len && n_clear <= MAX_NAMED_ARROWS; i++)
     if (get_arrow (self, i)->name != NULL)
       add_thing (things, THING_ARROW, i, get_arrow (self, i)->end);
+  for (guint i = 0; i < scene->marks->len && scene->by_event; i++)
+    if (g_array_index (scene->marks, ElectorTimelineMark, i).kind >= ELECTOR_MARK_BROKEN)
+      add_thing (things, THING_VIOLATION, i, g_array_index (scene->marks, ElectorTimelineMark, i).position);
   for (guint i = 0; i < scene->waits->len; i++)
     add_thing (things, THING_WAIT, i, g_array_index (scene->waits, ElectorTimelineWait, i).position);
   if (self->grows)
@@ -558,6 +580,8 @@ label_thing (Placer *self, const Thing *thing)
     label_timeout (self, &g_array_index (scene->timers, ElectorTimelineTimer, thing->index));
   else if (thing->kind == THING_ARROW)
     label_arrow (self, thing->index);
+  else if (thing->kind == THING_VIOLATION)
+    label_violation (self, &g_array_index (scene->marks, ElectorTimelineMark, thing->index));
   else
     label_wait (self, &g_array_index (scene->waits, ElectorTimelineWait, thing->index));
 }

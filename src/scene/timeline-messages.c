@@ -7,6 +7,7 @@
 #include "base/rng.h"
 #include "core/deciding-values.h"
 
+#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* Routine messages like heartbeats are faint if there is more than one on this many pixels. */
@@ -81,10 +82,16 @@ name_arrow (ElectorTimelineArrow *arrow, ElectorTrace *trace)
   ElectorMessageValues values = elector_config_read_message_values (config, arrow->type, sent->c);
   const char *forms[] = { values.text, values.brief,
                           values.about != ELECTOR_NO_NODE ? elector_config_name_node (config, values.about) : "" };
+  const ElectorValue *first = elector_protocol_get_content (config->protocol, arrow->type, 0);
+  gboolean is_routine = (config->protocol->quiet_messages >> arrow->type & 1) != 0;
   guint n = 0;
 
   arrow->name = elector_story_name_message (config->protocol, sent);
   arrow->broadcast = sent->cause;
+  /* A refusal may answer a routine message that is hidden. Its term then says why the receiver steps down. */
+  if (is_routine && first != NULL && first->kind == ELECTOR_VALUE_TERM
+      && elector_protocol_get_meaning (config->protocol, arrow->type, arrow->flags) == ELECTOR_MEANING_NO)
+    g_snprintf (arrow->values[n++], sizeof arrow->values[0], "(%s %u)", _(first->name), sent->c);
   for (gsize i = 0; i < G_N_ELEMENTS (forms) && n < G_N_ELEMENTS (arrow->values); i++)
     if (*forms[i] != '\0' && strlen (forms[i]) < sizeof arrow->values[0])
       g_strlcpy (arrow->values[n++], forms[i], sizeof arrow->values[0]);
@@ -231,6 +238,8 @@ find_by_event (ElectorTimelineScene *self, const ElectorHistory *history)
         continue;
       arrow = make_arrow (self, history, sent, steps[i].position);
       arrow.faint = steps[i].is_faded || stop - first > ELECTOR_TIMELINE_MAX_ARROWS;
+      if (stop - first > ELECTOR_TIMELINE_MAX_ARROWS) /* upright lines are drawn much faster */
+        arrow.line.start.x = arrow.line.end.x;
       if (arrow.line.start.x <= self->width + margin)
         g_array_append_val (self->arrows, arrow);
     }

@@ -764,6 +764,19 @@ name_mark (const ElectorTimelineScene *self, ElectorTimelineMark *mark, ElectorT
     g_strlcpy (mark->names[1], name, sizeof mark->names[1]);
 }
 
+static void
+name_violation (ElectorTimelineMark *mark, ElectorTrace *trace)
+{
+  const ElectorRecord *record = elector_trace_get_record (trace, mark->position);
+  ElectorFinding finding = { record->time - record->c, record->time, (ElectorVerdict) record->code, record->node,
+                             record->peer, record->a, record->b };
+  g_autofree char *name =
+    elector_finding_format_words (&finding, (ElectorProperty) record->detail, elector_trace_get_config (trace));
+
+  if (strlen (name) < sizeof mark->names[1])
+    g_strlcpy (mark->names[1], name, sizeof mark->names[1]);
+}
+
 /* Of the verdicts in one place the worst is kept, and so is one of the faults if they are too many to name. */
 static void
 add_mark (ElectorTimelineScene *self, ElectorTimelineMark *mark, ElectorTrace *trace)
@@ -773,6 +786,8 @@ add_mark (ElectorTimelineScene *self, ElectorTimelineMark *mark, ElectorTrace *t
 
   if (is_fault && marks->len < MAX_NAMED_MARKS)
     name_mark (self, mark, trace);
+  else if (mark->kind >= ELECTOR_MARK_BROKEN && self->by_event && marks->len < MAX_NAMED_MARKS)
+    name_violation (mark, trace);
   for (guint i = marks->len; i > 0 && !(is_fault && marks->len < MAX_NAMED_MARKS); i--)
     {
       ElectorTimelineMark *last = &g_array_index (marks, ElectorTimelineMark, i - 1);

@@ -143,7 +143,7 @@ typedef struct
   ElectorMark kind; /* from MENDED to BROKEN_PROMISE */
   double x;
   gboolean has_span; /* It cuts a link, whose span has the name. */
-  char names[2][96]; /* of a fault: with its time, and without; each may be empty */
+  char names[2][96]; /* of a fault, and by event of a violation: with its time, and without; each may be empty */
 } ElectorTimelineMark;
 
 /* What happens to a write, on its node's lane. */

@@ -33,7 +33,7 @@ get_barrier (const ElectorTimelineScene *self, guint index)
 
 /* --- Waits --- */
 
-/* A picture tells nothing of what comes after its horizon, so a wait ends there. */
+/* A finished picture tells nothing of what lies outside it, so a wait is cut at its ends. */
 static void
 add_waits (ElectorTimelineScene *self)
 {
@@ -53,6 +53,10 @@ add_waits (ElectorTimelineScene *self)
         continue;
       if (self->horizon - steps[i].time < seen.wait.duration)
         seen.wait = (ElectorStoryWait) { seen.wait.from, seen.wait.to, self->horizon - steps[i].time };
+      if (margin == 0 && seen.wait.from < self->start)
+        seen.wait = (ElectorStoryWait) { seen.wait.from, seen.wait.to,
+                                         steps[i].time + seen.wait.duration
+                                             - elector_timeline_scene_get_time (self, self->left) };
       if (i + 1 == n && self->horizon != ELECTOR_NEVER)
         seen.wait.to = self->end;
       seen.x = elector_timeline_scene_get_x (self, seen.wait.from);

@@ -397,6 +397,7 @@ test_walls (void)
   g_assert_cmpuint (n_stopped, ==, 4); /* two requests for votes, and two first heartbeats */
   g_assert_cmpuint (count_barriers (&scene, ELECTOR_TIMELINE_WALL), ==, 1);
   g_assert_cmpuint (count_barriers (&scene, ELECTOR_TIMELINE_TINT), ==, 5);
+  g_assert_cmpuint (count_texts ("Two leaders at once"), ==, 1);
   g_assert_cmpuint (count_texts ("Healed"), ==, 2);
   g_assert_cmpuint (count_texts ("Link 2–3 cut") + count_texts ("Link 2→3 cut"), ==, 2);
 }
