@@ -805,6 +805,17 @@ class Draw(Case):
                     '-o', 'a.svg')
         self.refuse('--no-messages applies only to the timeline', '--no-messages', '-o', 'a.csv')
 
+    def test_axis(self):
+        def draw(*arguments):
+            return self.draw(*arguments, '--format=svg', '-o', '-')
+
+        self.assertEqual(draw('etcd'), draw('etcd', '--axis=events'))
+        self.assertNotEqual(draw('etcd'), draw('etcd', '--axis=time'))
+        for run in ['kubernetes-lease'], ['etcd', '--no-messages'], ['etcd', '--timers=election']:
+            self.assertEqual(draw(*run), draw(*run, '--axis=time'))
+        self.assertIn(b'--since', call('draw', 'split-vote', '--format=svg', '-o', '-')[2])
+        self.refuse('--axis: “x” is neither events nor time', '--axis=x', '-o', 'a.svg')
+
     def test_log(self):
         text = self.draw(*self.RUN, '--format=text', '--since=1s', '-o', '-').decode()
         _, *rows = csv.DictReader(io.StringIO(self.draw(*self.RUN, '--format=csv', '--since=1s', '-o', '-').decode()))

@@ -1167,6 +1167,8 @@ static const char *const bad_files[][2] = {
   { HEAD "[lesson]\n[step 1]\ntext=A\ntimers=leader\n", ":7: “timers” needs “diagram”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\ndiagram=0s..2s\ntimers=lease\n", ":8: the algorithm has no timer “lease”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\ndiagram=0s..2s\ntimers-of=9\n", NULL },
+  { HEAD "[lesson]\n[step 1]\ntext=A\ndiagram=0s..2s\naxis=x\n", NULL },
+  { HEAD "[lesson]\n[step 1]\ntext=A\naxis=events\n", NULL },
   { HEAD "[lesson]\n[step 1]\ntext=A\ndiagram=0s..2s\nchart=true\n", ":8: “chart” needs “timers”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\nchart=etcd\n",
     ":7: “chart” must be true, false, or scenarios with labels, like “kafka:Kafka | mongodb:MongoDB”" },
