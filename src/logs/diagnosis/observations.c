@@ -676,18 +676,31 @@ is_unresponsive (const ElectorCase *loss, guint member)
   return vacancy->is_timed && vacancy->horizon > due && elector_case_is_silent (loss, member, vacancy->detected, due);
 }
 
-/* Whether so many of the leader's peers were down before it failed that it had no majority then. */
+/* Returns how many of the leader's peers were down or starting at a time. */
+static guint
+count_missing_peers (const ElectorCase *loss, gint64 time)
+{
+  guint n = 0;
+
+  for (guint i = 1; i <= loss->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_case_get_member (loss, i);
+
+      n += i != loss->leader_number && is_elector (loss, member)
+           && (elector_member_find_absence (member, time) != NULL
+               || elector_member_find_start_up (member, time) != NULL);
+    }
+  return n;
+}
+
+/* Whether the leader had no majority even before it failed. */
 static gboolean
 had_lost_majority (const ElectorCase *loss)
 {
-  gint64 time = loss->vacancy->start != ELECTOR_UNKNOWN_TIME ? loss->vacancy->start : loss->vacancy->detected;
-  guint n_down = 0;
+  const ElectorVacancy *vacancy = loss->vacancy;
 
-  for (guint i = 1; i <= loss->cluster->members->len; i++)
-    n_down += i != loss->leader_number && is_elector (loss, elector_case_get_member (loss, i))
-              && (elector_member_find_absence (elector_case_get_member (loss, i), time) != NULL
-                  || elector_member_find_start_up (elector_case_get_member (loss, i), time) != NULL);
-  return n_down > count_minority (loss);
+  return count_missing_peers (loss, vacancy->start != ELECTOR_UNKNOWN_TIME ? vacancy->start : vacancy->detected)
+         > count_minority (loss);
 }
 
 /* A majority was down. The leader may be one of them. */
@@ -1183,8 +1196,14 @@ observe_higher_term (const ElectorCase *loss, ElectorEvidence *evidence)
   const ElectorVacancy *vacancy = loss->vacancy;
   const ElectorFact *newer = loss->step_down, *candidacy, *learned;
   guint32 term = ends_by (loss, ELECTOR_FACT_NEWER) ? find_deposing_term (loss, newer) : 0;
+  guint n_missing;
 
   if (term == 0 || vacancy->n_doubters > count_minority (loss))
+    return NOTHING;
+
+  /* If its majority needed the candidate, the leader may have been the one that fell silent. */
+  n_missing = count_missing_peers (loss, newer->time);
+  if (n_missing > 0 && n_missing + MAX (vacancy->n_doubters, 1) > count_minority (loss))
     return NOTHING;
   if (vacancy->after != NULL
       && ((!vacancy->after->is_inherited && vacancy->after->term < term) || vacancy->after->start < newer->time))

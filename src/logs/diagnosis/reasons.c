@@ -257,6 +257,26 @@ find_proof (const ElectorMember *member, ElectorFactKinds kinds, ElectorProof pr
   return found;
 }
 
+/* Returns the line up to which the successor accepted no writes, or NULL. One that never gathers its followers steps
+ * down without the line that its predecessor had. */
+static const ElectorFact *
+find_resumption (const Search *self)
+{
+  const ElectorFactKinds kinds = ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (ROLE);
+  const ElectorVacancy *vacancy = self->loss.vacancy;
+  const ElectorMember *successor = elector_cluster_get_member (self->loss.cluster, vacancy->after->leader);
+  const ElectorFact *step_down = vacancy->after->step_down;
+  const ElectorFact *line = find_proof (successor, kinds, ELECTOR_PROOF_WRITES, vacancy->end,
+                                        step_down != NULL ? step_down->time : self->loss.latest, FALSE);
+
+  if (line == NULL && step_down != NULL && step_down->kind != ELECTOR_FACT_START && !successor->is_filtered
+      && self->loss.leader != NULL
+      && find_proof (self->loss.leader, kinds, ELECTOR_PROOF_WRITES, self->loss.earliest, vacancy->detected, FALSE)
+             != NULL)
+    return step_down;
+  return line;
+}
+
 /* Writes fail for longer than there is no leader: one that steps down on request rejects them while it waits for a
  * successor to catch up, and the successor until it has caught up itself. Only the request that ended the tenure
  * counts. */
@@ -273,9 +293,7 @@ measure_write_downtime (const Search *self)
     first = find_proof (self->loss.leader,
                         cause == ELECTOR_ROOT_CAUSE_TRANSFER ? ELECTOR_FACT_BIT (HAND_OVER) : ELECTOR_FACT_BIT (SIGNAL),
                         ELECTOR_PROOF_NO_WRITES, self->loss.earliest, vacancy->detected, TRUE);
-  last = find_proof (elector_cluster_get_member (self->loss.cluster, vacancy->after->leader),
-                     ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (ROLE), ELECTOR_PROOF_WRITES, vacancy->end,
-                     self->loss.latest, FALSE);
+  last = find_resumption (self);
   if (first == NULL && last == NULL)
     return 0;
   return (last != NULL ? last->time : vacancy->end) - (first != NULL ? first->time : vacancy->end - vacancy->downtime);

@@ -102,6 +102,12 @@ drop_second_process (ElectorMember *self, guint index)
   const ElectorFact *start =
       elector_member_find_last (self, ELECTOR_FACT_BIT (START), facts[index].time - START_TIME, facts[index].time);
 
+  /* Its start may have several lines. */
+  for (const ElectorFact *fact = start;
+       fact != NULL && fact > facts && facts[index].time - fact[-1].time <= START_TIME
+       && elector_fact_is (fact - 1, ELECTOR_FACT_BIT (START) | ~ELECTOR_FACTS_ACTIVITY);
+       fact--)
+    start = fact[-1].kind == ELECTOR_FACT_START ? fact - 1 : start;
   for (guint i = start != NULL ? MIN ((guint) (start - facts), index) : index;
        i < self->facts->len && facts[i].time <= facts[index].time + ELECTOR_SEC; i++)
     {

@@ -330,8 +330,8 @@ find_absence (const ElectorCluster *self, const ElectorMember *member, ElectorMe
     process->exit = ELECTOR_PROCESS_END_UNKNOWN;
 }
 
-/* Returns the first line since a member's last sign of life in which a peer drops it, or NULL. That does not tell a
- * dead member from one that is paused or cut off. */
+/* Returns the first line since a member's last sign of life in which a peer drops it, or is refused although
+ * its start has long been silent; or NULL. That does not tell a dead member from one that is paused or cut off. */
 static const ElectorFact *
 find_lost_contact (const ElectorMember *member, const GPtrArray *mentions)
 {
@@ -344,7 +344,10 @@ find_lost_contact (const ElectorMember *member, const GPtrArray *mentions)
 
       if (shows_life (line) || (process != NULL && line->time <= process->last_seen))
         break;
-      if (line->kind == ELECTOR_FACT_DISCONNECTED && !elector_fact_has (line, ELECTOR_FACT_IS_TENTATIVE))
+      if (line->kind == ELECTOR_FACT_DISCONNECTED
+              ? !elector_fact_has (line, ELECTOR_FACT_IS_TENTATIVE)
+              : process != NULL && !member->is_filtered && line->peer != 0
+                    && elector_fact_has (line, ELECTOR_FACT_IS_REFUSED) && line->time > process->last_seen + RETRY_TIME)
         first = line;
     }
   return first;

@@ -72,6 +72,23 @@ class Processes(DiagnosisTest):
         answer = self.diagnose(until(load("patroni-dead-primary"), "14:12:00"))
         self.assertIn("n2 is the last known leader", answer["clusters"][0]["final_state"])
 
+    def test_the_first_line_of_a_slow_start_ends_the_absence(self):
+        files = load("mongodb-slow-start")
+        files["n1.log"], n = re.subn(r"T13:48:58(.*Shuffling initializers)", r"T13:48:52\1", files["n1.log"])
+        self.assertEqual((n, absences(self.diagnose(files))[0]), (1, ("n1", "13:48:50", "13:48:52")))
+
+    def test_a_member_that_dies_while_it_starts_is_lost(self):
+        answer = self.diagnose(load("zookeeper-killed-starting"))
+        self.assertIn("n1 is down; contact with n2 is lost", answer["clusters"][0]["final_state"])
+
+    def test_a_second_process_with_several_lines_is_no_restart(self):
+        files = load("patroni-dead-primary")
+        files["n1.log"] += "".join(f"2026-12-31 14:12:55,000 {text}\n" for text in (
+            "INFO: Patroni global thread_pool_size = 5",
+            "INFO: No PostgreSQL configuration items changed, nothing to reload.",
+            "CRITICAL: Can't start; there is already a node named 'n1' running"))
+        self.assertEqual([entry[0] for entry in absences(self.diagnose(files))], ["n2"])
+
     def test_a_death_soon_after_the_start(self):
         for files in load("zookeeper-early-death"), without(load("zookeeper-early-death"), "Connection broken"):
             (absence,) = (entry for entry in self.diagnose(files)["absences"] if entry["member"] == "n3")
@@ -126,6 +143,13 @@ class Outages(DiagnosisTest):
         answer = self.diagnose(load("mongodb-frozen"))
         self.assertFalse(ruled_out(answer["incidents"][0]) & {"stall", "crash", "shutdown"})
         self.assertEqual([entry[0] for entry in absences(answer)], ["n2"])
+
+    def test_the_only_peer_of_a_frozen_leader_is_not_disruptive(self):
+        incident = self.diagnose(load("mongodb-frozen-alone"))["incidents"][1]
+        self.assertEqual((incident["cause"], "stall" in incident["candidates"]), ("unknown", True))
+
+    def test_a_winner_without_followers_accepts_no_writes(self):
+        self.assertGreater(self.diagnose(load("zookeeper-no-followers"))["incidents"][0]["write_downtime_ms"], 20000)
 
     def test_a_member_that_is_starting_gives_no_vote(self):
         files = load("mongodb-slow-start")

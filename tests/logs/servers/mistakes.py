@@ -122,7 +122,9 @@ def invented_change(oracle, answer):
             if real:
                 remaining.remove(real)
         else:
-            real = find_loss(oracle, incident) or any(
+            # The last winner may lose a tenure that no poll saw.
+            winners = [(member, polled) for time, member, polled in elections if time <= span[0]]
+            real = find_loss(oracle, incident) or winners[-1:] == [(old, False)] or any(
                 not polled and member == (old or new) and overlap((time, time), span) >= -ROUNDING
                 for time, member, polled in elections)
         if not real:

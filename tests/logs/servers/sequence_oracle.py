@@ -156,6 +156,8 @@ class Oracle:
             start = min([tenure.end] + [action["start"] for action in acting])
             halts = [action["start"] for action in acting
                      if action["kind"] == "kill" or (action["kind"] == "pause" and action["end"] >= tenure.end)]
+            if halts and max(halts) - min(halts) < self.system.timeout:
+                halts = [max(halts)]  # No line shows a pause that a kill ends before any peer has timed out.
             if start < inf:
                 found.append(Loss(tenure.leader, start, later.start, {CAUSES[action["kind"]] for action in acting},
                                   min([tenure.end, *halts]), later.leader))
