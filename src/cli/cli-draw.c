@@ -121,6 +121,15 @@ find_form (const Options *options, ElectorExport *export, GError **error)
                          _("--at applies only to the stage; otherwise use --since and --until"));
 }
 
+gboolean
+elector_cli_parse_paper (const char *text, ElectorSheetSize *sheet, GError **error)
+{
+  for (*sheet = 0; *sheet < ELECTOR_N_SHEET_SIZES; ++*sheet)
+    if (g_ascii_strcasecmp (elector_sheet_sizes[*sheet].id, text) == 0)
+      return TRUE;
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--paper: “%s” is neither a4 nor 16:9"), text);
+}
+
 static gboolean
 find_sheet (const Options *options, ElectorExport *export, GError **error)
 {
@@ -128,10 +137,7 @@ find_sheet (const Options *options, ElectorExport *export, GError **error)
     return TRUE;
   if (export->subject != ELECTOR_EXPORT_STRIP)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--paper: only a strip has a paper size"));
-  for (export->sheet = 0; export->sheet < ELECTOR_N_SHEET_SIZES; export->sheet++)
-    if (g_ascii_strcasecmp (elector_sheet_sizes[export->sheet].id, options->paper) == 0)
-      return TRUE;
-  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--paper: “%s” is neither a4 nor 16:9"), options->paper);
+  return elector_cli_parse_paper (options->paper, &export->sheet, error);
 }
 
 /* Reads a list like "1,4-6" into numbers, which export then borrows. */
@@ -238,24 +244,28 @@ wants_slides (const Options *options)
 }
 
 static gboolean
-write_slides (const Options *options, GArray *events, GError **error)
+write_slides (Options *options, GArray *events, GError **error)
 {
   g_autoptr (GFile) file = g_file_new_for_commandline_arg (options->output);
   g_autoptr (ElectorRun) run = NULL;
   g_autoptr (ElectorSlides) slides = NULL;
-  g_autofree char *text = NULL;
+  g_autofree char *text = NULL, *dropped = NULL;
 
   if (options->at != NULL || options->since != NULL || options->what != NULL || options->paper != NULL
       || options->timers != NULL || options->no_messages || options->axis != NULL)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("only --events and --until choose what a lesson shows"));
+  options->scenario.wants_point = options->scenario.until == NULL; /* Slides find an end that is after all faults. */
   if (find_events (options, &(ElectorExport) { .subject = ELECTOR_EXPORT_PAGE }, events, error))
     run = elector_cli_scenario_make_run (&options->scenario, error);
   if (run != NULL)
-    slides = elector_slides_new (run, elector_scenario_get_until (elector_run_get_scenario (run)), error);
+    slides = elector_slides_new (run, elector_slides_find_end (run, ELECTOR_CLI_DEFAULT_UNTIL), error);
   if (slides != NULL && (events->len == 0 || elector_slides_choose (slides, events, error)))
     text = elector_slides_format (slides, error);
   if (text == NULL)
     return FALSE;
+  dropped = elector_slides_format_dropped (slides);
+  if (dropped != NULL)
+    g_printerr ("%s %s\n", dropped, _("Choose others with --events or --until."));
   if (!g_str_equal (options->output, "-"))
     return elector_run_file_save (file, text, error);
   fputs (text, stdout);

@@ -23,6 +23,8 @@ typedef struct
 {
   char *format;
   char *output;
+  char *paper;
+  ElectorSheetSize sheet;
   gboolean question_only;
   gboolean all;
   char **rest;
@@ -308,10 +310,18 @@ find_handout_format (const char *output, ElectorExportFormat *format, GError **e
 }
 
 static gboolean
+find_sheet (Options *options, ElectorExportFormat format, GError **error)
+{
+  if (options->paper != NULL && format != ELECTOR_EXPORT_PDF)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("--paper needs a PDF, as in “-o slides.pdf”"));
+  return options->paper == NULL || elector_cli_parse_paper (options->paper, &options->sheet, error);
+}
+
+static gboolean
 write_handout (const ElectorTranscript *transcript, const Options *options, ElectorExportFormat format, GError **error)
 {
   g_autoptr (GFile) file = g_file_new_for_path (options->output);
-  ElectorLessonExport export = { format, !options->question_only };
+  ElectorLessonExport export = { format, !options->question_only, .sheet = options->sheet };
   g_autoptr (GBytes) bytes = elector_lesson_export_make (&export, transcript, error);
   g_autofree char *limits = elector_web_page_describe_limits ();
 
@@ -350,6 +360,8 @@ elector_cli_lesson (int argc, char **argv, GError **error)
     { "format", 0, 0, G_OPTION_ARG_STRING, &options.format, N_ ("“text” or “json” (text)"), N_ ("FORMAT") },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
       N_ ("Also write a web page, FILE.html, or a handout, FILE.pdf"), N_ ("FILE") },
+    { "paper", 0, 0, G_OPTION_ARG_STRING, &options.paper, N_ ("PDF: a4 for a handout, or 16:9 for slides (a4)"),
+      N_ ("SIZE") },
     { "question-only", 0, 0, G_OPTION_ARG_NONE, &options.question_only,
       N_ ("Leave the answers out of the handout and the output"), NULL },
     { "all", 0, 0, G_OPTION_ARG_NONE, &options.all,
@@ -367,7 +379,8 @@ elector_cli_lesson (int argc, char **argv, GError **error)
                           _ ("Plays a lesson or a challenge, checks that each step reaches its goal, and prints it."),
                           error)
       || !elector_cli_parse_format (options.format, FALSE, &format, error)
-      || (options.output != NULL && !options.all && !find_handout_format (options.output, &handout_format, error)))
+      || (options.output != NULL && !options.all && !find_handout_format (options.output, &handout_format, error))
+      || !find_sheet (&options, handout_format, error))
     return ELECTOR_CLI_USAGE;
   if (options.all)
     return write_course (&options, format, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;

@@ -21,8 +21,6 @@
 #include <glib/gi18n.h>
 #include <string.h>
 
-#define DEFAULT_UNTIL (20 * ELECTOR_SEC)
-
 static gboolean trusts_files;
 
 /* The option of every command that reads a file which may contain Python code. elector_cli_parse() applies it. */
@@ -373,7 +371,7 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
       && !elector_parse_duration (options->until, &parts->until, error))
     return elector_cli_blame ("--until", error);
   if (parts->until == ELECTOR_NEVER && !options->wants_point && g_strcmp0 (options->until, "point") != 0)
-    parts->until = DEFAULT_UNTIL;
+    parts->until = ELECTOR_CLI_DEFAULT_UNTIL;
   return TRUE;
 }
 

@@ -8,6 +8,7 @@
 #include "checker/explorer.h"
 #include "experiments/results.h"
 #include "run/elector-run.h"
+#include "scene/paper.h"
 #include "trace/quantity.h"
 
 /* Exit statuses. */
@@ -25,6 +26,8 @@ typedef enum
   ELECTOR_CLI_JSON,
   ELECTOR_CLI_CSV
 } ElectorCliFormat;
+
+#define ELECTOR_CLI_DEFAULT_UNTIL (20 * ELECTOR_SEC)
 
 /* What is run, as it stands on the command line: a scenario, and what takes precedence over it; or a run that was
  * saved. Zero it first. Its texts are never freed: a command ends with the program. */
@@ -84,6 +87,7 @@ void elector_cli_add_given (json_t *object, const ElectorConfig *config);
 void elector_cli_add_recipe (json_t *object, ElectorScenario *scenario, guint64 seed, ElectorRun *run);
 
 gboolean elector_cli_parse_format (const char *text, gboolean is_table, ElectorCliFormat *format, GError **error);
+gboolean elector_cli_parse_paper (const char *text, ElectorSheetSize *sheet, GError **error);
 void elector_cli_advance (ElectorRun *run, ElectorTime until);
 gboolean elector_cli_advance_complete (ElectorRun *run, ElectorTime until, GError **error);
 void elector_cli_print_beats (ElectorTrace *trace, ElectorTime since, ElectorCliFormat format);

@@ -47,6 +47,19 @@ elector_hand_out_is_decisive (ElectorTrace *trace, const ElectorBeat *beat)
   return get_weight (trace, beat) == MAX_WEIGHT;
 }
 
+/* Whether a node wins by votes in a beat, or answers a candidate. */
+gboolean
+elector_hand_out_is_about_votes (ElectorTrace *trace, const ElectorBeat *beat)
+{
+  const ElectorProtocol *protocol = elector_trace_get_config (trace)->protocol;
+  guint sent = beat->messages != NULL && beat->messages->len > 0 ? g_array_index (beat->messages, guint, 0) : 0;
+
+  if (beat->crowns)
+    return (protocol->fields >> ELECTOR_FIELD_VOTE & 1) != 0;
+  return sent > elector_trace_get_first (trace)
+         && elector_protocol_is_vote (protocol, elector_trace_get_record (trace, sent)->detail);
+}
+
 /* Returns how many beats begin from since to until, and in first the index of the first one. */
 guint
 elector_hand_out_find_beats (ElectorTrace *trace, ElectorTime since, ElectorTime until, guint *first)

@@ -73,7 +73,7 @@ save_in (GFile *folder, const char *name, GBytes *content, GError **error)
 gboolean
 elector_lesson_export_save_course (const ElectorLessonExport *self, GFile *folder, GError **error)
 {
-  ElectorLessonExport each = { self->format, self->has_answers, TRUE, self->cancellable };
+  ElectorLessonExport each = { self->format, self->has_answers, TRUE, self->cancellable, .sheet = self->sheet };
   g_autoptr (GPtrArray) lessons = elector_lesson_load_all (FALSE);
   g_autoptr (GPtrArray) files = g_ptr_array_new_with_free_func ((GDestroyNotify) g_bytes_unref);
   g_autoptr (GBytes) index = NULL;

@@ -16,6 +16,7 @@ typedef struct
   void (*report) (const char *text, double fraction, gpointer user_data);
   gpointer user_data;
   gboolean has_stills; /* set if a step is past a limit of animations */
+  ElectorSheetSize sheet; /* of a PDF */
 } ElectorLessonExport;
 
 #define ELECTOR_COURSE_INDEX "index.html"

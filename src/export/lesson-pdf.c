@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* A lesson's handout: the text, the picture and the question or task of each step, and at the end the answers. */
+/* A lesson's handout: the text, the picture and the question or task of each step, and at the end the answers. As
+ * slides, each step has a page, and its answer the next. */
 
 #include "export/lesson-export.h"
 
@@ -12,12 +13,17 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
-/* A page of the PDF is A4 in portrait orientation. */
-#define PAGE_MARGIN 42.0
+/* A handout is A4 in portrait orientation. */
+#define A4_MARGIN 42.0
 #define BLOCK_GAP 7.0
 #define ITEM_GAP 10.0
 #define ROW_HEIGHT 16.0
 #define TEXT_SIZE 10.5
+
+/* A slide is laid out like a smaller page, and then enlarged. Its text takes a share of the width, beside the picture. */
+#define SLIDE_ZOOM 1.7
+#define SLIDE_MARGIN 16.0
+#define SLIDE_TEXT_SHARE 0.3
 
 /* A picture shrinks from the first scale to the second if its step then fits on the page. */
 #define PICTURE_SCALE 0.46
@@ -66,6 +72,7 @@ typedef struct
 {
   const ElectorTranscript *transcript;
   gboolean has_answers;
+  ElectorSheetSize sheet;
 } Handout;
 
 /* Returns the blocks of item i: a step, or from the number of steps on the answer to one. There may be none. */
@@ -112,22 +119,24 @@ format_position (const ElectorTranscript *transcript, guint i)
 typedef struct
 {
   ElectorPen *pen;
-  double width; /* between the margins */
+  double margin;
+  double width; /* of the text */
   double bottom;
   double y;
   const ElectorTranscriptStep *step;
   double scale;          /* of its picture */
   gboolean is_measuring; /* Nothing is painted, and no page begins. */
+  ElectorBox beside;     /* the place of the picture on a slide; without a width, it is in the text */
 } Pages;
 
 /* Continues on a new page unless there is room for something of this height. */
 static void
 make_room (Pages *self, double height)
 {
-  if (self->y + height <= self->bottom || self->y == PAGE_MARGIN || self->is_measuring)
+  if (self->y + height <= self->bottom || self->y == self->margin || self->is_measuring)
     return;
   cairo_show_page (self->pen->cr);
-  self->y = PAGE_MARGIN;
+  self->y = self->margin;
 }
 
 /* Writes the start of a text line by line, because it may be longer than a page. Returns the rest. */
@@ -168,7 +177,7 @@ write_piece (Pages *self, ElectorPaperElement element, const char *text, const E
       for (; line != end && self->y + pitch <= self->bottom; line = line->next)
         {
           elector_palette_set_source (&self->pen->palette, self->pen->cr, ink->color, ink->alpha);
-          cairo_move_to (self->pen->cr, PAGE_MARGIN, self->y + ink->size);
+          cairo_move_to (self->pen->cr, self->margin, self->y + ink->size);
           pango_cairo_show_layout_line (self->pen->cr, line->data);
           self->y += pitch;
         }
@@ -219,9 +228,18 @@ paint_picture (Pages *self, const ElectorLessonPicture *picture)
 {
   ElectorPictureLayout layout = lay_out (picture, ELECTOR_PICTURE_WIDE);
 
+  if (self->beside.width > 0)
+    {
+      const ElectorBox *box = &self->beside;
+      double scale = fmin (box->width / layout.width, box->height / layout.height);
+      Pages column = { self->pen, .y = box->y + (box->height - layout.height * scale) / 2 };
+
+      paint_figure (&column, picture, &layout, box->x + (box->width - layout.width * scale) / 2, scale);
+      return;
+    }
   make_room (self, layout.height * self->scale);
   if (!self->is_measuring)
-    paint_figure (self, picture, &layout, PAGE_MARGIN + (self->width - layout.width * self->scale) / 2, self->scale);
+    paint_figure (self, picture, &layout, self->margin + (self->width - layout.width * self->scale) / 2, self->scale);
   self->y += layout.height * self->scale + BLOCK_GAP;
 }
 
@@ -256,14 +274,14 @@ paint_values (Pages *self)
           scale = fmin (scale, (pitch - BLOCK_GAP) / layouts[i].width);
           height = fmax (height, layouts[i].height);
         }
-      scale *= self->scale / PICTURE_SCALE;
+      scale = fmin (scale * self->scale / PICTURE_SCALE, (self->bottom - self->margin - 2 * ROW_HEIGHT) / height);
       make_room (self, ROW_HEIGHT + height * scale);
       for (guint i = 0; i < n; i++)
         label_height = fmax (label_height, write_cell (self, elector_lesson_translate (step->values[first + i].label),
-                                                       TRUE, PAGE_MARGIN + i * pitch, pitch - BLOCK_GAP));
+                                                       TRUE, self->margin + i * pitch, pitch - BLOCK_GAP));
       self->y += label_height;
       for (guint i = 0; i < n && !self->is_measuring; i++)
-        paint_figure (self, &self->step->ends[first + i], &layouts[i], PAGE_MARGIN + i * pitch, scale);
+        paint_figure (self, &self->step->ends[first + i], &layouts[i], self->margin + i * pitch, scale);
       self->y += height * scale + BLOCK_GAP;
     }
 }
@@ -278,13 +296,13 @@ paint_rows (Pages *self, const ElectorTranscriptStep *step, guint longest)
   for (guint row = 0; row <= step->step->n_values; row++)
     {
       const char *label = elector_lesson_translate (row == 0 ? step->step->control : step->step->values[row - 1].label);
-      double height = write_cell (self, label, row == 0, PAGE_MARGIN, column - BLOCK_GAP);
+      double height = write_cell (self, label, row == 0, self->margin, column - BLOCK_GAP);
 
       if (row > 0 && !self->is_measuring)
-        elector_pen_fill (self->pen, ELECTOR_COLOR_ACCENT_FILL, 1, PAGE_MARGIN + self->width / 2, self->y + 2,
+        elector_pen_fill (self->pen, ELECTOR_COLOR_ACCENT_FILL, 1, self->margin + self->width / 2, self->y + 2,
                           self->width / 2 * step->bars[row - 1] / longest, TEXT_SIZE - 1);
       self->y += fmax (height, write_cell (self, row == 0 ? step->heading : step->outcomes[row - 1], row == 0,
-                                           PAGE_MARGIN + column, 2 * column));
+                                           self->margin + column, 2 * column));
     }
   self->y += BLOCK_GAP;
 }
@@ -307,8 +325,11 @@ paint_item (Pages *self, const char *heading, const GArray *blocks)
 {
   const ElectorInk small = { 9, FALSE, ELECTOR_COLOR_DIM, 1 };
   const ElectorInk large = { 14, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+  double width = self->width;
 
+  self->width = self->beside.width > 0 ? self->beside.x + self->beside.width - self->margin : width;
   write_paragraph (self, ELECTOR_PAPER_HEADING, heading, &small, NULL);
+  self->width = width;
   self->y -= BLOCK_GAP;
   for (guint i = 0; i < blocks->len; i++)
     {
@@ -331,7 +352,8 @@ paint_item (Pages *self, const char *heading, const GArray *blocks)
 static double
 measure_item (const Pages *self, const char *heading, const GArray *blocks, double scale)
 {
-  Pages trial = { self->pen, self->width, self->bottom, .step = self->step, .scale = scale, .is_measuring = TRUE };
+  Pages trial = { self->pen,          self->margin,   self->width,         self->bottom,
+                  .step = self->step, .scale = scale, .is_measuring = TRUE };
 
   paint_item (&trial, heading, blocks);
   return trial.y;
@@ -346,23 +368,54 @@ fit_item (Pages *self, const char *heading, const GArray *blocks)
   double room = 0;
 
   make_room (self, least);
-  room = (self->bottom - self->y) / (self->y == PAGE_MARGIN ? 2 : 1);
+  room = (self->bottom - self->y) / (self->y == self->margin ? 2 : 1);
   self->scale =
       MIN_PICTURE_SCALE + (PICTURE_SCALE - MIN_PICTURE_SCALE) * CLAMP ((room - least) / fmax (most - least, 1), 0, 1);
 }
 
-/* The answers begin a new page, so that they can be held back. */
+static void
+paint_slide (Pages *self, const char *heading, const GArray *blocks)
+{
+  Pages slide = *self;
+
+  for (guint i = 0; i < blocks->len; i++)
+    if (g_array_index (blocks, Block, i).kind == BLOCK_PICTURE)
+      {
+        slide.width = self->width * SLIDE_TEXT_SHARE;
+        slide.beside = (ElectorBox) { self->margin + slide.width + ITEM_GAP, self->margin + ROW_HEIGHT,
+                                      self->width - slide.width - ITEM_GAP, self->bottom - self->margin - ROW_HEIGHT };
+      }
+  slide.scale = PICTURE_SCALE;
+  make_room (&slide, self->bottom);
+  paint_item (&slide, heading, blocks);
+  self->y = slide.y;
+}
+
+static ElectorPoint
+get_page_size (const Handout *self)
+{
+  const ElectorSheet *sheet = &elector_sheet_sizes[self->sheet];
+
+  return self->sheet == ELECTOR_SHEET_SLIDE ? (ElectorPoint) { sheet->width, sheet->height }
+                                            : (ElectorPoint) { sheet->height, sheet->width };
+}
+
+/* In a handout, the answers begin a new page, so that they can be held back. */
 static void
 paint_pages (ElectorPen *pen, gpointer user_data)
 {
   const Handout *handout = user_data;
   const ElectorTranscript *transcript = handout->transcript;
-  const ElectorSheet *sheet = &elector_sheet_sizes[ELECTOR_SHEET_A4];
-  Pages self = { pen, sheet->height - 2 * PAGE_MARGIN, sheet->width - PAGE_MARGIN, PAGE_MARGIN };
+  gboolean is_slides = handout->sheet == ELECTOR_SHEET_SLIDE;
+  double zoom = is_slides ? SLIDE_ZOOM : 1, margin = is_slides ? SLIDE_MARGIN : A4_MARGIN;
+  ElectorPoint size = get_page_size (handout);
+  Pages self = { pen, margin, size.x / zoom - 2 * margin, size.y / zoom - margin, margin };
   guint n_answers = 0;
 
-  for (guint i = 0; i < 2 * transcript->steps->len; i++)
+  cairo_scale (pen->cr, zoom, zoom);
+  for (guint k = 0; k < 2 * transcript->steps->len; k++)
     {
+      guint i = is_slides ? k / 2 + k % 2 * transcript->steps->len : k;
       g_autoptr (GArray) blocks = list_blocks (handout, i);
       g_autofree char *position = format_position (transcript, i);
       g_autofree char *heading =
@@ -370,9 +423,14 @@ paint_pages (ElectorPen *pen, gpointer user_data)
 
       if (blocks->len == 0)
         continue;
-      if (i >= transcript->steps->len && n_answers++ == 0)
-        make_room (&self, sheet->width);
       self.step = &g_array_index (transcript->steps, ElectorTranscriptStep, i % transcript->steps->len);
+      if (is_slides)
+        {
+          paint_slide (&self, heading, blocks);
+          continue;
+        }
+      if (i >= transcript->steps->len && n_answers++ == 0)
+        make_room (&self, size.y);
       fit_item (&self, heading, blocks);
       paint_item (&self, heading, blocks);
       self.y += ITEM_GAP;
@@ -423,11 +481,11 @@ check_lengths (const Handout *self, GError **error)
 GBytes *
 elector_lesson_export_make_pdf (ElectorLessonExport *self, const ElectorTranscript *transcript, GError **error)
 {
-  Handout handout = { transcript, self->has_answers };
-  const ElectorSheet *sheet = &elector_sheet_sizes[ELECTOR_SHEET_A4];
+  Handout handout = { transcript, self->has_answers, self->sheet };
+  ElectorPoint size = get_page_size (&handout);
 
   if (!check_lengths (&handout, error))
     return NULL;
-  return elector_paper_print (ELECTOR_EXPORT_PDF, sheet->height, sheet->width,
+  return elector_paper_print (ELECTOR_EXPORT_PDF, size.x, size.y,
                               elector_scenario_get_title (transcript->lesson->scenario), paint_pages, &handout, error);
 }

@@ -13,6 +13,8 @@ export_sources = files(
   'sheet-candidates.c',
   'sheet.c',
   'showdown-shot.c',
+  'slides-questions.c',
+  'slides-story.c',
   'slides.c',
   'strip.c',
   'svg-recorder.c',

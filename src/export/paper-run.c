@@ -42,6 +42,7 @@
 
 /* The legend: the width of a sign, where its word begins; the gap between two of them; and the sizes of signs. */
 #define SIGN_ROOM 22.0
+#define SIGN_PITCH 17.0 /* of several that share a word */
 #define ENTRY_GAP 16.0
 #define MESSAGE_SIZE 14.0
 #define MARK_SIZE 13.0
@@ -81,36 +82,50 @@ typedef struct
   double y; /* the middle of its row */
 } Legend;
 
-/* Adds a sign with its word, which is translated. */
+/* Adds signs that share a word, which is translated. */
 static void
-add_sign (Legend *self, ElectorSign sign, const char *word)
+add_signs (Legend *self, const ElectorSign *signs, guint n_signs, const char *word)
 {
   const ElectorInk ink = { 10 * self->pen->text_scale, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
-  double width = SIGN_ROOM + elector_pen_measure (self->pen, word, &ink, NULL);
+  double room = SIGN_ROOM + (n_signs - 1) * SIGN_PITCH;
+  double width = room + elector_pen_measure (self->pen, word, &ink, NULL);
 
   if (self->x > self->left && self->x + width > self->right)
     {
       self->x = self->left;
       self->y += ELECTOR_PAPER_LEGEND_HEIGHT;
     }
-  self->pen->sign (self->pen, &sign, self->x + SIGN_ROOM / 2 - 2, self->y + (sign.mark == ELECTOR_MARK_CROWN ? 2 : 0));
-  elector_pen_write (self->pen, word, &ink, self->x + SIGN_ROOM, self->y, 0, G_MAXDOUBLE);
+  for (guint i = 0; i < n_signs; i++)
+    self->pen->sign (self->pen, &signs[i], self->x + SIGN_ROOM / 2 - 2 + i * SIGN_PITCH,
+                     self->y + (signs[i].mark == ELECTOR_MARK_CROWN ? 2 : 0));
+  elector_pen_write (self->pen, word, &ink, self->x + room, self->y, 0, G_MAXDOUBLE);
   self->x += width + ENTRY_GAP;
 }
 
-/* Adds the signs of the messages of type i that say what is in meanings[i]: bit k stands for ElectorMeaning k, or OTHER
- * for what the type says. */
+static void
+add_sign (Legend *self, ElectorSign sign, const char *word)
+{
+  add_signs (self, &sign, 1, word);
+}
+
+/* Names each type of message once, with its signs for what is in meanings[type]: bit k stands for ElectorMeaning k, or
+ * OTHER for what the type says. */
 static void
 add_messages (Legend *self, const ElectorProtocol *protocol, const guint8 *meanings)
 {
   for (guint i = 0; i < protocol->messages.length; i++)
-    for (guint meaning = 0; meaning < ELECTOR_N_MEANINGS; meaning++)
-      if ((meanings[i] >> meaning & 1) != 0)
-        add_sign (self,
-                  meaning == ELECTOR_MEANING_OTHER
-                    ? elector_sign_for_message (protocol, i, ELECTOR_ALL_FLAGS, MESSAGE_SIZE)
-                    : elector_sign_for_meaning ((ElectorMeaning) meaning, MESSAGE_SIZE),
-                  elector_protocol_get_message_name (protocol, i));
+    {
+      ElectorSign signs[ELECTOR_N_MEANINGS];
+      guint n = 0;
+
+      for (guint meaning = 0; meaning < ELECTOR_N_MEANINGS; meaning++)
+        if ((meanings[i] >> meaning & 1) != 0)
+          signs[n++] = meaning == ELECTOR_MEANING_OTHER
+                         ? elector_sign_for_message (protocol, i, ELECTOR_ALL_FLAGS, MESSAGE_SIZE)
+                         : elector_sign_for_meaning ((ElectorMeaning) meaning, MESSAGE_SIZE);
+      if (n > 0)
+        add_signs (self, signs, n, elector_protocol_get_message_name (protocol, i));
+    }
 }
 
 /* --- The stage --- */

@@ -100,6 +100,7 @@ gboolean elector_hand_out_init_chosen (ElectorHandOut *self, ElectorScenario *sc
 char *elector_hand_out_format_caption (const ElectorHandOut *self);
 guint elector_hand_out_find_beats (ElectorTrace *trace, ElectorTime since, ElectorTime until, guint *first);
 gboolean elector_hand_out_is_decisive (ElectorTrace *trace, const ElectorBeat *beat);
+gboolean elector_hand_out_is_about_votes (ElectorTrace *trace, const ElectorBeat *beat);
 void elector_hand_out_clear (ElectorHandOut *self);
 
 GBytes *elector_hand_out_make_page (const ElectorHandOut *self, gboolean *has_stills);

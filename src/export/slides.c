@@ -1,45 +1,42 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "export/slides.h"
-
 #include "base/error.h"
 #include "base/units.h"
 #include "core/node-ids.h"
 #include "core/node-text.h"
 #include "export/paper-run.h"
+#include "export/slides-private.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define END_MARK "# Slides of the run up to "
 #define EVENT_MARK "# Key event "
-#define WORDING_MARK "# Checksum of the generated questions: "
-#define CHECKSUM_DIGITS 8
+#define OLD_MARK "# Checksum of the generated questions: " /* of release 1.7.0 */
 #define UTF8_BOM "\xef\xbb\xbf"
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorKeyReader, elector_key_reader_clear)
 
-static const struct
+static const char *const wording_keys[ELECTOR_N_SLIDE_WORDINGS] = { "ask", "because" };
+
+static void
+clear_texts (ElectorSlide *slide)
 {
-  const char *answer;
-  const char *judge;
-} questions[ELECTOR_N_SLIDE_QUESTIONS] = {
-  [ELECTOR_SLIDE_ASKS_WINNER] = { "node", "winner" },
-  [ELECTOR_SLIDE_ASKS_LEADERS] = { "number", "leaders" },
-  [ELECTOR_SLIDE_ASKS_MESSAGES] = { "number", "election-messages" },
-  [ELECTOR_SLIDE_ASKS_LOST_WRITE] = { "yes-no", "writes-lost > 0" },
-};
+  g_clear_pointer (&slide->title, g_free);
+  g_clear_pointer (&slide->text, g_free);
+  for (guint i = 0; i < ELECTOR_N_SLIDE_QUESTIONS; i++)
+    for (guint k = 0; k < ELECTOR_N_SLIDE_WORDINGS; k++)
+      g_clear_pointer (&slide->wording[i][k], g_free);
+}
 
 static void
 clear_items (ElectorSlides *self)
 {
   for (guint i = 0; i < self->n_items; i++)
-    {
-      g_free (self->items[i].title);
-      g_free (self->items[i].text);
-    }
+    clear_texts (&self->items[i]);
   g_clear_pointer (&self->items, g_free);
   g_clear_object (&self->run);
+  g_clear_object (&self->asked);
   self->n_items = 0;
 }
 
@@ -131,37 +128,13 @@ play (ElectorRun *run, ElectorTime end, GError **error)
                             elector_run_get_error (run)->message);
 }
 
-/* A slide ends when the messages of its key event are half way, but not after the next slide, and before the next
- * fault. Its caption reports only what has happened by then. */
 static gboolean
 list_events (ElectorSlides *self, ElectorScenario *scenario, ElectorTime end, GError **error)
 {
-  ElectorTrace *trace = NULL;
-  const ElectorBeats *beats = NULL;
-  guint first = 0;
-
   self->run = elector_run_new (scenario);
   if (!play (self->run, end, error))
     return FALSE;
-  trace = elector_run_get_trace (self->run);
-  beats = elector_trace_get_beats (trace);
-  self->n_items = 1 + elector_hand_out_find_beats (trace, 0, end, &first);
-  self->items = g_new0 (ElectorSlide, self->n_items);
-  self->items[0].caption = _ ("The run begins.");
-  for (guint i = self->n_items - 1; i > 0; i--)
-    {
-      const ElectorBeat *beat = elector_beats_get (beats, first + i - 1);
-      ElectorTime earliest = MAX (beat->time, 1); /* The events at 0 s play only once time passes. */
-      ElectorTime time = MAX (earliest, MIN (MAX (beat->last_time, (beat->time + beat->until) / 2), end));
-      gboolean is_fault = beat->step == 0 && !beat->crowns && beat->messages == NULL && beat->records->len > 0;
-      ElectorBeat part;
-      const ElectorBeat *past =
-          elector_beats_get_until (beats, first + i - 1, elector_trace_find_time (trace, time), &part);
-
-      self->items[i] =
-          (ElectorSlide) { beat, elector_beat_get_sentence (past, elector_trace_get_config (trace)), time };
-      end = MIN (end, is_fault ? beat->time - 1 : time);
-    }
+  elector_slides_list_events (self);
   if (self->n_items > 2 && self->items[1].beat->time == self->items[self->n_items - 1].beat->time)
     return elector_refuse (
         error, ELECTOR_ERROR_RANGE,
@@ -195,12 +168,27 @@ check_run (ElectorRun *run, ElectorTime end, GError **error)
          || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("A run of more than an hour cannot become slides."));
 }
 
+ElectorTime
+elector_slides_find_end (ElectorRun *run, ElectorTime fallback)
+{
+  ElectorScenario *scenario = elector_run_get_scenario (run);
+  guint n = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n);
+  const ElectorIntervention *action = elector_run_get_last (run);
+  ElectorTime last = MAX (n > 0 ? faults[n - 1].time : 0, action != NULL ? action->fault.time : 0);
+
+  if (elector_scenario_get_until (scenario) != ELECTOR_NEVER)
+    return elector_scenario_get_until (scenario);
+  return last <= fallback ? fallback : last + elector_config_get_settle_time (elector_scenario_get_config (scenario));
+}
+
 ElectorSlides *
 elector_slides_new (ElectorRun *run, ElectorTime end, GError **error)
 {
   g_autoptr (ElectorSlides) self = g_new0 (ElectorSlides, 1);
   g_autoptr (ElectorRun) played = elector_run_new_planned (elector_run_get_scenario (run), elector_run_get_last (run));
   g_autoptr (ElectorScenario) scenario = NULL;
+  char *text = NULL;
 
   end = MAX (end, 1);
   if (!check_run (run, end, error) || !play (played, end, error))
@@ -211,23 +199,55 @@ elector_slides_new (ElectorRun *run, ElectorTime end, GError **error)
     return NULL;
   self->title = elector_paper_format_title (scenario);
   self->kept = format_scenario (scenario, self->title);
-  for (guint i = 0, n = 0; i < self->n_items && n < ELECTOR_LESSON_STEPS_MAX; i++)
-    {
-      ElectorSlide *slide = &self->items[i];
-
-      slide->is_chosen = i == 0 ? self->items[1].beat->time > 0
-                                : i + 1 == self->n_items
-                                      || elector_hand_out_is_decisive (elector_run_get_trace (self->run), slide->beat);
-      n += slide->is_chosen ? 1 : 0;
-    }
+  elector_slides_choose_story (self);
+  text = elector_slides_format (self, error);
+  if (text == NULL)
+    return NULL;
+  self->loaded = g_bytes_new_take (text, strlen (text));
   return g_steal_pointer (&self);
 }
 
 /* --- The choice --- */
 
+/* Finds a comment at the start of a line; typed text may have the same words elsewhere. */
+static char *
+find_mark (char *text, const char *mark)
+{
+  do
+    text = strstr (text + 1, mark);
+  while (text != NULL && text[-1] != '\n' && text[-1] != '\r');
+  return text;
+}
+
+/* A question that names the length of its step, as those of release 1.7.0 do, would no longer be true. */
+static void
+forget_timed_wording (ElectorSlide *slide, const ElectorTranscriptStep *step)
+{
+  char **wording = slide->wording[slide->question];
+  g_autofree char *length = elector_config_format_seconds (step->end.state.config, step->step->until.duration);
+
+  if (wording[ELECTOR_SLIDE_ASK] != NULL && strstr (wording[ELECTOR_SLIDE_ASK], length) != NULL)
+    for (guint i = 0; i < ELECTOR_N_SLIDE_WORDINGS; i++)
+      g_clear_pointer (&wording[i], g_free);
+}
+
+void
+elector_slides_release_steps (ElectorSlides *self)
+{
+  if (self->run == NULL || self->transcript == NULL)
+    return;
+  for (guint i = 0, n = 0; i < self->n_items && n < self->transcript->steps->len; i++)
+    if (self->items[i].is_chosen)
+      forget_timed_wording (&self->items[i], &g_array_index (self->transcript->steps, ElectorTranscriptStep, n++));
+  g_clear_pointer (&self->transcript, elector_transcript_free);
+  *find_mark (self->kept, END_MARK) = '\0';
+}
+
 gboolean
 elector_slides_choose (ElectorSlides *self, const GArray *numbers, GError **error)
 {
+  elector_slides_release_steps (self);
+  self->n_dropped = 0;
   for (guint i = 0; i < self->n_items; i++)
     self->items[i].is_chosen = FALSE;
   for (guint i = 0; i < numbers->len; i++)
@@ -274,7 +294,7 @@ elector_slide_get_text (const ElectorSlide *self)
 }
 
 ElectorTime
-elector_slides_get_start (const ElectorSlides *self, guint item)
+elector_slides_get_previous_end (const ElectorSlides *self, guint item)
 {
   while (item-- > 0)
     if (self->items[item].is_chosen)
@@ -282,105 +302,19 @@ elector_slides_get_start (const ElectorSlides *self, guint item)
   return 0;
 }
 
-/* --- Questions --- */
-
-static void
-read_state (const ElectorSlides *self, ElectorTime time, ElectorState *state)
-{
-  ElectorTrace *trace = elector_run_get_trace (self->run);
-  guint position = G_MAXUINT;
-
-  elector_trace_seek (trace, state, &position, elector_trace_find_time (trace, time), time);
-}
-
-static guint
-measure (const ElectorSlides *self, guint item)
+/* A slide skips the key events that were left out before it, unless they answer its question. It also skips the wait for
+ * an action, which nothing in the run leads up to. */
+static ElectorTime
+get_start (const ElectorSlides *self, guint item)
 {
   const ElectorSlide *slide = &self->items[item];
-  ElectorTrace *trace = elector_run_get_trace (self->run);
-  ElectorTime start = elector_slides_get_start (self, item);
-  ElectorStretch stretch = { start > 0 ? elector_trace_find_time (trace, start) : 0,
-                             elector_trace_find_time (trace, slide->time), start, slide->time };
-  ElectorGauge gauge;
+  ElectorTime previous = elector_slides_get_previous_end (self, item);
 
-  elector_gauge_parse (&gauge, questions[slide->question].judge, elector_trace_get_config (trace), NULL);
-  return elector_gauge_measure (&gauge, trace, &stretch);
-}
-
-/* Also returns the reason that follows the answer. */
-static char *
-format_question (const ElectorSlides *self, guint item, const char **reason)
-{
-  const ElectorSlide *slide = &self->items[item];
-  g_autofree char *length = elector_config_format_seconds (elector_trace_get_config (elector_run_get_trace (self->run)),
-                                                           slide->time - elector_slides_get_start (self, item));
-
-  if (slide->question == ELECTOR_SLIDE_ASKS_WINNER)
-    {
-      *reason = _ ("it is the only leader now.");
-      return g_strdup (_ ("Which node will lead?"));
-    }
-  if (slide->question == ELECTOR_SLIDE_ASKS_LEADERS)
-    {
-      *reason = _ ("that was the largest number of leaders at one time.");
-      return g_strdup_printf (_ ("At most how many nodes will lead at once in the next %s?"), length);
-    }
-  if (slide->question == ELECTOR_SLIDE_ASKS_MESSAGES)
-    {
-      *reason = _ ("that counts all nodes together.");
-      return g_strdup_printf (_ ("How many messages will be sent in the next %s, excluding heartbeats?"), length);
-    }
-  *reason = measure (self, item) > 0 ? _ ("at least one write was lost.") : _ ("no write was lost in that time.");
-  return g_strdup_printf (_ ("Will a write be lost in the next %s?"), length);
-}
-
-/* Returns why a slide cannot ask its question, or NULL. */
-static const char *
-find_obstacle (const ElectorSlides *self, guint item, guint answer)
-{
-  const ElectorSlide *slide = &self->items[item];
-  ElectorTime start = elector_slides_get_start (self, item);
-  ElectorState state = { 0 };
-  gboolean is_down = FALSE;
-
-  if (slide->time == start)
-    return _ ("No time passes on this slide. Ask on a later one.");
-  if (slide->question == ELECTOR_SLIDE_ASKS_LOST_WRITE
-      && elector_trace_get_end (elector_run_get_trace (self->run))->client.asked == 0)
-    return _ ("This run has no writes.");
-  if (slide->question != ELECTOR_SLIDE_ASKS_WINNER)
-    return NULL;
-  if (answer == ELECTOR_NO_NODE)
-    return _ ("This slide does not end with exactly one leader. Ask on a slide that does.");
-  read_state (self, start, &state);
-  is_down = state.nodes[answer - 1].status.condition == ELECTOR_CONDITION_CRASHED;
-  elector_state_clear (&state);
-  return is_down ? _ ("The next leader is still down when the question is asked. Add the slide on which it recovers.")
-                 : NULL;
-}
-
-char *
-elector_slides_format_answer (const ElectorSlides *self, guint item, GError **error)
-{
-  guint value = measure (self, item);
-  const char *obstacle = find_obstacle (self, item, value), *reason = NULL;
-  g_autofree char *question = format_question (self, item, &reason);
-  g_autofree char *answer = NULL;
-
-  if (obstacle != NULL)
-    {
-      g_set_error_literal (error, ELECTOR_ERROR, ELECTOR_ERROR_RANGE, obstacle);
-      return NULL;
-    }
-  if (self->items[item].question == ELECTOR_SLIDE_ASKS_WINNER)
-    answer = g_strdup_printf (
-        _ ("node %s"), elector_config_name_node (elector_trace_get_config (elector_run_get_trace (self->run)), value));
-  else if (self->items[item].question == ELECTOR_SLIDE_ASKS_LOST_WRITE)
-    answer = g_strdup (value > 0 ? _ ("yes") : _ ("no"));
-  else
-    answer = g_strdup_printf ("%u", value);
-  /* Translators: a question, and its answer */
-  return g_strdup_printf (_ ("%s Answer: %s."), question, answer);
+  if (item == 0 || slide->question != ELECTOR_SLIDE_NO_QUESTION)
+    return previous;
+  if (elector_slides_reports_action (self, item))
+    return MAX (previous, slide->beat->time - 1);
+  return MAX (previous, MIN (slide[-1].time, slide->beat->time - 1));
 }
 
 /* --- Writing --- */
@@ -414,12 +348,13 @@ append_key (GString *text, const char *key, const char *value)
 static void
 append_focus (GString *text, const ElectorSlides *self, const ElectorSlide *slide)
 {
-  const ElectorRecord *first =
-      elector_trace_get_record (elector_run_get_trace (self->run), g_array_index (slide->beat->messages, guint, 0));
+  ElectorTrace *trace = elector_run_get_trace (self->run);
+  const ElectorRecord *first = elector_trace_get_record (trace, g_array_index (slide->beat->messages, guint, 0));
+  guint position = G_MAXUINT;
   ElectorState state = { 0 };
   ElectorNodeSet senders = { 0 };
 
-  read_state (self, slide->time, &state);
+  elector_trace_seek (trace, &state, &position, elector_trace_find_time (trace, slide->time), slide->time);
   for (guint i = 0; i < state.n_flights && senders.n < ELECTOR_FOCUS_MAX_ITEMS; i++)
     {
       const ElectorStateFlight *flight = &state.flights[i];
@@ -439,73 +374,67 @@ append_focus (GString *text, const ElectorSlides *self, const ElectorSlide *slid
   elector_state_clear (&state);
 }
 
-static void
-append_step (GString *text, const ElectorSlides *self, guint item)
+static const char *
+get_wording (const ElectorSlide *slide, ElectorSlideWording which, const char *fallback)
+{
+  const char *typed = slide->wording[slide->question][which];
+
+  return typed != NULL && *typed != '\0' ? typed : fallback;
+}
+
+static gboolean
+append_question (GString *text, ElectorSlides *self, guint item, GError **error)
 {
   const ElectorSlide *slide = &self->items[item];
-  g_autofree char *length = elector_format_duration (slide->time - elector_slides_get_start (self, item));
+  g_auto (ElectorSlidePrompt) prompt = { 0 };
+  g_autoptr (GError) obstacle = NULL;
+
+  if (!elector_slides_make_prompt (self, item, slide->question, &prompt, &obstacle))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("Slide %u cannot ask its question. %s"),
+                           elector_slides_count_before (self, item) + 1, obstacle->message);
+  append_key (text, "ask", get_wording (slide, ELECTOR_SLIDE_ASK, prompt.wording[ELECTOR_SLIDE_ASK]));
+  append_key (text, "answer", elector_slide_question_get_answer_kind (slide->question));
+  append_key (text, "judge", prompt.judge);
+  append_key (text, "because", get_wording (slide, ELECTOR_SLIDE_BECAUSE, prompt.wording[ELECTOR_SLIDE_BECAUSE]));
+  return TRUE;
+}
+
+static gboolean
+append_step (GString *text, ElectorSlides *self, guint item, GError **error)
+{
+  const ElectorSlide *slide = &self->items[item];
+  g_autofree char *start = elector_format_duration (get_start (self, item));
+  g_autofree char *length = elector_format_duration (slide->time - get_start (self, item));
 
   g_string_append_printf (text, "\n[step %u]\n" EVENT_MARK "%u\n", elector_slides_count_before (self, item) + 1, item);
   if (slide->title != NULL && *slide->title != '\0')
     append_key (text, "title", slide->title);
   append_key (text, "text", elector_slide_get_text (slide));
-  if (slide->beat == NULL)
-    return;
-  g_string_append_printf (text, "until=after %s\n", length);
+  if (get_start (self, item) > elector_slides_get_previous_end (self, item))
+    append_key (text, "start", start);
+  if (slide->beat != NULL)
+    g_string_append_printf (text, "until=after %s\n", length);
+  if (slide->beat != NULL && elector_hand_out_is_about_votes (elector_run_get_trace (self->run), slide->beat))
+    append_key (text, "votes", "true");
   if (slide->question != ELECTOR_SLIDE_NO_QUESTION)
-    {
-      const char *reason = NULL;
-      g_autofree char *question = format_question (self, item, &reason);
-      /* The caption follows the answer, unless its braces would pass for a placeholder. */
-      g_autofree char *because =
-          g_strjoin (" ", reason, strchr (slide->caption, '{') == NULL ? slide->caption : NULL, NULL);
-
-      append_key (text, "ask", question);
-      append_key (text, "answer", questions[slide->question].answer);
-      append_key (text, "judge", questions[slide->question].judge);
-      append_key (text, "because", because);
-    }
-  else if (slide->beat->messages != NULL && slide->beat->messages->len > 0)
+    return append_question (text, self, item, error);
+  if (slide->beat != NULL && slide->beat->messages != NULL && slide->beat->messages->len > 0)
     append_focus (text, self, slide);
-}
-
-/* Returns the lines of steps that are the same in every language and release. The others yield the checksum, which
- * tells generated wording from the user's; it is NULL if there are none. */
-static char *
-strip_wording (const char *steps, char **checksum)
-{
-  g_auto (GStrv) lines = g_strsplit_set (steps, "\r\n", -1);
-  g_autoptr (GString) wording = g_string_new (NULL);
-  GString *rest = g_string_new (NULL);
-  g_autofree char *digest = NULL;
-
-  for (char **line = lines; *line != NULL; line++)
-    if (g_str_has_prefix (*line, "ask=") || g_str_has_prefix (*line, "because="))
-      g_string_append (wording, *line);
-    else if (**line != '\0' && !g_str_has_prefix (*line, WORDING_MARK))
-      g_string_append_printf (rest, "%s\n", *line);
-  digest = g_compute_checksum_for_string (G_CHECKSUM_SHA256, wording->str, -1);
-  if (checksum != NULL)
-    *checksum = wording->len > 0 ? g_strdup_printf (WORDING_MARK "%.*s", CHECKSUM_DIGITS, digest) : NULL;
-  return g_string_free (rest, FALSE);
+  return TRUE;
 }
 
 static char *
-format_steps (const ElectorSlides *self)
+format_steps (ElectorSlides *self, GError **error)
 {
   g_autofree char *end = elector_format_duration (elector_run_get_time (self->run));
-  g_autofree char *checksum = NULL;
-  GString *text = g_string_new (NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
 
   g_string_append_printf (text, END_MARK "%s\n", end);
   for (guint i = 0; i < self->n_items; i++)
-    if (self->items[i].is_chosen)
-      append_step (text, self, i);
-  g_free (strip_wording (text->str, &checksum));
-  if (checksum != NULL)
-    g_string_append_printf (text, "\n%s\n", checksum);
+    if (self->items[i].is_chosen && !append_step (text, self, i, error))
+      return NULL;
   g_string_replace (text, "\n", find_newline (self->kept), 0);
-  return g_string_free (text, FALSE);
+  return g_strdup (text->str);
 }
 
 /* Rewrites the line of a key in the reader's group if its value differs, or adds one below the group's header. An
@@ -533,6 +462,16 @@ enter_step (ElectorKeyReader *reader, guint step)
   elector_key_reader_enter (reader, g_string_chunk_insert (reader->values, group));
 }
 
+static void
+set_texts (GPtrArray *lines, const ElectorKeyReader *reader, const ElectorSlide *slide)
+{
+  set_key (lines, reader, "title", slide->title != NULL ? slide->title : "");
+  set_key (lines, reader, "text", elector_slide_get_text (slide));
+  for (guint i = 0; i < ELECTOR_N_SLIDE_WORDINGS; i++)
+    if (get_wording (slide, i, NULL) != NULL)
+      set_key (lines, reader, wording_keys[i], get_wording (slide, i, NULL));
+}
+
 static gboolean
 append_kept (GString *text, const ElectorSlides *self, GError **error)
 {
@@ -547,12 +486,12 @@ append_kept (GString *text, const ElectorSlides *self, GError **error)
     g_ptr_array_add (lines, g_string_append (g_string_new (parts[i]), parts[i + 1] != NULL ? separator : ""));
   elector_key_reader_enter (&reader, "elector");
   set_key (lines, &reader, "title", self->title);
-  for (guint i = 0; self->run == NULL && i < self->n_items; i++)
-    {
-      enter_step (&reader, i);
-      set_key (lines, &reader, "title", self->items[i].title != NULL ? self->items[i].title : "");
-      set_key (lines, &reader, "text", elector_slide_get_text (&self->items[i]));
-    }
+  for (guint i = 0, n = 0; self->transcript != NULL && i < self->n_items; i++)
+    if (self->items[i].is_chosen)
+      {
+        enter_step (&reader, n++);
+        set_texts (lines, &reader, &self->items[i]);
+      }
   for (guint i = 0; i < lines->len; i++)
     {
       g_autoptr (GString) line = g_ptr_array_index (lines, i);
@@ -567,20 +506,11 @@ check_slides (const ElectorSlides *self, GError **error)
 {
   if (*self->title == '\0')
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("The lesson needs a title."));
-  for (guint i = 0; i < self->n_items; i++)
-    if (self->items[i].is_chosen && self->items[i].question != ELECTOR_SLIDE_NO_QUESTION)
-      {
-        const char *obstacle = find_obstacle (self, i, measure (self, i));
-
-        if (obstacle != NULL)
-          return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("Slide %u cannot ask its question. %s"),
-                                 elector_slides_count_before (self, i) + 1, obstacle);
-      }
   return elector_slides_check_count (self, error);
 }
 
 char *
-elector_slides_format (const ElectorSlides *self, GError **error)
+elector_slides_format (ElectorSlides *self, GError **error)
 {
   gboolean has_bom =
       self->loaded != NULL && memcmp (g_bytes_get_data (self->loaded, NULL), UTF8_BOM, strlen (UTF8_BOM)) == 0;
@@ -590,7 +520,9 @@ elector_slides_format (const ElectorSlides *self, GError **error)
 
   if (!check_slides (self, error) || !append_kept (text, self, error))
     return NULL;
-  steps = self->run != NULL ? format_steps (self) : g_strdup ("");
+  steps = self->transcript == NULL ? format_steps (self, error) : g_strdup ("");
+  if (steps == NULL)
+    return NULL;
   g_string_append (text, steps);
   lesson = elector_lesson_new_from_data (text->str, -1, _ ("Slides"), error);
   return lesson != NULL ? g_strdup (text->str) : NULL;
@@ -605,33 +537,69 @@ read_slide (ElectorSlide *slide, const ElectorKeyReader *reader)
 
   slide->is_chosen = TRUE;
   slide->title = g_strdup (elector_key_reader_get (reader, "title"));
-  for (guint i = ELECTOR_SLIDE_ASKS_WINNER; i < ELECTOR_N_SLIDE_QUESTIONS; i++)
-    if (g_strcmp0 (elector_key_reader_get (reader, "judge"), questions[i].judge) == 0)
-      slide->question = i;
+  if (elector_key_reader_get (reader, "ask") != NULL)
+    slide->question = elector_slide_question_find (elector_key_reader_get (reader, "judge"));
+  for (guint i = 0; i < ELECTOR_N_SLIDE_WORDINGS; i++)
+    slide->wording[slide->question][i] = g_strdup (elector_key_reader_get (reader, wording_keys[i]));
   if (g_strcmp0 (text, elector_slide_get_text (slide)) != 0)
     slide->text = g_strdup (text);
 }
 
-/* Finds a comment at the start of a line; typed text may have the same words elsewhere. */
-static char *
-find_mark (char *text, const char *mark)
+static gboolean
+has_any_prefix (const char *line, const char *const *prefixes)
 {
-  do
-    text = strstr (text + 1, mark);
-  while (text != NULL && text[-1] != '\n' && text[-1] != '\r');
-  return text;
+  while (*prefixes != NULL && !g_str_has_prefix (line, *prefixes))
+    prefixes++;
+  return *prefixes != NULL;
 }
 
-/* Whether writing the steps again loses no edit by hand. */
-static gboolean
-is_generated (const ElectorSlides *self, char *steps)
+/* Returns the lines of steps without their wording, or NULL if they have a line that slides never have. */
+static char *
+strip_wording (const char *steps)
 {
-  g_autofree char *checksum = NULL;
-  g_autofree char *again = format_steps (self);
-  g_autofree char *expected = strip_wording (again, NULL);
-  g_autofree char *found = strip_wording (steps, &checksum);
+  static const char *const wording[] = { "title=", "text=", "ask=", "because=", OLD_MARK, NULL };
+  static const char *const others[] = { END_MARK, EVENT_MARK,  "[step ",  "start=", "until=after ",
+                                        "votes=", "messages=", "answer=", "judge=", NULL };
+  g_auto (GStrv) lines = g_strsplit_set (steps, "\r\n", -1);
+  g_autoptr (GString) rest = g_string_new (NULL);
 
-  return g_str_equal (expected, found) && (checksum == NULL || find_mark (steps, checksum) != NULL);
+  for (char **line = lines; *line != NULL; line++)
+    if (has_any_prefix (*line, others))
+      g_string_append_printf (rest, "%s\n", *line);
+    else if (**line != '\0' && !has_any_prefix (*line, wording))
+      return NULL;
+  return g_strdup (rest->str);
+}
+
+/* Wording that is the default follows later changes of the slides. */
+static void
+forget_default_wording (ElectorSlides *self, guint item)
+{
+  ElectorSlide *slide = &self->items[item];
+  g_auto (ElectorSlidePrompt) prompt = { 0 };
+
+  if (slide->question != ELECTOR_SLIDE_NO_QUESTION
+      && elector_slides_make_prompt (self, item, slide->question, &prompt, NULL))
+    for (guint i = 0; i < ELECTOR_N_SLIDE_WORDINGS; i++)
+      if (g_strcmp0 (slide->wording[slide->question][i], prompt.wording[i]) == 0)
+        g_clear_pointer (&slide->wording[slide->question][i], g_free);
+}
+
+/* Keeps the steps as they are, unless writing them anew would give the same. */
+static void
+adopt_steps (ElectorSlides *self, ElectorLesson *lesson, const char *found)
+{
+  g_autofree char *again = format_steps (self, NULL);
+  g_autofree char *expected = again != NULL ? strip_wording (again) : NULL;
+
+  if (g_strcmp0 (expected, found) != 0)
+    {
+      self->transcript = elector_transcript_new (lesson);
+      return;
+    }
+  *find_mark (self->kept, END_MARK) = '\0';
+  for (guint i = 0; i < self->n_items; i++)
+    forget_default_wording (self, i);
 }
 
 static gboolean
@@ -639,9 +607,11 @@ read_events (ElectorSlides *self, ElectorLesson *lesson, ElectorKeyReader *reade
 {
   char *steps = find_mark (self->kept, END_MARK), *mark = steps;
   g_autofree char *line = steps != NULL ? g_strndup (steps, strcspn (steps, "\r\n")) : NULL;
+  g_autofree char *found = steps != NULL ? strip_wording (steps) : NULL;
   ElectorTime end = 0;
+  guint next = 0;
 
-  if (steps == NULL || !elector_parse_duration (line + strlen (END_MARK), &end, NULL)
+  if (found == NULL || !elector_parse_duration (line + strlen (END_MARK), &end, NULL)
       || !list_events (self, lesson->scenario, end, NULL))
     return FALSE;
   for (guint i = 0; i < lesson->steps->len; i++)
@@ -650,14 +620,15 @@ read_events (ElectorSlides *self, ElectorLesson *lesson, ElectorKeyReader *reade
 
       mark = find_mark (mark, EVENT_MARK);
       item = mark != NULL ? g_ascii_strtoull (mark + strlen (EVENT_MARK), NULL, 10) : G_MAXUINT64;
-      if (item >= self->n_items || self->items[item].is_chosen)
+      if (item >= self->n_items || item < next)
         return FALSE;
+      next = (guint) item + 1;
       enter_step (reader, i);
       read_slide (&self->items[item], reader);
+      if (elector_key_reader_get (reader, "ask") != NULL && self->items[item].question == ELECTOR_SLIDE_NO_QUESTION)
+        return FALSE;
     }
-  if (!is_generated (self, steps))
-    return FALSE;
-  *steps = '\0';
+  adopt_steps (self, lesson, found);
   return TRUE;
 }
 
@@ -673,6 +644,8 @@ read_steps (ElectorSlides *self, ElectorLesson *lesson)
       const ElectorLessonStep *step = elector_lesson_get_step (lesson, i);
 
       self->items[i] = (ElectorSlide) { .caption = step->text, .is_chosen = TRUE, .title = g_strdup (step->title) };
+      self->items[i].wording[ELECTOR_SLIDE_NO_QUESTION][ELECTOR_SLIDE_ASK] = g_strdup (step->question);
+      self->items[i].wording[ELECTOR_SLIDE_NO_QUESTION][ELECTOR_SLIDE_BECAUSE] = g_strdup (step->because);
     }
 }
 
@@ -685,16 +658,17 @@ load (GFile *file, GError **error)
   return data != NULL ? g_bytes_new_take (data, length) : NULL;
 }
 
-ElectorSlides *
-elector_slides_load (GFile *file, GError **error)
+/* Takes data over. file may be NULL. */
+static ElectorSlides *
+parse (GBytes *data, GFile *file, GError **error)
 {
   g_autoptr (ElectorSlides) self = g_new0 (ElectorSlides, 1);
-  g_autofree char *name = g_file_get_parse_name (file);
+  g_autofree char *name = file != NULL ? g_file_get_parse_name (file) : g_strdup (_ ("Slides"));
   g_auto (ElectorKeyReader) reader = { 0 };
   g_autoptr (ElectorLesson) lesson = NULL;
 
-  self->file = g_object_ref (file);
-  self->loaded = load (file, error);
+  g_set_object (&self->file, file);
+  self->loaded = data;
   if (self->loaded != NULL
       && elector_key_reader_init (&reader, g_bytes_get_data (self->loaded, NULL),
                                   (gssize) g_bytes_get_size (self->loaded), name, error))
@@ -711,10 +685,120 @@ elector_slides_load (GFile *file, GError **error)
   return g_steal_pointer (&self);
 }
 
+ElectorSlides *
+elector_slides_load (GFile *file, GError **error)
+{
+  return parse (load (file, error), file, error);
+}
+
 gboolean
 elector_slides_is_stale (const ElectorSlides *self)
 {
   g_autoptr (GBytes) now = load (self->file, NULL);
 
   return now != NULL ? !g_bytes_equal (now, self->loaded) : g_file_query_exists (self->file, NULL);
+}
+
+/* --- Drafts --- */
+
+/* A draft has the slides as they were loaded or made, and a group for each item. The key of a wording has the number of
+ * its question, as in "ask-1". */
+
+static void
+set_optional (GKeyFile *keys, const char *group, const char *key, const char *value)
+{
+  if (value != NULL)
+    g_key_file_set_string (keys, group, key, value);
+}
+
+static void
+write_draft_item (GKeyFile *keys, const char *group, const ElectorSlide *slide)
+{
+  set_optional (keys, group, "chosen", slide->is_chosen ? "true" : NULL);
+  set_optional (keys, group, "title", slide->title);
+  set_optional (keys, group, "text", slide->text);
+  if (slide->question != ELECTOR_SLIDE_NO_QUESTION)
+    g_key_file_set_integer (keys, group, "question", (int) slide->question);
+  for (guint i = 0; i < ELECTOR_N_SLIDE_QUESTIONS; i++)
+    for (guint k = 0; k < ELECTOR_N_SLIDE_WORDINGS; k++)
+      {
+        char key[16];
+
+        g_snprintf (key, sizeof key, "%s-%u", wording_keys[k], i);
+        set_optional (keys, group, key, slide->wording[i][k]);
+      }
+}
+
+char *
+elector_slides_format_draft (const ElectorSlides *self)
+{
+  g_autoptr (GKeyFile) keys = g_key_file_new ();
+  g_autofree char *base = g_base64_encode (g_bytes_get_data (self->loaded, NULL), g_bytes_get_size (self->loaded));
+  g_autofree char *uri = self->file != NULL ? g_file_get_uri (self->file) : NULL;
+
+  set_optional (keys, ELECTOR_SLIDES_DRAFT_GROUP, "title", self->title);
+  set_optional (keys, ELECTOR_SLIDES_DRAFT_GROUP, "file", uri);
+  set_optional (keys, ELECTOR_SLIDES_DRAFT_GROUP, "base", base);
+  g_key_file_set_boolean (keys, ELECTOR_SLIDES_DRAFT_GROUP, "keeps-steps", self->transcript != NULL);
+  for (guint i = 0; i < self->n_items; i++)
+    {
+      g_autofree char *group = g_strdup_printf ("item %u", i);
+
+      write_draft_item (keys, group, &self->items[i]);
+    }
+  return g_key_file_to_data (keys, NULL, NULL);
+}
+
+static void
+read_draft_item (const ElectorSlides *self, GKeyFile *keys, const char *group, ElectorSlide *slide)
+{
+  clear_texts (slide);
+  slide->title = g_key_file_get_string (keys, group, "title", NULL);
+  slide->text = g_key_file_get_string (keys, group, "text", NULL);
+  if (self->transcript == NULL)
+    {
+      slide->is_chosen = g_key_file_get_boolean (keys, group, "chosen", NULL);
+      slide->question = (guint) g_key_file_get_integer (keys, group, "question", NULL) % ELECTOR_N_SLIDE_QUESTIONS;
+    }
+  for (guint i = 0; i < ELECTOR_N_SLIDE_QUESTIONS; i++)
+    for (guint k = 0; k < ELECTOR_N_SLIDE_WORDINGS; k++)
+      {
+        char key[16];
+
+        g_snprintf (key, sizeof key, "%s-%u", wording_keys[k], i);
+        slide->wording[i][k] = g_key_file_get_string (keys, group, key, NULL);
+      }
+}
+
+ElectorSlides *
+elector_slides_load_draft (GFile *file, GError **error)
+{
+  g_autoptr (GKeyFile) keys = g_key_file_new ();
+  g_autofree char *base = NULL, *uri = NULL, *title = NULL;
+  g_autoptr (GFile) origin = NULL;
+  ElectorSlides *self = NULL;
+  gsize length = 0;
+
+  if (!g_key_file_load_from_file (keys, g_file_peek_path (file), G_KEY_FILE_NONE, error)
+      || (title = g_key_file_get_string (keys, ELECTOR_SLIDES_DRAFT_GROUP, "title", error)) == NULL
+      || (base = g_key_file_get_string (keys, ELECTOR_SLIDES_DRAFT_GROUP, "base", error)) == NULL)
+    return NULL;
+  uri = g_key_file_get_string (keys, ELECTOR_SLIDES_DRAFT_GROUP, "file", NULL);
+  origin = uri != NULL ? g_file_new_for_uri (uri) : NULL;
+  if (strlen (base) > 1)
+    g_base64_decode_inplace (base, &length);
+  self = parse (g_bytes_new_take (g_steal_pointer (&base), length), origin, error);
+  if (self == NULL)
+    return NULL;
+  g_free (self->title);
+  self->title = g_steal_pointer (&title);
+  if (!g_key_file_get_boolean (keys, ELECTOR_SLIDES_DRAFT_GROUP, "keeps-steps", NULL))
+    elector_slides_release_steps (self);
+  for (guint i = 0; i < self->n_items; i++)
+    {
+      g_autofree char *group = g_strdup_printf ("item %u", i);
+
+      read_draft_item (self, keys, group, &self->items[i]);
+    }
+  return self;
 }

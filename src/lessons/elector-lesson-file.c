@@ -106,15 +106,14 @@ read_start_time (Reader *self, ElectorScenario *scenario, ElectorTime *time, GEr
 static gboolean
 read_system (Reader *self, ElectorLessonStep *step, GError **error)
 {
-  const char *id = get (self, "scenario"), *start = get (self, "start");
+  const char *id = get (self, "scenario");
   g_autoptr (ElectorScenario) base = NULL;
   g_auto (ElectorScenarioParts) parts = { 0 };
 
   if (id == NULL && get (self, "algorithm") == NULL && get (self, "rules") == NULL && get (self, "logs") == NULL
       && get (self, "set") == NULL && get (self, "size") == NULL && get (self, "sites") == NULL
       && get (self, "faults") == NULL && !elector_lesson_starts_exercise (&self->keys))
-    return start == NULL
-           || elector_key_reader_complain (&self->keys, "start", error, _("“%s” needs “%s”"), "start", "scenario");
+    return read_start_time (self, self->scenario, &step->start, error);
   base = id != NULL ? elector_library_load (id, error) : g_object_ref (self->lesson->scenario);
   if (base == NULL)
     return elector_key_reader_locate (&self->keys, "scenario", error);

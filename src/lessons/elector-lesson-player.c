@@ -397,7 +397,7 @@ find_leader (const ElectorState *state)
 static void
 note_start (ElectorLessonPlayer *self, const ElectorLessonStep *step)
 {
-  gboolean stays = self->step > 0 && !step->has_until && step->scenario == NULL;
+  gboolean stays = self->step > 0 && !step->has_until && step->scenario == NULL && step->start == 0;
 
   self->arrows_since[self->step] = stays ? self->arrows_since[self->step - 1]
                                          : elector_simulation_get_position (self->simulation);
@@ -422,8 +422,6 @@ begin_run (ElectorLessonPlayer *self, const ElectorLessonStep *step)
   elector_simulation_show_run (self->simulation, run != NULL ? run : elector_run_new (get_scenario (self, step)));
   if (error != NULL)
     self->failure = g_strdup (error->message);
-  else if (step->start > 0)
-    elector_simulation_seek_time (self->simulation, step->start);
 }
 
 static void
@@ -472,6 +470,8 @@ begin_step (ElectorLessonPlayer *self, guint index)
     begin_run (self, step);
   else if (self->begins[index] != NULL)
     elector_simulation_return_to (self->simulation, self->begins[index]);
+  if (step != NULL && self->failure == NULL && step->start > elector_simulation_get_time (self->simulation))
+    elector_simulation_seek_time (self->simulation, step->start);
   mark_run (self);
   note_place (self, &self->begins[index]);
   if (step != NULL)

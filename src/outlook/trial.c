@@ -573,8 +573,8 @@ find_last_pending (const ElectorWorld *world, gboolean includes_timers)
 }
 
 /* Nodes whose generators are equal, as an option may ask, keep equal ones. */
-static void
-reseed (ElectorWorld *world, guint future)
+void
+elector_world_reseed (ElectorWorld *world, guint future)
 {
   elector_rng_seed (&world->rng, world->rng.state, future);
   for (guint node = 1; node <= world->config.n_nodes; node++)
@@ -596,7 +596,7 @@ elector_trial_init (ElectorOutlookTrial *self, const ElectorWorld *world, const 
   *self = (ElectorOutlookTrial) { .links = links, .allowance = allowance };
   elector_allowance_fork (allowance, &self->world, world);
   if (future > 0)
-    reseed (&self->world, future);
+    elector_world_reseed (&self->world, future);
   self->world.first_node_error = (ElectorRecord) { 0 };
   self->appointed = world->nodes[ELECTOR_CONTROLLER - 1].status.leader;
   self->world.sink = watch;

@@ -145,6 +145,9 @@ ElectorStalls elector_world_survey_stalls (const ElectorWorld *world, ElectorNod
 /* Returns the options that give some nodes priority, as bits, if they are on. */
 guint32 elector_config_get_priority_rules (const ElectorConfig *config);
 
+/* Gives a world other random numbers from now on. future is at least 1. */
+void elector_world_reseed (ElectorWorld *world, guint future);
+
 /* Future 0 is the one that the run will have; the others have other random numbers. All pointers are borrowed. */
 void elector_trial_init (ElectorOutlookTrial *self, const ElectorWorld *world, const ElectorLinkSurvey *links,
                          guint future, ElectorAllowance *allowance);

@@ -16,7 +16,8 @@ struct _ElectorDocument
 {
   GObject parent_instance;
 
-  ElectorSimulation *simulation;
+  ElectorSimulation *simulation; /* NULL: the document is a text */
+  char *text;
   GFile *file;               /* or NULL: it has never been saved */
   gboolean modified;         /* something was done since it was saved */
   ElectorScenario *scenario; /* that the file is about */
@@ -56,6 +57,7 @@ elector_document_dispose (GObject *object)
     }
   g_clear_object (&self->simulation);
   leave_behind (self);
+  g_clear_pointer (&self->text, g_free);
   g_clear_object (&self->scenario);
   g_clear_object (&self->file);
   G_OBJECT_CLASS (elector_document_parent_class)->dispose (object);
@@ -272,7 +274,8 @@ set_state (ElectorDocument *self, GFile *file, gboolean modified)
   gboolean is_other = self->file != file || self->modified != modified;
 
   g_set_object (&self->file, file);
-  g_set_object (&self->scenario, elector_simulation_get_scenario (self->simulation));
+  if (self->simulation != NULL)
+    g_set_object (&self->scenario, elector_simulation_get_scenario (self->simulation));
   self->modified = modified;
   survive_soon (self);
   if (is_other)
@@ -300,7 +303,8 @@ scenario_cb (ElectorDocument *self)
     set_state (self, NULL, has_work (self));
 }
 
-/* A document without a file. folder, which is made when it is needed, is where it survives; or NULL. */
+/* A document without a file. folder, which is made when it is needed, is where it survives; or NULL. Without a
+ * simulation, it keeps a text instead: see elector_document_set_text(). */
 ElectorDocument *
 elector_document_new (ElectorSimulation *simulation, const char *folder)
 {
@@ -309,12 +313,23 @@ elector_document_new (ElectorSimulation *simulation, const char *folder)
   g_autofree char *name = g_strdup_printf ("%" G_GINT64_FORMAT "-%u-%u" SUFFIX, g_get_real_time (), g_random_int (),
                                            ++n_made);
 
-  self->simulation = g_object_ref (simulation);
   self->path = folder != NULL ? g_build_filename (folder, name, NULL) : NULL;
+  if (simulation == NULL)
+    return self;
+  self->simulation = g_object_ref (simulation);
   g_set_object (&self->scenario, elector_simulation_get_scenario (simulation));
   g_signal_connect_swapped (elector_simulation_get_branches (simulation), "changed", G_CALLBACK (branches_cb), self);
   g_signal_connect_swapped (simulation, "notify::scenario", G_CALLBACK (scenario_cb), self);
   return self;
+}
+
+/* Takes over the text that is to survive. NULL means that there is nothing to lose any more. */
+void
+elector_document_set_text (ElectorDocument *self, char *text)
+{
+  g_free (self->text);
+  self->text = text;
+  set_state (self, NULL, text != NULL);
 }
 
 /* Borrowed; NULL when it has never been saved. */
@@ -348,6 +363,8 @@ elector_document_is_simulated (ElectorDocument *self)
 char *
 elector_document_format (ElectorDocument *self)
 {
+  if (self->simulation == NULL)
+    return g_strdup (self->text);
   return elector_run_file_format (elector_simulation_get_branches (self->simulation));
 }
 

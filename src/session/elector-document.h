@@ -17,6 +17,7 @@ G_DECLARE_FINAL_TYPE (ElectorDocument, elector_document, ELECTOR, DOCUMENT, GObj
 /* Signals: "changed" (): it is another file, or up to date, or not any more. "failed" (string): the copy could not be
  * written, and why; and with NULL, that it can be again. */
 ElectorDocument *elector_document_new (ElectorSimulation *simulation, const char *folder);
+void elector_document_set_text (ElectorDocument *self, char *text);
 GFile *elector_document_get_file (ElectorDocument *self);
 gboolean elector_document_get_modified (ElectorDocument *self);
 

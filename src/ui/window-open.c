@@ -5,7 +5,6 @@
 #include "run/run-file.h"
 #include "ui/assignment/window-assignment.h"
 #include "ui/learn/elector-lesson-bar.h"
-#include "ui/learn/elector-slides-dialog.h"
 #include "compat.h"
 #include "file-names.h"
 #include "window-consent.h"
@@ -211,15 +210,25 @@ slides_saved_cb (ElectorWindow *window, GFile *file, guint step)
   elector_window_offer (window, _("Slides saved"), _("_Present"), "win.hall");
 }
 
+/* Takes slides over. The result is borrowed. */
+ElectorSlidesDialog *
+elector_files_show_slides (ElectorFiles *self, ElectorSlides *slides, guint step)
+{
+  ElectorSlidesDialog *dialog = elector_slides_dialog_present (GTK_WINDOW (self->window), slides, step, self->folder);
+
+  elector_simulation_set_playing (elector_window_get_simulation (self->window), FALSE);
+  g_signal_connect_object (dialog, "saved", G_CALLBACK (slides_saved_cb), self->window, G_CONNECT_SWAPPED);
+  return dialog;
+}
+
 /* New slides cover the whole branch, wherever the cursor is. */
 static ElectorTime
 find_branch_end (ElectorRun *run)
 {
   const ElectorIntervention *last = elector_run_get_last (run);
-  ElectorTime until = elector_scenario_get_until (elector_run_get_scenario (run));
   ElectorTime end = MAX (elector_run_get_time (run), last != NULL ? last->fault.time : 0);
 
-  return until != ELECTOR_NEVER ? MAX (end, until) : end;
+  return MAX (end, elector_slides_find_end (run, end));
 }
 
 static void
@@ -235,11 +244,8 @@ slides_action (GtkWidget *widget, const char *name, GVariant *parameter)
                                 : elector_slides_new (run, find_branch_end (run), &error);
 
   elector_window_complain (self->window, error);
-  if (slides == NULL)
-    return;
-  elector_simulation_set_playing (simulation, FALSE);
-  g_signal_connect_object (elector_slides_dialog_present (GTK_WINDOW (widget), slides, step), "saved",
-                           G_CALLBACK (slides_saved_cb), widget, G_CONNECT_SWAPPED);
+  if (slides != NULL)
+    elector_files_show_slides (self, slides, step);
 }
 
 void

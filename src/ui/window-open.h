@@ -5,8 +5,10 @@
 #pragma once
 
 #include "elector-window.h"
+#include "ui/learn/elector-slides-dialog.h"
 
 void elector_files_show_run (ElectorFiles *self, ElectorBranches *branches, GFile *file);
+ElectorSlidesDialog *elector_files_show_slides (ElectorFiles *self, ElectorSlides *slides, guint step);
 void elector_window_open_pasted_text (ElectorWindow *window, const char *text);
 void elector_files_open_all (ElectorFiles *self, GFile *const *files, guint n_files);
 gboolean elector_files_open_next (ElectorFiles *self);

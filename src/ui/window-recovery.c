@@ -9,6 +9,15 @@
 
 #include <glib/gi18n.h>
 
+static gboolean
+has_slides (GFile *file)
+{
+  g_autofree char *text = NULL;
+
+  return g_file_load_contents (file, NULL, &text, NULL, NULL, NULL)
+         && g_str_has_prefix (text, "[" ELECTOR_SLIDES_DRAFT_GROUP "]");
+}
+
 static char *
 format_offer (GFile *file)
 {
@@ -19,9 +28,10 @@ format_offer (GFile *file)
   g_autofree char *when = local != NULL ? g_date_time_format (local, "%c") : NULL;
 
   if (when == NULL)
-    return g_strdup (_("A run was not saved."));
+    return g_strdup (has_slides (file) ? _("Slides were not saved.") : _("A run was not saved."));
   /* Translators: date and time */
-  return g_strdup_printf (_("A run from %s was not saved."), when);
+  return g_strdup_printf (has_slides (file) ? _("Slides from %s were not saved.") : _("A run from %s was not saved."),
+                          when);
 }
 
 /* Offers the newest of the runs that programs left behind that do not live any more. */
@@ -44,18 +54,27 @@ restore (ElectorWindow *window, const char *unused)
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorBranches) branches = NULL;
   g_autoptr (GFile) lost = NULL;
+  ElectorSlides *slides = NULL;
 
   if (self->lost == NULL)
     return;
   lost = g_object_ref (self->lost); /* while the run is rescued, a second click may offer another one */
-  branches = elector_run_file_load (lost, &error);
-  if (branches == NULL)
+  if (has_slides (lost))
+    slides = elector_slides_load_draft (lost, &error);
+  else
+    branches = elector_run_file_load (lost, &error);
+  if (branches == NULL && slides == NULL)
     {
       elector_window_complain_or_ask (window, error, restore, NULL);
       return;
     }
-  elector_files_show_run (self, branches, NULL);
-  elector_document_rescue (self->document);
+  if (slides != NULL)
+    elector_slides_dialog_rescue (elector_files_show_slides (self, slides, 0));
+  else
+    {
+      elector_files_show_run (self, branches, NULL);
+      elector_document_rescue (self->document);
+    }
   elector_document_discard (lost);
   elector_files_offer_lost (self);
 }

@@ -856,6 +856,8 @@ class Draw(Case):
         self.assertEqual(text.count('[step '), 2)
         self.assertIn('messages=VICTORY from 5', text)
         self.assertIn('text=Node 5, the leader, crashes.', text)
+        late = self.draw('--fault=30s crash 5', '--format=lesson', '-o', '-').decode()
+        self.assertIn('text=All live nodes follow node 4.', late)
         self.refuse('only --events and --until choose what a lesson shows', '--since=1s', '-o', 'a.lesson')
         self.refuse('There is no key event 9: this time span has 2.', '--events=9', '-o', 'a.lesson')
 

@@ -297,12 +297,12 @@ test_lessons (gconstpointer release)
   assert_answers (release, "lessons");
 }
 
-/* Edit Slides finds the key events again, and saving keeps all but the generated wording of the questions. */
+/* Edit Slides finds the key events again, and saving keeps the file as it is. After a new choice, no question
+ * names a duration any more. */
 static void
 test_slides (gconstpointer release)
 {
   static const char *const names[] = { "drawn.lesson", "questions.lesson" };
-  g_autoptr (GRegex) wording = g_regex_new ("^(ask|because)=.*", G_REGEX_MULTILINE, 0, NULL);
 
   assert_answers (release, "slides");
   for (gsize i = 0; i < G_N_ELEMENTS (names); i++)
@@ -311,14 +311,24 @@ test_slides (gconstpointer release)
       g_autoptr (GError) error = NULL;
       g_autoptr (ElectorSlides) slides = elector_slides_load (file, &error);
       g_autofree char *original = read_text (g_file_peek_path (file));
-      g_autofree char *kept = g_regex_replace_literal (wording, original, -1, 0, "", 0, NULL);
       g_autofree char *saved = NULL;
 
       g_assert_no_error (error);
       g_assert_nonnull (slides->run);
       saved = elector_slides_format (slides, &error);
       g_assert_no_error (error);
-      assert_nothing_lost (kept, saved);
+      g_assert_cmpstr (saved, ==, original);
+      elector_slides_release_steps (slides);
+      for (guint k = 0; k < slides->n_items; k++)
+        {
+          const char *ask = slides->items[k].wording[slides->items[k].question][ELECTOR_SLIDE_ASK];
+
+          g_assert_true (ask == NULL || strstr (ask, "in the next") == NULL);
+          slides->items[k].question = ELECTOR_SLIDE_NO_QUESTION;
+        }
+      g_free (saved);
+      saved = elector_slides_format (slides, &error);
+      g_assert_no_error (error);
     }
 }
 

@@ -155,25 +155,25 @@ write_slides (void)
   g_autoptr (ElectorSimulation) simulation = simulate ("raft", ELECTOR_GIVEN_LOGS, NULL);
   g_autoptr (ElectorSlides) slides = NULL;
   g_autofree char *text = NULL;
-  ElectorSlideQuestion question = ELECTOR_SLIDE_ASKS_WINNER;
+  guint asked = 0;
 
   intervene (simulation, 1500 * ELECTOR_MSEC, "writes 700ms");
   intervene (simulation, 3 * ELECTOR_SEC, "partition 1|2|3");
   intervene (simulation, 4 * ELECTOR_SEC, "heal");
   slides = elector_slides_new (elector_simulation_get_run (simulation), 6 * ELECTOR_SEC, NULL);
   slides->items[0].text = g_strdup ("Three nodes start.\nWatch their timers. ");
-  for (guint i = 1; i < slides->n_items && question < ELECTOR_N_SLIDE_QUESTIONS; i++)
-    {
-      g_autofree char *answer = NULL;
+  for (guint i = 1; i < slides->n_items; i++)
+    for (guint k = 1; k < ELECTOR_N_SLIDE_QUESTIONS && slides->items[i].is_chosen && slides->items[i].title == NULL; k++)
+      {
+        g_auto (ElectorSlidePrompt) prompt = { 0 };
 
-      slides->items[i].question = question;
-      answer = slides->items[i].is_chosen ? elector_slides_format_answer (slides, i, NULL) : NULL;
-      if (answer != NULL)
-        slides->items[i].title = g_strdup_printf ("Question %u", question++);
-      else
-        slides->items[i].question = ELECTOR_SLIDE_NO_QUESTION;
-    }
-  g_assert_cmpint (question, ==, ELECTOR_N_SLIDE_QUESTIONS);
+        if ((asked >> k & 1) != 0 || !elector_slides_make_prompt (slides, i, k, &prompt, NULL))
+          continue;
+        asked |= 1u << k;
+        slides->items[i].question = k;
+        slides->items[i].title = g_strdup_printf ("Question %u", k);
+      }
+  g_assert_cmpuint (asked, ==, (1u << ELECTOR_N_SLIDE_QUESTIONS) - 2);
   text = elector_slides_format (slides, NULL);
   g_assert_true (g_file_set_contents ("slides/questions.lesson", text, -1, NULL));
 }

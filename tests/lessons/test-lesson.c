@@ -1236,7 +1236,8 @@ static const char *const bad_files[][2] = {
   { HEAD "[lesson]\n[step 1]\ntext=A\nuntil=agreed\nask=B\njudge=winner\nright=R\nwrong=W\nanswer=node\n"
          "replies=6:B\n", NULL },
   { HEAD "[lesson]\n[step 1]\ntext=A\nscenario=figure-9\n", ":7: there is no scenario “figure-9”" },
-  { HEAD "[lesson]\n[step 1]\ntext=A\nstart=1s\n", ":7: “start” needs “scenario”" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nstart=soon\n",
+    ":7: “soon” is not a duration: write a number with its unit, like “150ms” or “2s”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\nscenario=figure-8\nstart=soon\n", NULL },
   { HEAD "[lesson]\n[step 1]\ntext=A\nscenario=figure-8\nstart=8s\n",
     ":8: “start” is after the end of the scenario" },

@@ -13,6 +13,9 @@
 #include <string.h>
 
 #define FAILOVER "[faults]\n1=800ms crash 5\n"
+#define RAFT \
+  "[run]\nalgorithm=raft\n[faults]\n1=1.051798s write 1\n2=1.561203s partition 1,5|2,3,4\n3=3.408s write 2\n" \
+  "4=4.249647s write 5\n5=4.878174s heal\n"
 
 static const char *const typed[] = {
   "one\ntwo\n\n[step 9]\ntext=x\n",
@@ -29,7 +32,7 @@ static const char *const typed[] = {
 static GFile *file;
 
 static char *
-format (const ElectorSlides *slides)
+format (ElectorSlides *slides)
 {
   g_autoptr (GError) error = NULL;
   char *text = elector_slides_format (slides, &error);
@@ -61,9 +64,55 @@ make (const char *text, ElectorTime end, GError **error)
   return elector_slides_new (run, end, error);
 }
 
+static gboolean
+can_ask (ElectorSlides *slides, guint item, ElectorSlideQuestion question)
+{
+  g_auto (ElectorSlidePrompt) prompt = { 0 };
+
+  return elector_slides_make_prompt (slides, item, question, &prompt, NULL);
+}
+
+/* Every node whose win the slide reports leads in its picture, unless the text goes on to say what became of it. */
+static void
+assert_shows_winners (const ElectorSlide *slide, const ElectorTranscriptStep *step)
+{
+  for (guint i = 0; slide->beat != NULL && slide->beat->crowns && i < slide->beat->records->len; i++)
+    {
+      const ElectorRecord *record = NULL;
+      guint position = g_array_index (slide->beat->records, guint, i);
+
+      if (position >= step->end.position)
+        continue;
+      record = elector_trace_get_record (step->end.trace, position);
+      if (slide->is_overtaken)
+        g_assert_nonnull (strstr (slide->caption, ". "));
+      else
+        g_assert_true (elector_status_leads (&step->end.state.nodes[record->node - 1].status));
+    }
+}
+
+static void
+assert_fair_question (ElectorSlides *slides, guint item, const ElectorTranscriptStep *step)
+{
+  g_auto (ElectorSlidePrompt) prompt = { 0 };
+  guint n_faults = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (step->end.scenario, &n_faults);
+
+  g_assert_true (elector_slides_make_prompt (slides, item, slides->items[item].question, &prompt, NULL));
+  g_assert_cmpstr (step->question, ==, prompt.wording[ELECTOR_SLIDE_ASK]);
+  g_assert_cmpstr (step->answer, ==, prompt.answer);
+  g_assert_true (g_str_has_suffix (step->verdict, prompt.wording[ELECTOR_SLIDE_BECAUSE]));
+  if (step->step->answer == ELECTOR_ANSWER_NODE)
+    g_assert_cmpint (step->asked.state.nodes[step->value - 1].status.role, !=, ELECTOR_ROLE_LEADER);
+  for (guint i = 0; i < n_faults; i++)
+    if (faults[i].kind == ELECTOR_FAULT_CRASH && faults[i].time > step->asked.state.time
+        && faults[i].time <= step->end.state.time)
+      g_assert_cmpint (step->asked.state.nodes[faults[i].node - 1].status.condition, ==, ELECTOR_CONDITION_CRASHED);
+}
+
 /* Plays the file as a lesson, and compares each step with the run. */
 static void
-assert_replays (const ElectorSlides *slides, ElectorRun *run)
+assert_replays (ElectorSlides *slides, ElectorRun *run)
 {
   g_autofree char *text = format (slides);
   g_autoptr (ElectorLesson) lesson = elector_lesson_new_from_data (text, -1, "slides", NULL);
@@ -73,6 +122,7 @@ assert_replays (const ElectorSlides *slides, ElectorRun *run)
   ElectorTrace *trace = elector_run_get_trace (run);
 
   g_assert_nonnull (loaded->run);
+  g_assert_null (loaded->transcript);
   g_assert_cmpstr (again, ==, text);
   g_assert_cmpuint (transcript->steps->len, ==, elector_slides_count_before (slides, slides->n_items));
   for (guint i = 0, n = 0; i < slides->n_items; i++)
@@ -82,17 +132,15 @@ assert_replays (const ElectorSlides *slides, ElectorRun *run)
         ElectorTime time = slides->items[i].time;
         ElectorState state = { 0 };
         guint position = G_MAXUINT;
-        g_autofree char *announced = step->question != NULL ? elector_slides_format_answer (slides, i, NULL) : NULL;
-        g_autofree char *measured = g_strconcat (step->question, " Answer: ", step->answer, ".", NULL);
 
         g_assert_cmpstr (step->problem, ==, NULL);
         elector_trace_seek (trace, &state, &position,
                             i > 0 ? elector_trace_find_time (trace, time) : elector_run_get_start (run), time);
         g_assert_cmpuint (step->end.position, ==, position);
         run_fixture_assert_same_states (&step->end.state, &state);
-        g_assert_cmpstr (announced, ==, measured);
-        if (step->question != NULL && strchr (slides->items[i].caption, '{') == NULL)
-          g_assert_true (g_str_has_suffix (step->verdict, slides->items[i].caption));
+        assert_shows_winners (&slides->items[i], step);
+        if (step->question != NULL)
+          assert_fair_question (slides, i, step);
         g_assert_cmpstr (step->text, ==, step->question != NULL ? "" : slides->items[i].caption);
         elector_state_clear (&state);
       }
@@ -111,15 +159,15 @@ act (ElectorSimulation *simulation, GRand *rand)
     elector_simulation_intervene (simulation, &fault);
 }
 
-/* All times are multiples of the delay, so that actions, faults and messages share instants. Going back a few events
- * makes a branch, often in the middle of an instant. */
+/* In two of four runs, all times are multiples of the delay, so that actions, faults and messages share instants. Going
+ * back a few events makes a branch, often in the middle of an instant. */
 static ElectorSimulation *
 click_together (const char *algorithm, guint seed, GRand *rand)
 {
   g_autofree char *text =
-      g_strdup_printf ("[run]\nalgorithm=%s\nnodes=5\nseed=%u\n[network]\ndelay=50ms\nloss=%u%%\n[faults]\n"
+      g_strdup_printf ("[run]\nalgorithm=%s\nnodes=5\nseed=%u\n[network]\ndelay=%s\nloss=%u%%\n[faults]\n"
                        "1=500ms pause 2\n2=500ms crash 5\n3=1s resume 2\n4=1s recover 5\n",
-                       algorithm, seed, seed % 3);
+                       algorithm, seed, seed % 4 < 2 ? "50ms" : "40ms..70ms", seed % 3);
   g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
   ElectorSimulation *simulation = elector_simulation_new_manual (scenario);
 
@@ -157,14 +205,12 @@ test_random (gconstpointer algorithm)
       for (guint i = 0; i < slides->n_items && seed % 2 == 1; i++)
         {
           ElectorSlide *slide = &slides->items[i];
-          g_autofree char *answer = NULL;
 
           slide->is_chosen = g_rand_int_range (rand, 0, (int) slides->n_items) < 16
                              && elector_slides_count_before (slides, i) < ELECTOR_LESSON_STEPS_MAX;
-          slide->question = g_rand_int_range (rand, 1, ELECTOR_N_SLIDE_QUESTIONS);
-          answer = elector_slides_format_answer (slides, i, NULL);
-          if (answer == NULL || g_rand_boolean (rand))
-            slide->question = ELECTOR_SLIDE_NO_QUESTION;
+          for (guint k = ELECTOR_N_SLIDE_QUESTIONS - 1; k > 0 && slide->is_chosen; k--)
+            if (g_rand_boolean (rand) && can_ask (slides, i, k))
+              slide->question = k;
         }
       assert_replays (slides, run);
     }
@@ -231,29 +277,160 @@ test_typed (void)
     }
 }
 
-/* A question that another language or release has worded can be generated again; the user's own must stay. */
+static char *
+list_texts (const ElectorSlides *slides)
+{
+  GString *texts = g_string_new (NULL);
+
+  for (guint i = 0; i < slides->n_items; i++)
+    if (slides->items[i].is_chosen)
+      g_string_append_printf (texts, "%s\n", slides->items[i].caption);
+  return g_string_free (texts, FALSE);
+}
+
+static guint
+find_item (const ElectorSlides *slides, const char *words)
+{
+  guint item = 0;
+
+  while (strstr (slides->items[item].caption, words) == NULL)
+    g_assert_cmpuint (++item, <, slides->n_items);
+  return item;
+}
+
+static void
+assert_story (const char *scenario, ElectorTime end, const char *pattern)
+{
+  g_autoptr (ElectorSlides) slides = make (scenario, end, NULL);
+  g_autofree char *texts = list_texts (slides);
+
+  g_test_message ("%s", texts);
+  g_assert_true (g_pattern_match_simple (pattern, texts));
+  assert_replays (slides, slides->run);
+}
+
+static void
+test_story (void)
+{
+  g_autoptr (GString) faults = g_string_new ("[faults]\n");
+  g_autoptr (ElectorSlides) slides = NULL;
+  g_autofree char *texts = NULL, *dropped = NULL;
+
+  assert_story ("[faults]\n1=1.907s crash 5\n", 5 * ELECTOR_SEC,
+                "*crashes.\n*send ELECTION*node 4 wins.\nAll live nodes follow node 4.\n");
+  assert_story (RAFT, 6 * ELECTOR_SEC,
+                "*forwards*commits*partition*vote for node 4*leads term 3*forwards*commits*too few*heals*steps down*"
+                "discards*All nodes follow node 4.\n");
+  assert_story ("[run]\nalgorithm=kafka-partition\nnodes=4\n[faults]\n1=5s write 2\n2=6s crash 2\n3=20s recover 2\n",
+                25 * ELECTOR_SEC,
+                "*appends*acknowledges*crashes*appoints node 3*recovers*adds node 2 to the in-sync replicas.\n");
+  for (guint i = 1; i <= 20; i++)
+    g_string_append_printf (faults, "%u=%us %s 5\n", i, 2 * i, i % 2 == 1 ? "crash" : "recover");
+  slides = make (faults->str, 42 * ELECTOR_SEC, NULL);
+  texts = list_texts (slides);
+  dropped = elector_slides_format_dropped (slides);
+  g_assert_nonnull (strstr (dropped, "the limit is 24"));
+  g_assert_cmpuint (elector_slides_count_before (slides, slides->n_items), ==, 24);
+  g_assert_cmpint (elector_slides_get_previous_end (slides, slides->n_items), >, 40 * ELECTOR_SEC);
+}
+
+/* A slide plays none of the key events that were left out. */
+static void
+test_skips (void)
+{
+  g_autoptr (ElectorSlides) slides = make (RAFT, 6 * ELECTOR_SEC, NULL);
+  g_autoptr (ElectorSimulation) simulation = elector_simulation_new_manual (elector_run_get_scenario (slides->run));
+  g_autoptr (ElectorLessonPlayer) player = elector_lesson_player_new (simulation);
+  g_autoptr (ElectorLesson) lesson = NULL;
+  g_autofree char *text = NULL;
+
+  for (guint i = 0; i < slides->n_items; i++)
+    slides->items[i].is_chosen = i == find_item (slides, "partition") || i == find_item (slides, "heals");
+  text = format (slides);
+  lesson = elector_lesson_new_from_data (text, -1, "slides", NULL);
+  elector_lesson_player_start (player, lesson, 0);
+  g_assert_cmpuint (elector_simulation_get_state (simulation)->client.accepted, ==, 1);
+  g_assert_false (elector_simulation_get_state (simulation)->network.partitioned);
+  elector_lesson_player_skip (player);
+  g_assert_cmpuint (elector_simulation_get_state (simulation)->n_leaders, ==, 2);
+  g_assert_true (elector_simulation_get_state (simulation)->network.partitioned);
+}
+
+static void
+assert_prompt (ElectorSlides *slides, const char *caption, ElectorSlideQuestion question, const char *expected)
+{
+  g_auto (ElectorSlidePrompt) prompt = { 0 };
+  g_autoptr (GError) error = NULL;
+  g_autofree char *found = elector_slides_make_prompt (slides, find_item (slides, caption), question, &prompt, &error)
+                               ? g_strjoin (" ", prompt.wording[ELECTOR_SLIDE_ASK], prompt.answer, NULL)
+                               : g_strdup (error->message);
+
+  g_test_message ("%s", found);
+  g_assert_true (g_pattern_match_simple (expected, found));
+}
+
+static void
+test_questions (void)
+{
+  g_autoptr (ElectorSlides) slides = make (RAFT, 6 * ELECTOR_SEC, NULL);
+
+  assert_prompt (slides, "no longer leads", ELECTOR_SLIDE_ASKS_LOST_WRITE,
+                 "Will an accepted write be lost by the time node 5 steps down? no");
+  assert_prompt (slides, "leads term 3", ELECTOR_SLIDE_ASKS_LEADERS, "*by the time node 4 wins? 2");
+  assert_prompt (slides, "heals", ELECTOR_SLIDE_ASKS_LOST_WRITE, "An action or a fault*");
+  assert_prompt (slides, "tries again", ELECTOR_SLIDE_ASKS_MESSAGES, "Node 4 is about to send RequestVote.* 4");
+  for (guint i = find_item (slides, "partition") + 1; i < find_item (slides, "leads term 3"); i++)
+    slides->items[i].is_chosen = FALSE;
+  assert_prompt (slides, "leads term 3", ELECTOR_SLIDE_ASKS_MESSAGES, "*no messages whose number*");
+  slides->items[find_item (slides, "tries again")].is_chosen = TRUE;
+  assert_prompt (slides, "leads term 3", ELECTOR_SLIDE_ASKS_MESSAGES, "*until node 4 wins, how many Vote messages*? 2");
+}
+
+/* Rewording a question in the file keeps the choice of key events, and changing that choice keeps the wording. */
 static void
 test_wording (void)
 {
   g_autoptr (ElectorSlides) made = make (FAILOVER, 3 * ELECTOR_SEC, NULL);
-  g_autoptr (ElectorSlides) older = NULL, edited = NULL;
+  g_autoptr (ElectorSlides) edited = NULL;
   g_autoptr (GString) source = NULL;
-  g_autofree char *text = NULL, *kept = NULL;
+  g_autoptr (GArray) only = g_array_new (FALSE, FALSE, sizeof (guint));
+  g_autofree char *text = NULL, *kept = NULL, *fewer = NULL;
+  guint items[] = { find_item (made, "crashes"), find_item (made, "wins") };
 
-  made->items[made->n_items - 1].question = ELECTOR_SLIDE_ASKS_WINNER;
-  made->items[made->n_items - 1].caption = "Knoten 4 ist Leader.";
+  made->items[items[1]].question = ELECTOR_SLIDE_ASKS_WINNER;
   text = format (made);
-  g_assert_nonnull (strstr (text, "Knoten 4"));
-  older = load (text);
-  g_assert_nonnull (older->run);
-  g_assert_cmpint (older->items[older->n_items - 1].question, ==, ELECTOR_SLIDE_ASKS_WINNER);
-
   source = g_string_new (text);
-  g_assert_cmpuint (g_string_replace (source, "Which node will lead?", "Who wins?", 0), ==, 1);
+  g_assert_cmpuint (g_string_replace (source, "Which node will be the next leader?", "Who wins?", 0), ==, 1);
   edited = load (source->str);
   kept = format (edited);
-  g_assert_null (edited->run);
   g_assert_cmpstr (kept, ==, source->str);
+  g_assert_true (elector_slides_choose (edited, g_array_append_vals (only, items, 2), NULL));
+  fewer = format (edited);
+  g_assert_true (g_pattern_match_simple ("*[step 2]*ask=Who wins?\n*", fewer));
+  g_assert_null (strstr (fewer, "[step 3]"));
+}
+
+/* A draft keeps what no lesson could: the text of an unchosen slide, and a question that cannot be asked. */
+static void
+test_draft (void)
+{
+  g_autoptr (ElectorSlides) made = make (FAILOVER, 3 * ELECTOR_SEC, NULL);
+  g_autoptr (ElectorSlides) restored = NULL;
+  g_autofree char *draft = NULL, *again = NULL;
+
+  set_text (&made->title, "");
+  for (guint i = 0; i < G_N_ELEMENTS (typed); i++)
+    set_text (&made->items[i % 2].wording[i / 2][ELECTOR_SLIDE_BECAUSE], typed[i]);
+  set_text (&made->items[0].text, typed[0]);
+  made->items[1].question = ELECTOR_SLIDE_ASKS_LOST_WRITE;
+  draft = elector_slides_format_draft (made);
+  g_assert_true (g_file_set_contents (g_file_peek_path (file), draft, -1, NULL));
+  restored = elector_slides_load_draft (file, NULL);
+  again = elector_slides_format_draft (restored);
+  g_assert_cmpstr (again, ==, draft);
+  g_assert_cmpstr (restored->items[0].text, ==, typed[0]);
+  for (guint i = 0; i < G_N_ELEMENTS (typed); i++)
+    g_assert_cmpstr (restored->items[i % 2].wording[i / 2][ELECTOR_SLIDE_BECAUSE], ==, typed[i]);
 }
 
 static void
@@ -290,8 +467,10 @@ test_refusals (void)
   assert_refused (NULL, &error, "Only a simulated run");
   while (slides->items[crash].time < 800 * ELECTOR_MSEC)
     crash++;
+  for (guint i = 0; i < slides->n_items; i++)
+    slides->items[i].is_chosen = i == crash;
   slides->items[crash].question = ELECTOR_SLIDE_ASKS_WINNER;
-  assert_refused (elector_slides_format (slides, &error), &error, "exactly one leader");
+  assert_refused (elector_slides_format (slides, &error), &error, "cannot ask its question. An action or a fault");
   slides->items[crash].question = ELECTOR_SLIDE_NO_QUESTION;
   for (guint i = 0; i < slides->n_items; i++)
     slides->items[i].is_chosen = i <= ELECTOR_LESSON_STEPS_MAX;
@@ -315,6 +494,10 @@ main (int argc, char **argv)
     }
   g_test_add_func ("/slides/typed", test_typed);
   g_test_add_func ("/slides/wording", test_wording);
+  g_test_add_func ("/slides/story", test_story);
+  g_test_add_func ("/slides/skips", test_skips);
+  g_test_add_func ("/slides/questions", test_questions);
+  g_test_add_func ("/slides/draft", test_draft);
   g_test_add_func ("/slides/program", test_program);
   g_test_add_func ("/slides/refusals", test_refusals);
   status = g_test_run ();

@@ -2,6 +2,7 @@
 
 /* Make Slides and Edit Slides lose no typed text without asking. */
 
+#include "session/elector-document.h"
 #include "ui-fixture.h"
 #include "ui/learn/elector-slides-dialog.h"
 #include "ui/widgets/elector-event-list.h"
@@ -72,6 +73,23 @@ save_without_room (gpointer dialog)
   g_assert_no_errno (setrlimit (RLIMIT_FSIZE, &limit));
 }
 
+/* Whether the typed question would survive if the program were killed now. */
+static void
+assert_draft (gboolean expected)
+{
+  g_autofree char *folder = elector_document_get_standard_folder ();
+  g_autoptr (GDir) dir = g_dir_open (folder, 0, NULL);
+  gboolean found = FALSE;
+
+  for (const char *name = NULL; (name = g_dir_read_name (dir)) != NULL;)
+    {
+      g_autoptr (GFile) file = g_file_new_build_filename (folder, name, NULL);
+
+      found |= has (file, "=Well?\n");
+    }
+  g_assert_cmpint (found, ==, expected);
+}
+
 static void
 make_slides (ElectorWindow *window, GFile *file)
 {
@@ -81,24 +99,34 @@ make_slides (ElectorWindow *window, GFile *file)
   elector_event_list_set_checked (events, 0, TRUE);
   g_assert_cmpuint (elector_event_list_get_selected (events), ==, 0);
   gtk_text_buffer_set_text (ui_fixture_get_child (dialog, "text"), TYPED, -1);
-  elector_event_list_select (events, 2);
-  gtk_drop_down_set_selected (ui_fixture_get_child (dialog, "question"), ELECTOR_SLIDE_ASKS_MESSAGES);
+  for (guint i = 1; i <= 3; i++)
+    elector_event_list_set_checked (events, i, i == 3);
+  elector_event_list_select (events, 3); /* the crash */
+  g_assert_false (gtk_widget_get_sensitive (ui_fixture_get_child (dialog, "question")));
+  for (guint i = 4; !gtk_widget_get_visible (ui_fixture_get_child (dialog, "ask_box")); i++)
+    {
+      g_assert_cmpuint (i, <, 12);
+      elector_event_list_select (events, i);
+      elector_event_list_set_checked (events, i, FALSE);
+      if (gtk_widget_get_sensitive (ui_fixture_get_child (dialog, "question")))
+        gtk_drop_down_set_selected (ui_fixture_get_child (dialog, "question"), 1);
+    }
   assert_text (dialog, "");
-  elector_event_list_set_checked (events, 1, TRUE);
+  gtk_text_buffer_set_text (ui_fixture_get_child (dialog, "ask"), "Well?", -1);
   g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (events), "Slide 3 · Question"));
-  elector_event_list_set_checked (events, 1, FALSE);
-  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (events), "Slide 2 · Question"));
   gtk_window_close (dialog);
   respond ("Save the Slides?", "_Keep Editing");
   gtk_window_close (GTK_WINDOW (window));
   respond ("Save the Slides?", "_Keep Editing");
+  assert_draft (TRUE);
   elector_event_list_set_checked (events, 0, FALSE);
   ui_fixture_act (dialog, "slides.save");
   respond ("Leave Out Your Text?", "_Keep Editing");
   assert_text (dialog, TYPED);
   elector_event_list_set_checked (events, 0, TRUE);
   elector_slides_dialog_save (dialog, file);
-  g_assert_true (has (file, "judge=election-messages"));
+  assert_draft (FALSE);
+  g_assert_true (has (file, "ask=Well?\n"));
   g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), TYPED));
   g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "Slides saved"));
   gtk_widget_activate_action (GTK_WIDGET (window), "win.make-slides", NULL); /* Edit Slides has taken its place. */

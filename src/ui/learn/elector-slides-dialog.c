@@ -4,6 +4,7 @@
 
 #include "export/picture.h"
 #include "run/run-file.h"
+#include "session/elector-document.h"
 #include "ui/compat.h"
 #include "ui/widgets/elector-event-list.h"
 #include "ui/widgets/elector-fold.h"
@@ -25,7 +26,8 @@ struct _ElectorSlidesDialog
   GArray *listed;      /* of guint: the items that have a row */
   guint item;          /* the selected one */
   gboolean is_filling; /* The fields are set by code, not by the user. */
-  gboolean is_modified;
+  ElectorDocument *draft; /* of the changes that are not saved */
+  ElectorSlideQuestion offered[ELECTOR_N_SLIDE_QUESTIONS]; /* by their position in the drop-down */
   GFile *target;                /* where it is being saved, or NULL */
   ElectorLessonPicture picture; /* of a slide from a run */
   ElectorPictureLayout layout;
@@ -42,6 +44,11 @@ struct _ElectorSlidesDialog
   GtkEditable *title;
   GtkTextBuffer *text;
   GtkDropDown *question;
+  GtkStringList *questions;
+  GtkWidget *ask_box;
+  GtkTextBuffer *ask;
+  GtkWidget *because_box;
+  GtkTextBuffer *because;
   GtkLabel *answer;
 };
 
@@ -61,6 +68,15 @@ has_title (const ElectorSlide *slide)
   return slide->title != NULL && *slide->title != '\0';
 }
 
+static gboolean
+has_typed_text (const ElectorSlide *slide)
+{
+  char *const *wording = slide->wording[slide->question];
+
+  return has_title (slide) || (slide->text != NULL && *slide->text != '\0') || wording[ELECTOR_SLIDE_ASK] != NULL
+         || wording[ELECTOR_SLIDE_BECAUSE] != NULL;
+}
+
 static const char *
 get_name (const ElectorSlide *slide)
 {
@@ -69,19 +85,27 @@ get_name (const ElectorSlide *slide)
   return *slide->caption != '\0' ? slide->caption : _ ("Untitled slide");
 }
 
+/* Returns NULL unless the steps are kept as the file has them, and the lesson reaches the selected one. */
+static const ElectorTranscriptStep *
+get_kept_step (ElectorSlidesDialog *self)
+{
+  const ElectorTranscript *transcript = self->slides->transcript;
+  guint step = elector_slides_count_before (self->slides, self->item);
+
+  if (transcript == NULL || !get_slide (self)->is_chosen || step >= transcript->steps->len)
+    return NULL;
+  return &g_array_index (transcript->steps, ElectorTranscriptStep, step);
+}
+
 /* Returns NULL if the lesson does not reach the step. */
 static const ElectorLessonPicture *
 get_picture (ElectorSlidesDialog *self)
 {
-  const ElectorTranscript *transcript = self->slides->transcript;
+  const ElectorTranscriptStep *step = get_kept_step (self);
   const ElectorLessonPicture *picture = &self->picture;
 
-  if (transcript != NULL && self->item < transcript->steps->len)
-    {
-      const ElectorTranscriptStep *step = &g_array_index (transcript->steps, ElectorTranscriptStep, self->item);
-
-      picture = step->question != NULL ? &step->asked : &step->end;
-    }
+  if (step != NULL)
+    picture = step->question != NULL ? &step->asked : &step->end;
   return picture->trace != NULL ? picture : NULL;
 }
 
@@ -104,25 +128,20 @@ draw_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user
 }
 
 static void
-update_slide (ElectorSlidesDialog *self)
+update_picture (ElectorSlidesDialog *self)
 {
   const ElectorSlide *slide = get_slide (self);
   gboolean asks = slide->question != ELECTOR_SLIDE_NO_QUESTION;
-  g_autoptr (GError) error = NULL;
-  g_autofree char *answer = asks ? elector_slides_format_answer (self->slides, self->item, &error) : NULL;
-  g_autofree char *later =
-      g_strdup_printf (_ ("The question shows the moment before. The caption follows the answer: %s"), slide->caption);
   g_autofree char *description = NULL;
 
   if (self->slides->run != NULL)
     {
       elector_picture_seek (&self->picture, asks ? NULL : slide->beat,
-                            asks ? elector_slides_get_start (self->slides, self->item) : slide->time);
-      elector_label_tell (self->caption, asks ? later : slide->caption);
+                            asks ? elector_slides_get_previous_end (self->slides, self->item) : slide->time);
+      elector_label_tell (self->caption, asks ? _ ("The question is asked where the slide before ends.") : slide->caption);
     }
   else
-    elector_label_tell (self->caption,
-                        elector_lesson_get_step (self->slides->transcript->lesson, self->item)->question);
+    elector_label_tell (self->caption, NULL);
   if (get_picture (self) != NULL)
     {
       elector_picture_layout_init (&self->layout, ELECTOR_PICTURE_WIDE, &(ElectorPictureParts) { 0 },
@@ -132,8 +151,71 @@ update_slide (ElectorSlidesDialog *self)
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->preview), GTK_ACCESSIBLE_PROPERTY_LABEL,
                                   description != NULL ? description : "", -1);
   gtk_widget_queue_draw (GTK_WIDGET (self->preview));
-  elector_label_tell (self->answer, error != NULL ? error->message : answer);
+}
+
+/* Lists the questions that a student could work out on this slide, and the one that it has. */
+static void
+offer_questions (ElectorSlidesDialog *self)
+{
+  const char *const names[ELECTOR_N_SLIDE_QUESTIONS] = { _ ("No question"), _ ("Which node will lead?"),
+                                                         _ ("How many will lead?"), _ ("How many messages?"),
+                                                         _ ("Will an accepted write be lost?") };
+  const char *items[ELECTOR_N_SLIDE_QUESTIONS + 1] = { NULL };
+  guint n = 0, selected = 0;
+
+  for (guint i = 0; i < ELECTOR_N_SLIDE_QUESTIONS; i++)
+    {
+      g_auto (ElectorSlidePrompt) prompt = { 0 };
+
+      selected = i == get_slide (self)->question ? n : selected;
+      if (i == ELECTOR_SLIDE_NO_QUESTION || i == get_slide (self)->question
+          || elector_slides_make_prompt (self->slides, self->item, i, &prompt, NULL))
+        {
+          self->offered[n] = i;
+          items[n++] = names[i];
+        }
+    }
+  gtk_string_list_splice (self->questions, 0, g_list_model_get_n_items (G_LIST_MODEL (self->questions)), items);
+  gtk_drop_down_set_selected (self->question, selected);
+  gtk_widget_set_sensitive (GTK_WIDGET (self->question), n > 1);
+}
+
+static void
+show_wording (GtkWidget *box, GtkTextBuffer *buffer, const char *typed, const char *fallback)
+{
+  const char *text = typed != NULL && (*typed != '\0' || fallback == NULL) ? typed : fallback;
+
+  gtk_widget_set_visible (box, text != NULL);
+  gtk_text_buffer_set_text (buffer, text != NULL ? text : "", -1);
+}
+
+/* Shows the slide's text, and its question with the run's answer, or why there is none. */
+static void
+update_question (ElectorSlidesDialog *self)
+{
+  const ElectorSlide *slide = get_slide (self);
+  const ElectorTranscriptStep *step = get_kept_step (self);
+  char *const *typed = slide->wording[slide->question];
+  g_auto (ElectorSlidePrompt) prompt = { 0 };
+  g_autoptr (GError) error = NULL;
+  g_autofree char *note = NULL;
+
+  if (step != NULL)
+    prompt.answer = g_strdup (step->answer);
+  else if (slide->question != ELECTOR_SLIDE_NO_QUESTION)
+    elector_slides_make_prompt (self->slides, self->item, slide->question, &prompt, &error);
+  if (prompt.answer != NULL)
+    note = g_strdup_printf (_ ("Answer: %s"), prompt.answer);
+  else if (self->slides->run != NULL && !gtk_widget_get_sensitive (GTK_WIDGET (self->question)))
+    note = g_strdup (_ ("A class could not work out any question here. Try a slide on which a node wins or steps down."));
+  self->is_filling = TRUE;
+  gtk_text_buffer_set_text (self->text, elector_slide_get_text (slide), -1);
+  show_wording (self->ask_box, self->ask, typed[ELECTOR_SLIDE_ASK], prompt.wording[ELECTOR_SLIDE_ASK]);
+  show_wording (self->because_box, self->because, typed[ELECTOR_SLIDE_BECAUSE], prompt.wording[ELECTOR_SLIDE_BECAUSE]);
+  self->is_filling = FALSE;
+  elector_label_tell (self->answer, error != NULL ? error->message : note);
   elector_css_class_set (self->answer, "error", error != NULL);
+  update_picture (self);
 }
 
 static void
@@ -142,10 +224,9 @@ selected_cb (ElectorSlidesDialog *self)
   self->item = elector_event_list_get_selected (self->events);
   self->is_filling = TRUE;
   gtk_editable_set_text (self->title, has_title (get_slide (self)) ? get_slide (self)->title : "");
-  gtk_text_buffer_set_text (self->text, elector_slide_get_text (get_slide (self)), -1);
-  gtk_drop_down_set_selected (self->question, get_slide (self)->question);
-  self->is_filling = FALSE;
-  update_slide (self);
+  if (self->slides->run != NULL)
+    offer_questions (self);
+  update_question (self);
 }
 
 static void
@@ -169,12 +250,18 @@ update_count (ElectorSlidesDialog *self)
 {
   guint n = elector_slides_count_before (self->slides, self->slides->n_items);
   g_autoptr (GString) text = g_string_new (NULL);
+  g_autofree char *dropped = elector_slides_format_dropped (self->slides);
   g_autoptr (GError) error = NULL;
 
   g_string_printf (text, ngettext ("%u slide", "%u slides", n), n);
   if (self->slides->run == NULL)
-    g_string_append (g_string_append_c (text, '\n'), _ ("To change more than titles and texts, use a text editor."));
-  else if (self->slides->n_items > ELECTOR_EVENT_LIST_MAX + 1)
+    g_string_append (g_string_append_c (text, '\n'), _ ("To change more than the wording, use a text editor."));
+  else if (self->slides->transcript != NULL)
+    g_string_append (g_string_append_c (text, '\n'),
+                     _ ("Choosing other key events or questions resets the timing and the marks of all slides."));
+  if (dropped != NULL)
+    g_string_append (g_string_append_c (text, '\n'), dropped);
+  if (self->slides->n_items > ELECTOR_EVENT_LIST_MAX + 1)
     g_string_append_printf (g_string_append_c (text, '\n'), _ ("The list is complete only up to key event %d."),
                             ELECTOR_EVENT_LIST_MAX);
   gtk_label_set_text (self->count, elector_slides_check_count (self->slides, &error) ? text->str : error->message);
@@ -185,14 +272,24 @@ update_count (ElectorSlidesDialog *self)
 /* --- Changes --- */
 
 static void
+note_change (ElectorSlidesDialog *self)
+{
+  elector_document_set_text (self->draft, elector_slides_format_draft (self->slides));
+}
+
+/* Which questions the selected slide can ask depends on the slide before it. */
+static void
 toggled_cb (ElectorSlidesDialog *self)
 {
   g_autoptr (GArray) numbers = elector_event_list_get_checked (self->events);
+  ElectorTime asked = elector_slides_get_previous_end (self->slides, self->item);
+  gboolean was_kept = get_kept_step (self) != NULL;
 
   elector_slides_choose (self->slides, numbers, NULL);
-  self->is_modified = TRUE;
+  note_change (self);
   update_count (self);
-  update_slide (self);
+  if (was_kept || asked != elector_slides_get_previous_end (self->slides, self->item))
+    selected_cb (self);
 }
 
 /* Editing a key event makes it a slide. */
@@ -200,32 +297,33 @@ static void
 edited_cb (ElectorSlidesDialog *self, gpointer field)
 {
   ElectorSlide *slide = NULL;
+  char **value = NULL;
 
   if (self->is_filling || self->slides == NULL)
     return;
   slide = get_slide (self);
   if (field == self->title || field == self->text)
-    {
-      char **value = field == self->title ? &slide->title : &slide->text;
-
-      g_free (*value);
-      g_object_get (field, "text", value, NULL);
-      elector_event_list_set_text (self->events, self->item, get_name (slide));
-    }
+    value = field == self->title ? &slide->title : &slide->text;
   else
-    {
-      slide->question = gtk_drop_down_get_selected (self->question);
-      selected_cb (self);
-      number_slides (self);
-    }
-  self->is_modified = TRUE;
+    value = &slide->wording[slide->question][field == self->ask ? ELECTOR_SLIDE_ASK : ELECTOR_SLIDE_BECAUSE];
+  g_free (*value);
+  g_object_get (field, "text", value, NULL);
+  elector_event_list_set_text (self->events, self->item, get_name (slide));
   elector_event_list_set_checked (self->events, self->item, TRUE);
+  note_change (self);
 }
 
 static void
 question_cb (ElectorSlidesDialog *self)
 {
-  edited_cb (self, self->question);
+  if (self->is_filling || self->slides == NULL || gtk_drop_down_get_selected_item (self->question) == NULL)
+    return;
+  elector_slides_release_steps (self->slides);
+  get_slide (self)->question = self->offered[gtk_drop_down_get_selected (self->question)];
+  elector_event_list_set_checked (self->events, self->item, TRUE);
+  note_change (self);
+  update_count (self);
+  update_question (self);
 }
 
 static void
@@ -235,7 +333,25 @@ lesson_title_cb (ElectorSlidesDialog *self)
     return;
   g_free (self->slides->title);
   self->slides->title = g_strdup (gtk_editable_get_text (self->lesson_title));
-  self->is_modified = TRUE;
+  note_change (self);
+}
+
+void
+elector_slides_dialog_rescue (ElectorSlidesDialog *self)
+{
+  note_change (self);
+  elector_document_rescue (self->draft);
+}
+
+/* Closes the dialog, whose changes are saved or unwanted. */
+static void
+finish (ElectorSlidesDialog *self)
+{
+  g_autoptr (ElectorSlidesDialog) alive = g_object_ref (self);
+
+  gtk_window_destroy (GTK_WINDOW (alive));
+  elector_document_set_text (self->draft, NULL);
+  elector_document_close (self->draft);
 }
 
 /* --- Saving --- */
@@ -279,7 +395,7 @@ write_target (ElectorSlidesDialog *self)
     }
   g_signal_emit_by_name (self, "saved", self->target,
                          self->slides->file != NULL ? elector_slides_count_before (self->slides, self->item) : 0);
-  gtk_window_destroy (GTK_WINDOW (self));
+  finish (self);
 }
 
 /* The file chooser has confirmed only the name as it was typed. */
@@ -344,7 +460,7 @@ save_action (GtkWidget *widget, const char *action_name, GVariant *parameter)
     {
       const ElectorSlide *slide = &self->slides->items[i];
 
-      if (!slide->is_chosen && (has_title (slide) || (slide->text != NULL && *slide->text != '\0')))
+      if (!slide->is_chosen && has_typed_text (slide))
         {
           elector_event_list_select (self->events, i);
           ask (self, _ ("Leave Out Your Text?"), _ ("Titles and texts of unchecked key events are not saved."), "omit",
@@ -360,7 +476,7 @@ response_cb (ElectorSlidesDialog *self, const char *response, GtkWindow *message
 {
   gtk_window_set_transient_for (message, NULL); /* It may outlive this dialog, and GTK would keep the pointer. */
   if (g_str_equal (response, "discard"))
-    gtk_window_destroy (GTK_WINDOW (self));
+    finish (self);
   else if (g_str_equal (response, "save"))
     save_action (GTK_WIDGET (self), NULL, NULL);
   else if (g_str_equal (response, "omit"))
@@ -378,9 +494,11 @@ elector_slides_dialog_close_request (GtkWindow *window)
 {
   ElectorSlidesDialog *self = ELECTOR_SLIDES_DIALOG (window);
 
-  if (self->is_modified)
-    ask (self, _ ("Save the Slides?"), _ ("Changes that are not saved will be lost."), "discard", "save");
-  return self->is_modified;
+  if (!elector_document_get_modified (self->draft))
+    return FALSE;
+  elector_document_rescue (self->draft); /* At the end of a session, the question gets no answer. */
+  ask (self, _ ("Save the Slides?"), _ ("Changes that are not saved will be lost."), "discard", "save");
+  return TRUE;
 }
 
 static gboolean
@@ -413,6 +531,7 @@ elector_slides_dialog_finalize (GObject *object)
   g_clear_pointer (&self->slides, elector_slides_free);
   g_clear_pointer (&self->listed, g_array_unref);
   g_clear_object (&self->target);
+  g_clear_object (&self->draft);
   G_OBJECT_CLASS (elector_slides_dialog_parent_class)->finalize (object);
 }
 
@@ -432,7 +551,7 @@ elector_slides_dialog_class_init (ElectorSlidesDialogClass *klass)
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_EVENT_LIST, ELECTOR_TYPE_FOLD);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-slides-dialog.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSlidesDialog, save_button, fold, columns, lesson_title, events, count,
-                         preview, caption, title, text, question, answer);
+                         preview, caption, title, text, question, questions, ask_box, ask, because_box, because, answer);
   ELECTOR_BIND_CALLBACKS (widget_class, selected_cb, toggled_cb, edited_cb, question_cb, lesson_title_cb, level_cb);
 }
 
@@ -448,7 +567,7 @@ fill_list (ElectorSlidesDialog *self, guint step)
       const ElectorSlide *slide = &self->slides->items[i];
       g_autofree char *time = NULL;
 
-      if (i > ELECTOR_EVENT_LIST_MAX && !slide->is_chosen)
+      if (i > ELECTOR_EVENT_LIST_MAX && !slide->is_chosen && !has_typed_text (slide))
         continue;
       g_array_append_val (self->listed, i);
       if (run != NULL)
@@ -464,13 +583,14 @@ fill_list (ElectorSlidesDialog *self, guint step)
 }
 
 ElectorSlidesDialog *
-elector_slides_dialog_present (GtkWindow *parent, ElectorSlides *slides, guint step)
+elector_slides_dialog_present (GtkWindow *parent, ElectorSlides *slides, guint step, const char *folder)
 {
   ElectorSlidesDialog *self = g_object_new (ELECTOR_TYPE_SLIDES_DIALOG, "transient-for", parent, "title",
                                             slides->file != NULL ? _ ("Edit Slides") : _ ("Make Slides"), NULL);
 
   gtk_editable_set_text (self->lesson_title, slides->title);
   self->slides = slides;
+  self->draft = elector_document_new (NULL, folder);
   if (slides->run != NULL)
     self->picture = (ElectorLessonPicture) { elector_run_get_scenario (slides->run),
                                              elector_run_get_trace (slides->run), G_MAXUINT };

@@ -11,10 +11,15 @@
 #define ELECTOR_TYPE_SLIDES_DIALOG (elector_slides_dialog_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorSlidesDialog, elector_slides_dialog, ELECTOR, SLIDES_DIALOG, AdwWindow)
 
-/* Takes slides over, and selects a step, which counts from 0. The result is borrowed.
+/* Takes slides over, and selects a step, which counts from 0. A draft of the changes is kept in folder. The
+ * result is borrowed.
  *
  * Signal "saved" (GFile, guint step): the lesson is to be shown at that step. */
-ElectorSlidesDialog *elector_slides_dialog_present (GtkWindow *parent, ElectorSlides *slides, guint step);
+ElectorSlidesDialog *elector_slides_dialog_present (GtkWindow *parent, ElectorSlides *slides, guint step,
+                                                    const char *folder);
+
+/* Its slides are a draft that was left behind. Writes a new draft before it returns. */
+void elector_slides_dialog_rescue (ElectorSlidesDialog *self);
 
 /* Saves, as choosing a file does. */
 void elector_slides_dialog_save (ElectorSlidesDialog *self, GFile *chosen);

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "export/slides.h"
+
+/* Lists the key events of self->run, each with its caption and the time at which its slide ends. */
+void elector_slides_list_events (ElectorSlides *self);
+void elector_slides_choose_story (ElectorSlides *self);
+
+/* Returns the item of the key event whose message or timer has led to that of item, or 0. */
+guint elector_slides_find_cause (const ElectorSlides *self, guint item);
+
+/* Whether an event that begins with this record is an action of the user or a fault of the scenario. */
+gboolean elector_slides_is_action (const ElectorRecord *head);
+gboolean elector_slides_reports_action (const ElectorSlides *self, guint item);
+
+/* Returns the word for the key "answer". */
+const char *elector_slide_question_get_answer_kind (ElectorSlideQuestion question);
+
+/* Returns the question that has this "judge", which may be NULL. */
+ElectorSlideQuestion elector_slide_question_find (const char *judge);
