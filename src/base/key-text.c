@@ -26,7 +26,7 @@ get_value_kind (const char *group, const char *key, const char *value)
   static const char *const prose[] = {
     "title",   "description", "tag",     "name",    "text",   "task",    "ask",     "choices",
     "replies", "right",       "wrong",   "hint",    "source", "command", "because", "explanation",
-    "figure",  "control",     "initial", "outcome", "point",  "part",    NULL,
+    "figure",  "control",     "initial", "outcome", "point",  "part",    "think",   NULL,
   };
   static const char *const goals[] = { "until", "goal", "judge", NULL };
   static const char *const faults[] = { "do", "wait", "picture", "from", "cursor", "solution", "click", NULL };

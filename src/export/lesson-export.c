@@ -20,26 +20,27 @@ elector_lesson_export_make (ElectorLessonExport *self, const ElectorTranscript *
 /* --- The index --- */
 
 static void
-add_card (ElectorWebPage *page, ElectorLesson *lesson, guint number)
+add_card (ElectorWebPage *page, ElectorLesson *lesson, guint number, const char *checksum)
 {
+  const char *think = lesson->challenge != NULL ? elector_lesson_translate (lesson->challenge->think) : NULL;
   g_autoptr (ElectorSimulation) simulation = elector_simulation_new_manual (lesson->picture);
 
   elector_simulation_seek_time (simulation, lesson->picture_time);
-  elector_web_page_printf (page, "<a class=\"card\" href=\"%s.html\"><svg viewBox=\"0 0 %d %d\" aria-hidden=\"true\">",
-                           lesson->id, THUMBNAIL_WIDTH, THUMBNAIL_HEIGHT);
+  elector_web_page_printf (page, "<a class=\"card\" href=\"%s.html\" data-checksum=\"%s\">", lesson->id, checksum);
+  elector_web_page_printf (page, "<svg viewBox=\"0 0 %d %d\" aria-hidden=\"true\">", THUMBNAIL_WIDTH, THUMBNAIL_HEIGHT);
   elector_paper_paint_stage (elector_svg_recorder_get_pen (page->recorder), elector_simulation_get_state (simulation),
                              NULL, NULL, lesson->picture_time, THUMBNAIL_WIDTH, THUMBNAIL_HEIGHT);
   elector_svg_recorder_end_still (page->recorder, page->body);
-  g_string_append (page->body, "</svg>\n<h3>");
+  g_string_append (page->body, "</svg>\n<h3 dir=\"auto\">");
   if (lesson->challenge == NULL)
     elector_web_page_printf (page, "%u. ", number);
   elector_web_page_printf (page, "%s</h3>\n", elector_scenario_get_title (lesson->scenario));
-  elector_web_page_add_text (page, "note", elector_scenario_get_description (lesson->scenario), NULL);
+  elector_web_page_add_text (page, "note", think != NULL ? think : elector_scenario_get_description (lesson->scenario), NULL);
   g_string_append (page->body, "</a>\n");
 }
 
 static GBytes *
-make_index (const GPtrArray *lessons)
+make_index (const GPtrArray *lessons, const GPtrArray *checksums)
 {
   g_autoptr (ElectorWebPage) page = elector_web_page_new (NULL);
   const char *heading = NULL;
@@ -51,9 +52,9 @@ make_index (const GPtrArray *lessons)
       const char *part = lesson->challenge != NULL ? _ ("Challenges") : elector_lesson_translate (lesson->part);
 
       if (part != NULL && g_strcmp0 (part, heading) != 0)
-        elector_web_page_printf (page, "<h2>%s</h2>\n", part);
+        elector_web_page_printf (page, "<h2 dir=\"auto\">%s</h2>\n", part);
       heading = part;
-      add_card (page, lesson, i + 1);
+      add_card (page, lesson, i + 1, checksums->pdata[i]);
     }
   g_string_append (page->body, "</div>\n");
   return elector_web_page_finish (page, _ ("Leader election"),
@@ -76,6 +77,7 @@ elector_lesson_export_save_course (const ElectorLessonExport *self, GFile *folde
   ElectorLessonExport each = { self->format, self->has_answers, TRUE, self->cancellable, .sheet = self->sheet };
   g_autoptr (GPtrArray) lessons = elector_lesson_load_all (FALSE);
   g_autoptr (GPtrArray) files = g_ptr_array_new_with_free_func ((GDestroyNotify) g_bytes_unref);
+  g_autoptr (GPtrArray) checksums = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GBytes) index = NULL;
 
   if (g_file_query_file_type (folder, G_FILE_QUERY_INFO_NONE, NULL) != G_FILE_TYPE_DIRECTORY
@@ -90,6 +92,7 @@ elector_lesson_export_save_course (const ElectorLessonExport *self, GFile *folde
         self->report (elector_scenario_get_title (transcript->lesson->scenario), (double) i / lessons->len,
                       self->user_data);
       g_ptr_array_add (files, elector_lesson_export_make (&each, transcript, error));
+      g_ptr_array_add (checksums, g_strdup (each.checksum));
       if (files->pdata[i] == NULL || g_cancellable_set_error_if_cancelled (self->cancellable, error))
         return FALSE;
     }
@@ -101,6 +104,6 @@ elector_lesson_export_save_course (const ElectorLessonExport *self, GFile *folde
       if (!save_in (folder, name, files->pdata[i], error))
         return FALSE;
     }
-  index = self->format == ELECTOR_EXPORT_HTML ? make_index (lessons) : NULL;
+  index = self->format == ELECTOR_EXPORT_HTML ? make_index (lessons, checksums) : NULL;
   return index == NULL || save_in (folder, ELECTOR_COURSE_INDEX, index, error);
 }

@@ -17,6 +17,7 @@ typedef struct
   gpointer user_data;
   gboolean has_stills; /* set if a step is past a limit of animations */
   ElectorSheetSize sheet; /* of a PDF */
+  char checksum[65];   /* set to that of a page; see ElectorWebPage */
 } ElectorLessonExport;
 
 #define ELECTOR_COURSE_INDEX "index.html"

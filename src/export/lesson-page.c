@@ -5,6 +5,7 @@
 
 #include "export/lesson-export.h"
 
+#include "base/units.h"
 #include "export/web-page.h"
 #include "run/elector-listing.h"
 
@@ -19,15 +20,10 @@ typedef struct
   ElectorWebPage *page;
   ElectorLessonPlayer *player;
   const ElectorTranscriptStep *step;
-  json_t *data; /* of the step */
+  const char *text; /* of the step, like the next one */
+  json_t *data;
+  guint n_applied; /* faults of a challenge's solution */
 } Recorder;
-
-static void
-set_text (json_t *object, const char *key, const char *text)
-{
-  if (text != NULL)
-    json_object_set_new (object, key, elector_json_string (text));
-}
 
 static json_t *
 mark_text (Recorder *self, const char *text, const ElectorLessonPicture *picture)
@@ -36,6 +32,13 @@ mark_text (Recorder *self, const char *text, const ElectorLessonPicture *picture
 }
 
 /* --- Animations --- */
+
+/* Returns the picture that stands for a step in the document. It gives no answer away. */
+static const ElectorLessonPicture *
+get_still (const ElectorTranscriptStep *step)
+{
+  return step->asked.trace != NULL ? &step->asked : &step->end;
+}
 
 /* Returns what the player shows. All its parts are borrowed until the player moves. */
 static ElectorLessonPicture
@@ -58,8 +61,45 @@ record_still (Recorder *self, const ElectorPictureLayout *layouts, const Elector
 {
   json_t *still = elector_web_animation_end (elector_web_animation_begin (self->page, layouts), picture);
 
-  json_object_set_new (still, "textAfter", mark_text (self, self->step->text, picture));
+  json_object_set_new (still, "textAfter", mark_text (self, self->text, picture));
   return still;
+}
+
+/* Returns the next fault of a challenge's solution, or NULL. Like the transcript, it stops at the goal. */
+static const ElectorFault *
+peek_fault (Recorder *self)
+{
+  const ElectorChallenge *challenge = self->player->lesson->challenge;
+
+  return challenge != NULL && self->n_applied < challenge->solution->len && self->player->state == ELECTOR_LESSON_RUNNING
+             ? &g_array_index (challenge->solution, ElectorFault, self->n_applied)
+             : NULL;
+}
+
+/* Applies the faults of a challenge's solution up to a time. The simulation then stops at the next one. */
+static void
+apply_solution (Recorder *self, ElectorTime until)
+{
+  ElectorSimulation *simulation = self->player->simulation;
+  const ElectorFault *fault = NULL;
+
+  for (; (fault = peek_fault (self)) != NULL && fault->time <= until; self->n_applied++)
+    {
+      elector_simulation_seek_time (simulation, fault->time);
+      if (self->player->state == ELECTOR_LESSON_RUNNING)
+        elector_simulation_intervene (simulation, fault);
+    }
+  if (fault != NULL)
+    elector_simulation_set_stop (simulation, MIN (fault->time, self->player->stop));
+}
+
+static gboolean
+is_playing (Recorder *self)
+{
+  return self->player->state == ELECTOR_LESSON_RUNNING
+         && (self->player->stop != ELECTOR_NEVER || peek_fault (self) != NULL)
+         && elector_simulation_get_error (self->player->simulation) == NULL
+         && !g_cancellable_is_cancelled (self->options->cancellable);
 }
 
 /* Records the step, which has just begun, up to its picture end. If it waits for the learner, that is a still. */
@@ -67,33 +107,39 @@ static json_t *
 record_run (Recorder *self, const ElectorLessonPicture *end)
 {
   ElectorLessonPlayer *player = self->player;
-  gboolean is_solved = self->step->step == NULL && self->step->asked.trace != NULL;
-  gboolean waits = is_solved || player->state == ELECTOR_LESSON_ASKING || player->state == ELECTOR_LESSON_WAITING;
-  ElectorLessonPicture picture = is_solved ? self->step->asked : peek_picture (self);
+  gboolean is_challenge = self->step->step == NULL;
+  ElectorLessonPicture picture;
   ElectorPictureLayout layouts[ELECTOR_N_PICTURE_FORMS];
   ElectorWebAnimation *animation = NULL;
   json_t *run = json_object ();
 
+  if (is_challenge)
+    elector_simulation_seek_time (player->simulation, get_still (self->step)->state.time);
+  picture = peek_picture (self);
   elector_web_page_lay_out (layouts, &(ElectorPictureParts) { 0 }, end, &picture);
-  if (waits)
+  if (is_challenge || player->state == ELECTOR_LESSON_ASKING || player->state == ELECTOR_LESSON_WAITING)
     json_object_set_new (run, "before", record_still (self, layouts, &picture));
   if (self->step->task != NULL) /* It follows the question, and 1 is a valid answer of every kind. */
     elector_lesson_player_answer (player, 1);
-  json_object_set_new (run, "taskNode", json_integer (elector_lesson_player_get_task_node (player)));
-  if (is_solved || player->state == ELECTOR_LESSON_ASKING || player->state == ELECTOR_LESSON_WAITING)
+  if (elector_lesson_player_get_task_node (player) != ELECTOR_NO_NODE)
+    json_object_set_new (self->data, "taskNode", json_integer (elector_lesson_player_get_task_node (player)));
+  if (player->state == ELECTOR_LESSON_ASKING || player->state == ELECTOR_LESSON_WAITING)
     elector_lesson_player_advance (player);
   picture = peek_picture (self);
-  json_object_set_new (run, "textDuring", mark_text (self, self->step->text, &picture));
-  json_object_set_new (run, "textAfter", mark_text (self, self->step->text, end));
+  json_object_set_new (run, "textDuring", mark_text (self, self->text, &picture));
+  json_object_set_new (run, "textAfter", mark_text (self, self->text, end));
   animation = elector_web_animation_begin (self->page, layouts);
-  while (player->state == ELECTOR_LESSON_RUNNING && player->stop != ELECTOR_NEVER && end->failovers.length == 0
-         && elector_simulation_get_error (player->simulation) == NULL
-         && !g_cancellable_is_cancelled (self->options->cancellable) && elector_web_animation_add (animation, &picture))
+  while (is_playing (self) && end->failovers.length == 0 && elector_web_animation_add (animation, &picture))
     {
-      elector_simulation_set_playing (player->simulation, TRUE); /* It pauses at the end of its scenario. */
-      elector_simulation_pass_time (player->simulation, G_USEC_PER_SEC / ELECTOR_FRAME_RATE);
+      apply_solution (self, picture.state.time);
+      if (is_playing (self))
+        {
+          elector_simulation_set_playing (player->simulation, TRUE); /* It pauses at the end of its scenario. */
+          elector_simulation_pass_time (player->simulation, G_USEC_PER_SEC / ELECTOR_FRAME_RATE);
+        }
       picture = peek_picture (self);
     }
+  apply_solution (self, ELECTOR_NEVER);
   elector_lesson_player_finish (player);
 
   /* The transcript's run has gone on since, which would change the scale of a diagram. */
@@ -170,7 +216,27 @@ record_control (Recorder *self, json_t *runs)
 static gboolean
 is_playable (const ElectorTranscriptStep *step)
 {
-  return step->step == NULL || step->is_done;
+  return step->step == NULL ? step->asked.trace != NULL || step->verdict != NULL : step->is_done;
+}
+
+/* Returns the faults that were applied to a challenge as sentences, with a line for each time. */
+static char *
+format_solution (Recorder *self)
+{
+  ElectorRun *run = elector_simulation_get_run (self->player->simulation);
+  GString *text = g_string_new (NULL);
+
+  for (const ElectorIntervention *it = elector_run_get_last (run); it != NULL; it = it->before)
+    {
+      g_autofree char *words = elector_branches_format_intervention (run, it);
+      g_autofree char *time = elector_format_seconds (it->fault.time);
+      g_autofree char *label = g_strdup_printf (_ ("%s: "), time);
+      gboolean begins_line = it->before == NULL || it->before->fault.time < it->fault.time;
+      g_autofree char *sentence = g_strconcat (begins_line ? "\n" : " ", begins_line ? label : "", words, ".", NULL);
+
+      g_string_prepend (text, sentence);
+    }
+  return g_strchug (g_string_free (text, FALSE));
 }
 
 static void
@@ -187,7 +253,6 @@ record_step (Recorder *self, const ElectorPictureLayout *layouts, const ElectorL
       json_object_set_new (self->data, "still", record_still (self, layouts, still));
       return;
     }
-  json_object_set_new (self->data, "isFreeChoice", json_boolean (step->step == NULL || step->step->click[0] != NULL));
   if (step->step != NULL && step->step->n_values > 0)
     {
       if (step->step->initial == ELECTOR_LESSON_NO_VALUE)
@@ -200,9 +265,8 @@ record_step (Recorder *self, const ElectorPictureLayout *layouts, const ElectorL
   json_array_append_new (runs, record_run (self, &step->end));
   if (step->question != NULL)
     json_object_set_new (self->data, "question", record_question (self, choices));
-  else if (step->step == NULL && self->player->state == ELECTOR_LESSON_DONE)
-    json_object_set_new (self->data, "solution",
-                         elector_json_take_string (elector_lesson_player_format_status (self->player)));
+  else if (step->step == NULL)
+    json_object_set_new (self->data, "solution", elector_json_take_string (format_solution (self)));
   if (self->options->has_answers)
     json_object_set_new (self->data, "verdict",
                          mark_text (self, is_asked ? step->verdict : step->outcomes[0], &step->end));
@@ -225,45 +289,63 @@ add_code (Recorder *self)
       g_autofree char *place = g_strdup_printf (_ ("Line %d"), line + 1);
 
       elector_web_page_printf (self->page,
-                               "<aside class=\"code\"><small>%s · %s</small><pre>%s</pre><p>%s</p></aside>\n",
+                               "<aside class=\"code\"><small>%s · %s</small><pre>%s</pre><p dir=\"auto\">%s</p></aside>\n",
                                elector_listing_get_name (listing), place, source, explanation);
     }
 }
 
-/* Beside an open question, the line of code could give the answer away. */
+/* The only task that a recording can offer is a tap on one given node. Any other becomes a question to think about. */
+static char *
+format_task (Recorder *self)
+{
+  const ElectorTranscriptStep *step = self->step;
+
+  if (step->task == NULL || json_object_get (self->data, "taskNode") != NULL)
+    return g_strdup (step->task);
+  if (step->step->think != NULL)
+    return g_strdup (elector_lesson_translate (step->step->think));
+  return g_strdup_printf (_ ("What would happen? In Elector, the task is: “%s”"), step->task);
+}
+
+/* Beside an open question, the line of code could give the answer away. The answer follows its disclosure
+ * instead of being inside, because no style sheet can open one for printing. */
 static void
 add_texts (Recorder *self, const ElectorLessonPicture *still)
 {
   const ElectorTranscriptStep *step = self->step;
+  g_autofree char *task = format_task (self);
 
-  elector_web_page_add_text (self->page, "text", step->text, still);
+  elector_web_page_add_text (self->page, "text", self->text, still);
   elector_web_page_add_text (self->page, "question", step->question, still);
   elector_web_page_add_text (self->page, "choices", step->choices, NULL);
-  elector_web_page_add_text (self->page, "task", step->task, NULL);
+  elector_web_page_add_text (self->page, "task", task, NULL);
   elector_web_page_add_text (self->page, "problem", step->problem, NULL);
   if (step->question == NULL)
     add_code (self);
   if (!self->options->has_answers || step->verdict == NULL)
     return;
-  elector_web_page_printf (self->page, "<details><summary>%s</summary>\n", _ ("Show Answer"));
+  elector_web_page_printf (self->page, "<details><summary>%s</summary></details>\n<div class=\"answer\">\n", _ ("Show Answer"));
+  elector_web_page_add_text (self->page, "note", json_string_value (json_object_get (self->data, "solution")), NULL);
   elector_web_page_add_text (self->page, "verdict", step->verdict, NULL);
   if (step->question != NULL)
     add_code (self);
-  g_string_append (self->page->body, "</details>\n");
+  g_string_append (self->page->body, "</div>\n");
 }
 
 static void
 add_step (Recorder *self, const ElectorTranscriptStep *step)
 {
-  const ElectorLessonPicture *still = step->asked.trace != NULL ? &step->asked : &step->end;
+  const ElectorLessonPicture *still = get_still (step);
+  const ElectorChallenge *challenge = self->player->lesson->challenge;
   ElectorPictureLayout layouts[ELECTOR_N_PICTURE_FORMS];
 
   self->step = step;
+  self->text = challenge != NULL && challenge->think != NULL ? elector_lesson_translate (challenge->think) : step->text;
   self->data = json_object ();
   elector_web_page_lay_out (layouts, &(ElectorPictureParts) { 0 }, still, NULL);
   elector_web_page_begin_step (self->page, step->step != NULL ? step->title : _ ("Challenge"), layouts, still);
-  add_texts (self, still);
   record_step (self, layouts, still);
+  add_texts (self, still);
   elector_web_page_end_step (self->page, self->data);
   elector_lesson_player_finish (self->player);
   elector_lesson_player_next (self->player);
@@ -281,10 +363,9 @@ add_ending (Recorder *self, ElectorLesson *lesson)
   for (guint i = 0; n_questions > 0 && i <= n_questions; i++)
     json_array_append_new (scores, elector_json_take_string (elector_lesson_format_score (i, n_questions)));
   json_object_set_new (self->page->data, "scores", scores);
-  if (!self->options->is_in_course)
-    return;
-  set_text (self->page->data, "nextAddress", address);
-  set_text (self->page->data, "nextLabel", next != NULL ? _ ("Next Lesson") : _ ("All Lessons"));
+  if (self->options->is_in_course)
+    elector_web_page_printf (self->page, "<a id=\"onward\" href=\"%s\">%s</a>\n", address,
+                             next != NULL ? _ ("Next Lesson") : _ ("All Lessons"));
 }
 
 GBytes *
@@ -296,6 +377,7 @@ elector_lesson_export_make_page (ElectorLessonExport *options, const ElectorTran
   g_autoptr (ElectorLessonPlayer) player = elector_lesson_player_new (simulation);
   Recorder self = { options, page, player };
   guint n = transcript->steps->len;
+  GBytes *file = NULL;
 
   g_object_set (simulation, "pace", 1.0, NULL);
   elector_lesson_player_start (player, lesson, 0);
@@ -310,8 +392,10 @@ elector_lesson_export_make_page (ElectorLessonExport *options, const ElectorTran
         return NULL;
     }
   add_ending (&self, lesson);
-  return elector_web_page_finish (page, elector_scenario_get_title (lesson->scenario),
+  file = elector_web_page_finish (page, elector_scenario_get_title (lesson->scenario),
                                   lesson->challenge == NULL ? elector_scenario_get_description (lesson->scenario)
                                                             : NULL,
                                   options->is_in_course ? ELECTOR_COURSE_INDEX : NULL);
+  g_strlcpy (options->checksum, page->checksum != NULL ? page->checksum : "", sizeof options->checksum);
+  return file;
 }

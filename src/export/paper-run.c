@@ -250,7 +250,7 @@ elector_paper_paint_cluster (ElectorPen *pen, ElectorStageCache *cache, const El
       ElectorStageLabelSize label = { 0 };
       gboolean is_crowded = elector_protocol_is_ring (state->config->protocol) || state->config->n_nodes > PHONE_LABELS_MAX;
 
-      if (MIN (size.x, size.y) >= LABELS_MIN_SIZE && !(is_crowded && room == ELECTOR_STAGE_PHONE))
+      if (room == ELECTOR_STAGE_PHONE ? !is_crowded : MIN (size.x, size.y) >= LABELS_MIN_SIZE)
         label = elector_stage_measure_label (pen, state->config, FALSE, room != ELECTOR_STAGE_ROOMY);
       elector_stage_cache_clear (cache);
       elector_stage_scene_init_for (scene, state->config, size.x, size.y, label);

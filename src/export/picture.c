@@ -12,6 +12,7 @@
 #include "scene/timeout-chart.h"
 #include "textbook/exercise.h"
 
+#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* The wide form has about the proportions of the stage in a laptop's window. */
@@ -23,23 +24,23 @@
 
 /* The narrow form fills a phone of 390 pixels. */
 #define NARROW_WIDTH 374.0
-#define NARROW_NODES_HEIGHT 320.0
-#define NARROW_FEW_NODES_HEIGHT 250.0
-#define NARROW_EXTRA_HEIGHT 60.0 /* for zones, a ring, or many nodes */
+#define PANE_HEIGHT 300.0
+#define FEW_NODES_HEIGHT 250.0
+#define MIN_NODES_HEIGHT 210.0
+#define MANY_NODES_MIN_HEIGHT 270.0
 #define NARROW_FONT_SIZE 14.5
 #define FEW_NODES 3
-#define MANY_NODES 6
+#define MANY_NODES 8
 #define FIGURE_COLUMNS 3U
-#define FIGURE_ROW_HEIGHT 160.0
+#define FIGURE_ROW_HEIGHT (PANE_HEIGHT / 2)
 #define EMPTY_ROW_HEIGHT 32.0
 
-/* Of logs and charts in the narrow form: the height of a row and of all else, and the most rows that get it. */
+/* Of logs and charts in the narrow form: the height of a row and of all else. */
 #define LOG_ROW_HEIGHT 30.0
 #define OVERWRITTEN_ROW_HEIGHT 46.0 /* Its cells have two terms. */
 #define LOG_FRAME_HEIGHT 112.0
 #define CHART_ROW_HEIGHT 46.0
 #define CHART_FRAME_HEIGHT 74.0
-#define MAX_ROWS 12U
 
 /* Longer logs have smaller text, so that twelve entries fit. */
 #define SHORT_LOG 8
@@ -115,6 +116,11 @@ paint_diagram (const ElectorLessonPicture *self, ElectorPen *pen, const ElectorP
   if (!has_diagram (self))
     return 0;
   init_lanes (&lanes, self, layout);
+  if (layout->lanes_height > 0 && lanes.height > layout->lanes_height)
+    {
+      elector_timeline_scene_set_size (&lanes, self->state.config->n_nodes, lanes.width, layout->lanes_height);
+      elector_timeline_scene_update (&lanes, elector_trace_get_history (self->trace));
+    }
   last_row = elector_paper_paint_lanes (pen, &lanes, 1, self->state.config, MARGIN, top + MARGIN);
   elector_timeline_scene_clear (&lanes);
   return ceil (last_row + ELECTOR_PAPER_LEGEND_HEIGHT / 2 - top);
@@ -191,6 +197,8 @@ lay_out_wide (ElectorPictureLayout *self, const ElectorLessonPicture *last, doub
       self->nodes.height = size.y;
     }
   self->figure = add_band (self, figure_height);
+  self->resource = add_band (self, resource_height);
+  self->legend = add_band (self, legend_height);
 }
 
 static double
@@ -202,27 +210,76 @@ get_log_row_height (const ElectorState *state)
   return LOG_ROW_HEIGHT;
 }
 
+static ElectorBox
+add_pane (ElectorPictureLayout *self, ElectorPane pane, double height)
+{
+  return self->panes[pane] = add_band (self, fmin (ceil (height), PANE_HEIGHT));
+}
+
+/* The notes, the resource and the legend stay below the nodes, in this order, as far as those keep their least height.
+ * The others get a pane of their own. */
+static void
+lay_out_nodes (ElectorPictureLayout *self, double least, double wanted, const double *heights)
+{
+  ElectorBox *const bands[] = { &self->notes, &self->resource, &self->legend };
+  double room = PANE_HEIGHT - self->height;
+  guint n = 0;
+
+  while (n < G_N_ELEMENTS (bands) && room - ceil (heights[n]) >= least)
+    room -= ceil (heights[n++]);
+  self->nodes = add_band (self, fmin (wanted, room));
+  for (guint i = 0; i < n; i++)
+    *bands[i] = add_band (self, ceil (heights[i]));
+  self->panes[ELECTOR_PANE_NODES] = (ElectorBox) { 0, 0, self->width, self->height };
+  self->panes[ELECTOR_PANE_DETAILS] = add_band (self, 0);
+  for (guint i = n; i < G_N_ELEMENTS (bands); i++)
+    {
+      *bands[i] = add_band (self, ceil (heights[i]));
+      self->panes[ELECTOR_PANE_DETAILS].height += bands[i]->height;
+    }
+}
+
 static void
 lay_out_narrow (ElectorPictureLayout *self, ElectorPen *pen, const ElectorLessonPicture *last,
-                const ElectorLessonPicture *first)
+                const ElectorLessonPicture *first, double resource_height, double legend_height)
 {
-  guint n = MIN (last->state.config->n_nodes, MAX_ROWS);
+  const ElectorConfig *config = last->state.config;
+  guint n = config->n_nodes;
   double figure_height = 0;
-  gboolean is_crowded = (n >= MANY_NODES && !self->parts.has_logs)
-                        || elector_protocol_is_ring (last->state.config->protocol) || last->state.network.partitioned
-                        || first->state.network.partitioned || elector_config_count_sites (last->state.config) > 0;
+  double notes_height = fmax (elector_focus_write_notes (&last->focus, pen, NOTES_WIDTH, TRUE),
+                              elector_focus_write_notes (&first->focus, pen, NOTES_WIDTH, TRUE));
+  gboolean is_crowded = n > FEW_NODES || elector_protocol_is_ring (config->protocol) || last->state.network.partitioned
+                        || first->state.network.partitioned || elector_config_count_sites (config) > 0;
 
-  self->nodes = add_band (self, (n <= FEW_NODES ? NARROW_FEW_NODES_HEIGHT : NARROW_NODES_HEIGHT)
-                                    + (is_crowded ? NARROW_EXTRA_HEIGHT : 0));
-  if (last->focus.n_notes + first->focus.n_notes > 0)
-    self->notes = add_band (self, MARGIN
-                                      + fmax (elector_focus_write_notes (&last->focus, pen, NOTES_WIDTH, TRUE),
-                                              elector_focus_write_notes (&first->focus, pen, NOTES_WIDTH, TRUE)));
-  self->logs = add_band (self, self->parts.has_logs ? LOG_FRAME_HEIGHT + n * get_log_row_height (&last->state) : 0);
-  self->chart = add_band (self, last->diagram.chart > 0 ? CHART_FRAME_HEIGHT + n * CHART_ROW_HEIGHT : 0);
+  lay_out_nodes (self, n > MANY_NODES ? MANY_NODES_MIN_HEIGHT : MIN_NODES_HEIGHT, is_crowded ? PANE_HEIGHT : FEW_NODES_HEIGHT,
+                 (const double[]) { notes_height > 0 ? notes_height + MARGIN : 0, resource_height, legend_height });
+  self->logs = add_pane (self, ELECTOR_PANE_LOGS,
+                         self->parts.has_logs ? LOG_FRAME_HEIGHT + n * get_log_row_height (&last->state) : 0);
   for (guint i = 0; i < last->focus.n_parts; i += FIGURE_COLUMNS)
     figure_height += last->focus.parts[i].trace != NULL ? FIGURE_ROW_HEIGHT : EMPTY_ROW_HEIGHT;
-  self->figure = add_band (self, figure_height);
+  self->figure = add_pane (self, ELECTOR_PANE_FIGURE, figure_height);
+  self->chart =
+      add_pane (self, ELECTOR_PANE_CHART, last->diagram.chart > 0 ? CHART_FRAME_HEIGHT + n * CHART_ROW_HEIGHT : 0);
+}
+
+static double
+measure_diagram (const ElectorPictureLayout *self, ElectorPen *pen, const ElectorLessonPicture *last,
+                 const ElectorLessonPicture *first)
+{
+  return fmax (paint_diagram (last, pen, self, 0), paint_diagram (first, pen, self, 0));
+}
+
+/* The lanes give up the height that the diagram's legend needs in the pane. */
+static void
+add_narrow_diagram (ElectorPictureLayout *self, ElectorPen *pen, const ElectorLessonPicture *last,
+                    const ElectorLessonPicture *first)
+{
+  double height = 0;
+
+  self->lanes_height = PANE_HEIGHT;
+  while ((height = measure_diagram (self, pen, last, first)) > PANE_HEIGHT && self->lanes_height > PANE_HEIGHT / 2)
+    self->lanes_height -= height - PANE_HEIGHT;
+  self->diagram = add_pane (self, ELECTOR_PANE_DIAGRAM, height);
 }
 
 void
@@ -243,8 +300,10 @@ elector_picture_layout_init (ElectorPictureLayout *self, ElectorPictureForm form
                                                        : WIDE_WIDTH };
   if (last->failovers.length > 0)
     {
-      self->chart =
-          add_band (self, is_narrow ? CHART_FRAME_HEIGHT + last->failovers.length * CHART_ROW_HEIGHT : WIDE_HEIGHT);
+      self->chart = is_narrow ? add_pane (self, ELECTOR_PANE_CHART,
+                                          CHART_FRAME_HEIGHT + last->failovers.length * CHART_ROW_HEIGHT)
+                              : add_band (self, WIDE_HEIGHT);
+      self->panes[ELECTOR_PANE_CHART] = self->chart;
       return;
     }
   self->parts.has_logs |= shows_logs (last) || shows_logs (first);
@@ -253,12 +312,52 @@ elector_picture_layout_init (ElectorPictureLayout *self, ElectorPictureForm form
   legend_height = paint_legend (last, pen, self, 0);
   add_band (self, parts->has_headline ? HEADLINE_HEIGHT : 0);
   if (is_narrow)
-    lay_out_narrow (self, pen, last, first);
-  else
-    lay_out_wide (self, last, resource_height, legend_height);
-  self->resource = add_band (self, resource_height);
-  self->legend = add_band (self, legend_height);
-  self->diagram = add_band (self, fmax (paint_diagram (last, pen, self, 0), paint_diagram (first, pen, self, 0)));
+    {
+      lay_out_narrow (self, pen, last, first, resource_height, legend_height);
+      add_narrow_diagram (self, pen, last, first);
+      return;
+    }
+  lay_out_wide (self, last, resource_height, legend_height);
+  self->diagram = add_band (self, measure_diagram (self, pen, last, first));
+  self->panes[ELECTOR_PANE_NODES] = (ElectorBox) { 0, 0, self->width, ceil (self->height) };
+}
+
+/* --- Panes --- */
+
+const char *
+elector_pane_get_name (ElectorPane pane)
+{
+  const char *const names[] = { _ ("Nodes"), _ ("Details"), C_ ("replicated", "Logs"), _ ("Figure"), _ ("Chart"), _ ("Diagram") };
+
+  return names[pane];
+}
+
+/* A layout also has room for a chart or a diagram that an open question hides. */
+gboolean
+elector_picture_has_pane (const ElectorLessonPicture *self, const ElectorPictureLayout *layout, ElectorPane pane)
+{
+  return layout->panes[pane].height > 0 && (pane != ELECTOR_PANE_DIAGRAM || has_diagram (self))
+         && (pane != ELECTOR_PANE_CHART || self->diagram.chart > 0 || self->failovers.length > 0);
+}
+
+/* A step asks for its chart or diagram, so that comes first. Logs are there for a whole lesson: they are in focus if
+ * the step marks entries, or marks nothing among the nodes. */
+ElectorPane
+elector_picture_find_focus (const ElectorLessonPicture *self, const ElectorPictureLayout *layout)
+{
+  const ElectorFocus *focus = &self->focus;
+
+  if (!focus->is_step)
+    return ELECTOR_N_PANES;
+  for (ElectorPane pane = ELECTOR_PANE_CHART; pane <= ELECTOR_PANE_DIAGRAM; pane++)
+    if (elector_picture_has_pane (self, layout, pane))
+      return pane;
+  if (layout->panes[ELECTOR_PANE_LOGS].height > 0
+      && (focus->n_entries > 0
+          || (focus->nodes.n + focus->n_messages + focus->n_majorities == 0 && !focus->has_resource)))
+    return ELECTOR_PANE_LOGS;
+  return focus->has_resource && layout->resource.y >= layout->panes[ELECTOR_PANE_NODES].height ? ELECTOR_PANE_DETAILS
+                                                                                               : ELECTOR_PANE_NODES;
 }
 
 /* --- Painting --- */

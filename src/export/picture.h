@@ -15,9 +15,23 @@
 typedef enum
 {
   ELECTOR_PICTURE_WIDE,
-  ELECTOR_PICTURE_NARROW, /* for a phone: all parts are below each other */
+  ELECTOR_PICTURE_NARROW, /* for a phone: its panes are below each other */
   ELECTOR_N_PICTURE_FORMS
 } ElectorPictureForm;
+
+/* A pane is as much of a picture as a phone shows at once. The wide form has only the first. */
+typedef enum
+{
+  ELECTOR_PANE_NODES,
+  ELECTOR_PANE_DETAILS, /* the notes, resource and legend that have no room below the nodes */
+  ELECTOR_PANE_LOGS,
+  ELECTOR_PANE_FIGURE,
+  ELECTOR_PANE_CHART,
+  ELECTOR_PANE_DIAGRAM,
+  ELECTOR_N_PANES
+} ElectorPane;
+
+const char *elector_pane_get_name (ElectorPane pane); /* translated */
 
 /* What a layout has even if its pictures do not call for it. */
 typedef struct
@@ -44,6 +58,8 @@ typedef struct
   ElectorBox legend;
   ElectorBox chart;
   ElectorBox diagram;
+  double lanes_height; /* the most that the diagram has without its legend; 0: no limit */
+  ElectorBox panes[ELECTOR_N_PANES];
 } ElectorPictureLayout;
 
 /* Makes room for all that last has, and first, which may be NULL. */
@@ -54,6 +70,12 @@ void elector_picture_layout_init (ElectorPictureLayout *self, ElectorPictureForm
 void elector_picture_paint (const ElectorLessonPicture *self, ElectorPen *pen, const ElectorPictureLayout *layout,
                             ElectorStageCache *cache);
 char *elector_picture_describe (const ElectorLessonPicture *self, const ElectorPictureLayout *layout);
+
+gboolean elector_picture_has_pane (const ElectorLessonPicture *self, const ElectorPictureLayout *layout,
+                                   ElectorPane pane);
+
+/* Returns the pane that a step is about, or ELECTOR_N_PANES outside a lesson. */
+ElectorPane elector_picture_find_focus (const ElectorLessonPicture *self, const ElectorPictureLayout *layout);
 
 /* Moves a picture that owns its state to a time of its trace, with the focus on beat, which may be NULL. */
 void elector_picture_seek (ElectorLessonPicture *self, const ElectorBeat *beat, ElectorTime time);

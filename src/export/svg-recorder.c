@@ -199,7 +199,7 @@ add_glyph (ElectorSvgRecorder *self, PangoFont *font, const char *face, PangoGly
   cairo_set_scaled_font (self->scratch, pango_cairo_font_get_scaled_font (PANGO_CAIRO_FONT (font)));
   cairo_set_font_size (self->scratch, GLYPH_SIZE);
   cairo_new_path (self->scratch);
-  cairo_glyph_path (self->scratch, &(cairo_glyph_t) { (glyph & PANGO_GLYPH_UNKNOWN_FLAG) != 0 ? 0 : glyph, 0, 0 }, 1);
+  cairo_glyph_path (self->scratch, &(cairo_glyph_t) { glyph, 0, 0 }, 1);
   path = cairo_copy_path (self->scratch);
   if (path->num_data > 2)
     {
@@ -211,6 +211,29 @@ add_glyph (ElectorSvgRecorder *self, PangoFont *font, const char *face, PangoGly
   cairo_path_destroy (path);
   g_hash_table_insert (self->glyphs, g_steal_pointer (&key), GUINT_TO_POINTER (number));
   return number;
+}
+
+/* A color glyph has no outline, or one that cairo traces pixel by pixel. A missing glyph has only that of a box. */
+static gboolean
+has_outlines (const PangoGlyphString *glyphs)
+{
+  for (const PangoGlyphInfo *it = glyphs->glyphs; it < glyphs->glyphs + glyphs->num_glyphs; it++)
+    if (it->attr.is_color || (it->glyph & PANGO_GLYPH_UNKNOWN_FLAG) != 0)
+      return FALSE;
+  return TRUE;
+}
+
+/* Leaves a run to the browser's fonts, centered in the room that Pango has given it. */
+static void
+append_characters (GString *markup, PangoLayoutIter *iter, const PangoRectangle *place, double unit)
+{
+  const PangoItem *item = pango_layout_iter_get_run_readonly (iter)->item;
+  g_autofree char *text =
+      g_markup_escape_text (pango_layout_get_text (pango_layout_iter_get_layout (iter)) + item->offset, item->length);
+
+  g_string_append_printf (markup, "<text x=\"%ld\" y=\"%ld\" font-size=\"%d\" text-anchor=\"middle\">%s</text>",
+                          lround ((place->x + place->width / 2.0) / unit),
+                          lround (pango_layout_iter_get_baseline (iter) / unit), (int) GLYPH_SIZE, text);
 }
 
 /* unit is the length of a glyph's unit in Pango's. */
@@ -228,6 +251,11 @@ append_run (ElectorSvgRecorder *self, GString *markup, PangoLayoutIter *iter, do
   pango_font_description_unset_fields (description, PANGO_FONT_MASK_SIZE);
   face = pango_font_description_to_string (description);
   pango_layout_iter_get_run_extents (iter, NULL, &place);
+  if (!has_outlines (run->glyphs))
+    {
+      append_characters (markup, iter, &place, unit);
+      return;
+    }
   for (int i = 0; i < run->glyphs->num_glyphs; i++)
     {
       const PangoGlyphInfo *glyph = &run->glyphs->glyphs[i];

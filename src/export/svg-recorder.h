@@ -4,6 +4,7 @@
  *
  * Each distinct sign, text and drawing becomes one SVG definition, a shape. A frame is a list of items, each of which
  * places a shape. Text consists of the outlines of its glyphs, because a browser's fonts do not have Pango's widths.
+ * Only color emoji and missing characters are left to those fonts.
  * Colors are CSS variables with the palette's names, so one recording serves all themes. */
 
 #pragma once

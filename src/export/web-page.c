@@ -17,6 +17,10 @@
 #define MAX_PAGE_MINUTES 15U
 #define MAX_PAGE_MEGABYTES 40U
 
+/* If the player can run, the steps are hidden from the start. Otherwise a link to one would scroll a frame's host. */
+#define HIDE_STEPS \
+  "<script>document.documentElement.classList.toggle(\"scripted\", \"DecompressionStream\" in window);</script>\n"
+
 #define FRAMES_PER_MINUTE (60 * ELECTOR_FRAME_RATE)
 
 char *
@@ -114,9 +118,24 @@ elector_web_animation_add (ElectorWebAnimation *self, const ElectorLessonPicture
   return !self->is_dropped;
 }
 
+/* Leaves out the panes that are empty in the last frame. */
+static json_t *
+list_panes (const ElectorPictureLayout *layout, const ElectorLessonPicture *last)
+{
+  json_t *panes = json_array ();
+
+  for (ElectorPane pane = 0; pane < ELECTOR_N_PANES; pane++)
+    if (elector_picture_has_pane (last, layout, pane))
+      json_array_append_new (panes, json_pack ("{s:o, s:i, s:i, s:b}", "name",
+                                               elector_json_string (elector_pane_get_name (pane)), "top",
+                                               (int) layout->panes[pane].y, "height", (int) layout->panes[pane].height,
+                                               "isInFocus", pane == elector_picture_find_focus (last, layout)));
+  return panes;
+}
+
 /* Also says where the nodes are in the last frame, so that they can be tapped. */
 static json_t *
-end_track (Track *self, const ElectorPictureLayout *layout)
+end_track (Track *self, const ElectorPictureLayout *layout, const ElectorLessonPicture *last)
 {
   const ElectorStageScene *scene = &self->cache.scene;
   json_t *nodes = json_array ();
@@ -127,7 +146,7 @@ end_track (Track *self, const ElectorPictureLayout *layout)
                                              (int) lround (scene->node_radius)));
   elector_stage_cache_clear (&self->cache);
   g_array_unref (self->previous);
-  return json_pack ("{s:i, s:i, s:o, s:o}", "width", (int) layout->width, "height", (int) ceil (layout->height),
+  return json_pack ("{s:i, s:o, s:o, s:o}", "width", (int) layout->width, "panes", list_panes (layout, last),
                     "nodes", nodes, "frames", elector_json_take_string (g_string_free (self->frames, FALSE)));
 }
 
@@ -139,7 +158,7 @@ elector_web_animation_end (ElectorWebAnimation *self, const ElectorLessonPicture
 
   add_frame (self, last, TRUE);
   for (guint form = 0; form < ELECTOR_N_PICTURE_FORMS; form++)
-    json_array_append_new (tracks, end_track (&self->tracks[form], &self->layouts[form]));
+    json_array_append_new (tracks, end_track (&self->tracks[form], &self->layouts[form], last));
   data = json_pack ("{s:o, s:i, s:o, s:o, s:o}", "tracks", tracks, "length", (int) self->n_frames, "headlines",
                     self->headlines, "description",
                     elector_json_take_string (elector_picture_describe (last, self->layouts)), "notice",
@@ -168,6 +187,7 @@ elector_web_page_free (ElectorWebPage *self)
   elector_svg_recorder_free (self->recorder);
   g_string_free (self->body, TRUE);
   json_decref (self->data);
+  g_free (self->checksum);
   g_free (self);
 }
 
@@ -252,7 +272,7 @@ elector_web_page_begin_step (ElectorWebPage *self, const char *title, const Elec
 
   elector_web_page_printf (self, "<section id=\"step-%u\">\n", count_steps (self) + 1);
   if (title != NULL)
-    elector_web_page_printf (self, "<h2>%s</h2>\n", title);
+    elector_web_page_printf (self, "<h2 dir=\"auto\">%s</h2>\n", title);
   elector_web_page_printf (self, "<figure><svg viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">",
                            (int) layout->width, (int) ceil (layout->height), description);
   elector_picture_paint (still, elector_svg_recorder_get_pen (self->recorder), layout, NULL);
@@ -267,7 +287,7 @@ elector_web_page_add_text (ElectorWebPage *self, const char *css_class, const ch
   g_autofree char *html = elector_web_page_mark_text (self, text, picture);
 
   if (html != NULL)
-    g_string_append_printf (self->body, "<p class=\"%s\">%s</p>\n", css_class, html);
+    g_string_append_printf (self->body, "<p class=\"%s\" dir=\"auto\">%s</p>\n", css_class, html);
 }
 
 void
@@ -299,7 +319,7 @@ append_colors (GString *html, const char *media, ElectorTheme theme)
 
 /* The data is JSON, compressed with gzip, in Base64. So no text in it can end its element. */
 static void
-append_data (GString *html, const json_t *data)
+append_data (ElectorWebPage *self, const GString *steps)
 {
   g_autoptr (GString) json = g_string_new (NULL);
   g_autoptr (GZlibCompressor) compressor = g_zlib_compressor_new (G_ZLIB_COMPRESSOR_FORMAT_GZIP, -1);
@@ -307,12 +327,15 @@ append_data (GString *html, const json_t *data)
   g_autoptr (GOutputStream) stream = g_converter_output_stream_new (memory, G_CONVERTER (compressor));
   g_autofree char *encoded = NULL;
 
-  elector_json_dump (json, data, JSON_COMPACT);
+  elector_json_dump (json, self->data, JSON_COMPACT);
   g_output_stream_write_all (stream, json->str, json->len, NULL, NULL, NULL);
   g_output_stream_close (stream, NULL, NULL);
   encoded = g_base64_encode (g_memory_output_stream_get_data (G_MEMORY_OUTPUT_STREAM (memory)),
                              g_memory_output_stream_get_data_size (G_MEMORY_OUTPUT_STREAM (memory)));
-  g_string_append_printf (html, "<script id=\"recording\" type=\"application/gzip\">%s</script>\n", encoded);
+  self->checksum = g_compute_checksum_for_string (G_CHECKSUM_SHA256, g_string_append (json, steps->str)->str, -1);
+  g_string_append_printf (self->body,
+                          "<script id=\"recording\" type=\"application/gzip\" data-checksum=\"%s\">%s</script>\n",
+                          self->checksum, encoded);
 }
 
 static json_t *
@@ -328,7 +351,12 @@ list_words (void)
     { "showAnswer", _ ("Show Answer") },
     { "showMe", _ ("Show Me") },
     { "submit", C_ ("verb", "Answer") },
-    { "oneSolution", _ ("This page plays one solution. In Elector, you can try your own.") },
+    { "think", _ ("Think about it, then press Show Me for one solution.") },
+    { "wholeNumber", _ ("Enter a whole number.") },
+    { "slider", _ ("Position in the recording") },
+    { "showPane", _ ("Show: %s") },
+    { "startOver", _ ("Start Over") },
+    { "finished", _ ("Finished") },
     { "right", _ ("%s, correct") },
     { "wrong", _ ("%s, wrong") },
   };
@@ -340,16 +368,14 @@ list_words (void)
 }
 
 static void
-append_player (ElectorWebPage *self)
+append_recording (ElectorWebPage *self, const GString *steps)
 {
   for (guint i = 0; i < count_steps (self); i++)
     json_object_set_new (json_array_get (json_object_get (self->data, "steps"), i), "position",
                          elector_json_take_string (g_strdup_printf (_ ("Step %u of %u"), i + 1, count_steps (self))));
   json_object_set_new (self->data, "words", list_words ());
   json_object_set_new (self->data, "shapes", elector_svg_recorder_list_shapes (self->recorder));
-  append_data (self->body, self->data);
-  append_resource (g_string_append (self->body, "<script>\n"), "player.js");
-  g_string_append (self->body, "</script>\n");
+  append_data (self, steps);
 }
 
 GBytes *
@@ -368,17 +394,18 @@ elector_web_page_finish (ElectorWebPage *self, const char *title, const char *su
   append_colors (self->body, "all", ELECTOR_THEME_LIGHT);
   append_colors (self->body, "screen and (prefers-color-scheme: dark)", ELECTOR_THEME_DARK);
   append_resource (self->body, "page.css");
-  g_string_append (self->body, "</style>\n</head>\n<body>\n<header>\n");
+  g_string_append (self->body, "</style>\n" HIDE_STEPS "</head>\n<body>\n<header>\n");
   if (home != NULL)
-    elector_web_page_printf (self, "<h1><a href=\"%s\" title=\"%s\">%s</a></h1>\n", home, _ ("All Lessons"), title);
+    elector_web_page_printf (self, "<h1 dir=\"auto\"><a href=\"%s\" title=\"%s\">%s</a></h1>\n", home, _ ("All Lessons"), title);
   else
-    elector_web_page_printf (self, "<h1>%s</h1>\n", title);
+    elector_web_page_printf (self, "<h1 dir=\"auto\">%s</h1>\n", title);
   elector_web_page_add_text (self, "subtitle", subtitle, NULL);
   g_string_append_printf (
       self->body, "</header>\n<svg id=\"shapes\" aria-hidden=\"true\"><defs>\n%s</defs></svg>\n<main>\n%s</main>\n",
       elector_svg_recorder_get_definitions (self->recorder), content->str);
   if (count_steps (self) > 0)
-    append_player (self);
-  g_string_append (self->body, "</body>\n</html>\n");
+    append_recording (self, content);
+  append_resource (g_string_append (self->body, "<script>\n"), count_steps (self) > 0 ? "player.js" : "index.js");
+  g_string_append (self->body, "</script>\n</body>\n</html>\n");
   return g_bytes_new (self->body->str, self->body->len);
 }

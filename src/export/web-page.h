@@ -17,6 +17,7 @@ typedef struct
   json_t *data; /* for the player */
   guint n_frames;
   gboolean *has_stills; /* or NULL; set when an animation is past a limit */
+  char *checksum;       /* of its steps, once it is finished; the key under which a browser stores the progress */
 } ElectorWebPage;
 
 ElectorWebPage *elector_web_page_new (gboolean *has_stills);
@@ -40,7 +41,7 @@ void elector_web_page_end_step (ElectorWebPage *self, json_t *data);
 /* Returns a text as HTML, or NULL for NULL. Nodes are marked as they look in picture, unless that is NULL. */
 char *elector_web_page_mark_text (ElectorWebPage *self, const char *text, const ElectorLessonPicture *picture);
 
-/* Returns the file. The title links to home, unless that is NULL. A page without steps has no player. */
+/* Returns the file. The title links to home, unless that is NULL. A page without steps is an index. */
 GBytes *elector_web_page_finish (ElectorWebPage *self, const char *title, const char *subtitle, const char *home);
 
 /* Returns the translated sentence that states the limits of animations. */

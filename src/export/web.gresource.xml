@@ -2,6 +2,7 @@
 <!-- SPDX-License-Identifier: GPL-3.0-or-later -->
 <gresources>
   <gresource prefix="/org/elector/Elector">
+    <file>web/index.js</file>
     <file>web/page.css</file>
     <file>web/player.js</file>
   </gresource>

@@ -184,6 +184,7 @@ read_acts (Reader *self, ElectorLessonStep *step, GError **error)
 
   step->wait = get (self, "wait");
   step->task = get (self, "task");
+  step->think = get (self, "think");
   step->acts = elector_key_reader_split (&self->keys, "do", ";");
   if (step->wait != NULL && !check_fault (self, step->wait, &fault, &names_leader, error))
     return elector_key_reader_locate (&self->keys, "wait", error);
@@ -554,6 +555,7 @@ check_combination (Reader *self, GError **error)
     { "ask", "until" },  { "ask", "answer" },  { "ask", "judge" },   { "because", "ask" },
     { "answer", "ask" }, { "choices", "ask" }, { "replies", "ask" }, { "judge", "ask", "outcome" }, { "right", "ask" },
     { "wrong", "ask" },  { "click", "until" }, { "click", "task" },  { "solution", "click" },
+    { "think", "wait", "click" },
     { "control", "values" }, { "control", "until" }, { "control", "set", "do-1" }, { "values", "control" },
     { "set", "control" }, { "initial", "control" }, { "timers", "diagram" }, { "timers-of", "diagram" },
     { "axis", "diagram" },
@@ -576,7 +578,7 @@ check_combination (Reader *self, GError **error)
 static gboolean
 read_step (gpointer reader, GError **error)
 {
-  const char *const known[] = { "text", "algorithm", "rules", "wait", "task", "do", "until", "limit", "speed", "nodes",
+  const char *const known[] = { "text", "algorithm", "rules", "wait", "task", "think", "do", "until", "limit", "speed", "nodes",
                                 "line", "ask", "answer", "choices", "replies", "judge", "right", "wrong", "scenario", "logs",
                                 "start", "because", "messages", "entries", "resource", "figure", "click", "solution",
                                 "votes", "majorities", "diagram", "timers", "timers-of", "sites", "faults", "chart",
@@ -667,7 +669,7 @@ static gboolean
 read_challenge (Reader *self, GError **error)
 {
   const char *const known[] = { "order", "picture", "goal", "interventions", "allow", "limit", "hint", "explanation",
-                                "solution", "start", NULL };
+                                "solution", "start", "think", NULL };
   ElectorChallenge *challenge = g_new0 (ElectorChallenge, 1);
   const char *goal = get (self, "goal");
   guint64 n = 10;
@@ -686,6 +688,7 @@ read_challenge (Reader *self, GError **error)
     return FALSE;
   challenge->n_interventions = (guint) n;
   challenge->hint = get (self, "hint");
+  challenge->think = get (self, "think");
   challenge->explanation = get (self, "explanation");
   return read_allowed (self, challenge, error) && read_solution (self, challenge, error);
 }

@@ -73,6 +73,7 @@ typedef struct
   ElectorTime start;         /* the time at which the step joins that run */
   const char *wait;          /* the fault that the learner is to inject, or NULL; see elector_lesson_parse_fault() */
   const char *task;          /* the instruction for it */
+  const char *think;         /* what a web page asks instead if it cannot offer the task, or NULL */
   GStrv acts;                /* the faults that the lesson injects */
   GStrv click;               /* the faults of a click on any node, in which "node" stands for it; may be empty */
   ElectorNodeId clicks[ELECTOR_LESSON_CLICKS_MAX]; /* the nodes that are clicked in the learner's place */
@@ -116,8 +117,9 @@ typedef struct
   guint32 allowed;       /* bit i: ElectorFaultKind i is; 0: all are */
   ElectorTime start;     /* when the learner joins the run */
   ElectorTime limit;     /* how long after the last intervention the goal is waited for */
-  const char *hint;      /* untranslated, or NULL, like the next one */
+  const char *hint;      /* untranslated, or NULL, like the next two */
   const char *explanation; /* why a solution works */
+  const char *think;       /* what a web page shows instead of the description */
   GArray *solution;        /* of ElectorFault, with times; may be empty */
 } ElectorChallenge;
 

@@ -249,18 +249,21 @@ solve_challenge (ElectorTranscriptStep *self, ElectorLessonPlayer *player)
     self->problem = g_strdup (_ ("The solution does not reach the goal with the allowed interventions."));
 }
 
+/* A challenge is posed with its own run. The thumbnail has faults of its own, which may solve it. */
 static void
 play_challenge (ElectorTranscriptStep *self, ElectorLessonPlayer *player)
 {
   ElectorLesson *lesson = player->lesson;
   const char *description = elector_scenario_get_description (lesson->scenario);
-  g_autoptr (ElectorSimulation) thumbnail = elector_simulation_new_manual (lesson->picture);
+  const GArray *solution = lesson->challenge->solution;
 
   self->text = g_strdup (description != NULL ? description : "");
   self->verdict = g_strdup (elector_lesson_translate (lesson->challenge->explanation));
-  elector_simulation_seek_time (thumbnail, lesson->picture_time);
-  take_picture (lesson->challenge->solution->len > 0 ? &self->asked : &self->end, thumbnail, &player->focus);
-  if (lesson->challenge->solution->len > 0)
+  elector_simulation_seek_time (player->simulation, solution->len > 0
+                                                        ? g_array_index (solution, ElectorFault, 0).time
+                                                        : MAX (lesson->challenge->start, lesson->picture_time));
+  take_picture (solution->len > 0 ? &self->asked : &self->end, player->simulation, &player->focus);
+  if (solution->len > 0)
     solve_challenge (self, player);
   else
     self->warning = g_strdup (_ ("The challenge has no “solution”, so its goal was not checked."));

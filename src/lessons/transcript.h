@@ -34,7 +34,7 @@ typedef struct
   gboolean is_done;              /* It reaches its goal, with every value of its control. */
   guint value;                   /* of the answer; an id, if it is a node */
   const ElectorLessonStep *step; /* borrowed from the lesson; NULL in a challenge */
-  ElectorLessonPicture asked;    /* before its question or outcome is decided; of a challenge, its thumbnail */
+  ElectorLessonPicture asked;    /* before its question or outcome is decided, or its solution begins */
   ElectorLessonPicture end;
   ElectorLessonPicture ends[ELECTOR_LESSON_CHOICES_MAX]; /* with each value of its control */
   char *heading;                                         /* of its table of outcomes; NULL: they are sentences */

@@ -438,7 +438,7 @@ paint_fence (ElectorPen *pen, const ElectorState *state, double x, double y, dou
 }
 
 static char *
-format_lost (const ElectorState *state, gboolean is_brief)
+format_lost (const ElectorState *state)
 {
   guint n = state->client.lost;
 
@@ -446,10 +446,7 @@ format_lost (const ElectorState *state, gboolean is_brief)
     return g_strdup (C_ ("resource", "empty"));
   if (elector_resource_is_job_queue (state->config))
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u duplicate", "%u duplicates", n), n);
-  return g_strdup_printf (is_brief
-                              ? g_dngettext (GETTEXT_PACKAGE, "%u write lost", "%u writes lost", n)
-                              : g_dngettext (GETTEXT_PACKAGE, "%u accepted write lost", "%u accepted writes lost", n),
-                          n);
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u accepted write lost", "%u accepted writes lost", n), n);
 }
 
 static const char *
@@ -458,20 +455,23 @@ get_title (const ElectorConfig *config)
   return elector_resource_is_job_queue (config) ? _ ("Job queue") : _ ("Shared resource");
 }
 
-/* Paints the heading in one line or in two, and returns its width. */
+/* Paints the heading in two lines, or in one that shrinks to fit the band. Returns its width. */
 static double
-paint_heading (ElectorPen *pen, const ElectorState *state, double y, gboolean is_brief, gboolean is_one_line)
+paint_heading (ElectorPen *pen, const ElectorState *state, double y, double width, gboolean is_one_line)
 {
   guint n_lost = state->client.lost;
-  const ElectorInk heading_ink = { TEXT_SIZE * pen->text_scale, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
-  const ElectorInk ink = get_ink (pen, n_lost > 0 ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND);
-  g_autofree char *lost = format_lost (state, is_brief);
+  ElectorInk heading_ink = { TEXT_SIZE * pen->text_scale, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+  ElectorInk ink = get_ink (pen, n_lost > 0 ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND);
+  g_autofree char *lost = format_lost (state);
   double middle = y + get_box_height (pen) / 2;
 
   if (is_one_line)
     {
       double x = MARGIN + GAP;
+      double needed = elector_pen_measure (pen, get_title (state->config), &heading_ink, NULL) + ink.size
+                      + elector_pen_measure (pen, lost, &ink, NULL);
 
+      heading_ink.size = ink.size *= CLAMP ((width - 2 * x) / needed, 0.5, 1);
       x += elector_pen_write (pen, get_title (state->config), &heading_ink, x, middle, 0, G_MAXDOUBLE) + ink.size;
       return x + elector_pen_write (pen, lost, &ink, x, middle, 0, G_MAXDOUBLE) - MARGIN;
     }
@@ -489,7 +489,7 @@ paint_band (const ElectorResourceScene *self, ElectorPen *pen, const ElectorStat
   gboolean is_brief = width < LONG_HEADING_WIDTH * pen->text_scale;
   gboolean is_stacked = heading_height > 0;
   double top = y + (is_stacked ? (heading_height + GAP - get_box_height (pen)) / 2 : GAP);
-  double left = 2 * MARGIN + ceil (paint_heading (pen, state, top, is_brief, is_stacked));
+  double left = 2 * MARGIN + ceil (paint_heading (pen, state, top, width, is_stacked));
   double widths[2 * ELECTOR_RESOURCE_MAX_ENTRIES];
   double room = width - GAP - left;
   guint first = cells->len;
@@ -542,7 +542,7 @@ elector_resource_paint (ElectorPen *pen, ElectorTrace *trace, guint position, co
 char *
 elector_resource_describe (ElectorTrace *trace, guint position, const ElectorState *state)
 {
-  g_autofree char *lost = format_lost (state, FALSE);
+  g_autofree char *lost = format_lost (state);
   g_autoptr (GArray) cells = NULL;
   GString *text = g_string_new (NULL);
   ElectorResourceScene resource;

@@ -8,7 +8,9 @@ from selenium import webdriver
 from selenium.webdriver.chrome.service import Service
 from selenium.webdriver.support.wait import WebDriverWait
 
-PHONE = (390, 844)
+PHONE = (390, 664)
+SIDEWAYS = (844, 390)
+FRAME = (800, 500)
 PROJECTOR = (1366, 768)
 
 # The texts in the picture, each with its size on the screen.
@@ -17,6 +19,19 @@ return [...document.querySelectorAll('#player use')].flatMap((use) => {
   const text = document.querySelector(use.getAttribute('href')).querySelector('[data-text]');
   return text ? [[text.dataset.text, text.getAttribute('font-size') * use.parentNode.getScreenCTM().a]] : [];
 });
+"""
+
+# Whether the step's title, picture, text and answers are in view, and which of the player's parts overlap.
+MEASURE_STEP = """
+const box = (selector) => document.querySelector(selector).getBoundingClientRect();
+const parts = ['header', '#player h2', '#switch', '#player figcaption', '#player figure > svg', '#player .panel', 'nav'];
+const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1
+  && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+return {
+  excess: Math.max(0, Math.round(Math.max(box('#player .text').bottom, box('.input').bottom) - box('#player .panel').bottom),
+                   ...parts.map((part) => Math.round(Math.max(box(part).bottom - innerHeight, box(part).right - innerWidth)))),
+  covered: parts.flatMap((a, i) => parts.slice(0, i).filter((b) => overlap(box(a), box(b))).map((b) => `${a}, ${b}`)),
+};
 """
 
 # Shows every frame of the page in one form. Returns the milliseconds of each, with style and layout.
@@ -28,6 +43,7 @@ unpack().then(({shapes, steps}) => {
   for (const run of steps.flatMap((step) => step.runs))
     for (let frame = 0; frame < run.length; frame++) {
       const start = performance.now();
+      picture.setPane(run.tracks[form].width, run.tracks[form].panes[0]);
       picture.show(run.tracks[form], frame);
       picture.svg.getBBox();
       times.push(performance.now() - start);
@@ -54,12 +70,14 @@ class Browser:
         return self.driver.execute_cdp_cmd(command, parameters)
 
     def open(self, path, size=PHONE, step=None, motion=False, dark=False):
+        """Opens a page without stored progress."""
+        self.evaluate("Storage.prototype.setItem = () => {}; if (location.protocol === 'file:') localStorage.clear();")
         self.driver.get('about:blank')
         self.list_problems()
         self.send('Emulation.setDeviceMetricsOverride', width=size[0], height=size[1], deviceScaleFactor=1,
-                  mobile=size == PHONE)
-        self.send('Emulation.setTouchEmulationEnabled', enabled=size == PHONE)
-        self.send('Emulation.setEmulatedMedia', features=[
+                  mobile=size in (PHONE, SIDEWAYS))
+        self.send('Emulation.setTouchEmulationEnabled', enabled=size in (PHONE, SIDEWAYS))
+        self.send('Emulation.setEmulatedMedia', media='', features=[
             {'name': 'prefers-reduced-motion', 'value': 'no-preference' if motion else 'reduce'},
             {'name': 'prefers-color-scheme', 'value': 'dark' if dark else 'light'}])
         self.driver.get(path.as_uri() + (f'#step-{step}' if step else ''))
@@ -79,9 +97,10 @@ class Browser:
     def tap(self, selector):
         point = self.evaluate("""
             const element = document.querySelector(arguments[0]);
-            element.scrollIntoView({block: 'center'});
+            element.scrollIntoView({block: 'nearest'});
             window.wasTapped = false;
-            addEventListener('click', () => { window.wasTapped = true; }, {once: true, capture: true});
+            addEventListener(element.type === 'range' ? 'touchend' : 'click',
+                             () => { window.wasTapped = true; }, {once: true, capture: true});
             const box = element.getBoundingClientRect();
             return {x: box.x + box.width / 2, y: box.y + box.height / 2};""", selector)
         self.send('Input.dispatchTouchEvent', type='touchStart', touchPoints=[point])

@@ -24,6 +24,8 @@ test('alternatives', python,
   timeout: test_timeout,
 )
 
+list_leaders = executable('list-leaders', 'list-leaders.c', dependencies: lessons_dep)
+
 foreach name, entry : {
   'animation': [files('test-animation.py'), [], []],
   'pages': [files('test-pages.py'), ['Pages'], []],
@@ -32,6 +34,7 @@ foreach name, entry : {
 }
   test(name, python,
     args: [entry[0], elector_cli, entry[1]],
+    depends: list_leaders,
     env: run_env,
     protocol: 'tap',
     suite: ['export'] + entry[2],

@@ -5,6 +5,7 @@
 At release size it takes the whole course."""
 
 import configparser
+import html
 import os
 import shutil
 import sys
@@ -67,16 +68,21 @@ class Pages(Case):
         cls.addClassCleanup(folder.cleanup)
         cls.folder, cls.module, cls.browser = Path(folder.name), browser, browser.Browser()
         cls.addClassCleanup(cls.browser.driver.quit)
-        cls.page, cls.own = cls.folder / 'page.html', cls.folder / 'own.lesson'
+        cls.own = cls.folder / 'own.lesson'
         cls.own.write_text(OWN, encoding='utf-8')
+        cls.exports = {}
 
     def tearDown(self):
         self.assertEqual(self.browser.list_problems(), [])
 
     def export(self, lesson, *options):
-        status, output, errors = call('lesson', str(lesson), '--format=json', '-o', str(self.page), *options)
-        self.assertEqual((status, errors), (0, b''))
-        return parse_object(output)['steps']
+        if (lesson, options) not in self.exports:
+            page = self.folder / f'{len(self.exports)}.html'
+            status, output, errors = call('lesson', str(lesson), '--format=json', '-o', str(page), *options)
+            self.assertEqual((status, errors), (0, b''))
+            self.exports[lesson, options] = page, parse_object(output)['steps']
+        self.page, steps = self.exports[lesson, options]
+        return steps
 
     def assert_fits(self, width):
         self.assertEqual(self.browser.evaluate("""
@@ -84,11 +90,6 @@ class Pages(Case):
                     ...[...document.querySelectorAll('button:not([hidden]), input')]
                       .filter((e) => Math.min(e.offsetWidth, e.offsetHeight) < 44).map((e) => e.id)]""",
                                                width), [False])
-
-    def assert_task_in_view(self):
-        self.assertLessEqual(*self.browser.evaluate("""
-            const [input, bar] = ['.input', 'nav'].map((name) => document.querySelector(name).getBoundingClientRect());
-            return [input.bottom, bar.top + 1]"""))
 
     def do_task(self, use):
         if self.browser.phase == 'waiting':
@@ -134,7 +135,7 @@ class Pages(Case):
                 with self.subTest(lesson=path.name, size=size, step=number):
                     self.assertTrue(browser.driver.current_url.endswith(f'#step-{number}'))
                     self.assertEqual(browser.read('#player h2, #player .text')[-1], step['text'])
-                    self.assert_task_in_view()
+                    self.assertEqual(browser.evaluate(self.module.MEASURE_STEP)['covered'], [])
                     if 'ask' in step:
                         answers.append(len(answers) % 2 == turn)
                         self.answer(step, source[f'step {number}'], use, answers[-1])
@@ -206,6 +207,59 @@ class Pages(Case):
         self.browser.tap('#next')
         self.assertEqual(self.browser.read('.position, button.wrong'), ['Step 2 of 4', 'Node 1'])
 
+    def test_typed_answer(self):
+        browser = self.browser
+        self.export(self.own)
+        browser.open(self.page, step=3)
+        self.assertEqual(browser.evaluate('return arguments[0].map(parseWholeNumber)',
+                                          [' 2 ', '2.', '2.00', '٢', '2,5', '2,000', '2 0', '-2', '']),
+                         [2] * 4 + [None] * 5)
+        for keys, marks in [('1,', ['1']), ('x', ['Enter a whole number.']), ('2,0', ['2', '1'])]:
+            browser.tap('#number')
+            browser.type(keys)
+            browser.tap('#next')
+            self.assertEqual(browser.read('.position, .problem, .answers *'), ['Step 3 of 4', *marks])
+            browser.evaluate("document.querySelector('#number')?.select()") if keys == 'x' else browser.type(PAGE_UP)
+
+    def test_slider_and_reload(self):
+        browser = self.browser
+        self.export(self.own)
+        browser.open(self.page, step=2)
+        self.assertEqual(browser.read('#slider', 'disabled'), [True])
+        browser.tap('#answer-1')
+        browser.tap('.target')
+        browser.tap('#slider')
+        self.assertEqual((browser.phase, browser.read('#action, figcaption')), ('playing', ['Nobody is in charge', 'Play']))
+        browser.driver.get(self.page.as_uri())
+        browser.wait(lambda: browser.phase)
+        self.assertEqual(browser.read('.position, button.wrong'), ['Step 2 of 4', 'Node 1'])
+        self.assertEqual(browser.list_problems(), [])
+        self.export(self.own, '--question-only')
+        browser.driver.get(self.page.as_uri())
+        browser.wait(lambda: browser.phase)
+        self.assertEqual(browser.read('.position'), ['Step 1 of 4'])
+
+    def test_frame(self):
+        """The frame has no storage, and lies below the visible part of its host."""
+        browser, host = self.browser, self.folder / 'host.html'
+        self.export(self.own)
+        host.write_text(f'<div style="height:900px"></div><iframe width=800 height=500 sandbox="allow-scripts" '
+                        f'srcdoc="{html.escape(self.page.read_text("utf-8"))}"></iframe>', encoding='utf-8')
+        browser.driver.get(host.as_uri())
+        browser.driver.switch_to.frame(0)
+        browser.wait(lambda: browser.phase)
+        for button in '#next', '#answer-1', '#action', '#next':
+            browser.evaluate('document.querySelector(arguments[0]).click()', button)
+            self.assertEqual(browser.evaluate(self.module.MEASURE_STEP), {'excess': 0, 'covered': []})
+        browser.driver.switch_to.default_content()
+        self.assertEqual(browser.evaluate('return scrollY'), 0)
+
+    def test_print(self):
+        self.export(self.own)
+        self.browser.open(self.page)
+        self.browser.send('Emulation.setEmulatedMedia', media='print')
+        self.assertIn('only node 3 crashed', self.browser.evaluate('return document.body.innerText'))
+
     def test_question_only(self):
         self.export(self.own, '--question-only')
         self.browser.open(self.page, step=2)
@@ -214,12 +268,15 @@ class Pages(Case):
         self.assertEqual(self.browser.read('.position, .feedback, .score'), ['Step 4 of 4'])
 
     def test_run(self):
+        self.page = self.folder / 'run.html'
         self.assertEqual(call('draw', 'split-brain', '-o', str(self.page))[0], 0)
         self.browser.open(self.page, dark=True)
         for sentence in self.browser.read('section .text'):
             self.assertEqual(self.browser.read('#player .text'), [sentence])
             self.assertGreaterEqual(min(size for _, size in self.browser.evaluate(self.module.LIST_TEXTS)), 11.99)
             self.browser.type(PAGE_DOWN)
+        self.browser.tap('#switch')
+        self.assertEqual(self.browser.read('#switch'), ['Nodes'])
         self.assertEqual(self.browser.evaluate('return getComputedStyle(document.body).color'), 'rgb(255, 255, 255)')
 
 

@@ -7,6 +7,7 @@ import gzip
 import json
 import os
 import re
+import subprocess
 import sys
 import tempfile
 from pathlib import Path
@@ -20,9 +21,33 @@ HEAD = '[elector]\nversion=1\ntitle=T\n[run]\nnodes=3\n[lesson]\n[step 1]\ntext=
 QUESTION = ('[step 2]\ntext=B\nask=Who?\nanswer=node\ndo=crash 3\nuntil=agreed 2\njudge=winner\nbecause=of its id.\n')
 
 
-def decode_last_frame(track):
+CHALLENGE = ('[elector]\nversion=1\ntitle=T\ndescription=Right-click.\n[run]\nnodes=3\n[challenge]\ngoal=leader 1\n'
+             'picture=1s crash 3; 1s crash 2; 4s\nexplanation=E\n')
+LIST_LEADERS = Path(sys.argv[1]).resolve().parents[2] / 'tests/export/list-leaders'
+
+
+def read_page(path):
+    document, data = re.match(r'(?s)(.*)<script id="recording"[^>]*>([^<]*)', path.read_text(encoding='utf-8')).groups()
+    return re.sub('<script>[^<]*</script>', '', document, count=1), json.loads(gzip.decompress(base64.b64decode(data)))
+
+
+def list_shapes(document, recording):
+    in_stills = dict(re.findall(r'(?m)^<g id="s(\d+)">(.*)', document))
+    return [shape or in_stills.get(str(i), '') for i, shape in enumerate(recording['shapes'])]
+
+
+def list_crowned(shapes, items):
+    """Returns the names on the discs whose last stroke is the edge of a crown."""
+    return sorted(name[1] for disc, text in zip(items, items[1:])
+                  if re.search(r'(?s)<path.*<path.*<path.*<path[^>]*stroke:var\(--leader_edge\)[^>]*/>(</g>)*$',
+                               shapes[disc[0]])
+                  and (name := re.search(r'data-text="(.*?)"', shapes[text[0]]))
+                  and 0 < disc[1] - text[1] < 500 and 0 < disc[2] - text[2] < 500)
+
+
+def decode_last_frame(track, length=None):
     items = []
-    for frame in filter(None, track['frames'].split(';')):
+    for frame in filter(None, track['frames'].split(';')[:length]):
         entries = [[int(field) for field in entry.split()] for entry in frame.split(',')]
         items = [item for entry in entries for item in (items[entry[0]:sum(entry)] if len(entry) == 2 else [entry])]
     return items
@@ -40,9 +65,7 @@ class Pages(Folder):
         """Returns the document, the recording, and the warnings."""
         status, _, errors = call(*arguments, '-o', str(self.folder / 'a.html'))
         self.assertEqual(status, 0, errors)
-        document, data = re.match(r'(?s)(.*)<script id="recording"[^>]*>([^<]*)',
-                                  (self.folder / 'a.html').read_text(encoding='utf-8')).groups()
-        return document, json.loads(gzip.decompress(base64.b64decode(data))), errors.decode()
+        return *read_page(self.folder / 'a.html'), errors.decode()
 
     def export_own(self, text, *options):
         (self.folder / 'a.lesson').write_text(text, encoding='utf-8')
@@ -98,6 +121,28 @@ class Pages(Folder):
         self.assertNotRegex(document + ''.join(recording['shapes']), '</script|<b>')
         ElementTree.fromstring(f'<svg xmlns:xlink="x">{"".join(recording["shapes"])}</svg>')
 
+    def test_challenge_opens_unsolved(self):
+        for solution, end in [('solution=1s crash 3; 2s crash 2\n', '1'), ('', '3')]:
+            document, recording, _ = self.export_own(CHALLENGE + solution + 'think=Which?\n')
+            shapes, run = list_shapes(document, recording), recording['steps'][0]['runs'][0]
+            self.assertEqual([list_crowned(shapes, decode_last_frame(part['tracks'][1], length))
+                              for part, length in [(run['before'], 1), (run, 1), (run, None)]], [['3'], ['3'], [end]])
+            self.assertEqual(run['length'] > recording['rate'], bool(solution))
+            self.assertEqual('Node 2 crashes.' in recording['steps'][0]['solution'], bool(solution))
+            self.assertNotIn('Right-click', document)
+
+    def test_only_a_possible_tap_is_asked_for(self):
+        for keys, node, task in [('wait=crash 3', 3, 'Click.'), ('wait=pause 3', None, 'the task is: “Click.”'),
+                                 ('click=crash node\nsolution=3\nthink=Which?', None, '>Which?')]:
+            document, recording, _ = self.export_own(f'{HEAD}[step 2]\ntext=B\n{keys}\ntask=Click.\nuntil=agreed 2\n')
+            self.assertEqual(recording['steps'][1].get('taskNode'), node)
+            self.assertRegex(document, f'class="task".*{re.escape(task)}</p>')
+
+    def test_characters_without_outlines(self):
+        """The fonts of the tests lack these, and others have them in color."""
+        document = self.export_own(HEAD.replace('nodes=3', 'nodes=3\nsites=🇩🇪 EU: 1,2 | 🇯🇵: 3'))[0]
+        self.assertRegex(document, '<text[^>]*>🇩🇪')
+
     def test_course_needs_a_folder(self):
         self.assert_refused('lesson', '--all', words=['folder'])
         self.assert_refused('lesson', '--all', '-o', 'a.pdf', words=['folder'])
@@ -110,6 +155,25 @@ class Course(Folder):
         links = re.findall(r'class="card" href="(.*?)"', (self.folder / 'a/b/index.html').read_text(encoding='utf-8'))
         self.assertEqual(sorted(links), sorted(f'{path.stem}.html' for path in Path(DATA).glob('lessons/*.lesson')))
         self.assertEqual(set(os.listdir(self.folder / 'a/b')), {'index.html', *links})
+        for link in links:
+            document, recording = read_page(self.folder / 'a/b' / link)
+            self.assertRegex(document, '<a id="onward" href="(%s)"' % '|'.join(['index.html', *links]))
+            self.assertIn(re.search(r'data-checksum="\w+"', (self.folder / 'a/b' / link).read_text('utf-8'))[0],
+                          (self.folder / 'a/b/index.html').read_text('utf-8'))
+            self.check_runs(link[:-len('.html')], list_shapes(document, recording), recording['steps'])
+
+    def check_runs(self, lesson, shapes, steps):
+        """The first and the last frame crown the leaders of the run, and each narrow pane fits a phone."""
+        lines = subprocess.run([LIST_LEADERS, lesson], capture_output=True, check=True, text=True).stdout.splitlines()
+        self.assertGreaterEqual(len(lines), max(len(steps) - 1, 1))
+        for line in lines:
+            (step, value), first, last = (part.split() for part in line.split(';'))
+            run = steps[int(step)]['runs'][int(value)]
+            with self.subTest(lesson=lesson, step=int(step) + 1, value=value):
+                for start, end in zip(run.get('before', run)['tracks'], run['tracks']):
+                    self.assertEqual(list_crowned(shapes, decode_last_frame(start, 1)), sorted(first))
+                    self.assertEqual(list_crowned(shapes, decode_last_frame(end)), sorted(last))
+                self.assertLessEqual(max(pane['height'] for pane in run['tracks'][1]['panes']), 300)
 
 
 if __name__ == '__main__':

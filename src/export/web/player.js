@@ -8,9 +8,11 @@
 /**
  * @typedef {string} Html
  *
+ * @typedef {{name: string, top: number, height: number, isInFocus: boolean}} Pane A band of the frames.
+ *
  * @typedef {object} Track The frames in one layout; svg-recorder.h describes their format.
  * @property {number} width
- * @property {number} height
+ * @property {Pane[]} panes one of which is shown
  * @property {string} frames
  * @property {number[][]} nodes x, y and radius in the last frame
  *
@@ -23,7 +25,6 @@
  * @property {Html} [textDuring] the step's text, with the colors that its nodes have then
  * @property {Html} [textAfter]
  * @property {Run} [before] what is shown until the learner has acted
- * @property {number} [taskNode] the node to tap, from 1
  *
  * @typedef {{value: number, label: string}} Choice
  *
@@ -49,7 +50,7 @@
  * @property {Question} [question]
  * @property {Control} [control]
  * @property {?Html} [verdict] shown at its end if no answer was given
- * @property {boolean} [isFreeChoice]
+ * @property {number} [taskNode] the node to tap, from 1. Any other task is only thought about.
  * @property {string} [solution] the faults that solve a challenge
  *
  * @typedef {object} Recording
@@ -58,8 +59,6 @@
  * @property {Step[]} steps
  * @property {Object<string, string>} words
  * @property {string[]} [scores] by the number of right answers
- * @property {string} [nextAddress]
- * @property {string} [nextLabel]
  *
  * @typedef {object} Progress of the learner in one step
  * @property {"choosing" | "asking" | "waiting" | "playing" | "done"} phase
@@ -71,10 +70,9 @@
  * @typedef {number[]} Item shape, x, y, angle, width, height, clip
  */
 
-const SLIDE = matchMedia("(min-width: 900px) and (min-height: 480px) and (orientation: landscape)");
+const SLIDE = matchMedia("(min-width: 1000px) and (min-height: 560px) and (orientation: landscape)");
 const REDUCED_MOTION = matchMedia("(prefers-reduced-motion: reduce)");
 const MIN_TARGET_RADIUS = 24;
-const TALL_PICTURE = 500;
 
 /**
  * @param {string} selector
@@ -92,7 +90,8 @@ function findElement(selector) {
  * @returns {HTMLElementTagNameMap[Tag]}
  */
 function create(tag, properties, ...children) {
-  const element = Object.assign(document.createElement(tag), properties);
+  const element = Object.assign(document.createElement(tag), /^(p|h2|button|t[dh])$/.test(tag) ? { dir: "auto" } : {},
+    properties);
 
   element.append(...children);
   return element;
@@ -120,12 +119,25 @@ function decodeFrame(frame, previous) {
   });
 }
 
+/**
+ * Either decimal separator may be followed by zeros, but not by three: "2,000" has two readings.
+ * @param {string} text
+ * @returns {?number} null unless it is a whole number
+ */
+function parseWholeNumber(text) {
+  const digits = text.normalize("NFKC").replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (it) => String(it.charCodeAt(0) % 16));
+  const match = /^\s*\+?(\d{1,9})([.,\u066b]0{0,2})?\s*$/.exec(digits);
+
+  return match && Number(match[1]);
+}
+
 /** Shows frames. It touches only the elements whose items have changed. */
 class Picture {
   /** @param {string[]} shapes */
   constructor(shapes) {
     this.shapes = shapes;
-    this.svg = parseSvg("<svg role=\"img\"><g/><g/></svg>");
+    this.svg = parseSvg("<svg role=\"img\"><svg><g/><g/></svg></svg>");
+    this.viewport = this.svg.children[0]; // It clips the frames to a pane.
     /** @type {Element[]} */
     this.templates = [];
     /** @type {Map<Item, Element>} */
@@ -182,16 +194,24 @@ class Picture {
       this.track = track;
       this.frames = track.frames.split(";");
       this.decoded = 0;
-      this.svg.setAttribute("viewBox", `0 0 ${track.width} ${track.height}`);
     }
     while (this.decoded <= frame)
       this.items = decodeFrame(this.frames[this.decoded++], this.items);
     this.setItems(this.items);
   }
 
+  /**
+   * @param {number} width
+   * @param {Pane} pane
+   */
+  setPane(width, { top, height }) {
+    this.svg.setAttribute("viewBox", `0 0 ${width} ${height}`);
+    this.viewport.setAttribute("viewBox", `0 ${top} ${width} ${height}`);
+  }
+
   /** @param {Item[]} items */
   setItems(items) {
-    const layer = this.svg.children[0];
+    const layer = this.viewport.children[0];
     const wanted = new Set(items);
     const getKind = (/** @type {Item} */ item) => `${item[0]} ${item[6]}`;
     /** @type {Object<string, Element[]>} */
@@ -225,7 +245,7 @@ class Picture {
   setTargets(nodes, onTap) {
     const places = this.track ? this.track.nodes : [];
 
-    this.svg.children[1].replaceChildren(...nodes.filter((node) => node <= places.length).map((node) => {
+    this.viewport.children[1].replaceChildren(...nodes.filter((node) => node <= places.length).map((node) => {
       const [x, y, radius] = places[node - 1];
       const target = parseSvg(`<circle class="target" data-node="${node}" cx="${x}" cy="${y}"/>`);
 
@@ -247,15 +267,19 @@ class Player {
     this.frame = 0;
     this.request = 0; // of the next frame; 0 while nothing plays
     this.isPresented = false;
-    /** @type {Progress[]} */
-    this.history = recording.steps.map((step) => ({
-      phase: "choosing", value: step.control ? step.control.initial : 0, tried: new Set(), guess: null, wasRight: null,
-    }));
+    this.history = this.createHistory();
+    this.storageKey = `elector-${findElement("#recording").getAttribute("data-checksum")}`;
+    this.onward = /** @type {?HTMLAnchorElement} */ (document.querySelector("#onward"));
+    this.chosenPane = ""; // the name of the one that the learner has switched to
 
     this.position = create("p", { className: "position" });
     this.bars = recording.steps.map(() => create("span", {}));
     this.title = create("h2", { tabIndex: -1 });
-    this.headline = create("figcaption", {});
+    this.slider = create("input", { id: "slider", type: "range", oninput: () => this.seek(this.slider.valueAsNumber) });
+    this.switch = create("button", { id: "switch", onclick: () => this.switchPane() });
+    this.number = create("input", { id: "number", inputMode: "decimal", autocomplete: "off" });
+    this.complaint = create("p", { className: "problem" });
+    this.headline = create("figcaption", { dir: "auto" });
     this.text = create("p", { className: "text" });
     this.input = create("div", { className: "result input" });
     this.result = create("div", { className: "result" });
@@ -268,18 +292,67 @@ class Player {
 
   start() {
     const figure = create("figure", {}, this.headline, this.picture.svg);
+    const home = /** @type {?HTMLAnchorElement} */ (document.querySelector("h1 a"));
 
-    for (const region of [this.position, this.title, this.text, this.result])
+    for (const region of [this.position, this.title, this.text, this.result, this.complaint])
       region.setAttribute("aria-live", "polite");
+    this.slider.setAttribute("aria-label", this.words.slider);
+    if (home) {
+      home.replaceWith(...Array.from(home.childNodes));
+      home.setAttribute("aria-label", home.title);
+      findElement("header").prepend(Object.assign(home, { className: "home", textContent: "‹" }));
+    }
     findElement("header").append(
       this.position, create("div", { className: "progress" }, ...this.bars.map((bar) => create("div", {}, bar))));
-    findElement("main").prepend(create("div", { id: "player" }, this.title, figure, this.panel));
+    findElement("main").prepend(create("div", { id: "player" }, this.title, this.switch, figure, this.panel));
     document.body.append(create("nav", {}, this.back, this.action, this.next));
     document.body.classList.add("plays");
     SLIDE.addEventListener("change", () => this.render());
     addEventListener("hashchange", () => this.openAddress());
     addEventListener("keydown", (event) => this.handleKey(event));
+    this.restore();
     this.openAddress();
+  }
+
+  // --- Storage ---
+
+  /** @returns {Progress[]} */
+  createHistory() {
+    return this.recording.steps.map((step) => ({
+      phase: "choosing", value: step.control ? step.control.initial : 0, tried: new Set(), guess: null, wasRight: null,
+    }));
+  }
+
+  /** The key is the page's checksum, so what is stored under it fits these steps. */
+  restore() {
+    try {
+      const { index, history } = JSON.parse(localStorage.getItem(this.storageKey) || "",
+        (key, value) => key === "tried" ? new Set(value) : value);
+
+      if (history.length === this.history.length)
+        Object.assign(this, { index, history });
+    } catch (error) {
+      // Nothing is stored, or there is no storage.
+    }
+  }
+
+  /** The summary is for the index. */
+  save() {
+    const { index, history } = this;
+    const summary = history[history.length - 1].phase === "done" ? `✓ ${this.score || this.words.finished}`
+      : index > 0 ? this.step.position : "";
+
+    try {
+      localStorage.setItem(this.storageKey,
+        JSON.stringify({ index, history, summary }, (_, value) => value instanceof Set ? [...value] : value));
+    } catch (error) {
+      // The page works without storage.
+    }
+  }
+
+  startOver() {
+    this.history = this.createHistory();
+    this.open(0);
   }
 
   // --- The state ---
@@ -305,6 +378,36 @@ class Player {
     return /** @type {Run} */ (!this.run ? this.step.still : this.waits ? this.run.before : this.run);
   }
 
+  get track() {
+    return this.shown.tracks[SLIDE.matches ? 0 : 1];
+  }
+
+  /** @returns {Pane[]} first the one in focus, unless a node is to be tapped */
+  get panes() {
+    const needsNodes = this.progress.phase === "waiting" && this.step.taskNode;
+
+    return [...this.track.panes].sort((a, b) => needsNodes ? 0 : Number(b.isInFocus) - Number(a.isInFocus));
+  }
+
+  get pane() {
+    return this.panes.find(({ name }) => name === this.chosenPane) || this.panes[0];
+  }
+
+  get nextPane() {
+    return this.panes[(this.panes.indexOf(this.pane) + 1) % this.panes.length];
+  }
+
+  /** @returns {string | undefined} A presenter who has answered nothing has none. */
+  get score() {
+    const isWanted = !this.isPresented || this.history.some(({ guess }) => guess !== null);
+
+    return (isWanted && this.recording.scores || [])[this.history.filter(({ wasRight }) => wasRight).length];
+  }
+
+  get hasTypedAnswer() {
+    return this.progress.phase === "asking" && this.number.value.trim() !== "";
+  }
+
   get isLast() {
     return this.index === this.history.length - 1;
   }
@@ -328,11 +431,11 @@ class Player {
   openAddress() {
     const match = /^#step-(\d+)$/.exec(location.hash);
 
-    this.open(match ? Number(match[1]) - 1 : 0);
+    this.open(match ? Number(match[1]) - 1 : this.index);
   }
 
   /**
-   * A step that was answered or tried keeps its result.
+   * A step that was answered or tried keeps its result. The pane stays as chosen only in a run, which has no focus.
    * @param {number} index
    */
   open(index) {
@@ -340,12 +443,17 @@ class Player {
     this.title.textContent = this.copy("h2").map((title) => title.textContent).join("");
     this.position.textContent = this.step.position;
     this.bars.forEach((bar, i) => bar.style.setProperty("transform", `scaleX(${Number(i <= this.index)})`));
+    this.slider.remove();
+    if (this.step.runs.some(({ length }) => length > 1))
+      this.bars[this.index].after(this.slider);
+    if (this.track.panes.some(({ isInFocus }) => isInFocus))
+      this.chosenPane = "";
     if (this.progress.guess !== null || (this.step.control && this.progress.phase === "done"))
       this.finish();
     else
       this.begin(this.progress.value);
     scrollTo(0, 0);
-    this.panel.scrollTo(0, 0);
+    this.panel.scrollTo({ top: 0, behavior: "auto" });
     try {
       history.replaceState(null, "", `#step-${this.index + 1}`);
     } catch (error) {
@@ -355,12 +463,14 @@ class Player {
 
   /** A learner who has answered first gets the feedback, at once. */
   goOn() {
-    if (this.progress.guess !== null && this.untried >= 0)
+    if (this.hasTypedAnswer)
+      this.submit();
+    else if (this.progress.guess !== null && this.untried >= 0)
       this.finish();
     else if (!this.isLast)
       this.open(this.index + 1);
-    else if (this.recording.nextAddress)
-      location.assign(this.recording.nextAddress);
+    else if (this.onward)
+      location.assign(this.onward.href);
   }
 
   /**
@@ -378,6 +488,7 @@ class Player {
   begin(value) {
     this.progress.value = value;
     this.progress.guess = null;
+    this.number.value = this.complaint.textContent = "";
     if (this.run && !this.run.before)
       return this.proceed();
     this.setPhase(!this.run ? this.step.control ? "choosing" : "done" : this.step.question ? "asking" : "waiting");
@@ -391,7 +502,18 @@ class Player {
     if (this.copy(".task").length === 0)
       return this.proceed();
     this.setPhase("waiting");
+    this.chosenPane = "";
     this.render();
+    this.reveal(this.input);
+  }
+
+  submit() {
+    const guess = parseWholeNumber(this.number.value);
+
+    if (guess !== null)
+      return this.answer(guess);
+    this.complaint.textContent = this.words.wholeNumber;
+    this.reveal(this.input);
   }
 
   grade() {
@@ -426,8 +548,19 @@ class Player {
     this.setPhase("playing", first);
     this.request = requestAnimationFrame(tick);
     this.render();
-    if (this.picture.svg.getBoundingClientRect().top < 0)
-      this.picture.svg.scrollIntoView();
+  }
+
+  /** @param {number} frame at which the run pauses */
+  seek(frame) {
+    if (frame >= this.shown.length - 1)
+      return this.finish();
+    this.setPhase("playing", frame);
+    this.render();
+  }
+
+  switchPane() {
+    this.chosenPane = this.nextPane.name;
+    this.renderPane();
   }
 
   finish() {
@@ -437,8 +570,9 @@ class Player {
     this.progress.tried.add(this.progress.value);
     this.grade();
     this.render();
-    if (isNews && (this.step.question || (this.step.control && this.progress.value !== this.step.control.initial)))
-      this.result.scrollIntoView({ block: "nearest", behavior: REDUCED_MOTION.matches ? "auto" : "smooth" });
+    if (isNews && (!this.step.control || this.progress.value !== this.step.control.initial) && this.run
+        && (this.run.before || this.step.control))
+      this.reveal(this.result);
   }
 
   /** The middle button */
@@ -460,7 +594,9 @@ class Player {
     const control = this.step.control;
 
     this.isPresented = true;
-    if (this.request !== 0)
+    if (this.hasTypedAnswer)
+      this.submit();
+    else if (this.request !== 0)
       this.finish();
     else if (this.progress.phase !== "done")
       this.act();
@@ -503,33 +639,43 @@ class Player {
 
   // --- The view ---
 
+  /**
+   * Scrolls the panel alone: scrollIntoView() would also scroll the host of a frame.
+   * @param {Element} part
+   */
+  reveal(part) {
+    const [box, panel] = [part, this.panel].map((element) => element.getBoundingClientRect());
+    const top = Math.min(box.bottom - panel.bottom + 6, box.top - panel.top);
+
+    if (top > 0)
+      this.panel.scrollBy({ top, behavior: REDUCED_MOTION.matches ? "auto" : "smooth" });
+  }
+
   /** @param {number} frame */
   showFrame(frame) {
     const shown = this.shown;
     const [, headline] = shown.headlines.filter(([first]) => first <= frame).pop() || [0, ""];
 
     this.frame = frame;
-    this.picture.show(shown.tracks[SLIDE.matches ? 0 : 1], frame);
+    this.picture.show(this.track, frame);
     if (this.headline.textContent !== headline)
       this.headline.textContent = headline;
-    this.bars[this.index].style.transform = `scaleX(${(frame + 1) / shown.length})`;
+    this.bars[this.index].style.transform = `scaleX(${this.waits ? 0 : (frame + 1) / shown.length})`;
+    Object.assign(this.slider, { max: shown.length - 1, value: frame, disabled: shown.length === 1 });
   }
 
   /** @returns {HTMLElement} */
   createNumberForm() {
-    const field = create("input", { id: "number", type: "number", min: "0", max: "999999999", required: true });
-    const submit = () => field.reportValidity() && this.answer(field.valueAsNumber);
+    const button = create("button", { id: "submit", onclick: () => this.submit() }, this.words.submit);
 
-    field.inputMode = "numeric";
-    field.setAttribute("aria-label", this.copy(".question")[0].textContent || "");
-    field.onkeydown = (event) => {
+    this.number.setAttribute("aria-label", this.copy(".question")[0].textContent || "");
+    this.number.onkeydown = (event) => {
       if (event.key !== "Enter")
         return;
       event.preventDefault();
-      submit();
+      this.submit();
     };
-    return create("div", { className: "buttons" }, field, create("button", { id: "submit", onclick: submit },
-      this.words.submit));
+    return create("div", {}, create("div", { className: "buttons" }, this.number, button), this.complaint);
   }
 
   /**
@@ -545,7 +691,7 @@ class Player {
 
     if (question.isNumber && phase === "asking")
       return this.createNumberForm();
-    return create("div", { className: `buttons answers${question.isNode ? " nodes" : ""}` }, ...choices
+    return create("div", { className: "buttons answers" }, ...choices
       .filter((choice) => choices.find((other) => other.value === choice.value) === choice)
       .map(({ value, label }) => {
         const mark = !isJudged ? "" : value === question.right.value ? "right" : value === guess ? "wrong" : "";
@@ -611,24 +757,15 @@ class Player {
     })];
   }
 
-  /**
-   * A presenter who has answered nothing gets no score.
-   * @returns {HTMLElement[]}
-   */
-  createScore() {
-    const score = (this.recording.scores || [])[this.history.filter(({ wasRight }) => wasRight).length];
-    const isWanted = !this.isPresented || this.history.some(({ guess }) => guess !== null);
-
-    return this.isLast && score && isWanted ? [create("p", { className: "score" }, score)] : [];
-  }
-
   renderPanel() {
-    const { question, control, runs, isFreeChoice, solution, verdict } = this.step;
+    const { question, control, runs, taskNode, solution, verdict } = this.step;
     const { phase, value, tried } = this.progress;
     const hasEnded = tried.has(value) && !this.waits;
     const html = (phase === "playing" ? this.shown.textDuring : this.shown.textAfter);
     const text = html ? create("p", { innerHTML: html }) : this.copy(".text")[0];
-    const note = phase === "waiting" && isFreeChoice ? this.words.oneSolution : this.shown.notice || solution;
+    const note = phase === "waiting" ? !taskNode && this.words.think : this.shown.notice || solution;
+    const score = this.isLast && (hasEnded || !question) && this.score;
+    const offersRestart = (this.isLast || this.index === 0) && this.history.some(({ wasRight }) => wasRight !== null);
 
     // A screen reader repeats the text only if its words have changed.
     this.text.setAttribute("aria-live", text.textContent === this.text.textContent ? "off" : "polite");
@@ -637,30 +774,37 @@ class Player {
       ...this.copy(runs.length === 0 ? ".question, .choices, .task, .problem" : ".question, .problem"),
       ...question ? [this.createAnswers(question, hasEnded)] : [],
       ...control ? this.createControl(control) : [],
-      ...phase === "waiting" || (phase === "choosing" && !runs[0].before) ? this.copy(".task") : [],
+      ...phase === "waiting" ? this.copy(".task") : [],
       ...note ? [create("p", { className: "note" }, note)] : []);
     this.result.replaceChildren(
       ...control ? this.createOutcomes(control) : hasEnded ? this.createFeedback() : [],
-      ...hasEnded || !question ? this.createScore() : []);
+      ...score ? [create("p", { className: "score" }, score)] : []);
     this.extras.replaceChildren(
       ...phase === "playing" && !hasEnded && (verdict || control)
         ? [create("button", { id: "skip", className: "skip", onclick: () => this.finish() }, this.words.skip)] : [],
-      ...hasEnded || !question ? this.copy(".code") : []);
+      ...hasEnded || !question ? this.copy(".code") : [],
+      ...offersRestart
+        ? [create("button", { id: "restart", className: "skip", onclick: () => this.startOver() }, this.words.startOver)]
+        : []);
     for (const part of [this.input, this.extras])
       part.hidden = !part.hasChildNodes();
   }
 
   renderTargets() {
-    const { question, isFreeChoice } = this.step;
+    const { question, taskNode } = this.step;
     const phase = this.progress.phase;
 
     if (phase === "asking" && question && question.isNode)
       this.picture.setTargets(question.choices.map(({ value }) => value), (node) => this.answer(node));
-    else if (phase === "waiting" && isFreeChoice)
-      this.picture.setTargets(this.shown.tracks[0].nodes.map((_, i) => i + 1), () => this.proceed());
     else
-      this.picture.setTargets(phase === "waiting" && this.run && this.run.taskNode ? [this.run.taskNode] : [],
-        () => this.proceed());
+      this.picture.setTargets(phase === "waiting" && taskNode ? [taskNode] : [], () => this.proceed());
+  }
+
+  renderPane() {
+    this.picture.setPane(this.track.width, this.pane);
+    this.switch.hidden = this.track.panes.length === 1;
+    this.switch.textContent = this.nextPane.name;
+    this.switch.setAttribute("aria-label", this.words.showPane.split("%s").join(this.nextPane.name));
   }
 
   renderButtons() {
@@ -672,8 +816,8 @@ class Player {
       choosing: showMe, asking: showAnswer, waiting: showMe, playing: this.request !== 0 ? pause : play, done: replay,
     }[phase];
     this.action.hidden = phase === "done" && this.shown.length === 1;
-    this.next.textContent = (this.isLast && this.recording.nextLabel) || next;
-    this.next.disabled = this.isLast && !this.recording.nextAddress;
+    this.next.textContent = (this.isLast && this.onward && this.onward.textContent) || next;
+    this.next.disabled = this.isLast && !this.onward && !this.number.isConnected;
     this.next.classList.toggle("primary", phase === "done" && !this.next.disabled);
   }
 
@@ -681,14 +825,14 @@ class Player {
     const focused = document.activeElement ? document.activeElement.id : "";
 
     document.body.classList.toggle("slide", SLIDE.matches);
-    document.body.classList.toggle("tall", !SLIDE.matches
-      && [this.shown, ...this.step.runs].some(({ tracks }) => tracks[1].height > TALL_PICTURE));
     document.body.dataset.phase = this.progress.phase;
     this.showFrame(this.frame);
     this.picture.svg.setAttribute("aria-label", this.shown.description);
+    this.renderPane();
     this.renderPanel();
     this.renderTargets();
     this.renderButtons();
+    this.save();
 
     // The focus stays on a control that was rebuilt, and leaves one that is gone.
     const heir = [document.getElementById(focused), this.action, this.next, this.back]
@@ -709,4 +853,5 @@ function unpack() {
 
 // An older browser keeps the document.
 if ("DecompressionStream" in window)
-  unpack().then((recording) => new Player(recording).start());
+  unpack().then((recording) => new Player(recording).start())
+    .finally(() => document.documentElement.classList.remove("scripted"));
