@@ -29,6 +29,7 @@ nodes=3
 title={MARKUP}
 text={MARKUP}
 until=agreed
+diagram=0s..1s
 [step 2]
 text=B
 ask=Who wins? {MARKUP}
@@ -239,6 +240,16 @@ class Pages(Case):
         browser.wait(lambda: browser.phase)
         self.assertEqual(browser.read('.position'), ['Step 1 of 4'])
 
+    def test_switch(self):
+        self.export(self.own)
+        self.browser.open(self.page)
+        views = []
+        for other in 'Nodes', 'Diagram':
+            self.assertEqual(self.browser.read('#switch:not([hidden])'), [other])
+            views.append(self.browser.evaluate("return document.querySelector('#player svg svg').viewBox.baseVal.y"))
+            self.browser.tap('#switch')
+        self.assertEqual([top > 0 for top in views], [True, False])
+
     def test_frame(self):
         """The frame has no storage, and lies below the visible part of its host."""
         browser, host = self.browser, self.folder / 'host.html'
@@ -275,8 +286,6 @@ class Pages(Case):
             self.assertEqual(self.browser.read('#player .text'), [sentence])
             self.assertGreaterEqual(min(size for _, size in self.browser.evaluate(self.module.LIST_TEXTS)), 11.99)
             self.browser.type(PAGE_DOWN)
-        self.browser.tap('#switch')
-        self.assertEqual(self.browser.read('#switch'), ['Nodes'])
         self.assertEqual(self.browser.evaluate('return getComputedStyle(document.body).color'), 'rgb(255, 255, 255)')
 
 
