@@ -35,7 +35,8 @@ add_card (ElectorWebPage *page, ElectorLesson *lesson, guint number, const char 
   if (lesson->challenge == NULL)
     elector_web_page_printf (page, "%u. ", number);
   elector_web_page_printf (page, "%s</h3>\n", elector_scenario_get_title (lesson->scenario));
-  elector_web_page_add_text (page, "note", think != NULL ? think : elector_scenario_get_description (lesson->scenario), NULL);
+  elector_web_page_add_text (page, "note", think != NULL ? think : elector_scenario_get_description (lesson->scenario),
+                             NULL);
   g_string_append (page->body, "</a>\n");
 }
 

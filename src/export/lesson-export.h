@@ -15,9 +15,9 @@ typedef struct
   GCancellable *cancellable; /* may be NULL, like the next one */
   void (*report) (const char *text, double fraction, gpointer user_data);
   gpointer user_data;
-  gboolean has_stills; /* set if a step is past a limit of animations */
+  gboolean has_stills;    /* set if a step is past a limit of animations */
   ElectorSheetSize sheet; /* of a PDF */
-  char checksum[65];   /* set to that of a page; see ElectorWebPage */
+  char checksum[65];      /* set to that of a page; see ElectorWebPage */
 } ElectorLessonExport;
 
 #define ELECTOR_COURSE_INDEX "index.html"

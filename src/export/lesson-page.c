@@ -71,7 +71,8 @@ peek_fault (Recorder *self)
 {
   const ElectorChallenge *challenge = self->player->lesson->challenge;
 
-  return challenge != NULL && self->n_applied < challenge->solution->len && self->player->state == ELECTOR_LESSON_RUNNING
+  return challenge != NULL && self->n_applied < challenge->solution->len
+                 && self->player->state == ELECTOR_LESSON_RUNNING
              ? &g_array_index (challenge->solution, ElectorFault, self->n_applied)
              : NULL;
 }
@@ -288,9 +289,9 @@ add_code (Recorder *self)
       g_autofree char *explanation = elector_listing_explain (listing, (guint) line);
       g_autofree char *place = g_strdup_printf (_ ("Line %d"), line + 1);
 
-      elector_web_page_printf (self->page,
-                               "<aside class=\"code\"><small>%s · %s</small><pre>%s</pre><p dir=\"auto\">%s</p></aside>\n",
-                               elector_listing_get_name (listing), place, source, explanation);
+      elector_web_page_printf (
+          self->page, "<aside class=\"code\"><small>%s · %s</small><pre>%s</pre><p dir=\"auto\">%s</p></aside>\n",
+          elector_listing_get_name (listing), place, source, explanation);
     }
 }
 
@@ -300,7 +301,7 @@ format_task (Recorder *self)
 {
   const ElectorTranscriptStep *step = self->step;
 
-  if (step->task == NULL || json_object_get (self->data, "taskNode") != NULL)
+  if (step->step == NULL || step->task == NULL || json_object_get (self->data, "taskNode") != NULL)
     return g_strdup (step->task);
   if (step->step->think != NULL)
     return g_strdup (elector_lesson_translate (step->step->think));
@@ -324,7 +325,8 @@ add_texts (Recorder *self, const ElectorLessonPicture *still)
     add_code (self);
   if (!self->options->has_answers || step->verdict == NULL)
     return;
-  elector_web_page_printf (self->page, "<details><summary>%s</summary></details>\n<div class=\"answer\">\n", _ ("Show Answer"));
+  elector_web_page_printf (self->page, "<details><summary>%s</summary></details>\n<div class=\"answer\">\n",
+                           _ ("Show Answer"));
   elector_web_page_add_text (self->page, "note", json_string_value (json_object_get (self->data, "solution")), NULL);
   elector_web_page_add_text (self->page, "verdict", step->verdict, NULL);
   if (step->question != NULL)
@@ -392,10 +394,10 @@ elector_lesson_export_make_page (ElectorLessonExport *options, const ElectorTran
         return NULL;
     }
   add_ending (&self, lesson);
-  file = elector_web_page_finish (page, elector_scenario_get_title (lesson->scenario),
-                                  lesson->challenge == NULL ? elector_scenario_get_description (lesson->scenario)
-                                                            : NULL,
-                                  options->is_in_course ? ELECTOR_COURSE_INDEX : NULL);
+  file =
+      elector_web_page_finish (page, elector_scenario_get_title (lesson->scenario),
+                               lesson->challenge == NULL ? elector_scenario_get_description (lesson->scenario) : NULL,
+                               options->is_in_course ? ELECTOR_COURSE_INDEX : NULL);
   g_strlcpy (options->checksum, page->checksum != NULL ? page->checksum : "", sizeof options->checksum);
   return file;
 }

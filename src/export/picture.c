@@ -251,7 +251,8 @@ lay_out_narrow (ElectorPictureLayout *self, ElectorPen *pen, const ElectorLesson
   gboolean is_crowded = n > FEW_NODES || elector_protocol_is_ring (config->protocol) || last->state.network.partitioned
                         || first->state.network.partitioned || elector_config_count_sites (config) > 0;
 
-  lay_out_nodes (self, n > MANY_NODES ? MANY_NODES_MIN_HEIGHT : MIN_NODES_HEIGHT, is_crowded ? PANE_HEIGHT : FEW_NODES_HEIGHT,
+  lay_out_nodes (self, n > MANY_NODES ? MANY_NODES_MIN_HEIGHT : MIN_NODES_HEIGHT,
+                 is_crowded ? PANE_HEIGHT : FEW_NODES_HEIGHT,
                  (const double[]) { notes_height > 0 ? notes_height + MARGIN : 0, resource_height, legend_height });
   self->logs = add_pane (self, ELECTOR_PANE_LOGS,
                          self->parts.has_logs ? LOG_FRAME_HEIGHT + n * get_log_row_height (&last->state) : 0);
@@ -327,15 +328,18 @@ elector_picture_layout_init (ElectorPictureLayout *self, ElectorPictureForm form
 const char *
 elector_pane_get_name (ElectorPane pane)
 {
-  const char *const names[] = { _ ("Nodes"), _ ("Details"), C_ ("replicated", "Logs"), _ ("Figure"), _ ("Chart"), _ ("Diagram") };
+  const char *const names[] = { _ ("Nodes"),  _ ("Details"), C_ ("replicated", "Logs"),
+                                _ ("Figure"), _ ("Chart"),   _ ("Diagram") };
 
   return names[pane];
 }
 
-/* A layout also has room for a chart or a diagram that an open question hides. */
+/* A layout also has room for the notes, chart or diagram that an open question hides. */
 gboolean
 elector_picture_has_pane (const ElectorLessonPicture *self, const ElectorPictureLayout *layout, ElectorPane pane)
 {
+  if (pane == ELECTOR_PANE_DETAILS && layout->resource.height + layout->legend.height == 0 && self->focus.n_notes == 0)
+    return FALSE;
   return layout->panes[pane].height > 0 && (pane != ELECTOR_PANE_DIAGRAM || has_diagram (self))
          && (pane != ELECTOR_PANE_CHART || self->diagram.chart > 0 || self->failovers.length > 0);
 }

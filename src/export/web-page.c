@@ -146,8 +146,8 @@ end_track (Track *self, const ElectorPictureLayout *layout, const ElectorLessonP
                                              (int) lround (scene->node_radius)));
   elector_stage_cache_clear (&self->cache);
   g_array_unref (self->previous);
-  return json_pack ("{s:i, s:o, s:o, s:o}", "width", (int) layout->width, "panes", list_panes (layout, last),
-                    "nodes", nodes, "frames", elector_json_take_string (g_string_free (self->frames, FALSE)));
+  return json_pack ("{s:i, s:o, s:o, s:o}", "width", (int) layout->width, "panes", list_panes (layout, last), "nodes",
+                    nodes, "frames", elector_json_take_string (g_string_free (self->frames, FALSE)));
 }
 
 json_t *
@@ -396,7 +396,8 @@ elector_web_page_finish (ElectorWebPage *self, const char *title, const char *su
   append_resource (self->body, "page.css");
   g_string_append (self->body, "</style>\n" HIDE_STEPS "</head>\n<body>\n<header>\n");
   if (home != NULL)
-    elector_web_page_printf (self, "<h1 dir=\"auto\"><a href=\"%s\" title=\"%s\">%s</a></h1>\n", home, _ ("All Lessons"), title);
+    elector_web_page_printf (self, "<h1 dir=\"auto\"><a href=\"%s\" title=\"%s\">%s</a></h1>\n", home,
+                             _ ("All Lessons"), title);
   else
     elector_web_page_printf (self, "<h1 dir=\"auto\">%s</h1>\n", title);
   elector_web_page_add_text (self, "subtitle", subtitle, NULL);

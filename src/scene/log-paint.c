@@ -207,8 +207,10 @@ static void
 paint_replacement (ElectorPen *pen, const ElectorLogCell *cell, ElectorBox box, Digits digits)
 {
   ElectorBox old = box;
+  gboolean is_only_legible_beside = box.height * OVERWRITTEN_SHARE * 0.85 < pen->min_text_size
+                                    && box.width * OVERWRITTEN_SHARE * 0.8 >= pen->min_text_size;
 
-  if (box.height >= fmin (STACK_HEIGHT, box.width * 0.75))
+  if (box.height >= fmin (STACK_HEIGHT, box.width * 0.75) && !is_only_legible_beside)
     {
       old.height = round (box.height * OVERWRITTEN_SHARE);
       box.y += old.height;

@@ -24,12 +24,13 @@ return [...document.querySelectorAll('#player use')].flatMap((use) => {
 # Whether the step's title, picture, text and answers are in view, and which of the player's parts overlap.
 MEASURE_STEP = """
 const box = (selector) => document.querySelector(selector).getBoundingClientRect();
-const parts = ['header', '#player h2', '#switch', '#player figcaption', '#player figure > svg', '#player .panel', 'nav'];
+const parts = ['header', '#player h2', '#switch', 'figcaption', '#player figure > svg', '#player .panel', 'nav'];
 const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1
   && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
 return {
-  excess: Math.max(0, Math.round(Math.max(box('#player .text').bottom, box('.input').bottom) - box('#player .panel').bottom),
-                   ...parts.map((part) => Math.round(Math.max(box(part).bottom - innerHeight, box(part).right - innerWidth)))),
+  excess: Math.round(Math.max(0,
+    ...['#player .text', '.input'].map((part) => box(part).bottom - box('#player .panel').bottom),
+    ...parts.flatMap((part) => [box(part).bottom - innerHeight, box(part).right - innerWidth]))),
   covered: parts.flatMap((a, i) => parts.slice(0, i).filter((b) => overlap(box(a), box(b))).map((b) => `${a}, ${b}`)),
 };
 """

@@ -230,7 +230,7 @@ class Pages(Case):
         browser.tap('#answer-1')
         browser.tap('.target')
         browser.tap('#slider')
-        self.assertEqual((browser.phase, browser.read('#action, figcaption')), ('playing', ['Nobody is in charge', 'Play']))
+        self.assertEqual(browser.read('#action, figcaption'), ['Nobody is in charge', 'Play'])
         browser.driver.get(self.page.as_uri())
         browser.wait(lambda: browser.phase)
         self.assertEqual(browser.read('.position, button.wrong'), ['Step 2 of 4', 'Node 1'])

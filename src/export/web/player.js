@@ -783,9 +783,8 @@ class Player {
       ...phase === "playing" && !hasEnded && (verdict || control)
         ? [create("button", { id: "skip", className: "skip", onclick: () => this.finish() }, this.words.skip)] : [],
       ...hasEnded || !question ? this.copy(".code") : [],
-      ...offersRestart
-        ? [create("button", { id: "restart", className: "skip", onclick: () => this.startOver() }, this.words.startOver)]
-        : []);
+      ...offersRestart ? [create("button", { id: "restart", className: "skip", onclick: () => this.startOver() },
+        this.words.startOver)] : []);
     for (const part of [this.input, this.extras])
       part.hidden = !part.hasChildNodes();
   }
