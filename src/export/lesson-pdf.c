@@ -20,7 +20,8 @@
 #define ROW_HEIGHT 16.0
 #define TEXT_SIZE 10.5
 
-/* A slide is laid out like a smaller page, and then enlarged. Its text takes a share of the width, beside the picture. */
+/* A slide is laid out like a smaller page, and then enlarged. Its text takes a share of the width, beside the picture.
+ */
 #define SLIDE_ZOOM 1.7
 #define SLIDE_MARGIN 16.0
 #define SLIDE_TEXT_SHARE 0.3

@@ -8,6 +8,7 @@
 
 #include "base/error.h"
 #include "core/node-text.h"
+#include "core/stores.h"
 #include "export/slides-private.h"
 #include "outlook/trial.h"
 #include "trace/quantity.h"
@@ -83,7 +84,7 @@ typedef struct
   ElectorState after;
   End end;
   ElectorNodeId node; /* that wins, steps down, or is followed */
-  guint item; /* of the slide itself */
+  guint item;         /* of the slide itself */
 } Span;
 
 static gboolean
@@ -313,9 +314,16 @@ ask_winner (const Span *self, guint answer, GString *because, GError **error)
   if (win == 0 || answer == ELECTOR_NO_NODE || self->before.nodes[answer - 1].status.role == ELECTOR_ROLE_LEADER)
     {
       elector_refuse (error, ELECTOR_ERROR_RANGE,
-                      _ ("Ask this on a slide on which a node wins, and that ends with exactly one leader."));
+                      _ ("Who will lead can be asked only if a node wins, and is then the only leader."));
       return NULL;
     }
+  for (guint node = 1; node <= self->config->n_nodes; node++)
+    if (elector_config_is_server (self->config, node) && self->before.nodes[node - 1].status.leader == answer)
+      {
+        elector_refuse (error, ELECTOR_ERROR_RANGE,
+                        _ ("The slide before this one shows which node is chosen. Uncheck it to ask who will lead."));
+        return NULL;
+      }
   if (!check_futures (self, END_WINS, ELECTOR_SLIDE_ASKS_WINNER, 0, answer, error))
     return NULL;
   if (cause > 0)
@@ -435,7 +443,8 @@ ask_messages (const Span *self, GString *judge, GString *because, GError **error
       if (i == type && self->end != END_NONE && count_own (self, type) == 0 && !has_race (self)
           && check_futures (self, self->end, ELECTOR_SLIDE_ASKS_MESSAGES, type, n, NULL))
         {
-          g_autofree char *question = g_strdup_printf (_ ("From now until {end}, how many %s messages are sent?"), name);
+          g_autofree char *question =
+              g_strdup_printf (_ ("From now until {end}, how many %s messages are sent?"), name);
 
           explain_messages (self, type, TRUE, because);
           return format_until (self, question);

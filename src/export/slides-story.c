@@ -231,11 +231,12 @@ is_result (ElectorTrace *trace, const ElectorBeat *beat)
          || elector_hand_out_is_decisive (trace, beat) || (event != 0 && changes_leaders (trace, event));
 }
 
-/* In an aside, nodes only send messages, and nothing changes at them. */
+/* In an aside, nodes only answer or discard messages, and nothing changes at them. */
 static gboolean
 is_aside (ElectorTrace *trace, const ElectorBeat *beat)
 {
-  return beat->messages != NULL && !event_has (trace, get_event (trace, beat), STATE_KINDS, NULL);
+  return beat->records->len > 0 && !elector_beat_is_common (beat)
+         && !event_has (trace, get_event (trace, beat), STATE_KINDS, NULL);
 }
 
 /* Chooses each action, its results, and the outcome: the last key event before the next action that is no aside. A

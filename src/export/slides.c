@@ -302,8 +302,8 @@ elector_slides_get_previous_end (const ElectorSlides *self, guint item)
   return 0;
 }
 
-/* A slide skips the key events that were left out before it, unless they answer its question. It also skips the wait for
- * an action, which nothing in the run leads up to. */
+/* A slide skips the key events that were left out before it, unless they answer its question. It also skips the wait
+ * for an action, which nothing in the run leads up to. */
 static ElectorTime
 get_start (const ElectorSlides *self, guint item)
 {

@@ -48,15 +48,15 @@ typedef struct
   char *title;         /* The caller may change it. */
   ElectorSlide *items; /* the start, and key event n at [n]; without a run, the lesson's steps */
   guint n_items;
-  guint n_dropped; /* slides at the beginning for which the default choice had no room */
-  ElectorRun *run; /* NULL: only the wording can change */
+  guint n_dropped;   /* slides at the beginning for which the default choice had no room */
+  ElectorRun *run;   /* NULL: only the wording can change */
   ElectorRun *asked; /* a copy of it, played up to the question that was last examined; or NULL */
 
   /* Set while the steps are kept as the file has them, and only their wording is rewritten. With a run, that is so if
    * they were timed by hand or by another release, until the choice or a question changes. */
   ElectorTranscript *transcript;
-  char *kept;    /* the text before the steps; with a transcript, all text */
-  GFile *file;                   /* from which it was loaded, or NULL */
+  char *kept;     /* the text before the steps; with a transcript, all text */
+  GFile *file;    /* from which it was loaded, or NULL */
   GBytes *loaded; /* the contents of that file at that time; of new slides, their first text */
 } ElectorSlides;
 

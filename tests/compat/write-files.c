@@ -163,7 +163,8 @@ write_slides (void)
   slides = elector_slides_new (elector_simulation_get_run (simulation), 6 * ELECTOR_SEC, NULL);
   slides->items[0].text = g_strdup ("Three nodes start.\nWatch their timers. ");
   for (guint i = 1; i < slides->n_items; i++)
-    for (guint k = 1; k < ELECTOR_N_SLIDE_QUESTIONS && slides->items[i].is_chosen && slides->items[i].title == NULL; k++)
+    for (guint k = 1; k < ELECTOR_N_SLIDE_QUESTIONS && slides->items[i].is_chosen && slides->items[i].title == NULL;
+         k++)
       {
         g_auto (ElectorSlidePrompt) prompt = { 0 };
 

@@ -114,6 +114,13 @@ class Alternatives(Case):
         self.assertTrue(alternatives[0].startswith('In focus: node 5.'))
         self.assertIn('Shared resource: empty.', alternatives[0])
 
+    def test_lesson_slides(self):
+        """Each step has a page, and its answer the next."""
+        headings = self.read_pdf('lesson', 'why-a-leader', '--paper=16:9')[0].count('H1')
+        self.assertRegex(self.pdfinfo(), rf'(?s)Pages: +{headings}\n.*Page size: +960 x 540')
+        text = self.pdfinfo('-struct-text')
+        self.assertLess(text.index('Answer to step'), text.rindex('· Step'))
+
     def test_title_stays_text(self):
         path = os.path.join(self.folder, 'a.elector')
         with open(path, 'w', encoding='utf-8') as stream:

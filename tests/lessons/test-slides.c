@@ -318,6 +318,7 @@ test_story (void)
 
   assert_story ("[faults]\n1=1.907s crash 5\n", 5 * ELECTOR_SEC,
                 "*crashes.\n*send ELECTION*node 4 wins.\nAll live nodes follow node 4.\n");
+  assert_story ("[run]\nalgorithm=ring\n[faults]\n1=2s crash 5\n", 12 * ELECTOR_SEC, "*crashes.*but none has won.\n");
   assert_story (RAFT, 6 * ELECTOR_SEC,
                 "*forwards*commits*partition*vote for node 4*leads term 3*forwards*commits*too few*heals*steps down*"
                 "discards*All nodes follow node 4.\n");
@@ -384,6 +385,16 @@ test_questions (void)
   assert_prompt (slides, "leads term 3", ELECTOR_SLIDE_ASKS_MESSAGES, "*no messages whose number*");
   slides->items[find_item (slides, "tries again")].is_chosen = TRUE;
   assert_prompt (slides, "leads term 3", ELECTOR_SLIDE_ASKS_MESSAGES, "*until node 4 wins, how many Vote messages*? 2");
+  g_clear_pointer (&slides, elector_slides_free);
+  slides = make ("[run]\nalgorithm=kafka-partition\nnodes=4\n[faults]\n1=6s crash 2\n", 20 * ELECTOR_SEC, NULL);
+  assert_prompt (slides, "epoch 2", ELECTOR_SLIDE_ASKS_WINNER, "*shows which node is chosen*");
+  slides->items[find_item (slides, "appoints node 3")].is_chosen = FALSE;
+  assert_prompt (slides, "epoch 2", ELECTOR_SLIDE_ASKS_WINNER, "Which node will be the next leader? node 3");
+  g_clear_pointer (&slides, elector_slides_free);
+  slides = make ("[run]\nalgorithm=raft\n[raft]\nelection-timeout=600ms..680ms\n", 60 * ELECTOR_SEC, NULL);
+  for (guint i = 0; i < slides->n_items; i++)
+    slides->items[i].is_chosen = FALSE;
+  assert_prompt (slides, "leads term", ELECTOR_SLIDE_ASKS_WINNER, "The answer depends on random*");
 }
 
 /* Rewording a question in the file keeps the choice of key events, and changing that choice keeps the wording. */

@@ -137,7 +137,8 @@ elector_lesson_export_dialog_save (ElectorLessonExportDialog *self, GFile *chose
   Job *job = g_new0 (Job, 1);
 
   job->export = (ElectorLessonExport) { get_format (self), gtk_switch_get_active (self->answers) };
-  job->export.sheet = adw_combo_row_get_selected (self->format) == FORMAT_SLIDES ? ELECTOR_SHEET_SLIDE : ELECTOR_SHEET_A4;
+  job->export.sheet =
+      adw_combo_row_get_selected (self->format) == FORMAT_SLIDES ? ELECTOR_SHEET_SLIDE : ELECTOR_SHEET_A4;
   job->lesson = exports_course (self) ? NULL : g_object_ref (self->lesson);
   job->file = exports_course (self) ? g_file_get_child (chosen, COURSE_FOLDER) : g_object_ref (chosen);
   progress_cb (self, job, NULL, 0);

@@ -23,13 +23,13 @@ struct _ElectorSlidesDialog
   AdwWindow parent_instance;
 
   ElectorSlides *slides;
-  GArray *listed;      /* of guint: the items that have a row */
-  guint item;          /* the selected one */
-  gboolean is_filling; /* The fields are set by code, not by the user. */
-  ElectorDocument *draft; /* of the changes that are not saved */
+  GArray *listed;                                          /* of guint: the items that have a row */
+  guint item;                                              /* the selected one */
+  gboolean is_filling;                                     /* The fields are set by code, not by the user. */
+  ElectorDocument *draft;                                  /* of the changes that are not saved */
   ElectorSlideQuestion offered[ELECTOR_N_SLIDE_QUESTIONS]; /* by their position in the drop-down */
-  GFile *target;                /* where it is being saved, or NULL */
-  ElectorLessonPicture picture; /* of a slide from a run */
+  GFile *target;                                           /* where it is being saved, or NULL */
+  ElectorLessonPicture picture;                            /* of a slide from a run */
   ElectorPictureLayout layout;
 
   /* Template children */
@@ -138,7 +138,8 @@ update_picture (ElectorSlidesDialog *self)
     {
       elector_picture_seek (&self->picture, asks ? NULL : slide->beat,
                             asks ? elector_slides_get_previous_end (self->slides, self->item) : slide->time);
-      elector_label_tell (self->caption, asks ? _ ("The question is asked where the slide before ends.") : slide->caption);
+      elector_label_tell (self->caption,
+                          asks ? _ ("The question is asked where the slide before ends.") : slide->caption);
     }
   else
     elector_label_tell (self->caption, NULL);
@@ -189,6 +190,22 @@ show_wording (GtkWidget *box, GtkTextBuffer *buffer, const char *typed, const ch
   gtk_text_buffer_set_text (buffer, text != NULL ? text : "", -1);
 }
 
+/* Returns why the question that one would expect on this slide is not offered, or NULL. */
+static char *
+explain_offer (ElectorSlidesDialog *self)
+{
+  const ElectorBeat *beat = get_slide (self)->beat;
+  g_auto (ElectorSlidePrompt) prompt = { 0 };
+  g_autoptr (GError) error = NULL;
+
+  if (beat != NULL && beat->crowns
+      && !elector_slides_make_prompt (self->slides, self->item, ELECTOR_SLIDE_ASKS_WINNER, &prompt, &error))
+    return g_strdup (error->message);
+  if (self->slides->run == NULL || gtk_widget_get_sensitive (GTK_WIDGET (self->question)))
+    return NULL;
+  return g_strdup (_ ("This slide has no question that a class could work out. Try one on which a node wins."));
+}
+
 /* Shows the slide's text, and its question with the run's answer, or why there is none. */
 static void
 update_question (ElectorSlidesDialog *self)
@@ -204,10 +221,7 @@ update_question (ElectorSlidesDialog *self)
     prompt.answer = g_strdup (step->answer);
   else if (slide->question != ELECTOR_SLIDE_NO_QUESTION)
     elector_slides_make_prompt (self->slides, self->item, slide->question, &prompt, &error);
-  if (prompt.answer != NULL)
-    note = g_strdup_printf (_ ("Answer: %s"), prompt.answer);
-  else if (self->slides->run != NULL && !gtk_widget_get_sensitive (GTK_WIDGET (self->question)))
-    note = g_strdup (_ ("A class could not work out any question here. Try a slide on which a node wins or steps down."));
+  note = prompt.answer != NULL ? g_strdup_printf (_ ("Answer: %s"), prompt.answer) : explain_offer (self);
   self->is_filling = TRUE;
   gtk_text_buffer_set_text (self->text, elector_slide_get_text (slide), -1);
   show_wording (self->ask_box, self->ask, typed[ELECTOR_SLIDE_ASK], prompt.wording[ELECTOR_SLIDE_ASK]);
@@ -551,7 +565,8 @@ elector_slides_dialog_class_init (ElectorSlidesDialogClass *klass)
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_EVENT_LIST, ELECTOR_TYPE_FOLD);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-slides-dialog.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSlidesDialog, save_button, fold, columns, lesson_title, events, count,
-                         preview, caption, title, text, question, questions, ask_box, ask, because_box, because, answer);
+                         preview, caption, title, text, question, questions, ask_box, ask, because_box, because,
+                         answer);
   ELECTOR_BIND_CALLBACKS (widget_class, selected_cb, toggled_cb, edited_cb, question_cb, lesson_title_cb, level_cb);
 }
 
