@@ -53,6 +53,7 @@
 #define DIAGRAM_SHARE 0.38
 #define SLIDE_DIAGRAM_SHARE 0.5
 #define DIAGRAM_HEIGHT 220
+#define FEW_NODES 7
 
 /* The line numbers get slightly wider when one is bold. That must not move the stage. */
 #define CODE_SLACK 2
@@ -238,6 +239,14 @@ get_extent (GtkPaned *paned)
   return horizontal ? gtk_widget_get_width (GTK_WIDGET (paned)) : gtk_widget_get_height (GTK_WIDGET (paned));
 }
 
+static gboolean
+has_few_nodes (ElectorSimulatePage *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (ELECTOR_VIEW (self));
+
+  return simulation != NULL && elector_simulation_get_state (simulation)->config->n_nodes <= FEW_NODES;
+}
+
 /* Until the user chooses a width, the code gets one in which its lines do not wrap. */
 static int
 get_wanted_size (ElectorSimulatePage *self, Pane *pane)
@@ -251,6 +260,9 @@ get_wanted_size (ElectorSimulatePage *self, Pane *pane)
                 (int) (DIAGRAM_HEIGHT * elector_get_text_scale (GTK_WIDGET (self))));
   if (pane->paned == self->side_paned && self->hall)
     return (int) (get_extent (pane->paned) * SLIDE_SHARE);
+  /* With large text, the names of the arrows need more room. Many nodes need it on the stage. */
+  if (pane->paned == self->timeline_paned && chosen == NULL && has_few_nodes (self))
+    return (int) (size * (3 + MAX (elector_get_text_scale (GTK_WIDGET (self)), 1)) / 4);
   if (pane->paned != self->side_paned || chosen != NULL)
     return size;
   needed = elector_code_view_get_good_width (elector_side_panel_get_code (self->panel));
@@ -637,6 +649,7 @@ elector_simulate_page_changed (ElectorView *view, ElectorSimulation *simulation)
       g_signal_connect_object (simulation, "moved", G_CALLBACK (moved_cb), self, G_CONNECT_SWAPPED | G_CONNECT_AFTER);
       g_signal_connect_object (simulation, "notify::playing", G_CALLBACK (playing_cb), self, G_CONNECT_SWAPPED);
       g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (scenario_cb), self, G_CONNECT_SWAPPED);
+      g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (queue_place_panes), self, G_CONNECT_SWAPPED);
       g_signal_connect_object (simulation, "notify::can-undo", G_CALLBACK (update_tools), self, G_CONNECT_SWAPPED);
       update_tools (self);
     }
