@@ -363,9 +363,9 @@ class Keyboard(unittest.TestCase):
     def test_header_after_recovery(self):
         """Crashing and recovering the leader leaves no trace in the header."""
         program, hands = self.program, self.hands
+        launch = ['Node 5 is in charge', 'The cluster works.', 'All nodes follow node 5.']
         self.wait_for_calm()
-        launch = self.read_header()
-        self.assertEqual(launch[:2], ['Node 5 is in charge', 'The cluster works.'])
+        program.wait(lambda: self.read_header() == launch)
         for _ in range(size.scale(3)):
             hands.click('Node 5, Leader')
             program.wait_for('Node 4 is in charge')
