@@ -14,6 +14,7 @@ base_sources = files(
   'task.c',
   'text-template.c',
   'units.c',
+  'wrap.c',
 )
 
 base_lib = static_library('elector-base', base_sources,

@@ -280,22 +280,43 @@ elector_counterexample_select (ElectorCounterexample *self, guint step)
     }
 }
 
-ElectorCounterexample *
-elector_counterexample_new (const ElectorSearch *search)
+static ElectorCounterexample *
+play (const ElectorSearch *search, ElectorScenario *scenario, const ElectorSearchVerdict *verdict)
 {
-  g_autoptr (ElectorScenario) scenario = elector_verdicts_load_run (search, NULL);
-  ElectorCounterexample *self;
+  ElectorCounterexample *self = g_new0 (ElectorCounterexample, 1);
 
-  if (scenario == NULL)
-    return NULL;
-  self = g_new0 (ElectorCounterexample, 1);
-  elector_verdicts_look_up (search, &self->verdict);
+  self->verdict = *verdict;
   self->begin = elector_search_get_begin (search);
   self->run = elector_run_new (scenario);
   elector_run_advance (self->run, elector_counterexample_get_last_step (scenario) + LOOKAHEAD);
   self->trace = elector_run_get_trace (self->run);
   elector_counterexample_select (self, self->verdict.n_moves);
   return self;
+}
+
+ElectorCounterexample *
+elector_counterexample_new (const ElectorSearch *search)
+{
+  g_autoptr (ElectorScenario) scenario = elector_verdicts_load_run (search, NULL);
+  ElectorSearchVerdict verdict;
+
+  if (scenario == NULL)
+    return NULL;
+  elector_verdicts_look_up (search, &verdict);
+  return play (search, scenario, &verdict);
+}
+
+ElectorCounterexample *
+elector_counterexample_new_found (ElectorExplorer *explorer)
+{
+  g_autoptr (ElectorScenario) scenario = elector_explorer_make_scenario (explorer);
+  g_autoptr (GKeyFile) unused = g_key_file_new ();
+  ElectorSearchVerdict verdict;
+
+  elector_verdicts_write (explorer, unused, &verdict);
+  if (scenario == NULL || verdict.outcome != ELECTOR_OUTCOME_FOUND)
+    return NULL;
+  return play (elector_explorer_get_search (explorer), scenario, &verdict);
 }
 
 void

@@ -25,6 +25,8 @@ typedef struct
 
 /* Returns NULL unless the search is known to have one. Its last step is selected. */
 ElectorCounterexample *elector_counterexample_new (const ElectorSearch *search);
+/* Returns NULL unless the explorer has found one. */
+ElectorCounterexample *elector_counterexample_new_found (ElectorExplorer *explorer);
 void elector_counterexample_free (ElectorCounterexample *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorCounterexample, elector_counterexample_free)
 

@@ -3,8 +3,10 @@
 #include "cli/cli.h"
 
 #include "base/error.h"
+#include "checker/counterexample.h"
 #include "cli/cli-nodes.h"
 #include "cli/cli-terminal.h"
+#include "cli/cli-words.h"
 #include "core/node-ids.h"
 #include "platform/platform.h"
 #include "protocols/registry.h"
@@ -283,27 +285,50 @@ run_search (ElectorExplorer *explorer)
 
 /* --- Printing --- */
 
+/* The steps that the verdict counts are told as in the Lab. A program that has failed has only its moves. */
+static void
+print_steps (ElectorExplorer *explorer)
+{
+  g_autoptr (ElectorCounterexample) example = elector_counterexample_new_found (explorer);
+  const GArray *moves = elector_explorer_get_finding (explorer)->moves;
+
+  if (moves->len > 0)
+    g_print ("\n");
+  for (guint i = 0; i < moves->len; i++)
+    {
+      g_autofree char *number = g_strdup_printf ("%4u  ", i + 1);
+      g_autofree char *text = example != NULL && i < example->verdict.n_moves
+                                ? elector_counterexample_format_step (example, i + 1) : NULL;
+      g_autofree char *move = elector_move_format (&g_array_index (moves, ElectorMove, i),
+                                                   &elector_explorer_get_search (explorer)->config);
+
+      elector_cli_print_line (ELECTOR_CLI_PLAIN, number, text != NULL && *text != '\0' ? text : move);
+    }
+  if (example != NULL && example->violation != NULL)
+    elector_cli_print_line (ELECTOR_CLI_BAD, "   ✗  ", example->violation);
+}
+
 static void
 print_text (ElectorExplorer *explorer, gboolean with_coverage)
 {
   const ElectorSearch *search = elector_explorer_get_search (explorer);
   g_autofree char *limits = elector_search_format_bounds (search);
+  g_autofree char *heading = g_strdup_printf ("%s: %s.", _(search->config.protocol->name), limits);
   g_autofree char *verdict = elector_explorer_format_verdict (explorer);
   g_autofree char *doubt = elector_explorer_format_doubt (explorer);
   g_autofree char *coverage = elector_explorer_format_coverage (explorer), *numbers = NULL;
+  g_autofree char *method = g_strconcat (_("Method:"), " ", NULL);
   ElectorSearchProgress progress;
-  const GArray *moves = elector_explorer_get_finding (explorer)->moves;
 
   elector_explorer_get_progress (explorer, &progress);
   numbers = elector_search_format_progress (&progress);
-  g_print ("%s: %s.\n%s\n", _(search->config.protocol->name), limits, verdict);
-  for (guint i = 0; i < moves->len; i++)
-    {
-      g_autofree char *move = elector_move_format (&g_array_index (moves, ElectorMove, i), &search->config);
-
-      g_print ("%4u  %s\n", i + 1, move);
-    }
-  g_print ("%s\n", doubt);
+  elector_cli_print_line (ELECTOR_CLI_PLAIN, "", heading);
+  elector_cli_print_line (progress.outcome == ELECTOR_OUTCOME_HOLDS   ? ELECTOR_CLI_GOOD
+                          : progress.outcome == ELECTOR_OUTCOME_FOUND ? ELECTOR_CLI_BAD
+                                                                      : ELECTOR_CLI_NOTABLE, "", verdict);
+  print_steps (explorer);
+  g_print ("\n");
+  elector_cli_print_line (ELECTOR_CLI_PLAIN, method, doubt);
   if (with_coverage)
     g_print ("%s\n", coverage);
   g_print ("%s", numbers);
@@ -460,6 +485,8 @@ search_and_print (const ElectorSearch *search, const Options *options, GError **
 
   if (explorer == NULL || !elector_cli_parse_format (options->format, FALSE, &format, error))
     return ELECTOR_CLI_USAGE;
+  if (elector_cli_is_rehearsal ())
+    return ELECTOR_CLI_OK;
   outcome = run_search (explorer);
   if (format == ELECTOR_CLI_JSON)
     print_json (explorer);
@@ -490,6 +517,7 @@ elector_cli_check (int argc, char **argv, GError **error)
   ElectorSearch search = { 0 };
   int status = ELECTOR_CLI_USAGE;
 
+  options = (Options) { 0 };
   if (parse_options (&options, &argc, &argv, error) && parse_search (&options, &search, error))
     status = search_and_print (&search, &options, error);
   g_clear_object (&search.start);

@@ -3,10 +3,10 @@
 #include "cli/cli-complete.h"
 
 #include "base/escape.h"
+#include "cli/cli-words.h"
 #include "cli/cli.h"
 #include "export/export.h"
 #include "grading/assignment.h"
-#include "lessons/elector-lesson.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
 #include "run/scenario-names.h"
@@ -15,12 +15,12 @@
 #include <glib/gi18n.h>
 #include <string.h>
 
+/* Collects what may stand at a place. */
 typedef struct
 {
-  const GOptionEntry *const *tables; /* Ends with NULL. */
-  char **words;                      /* The command, and the words up to the cursor. */
-  const char *word;                  /* The last of them. */
-  const char *prefix;                /* The "--option=" that it begins with, or "". */
+  const char *command;
+  const ElectorProtocol *protocol; /* that the other words choose, or NULL */
+  GPtrArray *names;
 } Completion;
 
 /* Prints a candidate if it begins with the word at the cursor. description may be NULL. */
@@ -40,60 +40,22 @@ elector_cli_complete_offer (const char *word, const char *candidate, const char 
 static void
 offer (const Completion *self, const char *value, const char *description)
 {
-  g_autofree char *candidate = g_strconcat (self->prefix, value, NULL);
-
-  elector_cli_complete_offer (self->word, candidate, description);
+  elector_cli_names_add (self->names, value, description);
 }
 
 static void
-offer_files (void)
+offer_topic (const Completion *self, const char *topic)
 {
-  g_print (":files\n");
+  g_ptr_array_extend_and_steal (self->names, elector_cli_names_list (topic));
 }
 
 static gboolean
 is_command (const Completion *self, const char *name)
 {
-  return strcmp (self->words[0], name) == 0;
+  return strcmp (self->command, name) == 0;
 }
 
-/* Returns the option that a word like "-a", "--nodes" or "--nodes=5" names, or NULL. */
-static const GOptionEntry *
-find_option (const Completion *self, const char *word)
-{
-  g_autofree char *name = g_strndup (word, strcspn (word, "="));
-
-  for (guint i = 0; self->tables[i] != NULL; i++)
-    for (const GOptionEntry *entry = self->tables[i]; entry->long_name != NULL; entry++)
-      {
-        const char short_form[] = { '-', entry->short_name, '\0' };
-
-        if ((entry->short_name != '\0' && strcmp (name, short_form) == 0)
-            || (g_str_has_prefix (name, "--") && name[2] != '\0' && strcmp (name + 2, entry->long_name) == 0))
-          return entry;
-      }
-  return NULL;
-}
-
-/* Returns the algorithm that the earlier words choose, by option or by a bundled scenario, or NULL. */
-static const ElectorProtocol *
-find_algorithm (const Completion *self)
-{
-  const ElectorProtocol *protocol = NULL;
-
-  for (char **word = self->words + 1; word[1] != NULL; word++)
-    {
-      const GOptionEntry *option = find_option (self, *word);
-      const char *equals = strchr (*word, '=');
-      g_autoptr (ElectorScenario) scenario = elector_library_load (*word, NULL);
-
-      if (option != NULL && strcmp (option->long_name, "algorithm") == 0)
-        return elector_names_find_protocol (equals != NULL ? equals + 1 : word[1], NULL);
-      if (scenario != NULL && !g_str_has_prefix (word[-1], "-"))
-        protocol = elector_scenario_get_config (scenario)->protocol;
-    }
-  return protocol;
-}
+/* --- Values --- */
 
 static void
 offer_algorithms (const Completion *self)
@@ -107,37 +69,32 @@ offer_algorithms (const Completion *self)
 static void
 offer_rules (const Completion *self)
 {
-  const ElectorProtocol *chosen = find_algorithm (self);
-
-  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
-    {
-      const ElectorProtocol *protocol = elector_registry_get_protocol (i);
-
-      for (guint k = 0; (chosen == NULL || chosen == protocol) && k < protocol->n_rules; k++)
-        offer (self, protocol->rules[k].id, _ (protocol->rules[k].summary));
-    }
+  elector_cli_names_add_rules (self->names, self->protocol);
 }
 
 static void
 offer_parameters (const Completion *self)
 {
-  const ElectorProtocol *chosen = find_algorithm (self);
+  elector_cli_names_add_parameters (self->names, self->protocol);
+}
 
-  offer (self, "delay=", NULL);
-  offer (self, "loss=", NULL);
-  offer (self, "duplicate=", NULL);
-  offer (self, "ordered-links=", NULL);
-  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
-    {
-      const ElectorProtocol *protocol = elector_registry_get_protocol (i);
+static void
+offer_faults (const Completion *self)
+{
+  offer_topic (self, "faults");
+}
 
-      for (guint k = 0; (chosen == NULL || chosen == protocol) && k < protocol->n_parameters; k++)
-        {
-          g_autofree char *setting = g_strconcat (protocol->parameters[k].id, "=", NULL);
+static void
+offer_measures (const Completion *self)
+{
+  offer_topic (self, "measures");
+}
 
-          offer (self, setting, _ (protocol->parameters[k].summary));
-        }
-    }
+static void
+offer_axes (const Completion *self)
+{
+  offer (self, "events", NULL);
+  offer (self, "time", NULL);
 }
 
 static void
@@ -147,6 +104,7 @@ offer_formats (const Completion *self)
     {
       for (guint i = 0; i < ELECTOR_N_EXPORT_FORMATS; i++)
         offer (self, elector_export_formats[i].id, _ (elector_export_formats[i].about));
+      offer (self, "lesson", _ ("Slides"));
       return;
     }
   offer (self, "text", NULL);
@@ -161,7 +119,7 @@ offer_formats (const Completion *self)
       offer (self, "canvas", NULL);
       offer (self, "gradescope", NULL);
     }
-  if (is_command (self, "import"))
+  if (is_command (self, "import") || is_command (self, "diagnose"))
     offer (self, "markdown", NULL);
 }
 
@@ -175,8 +133,7 @@ offer_subjects (const Completion *self)
 static void
 offer_properties (const Completion *self)
 {
-  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
-    offer (self, elector_property_to_id ((ElectorProperty) i), NULL);
+  offer_topic (self, "properties");
 }
 
 static void
@@ -206,8 +163,9 @@ offer_initiators (const Completion *self)
   offer (self, "all", NULL);
 }
 
-static void
-offer_values (const Completion *self, const GOptionEntry *option)
+/* protocol may be NULL, for any. */
+GPtrArray *
+elector_cli_list_values (const char *command, const char *option, const ElectorProtocol *protocol)
 {
   static const struct
   {
@@ -217,115 +175,147 @@ offer_values (const Completion *self, const GOptionEntry *option)
     { "algorithm", offer_algorithms },  { "rule", offer_rules },    { "set", offer_parameters },
     { "format", offer_formats },        { "what", offer_subjects }, { "property", offer_properties },
     { "fail-on", offer_failures },      { "paper", offer_sheets },  { "assume", offer_assumptions },
-    { "initiators", offer_initiators }, { "no-rule", offer_rules },
+    { "initiators", offer_initiators }, { "no-rule", offer_rules }, { "fault", offer_faults },
+    { "measure", offer_measures },      { "axis", offer_axes },
   };
+  Completion self = { command, protocol, elector_cli_names_new () };
 
-  if (option->arg == G_OPTION_ARG_FILENAME || option->arg == G_OPTION_ARG_FILENAME_ARRAY)
-    offer_files ();
   for (gsize i = 0; i < G_N_ELEMENTS (sources); i++)
-    if (strcmp (option->long_name, sources[i].option) == 0)
-      sources[i].offer (self);
+    if (strcmp (option, sources[i].option) == 0)
+      sources[i].offer (&self);
+  return self.names;
 }
 
-static void
-offer_options (const Completion *self)
-{
-  offer (self, "--help", _ ("Show the options of this command"));
-  for (guint i = 0; self->tables[i] != NULL; i++)
-    for (const GOptionEntry *entry = self->tables[i]; entry->long_name != NULL; entry++)
-      if (*entry->long_name != '\0' && (entry->flags & G_OPTION_FLAG_HIDDEN) == 0)
-        {
-          g_autofree char *option = g_strconcat ("--", entry->long_name, NULL);
+/* --- Options and operands --- */
 
-          offer (self, option, entry->description != NULL ? _ (entry->description) : NULL);
-        }
+GPtrArray *
+elector_cli_list_option_names (const GOptionEntry *options, const char *dashes)
+{
+  GPtrArray *names = elector_cli_names_new ();
+
+  for (const GOptionEntry *entry = options; entry->long_name != NULL; entry++)
+    if (*entry->long_name != '\0' && (entry->flags & G_OPTION_FLAG_HIDDEN) == 0)
+      {
+        g_autofree char *option = g_strconcat (dashes, entry->long_name, NULL);
+
+        elector_cli_names_add (names, option, entry->description != NULL ? _ (entry->description) : NULL);
+      }
+  return names;
 }
 
-static void
-offer_scenarios (const Completion *self)
+GPtrArray *
+elector_cli_list_operands (const char *command, const GOptionEntry *options)
 {
-  g_auto (GStrv) ids = elector_library_list ();
+  Completion self = { .command = command, .names = elector_cli_names_new () };
 
-  for (guint i = 0; ids[i] != NULL; i++)
+  if (is_command (&self, "experiment"))
+    offer_topic (&self, "experiments");
+  if (elector_cli_words_find_option (options, "--algorithm") != NULL)
+    offer_algorithms (&self);
+  if (elector_cli_words_find_option (options, "--fault") != NULL)
+    offer_topic (&self, "scenarios");
+  if (is_command (&self, "grade"))
+    offer_topic (&self, "assignments");
+  if (is_command (&self, "lesson"))
+    offer_topic (&self, "lessons");
+  for (guint i = 0; is_command (&self, "list") && elector_cli_topics[i].id != NULL; i++)
+    offer (&self, elector_cli_topics[i].id, _ (elector_cli_topics[i].heading));
+  if (is_command (&self, "list"))
+    offer_algorithms (&self);
+  return self.names;
+}
+
+/* --- Completion --- */
+
+/* Returns the algorithm that the earlier words choose, by its name or by a bundled scenario, or NULL. */
+static const ElectorProtocol *
+find_algorithm (const GOptionEntry *options, char **words)
+{
+  const ElectorProtocol *protocol = NULL;
+
+  for (char **word = words + 1; word[1] != NULL; word++)
     {
-      g_autoptr (ElectorScenario) scenario = elector_library_load (ids[i], NULL);
+      const GOptionEntry *option = elector_cli_words_find_option (options, *word);
+      const char *equals = strchr (*word, '=');
+      g_autoptr (ElectorScenario) scenario = elector_library_load (*word, NULL);
+      const ElectorProtocol *named = scenario != NULL ? elector_scenario_get_config (scenario)->protocol
+                                                      : elector_names_find_protocol (*word, NULL);
 
-      offer (self, ids[i], scenario != NULL ? elector_scenario_get_title (scenario) : NULL);
+      if (option != NULL && strcmp (option->long_name, "algorithm") == 0)
+        return elector_names_find_protocol (equals != NULL ? equals + 1 : word[1], NULL);
+      if (named != NULL && !g_str_has_prefix (word[-1], "-"))
+        protocol = named;
     }
+  return protocol;
 }
 
-/* Offers the shipped assignments until one is named. */
+/* Prints and frees names, each between prefix and suffix. */
 static void
-offer_assignments (const Completion *self)
+print_names (GPtrArray *names, const char *word, const char *prefix, const char *suffix)
 {
-  g_auto (GStrv) ids = elector_assignment_list ();
-
-  for (char **word = self->words + 1; word[1] != NULL; word++)
-    if (g_strv_contains ((const char *const *) ids, *word) || g_str_has_suffix (*word, ELECTOR_ASSIGNMENT_ENDING))
-      return;
-  for (guint i = 0; ids[i] != NULL; i++)
+  for (guint i = 0; i < names->len; i++)
     {
-      g_autoptr (ElectorAssignment) assignment = elector_assignment_load (ids[i], NULL);
+      const ElectorCliName *name = names->pdata[i];
+      g_autofree char *candidate = g_strconcat (prefix, name->name, suffix, NULL);
 
-      offer (self, ids[i], assignment != NULL ? assignment->title : NULL);
+      elector_cli_complete_offer (word, candidate, name->summary);
     }
+  g_ptr_array_unref (names);
 }
 
 static void
-offer_lessons (const Completion *self)
+print_files (void)
 {
-  g_auto (GStrv) ids = elector_library_list_files ("lessons", ".lesson");
-
-  for (guint i = 0; ids[i] != NULL; i++)
-    {
-      g_autoptr (ElectorLesson) lesson = elector_lesson_load (ids[i], NULL);
-
-      offer (self, ids[i], lesson != NULL ? elector_scenario_get_title (lesson->scenario) : NULL);
-    }
+  g_print (":files\n");
 }
 
+/* A fault has spaces, which the shells' completions do not quote. */
 static void
-offer_operands (const Completion *self)
+print_values (const GOptionEntry *options, const GOptionEntry *option, char **words, const char *prefix)
 {
-  guint n = 0;
-  const ElectorPreset *presets = elector_experiment_get_presets (&n);
+  if (option->arg == G_OPTION_ARG_FILENAME || option->arg == G_OPTION_ARG_FILENAME_ARRAY)
+    print_files ();
+  if (strcmp (option->long_name, "fault") != 0)
+    print_names (elector_cli_list_values (words[0], option->long_name, find_algorithm (options, words)),
+                 words[g_strv_length (words) - 1], prefix, strcmp (option->long_name, "set") == 0 ? "=" : "");
+}
 
-  if (is_command (self, "solve"))
-    return;
-  if (find_option (self, "--algorithm") != NULL)
-    offer_scenarios (self);
-  for (guint i = 0; is_command (self, "experiment") && i < n; i++)
-    offer (self, presets[i].id, _ (presets[i].question));
-  if (is_command (self, "grade"))
-    offer_assignments (self);
-  if (is_command (self, "lesson"))
-    offer_lessons (self);
-  if (!is_command (self, "list"))
-    offer_files ();
+/* "grade" takes one assignment, and then only files. */
+static gboolean
+has_assignment (char **words, const GPtrArray *names)
+{
+  for (char **word = words + 1; strcmp (words[0], "grade") == 0 && word[1] != NULL; word++)
+    if (elector_cli_names_find (names, *word, ELECTOR_CLI_SAME) != NULL
+        || g_str_has_suffix (*word, ELECTOR_ASSIGNMENT_ENDING))
+      return TRUE;
+  return FALSE;
 }
 
 /* Prints the candidates for the last of words, which begin with the command and end with NULL. */
 void
-elector_cli_complete_options (const GOptionEntry *const *tables, char **words)
+elector_cli_complete_options (const GOptionEntry *options, char **words)
 {
   guint n_words = g_strv_length (words);
-  Completion self = { .tables = tables, .words = words, .word = words[n_words - 1], .prefix = "" };
+  const char *word = words[n_words - 1];
   const char *previous = words[n_words - 2];
-  const GOptionEntry *pending = strchr (previous, '=') == NULL ? find_option (&self, previous) : NULL;
-  const GOptionEntry *current = find_option (&self, self.word);
-  const char *equals = strchr (self.word, '=');
+  const GOptionEntry *pending =
+      strchr (previous, '=') == NULL ? elector_cli_words_find_option (options, previous) : NULL;
+  const GOptionEntry *current = elector_cli_words_find_option (options, word);
+  g_autofree char *prefix = g_strndup (word, strcspn (word, "=") + 1);
 
   if (pending != NULL && pending->arg != G_OPTION_ARG_NONE)
-    offer_values (&self, pending);
-  else if (current != NULL && equals != NULL)
-    {
-      g_autofree char *prefix = g_strndup (self.word, (gsize) (equals + 1 - self.word));
-
-      self.prefix = prefix;
-      offer_values (&self, current);
-    }
-  else if (self.word[0] == '-')
-    offer_options (&self);
+    print_values (options, pending, words, "");
+  else if (current != NULL && strchr (word, '=') != NULL)
+    print_values (options, current, words, prefix);
+  else if (word[0] == '-')
+    print_names (elector_cli_list_option_names (options, "--"), word, "", "");
   else
-    offer_operands (&self);
+    {
+      g_autoptr (GPtrArray) names = elector_cli_list_operands (words[0], options);
+
+      if (!has_assignment (words, names))
+        print_names (g_steal_pointer (&names), word, "", "");
+      if (strcmp (words[0], "list") != 0 && strcmp (words[0], "solve") != 0)
+        print_files ();
+    }
 }

@@ -8,7 +8,12 @@
 
 #pragma once
 
-#include <glib.h>
+#include "cli/cli-names.h"
 
 void elector_cli_complete_offer (const char *word, const char *candidate, const char *description);
-void elector_cli_complete_options (const GOptionEntry *const *tables, char **words);
+void elector_cli_complete_options (const GOptionEntry *options, char **words);
+
+/* What may stand at a place of a command line. Each returns an array of ElectorCliName. */
+GPtrArray *elector_cli_list_option_names (const GOptionEntry *options, const char *dashes);
+GPtrArray *elector_cli_list_values (const char *command, const char *option, const ElectorProtocol *protocol);
+GPtrArray *elector_cli_list_operands (const char *command, const GOptionEntry *options);

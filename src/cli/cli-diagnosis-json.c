@@ -35,14 +35,14 @@ print_value (Printer *self, json_t *value)
 
   elector_json_dump (g_string_truncate (self->text, 0), value, JSON_COMPACT);
   escaped = elector_cli_escape_controls (self->text->str);
-  fputs (escaped, stdout);
+  elector_cli_write (escaped);
   json_decref (value);
 }
 
 static void
 print_element (Printer *self, json_t *value)
 {
-  fputs (self->n_elements++ > 0 ? ",\n  " : "\n  ", stdout);
+  elector_cli_write (self->n_elements++ > 0 ? ",\n  " : "\n  ");
   print_value (self, value);
 }
 
@@ -424,14 +424,14 @@ list_unused_files (Printer *self)
 static void
 print_list (Printer *self, const char *name, ListFunc list, GPtrArray *reports, guint n_reports)
 {
-  printf (",\n \"%s\": [", name);
+  g_print (",\n \"%s\": [", name);
   self->n_elements = 0;
   for (guint i = 0; i < n_reports; i++)
     {
       self->report = reports->pdata[i];
       list (self);
     }
-  fputs ("]", stdout);
+  elector_cli_write ("]");
 }
 
 void
@@ -448,10 +448,10 @@ elector_cli_print_diagnosis_json (ElectorDiagnosis *diagnosis)
 
   for (guint i = 0; i < reports->len; i++)
     is_known = is_known && ((const ElectorClusterReport *) reports->pdata[i])->leadership->is_known_throughout;
-  printf ("{\"version\": %d,\n \"system\": ", FORMAT_VERSION);
+  g_print ("{\"version\": %d,\n \"system\": ", FORMAT_VERSION);
   print_value (&printer, elector_json_string (printer.report->cluster->system->id));
   print_list (&printer, "members", list_members, reports, 1);
-  printf (",\n \"leader_known_throughout\": %s", is_known ? "true" : "false");
+  g_print (",\n \"leader_known_throughout\": %s", is_known ? "true" : "false");
   print_list (&printer, "clock_shifts", list_shifts, reports, reports->len);
   print_list (&printer, "incidents", list_incidents, reports, reports->len);
   print_list (&printer, "warnings", list_warnings, reports, reports->len);
@@ -461,5 +461,5 @@ elector_cli_print_diagnosis_json (ElectorDiagnosis *diagnosis)
   print_list (&printer, "notes", list_notes, reports, 1);
   print_list (&printer, "left_out", list_unused_files, reports, 1);
   print_list (&printer, "absences", list_absences, reports, reports->len);
-  fputs ("}\n", stdout);
+  elector_cli_write ("}\n");
 }

@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "base/units.h"
+#include "cli/cli-words.h"
 #include "export/export.h"
 #include "export/web-page.h"
 #include "export/paper-run.h"
@@ -36,7 +37,7 @@ static gboolean
 parse_options (Options *self, int *argc, char ***argv, GError **error)
 {
   const GOptionEntry entries[] = {
-    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &self->output, N_("Output file; “-” is standard output"),
+    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &self->output, N_("Output file; “-”, and the default for text, is standard output"),
       N_("FILE") },
     { "format", 0, 0, G_OPTION_ARG_STRING, &self->format,
       N_("svg, pdf, png, html, mermaid, plantuml, text, csv, gif or lesson (from the extension of FILE)"), N_("FORMAT") },
@@ -216,6 +217,8 @@ write_out (const char *name, ElectorExportFormat format, GBytes *bytes, GError *
   g_autoptr (GFile) file = g_file_new_for_commandline_arg (name);
   g_autoptr (GError) mismatch = NULL;
 
+  if (elector_cli_is_rehearsal ())
+    return TRUE;
   if (!elector_export_check_name (name, format, &mismatch))
     g_printerr ("elector-cli: %s\n", mismatch->message);
   if (strcmp (name, "-") != 0)
@@ -257,6 +260,8 @@ write_slides (Options *options, GArray *events, GError **error)
   options->scenario.wants_point = options->scenario.until == NULL; /* Slides find an end that is after all faults. */
   if (find_events (options, &(ElectorExport) { .subject = ELECTOR_EXPORT_PAGE }, events, error))
     run = elector_cli_scenario_make_run (&options->scenario, error);
+  if (run != NULL && elector_cli_is_rehearsal ())
+    return TRUE;
   if (run != NULL)
     slides = elector_slides_new (run, elector_slides_find_end (run, ELECTOR_CLI_DEFAULT_UNTIL), error);
   if (slides != NULL && (events->len == 0 || elector_slides_choose (slides, events, error)))
@@ -275,14 +280,18 @@ write_slides (Options *options, GArray *events, GError **error)
 int
 elector_cli_draw (int argc, char **argv, GError **error)
 {
+  static const char *const binary_formats[] = { "pdf", "png", "gif", NULL };
   static Options options; /* its texts are needed to the end */
   ElectorExport export = { 0 };
   g_autoptr (ElectorRun) run = NULL;
   g_autoptr (GBytes) bytes = NULL;
   g_autoptr (GArray) events = g_array_new (FALSE, FALSE, sizeof (guint));
 
+  options = (Options) { 0 };
   if (!parse_options (&options, &argc, &argv, error))
     return ELECTOR_CLI_USAGE;
+  if (options.output == NULL && options.format != NULL && !g_strv_contains (binary_formats, options.format))
+    options.output = g_strdup ("-");
   if (wants_slides (&options))
     return write_slides (&options, events, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;
   if (!find_form (&options, &export, error) || !find_sheet (&options, &export, error)
@@ -316,6 +325,8 @@ elector_cli_draw (int argc, char **argv, GError **error)
   export.span_hint = _("Choose a part with --since and --until.");
   export.has_stills = &(gboolean) { FALSE };
   export.is_too_long = &(gboolean) { FALSE };
+  if (elector_cli_is_rehearsal ())
+    return ELECTOR_CLI_OK;
   bytes = elector_export_make (&export, error);
   if (*export.is_too_long)
     g_printerr ("%s %s\n", _("The run has too many events for four rows, so it is drawn to scale."), export.span_hint);

@@ -7,10 +7,13 @@
 #include "base/spelling.h"
 #include "base/units.h"
 #include "cli/cli-setting.h"
+#include "cli/cli-sweep.h"
 #include "cli/cli-terminal.h"
+#include "cli/cli-words.h"
 #include "experiments/experiment-algorithms.h"
 #include "experiments/shards.h"
 #include "platform/platform.h"
+#include "run/run-file.h"
 
 #include <glib/gi18n.h>
 #include <stdio.h>
@@ -21,7 +24,9 @@
 typedef struct
 {
   /* As it stands on the command line. */
+  ElectorCliScenario scenario;
   char **algorithms;
+  char *measure;
   char *runs;
   char *seed;
   char *jobs;
@@ -37,8 +42,10 @@ typedef struct
 static char *
 describe (void)
 {
-  GString *text = g_string_new (_("Simulates many runs and prints statistics. EXPERIMENT is a file, or one of\n"
-                                  "these:"));
+  GString *text = g_string_new (_("Simulates many runs of a scenario or an algorithm, and prints statistics. One\n"
+                                  "list of values in --nodes or --set is a sweep. With a fault on the leader, it\n"
+                                  "reports how often and how soon that leader is replaced. It also takes an\n"
+                                  "experiment: a file, or one of these:"));
   guint n;
   const ElectorPreset *presets = elector_experiment_get_presets (&n);
 
@@ -52,21 +59,23 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
 {
   const GOptionEntry entries[] = {
     { "algorithm", 'a', 0, G_OPTION_ARG_STRING_ARRAY, &self->algorithms,
-      N_("Use this algorithm instead: a name, FILE.py, or exec:COMMAND; can be repeated"), N_("NAME") },
-    { "runs", 0, 0, G_OPTION_ARG_STRING, &self->runs, N_("Number of runs for each curve or setting"), N_("N") },
-    { "seed", 0, 0, G_OPTION_ARG_STRING, &self->seed, N_("Seed of the first run (1)"), N_("N") },
+      N_("Algorithms to compare: names, FILE.py, or exec:COMMAND; can be repeated"), N_("LIST") },
+    { "measure", 0, 0, G_OPTION_ARG_STRING, &self->measure,
+      N_("The metric to measure; see “elector-cli list measures” (downtime, or what suits the faults)"), N_("NAME") },
+    { "runs", 0, 0, G_OPTION_ARG_STRING, &self->runs, N_("Number of runs, or trials, for each curve or setting"), N_("N") },
+    { "seed", 's', 0, G_OPTION_ARG_STRING, &self->seed, N_("Seed of the first run (1)"), N_("N") },
     { "jobs", 'j', 0, G_OPTION_ARG_STRING, &self->jobs, N_("Number of threads (one per processor)"), N_("N") },
     { "threads", 0, 0, G_OPTION_ARG_STRING, &self->jobs, N_("The same as --jobs"), N_("N") },
     { "shard", 0, 0, G_OPTION_ARG_STRING, &self->shard,
       N_("Run only shard K of N, and print it as JSON for “elector-cli merge”"), N_("K/N") },
     { "format", 0, 0, G_OPTION_ARG_STRING, &self->format_text, N_("text, csv or json"),
       N_("FORMAT") },
-    elector_cli_get_trust_option (),
     G_OPTION_ENTRY_NULL
   };
   g_autofree char *summary = describe ();
 
-  return elector_cli_parse (argc, argv, entries, NULL, _("EXPERIMENT"), summary, error);
+  *self = (Options) { .scenario.keeps_operand = TRUE };
+  return elector_cli_parse (argc, argv, entries, &self->scenario, NULL, summary, error);
 }
 
 static gboolean
@@ -111,8 +120,8 @@ refuse_name (const char *name, GError **error)
 
   for (guint i = 0; i < n; i++)
     ids[i] = presets[i].id;
-  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("there is no experiment “%s” (see “elector-cli experiment --help”)"),
-                  name);
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                  _("there is no experiment, scenario or algorithm “%s” (see “elector-cli experiment --help”)"), name);
   elector_spelling_suggest (error, name, ids);
 }
 
@@ -134,6 +143,24 @@ load (const char *name, GError **error)
   if (experiment == NULL)
     refuse_name (name, error);
   return experiment;
+}
+
+/* Whether the operand names what "run" takes, and not an experiment. */
+static gboolean
+names_run (const char *name)
+{
+  g_autoptr (GFile) file = g_file_new_for_commandline_arg (name);
+  g_autoptr (ElectorExperiment) preset = NULL;
+  g_autofree char *data = NULL;
+  gsize length = 0;
+
+  if (g_file_query_exists (file, NULL) && !elector_cli_is_algorithm (name))
+    {
+      data = elector_scenario_load_text (file, &length, NULL);
+      return data != NULL && !elector_run_file_has_group (data, (gssize) length, "experiment");
+    }
+  preset = elector_experiment_new_preset (name);
+  return preset == NULL && (elector_cli_is_algorithm (name) || elector_cli_is_scenario (name));
 }
 
 /* --- Printing --- */
@@ -179,16 +206,61 @@ print_row (const ElectorResults *results, guint i, guint width)
   g_print (" %10u%s%s\n", s.n_late, *statement != '\0' ? "  " : "", statement);
 }
 
+/* Returns how many runs have replaced the leader, and sets the times of those: median, 90th percentile, and worst. */
+static guint
+summarize_replacements (const ElectorResults *results, guint i, gint64 times[3])
+{
+  g_autofree guint *order = elector_results_sort (results, i);
+  guint n = 0;
+
+  for (guint k = 0; k < results->n; k++)
+    if (!elector_results_is_late (results, i, order[k]))
+      order[n++] = order[k];
+  for (guint k = 0; n > 0 && k < 3; k++)
+    times[k] = elector_results_get_value (results, i, order[elector_results_get_rank (n, (guint[]) { 50, 90, 100 }[k])]);
+  return n;
+}
+
+static void
+print_replacements (const ElectorResults *results)
+{
+  const ElectorSetting *first = elector_experiment_get_setting (results->experiment, 0);
+  const ElectorFault *faults = elector_scenario_get_faults (first->scenario, &(guint) { 0 });
+  g_autofree char *fault =
+    elector_scenario_format_fault (first->scenario, &faults[elector_scenario_find_leader_fault (first->scenario)]);
+  g_autofree char *limit = elector_format_duration (ELECTOR_EXPERIMENT_LIMIT);
+  g_autofree char *title = g_strdup_printf (_("Replacement of the leader within %s of the fault “%s”"), limit, fault);
+  g_autofree char *method = g_strdup_printf (_("%u runs each. Times in ms, of the runs that replaced it, %s."), results->n,
+                                             first->quantity->wait == ELECTOR_WAIT_LEADER ? _("until another node is elected")
+                                             : first->quantity->wait == ELECTOR_WAIT_HEARD ? _("until a node hears from the new leader")
+                                                                                           : _("until all live nodes follow the new leader"));
+  guint width = get_name_width (results->experiment);
+
+  elector_cli_print_line (ELECTOR_CLI_HEADLINE, "", title);
+  elector_cli_print_line (ELECTOR_CLI_PLAIN, "", method);
+  g_print ("\n%-*s %10s %10s %10s %10s %10s\n", (int) width, "", _("replaced"), "%", _("median"), "p90", _("worst"));
+  for (guint i = 0; i < results->experiment->settings->len; i++)
+    {
+      gint64 times[3] = { 0 };
+      guint n = summarize_replacements (results, i, times);
+
+      g_print ("%-*s %10u %10.1f", (int) width, elector_experiment_get_setting (results->experiment, i)->name, n,
+               100.0 * n / results->n);
+      for (guint k = 0; n > 0 && k < G_N_ELEMENTS (times); k++)
+        print_value ((double) times[k], TRUE, FALSE);
+      g_print ("\n");
+    }
+}
+
 static void
 print_text (const ElectorResults *results)
 {
   const ElectorExperiment *experiment = results->experiment;
   ElectorRange range = elector_setting_get_latency (elector_experiment_get_setting (experiment, 0));
   g_autofree char *latency = elector_format_range (&range);
-  g_autofree char *title = elector_escape_terminal (experiment->title);
   guint width = get_name_width (experiment);
 
-  g_print ("%s\n", title);
+  elector_cli_print_line (ELECTOR_CLI_HEADLINE, "", experiment->title);
   if (g_strcmp0 (experiment->axis, "delay") != 0)
     g_print (_("One-way latency: %s, uniformly distributed."), latency);
   else
@@ -245,6 +317,18 @@ means_to_json (const ElectorResults *results, guint i)
 }
 
 static void
+add_replacements (json_t *object, const ElectorResults *results, guint i)
+{
+  static const char *const keys[] = { "replaced_p50_us", "replaced_p90_us", "replaced_max_us" };
+  gint64 times[G_N_ELEMENTS (keys)] = { 0 };
+  guint n = summarize_replacements (results, i, times);
+
+  json_object_set_new (object, "replaced", json_integer (n));
+  for (guint k = 0; k < G_N_ELEMENTS (keys); k++)
+    json_object_set_new (object, keys[k], n > 0 ? json_integer (times[k]) : json_null ());
+}
+
+static void
 print_json (const ElectorResults *results)
 {
   g_autoptr (json_t) settings = json_array ();
@@ -266,6 +350,8 @@ print_json (const ElectorResults *results)
       if ((setting->quantity->flags & ELECTOR_QUANTITY_BY_TYPE) != 0)
         json_object_set_new (object, "mean_by_type", means_to_json (results, i));
       elector_cli_add_setting_numbers (object, setting);
+      if (elector_setting_awaits_replacement (setting))
+        add_replacements (object, results, i);
       json_array_append_new (settings, object);
     }
   elector_cli_print_json (settings, TRUE);
@@ -278,6 +364,9 @@ print_results (const ElectorResults *results, ElectorCliFormat format)
 
   if (format == ELECTOR_CLI_JSON)
     print_json (results);
+  else if (format == ELECTOR_CLI_TEXT
+           && elector_setting_awaits_replacement (elector_experiment_get_setting (results->experiment, 0)))
+    print_replacements (results);
   else if (format == ELECTOR_CLI_TEXT)
     print_text (results);
   else
@@ -298,6 +387,8 @@ make (ElectorExperiment *experiment, const Options *options, GError **error)
 
   if (results == NULL)
     return ELECTOR_CLI_USAGE;
+  if (elector_cli_is_rehearsal ())
+    return ELECTOR_CLI_OK;
   if (!elector_results_run (results, (guint) options->n_jobs, NULL))
     {
       g_propagate_error (error, g_error_copy (results->error));
@@ -309,7 +400,7 @@ make (ElectorExperiment *experiment, const Options *options, GError **error)
     {
       part = elector_shard_write (results);
       escaped = elector_cli_escape_controls (part);
-      fputs (escaped, stdout); /* g_print() would convert it to the locale's encoding */
+      elector_cli_write (escaped); /* g_print() would convert it to the locale's encoding */
     }
   return ELECTOR_CLI_OK;
 }
@@ -346,19 +437,56 @@ replace_algorithms (ElectorExperiment **experiment, const Options *options, GErr
                            "most one Python program and no command"));
 }
 
+/* An experiment that has a name or a file, or the failover of the algorithms. name may be NULL. */
+static ElectorExperiment *
+load_with_algorithms (const char *name, const Options *options, GError **error)
+{
+  g_autoptr (ElectorExperiment) experiment = NULL;
+
+  if (name != NULL && (experiment = load (name, error)) == NULL)
+    return NULL;
+  if (options->measure != NULL || elector_cli_scenario_has_options (&options->scenario))
+    {
+      elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                      _("the experiment “%s” has its own settings: only --algorithm, --runs and --seed change it"), name);
+      return NULL;
+    }
+  return options->algorithms[0] == NULL || replace_algorithms (&experiment, options, error) ? g_steal_pointer (&experiment)
+                                                                                            : NULL;
+}
+
+static ElectorExperiment *
+find_experiment (Options *options, GError **error)
+{
+  char **rest = options->scenario.rest;
+  gboolean is_changed = options->measure != NULL || elector_cli_scenario_has_options (&options->scenario);
+  g_auto (GStrv) typed = options->algorithms;
+
+  if (rest != NULL && rest[1] == NULL && typed == NULL && names_run (rest[0]) && elector_cli_is_algorithm (rest[0]))
+    typed = g_steal_pointer (&options->scenario.rest);
+  options->algorithms = elector_cli_split_algorithms (typed);
+  rest = options->scenario.rest;
+  if ((rest != NULL && rest[1] != NULL) || (rest == NULL && typed == NULL && !is_changed))
+    {
+      elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                      _("name one experiment, scenario or algorithm: try “elector-cli experiment --help”"));
+      return NULL;
+    }
+  if (rest != NULL ? !names_run (rest[0]) : !is_changed)
+    return load_with_algorithms (rest != NULL ? rest[0] : NULL, options, error);
+  if (options->shard == NULL)
+    return elector_cli_make_sweep (&options->scenario, options->algorithms, options->measure, error);
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--shard needs an experiment with a name or a file"));
+  return NULL;
+}
+
 int
 elector_cli_experiment (int argc, char **argv, GError **error)
 {
   g_autoptr (ElectorExperiment) experiment = NULL;
   static Options options; /* its texts are needed to the end */
 
-  if (!parse_options (&options, &argc, &argv, error))
-    return ELECTOR_CLI_USAGE;
-  if (argc > 2 || (argc < 2 && options.algorithms == NULL))
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("name one experiment: try “elector-cli experiment --help”"));
-  if (argc == 2 && (experiment = load (argv[1], error)) == NULL)
-    return ELECTOR_CLI_USAGE;
-  if (options.algorithms != NULL && !replace_algorithms (&experiment, &options, error))
+  if (!parse_options (&options, &argc, &argv, error) || (experiment = find_experiment (&options, error)) == NULL)
     return ELECTOR_CLI_USAGE;
   if (!read_options (&options, experiment, error))
     return ELECTOR_CLI_USAGE;
@@ -436,6 +564,8 @@ elector_cli_merge (int argc, char **argv, GError **error)
                                   error);
   if (results == NULL)
     return ELECTOR_CLI_USAGE;
+  if (elector_cli_is_rehearsal ())
+    return ELECTOR_CLI_OK;
   warn_of_mixed_releases ((ElectorResults *const *) parts->pdata, names, parts->len);
   print_results (results, format);
   return ELECTOR_CLI_OK;

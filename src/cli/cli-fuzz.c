@@ -8,6 +8,7 @@
 #include "base/escape.h"
 #include "base/units.h"
 #include "cli/cli-terminal.h"
+#include "cli/cli-words.h"
 #include "core/lease.h"
 #include "core/stores.h"
 #include "platform/platform.h"
@@ -272,14 +273,12 @@ static void
 print_line (const char *format, ...)
 {
   g_autofree char *text = NULL;
-  g_autofree char *escaped = NULL;
   va_list arguments;
 
   va_start (arguments, format);
   text = g_strdup_vprintf (format, arguments);
   va_end (arguments);
-  escaped = elector_escape_terminal (text);
-  g_print ("%s\n", escaped);
+  elector_cli_print_line (ELECTOR_CLI_PLAIN, "", text);
 }
 
 /* Stands in for the account of a run that has none. */
@@ -366,7 +365,8 @@ print_verdict (const Job *self)
   if (result->failures->len == 0)
     print_heading (self);
   g_print ("\n");
-  print_line ("%s", verdict);
+  elector_cli_print_line (result->outcome == ELECTOR_FUZZ_VIOLATED ? ELECTOR_CLI_BAD : ELECTOR_CLI_HEADLINE, "",
+                          verdict);
   if (*unexercised != '\0' && result->outcome == ELECTOR_FUZZ_NOTHING_FOUND)
     print_line (_ ("Not tested, because no run came to a point where it could violate them: %s."), unexercised);
   for (guint i = 0; i < result->queries->len; i++)
@@ -541,8 +541,12 @@ run_command (gboolean only_shrinks, int argc, char **argv, GError **error)
   static Options options; /* Its texts are needed to the end. */
   g_auto (Job) self = { .only_shrinks = only_shrinks };
 
-  if (!parse_options (&options, only_shrinks, argc, argv, error) || !make_plan (&self, &options, error)
-      || (!only_shrinks && !make_folder (options.output, error)))
+  options = (Options) { 0 };
+  if (!parse_options (&options, only_shrinks, argc, argv, error) || !make_plan (&self, &options, error))
+    return ELECTOR_CLI_USAGE;
+  if (elector_cli_is_rehearsal ())
+    return ELECTOR_CLI_OK;
+  if (!only_shrinks && !make_folder (options.output, error))
     return ELECTOR_CLI_USAGE;
   self.output = options.output;
   search (&self);

@@ -11,6 +11,7 @@
 #include "cli/cli-grade-report.h"
 #include "cli/cli-grade-runs.h"
 #include "cli/cli-terminal.h"
+#include "cli/cli-words.h"
 #include "cli/cli.h"
 #include "grading/check-file.h"
 #include "grading/class/class-grader.h"
@@ -765,6 +766,7 @@ elector_cli_grade (int argc, char **argv, GError **error)
   };
 
   g_mutex_init (&self.mutex);
+  arguments = (Arguments) { 0 };
   if (!parse_arguments (&arguments, &argc, &argv, error) || !parse_options (&self, &arguments, error))
     return ELECTOR_CLI_USAGE;
   if (arguments.rest == NULL)
@@ -773,6 +775,8 @@ elector_cli_grade (int argc, char **argv, GError **error)
     elector_consent_give_to_all ();
   if (!load_assignment (&self, arguments.rest[0], error))
     return ELECTOR_CLI_USAGE;
+  if (elector_cli_is_rehearsal ())
+    return ELECTOR_CLI_OK;
   if (arguments.audits || arguments.sample != NULL || arguments.mutants != NULL)
     return audit (&self, &arguments, error);
   if (arguments.prints_task || arguments.prints_starter || arguments.handout != NULL)

@@ -8,6 +8,7 @@
 #include "base/escape.h"
 #include "cli/cli-diagnosis-json.h"
 #include "cli/cli-terminal.h"
+#include "cli/cli-words.h"
 #include "logs/diagnosis/cluster-text.h"
 #include "logs/diagnosis/text-report.h"
 #include "platform/platform.h"
@@ -54,12 +55,14 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Options, clear_options)
 static gboolean
 parse_options (Options *self, int argc, char **argv, GError **error)
 {
+  gboolean why = FALSE;
   const GOptionEntry entries[] = {
-    { "why", 0, 0, G_OPTION_ARG_NONE, &self->why, N_ ("Diagnose each leader change, with evidence and advice"), NULL },
-    { "format", 0, 0, G_OPTION_ARG_STRING, &self->format, N_ ("“text” or “json”; with --why also “markdown” (text)"),
-      N_ ("FORMAT") },
+    { "why", 0, self->why ? G_OPTION_FLAG_HIDDEN : 0, G_OPTION_ARG_NONE, &why,
+      N_ ("The same as “elector-cli diagnose”"), NULL },
+    { "format", 0, 0, G_OPTION_ARG_STRING, &self->format,
+      N_ ("“text” or “json”; for a diagnosis also “markdown” (text)"), N_ ("FORMAT") },
     { "all", 0, 0, G_OPTION_ARG_NONE, &self->printer.all,
-      N_ ("Text: include routine events; with --why, list every incident, line and exclusion"), NULL },
+      N_ ("Verbose text: include routine events, or every incident, line and exclusion"), NULL },
     { "beats", 0, 0, G_OPTION_ARG_NONE, &self->printer.beats, N_ ("Print only the key events, a sentence each"), NULL },
     { "clock", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->clocks, N_ ("Add an offset to a member's times, like n3=-4h"),
       N_ ("MEMBER=OFFSET") },
@@ -74,12 +77,14 @@ parse_options (Options *self, int argc, char **argv, GError **error)
     { G_OPTION_REMAINING, 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &self->logs, NULL, N_ ("LOG…") },
     G_OPTION_ENTRY_NULL,
   };
-  const char *summary = _ ("Reads the logs of a real cluster. With --why it explains each leader change;\n"
-                           "otherwise it prints the elections as a run. LOG is a file, a folder, an archive,\n"
-                           "or “-” for standard input.");
+  const char *summary = self->why ? _ ("Explains each leader change in the logs of a real cluster, with evidence and\n"
+                                       "advice. LOG is a file, a folder, an archive, or “-” for standard input.")
+                                  : _ ("Prints the elections in the logs of a real cluster as a run. LOG is a file,\n"
+                                       "a folder, an archive, or “-” for standard input.");
 
   if (!elector_cli_parse (&argc, &argv, entries, NULL, NULL, summary, error))
     return FALSE;
+  self->why |= why;
   elector_platform_expand_wildcards (&self->logs);
   self->is_markdown = self->why && g_strcmp0 (self->format, "markdown") == 0;
   if (!self->is_markdown && !elector_cli_parse_format (self->format, FALSE, &self->printer.format, error))
@@ -149,7 +154,6 @@ read_logs (const Options *options, GError **error)
 static void
 print_diagnosis (const Options *options, ElectorDiagnosis *diagnosis)
 {
-  gboolean is_wrapped = !options->is_markdown && g_log_writer_supports_color (1); /* stdout is a terminal */
   g_autofree char *text = NULL;
 
   if (options->printer.format == ELECTOR_CLI_JSON)
@@ -158,8 +162,8 @@ print_diagnosis (const Options *options, ElectorDiagnosis *diagnosis)
       return;
     }
   text = elector_diagnosis_format_text (diagnosis, options->is_markdown ? ELECTOR_TEXT_MARKDOWN : ELECTOR_TEXT_PLAIN,
-                                        options->printer.all, is_wrapped ? elector_platform_get_terminal_width () : 0);
-  fputs (text, stdout);
+                                        options->printer.all, options->is_markdown ? 0 : elector_cli_get_width ());
+  elector_cli_write (text);
 }
 
 static void
@@ -229,7 +233,7 @@ print_replays (const Options *options, ElectorDiagnosis *diagnosis, GError **err
 
       if (replay == NULL)
         {
-          g_prefix_error_literal (error, _ ("use --why for these logs: "));
+          g_prefix_error_literal (error, _ ("use “elector-cli diagnose” for these logs: "));
           return FALSE;
         }
       if (i > 0 && printer.format != ELECTOR_CLI_JSON)
@@ -239,18 +243,31 @@ print_replays (const Options *options, ElectorDiagnosis *diagnosis, GError **err
       printer.run = run;
       elector_cli_print_run (&printer);
     }
+  if (options->printer.format == ELECTOR_CLI_TEXT)
+    g_print ("\n%s\n", _ ("To learn why the leader changed, use “elector-cli diagnose” with the same logs."));
   return TRUE;
 }
 
-int
-elector_cli_import (int argc, char **argv, GError **error)
+static gboolean
+check_inputs (const Options *options, GError **error)
 {
-  g_auto (Options) options = { 0 };
+  for (guint i = 0; options->logs[i] != NULL; i++)
+    if (!g_str_equal (options->logs[i], "-") && !g_file_test (options->logs[i], G_FILE_TEST_EXISTS))
+      return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("there is no file “%s”"), options->logs[i]);
+  return TRUE;
+}
+
+static int
+run_command (gboolean why, int argc, char **argv, GError **error)
+{
+  g_auto (Options) options = { .why = why };
   g_autoptr (ElectorLogSet) logs = NULL;
   g_autoptr (ElectorDiagnosis) diagnosis = NULL;
 
   if (!parse_options (&options, argc, argv, error))
     return ELECTOR_CLI_USAGE;
+  if (elector_cli_is_rehearsal ())
+    return check_inputs (&options, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;
   logs = read_logs (&options, error);
   diagnosis = logs != NULL ? elector_diagnosis_new (logs, NULL, error) : NULL;
   if (diagnosis == NULL)
@@ -259,4 +276,16 @@ elector_cli_import (int argc, char **argv, GError **error)
     return print_replays (&options, diagnosis, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;
   print_diagnosis (&options, diagnosis);
   return ELECTOR_CLI_OK;
+}
+
+int
+elector_cli_import (int argc, char **argv, GError **error)
+{
+  return run_command (FALSE, argc, argv, error);
+}
+
+int
+elector_cli_diagnose (int argc, char **argv, GError **error)
+{
+  return run_command (TRUE, argc, argv, error);
 }

@@ -9,6 +9,7 @@
 #include "base/spelling.h"
 #include "base/units.h"
 #include "core/node-text.h"
+#include "cli/cli-words.h"
 #include "export/export.h"
 #include "export/lesson-export.h"
 #include "export/web-page.h"
@@ -349,7 +350,7 @@ write_course (const Options *options, ElectorCliFormat format, GError **error)
       || elector_export_find_format (options->output, &named))
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("--all needs a folder for the pages, as in “-o course”"));
   folder = g_file_new_for_path (options->output);
-  return elector_lesson_export_save_course (&export, folder, error);
+  return elector_cli_is_rehearsal () || elector_lesson_export_save_course (&export, folder, error);
 }
 
 int
@@ -375,6 +376,7 @@ elector_cli_lesson (int argc, char **argv, GError **error)
   g_autoptr (ElectorLesson) lesson = NULL;
   g_autoptr (ElectorTranscript) transcript = NULL;
 
+  options = (Options) { 0 };
   if (!elector_cli_parse (&argc, &argv, entries, NULL, NULL,
                           _ ("Plays a lesson or a challenge, checks that each step reaches its goal, and prints it."),
                           error)
@@ -387,6 +389,8 @@ elector_cli_lesson (int argc, char **argv, GError **error)
   lesson = load_lesson (options.rest != NULL && options.rest[1] == NULL ? options.rest[0] : NULL, error);
   if (lesson == NULL)
     return ELECTOR_CLI_USAGE;
+  if (elector_cli_is_rehearsal ())
+    return ELECTOR_CLI_OK;
   transcript = elector_transcript_new (lesson);
   if (options.output != NULL && !write_handout (transcript, &options, handout_format, error))
     return ELECTOR_CLI_USAGE;

@@ -1,12 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "cli/cli-list.h"
+/* elector-cli list: the names that the other commands take. */
 
-#include "base/units.h"
 #include "cli/cli.h"
+
+#include "base/error.h"
+#include "base/units.h"
+#include "cli/cli-names.h"
+#include "cli/cli-terminal.h"
 #include "core/parameter.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
+#include "run/scenario-names.h"
 
 #include <glib/gi18n.h>
 
@@ -119,14 +124,245 @@ experiments_to_json (void)
   return experiments;
 }
 
-void
-elector_cli_print_list_json (void)
+static json_t *
+names_to_json (const ElectorCliTopic *topic)
 {
-  g_autoptr (json_t) object = json_pack ("{s:s}", "version", ELECTOR_VERSION);
+  g_autoptr (GPtrArray) names = elector_cli_names_list (topic->id);
+  json_t *items = json_array ();
 
+  for (guint i = 0; i < names->len; i++)
+    {
+      const ElectorCliName *name = names->pdata[i];
+      json_t *item = json_pack ("{s:o, s:o}", "id", elector_json_string (name->name), "summary",
+                                elector_json_string (name->summary));
+
+      if (g_str_equal (topic->id, "faults"))
+        json_object_set_new (item, "example",
+                             json_string (elector_cli_get_fault_example (i, &(const char *) { NULL })));
+      json_array_append_new (items, item);
+    }
+  return items;
+}
+
+/* only is a name in the topic, or NULL for all. */
+static json_t *
+topic_to_json (const ElectorCliTopic *topic, const char *only)
+{
+  json_t *items = g_str_equal (topic->id, "algorithms")    ? algorithms_to_json ()
+                  : g_str_equal (topic->id, "scenarios")   ? scenarios_to_json ()
+                  : g_str_equal (topic->id, "experiments") ? experiments_to_json ()
+                                                           : names_to_json (topic);
+
+  for (gsize i = json_array_size (items); only != NULL && i > 0; i--)
+    if (!g_str_equal (json_string_value (json_object_get (json_array_get (items, i - 1), "id")), only))
+      json_array_remove (items, i - 1);
+  return items;
+}
+
+static void
+print_all_json (json_t *object)
+{
   json_object_set_new (object, "algorithms", algorithms_to_json ());
   json_object_set_new (object, "network", network_to_json ());
   json_object_set_new (object, "scenarios", scenarios_to_json ());
   json_object_set_new (object, "experiments", experiments_to_json ());
   elector_cli_print_json (object, TRUE);
+}
+
+/* --- Text --- */
+
+#define NAME_WIDTH 22
+
+static void
+print_heading (const char *heading, const char *usage)
+{
+  g_autofree char *text = g_strdup_printf ("%s (%s)", heading, usage);
+
+  elector_cli_print_line (ELECTOR_CLI_HEADLINE, "", text);
+  g_print ("\n");
+}
+
+static void
+print_names (const GPtrArray *names, const char *only)
+{
+  for (guint i = 0; i < names->len; i++)
+    {
+      const ElectorCliName *name = names->pdata[i];
+
+      if (only == NULL || g_str_equal (name->name, only))
+        elector_cli_print_row (name->name, NAME_WIDTH, name->summary);
+    }
+}
+
+static void
+print_protocol (const ElectorProtocol *protocol)
+{
+  g_autofree char *id = g_strconcat (protocol->id, "  ", NULL);
+
+  elector_cli_print_line (ELECTOR_CLI_HEADLINE, id, _ (protocol->summary));
+  g_print ("  %s\n", _ ("Parameters (--set NAME=VALUE):"));
+  for (guint i = 0; i < protocol->n_parameters; i++)
+    {
+      const ElectorParameter *parameter = &protocol->parameters[i];
+      g_autofree char *standard = elector_parameter_format (parameter, &parameter->standard);
+      g_autofree char *name = g_strdup_printf ("  %-22s %-14s", parameter->id, standard);
+
+      elector_cli_print_row (name, 0, _ (parameter->summary));
+    }
+  g_print ("  %s\n", _ ("Options (--rule NAME):"));
+  for (guint i = 0; i < protocol->n_rules; i++)
+    {
+      const ElectorRule *rule = &protocol->rules[i];
+      g_autofree char *name = g_strconcat ("  ", rule->id, NULL);
+      g_autofree char *text = rule->title != NULL ? g_strdup_printf ("%s: %s", _ (rule->title), _ (rule->summary))
+                                                  : g_strdup (_ (rule->summary));
+
+      elector_cli_print_row (name, 26, text);
+      elector_cli_print_row ("", 26, _ (rule->effect));
+    }
+}
+
+static void
+print_network (void)
+{
+  g_autoptr (GPtrArray) names = elector_cli_names_new ();
+
+  elector_cli_names_add_network (names);
+  g_print ("\n%s\n\n", _ ("Network parameters (--set NAME=VALUE)"));
+  print_names (names, NULL);
+}
+
+static void
+print_faults (const GPtrArray *names, const char *only)
+{
+  for (guint i = 0; i < names->len; i++)
+    {
+      const char *summary = NULL;
+      g_autofree char *example = g_shell_quote (elector_cli_get_fault_example (i, &summary));
+
+      if (only == NULL || g_str_equal (((ElectorCliName *) names->pdata[i])->name, only))
+        elector_cli_print_row (example, 32, summary);
+    }
+  g_print ("\n");
+  elector_cli_print_line (ELECTOR_CLI_PLAIN, "",
+                          _ ("A node is its id, “leader” or “follower”. “for 4s” ends a crash, shutdown, pause, "
+                             "isolation, partition or cut after that time."));
+}
+
+static void
+print_scenario (const char *id)
+{
+  g_autoptr (ElectorScenario) scenario = elector_library_load (id, NULL);
+  guint n_faults = 0;
+  const ElectorFault *faults = scenario != NULL ? elector_scenario_get_faults (scenario, &n_faults) : NULL;
+
+  if (scenario == NULL)
+    return;
+  if (elector_scenario_get_description (scenario) != NULL)
+    elector_cli_print_row ("", NAME_WIDTH, elector_scenario_get_description (scenario));
+  elector_cli_print_row ("  --algorithm", NAME_WIDTH, elector_scenario_get_config (scenario)->protocol->id);
+  for (guint i = 0; i < n_faults; i++)
+    {
+      g_autofree char *text = elector_scenario_format_fault (scenario, &faults[i]);
+
+      elector_cli_print_row ("  --fault", NAME_WIDTH, text);
+    }
+}
+
+static void
+print_topic (const ElectorCliTopic *topic, const char *only)
+{
+  g_autoptr (GPtrArray) names = elector_cli_names_list (topic->id);
+
+  print_heading (_ (topic->heading), topic->usage);
+  if (g_str_equal (topic->id, "faults"))
+    print_faults (names, only);
+  else if (only != NULL && g_str_equal (topic->id, "algorithms"))
+    {
+      print_protocol (elector_names_find_protocol (only, NULL));
+      print_network ();
+    }
+  else
+    print_names (names, only);
+  if (only != NULL && g_str_equal (topic->id, "scenarios"))
+    print_scenario (only);
+}
+
+static void
+print_all (void)
+{
+  g_autoptr (GPtrArray) scenarios = elector_cli_names_list ("scenarios");
+
+  g_print ("%s\n\n", _ ("Algorithms"));
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    print_protocol (elector_registry_get_protocol (i));
+  print_network ();
+  g_print ("\n%s\n\n", _ ("Scenarios (elector-cli run NAME)"));
+  print_names (scenarios, NULL);
+}
+
+static gboolean
+has_name (const ElectorCliTopic *topic, const char *word)
+{
+  g_autoptr (GPtrArray) names = elector_cli_names_list (topic->id);
+
+  return g_strcmp0 (elector_cli_names_find (names, word, ELECTOR_CLI_SAME), word) == 0;
+}
+
+/* Prints the topic that word names, or else its entry in each topic that has one. Returns FALSE if there is none. */
+static gboolean
+print_word (const char *word, json_t *object)
+{
+  gboolean is_topic = FALSE;
+  guint n_found = 0;
+
+  for (const ElectorCliTopic *topic = elector_cli_topics; topic->id != NULL; topic++)
+    is_topic |= g_str_equal (topic->id, word);
+  for (const ElectorCliTopic *topic = elector_cli_topics; topic->id != NULL; topic++)
+    {
+      /* A preset is also a scenario. */
+      if (is_topic ? !g_str_equal (topic->id, word) : g_str_equal (topic->id, "presets") || !has_name (topic, word))
+        continue;
+      if (object == NULL && n_found > 0)
+        g_print ("\n");
+      if (object == NULL)
+        print_topic (topic, is_topic ? NULL : word);
+      else
+        json_object_set_new (object, topic->id, topic_to_json (topic, is_topic ? NULL : word));
+      n_found++;
+    }
+  if (object != NULL && n_found > 0)
+    elector_cli_print_json (object, TRUE);
+  return n_found > 0;
+}
+
+int
+elector_cli_list (int argc, char **argv, GError **error)
+{
+  g_autofree char *format_text = NULL;
+  const GOptionEntry entries[] = {
+    { "format", 0, 0, G_OPTION_ARG_STRING, &format_text, N_ ("“text” or “json” (text)"), N_ ("FORMAT") },
+    G_OPTION_ENTRY_NULL,
+  };
+  g_autoptr (GString) topics = g_string_new (NULL);
+  g_autoptr (json_t) object = json_pack ("{s:s}", "version", ELECTOR_VERSION);
+  g_autofree char *summary = NULL;
+  ElectorCliFormat format = ELECTOR_CLI_TEXT;
+
+  for (const ElectorCliTopic *topic = elector_cli_topics; topic->id != NULL; topic++)
+    g_string_append_printf (topics, "%s%s", topics->len > 0 ? ", " : "", topic->id);
+  summary = g_strdup_printf (_ ("Lists the names of a topic, or describes one name. The topics are\n%s."), topics->str);
+  if (!elector_cli_parse (&argc, &argv, entries, NULL, _ ("[TOPIC|NAME]"), summary, error)
+      || !elector_cli_parse_format (format_text, FALSE, &format, error))
+    return ELECTOR_CLI_USAGE;
+  if (argc > 2)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("“list” takes one topic or name"));
+  if (argc == 2 && !print_word (argv[1], format == ELECTOR_CLI_JSON ? object : NULL))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("there is no topic or name “%s”; the topics are %s"),
+                           argv[1], topics->str);
+  if (argc == 1 && format == ELECTOR_CLI_JSON)
+    print_all_json (object);
+  else if (argc == 1)
+    print_all ();
+  return ELECTOR_CLI_OK;
 }

@@ -6,6 +6,7 @@
 #include "base/escape.h"
 #include "base/units.h"
 #include "cli/cli-nodes.h"
+#include "cli/cli-terminal.h"
 #include "core/judge-text.h"
 #include "core/node-text.h"
 #include "outlook/header.h"
@@ -551,19 +552,40 @@ writes_to_json (const ElectorCounts *counts)
   return writes;
 }
 
-/* The faults of the scenario that were not reached, as words. */
+/* Why a fault of the scenario has not happened. */
+typedef enum
+{
+  FAULT_IDLE,
+  FAULT_LATE,
+  FAULT_WAITING,
+  N_FAULT_FATES
+} FaultFate;
+
+/* Returns the faults with this fate, as words. */
 static GPtrArray *
-list_late_faults (ElectorRun *run)
+list_faults (ElectorRun *run, FaultFate fate)
 {
   ElectorScenario *scenario = elector_run_get_scenario (run);
+  const ElectorWorld *world = elector_run_get_world (run);
   GPtrArray *texts = g_ptr_array_new_null_terminated (1, g_free, TRUE);
   guint n;
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n);
 
-  for (guint i = 0; i < n; i++)
-    if (faults[i].time > elector_scenario_get_until (scenario))
+  for (guint i = 0; fate == FAULT_IDLE && world->idle_faults != NULL && i < world->idle_faults->len; i++)
+    g_ptr_array_add (texts, elector_scenario_format_fault (scenario, &faults[g_array_index (world->idle_faults, guint, i)]));
+  for (guint i = 0; fate != FAULT_IDLE && i < n; i++)
+    if (fate == FAULT_LATE ? faults[i].time > elector_scenario_get_until (scenario) : elector_world_is_waiting (world, i))
       g_ptr_array_add (texts, elector_scenario_format_fault (scenario, &faults[i]));
   return texts;
+}
+
+static void
+add_faults (json_t *object, const char *key, ElectorRun *run, FaultFate fate)
+{
+  g_autoptr (GPtrArray) texts = list_faults (run, fate);
+
+  if (texts->len > 0)
+    json_object_set_new (object, key, elector_json_strings ((char **) texts->pdata));
 }
 
 /* A run from logs has no world that could play on. */
@@ -610,17 +632,14 @@ static void
 print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, const ElectorState *end)
 {
   g_autoptr (json_t) object = new_line (end->time, "summary");
-  g_autoptr (GPtrArray) late = list_late_faults (self->run);
 
   add_counts (object, counts, end);
   add_leaders (object, end);
   if (end->client.asked > 0)
     json_object_set_new (object, "writes", writes_to_json (counts));
   json_object_set_new (object, "properties", properties_to_json (elector_run_get_trace (self->run)));
-  if (self->idle_faults->len > 0)
-    json_object_set_new (object, "idle_faults", elector_json_strings ((char **) self->idle_faults->pdata));
-  if (late->len > 0)
-    json_object_set_new (object, "late_faults", elector_json_strings ((char **) late->pdata));
+  add_faults (object, "idle_faults", self->run, FAULT_IDLE);
+  add_faults (object, "late_faults", self->run, FAULT_LATE);
   if (self->checks != NULL)
     add_checks (object, self, end);
   add_outlook (object, self, end->config);
@@ -631,16 +650,34 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
                            elector_json_take_string (elector_config_format_lease_warning (end->config)));
     }
   add_lock_notes (object, end->config);
+  add_faults (object, "waiting_faults", self->run, FAULT_WAITING);
+  if (self->failovers->len > 0)
+    json_object_set_new (object, "failovers_us", json_array ());
+  for (guint i = 0; i < self->failovers->len; i++)
+    json_array_append_new (json_object_get (object, "failovers_us"),
+                           json_integer (g_array_index (self->failovers, ElectorTime, i)));
   elector_cli_print_json (object, FALSE);
 }
 
-/* Prints a line whose text may contain names that a user chose. */
+/* Prints a line whose text may contain names that a user chose. The mark of a verdict gives it its color. */
 static void
 print_escaped (const char *prefix, const char *separator, const char *text)
 {
-  g_autofree char *escaped = elector_escape_terminal (text);
+  g_autofree char *start = g_strconcat (prefix, separator, NULL);
 
-  g_print ("%s%s%s\n", prefix, separator, escaped);
+  elector_cli_print_line (g_str_has_prefix (prefix, "✗")   ? ELECTOR_CLI_BAD
+                          : g_str_has_prefix (prefix, "!") ? ELECTOR_CLI_NOTABLE
+                          : g_str_has_prefix (prefix, "✓") ? ELECTOR_CLI_GOOD
+                                                           : ELECTOR_CLI_PLAIN, start, text);
+}
+
+static void
+print_timed (ElectorCliStyle style, ElectorTime time, const char *text)
+{
+  g_autofree char *clock = elector_format_clock (time);
+  g_autofree char *start = g_strconcat (clock, "  ", NULL);
+
+  elector_cli_print_line (style, start, text);
 }
 
 static void
@@ -701,14 +738,18 @@ print_quantity (const ElectorCliPrinter *self, const ElectorQuantity *quantity, 
 }
 
 static void
-print_useless_faults (const ElectorCliPrinter *self, void (*print) (const char *format, ...))
+print_useless_faults (ElectorRun *run, void (*print) (const char *format, ...))
 {
-  g_autoptr (GPtrArray) late = list_late_faults (self->run);
+  for (FaultFate fate = 0; fate < N_FAULT_FATES; fate++)
+    {
+      g_autoptr (GPtrArray) texts = list_faults (run, fate);
 
-  for (guint i = 0; i < self->idle_faults->len; i++)
-    print (_("This fault had no effect: %s\n"), (const char *) g_ptr_array_index (self->idle_faults, i));
-  for (guint i = 0; i < late->len; i++)
-    print (_("This fault comes after the end: %s\n"), (const char *) g_ptr_array_index (late, i));
+      for (guint i = 0; i < texts->len; i++)
+        print (fate == FAULT_IDLE   ? _("This fault had no effect: %s\n")
+               : fate == FAULT_LATE ? _("This fault comes after the end: %s\n")
+                                    : _("This fault did not happen, because no node had its role: %s\n"),
+               (const char *) g_ptr_array_index (texts, i));
+    }
 }
 
 /* Removes the last sentences of other from text, wherever it repeats them. */
@@ -824,24 +865,43 @@ print_margin (const ElectorConfig *config)
     print_escaped (_("Warning:"), " ", warning);
 }
 
+#define FAILOVERS_SHOWN 5
+
+static void
+print_failovers (const GArray *times)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (guint i = 0; i < MIN (times->len, FAILOVERS_SHOWN); i++)
+    {
+      g_autofree char *time = elector_format_duration (g_array_index (times, ElectorTime, i));
+
+      g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", time);
+    }
+  if (times->len > FAILOVERS_SHOWN) /* Translators: it follows a list of times */
+    g_string_append_printf (text, _(", and %u more"), times->len - FAILOVERS_SHOWN);
+  if (times->len > 0)
+    g_print ("%s: %s\n", _("Failover time"), text->str);
+}
+
 static void
 print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, const ElectorState *end)
 {
   g_autofree char *headline = elector_state_format_headline (end);
-  g_autofree char *clock = elector_format_clock (end->time);
   guint n;
   const ElectorQuantity *quantities = elector_quantities_get (&n);
 
   g_print ("\n");
-  print_escaped (clock, "  ", headline);
+  print_timed (ELECTOR_CLI_HEADLINE, end->time, headline);
   g_print ("\n");
+  print_failovers (self->failovers);
   for (guint i = 0; i < n; i++)
     if ((quantities[i].flags & (ELECTOR_QUANTITY_COMPARED | ELECTOR_QUANTITY_WRITES)) != 0
         && (quantities[i].flags & ELECTOR_QUANTITY_BY_PROPERTY) == 0 && elector_counts_uses (counts, &quantities[i]))
       print_quantity (self, &quantities[i], counts, end);
   print_verdicts (self, end);
   print_margin (end->config);
-  print_useless_faults (self, g_print);
+  print_useless_faults (self->run, g_print);
   print_outlook (self);
 }
 
@@ -857,17 +917,12 @@ print_recipe_json (const ElectorCliPrinter *self)
   elector_cli_print_json (object, FALSE);
 }
 
-/* Like elector_run_step(), and notes the faults of the scenario that were due and changed nothing. */
+/* Like elector_run_step(), with the checks. */
 static gboolean
 step (ElectorCliPrinter *self, ElectorTime until)
 {
-  const ElectorWorld *world = elector_run_get_world (self->run);
-  guint first = world->next_fault, n_idle = world->n_idle_faults;
   gboolean happened = elector_run_step (self->run, until);
 
-  for (guint i = first; i < first + world->n_idle_faults - n_idle; i++) /* a step ends with one that is not idle */
-    g_ptr_array_add (self->idle_faults,
-                     elector_scenario_format_fault (elector_run_get_scenario (self->run), &world->faults[i]));
   check (self->checks, elector_run_get_trace (self->run));
   return happened;
 }
@@ -876,13 +931,8 @@ step (ElectorCliPrinter *self, ElectorTime until)
 void
 elector_cli_advance (ElectorRun *run, ElectorTime until)
 {
-  g_autoptr (GPtrArray) idle_faults = g_ptr_array_new_with_free_func (g_free);
-  ElectorCliPrinter printer = { .run = run, .idle_faults = idle_faults };
-
-  while (step (&printer, until))
-    ;
   elector_run_advance (run, until);
-  print_useless_faults (&printer, g_printerr);
+  print_useless_faults (run, g_printerr);
 }
 
 /* Like elector_cli_advance(), for output that needs every record: stops with an error as soon as the run passes the
@@ -890,14 +940,10 @@ elector_cli_advance (ElectorRun *run, ElectorTime until)
 gboolean
 elector_cli_advance_complete (ElectorRun *run, ElectorTime until, GError **error)
 {
-  g_autoptr (GPtrArray) idle_faults = g_ptr_array_new_with_free_func (g_free);
-  ElectorCliPrinter printer = { .run = run, .idle_faults = idle_faults };
-
-  while (step (&printer, until))
+  while (elector_run_step (run, until))
     if (!elector_trace_check_complete (elector_run_get_trace (run), error))
       return FALSE;
-  elector_run_advance (run, until);
-  print_useless_faults (&printer, g_printerr);
+  elector_cli_advance (run, until);
   return TRUE;
 }
 
@@ -919,6 +965,7 @@ begin (ElectorCliPrinter *self)
   elector_counts_read (&self->before, end);
   self->before.leaderless += end->n_leaders == 0 ? self->since - end->time : 0;
   self->printed = elector_trace_get_length (trace);
+  self->watch.leader = elector_status_find_roles (&end->nodes[0].status, sizeof *end->nodes, end->config).leader;
 }
 
 /* Returns the line for a verdict among the events, or NULL. A violation that is no failure is only stated, because the
@@ -959,8 +1006,13 @@ print_records (ElectorCliPrinter *self)
   for (; self->printed < elector_trace_get_length (trace); self->printed++)
     {
       const ElectorRecord *record = elector_trace_get_record (trace, self->printed);
-      g_autofree char *clock = NULL, *text = NULL;
+      ElectorTime failover = self->checks != NULL
+                               ? elector_failover_watch_fold (&self->watch, record, elector_trace_get_end (trace))
+                               : ELECTOR_NEVER;
+      g_autofree char *text = NULL;
 
+      if (failover != ELECTOR_NEVER)
+        g_array_append_val (self->failovers, failover);
       if (self->format == ELECTOR_CLI_JSON)
         {
           elector_safety_fold (&self->safety, record);
@@ -968,11 +1020,12 @@ print_records (ElectorCliPrinter *self)
         }
       else if (self->all || elector_record_is_notable (record, config->protocol))
         {
-          clock = elector_format_clock (record->time);
           text = record->kind == ELECTOR_RECORD_VERDICT ? format_verdict (self, self->printed)
                                                         : elector_trace_format_record (trace, self->printed);
           if (text != NULL)
-            print_escaped (clock, "  ", text);
+            print_timed (elector_record_is_fault (record)      ? ELECTOR_CLI_NOTABLE
+                         : record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER
+                           ? ELECTOR_CLI_HEADLINE : ELECTOR_CLI_PLAIN, record->time, text);
         }
     }
 }
@@ -1140,7 +1193,7 @@ play_beats (ElectorCliPrinter *self, ElectorTime until, GError **error)
   elector_trace_get_beats (trace);
   if (!elector_trace_check_beats (trace, error))
     return FALSE;
-  print_useless_faults (self, g_printerr);
+  print_useless_faults (self->run, g_printerr);
   if (self->format == ELECTOR_CLI_JSON)
     print_recipe_json (self);
   elector_cli_print_beats (trace, self->since, self->format);
@@ -1183,12 +1236,12 @@ int
 elector_cli_print_run (ElectorCliPrinter *self)
 {
   ElectorTime until = elector_scenario_get_until (elector_run_get_scenario (self->run));
-  g_autoptr (GPtrArray) idle_faults = g_ptr_array_new_null_terminated (1, g_free, TRUE);
+  g_autoptr (GArray) failovers = g_array_new (FALSE, FALSE, sizeof (ElectorTime));
   g_auto (Checks) checks = { 0 };
   g_autoptr (GError) error = NULL;
   int status;
 
-  self->idle_faults = idle_faults;
+  self->failovers = failovers;
   if (!elector_run_is_recorded (self->run))
     {
       checks_init (&checks, elector_run_get_trace (self->run));

@@ -4,6 +4,9 @@
 
 #include "base/error.h"
 #include "base/units.h"
+#include "cli/cli-terminal.h"
+#include "cli/cli-words.h"
+#include "run/run-file.h"
 #include "run/scenario-point.h"
 #include "search/guarantees.h"
 
@@ -15,6 +18,7 @@ typedef struct
   ElectorCliScenario scenario;
   char *since;
   char *format;
+  char *output;
   char **fail_on;
   ElectorCliPrinter printer;
 } Options;
@@ -26,20 +30,22 @@ parse_options (Options *self, int argc, char **argv, GError **error)
                                N_("Print and count only events from this time on"), N_("TIME") };
   const GOptionEntry entries[] = {
     { "format", 0, 0, G_OPTION_ARG_STRING, &self->format, N_("“text” or “json” (text)"), N_("FORMAT") },
+    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &self->output,
+      N_("Save the run in this file, to replay it or to open it in the window"), N_("FILE") },
     { "all", 0, 0, G_OPTION_ARG_NONE, &self->printer.all,
-      N_("Text: include routine events, such as heartbeats and timers"), NULL },
+      N_("Verbose text: include routine events, such as heartbeats and timers"), NULL },
     { "beats", 0, 0, G_OPTION_ARG_NONE, &self->printer.beats,
-      N_("Print only the key events, one caption each"), NULL },
+      N_("Quiet, short output: only the key events, one caption each"), NULL },
     { "fail-on", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->fail_on,
-      N_("Exit with status 1 if this property, or “any”, is violated; can be repeated"), N_("PROPERTY") },
+      N_("Assert a property, or “any”: exit with status 1 if it is violated; can be repeated"), N_("PROPERTY") },
     since,
     { "no-outlook", 0, 0, G_OPTION_ARG_NONE, &self->printer.skips_outlook,
       N_("Do not look ahead to whether the cluster works"), NULL },
     G_OPTION_ENTRY_NULL
   };
-  const char *summary = _("Runs a scenario and prints its events. SCENARIO is a file, or a name from\n"
-                          "“elector-cli list”. The file may be a saved run, which is replayed with all\n"
-                          "its interventions.");
+  const char *summary = _("Runs a scenario or an algorithm, and prints its events. Name one from\n"
+                          "“elector-cli list”, a Python program, or a file. A saved run is replayed with\n"
+                          "all its interventions.");
 
   return elector_cli_parse (&argc, &argv, entries, &self->scenario, NULL, summary, error)
          && elector_cli_parse_format (self->format, FALSE, &self->printer.format, error)
@@ -81,6 +87,17 @@ parse_fail_on (char **ids, const ElectorConfig *config, guint *properties, GErro
   return TRUE;
 }
 
+static gboolean
+save_run (ElectorRun *run, const char *path, GError **error)
+{
+  g_autoptr (GFile) file = g_file_new_for_commandline_arg (path);
+  g_autoptr (ElectorRun) copy = elector_run_new_planned (elector_run_get_scenario (run), elector_run_get_last (run));
+  g_autoptr (ElectorBranches) branches = elector_branches_new (copy);
+  g_autofree char *text = elector_run_file_format (branches);
+
+  return elector_run_file_save (file, text, error) || elector_cli_blame ("--output", error);
+}
+
 int
 elector_cli_run (int argc, char **argv, GError **error)
 {
@@ -91,6 +108,7 @@ elector_cli_run (int argc, char **argv, GError **error)
   guint start;
   int status;
 
+  options = (Options) { 0 };
   if (!parse_options (&options, argc, argv, error)
       || (run = elector_cli_scenario_make_run (&options.scenario, error)) == NULL)
     return ELECTOR_CLI_USAGE;
@@ -98,6 +116,15 @@ elector_cli_run (int argc, char **argv, GError **error)
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _("--since: the run ends before that time"));
   if (!parse_fail_on (options.fail_on, elector_scenario_get_config (elector_run_get_scenario (run)), &printer->fail_on,
                       error))
+    return ELECTOR_CLI_USAGE;
+  if (g_strcmp0 (options.output, "-") == 0)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--output: name a file for the run"));
+  if (options.output != NULL && options.scenario.rest != NULL
+      && elector_cli_is_same_file (options.output, options.scenario.rest[0]))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("--output: %s is also an input"), options.output);
+  if (elector_cli_is_rehearsal ())
+    return ELECTOR_CLI_OK;
+  if (options.output != NULL && !save_run (run, options.output, error))
     return ELECTOR_CLI_USAGE;
   printer->fail_on |= elector_scenario_get_fail_on (elector_run_get_scenario (run));
   printer->run = run;

@@ -6,6 +6,7 @@
 #include "base/error.h"
 #include "base/spelling.h"
 #include "base/units.h"
+#include "cli/cli-names.h"
 #include "cli/cli-words.h"
 #include "core/node-ids.h"
 #include "core/parameter.h"
@@ -36,7 +37,7 @@ list_options (ElectorCliScenario *self)
 {
   const GOptionEntry entries[] = {
     { "algorithm", 'a', 0, G_OPTION_ARG_STRING, &self->algorithm, N_("Algorithm to run: a name, FILE.py, or exec:COMMAND (bully)"), N_("NAME") },
-    { "nodes", 'n', 0, G_OPTION_ARG_STRING, &self->nodes, N_("Number of nodes (5; to check: 3)"), N_("N") },
+    { "nodes", 'n', 0, G_OPTION_ARG_STRING, &self->nodes, N_("Cluster size: the number of nodes (5; to check: 3)"), N_("N") },
     { "ids", 0, 0, G_OPTION_ARG_STRING, &self->ids,
       N_("Ids of the nodes in ring order, like “3,32,5” or “0..7” (1..N)"), N_("LIST") },
     { "logs", 0, 0, G_OPTION_ARG_STRING, &self->given[ELECTOR_GIVEN_LOGS],
@@ -46,20 +47,20 @@ list_options (ElectorCliScenario *self)
     { "down", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->down, N_("The nodes that begin crashed (none)"), N_("LIST") },
     { "seed", 's', 0, G_OPTION_ARG_STRING, &self->seed, N_("Random seed (1)"), N_("N") },
     { "fault", 'f', 0, G_OPTION_ARG_STRING_ARRAY, &self->faults,
-      N_("Inject a fault, like “2s crash 5”; can be repeated"),
+      N_("Inject a fault, like “3s crash leader”; see “elector-cli list faults”; can be repeated"),
       N_("FAULT") },
     { "set", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->settings,
       N_("Set a parameter, like “delay=10ms..20ms”; can be repeated"),
       N_("NAME=VALUE") },
-    { "rule", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->rules, N_("Turn on an option of the algorithm; can be "
+    { "rule", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->rules, N_("Enable an option of the algorithm; can be "
                                                                 "repeated"), N_("NAME") },
     { "no-rule", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->no_rules,
-      N_("Turn off an option that the scenario or --rule turns on; can be repeated"), N_("NAME") },
-    { "until", 'u', 0, G_OPTION_ARG_STRING, &self->until, N_("When to stop, or “point” (20s)"), N_("TIME") },
+      N_("Disable an option that the scenario or --rule turns on; can be repeated"), N_("NAME") },
+    { "until", 'u', 0, G_OPTION_ARG_STRING, &self->until, N_("Duration: the time at which the run ends, or “point” (20s)"), N_("TIME") },
     { "branch", 0, 0, G_OPTION_ARG_STRING, &self->branch, N_("Which branch of a saved run to play (the current one)"),
       N_("NAME") },
     elector_cli_get_trust_option (),
-    { G_OPTION_REMAINING, 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &self->rest, NULL, N_("[SCENARIO]") },
+    { G_OPTION_REMAINING, 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &self->rest, NULL, N_("[SCENARIO|ALGORITHM]") },
     G_OPTION_ENTRY_NULL
   };
 
@@ -71,14 +72,17 @@ gboolean
 elector_cli_parse (int *argc, char ***argv, const GOptionEntry *entries, ElectorCliScenario *scenario, const char *rest,
                    const char *summary, GError **error)
 {
-  g_autoptr (GOptionContext) context = g_option_context_new (rest);
   g_autofree GOptionEntry *shared = scenario != NULL ? list_options (scenario) : NULL;
-  const GOptionEntry *const tables[] = { shared, entries, NULL };
+  const GOptionEntry *const tables[] = { entries, shared, NULL };
 
-  g_option_context_set_translation_domain (context, GETTEXT_PACKAGE);
-  g_option_context_set_summary (context, summary);
-  if (!elector_cli_words_parse (context, shared != NULL ? tables : tables + 1, argc, argv, error))
+  if (!elector_cli_words_parse (tables, rest, summary, argc, argv, error))
     return FALSE;
+  if (scenario != NULL && scenario->algorithm == NULL && scenario->rest != NULL && scenario->rest[1] == NULL
+      && !scenario->keeps_operand && elector_cli_is_algorithm (scenario->rest[0]))
+    {
+      scenario->algorithm = g_steal_pointer (&scenario->rest[0]);
+      g_clear_pointer (&scenario->rest, g_free);
+    }
   if (trusts_files)
     elector_consent_give_to_all ();
   if (scenario != NULL && scenario->down != NULL)
@@ -111,13 +115,22 @@ elector_cli_parse_number (const char *option, const char *text, guint64 minimum,
 }
 
 /* Whether a word names a file or a bundled scenario. */
-static gboolean
-is_scenario (const char *name)
+gboolean
+elector_cli_is_scenario (const char *name)
 {
   g_autoptr (GFile) file = g_file_new_for_commandline_arg (name);
   g_autoptr (GFile) known = elector_library_find (name);
 
   return known != NULL || g_file_query_exists (file, NULL);
+}
+
+/* Whether a word names a program, or an algorithm and no scenario. */
+gboolean
+elector_cli_is_algorithm (const char *word)
+{
+  return elector_script_is_argument (word)
+         || (elector_names_find_protocol (word, NULL) != NULL
+             && (!elector_cli_is_scenario (word) || g_file_test (word, G_FILE_TEST_IS_DIR)));
 }
 
 /* A file may name a shipped algorithm and mean the program of --algorithm, which had that id first. Takes branches, and
@@ -161,17 +174,23 @@ load (const char *name, const char *algorithm, GError **error)
 {
   g_autoptr (GFile) file = g_file_new_for_commandline_arg (name);
   g_autoptr (GFile) known = elector_library_find (name);
+  g_autoptr (GPtrArray) algorithms = NULL;
+  g_autofree char *choices = NULL;
   g_auto (GStrv) ids = NULL;
 
   if (elector_script_is_argument (name))
     {
-      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is a program, not a scenario; put -a before it"), name);
+      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is a program, but --algorithm names another"), name);
       return NULL;
     }
-  if (is_scenario (name) || strpbrk (name, "./") != NULL)
+  if (elector_cli_is_scenario (name) || strpbrk (name, "./") != NULL)
     return load_file (known != NULL && !g_file_query_exists (file, NULL) ? known : file, algorithm, error);
   ids = elector_library_list ();
-  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("there is no file or scenario “%s” (see “elector-cli list”)"), name);
+  algorithms = elector_cli_names_list ("algorithms");
+  choices = elector_cli_names_join (algorithms);
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                  _("there is no file, scenario or algorithm “%s” (see “elector-cli list scenarios”; the algorithms are %s)"),
+                  name, choices);
   elector_spelling_suggest (error, name, (const char *const *) ids);
   return NULL;
 }
@@ -185,7 +204,7 @@ check_rest (const ElectorCliScenario *options, GError **error)
   for (guint i = 0; options->faults != NULL && options->faults[i] != NULL; i++)
     has_strays |= strchr (options->faults[i], ' ') == NULL;
   for (guint i = 0; has_strays && options->rest[i] != NULL; i++)
-    if (!is_scenario (options->rest[i]))
+    if (!elector_cli_is_scenario (options->rest[i]) && !elector_cli_is_algorithm (options->rest[i]))
       return elector_cli_words_refuse_stray (options->rest[i], error);
   return options->rest[1] == NULL
          || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("stray word “%s”: only one scenario can be run at a time"),
@@ -342,6 +361,7 @@ static gboolean
 apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, GError **error)
 {
   guint n_nodes = parts->config.n_nodes;
+  guint64 seed = parts->seed;
 
   /* What an option replaces need not suit the new algorithm or the new nodes. */
   for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
@@ -362,7 +382,7 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
   for (guint i = 0; options->no_rules != NULL && options->no_rules[i] != NULL; i++)
     if (!elector_scenario_parts_set_rule (parts, options->no_rules[i], FALSE, error))
       return elector_cli_blame ("--no-rule", error);
-  if (parts->config.n_nodes != n_nodes)
+  if (parts->config.n_nodes != n_nodes || parts->seed != seed)
     elector_scenario_parts_follow_leader (parts);
   for (guint i = 0; options->faults != NULL && options->faults[i] != NULL; i++)
     if (!elector_scenario_parts_add_fault (parts, options->faults[i], error))

@@ -57,8 +57,8 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
     { "crashed", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->crashed,
       N_ ("The nodes that have crashed; 4@2 crashes node 4 before round 2 (none)"), N_ ("LIST") },
     { "down", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->down, N_ ("The same as --crashed"), N_ ("LIST") },
-    { "initiators", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->initiators, N_ ("The nodes that start an election (all)"),
-      N_ ("LIST") },
+    { "initiators", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->initiators,
+      N_ ("The starters: the nodes that start an election (all)"), N_ ("LIST") },
     { "known-crashed", 0, 0, G_OPTION_ARG_NONE, &self->known_crashed,
       N_ ("The nodes know who has crashed, and send nothing there"), NULL },
     { "detected", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->detected,
@@ -77,13 +77,16 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
   };
 
   if (!elector_cli_parse (
-          argc, argv, entries, NULL, NULL,
+          argc, argv, entries, NULL, _ ("[ALGORITHM]"),
           _ ("Solves a textbook exercise: lists the messages of one election round by round, and counts "
-             "them.\nWith --logs, says who can win and why.\n"
-             "Examples: elector-cli solve -a bully --ids=0..7 --crashed=7 --initiators=4\n"
-             "          elector-cli solve -a raft --logs='1 1 2 | 1 1 | 1' --crashed=1"),
+             "them.\nWith --logs, says who can win and why."),
           error))
     return FALSE;
+  if (*argc == 2 && self->algorithm == NULL)
+    {
+      self->algorithm = g_strdup ((*argv)[1]);
+      return TRUE;
+    }
   return *argc <= 1 || elector_cli_words_refuse_stray ((*argv)[1], error);
 }
 
@@ -611,9 +614,12 @@ elector_cli_solve (int argc, char **argv, GError **error)
   g_autoptr (ElectorSolution) solution = NULL;
   g_auto (ElectorCountFormula) formula = { 0 };
 
+  options = (Options) { 0 };
   if (!parse_options (&options, &argc, &argv, error) || !find_formats (&options, &format, &paper, error)
       || !read_exercise (&options, &exercise, error))
     return ELECTOR_CLI_USAGE;
+  if (elector_cli_is_rehearsal ())
+    return ELECTOR_CLI_OK;
   solution = elector_solution_new (&exercise, NULL, error);
   if (solution == NULL || (options.output != NULL && !write_sheet (&options, solution, paper, error)))
     return ELECTOR_CLI_USAGE;

@@ -2,11 +2,74 @@
 
 #include "cli/cli-terminal.h"
 
+#include "base/error.h"
 #include "base/escape.h"
+#include "base/wrap.h"
+#include "cli/cli.h"
 #include "platform/platform.h"
 
+#include <errno.h>
+#include <glib/gi18n.h>
+#include <glib/gstdio.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+static gboolean is_silenced;
+
+/* The file that standard output goes to. It is opened with the first output, so that a refused command keeps it. */
+static const char *pending_path;
+static gboolean is_redirected;
+
+static FILE *
+get_output (void)
+{
+  const char *path = g_steal_pointer (&pending_path);
+
+  if (path != NULL && g_freopen (path, "wb", stdout) == NULL)
+    {
+      g_printerr (_ ("elector-cli: cannot write %s: %s\n"), path, g_strerror (errno));
+      _Exit (ELECTOR_CLI_USAGE);
+    }
+  return stdout;
+}
+
+/* Sends standard output to a file. path must last as long as the program. */
+gboolean
+elector_cli_redirect (const char *path, GError **error)
+{
+  g_autofree char *folder = g_path_get_dirname (path);
+
+  if (g_file_test (path, G_FILE_TEST_IS_DIR) || !g_file_test (folder, G_FILE_TEST_IS_DIR))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("--output: %s is not a file in an existing folder"), path);
+  pending_path = path;
+  is_redirected = TRUE;
+  return TRUE;
+}
+
+/* Whether both name the same path, and that exists. */
+gboolean
+elector_cli_is_same_file (const char *one, const char *other)
+{
+  g_autofree char *first = g_canonicalize_filename (one, NULL);
+  g_autofree char *second = g_canonicalize_filename (other, NULL);
+
+  return g_str_equal (first, second) && g_file_test (first, G_FILE_TEST_EXISTS);
+}
+
+void
+elector_cli_set_silent (gboolean is_silent)
+{
+  is_silenced = is_silent;
+}
+
+/* Writes text to standard output as it is. */
+void
+elector_cli_write (const char *text)
+{
+  if (!is_silenced)
+    (void) fputs (text, get_output ());
+}
 
 static gboolean
 is_plain (char c)
@@ -61,13 +124,15 @@ print_to (FILE *stream, const char *text)
 static void
 print_output (const char *text)
 {
-  print_to (stdout, text);
+  if (!is_silenced)
+    print_to (get_output (), text);
 }
 
 static void
 print_error (const char *text)
 {
-  print_to (stderr, text);
+  if (!is_silenced)
+    print_to (stderr, text);
 }
 
 /* Prints JSON or CSV, which is UTF-8 in every locale. */
@@ -76,8 +141,73 @@ elector_cli_print_data (const char *text)
 {
   g_autofree char *escaped = elector_cli_escape_controls (text);
 
-  (void) fputs (escaped, stdout);
+  elector_cli_write (escaped);
   (void) fflush (stdout);
+}
+
+static gboolean
+is_terminal (void)
+{
+  return !is_redirected && !is_silenced && g_log_writer_supports_color (1);
+}
+
+/* Returns the width at which prose is wrapped: that of the terminal, and 0 for a pipe or a file. */
+guint
+elector_cli_get_width (void)
+{
+  return is_terminal () ? elector_platform_get_terminal_width () : 0;
+}
+
+static void
+print_styled (ElectorCliStyle style, const char *text)
+{
+  static const char *const codes[] = { NULL, "\033[1m", "\033[32m", "\033[33m", "\033[1;31m" };
+  const char *no_color = g_getenv ("NO_COLOR");
+  gboolean has_color = style != ELECTOR_CLI_PLAIN && (no_color == NULL || *no_color == '\0') && is_terminal ()
+                       && g_strcmp0 (g_getenv ("TERM"), "dumb") != 0;
+
+  if (has_color)
+    elector_cli_write (codes[style]);
+  g_print ("%s", text);
+  if (has_color)
+    elector_cli_write ("\033[0m");
+  g_print ("\n");
+}
+
+/* Prints prefix and text, which may contain names that a user chose, as one line. A terminal gets it in color, and
+ * wrapped below the end of prefix. */
+void
+elector_cli_print_line (ElectorCliStyle style, const char *prefix, const char *text)
+{
+  g_autofree char *escaped = elector_escape_terminal (text);
+  g_autoptr (GString) line = g_string_append (g_string_new (prefix), escaped);
+  guint width = elector_cli_get_width ();
+  g_autofree char *indented_break =
+      g_strdup_printf ("\n%*s", (int) MIN ((guint) g_utf8_strlen (prefix, -1), width / 2), "");
+
+  elector_wrap_line (line, 0, width, indented_break);
+  print_styled (style, line->str);
+}
+
+/* Prints an indented name in a column of a width, and its description. */
+void
+elector_cli_print_row (const char *name, guint width, const char *text)
+{
+  g_autofree char *escaped = elector_escape_terminal (name);
+  g_autofree char *prefix =
+      g_strdup_printf ("  %s%*s ", escaped, (int) MAX ((glong) width - g_utf8_strlen (escaped, -1), 0), "");
+
+  elector_cli_print_line (ELECTOR_CLI_PLAIN, prefix, text);
+}
+
+/* Prints an error that ends with a command to copy. */
+void
+elector_cli_print_suggestion (const char *reason, const char *command)
+{
+  g_autofree char *escaped = elector_escape_terminal (reason);
+  gboolean has_end = g_str_has_suffix (escaped, "?") || g_str_has_suffix (escaped, ".");
+
+  g_printerr ("elector-cli: %s%s %s\n\n    %s\n", escaped, has_end ? "" : ".", _ ("Try:"), command);
 }
 
 gboolean

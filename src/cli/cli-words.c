@@ -4,12 +4,28 @@
 
 #include "base/error.h"
 #include "base/spelling.h"
+#include "cli/cli-commands.h"
 #include "cli/cli-complete.h"
+#include "cli/cli-terminal.h"
 
 #include <glib/gi18n.h>
+#include <stdlib.h>
 #include <string.h>
 
+/* The values of the shared options. */
+typedef struct
+{
+  gboolean is_json;
+  gboolean is_csv;
+  gboolean wants_help;
+  char *output;
+} Shared;
+
 static gboolean is_completing;
+static gboolean is_rehearsal;
+
+/* The options of each command that was parsed, the last first. Their arg_data is valid only during the parsing. */
+static GSList *option_lists;
 
 /* Makes elector_cli_words_parse() print completions, and then fail without an error, so that no command runs. */
 void
@@ -58,55 +74,168 @@ check_typography (char **words, GError **error)
   return TRUE;
 }
 
-/* Suggests a name for the first long option that is not in the tables. */
-static void
-suggest_option (const GOptionEntry *const *tables, char **words, GError **error)
+/* Returns the option that a word like "-a", "--nodes" or "--nodes=5" names, or NULL. */
+const GOptionEntry *
+elector_cli_words_find_option (const GOptionEntry *entries, const char *word)
 {
-  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
-  g_auto (GStrv) names = NULL;
+  g_autofree char *name = g_strndup (word, strcspn (word, "="));
 
-  for (guint i = 0; tables[i] != NULL; i++)
-    for (const GOptionEntry *entry = tables[i]; entry->long_name != NULL; entry++)
-      if (*entry->long_name != '\0')
-        {
-          g_autofree char *name = g_strconcat ("--", entry->long_name, NULL);
-
-          g_strv_builder_add (builder, name);
-        }
-  names = g_strv_builder_end (builder);
-  for (guint i = 1; words[i] != NULL; i++)
+  for (const GOptionEntry *entry = entries; entry->long_name != NULL; entry++)
     {
-      g_autofree char *name = g_strndup (words[i], strcspn (words[i], "="));
+      const char short_form[] = { '-', entry->short_name, '\0' };
 
-      if (g_str_has_prefix (name, "--") && !g_strv_contains ((const char *const *) names, name))
-        {
-          elector_spelling_suggest (error, name, (const char *const *) names);
-          return;
-        }
+      if ((entry->short_name != '\0' && strcmp (name, short_form) == 0)
+          || (g_str_has_prefix (name, "--") && name[2] != '\0' && strcmp (name + 2, entry->long_name) == 0))
+        return entry;
+    }
+  return NULL;
+}
+
+/* An earlier option of the same name wins. */
+static void
+add_options (GArray *options, const GOptionEntry *entries)
+{
+  for (const GOptionEntry *entry = entries; entry->long_name != NULL; entry++)
+    {
+      g_autofree char *name = g_strconcat ("--", entry->long_name, NULL);
+      GOptionEntry copy = *entry;
+
+      copy.description = g_intern_string (entry->description);
+      if (elector_cli_words_find_option ((GOptionEntry *) (gpointer) options->data, name) == NULL)
+        g_array_append_val (options, copy);
     }
 }
 
-/* Like g_option_context_parse(), after adding the tables, which end with NULL, to the context. */
-gboolean
-elector_cli_words_parse (GOptionContext *context, const GOptionEntry *const *tables, int *argc, char ***argv,
-                         GError **error)
+static const GOptionEntry *
+gather_options (const GOptionEntry *const *tables, const ElectorCliCommand *command, Shared *shared)
 {
+  const GOptionEntry entries[] = {
+    { "csv", 0, 0, G_OPTION_ARG_NONE, &shared->is_csv, N_ ("Short for --format=csv"), NULL },
+    { "json", 0, 0, G_OPTION_ARG_NONE, &shared->is_json, N_ ("Short for --format=json"), NULL },
+    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &shared->output,
+      N_ ("Save the output in this file; its extension sets the format"), N_ ("FILE") },
+    { "help", 'h', 0, G_OPTION_ARG_NONE, &shared->wants_help, N_ ("Show the options of this command"), NULL },
+    G_OPTION_ENTRY_NULL,
+  };
+  GArray *options = g_array_sized_new (TRUE, TRUE, sizeof (GOptionEntry), 1);
+
+  for (guint i = 0; tables[i] != NULL; i++)
+    add_options (options, tables[i]);
+  add_options (options, entries + (command->has_csv ? 0 : 1));
+  option_lists = g_slist_prepend (option_lists, g_array_free (options, FALSE));
+  return option_lists->data;
+}
+
+static const char *
+find_format_of_file (const char *path, const ElectorCliCommand *command)
+{
+  if (g_str_has_suffix (path, ".csv") && command->has_csv)
+    return "csv";
+  if (g_str_has_suffix (path, ".md") && g_str_equal (command->name, "diagnose"))
+    return "markdown";
+  return g_str_has_suffix (path, ".json") ? "json" : NULL;
+}
+
+static gboolean
+apply_shared (const Shared *shared, const GOptionEntry *options, const ElectorCliCommand *command, char **words,
+              GError **error)
+{
+  char **format = elector_cli_words_find_option (options, "--format")->arg_data;
+  const GOptionEntry *shard = elector_cli_words_find_option (options, "--shard");
+  const char *wanted = shared->is_json ? "json" : shared->is_csv ? "csv" : NULL;
+  guint n_mentions = 0;
+
+  if ((shared->is_json && shared->is_csv) || (wanted != NULL && *format != NULL && !g_str_equal (*format, wanted)))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the options ask for two formats; choose one"));
+  if (wanted == NULL && shared->output != NULL && (shard == NULL || *(char **) shard->arg_data == NULL))
+    wanted = find_format_of_file (shared->output, command);
+  if (*format == NULL)
+    *format = g_strdup (wanted);
+  if (shared->output == NULL || g_str_equal (shared->output, "-"))
+    return TRUE;
+  for (guint i = 1; words[i] != NULL; i++)
+    n_mentions += elector_cli_is_same_file (words[i], shared->output) && !g_str_equal (words[i - 1], "-o")
+                  && !g_str_equal (words[i - 1], "--output");
+  if (n_mentions > 0)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("--output: %s is also an input"), shared->output);
+  return is_rehearsal || elector_cli_redirect (shared->output, error);
+}
+
+/* GOptionContext takes these for --help. */
+static gboolean
+asks_for_help (char **words)
+{
+  return g_strv_contains ((const char *const *) words, "-?")
+         || g_strv_contains ((const char *const *) words, "--help-all");
+}
+
+/* Like g_option_context_parse(). tables ends with NULL, and has an option "format". operands and summary are for the
+ * help, which ends the program. */
+gboolean
+elector_cli_words_parse (const GOptionEntry *const *tables, const char *operands, const char *summary, int *argc,
+                         char ***argv, GError **error)
+{
+  g_autoptr (GOptionContext) context = g_option_context_new (NULL);
   g_auto (GStrv) words = g_strdupv (*argv);
+  const ElectorCliCommand *command = elector_cli_find_command (words[0]);
+  Shared shared = { 0 };
+  const GOptionEntry *options = gather_options (tables, command, &shared);
+  gboolean is_valid = FALSE;
 
   if (is_completing)
     {
-      elector_cli_complete_options (tables, words);
+      elector_cli_complete_options (options, words);
       return FALSE;
     }
-  for (guint i = 0; tables[i] != NULL; i++)
-    g_option_context_add_main_entries (context, tables[i], GETTEXT_PACKAGE);
-  if (!check_typography (words, error))
+  g_option_context_set_help_enabled (context, FALSE);
+  g_option_context_add_main_entries (context, options, GETTEXT_PACKAGE);
+  is_valid = check_typography (words, error) && g_option_context_parse (context, argc, argv, error);
+  if (shared.wants_help
+      || (!is_valid && (asks_for_help (words) || g_strv_contains ((const char *const *) words, "--help"))))
+    {
+      if (is_rehearsal)
+        return FALSE; /* without an error, so the words are accepted */
+      elector_cli_print_help (command, operands, summary, options);
+      exit (EXIT_SUCCESS);
+    }
+  return is_valid && apply_shared (&shared, options, command, words, error);
+}
+
+gboolean
+elector_cli_is_rehearsal (void)
+{
+  return is_rehearsal;
+}
+
+/* Returns whether a command would accept its words, which begin with its name. Prints nothing. */
+gboolean
+elector_cli_words_rehearse (char **words, GError **error)
+{
+  const ElectorCliCommand *command = elector_cli_find_command (words[0]);
+  g_autofree char **argv = g_memdup2 (words, (g_strv_length (words) + 1) * sizeof *words);
+  g_autoptr (GError) failure = NULL;
+
+  if (command == NULL)
     return FALSE;
-  if (g_option_context_parse (context, argc, argv, error))
+  is_rehearsal = TRUE;
+  elector_cli_set_silent (TRUE);
+  command->run ((int) g_strv_length (words), argv, &failure);
+  elector_cli_set_silent (FALSE);
+  is_rehearsal = FALSE;
+  if (failure == NULL)
     return TRUE;
-  if (error != NULL && g_error_matches (*error, G_OPTION_ERROR, G_OPTION_ERROR_UNKNOWN_OPTION))
-    suggest_option (tables, words, error);
+  g_propagate_error (error, g_steal_pointer (&failure));
   return FALSE;
+}
+
+/* Returns the options of a command. They last as long as the program. */
+const GOptionEntry *
+elector_cli_words_list_options (const char *command)
+{
+  g_autofree char *name = g_strdup (command);
+
+  elector_cli_words_rehearse ((char *[]) { name, (char[]) { "--help" }, NULL }, NULL);
+  return option_lists->data;
 }
 
 /* Refuses a word that no option takes. Returns FALSE. */

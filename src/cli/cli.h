@@ -9,6 +9,7 @@
 #include "experiments/results.h"
 #include "run/elector-run.h"
 #include "scene/paper.h"
+#include "trace/failovers.h"
 #include "trace/quantity.h"
 
 /* Exit statuses. */
@@ -46,12 +47,15 @@ typedef struct
   char **no_rules;
   char **settings;
   char **rest;
+  gboolean keeps_operand; /* The command decides itself whether rest names an algorithm. */
   gboolean wants_point; /* The command looks for the point itself, so the scenario gets no end of ours. */
 } ElectorCliScenario;
 
 GOptionEntry elector_cli_get_trust_option (void);
 gboolean elector_cli_parse (int *argc, char ***argv, const GOptionEntry *entries, ElectorCliScenario *scenario,
                             const char *rest, const char *summary, GError **error);
+gboolean elector_cli_is_scenario (const char *name);
+gboolean elector_cli_is_algorithm (const char *word);
 gboolean elector_cli_parse_number (const char *option, const char *text, guint64 minimum, guint64 maximum,
                                    guint64 *number, GError **error);
 ElectorRun *elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error);
@@ -76,7 +80,8 @@ typedef struct
   guint printed;         /* records that have been dealt with */
   guint stated;          /* bit i: the text has stated a violation of property i that has not ended */
   ElectorCounts before; /* what had been counted when since came */
-  GPtrArray *idle_faults; /* of char *: faults of the scenario that changed nothing */
+  ElectorFailoverWatch watch;
+  GArray *failovers;    /* of ElectorTime */
   ElectorSafety safety; /* the logs after the last record that was printed as JSON */
   struct ElectorCliChecks *checks; /* what is watched besides the properties; NULL for a recorded run */
 } ElectorCliPrinter;
@@ -95,12 +100,14 @@ int elector_cli_print_run (ElectorCliPrinter *self);
 
 /* The commands. Each returns the exit status; where it sets an error, what it returns does not matter. */
 int elector_cli_check (int argc, char **argv, GError **error);
+int elector_cli_diagnose (int argc, char **argv, GError **error);
 int elector_cli_draw (int argc, char **argv, GError **error);
 int elector_cli_experiment (int argc, char **argv, GError **error);
 int elector_cli_fuzz (int argc, char **argv, GError **error);
 int elector_cli_grade (int argc, char **argv, GError **error);
 int elector_cli_import (int argc, char **argv, GError **error);
 int elector_cli_lesson (int argc, char **argv, GError **error);
+int elector_cli_list (int argc, char **argv, GError **error);
 int elector_cli_merge (int argc, char **argv, GError **error);
 int elector_cli_run (int argc, char **argv, GError **error);
 int elector_cli_shrink (int argc, char **argv, GError **error);

@@ -3,7 +3,9 @@ cli_sources = files(
   'cli-beats.c',
   'cli-candidates.c',
   'cli-check.c',
+  'cli-commands.c',
   'cli-complete.c',
+  'cli-correct.c',
   'cli-diagnosis-json.c',
   'cli-draw.c',
   'cli-experiment.c',
@@ -16,15 +18,26 @@ cli_sources = files(
   'cli-json.c',
   'cli-lesson.c',
   'cli-list.c',
+  'cli-lookup.c',
+  'cli-mend-fault.c',
+  'cli-mend.c',
+  'cli-names.c',
   'cli-print.c',
   'cli-run.c',
   'cli-scenario.c',
   'cli-setting.c',
   'cli-solve.c',
+  'cli-sweep.c',
   'cli-terminal.c',
   'cli-words.c',
   'main.c',
 )
+
+# The lookup of unknown words reads the glossary's synonyms.
+cli_sources += gnome.compile_resources('cli-resources', 'cli.gresource.xml',
+  c_name: 'elector_cli',
+  source_dir: meson.project_source_root() / 'docs/help',
+)[0]
 
 cli_deps = [replay_dep, class_dep, textbook_dep, mutation_dep, checker_dep, export_dep]
 cli_args = ['-DELECTOR_LOCALEDIR="@0@"'.format(localedir), '-DELECTOR_VERSION="@0@"'.format(meson.project_version())]

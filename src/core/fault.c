@@ -6,6 +6,7 @@
 #include "base/intern.h"
 #include "base/units.h"
 #include "core/clock.h"
+#include "core/fault-roles.h"
 #include "core/node-text.h"
 #include "core/sites.h"
 
@@ -29,6 +30,8 @@ typedef enum
   OPERAND_PERIOD,  /* a duration, or "off" */
   OPERAND_SWITCH   /* "on" or "off" */
 } Operand;
+
+#define ISOLATE "isolate"
 
 #define GRAMMAR(name, word, operand, record, undo, disturbs, is_listable, harmless) \
   { word, OPERAND_##operand, ELECTOR_FAULT_##undo, is_listable },
@@ -118,6 +121,9 @@ parse_group (guint16 *groups, const char *text, guint16 group, const ElectorConf
     {
       ElectorNodeId node;
 
+      if (g_regex_match_simple ("\\d[ /;]+\\d", members[i], G_REGEX_RAW, 0))
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                               _("separate nodes by commas, and groups by “|”, as in “1,2|3,4,5”"));
       if (!elector_config_parse_node (config, members[i], &node, error))
         return FALSE;
       if (groups[node - 1] != 0)
@@ -134,6 +140,8 @@ parse_groups (ElectorFault *self, const char *text, const ElectorConfig *config,
   g_auto (GStrv) texts = g_strsplit (*text != '\0' ? text : "|", "|", -1);
   g_autofree guint16 *groups = g_new0 (guint16, config->n_nodes);
 
+  if (self->isolates && texts[1] != NULL)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("name the nodes to isolate, as in “isolate 3” or “isolate 1,2”"));
   for (guint i = 0; texts[i] != NULL; i++)
     if (!parse_group (groups, texts[i], (guint16) (i + 1), config, error))
       return FALSE;
@@ -348,9 +356,11 @@ elector_fault_parse (ElectorFault *fault, const char *text, const ElectorConfig 
 
   memset (fault, 0, sizeof *fault);
   fault->time = time;
-  fault->kind = find_kind (word, rest);
+  fault->isolates = strcmp (word, ISOLATE) == 0;
+  fault->kind = fault->isolates ? ELECTOR_FAULT_PARTITION : find_kind (word, rest);
   if (fault->kind == ELECTOR_N_FAULTS)
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a known fault; try “crash 5”"), word);
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a known fault; “elector-cli list faults” names them"),
+                           word);
   return parse_operand (fault, rest, config, error) || elector_config_blame_site (config, operand, error);
 }
 
@@ -365,10 +375,10 @@ elector_fault_parse_timed (ElectorFault *fault, const char *text, const ElectorC
   memset (fault, 0, sizeof *fault);
   if (*rest == '#')
     rest = elector_split_word (rest);
-  if (*rest == '\0')
+  if (*rest == '\0' || g_ascii_isalpha (*time))
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                            _("“%s” is not a fault: write its time and what happens, like “2s crash 5”"), text);
-  return elector_parse_duration (time, &fault->time, error) && elector_fault_parse (fault, rest, config, error)
+  return elector_parse_duration (time, &fault->time, error) && elector_fault_parse_planned (fault, rest, config, error)
          && elector_parse_number (n_events, 0, G_MAXINT64, &fault->n_events, error);
 }
 
@@ -467,9 +477,8 @@ format_operand (const ElectorFault *self, const ElectorConfig *config)
     }
 }
 
-/* The words that elector_fault_parse() reads, without the time. */
-char *
-elector_fault_format (const ElectorFault *self, const ElectorConfig *config)
+static char *
+format_action (const ElectorFault *self, const ElectorConfig *config)
 {
   Operand operand = grammar[self->kind].operand;
   gboolean has_link = (operand == OPERAND_SHARE || operand == OPERAND_DELAY) && self->node != ELECTOR_NO_NODE;
@@ -478,7 +487,36 @@ elector_fault_format (const ElectorFault *self, const ElectorConfig *config)
 
   if (value == NULL)
     return g_strdup (grammar[self->kind].word);
-  return g_strdup_printf ("%s %s%s%s", grammar[self->kind].word, has_link ? link : "", has_link ? " " : "", value);
+  return g_strdup_printf ("%s %s%s%s", self->isolates ? ISOLATE : grammar[self->kind].word, has_link ? link : "",
+                          has_link ? " " : "", value);
+}
+
+/* The words that elector_fault_parse_planned() reads, without the time. */
+char *
+elector_fault_format (const ElectorFault *self, const ElectorConfig *config)
+{
+  g_autofree char *action = self->roles != 0 ? g_strdup (self->text) : format_action (self, config);
+  g_autofree char *duration = self->duration > 0 ? elector_format_duration (self->duration) : NULL;
+
+  return duration != NULL ? g_strconcat (action, " for ", duration, NULL) : g_steal_pointer (&action);
+}
+
+/* Turns an isolation into the partition that it makes of a network. Any other fault stays as it is. */
+void
+elector_fault_settle_isolation (ElectorFault *self, const ElectorNetwork *network)
+{
+  guint16 groups[ELECTOR_MAX_NODES], numbered[ELECTOR_MAX_NODES];
+  guint n = network->n_nodes;
+
+  if (!self->isolates)
+    return;
+  elector_groups_number (network->groups, n, groups);
+  for (guint i = 0; i < n; i++)
+    if (self->groups[i] != 0)
+      groups[i] = (guint16) (n + 1);
+  elector_groups_number (groups, n, numbered);
+  self->groups = elector_intern (numbered, n * sizeof *numbered);
+  self->isolates = FALSE;
 }
 
 /* Whether it means anything to the protocol: it may not know the message or the timer, or how to hand over. */

@@ -10,12 +10,15 @@
  *   fire 3 election (this timer of node 3 runs out now)
  *   cut 1-2 (both ways) · cut 1>2 (one way) · restore 1-2 · restore 1>2
  *   partition 1,2|3,4,5 (nodes that are not named stay together) · heal (ends partitions and cuts)
+ *   isolate 3 · isolate 1,2 (a partition in which the other nodes keep their groups)
  *   loss 20% · delay 10ms..20ms · duplicate 5% · loss 1-2 20% · delay 1>2 10ms..20ms (this link only)
  *   drop 1>3 OK · deliver 1>3 OK · duplicate 1>3 OK · delay 1>3 OK 200ms (later by so much): the message of this
  *   type on its way from node 1 to node 3 that would be the first to arrive; with “#2”, “drop 1>3 OK #2”, the second
  *   write (by the next node in turn) · write 3 (by node 3) · writes 200ms (one so often) · writes off
  *   fencing on · fencing off (see core/client.h)
- *   hold on (nothing happens by itself any more: all waits until a fault lets it happen) · hold off */
+ *   hold on (nothing happens by itself any more: all waits until a fault lets it happen) · hold off
+ *
+ * core/fault-roles.h adds roles and durations. */
 
 #pragma once
 
@@ -76,6 +79,12 @@ typedef enum
   ELECTOR_DISTURBS_ALWAYS,
 } ElectorDisturbance;
 
+typedef enum
+{
+  ELECTOR_FAULT_ON_LEADER = 1 << 0,
+  ELECTOR_FAULT_ON_FOLLOWER = 1 << 1,
+} ElectorFaultRole;
+
 typedef struct
 {
   ElectorTime time;
@@ -92,6 +101,10 @@ typedef struct
   guint line;           /* in the file of its scenario, or 0 */
   const guint16 *groups; /* partition: the group of node i at [i - 1], n_nodes long; interned, if the fault is kept */
   ElectorStalls stalls; /* stall */
+  gboolean isolates;    /* partition: groups only marks the nodes to isolate, with 1 */
+  guint roles;          /* the ElectorFaultRole of each role that it names instead of a node */
+  const char *text;     /* with roles: its words; interned */
+  ElectorTime duration; /* after which it is undone, or 0 */
 } ElectorFault;
 
 gboolean elector_fault_parse (ElectorFault *fault, const char *text, const ElectorConfig *config, GError **error);
@@ -99,6 +112,7 @@ gboolean elector_fault_parse_timed (ElectorFault *fault, const char *text, const
                                     GError **error);
 int elector_fault_find_timer (const ElectorProtocol *protocol, const char *word);
 gboolean elector_fault_is_known_to (const ElectorFault *self, const ElectorProtocol *protocol);
+void elector_fault_settle_isolation (ElectorFault *self, const ElectorNetwork *network);
 char *elector_fault_format (const ElectorFault *self, const ElectorConfig *config);
 
 const char *elector_fault_kind_get_word (ElectorFaultKind kind);

@@ -2,6 +2,7 @@ core_sources = files(
   'clock.c',
   'effects.c',
   'entries.c',
+  'fault-roles.c',
   'fault.c',
   'given-text.c',
   'given.c',

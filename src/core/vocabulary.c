@@ -59,6 +59,17 @@ elector_vocabulary_list_ids (void)
   return g_string_free (ids, FALSE);
 }
 
+/* Returns the untranslated word that some vocabulary replaces by this one, like "leader" for "primary"; or else word. */
+const char *
+elector_vocabulary_find_original (const char *word)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (vocabularies); i++)
+    for (guint k = 0; k < G_N_ELEMENTS (vocabularies[i].words); k++)
+      if (g_strcmp0 (vocabularies[i].words[k][1], word) == 0)
+        return vocabularies[i].words[k][0];
+  return word;
+}
+
 /* Returns the vocabulary that applies if the configuration names none: that of an enabled rule, or of the protocol. */
 const ElectorVocabulary *
 elector_config_get_default_vocabulary (const ElectorConfig *self)

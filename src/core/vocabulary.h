@@ -11,6 +11,7 @@ typedef struct ElectorVocabulary ElectorVocabulary;
 const ElectorVocabulary *elector_vocabulary_find (const char *id);
 const char *elector_vocabulary_get_id (const ElectorVocabulary *self);
 char *elector_vocabulary_list_ids (void);
+const char *elector_vocabulary_find_original (const char *word);
 
 const ElectorVocabulary *elector_config_get_vocabulary (const ElectorConfig *self);
 const ElectorVocabulary *elector_config_get_default_vocabulary (const ElectorConfig *self);

@@ -129,6 +129,15 @@ read_sweep (Reader *self, GError **error)
   return TRUE;
 }
 
+/* A declared leader is that of one seed only, so it does not count. */
+static gboolean
+names_leader (const Reader *self)
+{
+  guint index = elector_scenario_find_leader_fault (self->sweep.scenario);
+
+  return index != G_MAXUINT && elector_scenario_get_faults (self->sweep.scenario, &(guint) { 0 })[index].roles != 0;
+}
+
 static gboolean
 read_crash (Reader *self, GError **error)
 {
@@ -141,7 +150,7 @@ read_crash (Reader *self, GError **error)
   if (crash != NULL && self->sweep.crash.low < 1)
     return elector_key_reader_complain (&self->keys, "crash", error,
                                         _("there is no leader at the start, so the crash must come later"));
-  if (crash == NULL && (self->quantity->flags & ELECTOR_QUANTITY_NEEDS_CRASH) != 0)
+  if (crash == NULL && (self->quantity->flags & ELECTOR_QUANTITY_NEEDS_CRASH) != 0 && !names_leader (self))
     return elector_key_reader_complain (&self->keys, "measure", error,
                                         _("measuring “%s” requires a leader crash, like “crash=5s..6s”"),
                                         self->quantity->id);

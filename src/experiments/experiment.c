@@ -276,6 +276,23 @@ elector_experiment_set_protocols (ElectorExperiment *self, guint32 protocols, GE
   return success;
 }
 
+ElectorRange
+elector_experiment_get_standard_crash (const ElectorConfig *config)
+{
+  int heartbeat = elector_protocol_find_parameter (config->protocol, "heartbeat");
+
+  return (ElectorRange) { STANDARD_CRASH, STANDARD_CRASH + (heartbeat >= 0 ? config->parameters[heartbeat].high - 1 : 0) };
+}
+
+/* Whether it measures from the scenario's own fault on the leader until another node has taken over. A run in which
+ * none does is late. */
+gboolean
+elector_setting_awaits_replacement (const ElectorSetting *self)
+{
+  return !self->crashes && (self->quantity->flags & ELECTOR_QUANTITY_NEEDS_CRASH) != 0
+         && elector_scenario_find_leader_fault (self->scenario) != G_MAXUINT;
+}
+
 /* What a system does with any seed, and what the other algorithms do in its place. Where the quantity is about an
  * election the leader crashes, and what else the scenario does is left out; otherwise all happens as the scenario
  * says. */
@@ -286,15 +303,12 @@ elector_experiment_new_for_scenario (ElectorScenario *scenario, const ElectorQua
   const ElectorConfig *config = elector_scenario_get_config (scenario);
   gboolean is_whole = (quantity->flags & ELECTOR_QUANTITY_WHOLE) != 0;
   g_autoptr (ElectorScenario) quiet = elector_scenario_new_resized (scenario, config->n_nodes);
-  int heartbeat = elector_protocol_find_parameter (config->protocol, "heartbeat");
   ElectorSweep sweep = { .scenario = is_whole ? scenario : quiet,
                          .protocols = elector_registry_get_native () | elector_registry_get_bit (config->protocol),
                          .crashes = !is_whole,
-                         .crash = { STANDARD_CRASH, STANDARD_CRASH },
+                         .crash = elector_experiment_get_standard_crash (config),
                          .starter = ELECTOR_STARTER_TIMEOUT };
 
-  if (heartbeat >= 0)
-    sweep.crash.high += config->parameters[heartbeat].high - 1;
   self->title = g_strdup (_(quantity->name));
   elector_experiment_add_sweep (self, &sweep, NULL); /* cannot fail: nothing is swept */
   return self;

@@ -47,6 +47,7 @@ typedef struct
   ElectorRange crash;        /* then: when, drawn evenly; later if nobody leads then */
   ElectorStarter starter;    /* then: who starts the election; where nobody crashes, it is asked for one */
   ElectorStatement statement;
+  gboolean follows_leader;   /* the faults on the scenario's declared leader go to the leader of each seed */
 } ElectorSetting;
 
 /* Kept with g_atomic_rc_box_acquire(). */
@@ -70,6 +71,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorExperiment, elector_experiment_unref)
 
 ElectorSetting *elector_experiment_add (ElectorExperiment *self, ElectorScenarioParts *parts, char *name, char *series);
 const ElectorSetting *elector_experiment_get_setting (const ElectorExperiment *self, guint i);
+ElectorRange elector_experiment_get_standard_crash (const ElectorConfig *config);
+gboolean elector_setting_awaits_replacement (const ElectorSetting *self);
 ElectorRange elector_setting_get_latency (const ElectorSetting *self);
 
 /* An experiment that is known by name. */

@@ -29,6 +29,8 @@ typedef struct
   ElectorStatus *nodes;         /* by id */
   guint n_leaders;              /* how many of them lead */
   ElectorTime leaderless_since; /* valid while n_leaders is 0 */
+  ElectorNodeId elected;        /* the last node that has become leader */
+  ElectorNodeId struck;         /* the leader that a fault of the scenario has hit */
   gboolean news;                /* a node is not what it was */
   guint n_events;
   ElectorCounts counts; /* what only a trace tells is not in it */
@@ -51,7 +53,11 @@ note_status (Trial *self, const ElectorRecord *record)
     self->counts.leaderless += record->time - self->leaderless_since;
   else if (before > 0 && self->n_leaders == 0)
     self->leaderless_since = record->time;
-  self->counts.leader_changes += record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER;
+  if (record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER)
+    {
+      self->counts.leader_changes++;
+      self->elected = record->node;
+    }
 }
 
 static guint32
@@ -115,10 +121,8 @@ find_agreed (const Trial *self)
 static ElectorNodeId
 find_leading (const Trial *self)
 {
-  for (guint i = 1; self->n_leaders > 0 && i <= self->world.config.n_nodes; i++)
-    if (elector_status_leads (&self->nodes[i]))
-      return (ElectorNodeId) i;
-  return ELECTOR_NO_NODE;
+  return elector_status_find_leader (self->nodes + 1, sizeof *self->nodes,
+                                     self->n_leaders > 0 ? self->world.config.n_nodes : 0, ELECTOR_LEADER_LOWEST);
 }
 
 /* A node that has heard of a leader other than itself, or 0. A controller does not count: it knows first. */
@@ -286,6 +290,38 @@ run_crash (Trial *self, guint64 seed, ElectorTrial *trial)
   add_count (self, TRUE, trial);
 }
 
+static ElectorNodeId
+find_replacement (const Trial *self)
+{
+  ElectorWait wait = self->setting->quantity->wait;
+  ElectorNodeId found = self->elected != ELECTOR_NO_NODE && self->elected != self->struck ? conditions[wait] (self)
+                                                                                          : ELECTOR_NO_NODE;
+
+  return wait != ELECTOR_WAIT_AGREED || found != self->struck ? found : ELECTOR_NO_NODE;
+}
+
+/* Measures from the fault at this place of the scenario's list. */
+static void
+run_replacement (Trial *self, guint index, ElectorTrial *trial)
+{
+  const ElectorWorld *world = &self->world;
+  ElectorTime time = world->faults[index].time;
+
+  trial->late = TRUE;
+  trial->value = ELECTOR_EXPERIMENT_LIMIT;
+  run_to (self, time - 1);
+  while (world->applied.number == 0 || world->applied.index != index)
+    {
+      self->struck = elector_world_find_roles (world).leader;
+      self->elected = ELECTOR_NO_NODE;
+      if (!step (self, time + ELECTOR_EXPERIMENT_LIMIT))
+        return;
+    }
+  time = world->time;
+  trial->late = run_until (self, find_replacement, time + ELECTOR_EXPERIMENT_LIMIT) == ELECTOR_NO_NODE;
+  trial->value = world->time - time;
+}
+
 /* Nobody crashes; somebody is asked for an election in a settled system. */
 static void
 run_asked (Trial *self, ElectorTrial *trial)
@@ -329,8 +365,21 @@ write_parts (const ElectorSetting *setting, guint64 seed, const ElectorTrial *tr
 
   elector_scenario_parts_copy (&parts, setting->scenario);
   parts.seed = seed;
+  if (setting->follows_leader && parts.leader != ELECTOR_NO_NODE)
+    elector_scenario_parts_follow_leader (&parts);
   g_array_prepend_vals (parts.faults, trial->faults, trial->n_faults);
   return parts;
+}
+
+static ElectorScenario *
+get_scenario (const ElectorSetting *setting, guint64 seed)
+{
+  ElectorScenarioParts parts;
+
+  if (!setting->follows_leader)
+    return g_object_ref (setting->scenario);
+  parts = write_parts (setting, seed, &(ElectorTrial) { 0 });
+  return elector_scenario_new (&parts);
 }
 
 /* Whether a run must keep a trace to measure a quantity. */
@@ -361,8 +410,9 @@ elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *tri
 {
   const ElectorConfig *config = elector_scenario_get_config (self->scenario);
   Trial state = { .setting = self, .cancellable = cancellable };
+  g_autoptr (ElectorScenario) scenario = get_scenario (self, seed);
   guint n_faults;
-  const ElectorFault *faults = elector_scenario_get_faults (self->scenario, &n_faults);
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
 
   memset (trial, 0, sizeof *trial);
   state.nodes = g_new0 (ElectorStatus, config->n_nodes + 1);
@@ -370,7 +420,9 @@ elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *tri
   state.world.is_strict = TRUE; /* A program's error must not be measured as a crash. */
   elector_world_boot (&state.world);
   elector_world_schedule (&state.world, faults, n_faults);
-  if (!self->crashes && self->starter != ELECTOR_STARTER_TIMEOUT)
+  if (elector_setting_awaits_replacement (self))
+    run_replacement (&state, elector_scenario_find_leader_fault (scenario), trial);
+  else if (!self->crashes && self->starter != ELECTOR_STARTER_TIMEOUT)
     run_asked (&state, trial);
   else if (self->crashes && (self->quantity->flags & ELECTOR_QUANTITY_WHOLE) == 0)
     run_crash (&state, seed, trial);

@@ -175,8 +175,10 @@ elector_slides_find_end (ElectorRun *run, ElectorTime fallback)
   guint n = 0;
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n);
   const ElectorIntervention *action = elector_run_get_last (run);
-  ElectorTime last = MAX (n > 0 ? faults[n - 1].time : 0, action != NULL ? action->fault.time : 0);
+  ElectorTime last = action != NULL ? action->fault.time : 0;
 
+  for (guint i = 0; i < n; i++)
+    last = MAX (last, faults[i].time + faults[i].duration);
   if (elector_scenario_get_until (scenario) != ELECTOR_NEVER)
     return elector_scenario_get_until (scenario);
   return last <= fallback ? fallback : last + elector_config_get_settle_time (elector_scenario_get_config (scenario));

@@ -78,16 +78,19 @@ read_changes (Reader *self, ElectorScenarioParts *parts, GError **error)
     return elector_key_reader_locate (&self->keys, "size", error);
   if (get (self, "sites") != NULL && !elector_config_parse_sites (&parts->config, get (self, "sites"), error))
     return elector_key_reader_locate (&self->keys, "sites", error);
-  for (guint i = 0; faults[i] != NULL; i++)
-    if (!elector_scenario_parts_add_fault (parts, faults[i], error))
-      return elector_key_reader_locate (&self->keys, "faults", error);
   if (get (self, "rules") != NULL)
     parts->config.rules = 0;
   for (guint i = 0; rules[i] != NULL; i++)
     if (!elector_scenario_parts_set_rule (parts, rules[i], TRUE, error))
       return elector_key_reader_locate (&self->keys, "rules", error);
-  return logs == NULL || elector_scenario_parts_set_given (parts, ELECTOR_GIVEN_LOGS, logs, FALSE, error)
-         || elector_key_reader_locate (&self->keys, "logs", error);
+  if (logs != NULL && !elector_scenario_parts_set_given (parts, ELECTOR_GIVEN_LOGS, logs, FALSE, error))
+    return elector_key_reader_locate (&self->keys, "logs", error);
+  if (size != NULL)
+    elector_scenario_parts_follow_leader (parts);
+  for (guint i = 0; faults[i] != NULL; i++)
+    if (!elector_scenario_parts_add_fault (parts, faults[i], error))
+      return elector_key_reader_locate (&self->keys, "faults", error);
+  return TRUE;
 }
 
 static gboolean
@@ -166,13 +169,10 @@ describe_wait (Reader *self, const ElectorFault *wait, const char *words)
 static gboolean
 check_fault (Reader *self, const char *text, ElectorFault *fault, gboolean *names_leader, GError **error)
 {
-  const ElectorConfig *config = get_config (self);
-
-  *names_leader = !elector_fault_parse (fault, text, config, NULL);
-  for (guint node = config->n_nodes; node > 1; node--)
-    if (elector_lesson_parse_fault (fault, text, config, (ElectorNodeId) node, NULL))
-      return TRUE;
-  return elector_lesson_parse_fault (fault, text, config, 1, error);
+  if (!elector_fault_parse_open (fault, text, get_config (self), error))
+    return FALSE;
+  *names_leader = fault->roles != 0;
+  return TRUE;
 }
 
 /* "crash 5; campaign 3" */
@@ -657,6 +657,9 @@ read_solution (Reader *self, ElectorChallenge *challenge, GError **error)
 
       if (!elector_fault_parse_timed (&fault, items[i], get_config (self), error))
         return elector_key_reader_locate (&self->keys, "solution", error);
+      if (fault.duration > 0)
+        return elector_key_reader_complain (&self->keys, "solution", error,
+                                            _("each intervention counts, so list the one that ends a fault instead of “for”"));
       if (fault.time < time)
         return elector_key_reader_complain (&self->keys, "solution", error, _("list the faults in the order of time"));
       time = fault.time;

@@ -229,11 +229,14 @@ look_ahead (ElectorLessonPlayer *self)
 static gboolean
 resolve_fault (ElectorLessonPlayer *self, const char *text, ElectorFault *fault)
 {
+  const ElectorState *state = elector_simulation_get_state (self->simulation);
   g_autoptr (GError) error = NULL;
 
-  if (elector_lesson_parse_fault (fault, text, elector_simulation_get_state (self->simulation)->config, self->leader,
-                                  &error))
-    return TRUE;
+  if (elector_fault_parse_for_roles (fault, text, state->config, self->roles, &error))
+    {
+      elector_fault_settle_isolation (fault, &state->network);
+      return TRUE;
+    }
   self->failure = g_strdup (error->message);
   set_state (self, ELECTOR_LESSON_MISSED);
   return FALSE;
@@ -381,27 +384,16 @@ elector_lesson_player_count_winning (ElectorLessonPlayer *self)
   return self->state == ELECTOR_LESSON_DONE ? elector_intervention_count (self->winning) : 0;
 }
 
-/* Of several leaders, returns that of the newest term, and of those the one with the highest id. */
-static ElectorNodeId
-find_leader (const ElectorState *state)
-{
-  guint32 term = elector_state_get_newest_term (state);
-
-  for (guint node = state->config->n_nodes; node > 0; node--)
-    if (elector_status_leads (&state->nodes[node - 1].status) && state->nodes[node - 1].status.term == term)
-      return (ElectorNodeId) node;
-  return ELECTOR_NO_NODE;
-}
-
 /* Notes what a step has to know about its start. One in which no time passes keeps the arrows of the step before. */
 static void
 note_start (ElectorLessonPlayer *self, const ElectorLessonStep *step)
 {
+  const ElectorState *state = elector_simulation_get_state (self->simulation);
   gboolean stays = self->step > 0 && !step->has_until && step->scenario == NULL && step->start == 0;
 
   self->arrows_since[self->step] = stays ? self->arrows_since[self->step - 1]
                                          : elector_simulation_get_position (self->simulation);
-  self->leader = find_leader (elector_simulation_get_state (self->simulation));
+  self->roles = elector_status_find_roles (&state->nodes[0].status, sizeof *state->nodes, state->config);
   update_figure (self, FALSE);
 }
 

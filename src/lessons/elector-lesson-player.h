@@ -82,7 +82,7 @@ struct _ElectorLessonPlayer
   guint recalled_step; /* if this is still the step */
   guint recalled_outcomes[ELECTOR_LESSON_CHOICES_MAX];
   ElectorFocus step_focus; /* the part of the focus that does not depend on the cursor */
-  ElectorNodeId leader; /* when the step began */
+  ElectorRoles roles; /* when the step began */
   ElectorBranch *end;                              /* and when the step that is done ended */
 
   ElectorTrace *trace;   /* that was looked ahead of, borrowed: only to be compared */

@@ -158,27 +158,6 @@ elector_lesson_translate (const char *text)
   return text != NULL && *text != '\0' ? _(text) : text;
 }
 
-/* Reads a fault in which the word "leader" may stand for a node. A fault that is valid as it stands keeps its meaning,
- * because a timer or a message may have that name. Errors: ELECTOR_ERROR; G_IO_ERROR_NOT_FOUND if the fault names the
- * leader, and leader is ELECTOR_NO_NODE. */
-gboolean
-elector_lesson_parse_fault (ElectorFault *fault, const char *text, const ElectorConfig *config, ElectorNodeId leader,
-                            GError **error)
-{
-  g_auto (GStrv) parts = g_regex_split_simple ("(?<=[ ,|<>-])leader\\b(.*)", text, G_REGEX_CASELESS, 0);
-  g_autofree char *resolved = NULL;
-
-  if (g_strv_length (parts) < 2 || elector_fault_parse (fault, text, config, NULL))
-    return elector_fault_parse (fault, text, config, error);
-  if (leader == ELECTOR_NO_NODE)
-    {
-      g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND, _("“%s” names the leader, but there is none"), text);
-      return FALSE;
-    }
-  resolved = g_strdup_printf ("%s%u%s", parts[0], elector_config_get_id (config, leader), parts[1]);
-  return elector_fault_parse (fault, resolved, config, error);
-}
-
 /* Reads a fault in which the word "node" stands for the node that was clicked. Errors: ELECTOR_ERROR. */
 gboolean
 elector_lesson_parse_click (ElectorFault *fault, const char *text, const ElectorConfig *config, ElectorNodeId node,

@@ -71,7 +71,7 @@ typedef struct
   ElectorScenario *scenario; /* what is run from here on, or NULL: it goes on */
   const char *scenario_id;   /* the bundled scenario that this run is based on, or NULL */
   ElectorTime start;         /* the time at which the step joins that run */
-  const char *wait;          /* the fault that the learner is to inject, or NULL; see elector_lesson_parse_fault() */
+  const char *wait;          /* the fault that the learner is to inject, or NULL; it may name roles */
   const char *task;          /* the instruction for it */
   const char *think;         /* what a web page asks instead if it cannot offer the task, or NULL */
   GStrv acts;                /* the faults that the lesson injects */
@@ -147,8 +147,6 @@ ElectorLesson *elector_lesson_load_next (ElectorLesson *self);
 const ElectorLessonStep *elector_lesson_get_step (ElectorLesson *self, guint step);
 guint elector_lesson_find_scenario (ElectorLesson *self, const char *id);
 const char *elector_lesson_translate (const char *text);
-gboolean elector_lesson_parse_fault (ElectorFault *fault, const char *text, const ElectorConfig *config,
-                                     ElectorNodeId leader, GError **error);
 gboolean elector_lesson_parse_click (ElectorFault *fault, const char *text, const ElectorConfig *config,
                                      ElectorNodeId node, GError **error);
 guint elector_lesson_count_questions (ElectorLesson *self);

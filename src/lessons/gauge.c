@@ -129,16 +129,13 @@ elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const Elec
   return self->compare == '=' ? value == self->limit : value;
 }
 
+/* Whether a reign begins with a fault that crashes a node. */
 static gboolean
-has_crash_at (ElectorScenario *scenario, ElectorNodeId node, ElectorTime time)
+begins_with_crash (ElectorRun *run, const ElectorHistoryReign *reign)
 {
-  guint n;
-  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n);
+  const ElectorRecord *record = elector_trace_get_record (elector_run_get_trace (run), reign->position);
 
-  for (guint i = 0; i < n; i++)
-    if (faults[i].kind == ELECTOR_FAULT_CRASH && faults[i].node == node && faults[i].time == time)
-      return TRUE;
-  return FALSE;
+  return record->kind == ELECTOR_RECORD_CRASH && record->code == 0;
 }
 
 /* Runs a scenario, and returns the time from the first crash of its only leader until a node leads again, or
@@ -154,7 +151,7 @@ elector_gauge_measure_failover (ElectorScenario *scenario)
   elector_run_advance (run, until != ELECTOR_NEVER ? until : MAX_RUN);
   reigns = elector_history_get_reigns (elector_trace_get_history (elector_run_get_trace (run)), &n);
   for (guint i = 1; i + 1 < n; i++)
-    if (reigns[i].n_leaders == 0 && has_crash_at (scenario, reigns[i - 1].leader, reigns[i].time))
+    if (reigns[i].n_leaders == 0 && begins_with_crash (run, &reigns[i]))
       return reigns[i + 1].time - reigns[i].time;
   return ELECTOR_NEVER;
 }

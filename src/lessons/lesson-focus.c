@@ -458,8 +458,8 @@ note_evidence (ElectorLessonPlayer *self, const ElectorLessonStep *step, const E
     note_messages (&self->focus, &step->judge, elector_simulation_get_trace (self->simulation),
                    elector_lesson_player_get_count_start (self), elector_simulation_get_position (self->simulation));
   else if (quantity == NULL && !step->judge.is_delays && step->judge.log.kind == ELECTOR_LOG_MEASURE_COMMITTED
-           && elector_status_leads (&elector_state_get_node (state, self->leader)->status))
-    note_replicas (&self->focus, state, self->leader);
+           && elector_status_leads (&elector_state_get_node (state, self->roles.leader)->status))
+    note_replicas (&self->focus, state, self->roles.leader);
 }
 
 /* Whether two steps measure something for the values of the same control. */

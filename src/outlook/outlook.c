@@ -154,7 +154,8 @@ has_happened (const ElectorFindings *self, const ElectorOutlookRequest *request,
     if (request->faults[i].kind != ELECTOR_FAULT_WRITE && request->faults[i].kind != ELECTOR_FAULT_WRITES)
       n_faults = i + 1;
   elector_outlook_request_begin (request, request->config, &world);
-  while (world.next_fault < n_faults && elector_allowance_step (&allowance, &world, request->time))
+  while (elector_world_expects_faults (&world, n_faults, request->time)
+         && elector_allowance_step (&allowance, &world, request->time))
     ;
   elector_trial_init (&past, &world, &self->measurement->links, 0, &allowance);
   elector_world_schedule (&past.world, request->faults, request->n_faults);

@@ -54,8 +54,11 @@ works_with (const Search *self, const ElectorConfig *config)
 
   if (elector_allowance_is_spent (self->allowance))
     return FALSE;
+  if (!elector_faults_are_plain (self->request->faults, self->n_faults))
+    end = self->request->time;
   elector_outlook_request_begin (self->request, config, &world);
-  while (world.next_fault < self->n_faults && elector_allowance_step (self->allowance, &world, end))
+  while (elector_world_expects_faults (&world, self->n_faults, end)
+         && elector_allowance_step (self->allowance, &world, end))
     ;
   works = world.first_node_error.kind != ELECTOR_RECORD_ERROR && meets_same_faults (self, &world)
           && elector_world_is_cured (&world, self->goal, self->allowance);
@@ -248,10 +251,10 @@ count_past_faults (const ElectorOutlookRequest *request)
   return n;
 }
 
-/* A timeout that is no longer random is the first suspect, and a bug the second. Next are priorities if nodes take over,
- * and features that can lose writes if the brain is split. Then comes the smallest change that addresses the cause.
- * Giving up another feature is the last resort, and no answer to a cluster that is stuck: the feature may be what keeps
- * it safe. */
+/* A timeout that is no longer random is the first suspect, and a bug the second. Next are priorities if nodes take
+ * over, and features that can lose writes if the brain is split. Then comes the smallest change that addresses the
+ * cause. Giving up another feature is the last resort, and no answer to a cluster that is stuck: the feature may be
+ * what keeps it safe. */
 ElectorOutlookSettings
 elector_settings_find (const ElectorOutlookRequest *request, const ElectorOutlookMeasurement *measurement,
                        guint min_copies, ElectorAllowance *allowance)

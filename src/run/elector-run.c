@@ -234,6 +234,20 @@ elector_run_copy_inputs (ElectorRun *self, const ElectorPlace *place)
   return elector_scenario_new (&parts);
 }
 
+/* Replaces faults by those that have happened up to a place, each with its node, and its end as another fault. */
+static void
+list_plain_faults (ElectorRun *self, const ElectorPlace *place, GArray *faults)
+{
+  g_autoptr (ElectorRun) run =
+    elector_run_new_planned (self->scenario, elector_intervention_find_before (self->last, place));
+  const ElectorWorld *world = elector_run_get_world (run);
+
+  g_array_set_size (faults, 0);
+  while (world->n_events < place->n_events && elector_run_step (run, ELECTOR_NEVER))
+    if (world->applied.number > faults->len)
+      g_array_append_val (faults, world->applied.fault);
+}
+
 /* The run up to a place as a scenario: what was done to it is among the faults, and the last one holds it there. */
 ElectorScenario *
 elector_run_make_scenario (ElectorRun *self, const ElectorPlace *place)
@@ -252,6 +266,9 @@ elector_run_make_scenario (ElectorRun *self, const ElectorPlace *place)
       g_array_append_val (parts.faults, it->fault);
       g_array_index (parts.faults, ElectorFault, parts.faults->len - 1).n_events = it->n_events;
     }
+  /* A fault that waits or lasts would go on after the hold. */
+  if (!elector_faults_are_plain ((const ElectorFault *) (gpointer) parts.faults->data, parts.faults->len))
+    list_plain_faults (self, place, parts.faults);
   if (!run->world.is_held)
     g_array_append_val (parts.faults, hold);
   return elector_scenario_new (&parts);
@@ -496,7 +513,8 @@ elector_run_intervene (ElectorRun *self, const ElectorFault *fault)
     return FALSE;
   n_events = self->world.n_events;
   settle (self);
-  if (!elector_world_apply (&self->world, fault))
+  if (!elector_fault_bind (&now, &self->world.config, elector_world_find_roles (&self->world))
+      || !elector_world_apply (&self->world, &now))
     return FALSE;
   now.time = self->world.time;
   if (now.groups != NULL)

@@ -130,7 +130,7 @@ carry_faults_over (const ElectorScenarioParts *self, const ElectorConfig *config
       g_autofree char *text = elector_fault_format (fault, &self->config);
       const ElectorFault old = *fault;
 
-      if (!elector_fault_parse (fault, text, config, error))
+      if (!elector_fault_parse_planned (fault, text, config, error))
         {
           if (old.line != 0 && self->file != NULL)
             g_prefix_error (error, "%s:%u: “%s”: ", self->file, old.line, text);
@@ -165,6 +165,9 @@ move_faults (ElectorScenarioParts *self, const ElectorConfig *config, ElectorNod
       ElectorFault *fault = &g_array_index (faults, ElectorFault, i);
       guint16 groups[ELECTOR_MAX_NODES] = { 0 };
 
+      /* What was added to the faults of a file means the nodes that it names. */
+      if (fault->roles != 0 || (fault->line == 0 && self->file != NULL))
+        continue;
       if (!move_node (self, config, leader, &fault->node) || !move_node (self, config, leader, &fault->peer))
         return FALSE;
       for (guint k = 0; fault->groups != NULL && k < self->config.n_nodes; k++)
@@ -184,8 +187,27 @@ move_faults (ElectorScenarioParts *self, const ElectorConfig *config, ElectorNod
   return TRUE;
 }
 
+static gboolean
+stops_leader (const ElectorScenarioParts *self, const ElectorFault *fault)
+{
+  return self->leader != ELECTOR_NO_NODE && fault->node == self->leader
+         && (fault->kind == ELECTOR_FAULT_CRASH || fault->kind == ELECTOR_FAULT_SHUTDOWN
+             || fault->kind == ELECTOR_FAULT_PAUSE);
+}
+
+/* Returns the place of the first fault that names the leader's role, or that stops the declared leader; or G_MAXUINT. */
+guint
+elector_scenario_find_leader_fault (ElectorScenario *self)
+{
+  for (guint i = 0; i < self->parts.faults->len; i++)
+    if ((g_array_index (self->parts.faults, ElectorFault, i).roles & ELECTOR_FAULT_ON_LEADER) != 0
+        || stops_leader (&self->parts, &g_array_index (self->parts.faults, ElectorFault, i)))
+      return i;
+  return G_MAXUINT;
+}
+
 /* Plays the run up to the first fault that stops the declared leader. If another node leads then, the faults move to
- * that one. Call it after a change of size, once the seed and the settings are final. */
+ * that one. Call it after a change of size or seed, once the settings are final. */
 void
 elector_scenario_parts_follow_leader (ElectorScenarioParts *self)
 {
@@ -193,25 +215,20 @@ elector_scenario_parts_follow_leader (ElectorScenarioParts *self)
                                 .faults = g_array_copy (self->faults) };
   g_autoptr (ElectorScenario) scenario = elector_scenario_new (&copy);
   ElectorTime time = ELECTOR_NEVER;
+  ElectorNodeId leader;
   ElectorWorld world;
 
   for (guint i = 0; i < self->faults->len; i++)
-    {
-      const ElectorFault *fault = &g_array_index (self->faults, ElectorFault, i);
-
-      if (fault->node == self->leader
-          && (fault->kind == ELECTOR_FAULT_CRASH || fault->kind == ELECTOR_FAULT_SHUTDOWN
-              || fault->kind == ELECTOR_FAULT_PAUSE))
-        time = MIN (time, fault->time);
-    }
+    if (stops_leader (self, &g_array_index (self->faults, ElectorFault, i)))
+      time = MIN (time, g_array_index (self->faults, ElectorFault, i).time);
   if (time == ELECTOR_NEVER)
     return;
   elector_scenario_begin (scenario, &world, NULL, NULL);
   elector_world_run (&world, time - 1);
-  for (guint node = 1; node <= self->config.n_nodes; node++)
-    if (!elector_status_leads (&world.nodes[self->leader - 1].status)
-        && elector_status_leads (&world.nodes[node - 1].status))
-      move_faults (self, &self->config, (ElectorNodeId) node);
+  leader = elector_status_find_leader (&world.nodes[0].status, sizeof *world.nodes, self->config.n_nodes,
+                                       ELECTOR_LEADER_LOWEST);
+  if (leader != ELECTOR_NO_NODE && !elector_status_leads (&world.nodes[self->leader - 1].status))
+    move_faults (self, &self->config, leader);
   elector_world_clear (&world);
 }
 

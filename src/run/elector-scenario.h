@@ -36,7 +36,7 @@ typedef struct
   guint32 fail_on;   /* Bit i: a violation of ElectorProperty i fails the run, even if it is not guaranteed. */
   GArray *faults;    /* of ElectorFault, owned, in any order */
   const char *file;  /* interned, or NULL: where the faults with a line are from */
-  ElectorNodeId leader; /* the node that the faults take for the leader, or 0; they move with it to another size */
+  ElectorNodeId leader; /* the node that the faults take for the leader, or 0; they follow it to another size or seed */
 } ElectorScenarioParts;
 
 /* The versions of the formats. A run is a scenario and branches of what was done to it. */
@@ -88,6 +88,7 @@ ElectorTime elector_scenario_get_start (ElectorScenario *self);
 ElectorTime elector_scenario_get_until (ElectorScenario *self);
 guint32 elector_scenario_get_fail_on (ElectorScenario *self);
 const ElectorFault *elector_scenario_get_faults (ElectorScenario *self, guint *n_faults);
+guint elector_scenario_find_leader_fault (ElectorScenario *self);
 void elector_scenario_begin (ElectorScenario *self, ElectorWorld *world, ElectorSink sink, gpointer sink_data);
 struct ElectorOutlookRequest elector_scenario_request_outlook (ElectorScenario *self, ElectorTime time, guint64 n_events,
                                                                const ElectorWorld *world);

@@ -406,17 +406,24 @@ race (ElectorExecution *self, ElectorTime until)
     g_array_append_val (self->faults, fault);
 }
 
+static gboolean note_fault (ElectorExecution *self, const ElectorFault *fault, gint64 n_new_steps);
+
 static gboolean
 run_event (ElectorExecution *self, ElectorTime until)
 {
   gint64 n_new_steps = self->effort->spent.n_new_steps;
+  guint64 n_applied = 0;
 
   if (self->n_races_left > 0 && self->actor != ELECTOR_NO_NODE)
     race (self, until);
   self->actor = ELECTOR_NO_NODE;
+  n_applied = self->world.applied.number;
   if (!elector_world_step (&self->world, until))
     return FALSE;
-  end_event (self, n_new_steps);
+  if (self->world.applied.number != n_applied)
+    note_fault (self, &self->world.applied.fault, n_new_steps);
+  else
+    end_event (self, n_new_steps);
   check_load (self);
   return TRUE;
 }
@@ -529,6 +536,30 @@ elector_execution_inject (ElectorExecution *self, const ElectorFault *fault)
   self->was_visible = FALSE;
   return !elector_execution_has_ended (self) && elector_world_apply (&self->world, fault)
          && note_fault (self, fault, n_new_steps);
+}
+
+/* Injects the faults of a sorted list up to a time. A fault that waits for a role is given up with the deadline. */
+void
+elector_execution_inject_all (ElectorExecution *self, const ElectorFault *faults, guint n_faults, ElectorTime until)
+{
+  if (elector_faults_are_plain (faults, n_faults))
+    {
+      for (guint i = 0; i < n_faults && faults[i].time <= until; i++)
+        elector_execution_inject (self, &faults[i]);
+      return;
+    }
+  elector_world_schedule (&self->world, faults, n_faults);
+  while (elector_world_expects_faults (&self->world, n_faults, until))
+    {
+      ElectorTime next = elector_world_get_next_fault_time (&self->world);
+
+      if (next == ELECTOR_NEVER)
+        next = until != ELECTOR_NEVER ? until : elector_execution_get_deadline (self);
+      if (!elector_execution_step (self, MIN (next, until))
+          && (elector_execution_has_ended (self) || next >= until || next == elector_execution_get_deadline (self)))
+        break;
+    }
+  elector_world_schedule (&self->world, NULL, 0);
 }
 
 gboolean

@@ -139,8 +139,7 @@ replay (Fuzzer *self, ElectorScenario *scenario, ElectorTime until)
   guint n_faults = 0;
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
 
-  for (guint i = 0; i < n_faults && faults[i].time <= until; i++)
-    elector_execution_inject (execution, &faults[i]);
+  elector_execution_inject_all (execution, faults, n_faults, until);
   if (until == ELECTOR_NEVER)
     elector_execution_finish (execution, execution->watch);
   else

@@ -141,8 +141,10 @@ run_boot (Run *self)
 static void
 run_listed (Run *self)
 {
-  for (guint i = 0; i < self->plan->listed->len; i++)
-    inject (self, g_array_index (self->plan->listed, ElectorFault, i));
+  const GArray *listed = self->plan->listed;
+
+  elector_execution_inject_all (self->execution, (const ElectorFault *) (gpointer) listed->data, listed->len,
+                                ELECTOR_NEVER);
 }
 
 static void

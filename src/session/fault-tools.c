@@ -62,16 +62,13 @@ gboolean
 elector_tools_isolate (ElectorSimulation *simulation, const gboolean *chosen, gboolean apply)
 {
   const ElectorNetwork *network = elector_simulation_get_network (simulation);
-  guint n = network->n_nodes;
-  g_autofree guint16 *groups = g_new (guint16, n);
+  g_autofree guint16 *marks = g_new (guint16, network->n_nodes);
+  ElectorFault fault = { .kind = ELECTOR_FAULT_PARTITION, .groups = marks, .isolates = TRUE };
 
-  elector_groups_number (network->groups, n, groups);
-  for (guint i = 0; i < n; i++)
-    if (chosen[i])
-      groups[i] = (guint16) (n + 1);
-  if (apply)
-    return elector_tools_partition (simulation, groups);
-  return elector_network_would_change (network, &(ElectorFault) { .kind = ELECTOR_FAULT_PARTITION, .groups = groups });
+  for (guint i = 0; i < network->n_nodes; i++)
+    marks[i] = chosen[i] != FALSE;
+  elector_fault_settle_isolation (&fault, network);
+  return apply ? elector_simulation_intervene (simulation, &fault) : elector_network_would_change (network, &fault);
 }
 
 /* Likewise the nodes of a site. */

@@ -1,5 +1,6 @@
 sim_sources = files(
   'queue.c',
+  'world-agenda.c',
   'world-client.c',
   'world-faults.c',
   'world-flights.c',

@@ -280,10 +280,9 @@ get_applier (ElectorFaultKind kind)
   g_assert_not_reached ();
 }
 
-/* Lets a fault happen now (its own time is not looked at). Returns FALSE when it changes nothing, like the
- * crash of a node that is down or not there, or the loss of a message that is not on its way. */
+/* elector_world_apply() for a fault that names nodes, has no duration, and is no isolation. */
 gboolean
-elector_world_apply (ElectorWorld *self, const ElectorFault *fault)
+elector_world_apply_plain (ElectorWorld *self, const ElectorFault *fault, guint index)
 {
   if (self->error != NULL)
     return FALSE;
@@ -294,6 +293,9 @@ elector_world_apply (ElectorWorld *self, const ElectorFault *fault)
       self->elections = (ElectorElections) { .since = self->time };
       elector_world_update_connections (self);
     }
+  self->applied = (ElectorAppliedFault) { self->applied.number + 1, index, *fault };
+  self->applied.fault.time = self->time;
+  self->applied.fault.n_events = self->last_event_time == self->time ? self->n_events : 0;
   self->n_events++;
   return TRUE;
 }
@@ -303,12 +305,14 @@ gboolean
 elector_network_would_change (const ElectorNetwork *self, const ElectorFault *fault)
 {
   ElectorWorld world = { .config.n_nodes = self->n_nodes };
+  ElectorFault plain = *fault;
   gboolean changed;
 
-  if (get_applier (fault->kind) != apply_to_link && fault->kind != ELECTOR_FAULT_PARTITION)
+  if (fault->roles != 0 || (get_applier (fault->kind) != apply_to_link && fault->kind != ELECTOR_FAULT_PARTITION))
     return TRUE;
   elector_network_copy (&world.network, self);
-  changed = elector_world_apply (&world, fault);
+  elector_fault_settle_isolation (&plain, self);
+  changed = elector_world_apply_plain (&world, &plain, ELECTOR_NOT_LISTED);
   elector_network_clear (&world.network);
   return changed;
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* What the files that make up the world share: world.c has nodes, steps and time, world-flights.c the messages on
- * their way, world-client.c the client's writes, world-stalls.c the stalls, world-faults.c what is done to it all. */
+ * their way, world-client.c the client's writes, world-stalls.c the stalls, world-faults.c what is done to it all,
+ * and world-agenda.c when. */
 
 #pragma once
 
@@ -13,6 +14,10 @@ void elector_world_happen (ElectorWorld *self, ElectorRecordKind kind, ElectorIn
 void elector_world_crash (ElectorWorld *self, ElectorRecord *record);
 void elector_world_resume (ElectorWorld *self, ElectorRecord *record);
 void elector_world_wake_sooner (ElectorWorld *self, ElectorNodeId id);
+
+gboolean elector_world_apply_plain (ElectorWorld *self, const ElectorFault *fault, guint index);
+ElectorTime elector_world_get_agenda_time (const ElectorWorld *self);
+gboolean elector_world_take_fault (ElectorWorld *self, gboolean is_listed_due);
 
 void elector_world_send (ElectorWorld *self, const ElectorMessage *message, guint32 cause);
 gboolean elector_world_arrive (ElectorWorld *self, const ElectorEvent *event);

@@ -81,6 +81,7 @@ elector_world_init (ElectorWorld *self, const ElectorConfig *config, const Elect
 void
 elector_world_schedule (ElectorWorld *self, const ElectorFault *faults, guint n_faults)
 {
+  g_clear_pointer (&self->agenda, g_array_unref);
   self->faults = faults;
   self->n_faults = self->error == NULL ? n_faults : 0;
 }
@@ -106,6 +107,8 @@ elector_world_copy (ElectorWorld *self, const ElectorWorld *other)
   self->client.written = g_array_copy (other->client.written);
   self->client.pending = g_array_copy (other->client.pending);
   self->held = g_array_copy (other->held);
+  self->idle_faults = other->idle_faults != NULL ? g_array_copy (other->idle_faults) : NULL;
+  self->agenda = other->agenda != NULL ? g_array_copy (other->agenda) : NULL;
   self->stallers = g_memdup2 (other->stallers, n * sizeof *other->stallers);
   self->error = other->error != NULL ? g_error_copy (other->error) : NULL;
   elector_effects_init_for (&self->effects, &self->config);
@@ -131,6 +134,8 @@ elector_world_clear (ElectorWorld *self)
   g_clear_pointer (&self->connected_until, g_free);
   g_clear_pointer (&self->stallers, g_free);
   g_clear_pointer (&self->held, g_array_unref);
+  g_clear_pointer (&self->idle_faults, g_array_unref);
+  g_clear_pointer (&self->agenda, g_array_unref);
 }
 
 /* --- Timers: one queued wake-up a node, for its earliest deadline or before. Moving a deadline to later
@@ -251,6 +256,7 @@ stop (ElectorWorld *self, GError *error)
   g_prefix_error (&self->error, _("At %s, "), time);
   self->is_held = TRUE;
   self->n_faults = self->next_fault;
+  g_clear_pointer (&self->agenda, g_array_unref);
 }
 
 /* Handles a failed step. If a script has raised an error, its lines and remarks are recorded and only its node stops. */
@@ -398,9 +404,22 @@ wake (ElectorWorld *self, const ElectorEvent *event)
 /* --- Time --- */
 
 static ElectorTime
-get_next_fault_time (const ElectorWorld *self)
+get_listed_time (const ElectorWorld *self)
 {
   return self->next_fault < self->n_faults ? self->faults[self->next_fault].time : ELECTOR_NEVER;
+}
+
+static inline ElectorTime
+get_agenda_time (const ElectorWorld *self)
+{
+  return G_UNLIKELY (self->agenda != NULL) ? elector_world_get_agenda_time (self) : ELECTOR_NEVER;
+}
+
+/* When the next fault is due or ends, as far as that is known; or ELECTOR_NEVER. */
+ElectorTime
+elector_world_get_next_fault_time (const ElectorWorld *self)
+{
+  return MIN (get_listed_time (self), get_agenda_time (self));
 }
 
 static ElectorTime
@@ -415,7 +434,7 @@ get_next_event_time (ElectorWorld *self)
 ElectorTime
 elector_world_get_next_time (ElectorWorld *self)
 {
-  return MIN (get_next_fault_time (self), get_next_event_time (self));
+  return MIN (elector_world_get_next_fault_time (self), get_next_event_time (self));
 }
 
 /* After so many events of one instant, the world begins to look for a loop. */
@@ -496,19 +515,25 @@ elector_world_step (ElectorWorld *self, ElectorTime until)
 {
   for (;;)
     {
-      ElectorTime fault_time = get_next_fault_time (self), event_time = get_next_event_time (self);
+      ElectorTime listed_time = get_listed_time (self), agenda_time = get_agenda_time (self);
+      ElectorTime fault_time = MIN (listed_time, agenda_time), event_time = get_next_event_time (self);
       ElectorEvent event;
 
       if (MIN (fault_time, event_time) > until || MIN (fault_time, event_time) == ELECTOR_NEVER)
         return FALSE;
-      if (fault_time < event_time
-          || (fault_time == event_time && self->faults[self->next_fault].n_events <= self->n_events))
+      if (G_UNLIKELY (fault_time <= event_time))
         {
-          self->time = MAX (self->time, fault_time);
-          if (elector_world_apply (self, &self->faults[self->next_fault++]))
-            return TRUE;
-          self->n_idle_faults++;
-          continue;
+          gboolean is_listed_due =
+            listed_time == fault_time
+            && (listed_time < MIN (event_time, agenda_time) || self->faults[self->next_fault].n_events <= self->n_events);
+
+          if (is_listed_due || agenda_time == fault_time)
+            {
+              self->time = MAX (self->time, fault_time);
+              if (elector_world_take_fault (self, is_listed_due))
+                return TRUE;
+              continue;
+            }
         }
       event = elector_queue_pop (&self->queue);
       if (process (self, &event))

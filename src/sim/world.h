@@ -11,7 +11,7 @@
 
 #include "core/client.h"
 #include "core/clock.h"
-#include "core/fault.h"
+#include "core/fault-roles.h"
 #include "core/network.h"
 #include "core/protocol.h"
 #include "core/record.h"
@@ -73,6 +73,16 @@ typedef struct
   guint64 n_unprompted; /* timers and messages to the sender itself, less the messages from other nodes */
 } ElectorLoopWatch;
 
+#define ELECTOR_NOT_LISTED G_MAXUINT
+
+/* The last fault that had an effect. */
+typedef struct
+{
+  guint64 number;     /* how many have had one */
+  guint index;        /* in the world's list, or ELECTOR_NOT_LISTED: an intervention, or the end of a fault */
+  ElectorFault fault; /* plain, with the moment at which it happened; its groups are those that it was given */
+} ElectorAppliedFault;
+
 /* The elections since the last fault other than a write. */
 typedef struct
 {
@@ -112,7 +122,9 @@ typedef struct
   const ElectorFault *faults; /* what is going to be done to it, by time; borrowed */
   guint n_faults;
   guint next_fault;
-  guint n_idle_faults; /* those before it that changed nothing */
+  GArray *idle_faults; /* of guint: the places of those that have changed nothing; or NULL */
+  GArray *agenda;      /* faults that wait or last, or NULL; see world-agenda.c */
+  ElectorAppliedFault applied;
 
   ElectorClient client;
   ElectorElections elections;
@@ -144,6 +156,10 @@ ElectorTime elector_world_get_next_time (ElectorWorld *self);
 ElectorTime elector_world_read_clock (const ElectorWorld *self, ElectorNodeId id);
 ElectorTime elector_world_stretch (const ElectorWorld *self, ElectorTime duration);
 gboolean elector_world_apply (ElectorWorld *self, const ElectorFault *fault);
+ElectorRoles elector_world_find_roles (const ElectorWorld *self);
+gboolean elector_world_is_waiting (const ElectorWorld *self, guint index);
+gboolean elector_world_expects_faults (const ElectorWorld *self, guint n_faults, ElectorTime until);
+ElectorTime elector_world_get_next_fault_time (const ElectorWorld *self);
 guint elector_world_get_ordinal (const ElectorWorld *self, guint32 slot);
 void elector_world_suspend_stalls (ElectorWorld *self);
 void elector_world_stall_once (ElectorWorld *self, ElectorNodeId node, ElectorTime duration);

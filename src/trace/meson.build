@@ -12,6 +12,7 @@ trace_sources = files(
   'elector-log.c',
   'elector-trace-item.c',
   'elector-trace.c',
+  'failovers.c',
   'focus.c',
   'history.c',
   'inspection.c',

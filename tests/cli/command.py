@@ -69,12 +69,12 @@ class Case(unittest.TestCase):
         return lines[1:-1], lines[-1]
 
     def assert_refused(self, *arguments, words=(), cwd=None):
-        """That the command line is bad usage: a message that contains some words, and nothing else."""
+        """That the command line is bad usage: a message that contains some words, and at most a corrected command."""
         status, output, errors = call(*arguments, cwd=cwd)
         message = errors.decode()
         self.assertEqual((status, output), (2, b''), (arguments, message))
         self.assertTrue(message.startswith('elector-cli: '), message)
-        self.assertEqual(message.count('\n'), 1, message)
+        self.assertRegex(message, r'\A.*\n(\n    elector-cli .*\n)?\Z')
         for word in words:
             self.assertIn(word, message)
 

@@ -7,7 +7,9 @@ omitted = get_option('b_sanitize') == 'none' ? {} : {
   'lesson': ['--except', 'Lesson.test_no_named_node_is_faded', 'Lesson.test_web_page'],
 }
 
-foreach name : ['check', 'completion', 'consent', 'input', 'kafka-commands', 'lesson-elections', 'marks', 'points']
+foreach name : [
+  'check', 'completion', 'consent', 'guesses', 'input', 'kafka-commands', 'lesson-elections', 'marks', 'points', 'roles',
+]
   test(name, python,
     args: [files('test-@0@.py'.format(name)), elector_cli, omitted.get(name, [])],
     env: cli_env,

@@ -343,7 +343,9 @@ class Check(Case):
         self.assertEqual(lines[:2],
                          ['Bully: 3 nodes, synchronous, at most 24 messages in flight, 1 crash, no partition.',
                           'Found in 7 steps: two nodes act as leader at once.'])
-        self.assertEqual(lines[8], '   7  node 3 recovers')
+        self.assertTrue(lines[9].startswith('   7  Node 3 recovers'), lines[9])
+        self.assertEqual(lines[10:12], ['   ✗  Two leaders at once: nodes 2 and 3.', ''])
+        self.assertTrue(lines[12].startswith('Method: '), lines[12])
 
     def test_limit(self):
         result = self.find('--algorithm=raft', '--nodes=5', '--pending=8', '--memory=16', status=3)

@@ -586,7 +586,7 @@ class Usage(Case):
                 (['run', 'leader-crash', 'cascade'], ['one scenario']),
                 (['run', 'leader-crash', '--nodes=3'], ['--nodes', 'no node 5']),
                 (['run', 'leader-crash', '--algorithm=paxos'], ['paxos']),
-                (['list', 'algorithms'], ['list']),
+                (['list', 'algorithms', 'faults'], ['list']),
                 (['list', '--explode'], ['--explode'])):
             with self.subTest(arguments=arguments):
                 self.assert_refused(*arguments, words=words)

@@ -173,7 +173,8 @@ class Limits(FileCase):
 
     def test_elections_without_delay(self):
         for algorithm, nodes in ('ring', 1000), ('bully', 200), ('raft', 200):
-            summary = self.run_json('-a', algorithm, f'--nodes={nodes}', '--set=delay=0s', '--until=1500ms', '--since=1500ms')[1]
+            summary = self.run_json('-a', algorithm, f'--nodes={nodes}', '--set=delay=0s', '--until=1500ms',
+                                    '--since=1500ms')[1]
             self.assertEqual(len(summary['leaders']), 1)
 
     def test_events_in_an_export(self):
@@ -214,10 +215,10 @@ class Conventions(FileCase):
                 (['run', '-a', 'raft', '--rule', 'prevote'], ['did you mean “pre-vote”']),
                 (['run', '-a', 'raft', '--rule', 'stickiness'], ['did you mean “leader-stickiness”']),
                 (['run', '--set', 'hartbeat=1s'], ['did you mean “heartbeat”']),
-                (['run', '--node=3'], ['did you mean “--nodes”']),
+                (['run', '--node=3'], ['run --nodes 3']),
                 (['experiment', 'mesages'], ['did you mean “messages”']),
-                (['chekc'], ['did you mean “check”']),
-                (['help', 'rnu'], ['did you mean “run”']),
+                (['chekc'], ['elector-cli check\n']),
+                (['help', 'rnu'], ['elector-cli run --help\n']),
                 (['run', '--fault=“800ms', 'crash', '5”'], ['“crash”', 'typographic quotes']),
                 (['run', '-f', '‘800ms', 'heal’'], ['heal', 'typographic quotes']),
                 (['run', '--fault=800ms', 'crash', '5'], ['“crash”', 'quotes']),

@@ -185,7 +185,7 @@ test_messages (void)
     { "partition 1,2|", "a group is empty: write “1,2|3,4,5”" },
     { "partition 1|1", "node 1 appears in two groups" },
     { "heal 3", "“heal” takes no arguments" },
-    { "explode", "“explode” is not a known fault; try “crash 5”" },
+    { "explode", "“explode” is not a known fault; “elector-cli list faults” names them" },
     { "loss 20", "“20” is not a percentage, like “20%”" },
     { "fire 1 D", "the algorithm has no timer “D”; it has: A, B, C" },
     { "drop 1>2 OK", "the algorithm has no message “OK”; it has: PROBE, ECHO, WRITE" },

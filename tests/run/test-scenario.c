@@ -279,7 +279,7 @@ static const Bad bad_files[] = {
   { HEADER "[faults]\n1=2s crash 4\n[run]\nnodes=3\n", 4, "nodes are 1 to 3" },
   { HEADER "[faults]\nfirst=2s crash 5\n", 4, "numbered" },
   { HEADER "[faults]\n-1=2s crash 5\n", 4, "numbered" },
-  { HEADER "[faults]\n1=crash 5\n", 4, "duration" },
+  { HEADER "[faults]\n1=crash 5\n", 4, "write its time" },
   { HEADER "[faults]\n1=2s\n", 4, "2s crash 5" },
   { HEADER "[faults]\n1=\n", 4, "2s crash 5" },
   { HEADER "[faults]\n1=2s explode\n", 4, "explode" },

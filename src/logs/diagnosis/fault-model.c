@@ -106,10 +106,8 @@ watch_roles (ElectorRecord *record, gpointer data)
 static ElectorNodeId
 find_leader (const ElectorWorld *world)
 {
-  for (guint i = 0; i < world->config.n_nodes; i++)
-    if (elector_status_leads (&world->nodes[i].status))
-      return (ElectorNodeId) (i + 1);
-  return ELECTOR_NO_NODE;
+  return elector_status_find_leader (&world->nodes[0].status, sizeof *world->nodes, world->config.n_nodes,
+                                     ELECTOR_LEADER_LOWEST);
 }
 
 static void

@@ -3,6 +3,7 @@
 #include "logs/diagnosis/text-report.h"
 
 #include "base/escape.h"
+#include "base/wrap.h"
 #include "logs/diagnosis/advice-text.h"
 #include "logs/diagnosis/cluster-text.h"
 #include "logs/diagnosis/incident-text.h"
@@ -47,20 +48,7 @@ escape (const Writer *self, const char *text)
 static void
 end_line (Writer *self, gsize start, const char *indented_break)
 {
-  gsize space = 0;
-  guint column = 0;
-
-  for (gsize i = start; self->width > 0 && i < self->text->len; i += g_utf8_skip[(guchar) self->text->str[i]])
-    {
-      space = self->text->str[i] == ' ' && column > strlen (indented_break) ? i : space;
-      column += g_unichar_iswide (g_utf8_get_char (self->text->str + i)) ? 2 : 1;
-      if (column > self->width && space > 0)
-        {
-          g_string_insert (g_string_erase (self->text, (gssize) space, 1), (gssize) space, indented_break);
-          i = space;
-          space = column = 0;
-        }
-    }
+  elector_wrap_line (self->text, start, self->width, indented_break);
   g_string_append_c (self->text, '\n');
 }
 
@@ -214,8 +202,8 @@ static void
 write_omission (Writer *self, guint n_omitted)
 {
   g_autofree char *sentence = g_strdup_printf (
-      g_dngettext (GETTEXT_PACKAGE, "%u more is not shown; elector-cli import --why --all lists everything.",
-                   "%u more are not shown; elector-cli import --why --all lists everything.", n_omitted),
+      g_dngettext (GETTEXT_PACKAGE, "%u more is not shown; elector-cli diagnose --all lists everything.",
+                   "%u more are not shown; elector-cli diagnose --all lists everything.", n_omitted),
       n_omitted);
 
   if (n_omitted == 0)

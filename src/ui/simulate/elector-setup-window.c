@@ -279,6 +279,7 @@ seed_applied_cb (ElectorSetupWindow *self)
     return;
   copy_parts (self, &parts);
   parts.seed = seed;
+  elector_scenario_parts_follow_leader (&parts);
   elector_tools_repeat_with (self->simulation, &parts);
 }
 

@@ -1,0 +1,258 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "core/fault-roles.h"
+
+#include "base/error.h"
+#include "base/intern.h"
+#include "base/units.h"
+#include "core/node-ids.h"
+#include "core/sites.h"
+#include "core/stores.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* --- Who holds a role --- */
+
+static const ElectorStatus *
+get_status (const ElectorStatus *first, gsize stride, guint node)
+{
+  return (gconstpointer) ((const guint8 *) first + (node - 1) * stride);
+}
+
+/* Returns a node that leads, or 0. */
+ElectorNodeId
+elector_status_find_leader (const ElectorStatus *first, gsize stride, guint n_nodes, ElectorLeaderChoice choice)
+{
+  ElectorNodeId leader = ELECTOR_NO_NODE;
+  guint32 term = 0;
+
+  for (guint node = 1; node <= n_nodes; node++)
+    {
+      const ElectorStatus *status = get_status (first, stride, node);
+
+      if (!elector_status_leads (status) || status->term < term)
+        continue;
+      leader = (ElectorNodeId) node;
+      term = status->term;
+      if (choice == ELECTOR_LEADER_LOWEST)
+        break;
+    }
+  return leader;
+}
+
+/* The follower is the lowest node that is up and follows the leader, and is not a server. */
+ElectorRoles
+elector_status_find_roles (const ElectorStatus *first, gsize stride, const ElectorConfig *config)
+{
+  ElectorRoles roles = { .leader = elector_status_find_leader (first, stride, config->n_nodes, ELECTOR_LEADER_NEWEST) };
+
+  for (guint node = 1; node <= config->n_nodes && roles.leader != ELECTOR_NO_NODE; node++)
+    {
+      const ElectorStatus *status = get_status (first, stride, node);
+
+      if (node != roles.leader && elector_status_is_up (status) && status->leader == roles.leader
+          && status->role != ELECTOR_ROLE_LEADER && !elector_config_is_server (config, node))
+        {
+          roles.follower = (ElectorNodeId) node;
+          break;
+        }
+    }
+  return roles;
+}
+
+/* --- Roles in the text of a fault --- */
+
+/* Finds the first word of text that names a role, from *start on. Returns its ElectorFaultRole, or 0. */
+static guint
+find_role (const char *text, gsize *start, gsize *length)
+{
+  for (gsize i = MAX (*start, 1); i < strlen (text); i++)
+    {
+      g_autofree char *word = NULL;
+      const char *meaning = NULL;
+
+      if (strchr (" ,|<>-", text[i - 1]) == NULL)
+        continue;
+      for (*length = 0; g_ascii_isalnum (text[i + *length]) || text[i + *length] == '_';)
+        (*length)++;
+      word = g_ascii_strdown (text + i, (gssize) *length);
+      meaning = elector_vocabulary_find_original (word);
+      *start = i;
+      if (g_str_equal (meaning, "leader"))
+        return ELECTOR_FAULT_ON_LEADER;
+      if (g_str_equal (meaning, "follower"))
+        return ELECTOR_FAULT_ON_FOLLOWER;
+    }
+  return 0;
+}
+
+/* Replaces one role after the other, until the text is valid. Adds those that it has replaced to *named. */
+static gboolean
+parse_roles (ElectorFault *fault, const char *text, const ElectorConfig *config, ElectorRoles roles, guint *named,
+             GError **error)
+{
+  g_autoptr (GString) resolved = g_string_new (text);
+  gsize start = 0;
+  gsize length = 0;
+  guint role = 0;
+
+  while ((role = find_role (resolved->str, &start, &length)) != 0
+         && !elector_fault_parse (fault, resolved->str, config, NULL))
+    {
+      ElectorNodeId node = role == ELECTOR_FAULT_ON_LEADER ? roles.leader : roles.follower;
+      g_autofree char *id = NULL;
+
+      if (node == ELECTOR_NO_NODE)
+        return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                               role == ELECTOR_FAULT_ON_LEADER ? _ ("“%s” names the leader, but there is none")
+                                                               : _ ("“%s” names a follower, but there is none"),
+                               text);
+      id = g_strdup_printf ("%u", elector_config_get_id (config, node));
+      g_string_insert (g_string_erase (resolved, (gssize) start, (gssize) length), (gssize) start, id);
+      *named |= role;
+    }
+  return elector_fault_parse (fault, resolved->str, config, error);
+}
+
+/* Like elector_fault_parse(), with these nodes for the roles. */
+gboolean
+elector_fault_parse_for_roles (ElectorFault *fault, const char *text, const ElectorConfig *config, ElectorRoles roles,
+                               GError **error)
+{
+  return parse_roles (fault, text, config, roles, &(guint) { 0 }, error);
+}
+
+/* Likewise while the holders are unknown: the text must be valid for some. The fault then keeps the text, and has no
+ * nodes until elector_fault_bind(). */
+gboolean
+elector_fault_parse_open (ElectorFault *fault, const char *text, const ElectorConfig *config, GError **error)
+{
+  g_autoptr (GError) first_error = NULL;
+  guint n = config->n_nodes;
+
+  /* Each node is tried as the leader, and in a small cluster with each follower. */
+  for (guint i = 0; i < n * (n <= 9 ? n : 1); i++)
+    {
+      guint leader = n - i % n;
+      ElectorRoles roles = { (ElectorNodeId) leader, (ElectorNodeId) ((leader + i / n) % n + 1) };
+      guint named = 0;
+      gboolean is_valid = parse_roles (fault, text, config, roles, &named, i == 0 ? &first_error : NULL);
+
+      if (is_valid && named != 0)
+        {
+          fault->roles = named;
+          fault->text = elector_intern_string (text);
+          fault->node = fault->peer = ELECTOR_NO_NODE;
+        }
+      if (is_valid)
+        return TRUE;
+      if (named == 0)
+        break;
+    }
+  g_propagate_error (error, g_steal_pointer (&first_error));
+  return FALSE;
+}
+
+gboolean
+elector_fault_has_holders (const ElectorFault *self, ElectorRoles roles)
+{
+  return ((self->roles & ELECTOR_FAULT_ON_LEADER) == 0 || roles.leader != ELECTOR_NO_NODE)
+         && ((self->roles & ELECTOR_FAULT_ON_FOLLOWER) == 0 || roles.follower != ELECTOR_NO_NODE);
+}
+
+/* Replaces the roles by their holders. Returns FALSE if one has none, or if the fault makes no sense for them, like
+ * “cut leader-3” while node 3 leads. */
+gboolean
+elector_fault_bind (ElectorFault *self, const ElectorConfig *config, ElectorRoles roles)
+{
+  ElectorFault bound = { .time = self->time };
+
+  if (self->roles == 0)
+    return TRUE;
+  if (!elector_fault_parse_for_roles (&bound, self->text, config, roles, NULL))
+    return FALSE;
+  bound.n_events = self->n_events;
+  bound.duration = self->duration;
+  *self = bound;
+  return TRUE;
+}
+
+/* Whether each of the faults happens at its time, and has no later part. */
+gboolean
+elector_faults_are_plain (const ElectorFault *faults, guint n_faults)
+{
+  for (guint i = 0; i < n_faults; i++)
+    if (faults[i].roles != 0 || faults[i].duration != 0)
+      return FALSE;
+  return TRUE;
+}
+
+/* --- Faults that last for a time --- */
+
+static gboolean
+can_last (const char *text)
+{
+  static const char *const words[] = { "crash", "shutdown", "pause", "cut", "partition", "isolate", NULL };
+  g_autofree char *word = g_strndup (text, strcspn (text, " \t"));
+
+  return g_strv_contains (words, word);
+}
+
+/* Removes “for 4s” or “4s” from the end of text. */
+static gboolean
+split_duration (char *text, const ElectorConfig *config, ElectorTime *duration, GError **error)
+{
+  g_auto (GStrv) parts = g_regex_split_simple ("^(.*?\\s\\S.*?)\\s+(?:for\\s+(.+)|([\\d.,]+\\s?[a-zµ]+))$", text, 0, 0);
+  guint n_parts = g_strv_length (parts);
+  gboolean has_for = n_parts > 2 && *parts[2] != '\0';
+
+  if (n_parts < 4)
+    return TRUE;
+  if (!can_last (text))
+    return !has_for || !elector_fault_parse_open (&(ElectorFault) { 0 }, parts[1], config, NULL)
+           || elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                              _ ("“for” can follow only crash, shutdown, pause, cut, partition and isolate"));
+  if (!elector_parse_duration (parts[has_for ? 2 : 3], duration, has_for ? error : NULL))
+    return !has_for;
+  text[strlen (parts[1])] = '\0';
+  return *duration > 0 || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("a fault must last longer than 0s"));
+}
+
+static gboolean
+check_roles (const ElectorFault *fault, const ElectorConfig *config, GError **error)
+{
+  gsize start = 0;
+  gsize length = 0;
+  g_autofree char *role = NULL;
+
+  find_role (fault->text, &start, &length);
+  role = g_strndup (fault->text + start, length);
+  for (guint site = 1; site <= elector_config_count_sites (config); site++)
+    if (g_ascii_strcasecmp (elector_config_name_site (config, site), role) == 0)
+      return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("“%s” is a site here, not a role"), role)
+             || elector_config_blame_site (config, role, error);
+  if (fault->kind != ELECTOR_FAULT_RECOVER && fault->kind != ELECTOR_FAULT_RESUME)
+    return TRUE;
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                         _ ("a node that is down or paused has no role: say how long the fault lasts, as in "
+                            "“3s %s %s for 4s”"),
+                         fault->kind == ELECTOR_FAULT_RECOVER ? "crash" : "pause", role);
+}
+
+/* Reads a fault of a scenario, without its time: it may name roles, and last for a time. fault->time stays as it is.
+ * Errors: ELECTOR_ERROR. */
+gboolean
+elector_fault_parse_planned (ElectorFault *fault, const char *text, const ElectorConfig *config, GError **error)
+{
+  g_autofree char *action = NULL;
+  ElectorTime duration = 0;
+
+  if (elector_fault_parse (fault, text, config, NULL))
+    return TRUE;
+  action = g_strstrip (g_strdup (text));
+  if (!split_duration (action, config, &duration, error) || !elector_fault_parse_open (fault, action, config, error))
+    return FALSE;
+  fault->duration = duration;
+  return fault->roles == 0 || check_roles (fault, config, error);
+}

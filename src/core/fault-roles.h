@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Faults that name a role instead of a node, or that last for a time:
+ *
+ *   crash leader · isolate follower · cut leader-follower · pause leader for 4s · pause leader 4s
+ *
+ * The words of a vocabulary, such as “primary”, name the same roles. A text that is valid without a role keeps its
+ * meaning, because a timer or a message may have such a name. sim/world-agenda.c resolves the roles in a run. */
+
+#pragma once
+
+#include "core/fault.h"
+#include "core/status.h"
+
+/* Which of several leaders is meant. */
+typedef enum
+{
+  ELECTOR_LEADER_NEWEST, /* that of the newest term, and of those the one with the highest id */
+  ELECTOR_LEADER_LOWEST,
+} ElectorLeaderChoice;
+
+/* Who holds the roles; 0 for nobody. */
+typedef struct
+{
+  ElectorNodeId leader;
+  ElectorNodeId follower;
+} ElectorRoles;
+
+/* In both, the status of node i lies (i - 1) * stride bytes after first. */
+ElectorNodeId elector_status_find_leader (const ElectorStatus *first, gsize stride, guint n_nodes,
+                                          ElectorLeaderChoice choice);
+ElectorRoles elector_status_find_roles (const ElectorStatus *first, gsize stride, const ElectorConfig *config);
+
+gboolean elector_fault_parse_for_roles (ElectorFault *fault, const char *text, const ElectorConfig *config,
+                                        ElectorRoles roles, GError **error);
+gboolean elector_fault_parse_open (ElectorFault *fault, const char *text, const ElectorConfig *config, GError **error);
+gboolean elector_fault_parse_planned (ElectorFault *fault, const char *text, const ElectorConfig *config,
+                                      GError **error);
+gboolean elector_fault_has_holders (const ElectorFault *self, ElectorRoles roles);
+gboolean elector_fault_bind (ElectorFault *self, const ElectorConfig *config, ElectorRoles roles);
+gboolean elector_faults_are_plain (const ElectorFault *faults, guint n_faults);
