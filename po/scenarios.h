@@ -672,6 +672,8 @@ N_("Nodes 1 and 5 are both candidates in term 1, and each needs a majority: thre
    " included. All messages wait, so you decide who votes for whom.")
 /* Translators: task of [step 1] in the lesson how-many-nodes */
 N_("Pick a majority for node 1: click two of nodes 2, 3 and 4.")
+/* Translators: think of [step 1] in the lesson how-many-nodes */
+N_("Which nodes would give node 1 a majority?")
 /* Translators: title of [step 2] in the lesson how-many-nodes */
 N_("Looking for a second majority")
 /* Translators: text of [step 2] in the lesson how-many-nodes */
@@ -681,6 +683,8 @@ N_("Pick a majority for node 5: click two more nodes, and try to avoid those tha
 /* Translators: outcome of [step 2] in the lesson how-many-nodes */
 N_("The two groups overlap. A node that is in both has already given its one vote to node 1, so it "
    "refuses.")
+/* Translators: think of [step 2] in the lesson how-many-nodes */
+N_("Can node 5 find a majority without the nodes that voted for node 1?")
 /* Translators: title of [step 3] in the lesson how-many-nodes */
 N_("The remaining votes")
 /* Translators: text of [step 3] in the lesson how-many-nodes */
@@ -699,6 +703,8 @@ N_("How many crashes does it take to stop a cluster? Here a leader that loses it
 N_("Click nodes to crash them, until no leader can be elected.")
 /* Translators: outcome of [step 4] in the lesson how-many-nodes */
 N_("{value}: crashes that stop it: {answer}.")
+/* Translators: think of [step 4] in the lesson how-many-nodes */
+N_("How many nodes must crash until no leader can be elected?")
 /* Translators: title of [step 5] in the lesson how-many-nodes */
 N_("A cluster of six")
 /* Translators: text of [step 5] in the lesson how-many-nodes */
@@ -892,6 +898,9 @@ N_("A candidate needs all three votes. Which link can the leader not afford to l
 N_("With two nodes down, a candidate needs the votes of all three live nodes, so neither end of the cut "
    "link can win. Nor can it stay leader: the other end times out, and its newer term arrives by way of "
    "the third node. Only that node can win the next election.")
+/* Translators: think of [challenge] in the lesson nobody-leads */
+N_("Three of five Raft nodes are up. Which single link would you cut so that the cluster loses its "
+   "leader?")
 /* Translators: title of [elector] in the lesson raft-election */
 N_("Raft’s election")
 /* Translators: description of [elector] in the lesson raft-election */
@@ -1453,6 +1462,9 @@ N_("A stale leader carries on until it learns of a newer term.")
 N_("A majority has elected a leader for a newer term, and no message has told the old leader yet. Raft "
    "guarantees one leader per term, not one at a time. That majority rejects the old leader’s messages, "
    "so it cannot commit a new write. But it could still answer reads with stale data.")
+/* Translators: think of [challenge] in the lesson two-leaders */
+N_("How can you make two nodes of a Raft cluster lead at the same time? You may crash or pause nodes, "
+   "cut links or partition the network, at most three times.")
 /* Translators: title of [elector] in the lesson what-breaks-bully */
 N_("What breaks bully")
 /* Translators: description of [elector] in the lesson what-breaks-bully */
@@ -1808,12 +1820,12 @@ N_("Bully election")
 /* Translators: description of [elector] in the assignment bully */
 N_("Make the highest live node the leader, whenever nodes crash and recover.")
 /* Translators: task of [assignment] in the assignment bully */
-N_("Between 2 and 7 nodes have arbitrary distinct ids. Messages take 40 to 70 ms, may overtake each "
-   "other, and are lost only if the receiver is down.\n\nAny node may crash or recover at any time, also "
-   "during an election. From 5 s after boot or the last crash or recovery, every live node's `leader` is"
-   " the highest live id.\n\nAfter a single crash or recovery that follows 5 s without one, the nodes send"
-   " at most 6 n² messages other than HEARTBEAT. After such a crash, only the highest live node takes "
-   "the lead.")
+N_("Write the bully algorithm, so that the highest live node becomes the leader.\n\nBetween 2 and 7 nodes "
+   "have arbitrary distinct ids. Messages take 40 to 70 ms, may overtake each other, and are lost only "
+   "if the receiver is down.\n\nAny node may crash or recover at any time, also during an election. From 5"
+   " s after boot or the last crash or recovery, every live node's `leader` is the highest live id.\n\n"
+   "After a single crash or recovery that follows 5 s without one, the nodes send at most 6 n² messages "
+   "other than HEARTBEAT. After such a crash, only the highest live node takes the lead.")
 /* Translators: hint-dead-leader of [defaults] in the assignment bully */
 N_("Only a timeout reveals a crash. If a follower's timer fires and sends nothing, look for the "
    "condition that stops it, such as a flag from an earlier election. If none fires, start one whenever "
@@ -1860,13 +1872,14 @@ N_("Chang–Roberts election")
 /* Translators: description of [elector] in the assignment chang-roberts */
 N_("Elect the highest id on a one-way ring whose nodes know only their neighbors.")
 /* Translators: task of [assignment] in the assignment chang-roberts */
-N_("Between 2 and 12 nodes have arbitrary distinct ids, and form a ring. A node knows only its "
-   "neighbors: `self.ring` and `self.peers` are not available. It sends every message to its successor, "
-   "`self.next`; a solution that does not earns no points.\n\nAll nodes start at boot, and none crashes. "
-   "Messages take 40 to 70 ms, may overtake each other, and are never lost.\n\nFrom 5 s after boot, every "
-   "node's `leader` is the highest id. No two nodes ever lead at the same time.\n\nIf no message overtakes"
-   " another, the election takes at most n(n+1)/2 + n messages of any kind, and at most 3n − 1 if the "
-   "ids ascend along the ring.")
+N_("Write the Chang–Roberts algorithm, which elects the highest id on a one-way ring.\n\nBetween 2 and 12 "
+   "nodes have arbitrary distinct ids, and form a ring. A node knows only its neighbors: `self.ring` and"
+   " `self.peers` are not available. It sends every message to its successor, `self.next`; a solution "
+   "that does not earns no points.\n\nAll nodes start at boot, and none crashes. Messages take 40 to 70 "
+   "ms, may overtake each other, and are never lost.\n\nFrom 5 s after boot, every node's `leader` is the "
+   "highest id. No two nodes ever lead at the same time.\n\nIf no message overtakes another, the election "
+   "takes at most n(n+1)/2 + n messages of any kind, and at most 3n − 1 if the ids ascend along the "
+   "ring.")
 /* Translators: name of [check 1] in the assignment chang-roberts */
 N_("All nodes learn that the highest node leads")
 /* Translators: hint-no-leader of [check 1] in the assignment chang-roberts */
@@ -1898,7 +1911,8 @@ N_("Raft log replication")
 /* Translators: description of [elector] in the assignment raft-log */
 N_("Replicate, repair and commit a log, and never lose a committed entry.")
 /* Translators: task of [assignment] in the assignment raft-log */
-N_("Between 3 and 5 nodes have arbitrary distinct ids. Messages take 40 to 70 ms, and may overtake each "
+N_("Add log replication to the starter's Raft election, so that no committed entry is ever lost.\n\n"
+   "Between 3 and 5 nodes have arbitrary distinct ids. Messages take 40 to 70 ms, and may overtake each "
    "other. At any time a node may crash or recover, and the network may be partitioned in two or heal.\n\n"
    "Each node keeps its term in `self.disk.term`, the id that it has voted for in that term (or `None`) "
    "in `self.disk.voted_for`, its log in `self.disk.log`, and the number of entries that it knows to be "
@@ -2032,18 +2046,19 @@ N_("Raft election")
 /* Translators: description of [elector] in the assignment raft */
 N_("Elect one leader per term by majority vote, despite crashes and partitions.")
 /* Translators: task of [assignment] in the assignment raft */
-N_("Between 3 and 5 nodes have arbitrary distinct ids. Messages take 40 to 70 ms, may overtake each "
-   "other, and are lost only if the receiver is down or on the other side of a partition. At any time a "
-   "node may crash or recover, and the network may be partitioned in two or heal.\n\nEach node keeps its "
-   "current term, an integer that starts at 0 and grows by 1 with each election, in `self.disk.term`. It"
-   " keeps the id that it has voted for in that term, or `None`, in `self.disk.voted_for`. A node's term"
-   " never decreases, not even in a crash, and a message of an older term never makes it follow the "
-   "sender, vote for it, or give up its leader. No term ever has two leaders; this must hold even if "
-   "messages are delayed, lost or duplicated, and timers fire at any time.\n\nFrom 15 s after boot or the "
-   "last fault, if a majority of the nodes is live and connected, its members all have the same member "
-   "as their `leader`, and keep it until the next fault. Election timeouts of 0.4 to 0.8 s are fast "
-   "enough.\n\nA node that has been unable to reach a majority for 1 s does not take the lead. There is no"
-   " log to replicate.")
+N_("Write Raft's leader election, in which a majority elects at most one leader per term.\n\nBetween 3 and"
+   " 5 nodes have arbitrary distinct ids. Messages take 40 to 70 ms, may overtake each other, and are "
+   "lost only if the receiver is down or on the other side of a partition. At any time a node may crash "
+   "or recover, and the network may be partitioned in two or heal.\n\nEach node keeps its current term, an"
+   " integer that starts at 0 and grows by 1 with each election, in `self.disk.term`. It keeps the id "
+   "that it has voted for in that term, or `None`, in `self.disk.voted_for`. A node's term never "
+   "decreases, not even in a crash, and a message of an older term never makes it follow the sender, "
+   "vote for it, or give up its leader. No term ever has two leaders; this must hold even if messages "
+   "are delayed, lost or duplicated, and timers fire at any time.\n\nFrom 15 s after boot or the last "
+   "fault, if a majority of the nodes is live and connected, its members all have the same member as "
+   "their `leader`, and keep it until the next fault. Election timeouts of 0.4 to 0.8 s are fast enough."
+   "\n\nA node that has been unable to reach a majority for 1 s does not take the lead. There is no log to"
+   " replicate.")
 /* Translators: hint-two-leaders of [defaults] in the assignment raft */
 N_("A leader that sees a higher term must step down.")
 /* Translators: hint-dead-leader of [defaults] in the assignment raft */
@@ -2089,7 +2104,8 @@ N_("Ring election")
 /* Translators: description of [elector] in the assignment ring */
 N_("Elect the highest live node when nodes may talk only to their neighbors on a ring.")
 /* Translators: task of [assignment] in the assignment ring */
-N_("Between 2 and 7 nodes have arbitrary distinct ids, and form a ring in the order of `self.ring`. "
+N_("Write a ring election in which the highest live node becomes the leader, also after crashes.\n\n"
+   "Between 2 and 7 nodes have arbitrary distinct ids, and form a ring in the order of `self.ring`. "
    "Messages take 40 to 70 ms, may overtake each other, and are lost only if the receiver is down.\n\nA "
    "node sends every message, including HEARTBEAT, to a neighbor on the ring, in either direction. It "
    "may skip nodes that are down, or were down within the last 10 s. A solution that does not keep to "
@@ -2590,14 +2606,14 @@ N_("A session outlasts a graceful shutdown.")
 /* Translators: if-old-session of the listing kafka_partition */
 N_("Does the previous process still have a session?")
 /* Translators: duplicate of the listing kafka_partition */
-N_("The previous process might still be running. So even a quick restart of the leader causes a "
-   "failover.")
+N_("The previous process might still be running, so even a quick restart of the leader causes a "
+   "failover. The broker still gets the metadata.")
 /* Translators: register of the listing kafka_partition */
 N_("Messages of earlier processes no longer count.")
 /* Translators: not-stopped of the listing kafka_partition */
 N_("The new process is running.")
 /* Translators: if-crashed of the listing kafka_partition */
-N_("Has an eligible replica crashed?")
+N_("Did an eligible replica start without its clean-shutdown file?")
 /* Translators: distrust of the listing kafka_partition */
 N_("Kafka does not flush each write to disk, so a real broker may have lost some.")
 /* Translators: def-on-alter of the listing kafka_partition */
@@ -2747,10 +2763,13 @@ N_("Is a request for another ISR unanswered?")
 N_("It may have been lost.")
 /* Translators: def-on-metadata of the listing kafka_partition */
 N_("Handles the controller’s decisions.")
+/* Translators: load-log of the listing kafka_partition */
+N_("A broker that reaches the controller loads its log, even if it is refused. That deletes its clean-"
+   "shutdown file.")
 /* Translators: if-old-metadata of the listing kafka_partition */
 N_("Is the message outdated, or is this process not yet registered?")
-/* Translators: open-log of the listing kafka_partition */
-N_("A registered broker opens its log. From now on, a crash may damage it.")
+/* Translators: is-registered of the listing kafka_partition */
+N_("The controller has accepted this process.")
 /* Translators: adopt-isr of the listing kafka_partition */
 N_("The broker adopts the controller’s view.")
 /* Translators: adopt-unfenced of the listing kafka_partition */
@@ -2797,10 +2816,10 @@ N_("Entries that the leader lacks are discarded, even if they were acknowledged.
 N_("Runs when the node is shut down gracefully.")
 /* Translators: if-broker of the listing kafka_partition */
 N_("Is this node a broker?")
-/* Translators: if-opened of the listing kafka_partition */
-N_("Has this process opened the log? If not, the log stays as it was.")
+/* Translators: if-may-mark of the listing kafka_partition */
+N_("Is this process registered? Otherwise its shutdown does not count as clean.")
 /* Translators: mark-clean of the listing kafka_partition */
-N_("The next process will know that the log is complete.")
+N_("The clean-shutdown file tells the next process that the log is complete.")
 /* Translators: shut-down of the listing kafka_partition */
 N_("In Kafka this is a heartbeat with a flag, and the broker waits for the answer.")
 /* Translators: section-housekeeping of the listing kafka_partition */
@@ -2824,9 +2843,13 @@ N_("It stores a replica of the partition.")
 /* Translators: def-start-broker of the listing kafka_partition */
 N_("Starts a broker.")
 /* Translators: not-registered of the listing kafka_partition */
-N_("The controller has not answered this process yet.")
+N_("The controller has not accepted this process yet.")
 /* Translators: if-boot of the listing kafka_partition */
 N_("Does the broker start together with the cluster?")
+/* Translators: first-clean of the listing kafka_partition */
+N_("An empty log cannot have lost anything.")
+/* Translators: read-clean of the listing kafka_partition */
+N_("Each heartbeat of this process says whether it found the clean-shutdown file.")
 /* Translators: else-restart of the listing kafka_partition */
 N_("The node has restarted.")
 /* Translators: recover of the listing kafka_partition */
