@@ -221,7 +221,7 @@ play_future (const Span *self, guint future, End end, ElectorSlideQuestion quest
 
   elector_counts_read (&before, state);
   elector_world_copy (&world, elector_run_get_world (self->slides->asked));
-  world.next_fault = world.n_faults;
+  elector_world_schedule (&world, NULL, 0);
   world.sink = append_cb;
   world.sink_data = trace;
   if (future > 0)
