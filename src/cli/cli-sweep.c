@@ -147,7 +147,7 @@ format_title (const Sweep *self, ElectorScenario *scenario)
   if (quantity->wait != ELECTOR_WAIT_NONE)
     return g_strdup (_ (quantity->name));
   if (needs_crash (self, scenario)) /* Translators: %s is a measure, like "Messages sent" */
-    return g_strdup_printf (_ ("%s, from a crash of the leader until it is replaced"), _ (quantity->name));
+    return g_strdup_printf (_ ("%s, in the election after the leader has crashed"), _ (quantity->name));
   /* Translators: a measure, like "Messages sent", and a duration */
   return g_strdup_printf (_ ("%s, in a run of %s"), _ (quantity->name), until);
 }

@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "base/intern.h"
+#include "base/spelling.h"
 #include "base/units.h"
 #include "core/node-ids.h"
 #include "core/sites.h"
@@ -72,7 +73,7 @@ find_role (const char *text, gsize *start, gsize *length)
       g_autofree char *word = NULL;
       const char *meaning = NULL;
 
-      if (strchr (" ,|<>-", text[i - 1]) == NULL)
+      if (g_ascii_isalnum (text[i - 1]) || text[i - 1] == '_')
         continue;
       for (*length = 0; g_ascii_isalnum (text[i + *length]) || text[i + *length] == '_';)
         (*length)++;
@@ -87,6 +88,16 @@ find_role (const char *text, gsize *start, gsize *length)
   return 0;
 }
 
+/* The arrow of a link is recognized only between ids, so it is normalized once the roles are replaced. */
+static gboolean
+parse_resolved (ElectorFault *fault, const char *text, gboolean had_role, const ElectorConfig *config, GError **error)
+{
+  g_autofree char *normal = had_role ? elector_spelling_normalize_fault (text) : NULL;
+
+  return (had_role && elector_fault_parse (fault, text, config, NULL))
+         || elector_fault_parse (fault, had_role ? normal : text, config, error);
+}
+
 /* Replaces one role after the other, until the text is valid. Adds those that it has replaced to *named. */
 static gboolean
 parse_roles (ElectorFault *fault, const char *text, const ElectorConfig *config, ElectorRoles roles, guint *named,
@@ -98,7 +109,7 @@ parse_roles (ElectorFault *fault, const char *text, const ElectorConfig *config,
   guint role = 0;
 
   while ((role = find_role (resolved->str, &start, &length)) != 0
-         && !elector_fault_parse (fault, resolved->str, config, NULL))
+         && !parse_resolved (fault, resolved->str, *named != 0, config, NULL))
     {
       ElectorNodeId node = role == ELECTOR_FAULT_ON_LEADER ? roles.leader : roles.follower;
       g_autofree char *id = NULL;
@@ -112,7 +123,7 @@ parse_roles (ElectorFault *fault, const char *text, const ElectorConfig *config,
       g_string_insert (g_string_erase (resolved, (gssize) start, (gssize) length), (gssize) start, id);
       *named |= role;
     }
-  return elector_fault_parse (fault, resolved->str, config, error);
+  return parse_resolved (fault, resolved->str, *named != 0, config, error);
 }
 
 /* Like elector_fault_parse(), with these nodes for the roles. */

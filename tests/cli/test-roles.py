@@ -84,6 +84,11 @@ class Roles(RoleCase):
     def test_timer_called_leader(self):
         self.assert_same(['3s fire follower leader'], ['3s fire 1 leader'], options=('bully',))
 
+    def test_arrows_between_roles(self):
+        for arrow in ' -> ', '→', '>':
+            self.assert_same([f'3s Cut Leader{arrow}follower 2 s'], ['3s cut 5>1', '5s restore 5>1'],
+                             options=('bully',))
+
     def test_refusals(self):
         for fault, words in (('3s recover leader', ['crash leader for']),
                              ('3s resume follower', ['pause follower for']),
