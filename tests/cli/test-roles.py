@@ -6,9 +6,10 @@ import sys
 import tempfile
 from pathlib import Path
 
+import size
 from command import DATA, Case, call, main, nonempty, parse_object
 
-SEEDS = range(1, 5)
+SEEDS = range(1, 1 + 4 * size.scale(4))  # Four in turn cover the kinds of fault.
 
 
 def find_roles(events, time, servers):
