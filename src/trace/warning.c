@@ -244,6 +244,23 @@ explain_replica_timeout (const Violation *self, guint event)
   return cause != NONE ? cause : resume;
 }
 
+/* Takes one step back from any other event. Every message of a controller repeats its last appointment, so a node may
+ * learn of that from one that was sent for another reason. The appointment is then the cause. */
+static guint
+follow_event (const Violation *self, guint event)
+{
+  const ElectorRecord *head = get_record (self, event);
+  guint end = elector_trace_find_event_end (self->trace, event);
+  guint appointment = NONE;
+
+  if (head->kind == ELECTOR_RECORD_DELIVER && head->peer == ELECTOR_CONTROLLER
+      && elector_config_has_controller (self->config)
+      && elector_history_find_last (self->history, event, end, KIND (ROLE), head->node) != NONE)
+    appointment = elector_history_find_last (self->history, 0, head->cause, KIND (LEADER), ELECTOR_CONTROLLER);
+  return appointment != NONE ? elector_trace_find_event (self->trace, appointment)
+                             : elector_cause_find (self->trace, event);
+}
+
 /* Takes one step back from a timeout. Returns the event that explains it, or NONE where the chain reaches normal
  * operation: a periodic timer of a leader that no pause has held up, or a timer that a heartbeat had set. What came
  * before that, such as the crash that once led to this leader's election, has no part in the violation. cause gets the
@@ -304,8 +321,7 @@ follow_chain (const Violation *self)
         return found;
       if (head->kind == ELECTOR_RECORD_TIMER && elector_config_has_controller (self->config))
         return explain_replica_timeout (self, event);
-      event = head->kind == ELECTOR_RECORD_TIMER ? follow_timeout (self, event, &cause)
-                                                 : elector_cause_find (self->trace, event);
+      event = head->kind == ELECTOR_RECORD_TIMER ? follow_timeout (self, event, &cause) : follow_event (self, event);
     }
   return cause;
 }
