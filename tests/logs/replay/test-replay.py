@@ -82,7 +82,7 @@ class Replay(unittest.TestCase):
         text = "".join(f"{day} 10:00:00.000000 I | raft: 305e became leader at term {day.year}\n" for day in days)
         result = replay("-", text=text)
         self.assertEqual((result.returncode, result.stdout), (2, ""))
-        self.assertIn("--why", result.stderr)
+        self.assertIn("elector-cli diagnose", result.stderr)
 
 
 if __name__ == "__main__":
