@@ -254,7 +254,7 @@ format_warning_claim (const ElectorClusterReport *self, const ElectorWarning *wa
         return g_strdup_printf (_ ("%s rolled back log entries, so writes may have been lost"), name);
       return g_strdup_printf (_ ("%s rolled back writes that it had accepted"), name);
     case ELECTOR_WARNING_ERROR:
-      if (is_measured && elector_fact_proves (warning->worst, ELECTOR_PROOF_WRITES))
+      if (is_measured && elector_fact_proves (warning->worst, ELECTOR_LINE_PROOF_WRITES))
         return g_strdup_printf (_ ("%s accepted no writes for %s"), name, worst);
       if (warning->worst->error == ELECTOR_ERROR_KIND_MISMATCH)
         return g_strdup_printf (_ ("%s and a peer have different cluster ids"), name);

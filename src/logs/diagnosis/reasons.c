@@ -240,7 +240,7 @@ consider_rollback (Search *self, const ElectorFact *line)
 
 /* Returns the first or the last line of a member in a period that has one of these kinds and proves this, or NULL. */
 static const ElectorFact *
-find_proof (const ElectorMember *member, ElectorFactKinds kinds, ElectorProof proof, gint64 from, gint64 to,
+find_proof (const ElectorMember *member, ElectorFactKinds kinds, ElectorLineProof proof, gint64 from, gint64 to,
             gboolean wants_last)
 {
   const ElectorFact *found = NULL;
@@ -266,12 +266,12 @@ find_resumption (const Search *self)
   const ElectorVacancy *vacancy = self->loss.vacancy;
   const ElectorMember *successor = elector_cluster_get_member (self->loss.cluster, vacancy->after->leader);
   const ElectorFact *step_down = vacancy->after->step_down;
-  const ElectorFact *line = find_proof (successor, kinds, ELECTOR_PROOF_WRITES, vacancy->end,
+  const ElectorFact *line = find_proof (successor, kinds, ELECTOR_LINE_PROOF_WRITES, vacancy->end,
                                         step_down != NULL ? step_down->time : self->loss.latest, FALSE);
 
   if (line == NULL && step_down != NULL && step_down->kind != ELECTOR_FACT_START && !successor->is_filtered
       && self->loss.leader != NULL
-      && find_proof (self->loss.leader, kinds, ELECTOR_PROOF_WRITES, self->loss.earliest, vacancy->detected, FALSE)
+      && find_proof (self->loss.leader, kinds, ELECTOR_LINE_PROOF_WRITES, self->loss.earliest, vacancy->detected, FALSE)
              != NULL)
     return step_down;
   return line;
@@ -292,7 +292,7 @@ measure_write_downtime (const Search *self)
   if (self->loss.leader != NULL && (cause == ELECTOR_ROOT_CAUSE_TRANSFER || cause == ELECTOR_ROOT_CAUSE_SHUTDOWN))
     first = find_proof (self->loss.leader,
                         cause == ELECTOR_ROOT_CAUSE_TRANSFER ? ELECTOR_FACT_BIT (HAND_OVER) : ELECTOR_FACT_BIT (SIGNAL),
-                        ELECTOR_PROOF_NO_WRITES, self->loss.earliest, vacancy->detected, TRUE);
+                        ELECTOR_LINE_PROOF_NO_WRITES, self->loss.earliest, vacancy->detected, TRUE);
   last = find_resumption (self);
   if (first == NULL && last == NULL)
     return 0;

@@ -64,7 +64,7 @@ is_fallback (const ElectorMember *member, const ElectorVacancy *vacancy, const E
   gint64 due = belief->time + vacancy->timers->timeout * 5 / 4;
   gboolean is_replaced = vacancy->after != NULL && vacancy->after->leader != vacancy->before->leader;
 
-  return belief->term != 0 && !elector_fact_proves (belief, ELECTOR_PROOF_PEER_ALIVE)
+  return belief->term != 0 && !elector_fact_proves (belief, ELECTOR_LINE_PROOF_PEER_ALIVE)
          && ((is_replaced && vacancy->horizon <= due)
              || elector_member_find_first (member, ELECTOR_FACT_BIT (TIMEOUT), belief->time + 1, due) != NULL);
 }

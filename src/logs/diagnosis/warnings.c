@@ -338,7 +338,7 @@ is_explained (Explanations *self, ElectorWarningKind kind, guint member, const E
     return latest != NULL && latest->rollback != NULL && latest->rollback->member == member;
 
   /* A failover causes errors of its own, but takes no monitor down, and no step-down fails in it. */
-  if (elector_fact_proves (fact, ELECTOR_PROOF_WRITES))
+  if (elector_fact_proves (fact, ELECTOR_LINE_PROOF_WRITES))
     return FALSE;
   if (elector_fact_has (fact, ELECTOR_FACT_IS_ABSENT)
       && elector_cluster_get_member (self->leadership->cluster, member)->is_observer)

@@ -98,13 +98,14 @@ typedef enum
 /* What a line proves besides its event. Its pattern declares that, or else the event implies it. */
 typedef enum
 {
-  ELECTOR_PROOF_NEW_PROCESS = 1 << 0, /* each process logs this start only once */
-  ELECTOR_PROOF_READY = 1 << 1,       /* the writer has finished starting */
-  ELECTOR_PROOF_PEER_ALIVE = 1 << 2,  /* the writer has just heard from peer */
-  ELECTOR_PROOF_PEER_DOWN = 1 << 3,   /* a refusal has just happened, and is not an earlier one that a prober repeats */
-  ELECTOR_PROOF_NO_WRITES = 1 << 4,   /* the leader rejects writes from now on */
-  ELECTOR_PROOF_WRITES = 1 << 5,      /* it accepts them from now on */
-} ElectorProof;
+  ELECTOR_LINE_PROOF_NEW_PROCESS = 1 << 0, /* each process logs this start only once */
+  ELECTOR_LINE_PROOF_READY = 1 << 1,       /* the writer has finished starting */
+  ELECTOR_LINE_PROOF_PEER_ALIVE = 1 << 2,  /* the writer has just heard from peer */
+  ELECTOR_LINE_PROOF_PEER_DOWN =
+      1 << 3, /* a refusal has just happened, and is not an earlier one that a prober repeats */
+  ELECTOR_LINE_PROOF_NO_WRITES = 1 << 4, /* the leader rejects writes from now on */
+  ELECTOR_LINE_PROOF_WRITES = 1 << 5,    /* it accepts them from now on */
+} ElectorLineProof;
 
 #define ELECTOR_N_PROOFS 6
 
@@ -180,7 +181,7 @@ typedef struct
   guint16 group;     /* the identifier of the lock or the monitored group that the line names */
   guint kind : 6;    /* ElectorFactKind */
   guint stamp : 6;   /* ElectorStamp */
-  guint proofs : 6;  /* ElectorProof */
+  guint proofs : 6;  /* ElectorLineProof */
   guint error : 6;   /* ElectorErrorKind */
   guint pattern : 8; /* tells the patterns of a system apart, up to 255 of them; 0: none matched */
 } ElectorFact;
@@ -199,7 +200,7 @@ elector_fact_has (const ElectorFact *self, guint flags)
 }
 
 static inline gboolean
-elector_fact_proves (const ElectorFact *self, ElectorProof proof)
+elector_fact_proves (const ElectorFact *self, ElectorLineProof proof)
 {
   return (self->proofs & proof) != 0;
 }

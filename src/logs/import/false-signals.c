@@ -127,11 +127,11 @@ is_false_start (const ElectorMember *self, guint index, ElectorTime timeout)
   const ElectorFactKinds reasons = ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (HAND_OVER) | ELECTOR_FACT_BIT (ROLLBACK);
   const ElectorFact *first = elector_member_get_fact (self, 0), *start = first + index;
 
-  if (elector_fact_proves (start, ELECTOR_PROOF_NEW_PROCESS))
+  if (elector_fact_proves (start, ELECTOR_LINE_PROOF_NEW_PROCESS))
     return index > 0 && start->time - start[-1].time < timeout / 2 && start[-1].kind == ELECTOR_FACT_LEADER;
   for (const ElectorFact *fact = start; fact > first && start - fact < START_LOOKBACK; fact--)
     if (elector_fact_is (fact - 1, reasons | ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (DIED))
-        || elector_fact_proves (fact - 1, ELECTOR_PROOF_READY))
+        || elector_fact_proves (fact - 1, ELECTOR_LINE_PROOF_READY))
       return elector_fact_is (fact - 1, reasons);
   return FALSE;
 }

@@ -489,16 +489,16 @@ get_default_proofs (ElectorFactKind kind)
                                     | ELECTOR_FACT_BIT (RESTARTED);
 
   if (kind == ELECTOR_FACT_START)
-    return ELECTOR_PROOF_NEW_PROCESS;
+    return ELECTOR_LINE_PROOF_NEW_PROCESS;
   if (kind == ELECTOR_FACT_LEADER)
-    return ELECTOR_PROOF_READY | ELECTOR_PROOF_PEER_ALIVE;
-  return (messages >> kind & 1) != 0 ? ELECTOR_PROOF_PEER_ALIVE : 0;
+    return ELECTOR_LINE_PROOF_READY | ELECTOR_LINE_PROOF_PEER_ALIVE;
+  return (messages >> kind & 1) != 0 ? ELECTOR_LINE_PROOF_PEER_ALIVE : 0;
 }
 
 static gboolean
 read_proofs (Keys *keys, ElectorPattern *pattern, GError **error)
 {
-  /* In the order of ElectorProof. */
+  /* In the order of ElectorLineProof. */
   static const char *const names[ELECTOR_N_PROOFS + 2] = {
     "new-process", "ready", "peer-alive", "peer-down", "no-writes", "writes", "nothing",
   };
@@ -514,7 +514,7 @@ read_proofs (Keys *keys, ElectorPattern *pattern, GError **error)
         return FALSE;
       pattern->proofs |= choice < ELECTOR_N_PROOFS ? 1u << choice : 0;
     }
-  if ((pattern->proofs & ELECTOR_PROOF_NEW_PROCESS) != 0 && pattern->kind != ELECTOR_FACT_START)
+  if ((pattern->proofs & ELECTOR_LINE_PROOF_NEW_PROCESS) != 0 && pattern->kind != ELECTOR_FACT_START)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("only the event “start” can prove “new-process”"));
   if (pattern->proofs != 0 && pattern->kind < ELECTOR_FACT_START)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the event “%s” cannot prove anything"),

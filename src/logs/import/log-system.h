@@ -67,7 +67,7 @@ typedef struct
   GRegex *each_voter;            /* finds the members in the text of the group "voters" */
   ElectorTime unit;              /* of durations that are written without one */
   gboolean counts_ticks;         /* the unit of its settings is the tick that the log has stated before */
-  guint proofs;                  /* ElectorProof */
+  guint proofs;                  /* ElectorLineProof */
   gboolean is_generic;           /* other programs write such lines too, so a match does not identify the system */
   gboolean is_companion;         /* a program that runs beside each member writes the line, maybe to a log of its own */
   gboolean continues;            /* the line only adds flags to the fact of the line before it */

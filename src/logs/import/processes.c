@@ -34,7 +34,7 @@ begins_process (const ElectorMemberProcess *current, const StartUp *start, const
 {
   if (fact->kind == ELECTOR_FACT_START)
     return !start->is_open
-           || (elector_fact_proves (fact, ELECTOR_PROOF_NEW_PROCESS)
+           || (elector_fact_proves (fact, ELECTOR_LINE_PROOF_NEW_PROCESS)
                && (start->patterns == 0 || (start->patterns >> fact->pattern % 64 & 1) != 0));
   if (fact->kind == ELECTOR_FACT_ERROR)
     return FALSE;
@@ -46,13 +46,13 @@ begins_process (const ElectorMemberProcess *current, const StartUp *start, const
 static void
 follow_start_up (const ElectorMember *member, ElectorMemberProcess *process, StartUp *start, const ElectorFact *fact)
 {
-  gboolean is_ready = elector_fact_proves (fact, ELECTOR_PROOF_READY);
+  gboolean is_ready = elector_fact_proves (fact, ELECTOR_LINE_PROOF_READY);
 
   if (fact->kind == ELECTOR_FACT_START
       || (start->is_open && is_ready && fact->kind != ELECTOR_FACT_LEADER && !member->is_filtered))
     process->ready = fact->time;
   start->is_open |= fact->kind == ELECTOR_FACT_START;
-  if (elector_fact_proves (fact, ELECTOR_PROOF_NEW_PROCESS) && fact->kind == ELECTOR_FACT_START)
+  if (elector_fact_proves (fact, ELECTOR_LINE_PROOF_NEW_PROCESS) && fact->kind == ELECTOR_FACT_START)
     start->patterns |= G_GUINT64_CONSTANT (1) << fact->pattern % 64;
   if (is_ready || elector_fact_is (fact, ENDS | ELECTOR_FACT_BIT (SIGNAL)))
     *start = (StartUp) { 0 };
@@ -136,7 +136,7 @@ read_other_lines (const ElectorMember *member, ElectorMemberProcess *process, co
 static gboolean
 shows_life (const ElectorFact *fact)
 {
-  return (elector_fact_proves (fact, ELECTOR_PROOF_PEER_ALIVE) || fact->kind == ELECTOR_FACT_LEADER)
+  return (elector_fact_proves (fact, ELECTOR_LINE_PROOF_PEER_ALIVE) || fact->kind == ELECTOR_FACT_LEADER)
          && !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE);
 }
 
@@ -183,7 +183,7 @@ collect_mentions (const ElectorCluster *self)
       guint subject = is_unnamed && fact->time > outdated_until[fact->member] ? leader : fact->peer;
 
       if (fact->kind == ELECTOR_FACT_LEADER
-              ? fact->peer == leader && !elector_fact_proves (fact, ELECTOR_PROOF_PEER_ALIVE)
+              ? fact->peer == leader && !elector_fact_proves (fact, ELECTOR_LINE_PROOF_PEER_ALIVE)
               : fact->kind == ELECTOR_FACT_DISCONNECTED && subject != 0 && is_seen_by_both (self, fact))
         subject = 0;
       if (fact->kind == ELECTOR_FACT_LEADER && (leader == 0 || shows_life (fact)))
@@ -217,7 +217,7 @@ is_about_start (const ElectorMember *member, const ElectorMemberProcess *process
 
   if (process->first->kind != ELECTOR_FACT_START)
     return FALSE;
-  if (elector_fact_proves (refusal, ELECTOR_PROOF_PEER_DOWN))
+  if (elector_fact_proves (refusal, ELECTOR_LINE_PROOF_PEER_DOWN))
     return elector_member_find_first (member, work, process->first->time, process->last_seen) == NULL;
   return refusal->time < process->first->time + RETRY_TIME;
 }
