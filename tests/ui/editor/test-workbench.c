@@ -558,9 +558,9 @@ has_shortcut (Fixture *self, int section, int item, const char *action)
 static void
 test_shortcuts (Fixture *self, gconstpointer data)
 {
-  g_assert_true (has_shortcut (self, 0, 2, "win.save-run"));
+  g_assert_true (has_shortcut (self, 0, 3, "win.save-run"));
   open_counter (self);
-  g_assert_false (has_shortcut (self, 0, 2, "win.save-run"));
+  g_assert_false (has_shortcut (self, 0, 3, "win.save-run"));
 }
 
 static void
