@@ -517,7 +517,7 @@ elector_cli_check (int argc, char **argv, GError **error)
   ElectorSearch search = { 0 };
   int status = ELECTOR_CLI_USAGE;
 
-  options = (Options) { 0 };
+  elector_cli_reset (&options, sizeof options);
   if (parse_options (&options, &argc, &argv, error) && parse_search (&options, &search, error))
     status = search_and_print (&search, &options, error);
   g_clear_object (&search.start);

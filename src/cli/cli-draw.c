@@ -287,7 +287,7 @@ elector_cli_draw (int argc, char **argv, GError **error)
   g_autoptr (GBytes) bytes = NULL;
   g_autoptr (GArray) events = g_array_new (FALSE, FALSE, sizeof (guint));
 
-  options = (Options) { 0 };
+  elector_cli_reset (&options, sizeof options);
   if (!parse_options (&options, &argc, &argv, error))
     return ELECTOR_CLI_USAGE;
   if (options.output == NULL && options.format != NULL && !g_strv_contains (binary_formats, options.format))

@@ -74,7 +74,8 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
   };
   g_autofree char *summary = describe ();
 
-  *self = (Options) { .scenario.keeps_operand = TRUE };
+  elector_cli_reset (self, sizeof *self);
+  self->scenario.keeps_operand = TRUE;
   return elector_cli_parse (argc, argv, entries, &self->scenario, NULL, summary, error);
 }
 

@@ -541,7 +541,7 @@ run_command (gboolean only_shrinks, int argc, char **argv, GError **error)
   static Options options; /* Its texts are needed to the end. */
   g_auto (Job) self = { .only_shrinks = only_shrinks };
 
-  options = (Options) { 0 };
+  elector_cli_reset (&options, sizeof options);
   if (!parse_options (&options, only_shrinks, argc, argv, error) || !make_plan (&self, &options, error))
     return ELECTOR_CLI_USAGE;
   if (elector_cli_is_rehearsal ())

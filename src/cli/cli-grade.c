@@ -766,7 +766,7 @@ elector_cli_grade (int argc, char **argv, GError **error)
   };
 
   g_mutex_init (&self.mutex);
-  arguments = (Arguments) { 0 };
+  elector_cli_reset (&arguments, sizeof arguments);
   if (!parse_arguments (&arguments, &argc, &argv, error) || !parse_options (&self, &arguments, error))
     return ELECTOR_CLI_USAGE;
   if (arguments.rest == NULL)

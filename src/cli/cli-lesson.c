@@ -376,7 +376,7 @@ elector_cli_lesson (int argc, char **argv, GError **error)
   g_autoptr (ElectorLesson) lesson = NULL;
   g_autoptr (ElectorTranscript) transcript = NULL;
 
-  options = (Options) { 0 };
+  elector_cli_reset (&options, sizeof options);
   if (!elector_cli_parse (&argc, &argv, entries, NULL, NULL,
                           _ ("Plays a lesson or a challenge, checks that each step reaches its goal, and prints it."),
                           error)

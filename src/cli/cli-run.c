@@ -108,7 +108,7 @@ elector_cli_run (int argc, char **argv, GError **error)
   guint start;
   int status;
 
-  options = (Options) { 0 };
+  elector_cli_reset (&options, sizeof options);
   if (!parse_options (&options, argc, argv, error)
       || (run = elector_cli_scenario_make_run (&options.scenario, error)) == NULL)
     return ELECTOR_CLI_USAGE;

@@ -614,7 +614,7 @@ elector_cli_solve (int argc, char **argv, GError **error)
   g_autoptr (ElectorSolution) solution = NULL;
   g_auto (ElectorCountFormula) formula = { 0 };
 
-  options = (Options) { 0 };
+  elector_cli_reset (&options, sizeof options);
   if (!parse_options (&options, &argc, &argv, error) || !find_formats (&options, &format, &paper, error)
       || !read_exercise (&options, &exercise, error))
     return ELECTOR_CLI_USAGE;

@@ -26,6 +26,7 @@ static gboolean is_rehearsal;
 
 /* The options of each command that was parsed, the last first. Their arg_data is valid only during the parsing. */
 static GSList *option_lists;
+static GSList *earlier_values;
 
 /* Makes elector_cli_words_parse() print completions, and then fail without an error, so that no command runs. */
 void
@@ -178,10 +179,11 @@ elector_cli_words_parse (const GOptionEntry *const *tables, const char *operands
   g_autoptr (GOptionContext) context = g_option_context_new (NULL);
   g_auto (GStrv) words = g_strdupv (*argv);
   const ElectorCliCommand *command = elector_cli_find_command (words[0]);
-  Shared shared = { 0 };
+  static Shared shared;
   const GOptionEntry *options = gather_options (tables, command, &shared);
   gboolean is_valid = FALSE;
 
+  elector_cli_reset (&shared, sizeof shared);
   if (is_completing)
     {
       elector_cli_complete_options (options, words);
@@ -199,6 +201,14 @@ elector_cli_words_parse (const GOptionEntry *const *tables, const char *operands
       exit (EXIT_SUCCESS);
     }
   return is_valid && apply_shared (&shared, options, command, words, error);
+}
+
+/* Zeroes the static options of a command, which a rehearsal may have filled. Their texts last as long as the program. */
+void
+elector_cli_reset (gpointer options, gsize size)
+{
+  earlier_values = g_slist_prepend (earlier_values, g_memdup2 (options, size));
+  memset (options, 0, size);
 }
 
 gboolean

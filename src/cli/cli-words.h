@@ -16,4 +16,5 @@ const GOptionEntry *elector_cli_words_find_option (const GOptionEntry *entries, 
 /* In a rehearsal, a command checks its words, and returns before it does any work or writes anything. */
 gboolean elector_cli_words_rehearse (char **words, GError **error);
 gboolean elector_cli_is_rehearsal (void);
+void elector_cli_reset (gpointer options, gsize size);
 const GOptionEntry *elector_cli_words_list_options (const char *command);

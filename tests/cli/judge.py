@@ -223,6 +223,10 @@ class Judge:
         self.failures = collections.defaultdict(list)
         self.states = []
         self.pauses = set()     # when each began
+        self.elected = None     # the node that was elected last
+        self.has_crashed = False  # that node, since then
+        self.failed_at = None   # since when it is down, paused or cut off from a majority
+        self.failovers = []
 
     def leaders(self):
         return [i for i, node in self.nodes.items() if node.leads()]
@@ -431,6 +435,7 @@ class Judge:
         if kind == 'verdict':
             return
         if kind in HEADS or line['time_us'] != self.time:
+            self.watch_failure()
             self.pass_time(line['time_us'])
         if kind in HEADS:
             self.sender = line['peer'] if kind == 'deliver' else None
@@ -441,6 +446,18 @@ class Judge:
         if handler:
             handler(line, self.nodes.get(line.get('node')))
             self.has_changed |= kind not in COUNTED
+
+    def watch_failure(self):
+        """After an event: a leader that has failed stays so until it is well again, and still leads."""
+        node = self.nodes.get(self.elected)
+        if node is None:
+            return
+        self.has_crashed |= not node.is_up
+        is_cut_off = 2 * sum(self.is_open(self.elected, other) for other in self.nodes) <= len(self.nodes)
+        if self.failed_at is None and (self.has_crashed or node.is_paused or is_cut_off):
+            self.failed_at = self.time
+        elif node.leads() and not (self.has_crashed or is_cut_off):
+            self.failed_at = None
 
     def breaks(self, name):
         return [failure for failure in self.failures[name] if failure.verdict != 'waiting']
@@ -483,6 +500,9 @@ class Judge:
             if self.asked[0] == line['node']:
                 self.asked = (None, 0)
             self.leaders_elected += 1
+            if self.failed_at is not None and self.elected != line['node']:
+                self.failovers.append(self.time - self.failed_at)
+            self.elected, self.has_crashed, self.failed_at = line['node'], False, None
             node.is_electing = False
         if node.role == 'leader' and node.term:
             if self.term_leaders.setdefault(node.term, line['node']) != line['node']:
@@ -716,6 +736,8 @@ def summarize(judge, message_types):
         'properties': sorted(judge.verdicts()),
         'not_checked': [],
     }
+    if judge.failovers:
+        summary['failovers_us'] = judge.failovers
     if judge.writes['asked']:
         summary['writes'] = {name: judge.writes[name] for name in ('asked', 'accepted', 'refused', 'lost')}
     return summary

@@ -14,7 +14,7 @@ foreach name : [
     args: [files('test-@0@.py'.format(name)), elector_cli, omitted.get(name, [])],
     env: cli_env,
     protocol: 'tap',
-    suite: name in ['check', 'marks', 'points'] ? ['cli', 'unsanitized'] : 'cli',
+    suite: name in ['check', 'guesses', 'marks', 'points', 'roles'] ? ['cli', 'unsanitized'] : 'cli',
     timeout: test_timeout,
   )
 endforeach

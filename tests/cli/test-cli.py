@@ -48,7 +48,7 @@ MEMBERS = {
     'leader': {'node', 'leader'},
     'verdict': {'property', 'verdict', 'reason'},
     'summary': {'messages', 'election_messages', 'elections', 'split_votes', 'leaders_elected', 'leader', 'leaders',
-                'leaderless_us', 'properties', 'not_tested', 'not_checked', 'outlook'},
+                'leaderless_us', 'properties', 'not_tested', 'not_checked', 'outlook', 'failovers_us'},
 }
 MESSAGES = {'ELECTION', 'OK', 'VICTORY', 'HEARTBEAT'}
 PROPERTIES = ['single-leader', 'agreement', 'availability', 'stability']
@@ -762,7 +762,7 @@ class Draw(Case):
     def refuse(self, message, *arguments):
         status, output, errors = call('draw', *arguments)
         self.assertEqual((status, output), (2, b''))
-        self.assertEqual(errors.decode(), f'elector-cli: {message}\n')
+        self.assertEqual(errors.decode().partition('. Try:\n')[0].rstrip('\n'), f'elector-cli: {message}')
 
     def test_files(self):
         with tempfile.TemporaryDirectory() as folder:

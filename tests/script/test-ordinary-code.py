@@ -345,7 +345,7 @@ class Mistakes(ProgramCase):
         self.assertIn('✗ An error has stopped a node.', output.decode())
 
     def test_a_program_is_not_a_scenario(self):
-        self.assert_refused('run', self.write('').partition('=')[2], words=['put -a before it'])
+        self.assert_refused('run', '-a', 'raft', self.write('').partition('=')[2], words=['is a program'])
 
 
 class Neighbors(ProgramCase):
