@@ -953,6 +953,7 @@ begin (ElectorCliPrinter *self)
 {
   ElectorTrace *trace = elector_run_get_trace (self->run);
   const ElectorState *end = elector_trace_get_end (trace);
+  ElectorRecord leader = { .kind = ELECTOR_RECORD_ROLE, .detail = ELECTOR_ROLE_LEADER };
 
   if (self->format == ELECTOR_CLI_JSON)
     print_recipe_json (self);
@@ -965,7 +966,9 @@ begin (ElectorCliPrinter *self)
   elector_counts_read (&self->before, end);
   self->before.leaderless += end->n_leaders == 0 ? self->since - end->time : 0;
   self->printed = elector_trace_get_length (trace);
-  self->watch.leader = elector_status_find_roles (&end->nodes[0].status, sizeof *end->nodes, end->config).leader;
+  leader.node = elector_status_find_roles (&end->nodes[0].status, sizeof *end->nodes, end->config).leader;
+  if (leader.node != ELECTOR_NO_NODE)
+    elector_failover_watch_fold (&self->watch, &leader, end);
 }
 
 /* Returns the line for a verdict among the events, or NULL. A violation that is no failure is only stated, because the

@@ -11,6 +11,7 @@
 typedef struct
 {
   ElectorNodeId leader; /* the node that was elected last */
+  gboolean had_majority; /* at some time since; one that never had cannot lose it */
   gboolean has_crashed;
   gboolean has_failed;
   ElectorTime since; /* when it failed */

@@ -225,6 +225,7 @@ class Judge:
         self.pauses = set()     # when each began
         self.elected = None     # the node that was elected last
         self.has_crashed = False  # that node, since then
+        self.reached_most = False  # likewise
         self.failed_at = None   # since when it is down, paused or cut off from a majority
         self.failovers = []
 
@@ -453,7 +454,9 @@ class Judge:
         if node is None:
             return
         self.has_crashed |= not node.is_up
-        is_cut_off = 2 * sum(self.is_open(self.elected, other) for other in self.nodes) <= len(self.nodes)
+        reaches_most = 2 * sum(self.is_open(self.elected, other) for other in self.nodes) > len(self.nodes)
+        self.reached_most |= reaches_most
+        is_cut_off = self.reached_most and not reaches_most
         if self.failed_at is None and (self.has_crashed or node.is_paused or is_cut_off):
             self.failed_at = self.time
         elif node.leads() and not (self.has_crashed or is_cut_off):
@@ -502,7 +505,7 @@ class Judge:
             self.leaders_elected += 1
             if self.failed_at is not None and self.elected != line['node']:
                 self.failovers.append(self.time - self.failed_at)
-            self.elected, self.has_crashed, self.failed_at = line['node'], False, None
+            self.elected, self.has_crashed, self.reached_most, self.failed_at = line['node'], False, False, None
             node.is_electing = False
         if node.role == 'leader' and node.term:
             if self.term_leaders.setdefault(node.term, line['node']) != line['node']:
