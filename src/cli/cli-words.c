@@ -203,7 +203,8 @@ elector_cli_words_parse (const GOptionEntry *const *tables, const char *operands
   return is_valid && apply_shared (&shared, options, command, words, error);
 }
 
-/* Zeroes the static options of a command, which a rehearsal may have filled. Their texts last as long as the program. */
+/* Zeroes the static options of a command, which a rehearsal may have filled. Their texts last as long as the program.
+ */
 void
 elector_cli_reset (gpointer options, gsize size)
 {

@@ -112,6 +112,7 @@ elector_config_format_fixed_timeout (const ElectorConfig *self)
     return NULL;
   range = elector_format_range (
       &(ElectorRange) { self->parameters[index].low, MIN (2 * self->parameters[index].low, ELECTOR_MAX_DURATION) });
-  return g_strdup_printf (_ ("The %s is no longer random, so votes can split again and again. Give it a range, like %s."),
-                          self->protocol->parameters[index].id, range);
+  return g_strdup_printf (
+      _ ("The %s is no longer random, so votes can split again and again. Give it a range, like %s."),
+      self->protocol->parameters[index].id, range);
 }

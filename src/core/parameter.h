@@ -11,8 +11,8 @@ gboolean elector_parameter_parse (const ElectorParameter *self, const char *text
 char *elector_parameter_format (const ElectorParameter *self, const ElectorRange *value);
 gboolean elector_parameter_is_default (const ElectorParameter *self, const ElectorRange *value);
 
-/* Returns the index of a timeout that is random by default, so that votes seldom split, but has been given one value; or
- * -1. The sentence says so, and is NULL without one. */
+/* Returns the index of a timeout that is random by default, so that votes seldom split, but has been given one value;
+ * or -1. The sentence says so, and is NULL without one. */
 int elector_config_find_fixed_timeout (const ElectorConfig *self);
 char *elector_config_format_fixed_timeout (const ElectorConfig *self);
 

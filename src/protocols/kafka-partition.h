@@ -10,8 +10,9 @@
  *   - The controller changes the ISR for the leader only if the request names the current version of the metadata.
  *
  * Kafka's brokers fetch the metadata; here the controller sends it after each change, and in reply to a heartbeat that
- * has an old version or is refused. The first heartbeat after a restart stands for the registration. A log is its length
- * and last epoch, as in kraft.h, so one response both truncates and extends it. Epochs begin at 1, and Kafka's at 0.
+ * has an old version or is refused. The first heartbeat after a restart stands for the registration. A log is its
+ * length and last epoch, as in kraft.h, so one response both truncates and extends it. Epochs begin at 1, and Kafka's
+ * at 0.
  *
  * Sets of nodes are masks, with bit i for node i + 1.
  *

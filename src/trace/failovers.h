@@ -10,7 +10,7 @@
 /* Zero it first. */
 typedef struct
 {
-  ElectorNodeId leader; /* the node that was elected last */
+  ElectorNodeId leader;  /* the node that was elected last */
   gboolean had_majority; /* at some time since; one that never had cannot lose it */
   gboolean has_crashed;
   gboolean has_failed;

@@ -790,10 +790,9 @@ format_overlap (const Violation *self, const ElectorRecord *cause)
     duration = g_strdup_printf (_ ("%.*f ms"), length < ELECTOR_MSEC ? 3 : 0, (double) length / ELECTOR_MSEC);
   if (self->config->names != NULL)
     /* Translators: the names of two members, and a duration */
-    clause = g_strdup_printf (has_ended ? _ ("%s and %s both led for %s")
-                                        : _ ("%s and %s have both been leading for the last %s"),
-                              self->config->names[self->record->node - 1], self->config->names[self->record->peer - 1],
-                              duration);
+    clause = g_strdup_printf (
+        has_ended ? _ ("%s and %s both led for %s") : _ ("%s and %s have both been leading for the last %s"),
+        self->config->names[self->record->node - 1], self->config->names[self->record->peer - 1], duration);
   else
     clause = g_strdup_printf (has_ended ? _ ("Nodes %u and %u both led for %s")
                                         : _ ("Nodes %u and %u have both been leading for the last %s"),

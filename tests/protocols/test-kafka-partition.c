@@ -307,7 +307,8 @@ test_cut_links (void)
 }
 
 /* A process loads the log as soon as it reaches the controller, and so deletes the clean-shutdown file. If it ends
- * before it is registered, the broker is no longer eligible. A real Kafka 4.4.0 did so after a kill and after a stop. */
+ * before it is registered, the broker is no longer eligible. A real Kafka 4.4.0 did so after a kill and after a stop.
+ */
 static void
 test_unregistered_process (void)
 {
