@@ -47,7 +47,8 @@ class Commands(Case):
         self.assertEqual(self.run_json(*run, *flags(stops + '; 7s recover 3; 17s crash 3'))[1]['leaders'], [])
 
     def test_heartbeats_say_how_their_process_started(self):
-        records, _ = self.run_json(KAFKA, '--until=60s', *flags('3s crash 3; 3s shutdown 4; 20s recover 3; 20s recover 4'))
+        records, _ = self.run_json(KAFKA, '--until=60s',
+                                   *flags('3s crash 3; 3s shutdown 4; 20s recover 3; 20s recover 4'))
         sent = {(record['node'], record['time_us'] >= 20e6, record.get('flags', 0)) for record in records
                 if record['kind'] == 'send' and record['message'] == 'HEARTBEAT'}
         self.assertEqual(sent, {(2, False, 1), (3, False, 1), (4, False, 1), (2, True, 1), (3, True, 0), (4, True, 1)})
