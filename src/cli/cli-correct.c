@@ -44,7 +44,7 @@ try_command (Search *self, const char *command, char **arguments, ElectorCliMatc
   g_auto (GStrv) words = command != NULL ? elector_cli_mend (command, arguments, level, notes) : NULL;
 
   if (words == NULL || g_strv_equal ((const char *const *) words, (const char *const *) self->typed)
-      || !elector_cli_words_rehearse (words, NULL))
+      || !elector_cli_words_rehearse (words))
     return FALSE;
   self->words = g_steal_pointer (&words);
   self->notes = g_steal_pointer (&notes);
@@ -151,7 +151,7 @@ search (Search *self)
 
   if (elector_cli_find_command (words[0]) == NULL)
     return !names_program (words) && try_without_command (self);
-  if (elector_cli_words_rehearse (words, NULL))
+  if (elector_cli_words_rehearse (words))
     return FALSE; /* The words are not at fault. */
   if (names_program (words))
     return try_levels (self, words[0], words + 1);

@@ -619,8 +619,7 @@ add_output (Mender *self)
   const Item *format = find_item (self, "format");
   g_auto (GStrv) words = write_items (self);
 
-  if (!g_str_equal (self->command, "draw") || find_item (self, "output") != NULL
-      || elector_cli_words_rehearse (words, NULL))
+  if (!g_str_equal (self->command, "draw") || find_item (self, "output") != NULL || elector_cli_words_rehearse (words))
     return;
   for (guint i = 1; find_item (self, "output") == NULL; i++)
     {

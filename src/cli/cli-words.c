@@ -162,11 +162,11 @@ apply_shared (const Shared *shared, const GOptionEntry *options, const ElectorCl
   return is_rehearsal || elector_cli_redirect (shared->output, error);
 }
 
-/* GOptionContext takes these for --help. */
+/* For words that were refused. GOptionContext also takes "-?" and "--help-all" for --help. */
 static gboolean
 asks_for_help (char **words)
 {
-  return g_strv_contains ((const char *const *) words, "-?")
+  return g_strv_contains ((const char *const *) words, "--help") || g_strv_contains ((const char *const *) words, "-?")
          || g_strv_contains ((const char *const *) words, "--help-all");
 }
 
@@ -192,8 +192,7 @@ elector_cli_words_parse (const GOptionEntry *const *tables, const char *operands
   g_option_context_set_help_enabled (context, FALSE);
   g_option_context_add_main_entries (context, options, GETTEXT_PACKAGE);
   is_valid = check_typography (words, error) && g_option_context_parse (context, argc, argv, error);
-  if (shared.wants_help
-      || (!is_valid && (asks_for_help (words) || g_strv_contains ((const char *const *) words, "--help"))))
+  if (shared.wants_help || (!is_valid && asks_for_help (words)))
     {
       if (is_rehearsal)
         return FALSE; /* without an error, so the words are accepted */
@@ -220,7 +219,7 @@ elector_cli_is_rehearsal (void)
 
 /* Returns whether a command would accept its words, which begin with its name. Prints nothing. */
 gboolean
-elector_cli_words_rehearse (char **words, GError **error)
+elector_cli_words_rehearse (char **words)
 {
   const ElectorCliCommand *command = elector_cli_find_command (words[0]);
   g_autofree char **argv = g_memdup2 (words, (g_strv_length (words) + 1) * sizeof *words);
@@ -233,10 +232,7 @@ elector_cli_words_rehearse (char **words, GError **error)
   command->run ((int) g_strv_length (words), argv, &failure);
   elector_cli_set_silent (FALSE);
   is_rehearsal = FALSE;
-  if (failure == NULL)
-    return TRUE;
-  g_propagate_error (error, g_steal_pointer (&failure));
-  return FALSE;
+  return failure == NULL;
 }
 
 /* Returns the options of a command. They last as long as the program. */
@@ -245,7 +241,7 @@ elector_cli_words_list_options (const char *command)
 {
   g_autofree char *name = g_strdup (command);
 
-  elector_cli_words_rehearse ((char *[]) { name, (char[]) { "--help" }, NULL }, NULL);
+  elector_cli_words_rehearse ((char *[]) { name, (char[]) { "--help" }, NULL });
   return option_lists->data;
 }
 
