@@ -2138,6 +2138,97 @@ N_("Nodes talk only to their neighbors")
 N_("Go back to a neighbor that has recovered.")
 /* Translators: hint of [check 6] in the assignment ring */
 N_("Send to self.next or self.previous, and skip only nodes that do not answer.")
+/* Translators: summary of [preset] in the preset etcd */
+N_("etcd 3.5 and later; for 3.4, set pre-vote=false")
+/* Translators: limits of [preset] in the preset etcd */
+N_("The model has no disk. A slow fsync acts like a pause, and also lengthens an election.")
+/* Translators: summary of [setting election-timeout] in the preset etcd */
+N_("how long a follower waits for its leader")
+/* Translators: summary of [setting heartbeat-interval] in the preset etcd */
+N_("the time between two heartbeats")
+/* Translators: summary of [setting pre-vote] in the preset etcd */
+N_("a node checks whether it could win before it starts a new term")
+/* Translators: because of [refusal 1] in the preset etcd */
+N_("election-timeout must be at least 5 times heartbeat-interval")
+/* Translators: because of [refusal 2] in the preset etcd */
+N_("election-timeout must be at most 50000")
+/* Translators: title of [preset] in the preset kafka-partition */
+N_("Kafka partition")
+/* Translators: summary of [preset] in the preset kafka-partition */
+N_("the brokers of one Kafka 4 partition, and their controller")
+/* Translators: limits of [preset] in the preset kafka-partition */
+N_("Kafka checks sessions only periodically, which adds up to an eighth of broker.session.timeout.ms.")
+/* Translators: limits of [preset] in the preset kafka-partition */
+N_("No client writes, so these figures do not show what acks, min.insync.replicas or unclean elections "
+   "do to your data.")
+/* Translators: summary of [setting broker.session.timeout.ms] in the preset kafka-partition */
+N_("how long the controller waits for a heartbeat before it fences the broker")
+/* Translators: summary of [setting broker.heartbeat.interval.ms] in the preset kafka-partition */
+N_("how often a broker sends a heartbeat to the controller")
+/* Translators: summary of [setting replica.lag.time.max.ms] in the preset kafka-partition */
+N_("how long a follower may lag before it leaves the ISR")
+/* Translators: summary of [setting replica.fetch.wait.max.ms] in the preset kafka-partition */
+N_("the time between two fetches")
+/* Translators: summary of [setting leader.imbalance.check.interval.seconds] in the preset kafka-partition */
+N_("how often the controller tries to make the first replica the leader")
+/* Translators: summary of [setting min.insync.replicas] in the preset kafka-partition */
+N_("how many replicas must be in sync for a write to commit")
+/* Translators: summary of [setting acks] in the preset kafka-partition */
+N_("how many replicas must have a write before it is acknowledged")
+/* Translators: summary of [setting unclean.leader.election.enable] in the preset kafka-partition */
+N_("the controller appoints a broker that is out of sync if no other is available")
+/* Translators: because of [refusal 1] in the preset kafka-partition */
+N_("replica.fetch.wait.max.ms must not exceed replica.lag.time.max.ms")
+/* Translators: title of [preset] in the preset kafka */
+N_("Kafka controllers")
+/* Translators: summary of [preset] in the preset kafka */
+N_("the KRaft controller quorum of Kafka 4")
+/* Translators: limits of [preset] in the preset kafka */
+N_("The default latency includes the time to handle a message, and is fitted to one real cluster.")
+/* Translators: limits of [preset] in the preset kafka */
+N_("This is the active controller. For the leader of a partition, use the preset kafka-partition.")
+/* Translators: summary of [setting controller.quorum.election.timeout.ms] in the preset kafka */
+N_("how long a candidate waits for votes")
+/* Translators: title of [preset] in the preset kubernetes */
+N_("Kubernetes")
+/* Translators: summary of [preset] in the preset kubernetes */
+N_("controllers that share a Kubernetes Lease through client-go")
+/* Translators: limits of [preset] in the preset kubernetes */
+N_("The API server always answers here. A leader that cannot reach it gives up sooner, after the renew "
+   "deadline.")
+/* Translators: summary of [setting leader-elect-lease-duration] in the preset kubernetes */
+N_("how long the lease must stay unchanged before another node may take it")
+/* Translators: summary of [setting leader-elect-renew-deadline] in the preset kubernetes */
+N_("how long the leader tries to renew the lease before it steps down")
+/* Translators: summary of [setting leader-elect-retry-period] in the preset kubernetes */
+N_("the time between two attempts to renew or acquire the lease")
+/* Translators: summary of [setting ReleaseOnCancel] in the preset kubernetes */
+N_("a leader that misses its renew deadline keeps leading while it tries to release the lease")
+/* Translators: because of [refusal 1] in the preset kubernetes */
+N_("the lease duration must exceed the renew deadline")
+/* Translators: because of [refusal 2] in the preset kubernetes */
+N_("the renew deadline must exceed 1.2 times the retry period")
+/* Translators: summary of [preset] in the preset mongodb */
+N_("a MongoDB replica set with equal priorities, under writes")
+/* Translators: limits of [preset] in the preset mongodb */
+N_("Writes can resume later than the election: after a frozen primary, a real winner took none until "
+   "about 11 s after the fault, which fits heartbeatTimeoutSecs.")
+/* Translators: limits of [preset] in the preset mongodb */
+N_("A client writes every 100 ms, so a longer heartbeatIntervalMillis changes nothing. An idle MongoDB "
+   "survives more pauses than an idle model.")
+/* Translators: summary of [setting electionTimeoutMillis] in the preset mongodb */
+N_("how long a secondary waits for its primary")
+/* Translators: title of [preset] in the preset zookeeper */
+N_("ZooKeeper")
+/* Translators: summary of [preset] in the preset zookeeper */
+N_("a ZooKeeper ensemble, with the defaults of its sample configuration")
+/* Translators: limits of [preset] in the preset zookeeper */
+N_("ZooKeeper notices a killed process at once, by its closed connections, and then elects in about half"
+   " a second. A crash in the model is a lost host.")
+/* Translators: summary of [setting tickTime] in the preset zookeeper */
+N_("the length of a tick; the leader pings twice in each")
+/* Translators: summary of [setting syncLimit] in the preset zookeeper */
+N_("how many ticks a follower waits for its leader")
 /* Translators: class of the listing bully_algorithm */
 N_("Every node runs this same program. The nodes differ only in their ids, and the highest live id "
    "should lead.")

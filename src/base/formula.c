@@ -6,7 +6,7 @@
  *   product = signed {("*" | "/") signed | power}
  *   signed  = {"+" | "-"} power
  *   power   = primary [exponent]
- *   primary = number | "n" | bracket sum bracket | function [exponent] (bracket sum bracket | power)
+ *   primary = number | variable | bracket sum bracket | function [exponent] (bracket sum bracket | power)
  */
 
 #include "base/formula.h"
@@ -23,7 +23,9 @@
 typedef struct
 {
   const char *cursor;
-  double n;
+  const char *symbols;
+  const double *values;
+  guint32 used;
   guint depth;
   GError *error;
 } Parser;
@@ -91,7 +93,7 @@ fail_here (Parser *self)
   return fail (self, problem);
 }
 
-/* These two return the index in their table of what comes next, or -1. */
+/* These three return the index in their table of what comes next, or -1. */
 
 static int
 find_function (Parser *self)
@@ -111,11 +113,19 @@ find_bracket (Parser *self)
   return -1;
 }
 
+static int
+find_variable (Parser *self)
+{
+  const char *symbol = peek (self) != '\0' ? strchr (self->symbols, peek (self)) : NULL;
+
+  return symbol != NULL ? (int) (symbol - self->symbols) : -1;
+}
+
 /* Whether a factor follows without a sign of multiplication. A number cannot, because "n2" may mean n². */
 static gboolean
 is_at_factor (Parser *self)
 {
-  return peek (self) == 'n' || find_bracket (self) >= 0 || find_function (self) >= 0;
+  return find_variable (self) >= 0 || find_bracket (self) >= 0 || find_function (self) >= 0;
 }
 
 /* Spaces may group digits. */
@@ -161,7 +171,7 @@ parse_call (Parser *self, int index)
   if (find_bracket (self) >= 0)
     return pow (functions[index].apply (parse_brackets (self, find_bracket (self))), exponent);
   argument = parse_power (self);
-  if (peek (self) == 'n' || find_bracket (self) >= 0)
+  if (find_variable (self) >= 0 || find_bracket (self) >= 0)
     return fail (self, _ ("the argument of a function is ambiguous; put it in parentheses"));
   return pow (functions[index].apply (argument), exponent);
 }
@@ -169,13 +179,19 @@ parse_call (Parser *self, int index)
 static double
 parse_primary (Parser *self)
 {
+  int variable = find_variable (self);
+
   if (g_ascii_isdigit (peek (self)))
     return parse_number (self);
   if (find_bracket (self) >= 0)
     return parse_brackets (self, find_bracket (self));
   if (find_function (self) >= 0)
     return parse_call (self, find_function (self));
-  return accept (self, "n") ? self->n : fail_here (self);
+  if (variable < 0)
+    return fail_here (self);
+  self->cursor++;
+  self->used |= 1U << variable;
+  return self->values[variable];
 }
 
 static double
@@ -230,11 +246,19 @@ parse_sum (Parser *self)
 gboolean
 elector_formula_evaluate (const char *text, guint n, double *value, GError **error)
 {
+  return elector_formula_evaluate_with (text, "n", &(double) { n }, &(guint32) { 0 }, value, error);
+}
+
+gboolean
+elector_formula_evaluate_with (const char *text, const char *symbols, const double *values, guint32 *used,
+                               double *value, GError **error)
+{
   g_autofree char *plain = elector_spelling_normalize (text);
   g_autofree char *lower = g_ascii_strdown (plain, -1);
-  Parser self = { .cursor = lower, .n = n };
+  Parser self = { .cursor = lower, .symbols = symbols, .values = values };
 
   *value = parse_sum (&self);
+  *used |= self.used;
   if (peek (&self) != '\0')
     fail_here (&self);
   if (self.error == NULL)

@@ -263,6 +263,14 @@ elector_experiment_to_data (const ElectorExperiment *self)
 
   if (sweep == NULL || self->settings->len == 0)
     return NULL;
+  /* Only the model's parameters are written, so the values of a product's setting would lose their meaning. */
+  for (guint i = 0; sweep->axis != NULL && i < self->settings->len; i++)
+    {
+      const ElectorPresetUse *use = elector_scenario_get_preset (elector_experiment_get_setting (self, i)->scenario);
+
+      if (use->given != 0 && elector_preset_find_setting (use->preset, sweep->axis) >= 0)
+        return NULL;
+    }
   write_scenario (self, keys);
   g_key_file_set_string (keys, GROUP, "measure", self->quantity->id);
   elector_run_file_set (keys, GROUP, "algorithms", format_protocols (sweep->protocols));

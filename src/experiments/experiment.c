@@ -5,6 +5,7 @@
 #include "base/error.h"
 #include "base/units.h"
 #include "protocols/registry.h"
+#include "run/scenario-preset.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -174,7 +175,11 @@ read_value (const ElectorScenarioParts *parts, const char *axis)
 {
   int key = elector_protocol_find_parameter (parts->config.protocol, axis);
   const ElectorRange *range = key >= 0 ? &parts->config.parameters[key] : &parts->network.delay;
+  int setting = parts->use.preset != NULL ? elector_preset_find_setting (parts->use.preset, axis) : -1;
 
+  if (setting >= 0 && (parts->use.given >> setting & 1) != 0
+      && !elector_preset_is_overridden (&parts->use, &parts->config, (guint) setting))
+    return parts->use.values[setting] * (parts->use.preset->settings[setting].unit != NULL ? ELECTOR_MSEC : 1);
   if (strcmp (axis, "nodes") == 0)
     return parts->config.n_nodes;
   if (strcmp (axis, "loss") == 0)
@@ -274,6 +279,20 @@ elector_experiment_set_protocols (ElectorExperiment *self, guint32 protocols, GE
       free_sweep (sweep);
     }
   return success;
+}
+
+/* How long a leader is waited for: the settling time, but at most ten timeouts, because that time also grows with
+ * parameters that no election waits for. */
+ElectorTime
+elector_experiment_get_limit (const ElectorConfig *config)
+{
+  ElectorTime longest = elector_config_get_leader_timeout (config);
+  ElectorTime settle_time = elector_config_get_settle_time (config);
+
+  for (guint i = 0; i < config->protocol->n_parameters; i++)
+    if (elector_parameter_get_timeout (&config->protocol->parameters[i]) != ELECTOR_TIMEOUT_NONE)
+      longest = MAX (longest, config->parameters[i].high);
+  return CLAMP (MIN (settle_time, 10 * longest), ELECTOR_EXPERIMENT_LIMIT, ELECTOR_MAX_DURATION);
 }
 
 ElectorRange

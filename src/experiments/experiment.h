@@ -11,7 +11,7 @@
 #include "run/elector-scenario.h"
 #include "trace/quantity.h"
 
-#define ELECTOR_EXPERIMENT_LIMIT (20 * ELECTOR_SEC) /* how long a leader is waited for */
+#define ELECTOR_EXPERIMENT_LIMIT (20 * ELECTOR_SEC) /* how long a leader is waited for, at least */
 #define ELECTOR_EXPERIMENT_UNTIL (20 * ELECTOR_SEC) /* how long a run lasts whose scenario names no end */
 #define ELECTOR_EXPERIMENT_RUNS_MAX 1000000
 
@@ -71,6 +71,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorExperiment, elector_experiment_unref)
 
 ElectorSetting *elector_experiment_add (ElectorExperiment *self, ElectorScenarioParts *parts, char *name, char *series);
 const ElectorSetting *elector_experiment_get_setting (const ElectorExperiment *self, guint i);
+ElectorTime elector_experiment_get_limit (const ElectorConfig *config);
 ElectorRange elector_experiment_get_standard_crash (const ElectorConfig *config);
 gboolean elector_setting_awaits_replacement (const ElectorSetting *self);
 ElectorRange elector_setting_get_latency (const ElectorSetting *self);
@@ -118,7 +119,7 @@ extern const char *const elector_starters[ELECTOR_N_STARTERS]; /* their words fo
 typedef struct
 {
   gint64 value;   /* microseconds, or a number */
-  gboolean late;  /* what was waited for did not come in ELECTOR_EXPERIMENT_LIMIT; a time is then that limit */
+  gboolean late;  /* what was waited for did not come in elector_experiment_get_limit(); a time is then that limit */
   gint64 by_type[ELECTOR_MAX_MESSAGE_TYPES]; /* messages: what it is made of */
   ElectorFault faults[2]; /* what the experiment did: the leader crashed, somebody was told to start an election */
   guint n_faults;

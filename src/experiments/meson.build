@@ -5,6 +5,7 @@ experiments_sources = files(
   'experiment-file.c',
   'experiment-presets.c',
   'experiment.c',
+  'forecast.c',
   'measure.c',
   'results.c',
   'shard-data.c',

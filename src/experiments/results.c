@@ -161,6 +161,20 @@ elector_results_is_late (const ElectorResults *self, guint setting, guint run)
   return self->late[(gsize) setting * self->n + run];
 }
 
+/* Counts the runs in which a fault on the leader never struck, because no node led. They are late, and their value is
+ * above the limit, so that shards carry them too. */
+guint
+elector_results_count_unstruck (const ElectorResults *self, guint setting)
+{
+  ElectorScenario *scenario = elector_experiment_get_setting (self->experiment, setting)->scenario;
+  ElectorTime limit = elector_experiment_get_limit (elector_scenario_get_config (scenario));
+  guint n = 0;
+
+  for (guint run = 0; run < self->n; run++)
+    n += elector_results_get_value (self, setting, run) > limit;
+  return n;
+}
+
 /* The seed that a run was made with. */
 guint64
 elector_results_get_seed (const ElectorResults *self, guint run)

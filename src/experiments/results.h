@@ -59,6 +59,7 @@ guint elector_results_get_n_done (ElectorResults *self);
 
 gint64 elector_results_get_value (const ElectorResults *self, guint setting, guint run);
 gboolean elector_results_is_late (const ElectorResults *self, guint setting, guint run);
+guint elector_results_count_unstruck (const ElectorResults *self, guint setting);
 guint64 elector_results_get_seed (const ElectorResults *self, guint run);
 guint *elector_results_sort (const ElectorResults *self, guint setting);
 guint elector_results_get_rank (guint n, guint percent);

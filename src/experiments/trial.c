@@ -25,6 +25,7 @@ typedef struct
 {
   const ElectorSetting *setting;
   GCancellable *cancellable;
+  ElectorTime limit; /* how long a leader is waited for */
   ElectorWorld world;
   ElectorStatus *nodes;         /* by id */
   guint n_leaders;              /* how many of them lead */
@@ -206,7 +207,7 @@ static gboolean
 crash_leader (Trial *self, guint64 seed, ElectorTrial *trial)
 {
   const ElectorSetting *setting = self->setting;
-  ElectorTime time, last = setting->crash.high + ELECTOR_EXPERIMENT_LIMIT;
+  ElectorTime time, last = setting->crash.high + self->limit;
   ElectorNodeId leader;
   ElectorRng rng;
 
@@ -269,14 +270,14 @@ run_crash (Trial *self, guint64 seed, ElectorTrial *trial)
   if (!crash_leader (self, seed, trial))
     {
       trial->late = TRUE;
-      trial->value = quantity->wait != ELECTOR_WAIT_NONE ? ELECTOR_EXPERIMENT_LIMIT : 0;
+      trial->value = quantity->wait != ELECTOR_WAIT_NONE ? self->limit : 0;
       return;
     }
   crash = self->world.time;
   self->before = read_counts (self);
   if (self->setting->starter != ELECTOR_STARTER_TIMEOUT || counts_messages (self->setting))
     start_election (self, crash + self->world.network.config.delay.high + 1, trial);
-  trial->late = run_until (self, conditions[quantity->wait], crash + ELECTOR_EXPERIMENT_LIMIT) == ELECTOR_NO_NODE;
+  trial->late = run_until (self, conditions[quantity->wait], crash + self->limit) == ELECTOR_NO_NODE;
   if (quantity->wait != ELECTOR_WAIT_NONE)
     {
       trial->value = self->world.time - crash;
@@ -308,17 +309,17 @@ run_replacement (Trial *self, guint index, ElectorTrial *trial)
   ElectorTime time = world->faults[index].time;
 
   trial->late = TRUE;
-  trial->value = ELECTOR_EXPERIMENT_LIMIT;
+  trial->value = self->limit + 1; /* see elector_results_count_unstruck() */
   run_to (self, time - 1);
   while (world->applied.number == 0 || world->applied.index != index)
     {
       self->struck = elector_world_find_roles (world).leader;
       self->elected = ELECTOR_NO_NODE;
-      if (!step (self, time + ELECTOR_EXPERIMENT_LIMIT))
+      if (!step (self, time + self->limit))
         return;
     }
   time = world->time;
-  trial->late = run_until (self, find_replacement, time + ELECTOR_EXPERIMENT_LIMIT) == ELECTOR_NO_NODE;
+  trial->late = run_until (self, find_replacement, time + self->limit) == ELECTOR_NO_NODE;
   trial->value = world->time - time;
 }
 
@@ -328,7 +329,7 @@ run_asked (Trial *self, ElectorTrial *trial)
 {
   ElectorTime settle_time = MAX (elector_config_get_settle_time (&self->world.config), REST);
 
-  run_until (self, find_agreed, ELECTOR_EXPERIMENT_LIMIT);
+  run_until (self, find_agreed, self->limit);
   start_election (self, MAX (self->setting->crash.low, self->world.time + settle_time), trial);
   run_to (self, self->world.time + settle_time);
   add_count (self, TRUE, trial);
@@ -345,7 +346,7 @@ run_whole (Trial *self, guint64 seed, ElectorTrial *trial)
 
   if (wait != ELECTOR_WAIT_NONE)
     {
-      trial->late = run_until (self, conditions[wait], ELECTOR_EXPERIMENT_LIMIT) == ELECTOR_NO_NODE;
+      trial->late = run_until (self, conditions[wait], self->limit) == ELECTOR_NO_NODE;
       trial->value = self->world.time;
       return;
     }
@@ -409,7 +410,7 @@ gboolean
 elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *trial, GCancellable *cancellable)
 {
   const ElectorConfig *config = elector_scenario_get_config (self->scenario);
-  Trial state = { .setting = self, .cancellable = cancellable };
+  Trial state = { .setting = self, .cancellable = cancellable, .limit = elector_experiment_get_limit (config) };
   g_autoptr (ElectorScenario) scenario = get_scenario (self, seed);
   guint n_faults;
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);

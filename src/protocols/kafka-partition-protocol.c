@@ -192,18 +192,6 @@ get_connection_timeout (const ElectorConfig *config)
   return config->parameters[KAFKA_TIMER_HEARTBEAT].high;
 }
 
-static const ElectorNativeSetting native_settings[] = {
-  { "acks", "acks-one" },
-  { "broker.heartbeat.interval.ms", "heartbeat" },
-  { "broker.session.timeout.ms", "session-timeout" },
-  { "leader.imbalance.check.interval.seconds", "rebalance-interval" },
-  { "min.insync.replicas", "min-insync-replicas" },
-  { "replica.fetch.wait.max.ms", "fetch-wait" },
-  { "replica.lag.time.max.ms", "replica-lag-time" },
-  { "unclean.leader.election.enable", "unclean-election" },
-  { NULL },
-};
-
 #define STORED_FIELDS (1U << ELECTOR_FIELD_TERM | 1U << ELECTOR_FIELD_LOG_LENGTH | 1U << ELECTOR_FIELD_LOG_TERM)
 
 static guint32
@@ -295,6 +283,5 @@ const ElectorProtocol elector_kafka_partition = {
   .get_delay_bound = get_delay_bound,
   .get_settle_time = get_settle_time,
   .get_connection_timeout = get_connection_timeout,
-  .native_settings = native_settings,
   .revision = 2,
 };

@@ -12,6 +12,7 @@
 #include "run/run-file.h"
 #include "run/scenario-names.h"
 #include "run/scenario-point.h"
+#include "run/scenario-preset.h"
 #include "run/scenario-program.h"
 #include "script/description.h"
 #include "script/script.h"
@@ -35,26 +36,31 @@ refuse_group (const ElectorKeyReader *self, const char *protocol, GError **error
   if (elector_names_find_protocol (group, NULL) != NULL)
     return elector_key_reader_complain (self, NULL, error, _("[%s] needs “algorithm=%s” in [run]; the algorithm is %s"),
                                         group, group, protocol);
+  if (strcmp (group, "settings") == 0 || elector_preset_find (group, NULL) != NULL)
+    return elector_key_reader_complain (self, NULL, error, _("[%s] needs a preset in [run], like “preset=%s”"), group,
+                                        strcmp (group, "settings") != 0 ? group : elector_preset_get (0)->id);
   return elector_key_reader_complain (self, NULL, error, _("unknown group [%s]"), group);
 }
 
-/* beyond: the groups that somebody else reads, or how they begin, with a space at the end; NULL-terminated. */
+/* own: the groups with parameters, the algorithm's first.
+ * beyond: the groups that somebody else reads, or how they begin, with a space at the end; NULL-terminated. */
 static gboolean
-check_groups (ElectorKeyReader *self, const char *protocol, const char *const *beyond, GError **error)
+check_groups (ElectorKeyReader *self, const char *const *own, const char *const *beyond, GError **error)
 {
   const char *const known[] = { "elector", "run", "network", "rules", "faults", ELECTOR_PROGRAM_GROUP, NULL };
   g_auto (GStrv) groups = g_key_file_get_groups (self->keys, NULL);
 
   for (guint i = 0; groups[i] != NULL; i++)
     {
-      gboolean is_known = g_strv_contains (known, groups[i]) || elector_spelling_is_same_name (protocol, groups[i]);
+      gboolean is_known = g_strv_contains (known, groups[i]) || elector_spelling_is_same_name (own[0], groups[i])
+                          || g_strv_contains (own, groups[i]);
 
       for (guint k = 0; beyond[k] != NULL; k++)
         is_known |= g_str_has_suffix (beyond[k], " ") ? g_str_has_prefix (groups[i], beyond[k])
                                                       : strcmp (groups[i], beyond[k]) == 0;
       elector_key_reader_enter (self, groups[i]);
       if (!is_known)
-        return refuse_group (self, protocol, error);
+        return refuse_group (self, own[0], error);
     }
   return TRUE;
 }
@@ -173,44 +179,77 @@ read_fail_on (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **erro
   return TRUE;
 }
 
+/* Reads the key "preset" or "product". stated is the algorithm that the preset must have, or NULL. */
 static gboolean
-read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
+read_preset (ElectorKeyReader *self, const char *key, const ElectorProtocol *stated, const ElectorSystemPreset **preset,
+             GError **error)
 {
-  const char *const known[] = { "algorithm", "nodes", "ids", "seed", "until", "vocabulary", "logs", "zxids", "down",
-                                "fail-on", "sites", "leader", NULL };
-  guint64 n_nodes = 0, seed = ELECTOR_STANDARD_SEED;
-  const ElectorProtocol *protocol = self->algorithm != NULL ? self->algorithm : elector_registry_get_protocol (0);
-  const ElectorProtocol *program = NULL;
-  const char *algorithm, *until;
+  const char *id = elector_key_reader_get (self, key);
 
-  if (!elector_program_read (self, &program, error))
-    return FALSE;
-  elector_key_reader_enter (self, "run");
-  if (!elector_key_reader_check_keys (self, known, error))
-    return FALSE;
-  algorithm = elector_key_reader_get (self, "algorithm");
-  until = elector_key_reader_get (self, "until");
+  if (id == NULL)
+    return TRUE;
+  *preset = elector_preset_find (id, error);
+  return (*preset != NULL && (stated == NULL || elector_preset_check_algorithm (*preset, stated->id, error)))
+         || elector_key_reader_locate (self, key, error);
+}
+
+static gboolean
+begin_parts (ElectorKeyReader *self, const ElectorProtocol *program, ElectorScenarioParts *parts, GError **error)
+{
+  const ElectorProtocol *protocol = self->algorithm != NULL ? self->algorithm : elector_registry_get_protocol (0);
+  const char *algorithm = elector_key_reader_get (self, "algorithm");
+  const ElectorSystemPreset *preset = NULL, *product = NULL;
+
   if (program != NULL)
     protocol = program;
   else if (algorithm != NULL && elector_script_is_argument (algorithm))
     return elector_key_reader_complain (self, "algorithm", error,
                                         _("a file cannot start a program; pass it with --algorithm instead"));
   else if (algorithm != NULL && !elector_names_is_former_id (protocol, algorithm))
-    protocol = elector_names_find_protocol (algorithm, error);
+    {
+      preset = elector_names_find_preset (algorithm);
+      protocol = elector_names_find_protocol (preset != NULL ? preset->algorithm : algorithm, error);
+    }
   if (protocol == NULL)
     return elector_key_reader_locate (self, "algorithm", error);
-  n_nodes = elector_protocol_get_default_size (protocol, ELECTOR_STANDARD_NODES);
-  if (!elector_key_reader_get_number (self, "nodes", 1, ELECTOR_MAX_NODES, &n_nodes, error)
-      || !elector_key_reader_get_number (self, "seed", 0, G_MAXUINT64, &seed, error))
+  if (!read_preset (self, "preset", program != NULL || algorithm != NULL ? protocol : NULL, &preset, error))
     return FALSE;
-  if (!elector_protocol_check_size (protocol, (guint) n_nodes, error))
+  if (preset != NULL)
+    return elector_scenario_parts_init_preset (parts, preset, error) || elector_key_reader_locate (self, "preset", error);
+  if (!read_preset (self, "product", NULL, &product, error))
+    return FALSE;
+  elector_scenario_parts_init (parts, protocol, elector_protocol_get_default_size (protocol, ELECTOR_STANDARD_NODES));
+  if (product != NULL)
+    elector_scenario_parts_use_names (parts, product);
+  return TRUE;
+}
+
+static gboolean
+read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
+{
+  const char *const known[] = { "algorithm", "nodes", "ids", "seed", "until", "vocabulary", "logs", "zxids", "down",
+                                "fail-on", "sites", "leader", "preset", "product", NULL };
+  guint64 n_nodes = 0;
+  const ElectorProtocol *program = NULL;
+  const char *until;
+
+  if (!elector_program_read (self, &program, error))
+    return FALSE;
+  elector_key_reader_enter (self, "run");
+  if (!elector_key_reader_check_keys (self, known, error) || !begin_parts (self, program, parts, error))
+    return FALSE;
+  until = elector_key_reader_get (self, "until");
+  n_nodes = parts->config.n_nodes;
+  if (!elector_key_reader_get_number (self, "nodes", 1, ELECTOR_MAX_NODES, &n_nodes, error)
+      || !elector_key_reader_get_number (self, "seed", 0, G_MAXUINT64, &parts->seed, error))
+    return FALSE;
+  if (!elector_scenario_parts_set_n_nodes (parts, (guint) n_nodes, error))
     return elector_key_reader_locate (self, "nodes", error);
-  elector_scenario_parts_init (parts, protocol, (guint) n_nodes);
-  parts->seed = seed;
   if (!read_ids (self, parts, error) || !read_given (self, parts, error) || !read_sites (self, &parts->config, error)
       || !read_vocabulary (self, &parts->config, error) || !read_fail_on (self, parts, error)
       || !read_leader (self, parts, error))
     return FALSE;
+  elector_scenario_parts_add_preset_faults (parts);
   return until == NULL || elector_parse_duration (until, &parts->until, error)
          || elector_key_reader_locate (self, "until", error);
 }
@@ -228,22 +267,45 @@ static gboolean
 read_parameters (ElectorKeyReader *self, const char *group, const char *const *known, ElectorScenarioParts *parts,
                  GError **error)
 {
-  g_auto (GStrv) keys = NULL;
+  g_auto (GStrv) keys = NULL, settings = NULL;
+  guint culprit = 0;
 
   elector_key_reader_enter (self, group);
   keys = elector_key_reader_list (self);
+  settings = g_new0 (char *, g_strv_length (keys) + 1);
   for (guint i = 0; keys[i] != NULL; i++)
     {
       if (known != NULL ? !g_strv_contains (known, keys[i])
-                        : elector_names_find_parameter (parts->config.protocol, keys[i], NULL) < 0)
+                        : elector_names_find_parameter (parts->config.protocol, keys[i], NULL) < 0
+                            && !parts->use.is_complete && !elector_scenario_parts_knows_setting (parts, keys[i]))
         {
           elector_key_reader_complain (self, keys[i], error, _("unknown key “%s” in [%s]"), keys[i], group);
           elector_names_hint_at_setting (error, parts->config.protocol, keys[i]);
           return FALSE;
         }
-      if (!elector_scenario_parts_set (parts, keys[i], elector_key_reader_get (self, keys[i]), error))
-        return elector_key_reader_locate (self, keys[i], error);
+      settings[i] = g_strconcat (keys[i], "=", elector_key_reader_get (self, keys[i]), NULL);
     }
+  return elector_scenario_parts_set_all (parts, (const char *const *) settings, &culprit, error)
+         || elector_key_reader_locate (self, keys[culprit], error);
+}
+
+/* A product's settings may stand in the group of its algorithm, in [settings], or in a group with its own name. */
+static gboolean
+read_all_parameters (ElectorKeyReader *self, const char *const *beyond, ElectorScenarioParts *parts, GError **error)
+{
+  const char *groups[4] = { find_parameter_group (self, parts->config.protocol) };
+
+  if (parts->use.preset != NULL)
+    {
+      groups[1] = "settings";
+      groups[2] = strcmp (parts->use.preset->id, groups[0]) != 0 ? parts->use.preset->id : NULL;
+    }
+  if (!check_groups (self, groups, beyond, error)
+      || !read_parameters (self, "network", elector_network_parameters, parts, error))
+    return FALSE;
+  for (guint i = 0; groups[i] != NULL; i++)
+    if (!read_parameters (self, groups[i], NULL, parts, error))
+      return FALSE;
   return TRUE;
 }
 
@@ -292,13 +354,10 @@ read_faults (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error
 ElectorScenario *
 elector_scenario_read (ElectorKeyReader *reader, guint newest, const char *const *beyond, GError **error)
 {
-  const char *const network[] = { "delay", "loss", "duplicate", "ordered-links", NULL };
   g_auto (ElectorScenarioParts) parts = { 0 };
 
   if (check_header (reader, newest, error) && read_run (reader, &parts, error)
-      && check_groups (reader, find_parameter_group (reader, parts.config.protocol), beyond, error)
-      && read_parameters (reader, "network", network, &parts, error)
-      && read_parameters (reader, find_parameter_group (reader, parts.config.protocol), NULL, &parts, error)
+      && read_all_parameters (reader, beyond, &parts, error)
       && read_rules (reader, &parts, error) && read_faults (reader, &parts, error)
       && elector_key_reader_enter (reader, "elector") && elector_scenario_read_point (reader, &parts, error))
     {

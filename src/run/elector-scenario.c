@@ -12,6 +12,7 @@
 #include "core/stores.h"
 #include "outlook/outlook.h"
 #include "run/scenario-names.h"
+#include "run/scenario-preset.h"
 #include "script/description.h"
 #include "script/script.h"
 
@@ -361,10 +362,21 @@ set_order (ElectorScenarioParts *self, const char *value, GError **error)
   return TRUE;
 }
 
+const char *const elector_network_parameters[] = { "delay", "loss", "duplicate", "ordered-links", NULL };
+
+gboolean
+elector_scenario_parts_has_parameter (const ElectorScenarioParts *self, const char *key)
+{
+  g_autofree char *name = elector_spelling_normalize_name (key);
+
+  return g_strv_contains (elector_network_parameters, name)
+         || elector_names_find_parameter (self->config.protocol, key, NULL) >= 0;
+}
+
 /* Sets a parameter of the network ("delay", "loss", "duplicate", "ordered-links") or of the algorithm.
  * Errors: ELECTOR_ERROR. */
 gboolean
-elector_scenario_parts_set (ElectorScenarioParts *self, const char *key, const char *value, GError **error)
+elector_scenario_parts_set_parameter (ElectorScenarioParts *self, const char *key, const char *value, GError **error)
 {
   int parameter;
 
@@ -378,6 +390,15 @@ elector_scenario_parts_set (ElectorScenarioParts *self, const char *key, const c
     return set_order (self, value, error);
   parameter = elector_names_find_parameter (self->config.protocol, key, error);
   return parameter >= 0 && set_parameter (self, (guint) parameter, value, error);
+}
+
+/* The same, or a setting of the scenario's product. */
+gboolean
+elector_scenario_parts_set (ElectorScenarioParts *self, const char *key, const char *value, GError **error)
+{
+  g_autofree char *setting = g_strconcat (key, "=", value, NULL);
+
+  return elector_scenario_parts_set_all (self, (const char *const[]) { setting, NULL }, NULL, error);
 }
 
 gboolean
@@ -427,6 +448,8 @@ elector_scenario_new (ElectorScenarioParts *parts)
   if (parts->origin != NULL && !is_same_run (parts, &parts->origin->parts))
     elector_scenario_parts_drop_point (parts);
   g_clear_object (&parts->origin);
+  if (parts->use.preset != NULL && !g_str_equal (parts->use.preset->algorithm, parts->config.protocol->id))
+    parts->use = (ElectorPresetUse) { 0 };
   self->parts = *parts;
   self->network = parts->network;
   if (self->network.order == ELECTOR_LINKS_AS_DECLARED)
@@ -461,6 +484,8 @@ elector_scenario_new_resized (ElectorScenario *other, guint n_nodes)
   parts.config.names = NULL; /* there may be too few */
   parts.network = other->parts.network;
   parts.seed = other->parts.seed;
+  parts.use = other->parts.use;
+  elector_scenario_parts_add_preset_faults (&parts);
   return elector_scenario_new (&parts);
 }
 
@@ -511,6 +536,13 @@ elector_scenario_get_network (ElectorScenario *self)
   return &self->network;
 }
 
+/* Never NULL, but its preset may be. */
+const ElectorPresetUse *
+elector_scenario_get_preset (ElectorScenario *self)
+{
+  return &self->parts.use;
+}
+
 guint64
 elector_scenario_get_seed (ElectorScenario *self)
 {
@@ -528,7 +560,7 @@ elector_scenario_get_start (ElectorScenario *self)
     {
       const ElectorFault *fault = &g_array_index (faults, ElectorFault, i - 1);
 
-      if (fault->kind == ELECTOR_FAULT_CRASH || fault->kind == ELECTOR_FAULT_CAMPAIGN)
+      if (fault->kind == ELECTOR_FAULT_CRASH || fault->kind == ELECTOR_FAULT_CAMPAIGN || fault->duration > 0)
         return fault->time;
     }
   return 0;

@@ -9,6 +9,7 @@
 #include "core/given-text.h"
 #include "core/network.h"
 #include "core/protocol.h"
+#include "run/preset.h"
 #include "sim/world.h"
 
 #include <gio/gio.h>
@@ -37,6 +38,7 @@ typedef struct
   GArray *faults;    /* of ElectorFault, owned, in any order */
   const char *file;  /* interned, or NULL: where the faults with a line are from */
   ElectorNodeId leader; /* the node that the faults take for the leader, or 0; they follow it to another size or seed */
+  ElectorPresetUse use; /* see run/scenario-preset.h; files store only the parameters that it has resolved */
 } ElectorScenarioParts;
 
 /* The versions of the formats. A run is a scenario and branches of what was done to it. */
@@ -47,6 +49,8 @@ typedef struct
 #define ELECTOR_FILE_SIZE_MAX (100 * 1000 * 1000)
 
 #define ELECTOR_BRANCH_GROUP_PREFIX "branch "
+
+extern const char *const elector_network_parameters[]; /* ends with NULL */
 
 void elector_scenario_parts_init (ElectorScenarioParts *self, const ElectorProtocol *protocol, guint n_nodes);
 void elector_scenario_parts_copy (ElectorScenarioParts *self, ElectorScenario *scenario);
@@ -60,6 +64,9 @@ void elector_scenario_parts_follow_leader (ElectorScenarioParts *self);
 gboolean elector_scenario_parts_set_given (ElectorScenarioParts *self, ElectorGivenPart part, const char *text,
                                            gboolean may_resize, GError **error);
 gboolean elector_scenario_parts_set (ElectorScenarioParts *self, const char *key, const char *value, GError **error);
+gboolean elector_scenario_parts_has_parameter (const ElectorScenarioParts *self, const char *key);
+gboolean elector_scenario_parts_set_parameter (ElectorScenarioParts *self, const char *key, const char *value,
+                                               GError **error);
 gboolean elector_scenario_parts_set_rule (ElectorScenarioParts *self, const char *id, gboolean on, GError **error);
 gboolean elector_scenario_parts_add_fault (ElectorScenarioParts *self, const char *text, GError **error);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorScenarioParts, elector_scenario_parts_clear)
@@ -83,6 +90,7 @@ const char *elector_scenario_get_tag (ElectorScenario *self);
 const char *elector_scenario_get_point (ElectorScenario *self, const GError **missed);
 const ElectorConfig *elector_scenario_get_config (ElectorScenario *self);
 const ElectorNetworkConfig *elector_scenario_get_network (ElectorScenario *self);
+const ElectorPresetUse *elector_scenario_get_preset (ElectorScenario *self);
 guint64 elector_scenario_get_seed (ElectorScenario *self);
 ElectorTime elector_scenario_get_start (ElectorScenario *self);
 ElectorTime elector_scenario_get_until (ElectorScenario *self);

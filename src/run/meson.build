@@ -11,11 +11,13 @@ run_sources = files(
   'equal-timers.c',
   'goal.c',
   'intervention.c',
+  'preset.c',
   'python-attributes.c',
   'python-lines.c',
   'run-file.c',
   'scenario-names.c',
   'scenario-point.c',
+  'scenario-preset.c',
   'scenario-program.c',
   'source-notes.c',
 )
@@ -29,10 +31,20 @@ run_resources = gnome.compile_resources('elector-listings',
     shipped_folder],
 )
 
-run_lib = static_library('elector-run', run_sources, run_resources,
-  dependencies: [trace_dep, pch['library']],
+# In the order in which they are listed.
+presets = ['etcd', 'mongodb', 'zookeeper', 'kafka', 'kafka-partition', 'kubernetes']
+preset_resources = gnome.compile_resources('elector-presets',
+  configure_file(input: 'presets.gresource.xml.in', output: 'presets.gresource.xml',
+    configuration: {'FILES': '<file>' + '.preset</file><file>'.join(presets) + '.preset</file>'}),
+  c_name: 'elector_presets',
+  source_dir: meson.project_source_root() / 'data/presets',
+)
+
+run_lib = static_library('elector-run', run_sources, run_resources, preset_resources,
+  dependencies: [trace_dep, m_dep, pch['library']],
   c_args: [
     '-DELECTOR_PKGDATADIR="@0@"'.format(pkgdatadir),
+    '-DELECTOR_PRESETS="@0@"'.format(', '.join(presets)),
     '-DELECTOR_VERSION="@0@"'.format(meson.project_version()),
   ],
 )

@@ -5,6 +5,7 @@
 #include "base/error.h"
 #include "base/spelling.h"
 #include "protocols/registry.h"
+#include "script/script.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -66,29 +67,47 @@ add_hint (GError **error, const char *name, const char *const *ids, ListIds list
   elector_spelling_suggest (error, name, ids);
 }
 
-/* Adds a hint to *error if name is what the real system calls a parameter or an option, and returns whether it is. */
+/* Returns the id of the parameter or option that the real system calls name, or NULL. An algorithm declares such names
+ * itself, or has them from the preset that it is based on. */
+static const char *
+find_native (const ElectorProtocol *protocol, const char *name)
+{
+  g_autofree char *dotted = g_strdelimit (g_ascii_strdown (name, -1), "-_", '.');
+  const ElectorProtocol *base = protocol->script != NULL ? elector_script_get_base (protocol->script) : NULL;
+  const ElectorSystemPreset *owner = elector_preset_find_owner (name);
+  const ElectorPresetSetting *found = NULL;
+
+  for (const ElectorNativeSetting *setting = protocol->native_settings; setting != NULL && setting->name != NULL;
+       setting++)
+    if (g_str_equal (setting->name, dotted))
+      return setting->id;
+  if (owner == NULL || !g_str_equal (owner->id, (base != NULL ? base : protocol)->id))
+    return NULL;
+  found = &owner->settings[elector_preset_find_setting (owner, name)];
+  return found->rule != NULL ? found->rule : found->parameter;
+}
+
+/* Adds a hint to *error if name is what a real system calls a parameter or an option, and returns whether it is. */
 gboolean
 elector_names_hint_at_setting (GError **error, const ElectorProtocol *protocol, const char *name)
 {
-  g_autofree char *dotted = g_strdelimit (g_ascii_strdown (name, (gssize) strcspn (name, "=")), "-_", '.');
+  g_autofree char *key = g_strndup (name, strcspn (name, "="));
+  const char *id = error != NULL ? find_native (protocol, key) : NULL;
+  const ElectorSystemPreset *owner = error != NULL ? elector_preset_find_owner (key) : NULL;
+  gboolean is_rule = id != NULL && elector_protocol_find_rule (protocol, id) >= 0;
+  gboolean is_known = is_rule || (id != NULL && elector_protocol_find_parameter (protocol, id) >= 0);
+  g_autofree char *message = is_known || owner != NULL ? (*error)->message : NULL;
 
-  for (const ElectorNativeSetting *setting = protocol->native_settings;
-       error != NULL && setting != NULL && setting->name != NULL; setting++)
-    {
-      gboolean is_rule = elector_protocol_find_rule (protocol, setting->id) >= 0;
-      g_autofree char *message = NULL;
-
-      if (!g_str_equal (setting->name, dotted)
-          || (!is_rule && elector_protocol_find_parameter (protocol, setting->id) < 0))
-        continue;
-      message = (*error)->message;
-      /* Translators: an error message, and twice the id of an option or parameter */
-      (*error)->message = g_strdup_printf (is_rule ? _ ("%s; see the option “%s” (--rule %s)")
-                                                   : _ ("%s; see the parameter “%s” (--set %s=…)"),
-                                           message, setting->id, setting->id);
-      return TRUE;
-    }
-  return FALSE;
+  if (is_known)
+    /* Translators: an error message, and twice the id of an option or parameter */
+    (*error)->message = g_strdup_printf (is_rule ? _ ("%s; see the option “%s” (--rule %s)")
+                                                 : _ ("%s; see the parameter “%s” (--set %s=…)"),
+                                         message, id, id);
+  else if (owner != NULL)
+    /* Translators: an error message, and twice the id of a preset */
+    (*error)->message = g_strdup_printf (_ ("%s; it is a setting of “--preset=%s”, or of “preset=%s” in a file"),
+                                         message, owner->id, owner->id);
+  return message != NULL;
 }
 
 /* Textbooks name some algorithms after their authors. Returns the id for such a name, or else the name. */
@@ -137,6 +156,13 @@ elector_names_find_protocol (const char *name, GError **error)
   list_algorithms (error, ids);
   elector_spelling_suggest (error, elector_names_translate_textbook_name (name), ids);
   return NULL;
+}
+
+/* Returns the preset that is named in place of an algorithm, or NULL. An algorithm of that name goes first. */
+const ElectorSystemPreset *
+elector_names_find_preset (const char *algorithm)
+{
+  return elector_names_find_protocol (algorithm, NULL) == NULL ? elector_preset_find (algorithm, NULL) : NULL;
 }
 
 /* Whether a user's program could have this id of a shipped algorithm in an earlier release. */

@@ -1,0 +1,403 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "run/preset.h"
+
+#include "base/error.h"
+#include "base/formula.h"
+#include "base/spelling.h"
+#include "base/units.h"
+#include "elector-presets.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+#include <string.h>
+
+#define SETTING_GROUP "setting "
+#define REFUSAL_GROUP "refusal "
+
+/* --- Reading. The files are compiled in, so a mistake in one is a programming error. --- */
+
+static const char *
+get_text (GKeyFile *keys, const char *group, const char *key)
+{
+  g_autofree char *text = g_key_file_get_string (keys, group, key, NULL);
+
+  return g_intern_string (text);
+}
+
+static GStrv
+get_list (GKeyFile *keys, const char *group, const char *key, const char *fallback)
+{
+  const char *text = get_text (keys, group, key);
+
+  return g_strsplit (text != NULL ? text : fallback, ";", -1);
+}
+
+static void
+read_setting (ElectorSystemPreset *self, const char *group)
+{
+  ElectorPresetSetting *setting = &self->settings[self->n_settings];
+  const char *symbol = get_text (self->keys, group, "symbol");
+
+  g_assert (self->n_settings < ELECTOR_PRESET_SETTINGS_MAX);
+  self->symbols[self->n_settings++] = *(symbol != NULL ? symbol : "_");
+  *setting = (ElectorPresetSetting) {
+    .name = g_intern_string (group + strlen (SETTING_GROUP)),
+    .summary = get_text (self->keys, group, "summary"),
+    .default_value = get_text (self->keys, group, "default"),
+    .minimum = get_text (self->keys, group, "minimum"),
+    .unit = get_text (self->keys, group, "unit"),
+    .aliases = get_list (self->keys, group, "aliases", ""),
+    .parameter = get_text (self->keys, group, "parameter"),
+    .logged_as = get_text (self->keys, group, "logged-as"),
+    .rule = get_text (self->keys, group, "rule"),
+    .words = { get_list (self->keys, group, "off", "false;no;off;0"),
+               get_list (self->keys, group, "on", "true;yes;on;1") },
+  };
+  setting->shows_unit = setting->unit != NULL && g_str_has_suffix (setting->default_value, setting->unit);
+}
+
+static ElectorSystemPreset *
+read_preset (const char *id)
+{
+  g_autofree char *path = g_strconcat ("/org/elector/Elector/presets/", id, ".preset", NULL);
+  g_autoptr (GBytes) data = g_resource_lookup_data (elector_presets_get_resource (), path, 0, NULL);
+  ElectorSystemPreset *self = g_new (ElectorSystemPreset, 1);
+  GKeyFile *keys = g_key_file_new ();
+  g_auto (GStrv) groups = NULL;
+
+  if (!g_key_file_load_from_bytes (keys, data, G_KEY_FILE_NONE, NULL))
+    g_error ("%s is no key file", path);
+  *self = (ElectorSystemPreset) {
+    .id = g_intern_string (id),
+    .title = get_text (keys, "preset", "title"),
+    .summary = get_text (keys, "preset", "summary"),
+    .algorithm = get_text (keys, "preset", "algorithm"),
+    .vocabulary = get_text (keys, "preset", "vocabulary"),
+    .rules = get_list (keys, "preset", "rules", ""),
+    .delay = get_text (keys, "preset", "delay"),
+    .n_servers = (guint) g_key_file_get_integer (keys, "preset", "servers", NULL),
+    .campaigns = g_key_file_get_boolean (keys, "preset", "campaigns", NULL),
+    .load = get_text (keys, "preset", "load"),
+    .ignored = get_list (keys, "preset", "ignored", ""),
+    .limits = get_list (keys, "preset", "limits", ""),
+    .prefixes = get_list (keys, "preset", "prefixes", ""),
+    .keys = keys,
+  };
+  groups = g_key_file_get_groups (keys, NULL);
+  for (guint i = 0; groups[i] != NULL; i++)
+    if (g_str_has_prefix (groups[i], SETTING_GROUP))
+      read_setting (self, groups[i]);
+  return self;
+}
+
+static gpointer
+read_all (gpointer data)
+{
+  g_auto (GStrv) ids = g_strsplit (ELECTOR_PRESETS, ", ", -1);
+  GPtrArray *presets = g_ptr_array_new ();
+
+  for (guint i = 0; ids[i] != NULL; i++)
+    g_ptr_array_add (presets, read_preset (ids[i]));
+  return presets;
+}
+
+const ElectorSystemPreset *
+elector_preset_get (guint i)
+{
+  static GOnce once = G_ONCE_INIT;
+  const GPtrArray *presets = g_once (&once, read_all, NULL);
+
+  return i < presets->len ? presets->pdata[i] : NULL;
+}
+
+/* --- Names --- */
+
+const ElectorSystemPreset *
+elector_preset_find (const char *name, GError **error)
+{
+  for (guint i = 0; elector_preset_get (i) != NULL; i++)
+    if (elector_spelling_is_same_name (elector_preset_get (i)->id, name))
+      return elector_preset_get (i);
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("there is no preset “%s” (the presets are %s)"), name,
+                  ELECTOR_PRESETS);
+  return NULL;
+}
+
+/* Refuses an algorithm that is named beside a preset with another one. */
+gboolean
+elector_preset_check_algorithm (const ElectorSystemPreset *self, const char *id, GError **error)
+{
+  return elector_spelling_is_same_name (self->algorithm, id) || elector_spelling_is_same_name (self->id, id)
+         || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the preset %s has its own algorithm, %s; leave “%s” out"),
+                            self->id, self->algorithm, id);
+}
+
+/* Returns what follows word at the start of text, or NULL. Case and punctuation do not count, because a product spells
+ * one setting differently in its flags, its files and its environment variables. */
+static const char *
+skip_word (const char *text, const char *word)
+{
+  for (;; text++, word++)
+    {
+      text += strspn (text, "-_. ");
+      word += strspn (word, "-_. ");
+      if (*word == '\0')
+        return text;
+      if (g_ascii_tolower (*text) != g_ascii_tolower (*word))
+        return NULL;
+    }
+}
+
+static gboolean
+is_name (const ElectorSystemPreset *self, const char *typed, const char *name)
+{
+  for (guint i = 0; self->prefixes[i] != NULL; i++)
+    {
+      const char *rest = skip_word (typed, self->prefixes[i]);
+
+      if (rest != NULL && g_strcmp0 (skip_word (rest, name), "") == 0)
+        return TRUE;
+    }
+  return g_strcmp0 (skip_word (typed, name), "") == 0;
+}
+
+static int
+find_name (const ElectorSystemPreset *self, const char *typed, char **names)
+{
+  for (int i = 0; names[i] != NULL; i++)
+    if (is_name (self, typed, names[i]))
+      return i;
+  return -1;
+}
+
+/* These three return an index, or -1. A setting is also found by the parameter that it stands for. */
+
+int
+elector_preset_find_setting (const ElectorSystemPreset *self, const char *name)
+{
+  for (guint i = 0; i < self->n_settings; i++)
+    {
+      const ElectorPresetSetting *setting = &self->settings[i];
+
+      if (is_name (self, name, setting->name) || find_name (self, name, setting->aliases) >= 0
+          || (setting->parameter != NULL && elector_spelling_is_same_name (name, setting->parameter)))
+        return (int) i;
+    }
+  return -1;
+}
+
+int
+elector_preset_find_logged (const ElectorSystemPreset *self, const char *logged_as)
+{
+  for (guint i = 0; i < self->n_settings; i++)
+    if (g_strcmp0 (self->settings[i].logged_as, logged_as) == 0)
+      return (int) i;
+  return -1;
+}
+
+int
+elector_preset_find_ignored (const ElectorSystemPreset *self, const char *name)
+{
+  return find_name (self, name, self->ignored);
+}
+
+/* Returns the preset whose product has this setting, unless the model uses the same name; or NULL. */
+const ElectorSystemPreset *
+elector_preset_find_owner (const char *setting)
+{
+  for (guint i = 0; elector_preset_get (i) != NULL; i++)
+    {
+      const ElectorSystemPreset *self = elector_preset_get (i);
+      int index = elector_preset_find_setting (self, setting);
+      const ElectorPresetSetting *found = &self->settings[MAX (index, 0)];
+      const char *id = found->rule != NULL ? found->rule : found->parameter;
+
+      if (index >= 0 && (id == NULL || !elector_spelling_is_same_name (id, setting)))
+        return self;
+    }
+  return NULL;
+}
+
+/* --- Values --- */
+
+static gboolean
+parse_switch (const ElectorPresetSetting *self, const char *text, double *value, GError **error)
+{
+  g_autofree char *word = g_ascii_strdown (text, -1);
+  gboolean is_on = g_strv_contains ((const char *const *) self->words[TRUE], word);
+
+  *value = is_on;
+  return is_on || g_strv_contains ((const char *const *) self->words[FALSE], word)
+         || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the model takes %s or %s for %s, not “%s”"),
+                            self->words[TRUE][0], self->words[FALSE][0], self->name, text);
+}
+
+/* Also reads Go's minutes, as in "1m" and "1m30s", for a product that writes units. */
+static gboolean
+parse_duration (const ElectorPresetSetting *self, const char *text, ElectorTime *duration)
+{
+  gsize n_digits = strspn (text, "0123456789");
+  const char *rest = text + n_digits;
+  ElectorTime minutes = 0;
+
+  if (self->shows_unit && n_digits >= 1 && n_digits <= 4 && rest[0] == 'm' && !g_ascii_isalpha (rest[1]))
+    {
+      minutes = g_ascii_strtoll (text, NULL, 10);
+      text = rest[1] != '\0' ? rest + 1 : "0";
+    }
+  if (!elector_parse_interval (text, duration, NULL))
+    return FALSE;
+  *duration += minutes * 60 * ELECTOR_SEC;
+  return TRUE;
+}
+
+static double
+get_unit (const ElectorPresetSetting *self)
+{
+  return g_strcmp0 (self->unit, "s") == 0 ? 1000 : 1;
+}
+
+/* Reads a duration in milliseconds, a count, or a switch as 0 or 1. Errors: ELECTOR_ERROR. */
+gboolean
+elector_preset_setting_parse (const ElectorPresetSetting *self, const char *text, double *value, GError **error)
+{
+  g_autofree char *plain = elector_spelling_normalize (text);
+  gboolean is_negative = *plain == '-';
+  gint64 number = 0;
+
+  if (self->rule != NULL)
+    return parse_switch (self, plain, value, error);
+  if (g_ascii_string_to_signed (plain, 10, G_MININT64, G_MAXINT64, &number, NULL))
+    {
+      *value = (double) number * get_unit (self);
+      return TRUE;
+    }
+  if (self->unit == NULL)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s takes a whole number, like %s, not “%s”"), self->name,
+                           self->default_value, plain);
+  if (parse_duration (self, plain + is_negative, &number))
+    {
+      *value = (double) (is_negative ? -number : number) / ELECTOR_MSEC;
+      if (self->shows_unit || fmod (*value, get_unit (self)) == 0)
+        return TRUE;
+    }
+  if (self->shows_unit)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s takes a duration, like %s, not “%s”"), self->name,
+                           self->default_value, plain);
+  /* Translators: the name of a setting, "ms" or "s", an example, and what was typed */
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s takes a whole number of %s, like %s, not “%s”"),
+                         self->name, self->unit, self->default_value, plain);
+}
+
+char *
+elector_preset_setting_format (const ElectorPresetSetting *self, double value)
+{
+  char number[G_ASCII_DTOSTR_BUF_SIZE];
+
+  if (self->rule != NULL)
+    return g_strdup (self->words[value != 0][0]);
+  g_ascii_formatd (number, sizeof number, "%.15g", value / get_unit (self));
+  return g_strconcat (number, self->shows_unit ? self->unit : NULL, NULL);
+}
+
+/* --- Formulas --- */
+
+/* Adds the settings that the formula reads to *used. */
+static double
+evaluate (const ElectorSystemPreset *self, const char *formula, const double *values, guint32 *used)
+{
+  double value = 0;
+
+  if (!elector_formula_evaluate_with (formula, self->symbols, values, used, &value, NULL))
+    g_error ("the preset %s has a bad formula: %s", self->id, formula);
+  return value;
+}
+
+static gboolean
+refuse (const ElectorSystemPreset *self, const double *values, guint32 settings, const char *reason, GError **error)
+{
+  g_autoptr (GString) list = g_string_new (NULL);
+
+  for (guint i = 0; i < self->n_settings; i++)
+    if ((settings >> i & 1) != 0)
+      {
+        g_autofree char *value = elector_preset_setting_format (&self->settings[i], values[i]);
+
+        g_string_append_printf (list, "%s%s=%s", list->len > 0 ? ", " : "", self->settings[i].name, value);
+      }
+  /* Translators: a system like "etcd", its settings, and the reason */
+  return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("%s would refuse %s: %s"), _ (self->title), list->str, reason);
+}
+
+static gboolean
+check_minimum (const ElectorSystemPreset *self, const double *values, guint i, GError **error)
+{
+  const ElectorPresetSetting *setting = &self->settings[i];
+  g_autofree char *reason = NULL;
+  double minimum = 0;
+
+  if (setting->minimum == NULL || !elector_preset_setting_parse (setting, setting->minimum, &minimum, NULL)
+      || values[i] >= minimum)
+    return TRUE;
+  reason = g_strdup_printf (_ ("it must be at least %s"), setting->minimum);
+  return refuse (self, values, 1U << i, reason, error);
+}
+
+static gboolean
+holds (const ElectorSystemPreset *self, const char *condition, const double *values, guint32 *used)
+{
+  g_auto (GStrv) sides = g_strsplit (condition, "<", 2);
+  gboolean allows_equal = *sides[1] == '=';
+  double left = evaluate (self, sides[0], values, used);
+  double right = evaluate (self, sides[1] + allows_equal, values, used);
+
+  return allows_equal ? left <= right : left < right;
+}
+
+/* Refuses what the product refuses, and then sets *blamed to the settings concerned. A condition counts if it reads a
+ * changed setting and no unknown one. Errors: ELECTOR_ERROR. */
+gboolean
+elector_preset_check (const ElectorSystemPreset *self, const double *values, guint32 changed, guint32 unknown,
+                      guint32 *blamed, GError **error)
+{
+  g_auto (GStrv) groups = g_key_file_get_groups (self->keys, NULL);
+
+  for (guint i = 0; i < self->n_settings; i++)
+    {
+      *blamed = changed & 1U << i;
+      if (*blamed != 0 && !check_minimum (self, values, i, error))
+        return FALSE;
+    }
+  for (guint i = 0; groups[i] != NULL; i++)
+    {
+      *blamed = 0;
+      if (g_str_has_prefix (groups[i], REFUSAL_GROUP)
+          && holds (self, get_text (self->keys, groups[i], "if"), values, blamed) && (*blamed & changed) != 0
+          && (*blamed & unknown) == 0)
+        return refuse (self, values, *blamed, _ (get_text (self->keys, groups[i], "because")), error);
+    }
+  return TRUE;
+}
+
+/* Computes a parameter, which may be beyond its limits. Returns the settings that it depends on; if there are none,
+ * range is unchanged. */
+guint32
+elector_preset_compute (const ElectorSystemPreset *self, const double *values, const ElectorParameter *parameter,
+                        ElectorRange *range)
+{
+  const char *text = get_text (self->keys, "model", parameter->id);
+  g_auto (GStrv) ends = g_strsplit (text != NULL ? text : "", "..", 2);
+  double unit = parameter->is_number ? ELECTOR_PER_MILLION : ELECTOR_MSEC;
+  guint32 used = 0;
+
+  for (guint i = 0; ends[i] != NULL; i++)
+    {
+      double value = evaluate (self, ends[i], values, &used) * unit;
+
+      range->high = llround (fmin (fmax (value, 0), 2.0 * ELECTOR_MAX_DURATION));
+      if (i == 0)
+        range->low = range->high;
+    }
+  return used;
+}

@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A preset describes a real system: its algorithm, its own settings, and what those mean in the model. Each is one file
+ * in data/presets, whose README describes the keys. scenario-preset.h applies them. Presets are never freed. */
+
+#pragma once
+
+#include "core/protocol.h"
+
+#define ELECTOR_PRESET_MEMBERS 3
+#define ELECTOR_PRESET_SETTINGS_MAX 12
+
+/* A duration, a count, or a switch. */
+typedef struct
+{
+  const char *name;          /* as the product spells it */
+  const char *summary;       /* marked for translation */
+  const char *default_value; /* in the product's spelling */
+  const char *minimum;       /* likewise, or NULL */
+  const char *unit;          /* of a duration that is typed without one: "ms" or "s"; otherwise NULL */
+  gboolean shows_unit;       /* the product writes "15s", not "15" */
+  GStrv aliases;
+  const char *parameter; /* the model's parameter that it stands for, or NULL */
+  const char *logged_as; /* which value of a diagnosed cluster it is, like "timeout"; or NULL */
+  const char *rule;      /* of a switch: the model's option; otherwise NULL */
+  GStrv words[2];        /* of a switch: its values for off and for on. The first of each is the usual one. */
+} ElectorPresetSetting;
+
+typedef struct
+{
+  const char *id;
+  const char *title;   /* like "MongoDB"; marked for translation */
+  const char *summary; /* marked for translation */
+  const char *algorithm;
+  const char *vocabulary; /* or NULL */
+  GStrv rules;
+  const char *delay;
+  guint n_servers;
+  gboolean campaigns; /* a member starts the first election at once */
+  const char *load;   /* a fault that stands for the clients, or NULL */
+  GStrv ignored;      /* the product's settings that the model does not have */
+  GStrv limits;       /* where the model is wrong, in sentences; marked for translation */
+  ElectorPresetSetting settings[ELECTOR_PRESET_SETTINGS_MAX];
+  guint n_settings;
+
+  /* Private. */
+  char symbols[ELECTOR_PRESET_SETTINGS_MAX + 1];
+  GStrv prefixes;
+  GKeyFile *keys;
+} ElectorSystemPreset;
+
+/* How a scenario uses a preset. In the sets, bit i is setting i. */
+typedef struct
+{
+  const ElectorSystemPreset *preset; /* or NULL */
+  gboolean is_complete;              /* it began as the preset; otherwise it only takes the product's names */
+  double values[ELECTOR_PRESET_SETTINGS_MAX]; /* durations in milliseconds, and counts; switches are in the config */
+  guint32 given;                              /* the settings that were set */
+  guint32 ignored;                            /* bit i: preset->ignored[i] was set */
+} ElectorPresetUse;
+
+const ElectorSystemPreset *elector_preset_get (guint i); /* NULL after the last */
+const ElectorSystemPreset *elector_preset_find (const char *name, GError **error);
+const ElectorSystemPreset *elector_preset_find_owner (const char *setting);
+gboolean elector_preset_check_algorithm (const ElectorSystemPreset *self, const char *id, GError **error);
+
+int elector_preset_find_setting (const ElectorSystemPreset *self, const char *name);
+int elector_preset_find_logged (const ElectorSystemPreset *self, const char *logged_as);
+int elector_preset_find_ignored (const ElectorSystemPreset *self, const char *name);
+
+gboolean elector_preset_setting_parse (const ElectorPresetSetting *self, const char *text, double *value,
+                                       GError **error);
+char *elector_preset_setting_format (const ElectorPresetSetting *self, double value);
+
+gboolean elector_preset_check (const ElectorSystemPreset *self, const double *values, guint32 changed, guint32 unknown,
+                               guint32 *blamed, GError **error);
+guint32 elector_preset_compute (const ElectorSystemPreset *self, const double *values,
+                                const ElectorParameter *parameter, ElectorRange *range);

@@ -1,0 +1,396 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "run/scenario-preset.h"
+
+#include "base/error.h"
+#include "base/spelling.h"
+#include "base/units.h"
+#include "core/given.h"
+#include "core/parameter.h"
+#include "run/scenario-names.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* --- Settings --- */
+
+/* Settings that are applied together. */
+typedef struct
+{
+  ElectorScenarioParts parts; /* a shallow copy */
+  guint32 changed;            /* the product's settings that got a value */
+  guint32 ranges;             /* those that got a range, which no value of the product stands for */
+  guint32 kept;               /* bit i: parameter i was set itself, so no formula applies to it */
+  guint places[ELECTOR_PRESET_SETTINGS_MAX]; /* of each changed one in the list */
+} Batch;
+
+/* Lets a scenario take the names of a product, and changes nothing else. */
+void
+elector_scenario_parts_use_names (ElectorScenarioParts *self, const ElectorSystemPreset *preset)
+{
+  self->use = (ElectorPresetUse) { .preset = preset };
+  for (guint i = 0; i < preset->n_settings; i++)
+    elector_preset_setting_parse (&preset->settings[i], preset->settings[i].default_value, &self->use.values[i], NULL);
+}
+
+/* An algorithm that has the name of a preset models only that product, so it takes its settings too. */
+static const ElectorSystemPreset *
+find_preset (const ElectorScenarioParts *parts)
+{
+  const char *id = parts->config.protocol->id;
+  const ElectorSystemPreset *preset = parts->use.preset != NULL ? parts->use.preset : elector_preset_find (id, NULL);
+
+  return preset != NULL && g_str_equal (preset->algorithm, id) ? preset : NULL;
+}
+
+gboolean
+elector_scenario_parts_knows_setting (const ElectorScenarioParts *self, const char *name)
+{
+  const ElectorSystemPreset *preset = find_preset (self);
+
+  return preset != NULL
+         && (elector_preset_find_setting (preset, name) >= 0 || elector_preset_find_ignored (preset, name) >= 0);
+}
+
+/* Sets one of the model's own parameters. The setting that stands for it follows, for the sake of other formulas. */
+static gboolean
+set_directly (Batch *self, const char *name, const char *text, GError **error)
+{
+  ElectorPresetUse *use = &self->parts.use;
+  const ElectorConfig *config = &self->parts.config;
+  int parameter = elector_names_find_parameter (config->protocol, name, NULL);
+  int setting = use->preset != NULL && parameter >= 0 ? elector_preset_find_setting (use->preset, name) : -1;
+
+  if (!elector_scenario_parts_set_parameter (&self->parts, name, text, error))
+    return FALSE;
+  if (parameter >= 0)
+    self->kept |= 1U << parameter;
+  if (setting >= 0 && config->parameters[parameter].low != config->parameters[parameter].high)
+    self->ranges |= 1U << setting;
+  else if (setting >= 0)
+    use->values[setting] = (double) config->parameters[parameter].low
+                           / (config->protocol->parameters[parameter].is_number ? ELECTOR_PER_MILLION : ELECTOR_MSEC);
+  return TRUE;
+}
+
+static gboolean
+set_product_value (Batch *self, guint i, const char *text, GError **error)
+{
+  ElectorPresetUse *use = &self->parts.use;
+  const ElectorPresetSetting *setting = &use->preset->settings[i];
+  int parameter = setting->parameter != NULL
+                      ? elector_protocol_find_parameter (self->parts.config.protocol, setting->parameter)
+                      : -1;
+
+  use->given |= 1U << i;
+  if (parameter >= 0 && elector_parse_range (text, &(ElectorRange) { 0 }, NULL)
+      && !elector_parse_duration (text, &(ElectorTime) { 0 }, NULL))
+    return set_directly (self, setting->parameter, text, error);
+  if (!elector_preset_setting_parse (setting, text, &use->values[i], error))
+    return FALSE;
+  self->changed |= 1U << i;
+  self->ranges &= ~(1U << i);
+  if (parameter >= 0)
+    self->kept &= ~(1U << parameter);
+  return setting->rule == NULL
+         || elector_scenario_parts_set_rule (&self->parts, setting->rule, use->values[i] != 0, error);
+}
+
+static gboolean
+refuse_name (const ElectorSystemPreset *preset, const char *name, GError **error)
+{
+  g_autoptr (GString) names = g_string_new (NULL);
+
+  for (guint i = 0; i < preset->n_settings; i++)
+    g_string_append_printf (names, "%s, ", preset->settings[i].name);
+  g_string_append (names, "delay, loss");
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the preset %s has no setting “%s”; it takes %s"), preset->id,
+                         name, names->str);
+}
+
+/* In a preset, a name that both have is the product's. Anywhere else, what the model accepts keeps its meaning. */
+static gboolean
+set_one (Batch *self, guint place, const char *name, const char *text, GError **error)
+{
+  ElectorPresetUse *use = &self->parts.use;
+  const ElectorSystemPreset *preset = find_preset (&self->parts);
+  int setting = -1;
+
+  if (preset != NULL && use->preset == NULL)
+    elector_scenario_parts_use_names (&self->parts, preset);
+  if (preset == NULL || !elector_scenario_parts_knows_setting (&self->parts, name))
+    {
+      if (preset != NULL && use->is_complete && !elector_scenario_parts_has_parameter (&self->parts, name)
+          && elector_preset_find_owner (name) == NULL)
+        return refuse_name (preset, name, error);
+      return set_directly (self, name, text, error);
+    }
+  if (!use->is_complete && set_directly (self, name, text, NULL))
+    return TRUE;
+  setting = elector_preset_find_setting (preset, name);
+  if (setting < 0)
+    {
+      use->ignored |= 1U << elector_preset_find_ignored (preset, name);
+      return TRUE;
+    }
+  self->places[setting] = place;
+  return set_product_value (self, (guint) setting, text, error);
+}
+
+static gboolean
+check_parameter (const ElectorParameter *parameter, ElectorRange range, GError **error)
+{
+  g_autofree char *limits =
+      elector_parameter_format (parameter, &(ElectorRange) { parameter->minimum, ELECTOR_MAX_DURATION });
+
+  return (range.low >= parameter->minimum && range.high <= ELECTOR_MAX_DURATION)
+         || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("the model cannot simulate that: its %s must be within %s"),
+                            parameter->id, limits);
+}
+
+/* Computes the parameters that depend on a changed setting. On failure, *blamed has the settings concerned. */
+static gboolean
+resolve (Batch *self, guint32 *blamed, GError **error)
+{
+  const ElectorPresetUse *use = &self->parts.use;
+  ElectorConfig *config = &self->parts.config;
+
+  if (!elector_preset_check (use->preset, use->values, self->changed, self->ranges, blamed, error))
+    return FALSE;
+  for (guint i = 0; i < config->protocol->n_parameters; i++)
+    {
+      ElectorRange range = { 0 };
+
+      *blamed = elector_preset_compute (use->preset, use->values, &config->protocol->parameters[i], &range);
+      if ((*blamed & self->changed) == 0 || (self->kept >> i & 1) != 0)
+        continue;
+      if (!check_parameter (&config->protocol->parameters[i], range, error))
+        return FALSE;
+      config->parameters[i] = range;
+    }
+  return TRUE;
+}
+
+gboolean
+elector_scenario_parts_set_all (ElectorScenarioParts *self, const char *const *settings, guint *culprit, GError **error)
+{
+  Batch batch = { .parts = *self };
+  guint32 blamed = 0;
+  guint unused = 0;
+
+  if (culprit == NULL)
+    culprit = &unused;
+  for (guint i = 0; settings != NULL && settings[i] != NULL; i++)
+    {
+      g_autofree char *plain = elector_spelling_normalize (settings[i]);
+      g_auto (GStrv) words = g_strsplit (plain, "=", 2);
+
+      *culprit = i;
+      if (words[0] == NULL || words[1] == NULL)
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("“%s” is not of the form NAME=VALUE"), settings[i]);
+      if (!set_one (&batch, i, words[0], words[1], error))
+        return FALSE;
+    }
+  if (batch.changed != 0 && !resolve (&batch, &blamed, error))
+    {
+      *culprit = batch.places[g_bit_nth_lsf (blamed & batch.changed, -1)];
+      return FALSE;
+    }
+  /* An algorithm alone does not become a product until one of that product's names is used. */
+  if (self->use.preset == NULL && batch.parts.use.given == 0 && batch.parts.use.ignored == 0)
+    batch.parts.use = self->use;
+  *self = batch.parts;
+  return TRUE;
+}
+
+/* --- Presets --- */
+
+/* Like elector_scenario_parts_init(). Add the preset's faults once the nodes are final. */
+gboolean
+elector_scenario_parts_init_preset (ElectorScenarioParts *self, const ElectorSystemPreset *preset, GError **error)
+{
+  const ElectorProtocol *protocol = elector_names_find_protocol (preset->algorithm, error);
+
+  if (protocol == NULL)
+    return FALSE;
+  elector_scenario_parts_init (self, protocol, ELECTOR_PRESET_MEMBERS + preset->n_servers);
+  elector_scenario_parts_use_names (self, preset);
+  self->use.is_complete = TRUE;
+  if (preset->vocabulary != NULL)
+    self->config.vocabulary = elector_vocabulary_find (preset->vocabulary);
+  for (guint i = 0; i < protocol->n_parameters; i++)
+    elector_preset_compute (preset, self->use.values, &protocol->parameters[i], &self->config.parameters[i]);
+  for (guint i = 0; preset->rules[i] != NULL; i++)
+    if (!elector_scenario_parts_set_rule (self, preset->rules[i], TRUE, error))
+      return FALSE;
+  for (guint i = 0; i < preset->n_settings; i++)
+    if (preset->settings[i].rule != NULL
+        && !elector_scenario_parts_set_rule (self, preset->settings[i].rule, self->use.values[i] != 0, error))
+      return FALSE;
+  return elector_parse_range (preset->delay, &self->network.delay, error);
+}
+
+/* Adds the first election and the clients of a scenario that began as a preset. */
+void
+elector_scenario_parts_add_preset_faults (ElectorScenarioParts *self)
+{
+  const ElectorGiven *given = self->config.given;
+  ElectorFault campaign = { .kind = ELECTOR_FAULT_CAMPAIGN, .node = 1 };
+
+  if (!self->use.is_complete)
+    return;
+  while (given != NULL && campaign.node < self->config.n_nodes && given->nodes[campaign.node - 1].is_down)
+    campaign.node++;
+  if (self->use.preset->campaigns)
+    g_array_append_val (self->faults, campaign);
+  if (self->use.preset->load != NULL)
+    elector_scenario_parts_add_fault (self, self->use.preset->load, NULL);
+}
+
+/* Counts the faults, apart from those that set a preset going. */
+guint
+elector_scenario_count_own_faults (ElectorScenario *self)
+{
+  guint n_faults = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (self, &n_faults);
+  guint n_own = n_faults;
+
+  for (guint i = 0; elector_scenario_get_preset (self)->is_complete && i < n_faults && faults[i].time == 0; i++)
+    n_own -= faults[i].kind == ELECTOR_FAULT_CAMPAIGN || faults[i].kind == ELECTOR_FAULT_WRITES;
+  return n_own;
+}
+
+ElectorScenario *
+elector_scenario_new_preset (const ElectorSystemPreset *preset, guint n_members, const char *const *settings,
+                             guint *culprit, GError **error)
+{
+  g_auto (ElectorScenarioParts) parts = { 0 };
+
+  if (culprit != NULL)
+    *culprit = G_MAXUINT;
+  if (!elector_scenario_parts_init_preset (&parts, preset, error)
+      || !elector_scenario_parts_set_n_nodes (&parts, CLAMP (n_members + preset->n_servers, 1, ELECTOR_MAX_NODES),
+                                              error)
+      || !elector_scenario_parts_set_all (&parts, settings, culprit, error))
+    return NULL;
+  elector_scenario_parts_add_preset_faults (&parts);
+  return elector_scenario_new (&parts);
+}
+
+ElectorScenario *
+elector_scenario_new_with_defaults (ElectorScenario *other)
+{
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (other)->preset;
+  const ElectorConfig *config = elector_scenario_get_config (other);
+  g_auto (ElectorScenarioParts) defaults = { 0 };
+  ElectorScenarioParts parts;
+
+  if (preset == NULL || !elector_scenario_parts_init_preset (&defaults, preset, NULL)
+      || (config->rules == defaults.config.rules
+          && memcmp (config->parameters, defaults.config.parameters, sizeof config->parameters) == 0))
+    return NULL;
+  elector_scenario_parts_copy (&parts, other);
+  memcpy (parts.config.parameters, defaults.config.parameters, sizeof parts.config.parameters);
+  parts.config.rules = defaults.config.rules;
+  parts.use = defaults.use;
+  return elector_scenario_new (&parts);
+}
+
+/* --- In words --- */
+
+gboolean
+elector_preset_is_overridden (const ElectorPresetUse *use, const ElectorConfig *config, guint i)
+{
+  const char *id = use->preset->settings[i].parameter;
+  int parameter = id != NULL ? elector_protocol_find_parameter (config->protocol, id) : -1;
+  ElectorRange range = { 0 };
+
+  if (parameter < 0)
+    return FALSE;
+  elector_preset_compute (use->preset, use->values, &config->protocol->parameters[parameter], &range);
+  return range.low != config->parameters[parameter].low || range.high != config->parameters[parameter].high;
+}
+
+char *
+elector_scenario_format_setting (ElectorScenario *self, guint i)
+{
+  const ElectorPresetUse *use = elector_scenario_get_preset (self);
+  const ElectorPresetSetting *setting = &use->preset->settings[i];
+  const ElectorConfig *config = elector_scenario_get_config (self);
+  g_autofree char *text = NULL;
+  int index = 0;
+
+  if (setting->rule != NULL)
+    {
+      index = elector_protocol_find_rule (config->protocol, setting->rule);
+      return elector_preset_setting_format (setting, index >= 0 && elector_config_has_rule (config, (guint) index));
+    }
+  if (!elector_preset_is_overridden (use, config, i))
+    return elector_preset_setting_format (setting, use->values[i]);
+  index = elector_protocol_find_parameter (config->protocol, setting->parameter);
+  text = elector_parameter_format (&config->protocol->parameters[index], &config->parameters[index]);
+  if (config->protocol->parameters[index].is_range && strstr (text, "..") == NULL)
+    return g_strconcat (text, "..", text, NULL); /* A single value would be read as the product's. */
+  return g_steal_pointer (&text);
+}
+
+char *
+elector_scenario_describe_settings (ElectorScenario *self)
+{
+  const ElectorPresetUse *use = elector_scenario_get_preset (self);
+  const ElectorConfig *config = elector_scenario_get_config (self);
+  g_autoptr (GString) list = g_string_new (NULL);
+
+  if (use->preset == NULL)
+    return NULL;
+  for (guint i = 0; i < config->protocol->n_parameters; i++)
+    {
+      const ElectorParameter *parameter = &config->protocol->parameters[i];
+      g_autofree char *value = elector_parameter_format (parameter, &config->parameters[i]);
+
+      if (elector_preset_compute (use->preset, use->values, parameter, &(ElectorRange) { 0 }) != 0
+          || !elector_parameter_is_default (parameter, &config->parameters[i]))
+        g_string_append_printf (list, "%s%s=%s", list->len > 0 ? ", " : "", parameter->id, value);
+    }
+  for (guint i = 0; i < config->protocol->n_rules; i++)
+    if (elector_config_has_rule (config, i)
+        && !g_strv_contains ((const char *const *) use->preset->rules, config->protocol->rules[i].id))
+      g_string_append_printf (list, ", %s", config->protocol->rules[i].id);
+  /* Translators: the id of an algorithm, and a list of its parameters and options */
+  return g_strdup_printf (_ ("In the model, that is %s with %s."), config->protocol->id, list->str);
+}
+
+char *
+elector_scenario_describe_ignored (ElectorScenario *self)
+{
+  const ElectorPresetUse *use = elector_scenario_get_preset (self);
+  g_autoptr (GString) list = g_string_new (NULL);
+
+  if (use->ignored == 0)
+    return NULL;
+  for (guint i = 0; use->preset->ignored[i] != NULL; i++)
+    if ((use->ignored >> i & 1) != 0)
+      g_string_append_printf (list, "%s%s", list->len > 0 ? ", " : "", use->preset->ignored[i]);
+  /* Translators: a list of settings */
+  return g_strdup_printf (_ ("The model ignores %s."), list->str);
+}
+
+char *
+elector_scenario_describe_fixed_timeout (ElectorScenario *self)
+{
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (self)->preset;
+  const ElectorConfig *config = elector_scenario_get_config (self);
+  int index = elector_config_find_fixed_timeout (config);
+  int setting =
+      preset != NULL && index >= 0 ? elector_preset_find_setting (preset, config->protocol->parameters[index].id) : -1;
+  g_autofree char *warning = elector_config_format_fixed_timeout (config);
+  g_autofree char *value = NULL;
+
+  if (setting < 0)
+    return g_steal_pointer (&warning);
+  value =
+      elector_preset_setting_format (&preset->settings[setting], (double) config->parameters[index].low / ELECTOR_MSEC);
+  /* Translators: a warning, a system like "etcd", and a setting with its value */
+  return g_strdup_printf (_ ("%s For the setting of %s, write %s=%s."), warning, _ (preset->title),
+                          preset->settings[setting].name, value);
+}
