@@ -46,8 +46,8 @@ const ElectorCliCommand elector_cli_commands[] = {
     { "bully --ids 0..7 --crashed 7 --initiators 4", "raft --logs '1 1 2 | 1 1 | 1' --crashed 1" } },
   { "experiment",
     elector_cli_experiment,
-    N_ ("measure many runs, sweep a value or compare algorithms: statistics"),
-    { "raft -n 3,5,9 --runs 100", "raft -f '3s pause leader for 800ms' --runs 100",
+    N_ ("predict what your cluster’s settings do; measure many runs, sweep a value or compare algorithms: statistics"),
+    { "--preset=mongodb --set electionTimeoutMillis=5000 -f 'pause leader for 4s'", "raft -n 3,5,9 --runs 100",
       "-a bully,raft --set loss=10% --measure elections -u 20s --runs 100 --csv" },
     .has_csv = TRUE },
   { "merge",
@@ -74,7 +74,7 @@ const ElectorCliCommand elector_cli_commands[] = {
 /* The headings in a command's help, with their options. The first has those that no other one names. */
 static const char *const groups[][2] = {
   { N_ ("Options:"), "" },
-  { N_ ("What to run:"), " algorithm nodes fault set rule no-rule until seed ids down logs zxids branch " },
+  { N_ ("What to run:"), " algorithm preset nodes fault set rule no-rule until seed ids down logs zxids branch " },
   { N_ ("Bounds of the search:"), " max-terms max-timeouts crashes cuts writes pending losses duplicates no-recovery "
                                   "partition heal unbounded " },
   { N_ ("Method of the search:"), " exact no-symmetry no-reductions merge-ticks no-merge-ticks memory " },

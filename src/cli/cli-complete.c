@@ -20,6 +20,7 @@ typedef struct
 {
   const char *command;
   const ElectorProtocol *protocol; /* that the other words choose, or NULL */
+  const ElectorSystemPreset *preset; /* likewise */
   GPtrArray *names;
 } Completion;
 
@@ -75,7 +76,15 @@ offer_rules (const Completion *self)
 static void
 offer_parameters (const Completion *self)
 {
+  if (self->preset != NULL)
+    elector_cli_names_add_settings (self->names, self->preset);
   elector_cli_names_add_parameters (self->names, self->protocol);
+}
+
+static void
+offer_presets (const Completion *self)
+{
+  offer_topic (self, "presets");
 }
 
 static void
@@ -163,9 +172,9 @@ offer_initiators (const Completion *self)
   offer (self, "all", NULL);
 }
 
-/* protocol may be NULL, for any. */
+/* protocol may be NULL, for any, and preset for none. */
 GPtrArray *
-elector_cli_list_values (const char *command, const char *option, const ElectorProtocol *protocol)
+elector_cli_list_values (const char *command, const char *option, const ElectorProtocol *protocol, const ElectorSystemPreset *preset)
 {
   static const struct
   {
@@ -176,9 +185,9 @@ elector_cli_list_values (const char *command, const char *option, const ElectorP
     { "format", offer_formats },        { "what", offer_subjects }, { "property", offer_properties },
     { "fail-on", offer_failures },      { "paper", offer_sheets },  { "assume", offer_assumptions },
     { "initiators", offer_initiators }, { "no-rule", offer_rules }, { "fault", offer_faults },
-    { "measure", offer_measures },      { "axis", offer_axes },
+    { "measure", offer_measures },      { "axis", offer_axes }, { "preset", offer_presets },
   };
-  Completion self = { command, protocol, elector_cli_names_new () };
+  Completion self = { command, protocol, preset, elector_cli_names_new () };
 
   for (gsize i = 0; i < G_N_ELEMENTS (sources); i++)
     if (strcmp (option, sources[i].option) == 0)
@@ -227,11 +236,23 @@ elector_cli_list_operands (const char *command, const GOptionEntry *options)
 
 /* --- Completion --- */
 
+/* Returns the preset that an earlier word names, as an operand or as the value of an option; or NULL. */
+static const ElectorSystemPreset *
+find_preset (char **words)
+{
+  const ElectorSystemPreset *preset = NULL;
+
+  for (char **word = words + 1; preset == NULL && word[1] != NULL; word++)
+    preset = elector_preset_find (strchr (*word, '=') != NULL ? strchr (*word, '=') + 1 : *word, NULL);
+  return preset;
+}
+
 /* Returns the algorithm that the earlier words choose, by its name or by a bundled scenario, or NULL. */
 static const ElectorProtocol *
 find_algorithm (const GOptionEntry *options, char **words)
 {
-  const ElectorProtocol *protocol = NULL;
+  const ElectorSystemPreset *preset = find_preset (words);
+  const ElectorProtocol *protocol = preset != NULL ? elector_names_find_protocol (preset->algorithm, NULL) : NULL;
 
   for (char **word = words + 1; word[1] != NULL; word++)
     {
@@ -276,7 +297,7 @@ print_values (const GOptionEntry *options, const GOptionEntry *option, char **wo
   if (option->arg == G_OPTION_ARG_FILENAME || option->arg == G_OPTION_ARG_FILENAME_ARRAY)
     print_files ();
   if (strcmp (option->long_name, "fault") != 0)
-    print_names (elector_cli_list_values (words[0], option->long_name, find_algorithm (options, words)),
+    print_names (elector_cli_list_values (words[0], option->long_name, find_algorithm (options, words), find_preset (words)),
                  words[g_strv_length (words) - 1], prefix, strcmp (option->long_name, "set") == 0 ? "=" : "");
 }
 

@@ -6,6 +6,7 @@
 #include "base/escape.h"
 #include "base/spelling.h"
 #include "base/units.h"
+#include "cli/cli-forecast.h"
 #include "cli/cli-setting.h"
 #include "cli/cli-sweep.h"
 #include "cli/cli-terminal.h"
@@ -14,6 +15,8 @@
 #include "experiments/shards.h"
 #include "platform/platform.h"
 #include "run/run-file.h"
+#include "run/scenario-names.h"
+#include "run/scenario-preset.h"
 
 #include <glib/gi18n.h>
 #include <stdio.h>
@@ -33,6 +36,8 @@ typedef struct
   char *format_text;
   char *shard;
 
+  char *untimed_fault; /* which strikes at a random moment */
+  gboolean is_sweep;   /* it is made of the options, and has no name or file */
   guint64 n_jobs;
   guint64 part;
   guint64 n_parts;
@@ -42,7 +47,10 @@ typedef struct
 static char *
 describe (void)
 {
-  GString *text = g_string_new (_("Simulates many runs of a scenario or an algorithm, and prints statistics. One\n"
+  GString *text = g_string_new (_("With --preset, says how long a failover takes with your cluster’s settings, and\n"
+                                  "which pauses its leader survives. A fault without a time is tried as well.\n"
+                                  "\n"
+                                  "Otherwise, simulates many runs of a scenario or an algorithm for statistics. One\n"
                                   "list of values in --nodes or --set is a sweep. With a fault on the leader, it\n"
                                   "reports how often and how soon that leader is replaced. It also takes an\n"
                                   "experiment: a file, or one of these:"));
@@ -75,7 +83,7 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
   g_autofree char *summary = describe ();
 
   elector_cli_reset (self, sizeof *self);
-  self->scenario.keeps_operand = TRUE;
+  self->scenario.keeps_operand = self->scenario.shows_settings = TRUE;
   return elector_cli_parse (argc, argv, entries, &self->scenario, NULL, summary, error);
 }
 
@@ -222,6 +230,22 @@ summarize_replacements (const ElectorResults *results, guint i, gint64 times[3])
   return n;
 }
 
+/* The limit follows the timeouts, so the settings of a sweep may have a range of them. */
+static char *
+format_limits (const ElectorExperiment *experiment)
+{
+  ElectorRange limits = { ELECTOR_NEVER, 0 };
+
+  for (guint i = 0; i < experiment->settings->len; i++)
+    {
+      ElectorTime limit =
+        elector_experiment_get_limit (elector_scenario_get_config (elector_experiment_get_setting (experiment, i)->scenario));
+
+      limits = (ElectorRange) { MIN (limits.low, limit), MAX (limits.high, limit) };
+    }
+  return elector_format_range (&limits);
+}
+
 static void
 print_replacements (const ElectorResults *results)
 {
@@ -229,7 +253,7 @@ print_replacements (const ElectorResults *results)
   const ElectorFault *faults = elector_scenario_get_faults (first->scenario, &(guint) { 0 });
   g_autofree char *fault =
     elector_scenario_format_fault (first->scenario, &faults[elector_scenario_find_leader_fault (first->scenario)]);
-  g_autofree char *limit = elector_format_duration (ELECTOR_EXPERIMENT_LIMIT);
+  g_autofree char *limit = format_limits (results->experiment);
   g_autofree char *title = g_strdup_printf (_("Replacement of the leader within %s of the fault “%s”"), limit, fault);
   g_autofree char *method = g_strdup_printf (_("%u runs each. Times in ms, of the runs that replaced it, %s."), results->n,
                                              first->quantity->wait == ELECTOR_WAIT_LEADER ? _("until another node is elected")
@@ -244,11 +268,15 @@ print_replacements (const ElectorResults *results)
     {
       gint64 times[3] = { 0 };
       guint n = summarize_replacements (results, i, times);
+      guint n_unstruck = elector_results_count_unstruck (results, i);
 
-      g_print ("%-*s %10u %10.1f", (int) width, elector_experiment_get_setting (results->experiment, i)->name, n,
-               100.0 * n / results->n);
+      g_print ("%-*s", (int) width, elector_experiment_get_setting (results->experiment, i)->name);
+      if (n_unstruck < results->n)
+        g_print (" %10u %10.1f", n, 100.0 * n / (results->n - n_unstruck));
       for (guint k = 0; n > 0 && k < G_N_ELEMENTS (times); k++)
         print_value ((double) times[k], TRUE, FALSE);
+      if (n_unstruck > 0)
+        g_print (_("  (not counted: %u of %u runs had no leader for the fault to strike)"), n_unstruck, results->n);
       g_print ("\n");
     }
 }
@@ -327,6 +355,7 @@ add_replacements (json_t *object, const ElectorResults *results, guint i)
   json_object_set_new (object, "replaced", json_integer (n));
   for (guint k = 0; k < G_N_ELEMENTS (keys); k++)
     json_object_set_new (object, keys[k], n > 0 ? json_integer (times[k]) : json_null ());
+  json_object_set_new (object, "no_leader", json_integer (elector_results_count_unstruck (results, i)));
 }
 
 static void
@@ -359,6 +388,22 @@ print_json (const ElectorResults *results)
 }
 
 static void
+print_preset_notes (const ElectorExperiment *experiment)
+{
+  const ElectorSetting *first = elector_experiment_get_setting (experiment, 0);
+  const ElectorPresetUse *use = elector_scenario_get_preset (first->scenario);
+
+  if (use->preset == NULL || (!use->is_complete && use->given == 0))
+    return;
+  g_print ("\n");
+  elector_cli_print_resolved (experiment);
+  if (use->is_complete && elector_setting_awaits_replacement (first))
+    elector_cli_print_line (ELECTOR_CLI_PLAIN, "",
+                            _("The fault strikes at the same time in each run. Leave that time out to draw it at random."));
+  elector_cli_print_preset_limits (use->preset);
+}
+
+static void
 print_results (const ElectorResults *results, ElectorCliFormat format)
 {
   g_autofree char *csv = NULL;
@@ -375,6 +420,8 @@ print_results (const ElectorResults *results, ElectorCliFormat format)
       csv = elector_results_to_csv (results);
       g_print ("%s", csv);
     }
+  if (format == ELECTOR_CLI_TEXT)
+    print_preset_notes (results->experiment);
 }
 
 /* --- Making it --- */
@@ -456,6 +503,54 @@ load_with_algorithms (const char *name, const Options *options, GError **error)
                                                                                             : NULL;
 }
 
+/* Takes the first fault without a time out of the options. */
+static void
+take_untimed_fault (Options *self)
+{
+  for (char **fault = self->scenario.faults; self->measure == NULL && fault != NULL && *fault != NULL; fault++)
+    if (g_ascii_isalpha (**fault) && strchr (*fault, ' ') != NULL)
+      {
+        self->untimed_fault = *fault;
+        memmove (fault, fault + 1, g_strv_length (fault) * sizeof *fault);
+        return;
+      }
+}
+
+/* "mongodb" names a scenario and a preset. With a setting in the product's own spelling, or a fault without a time, the
+ * question is about the user's cluster, and not about that scenario's faults. */
+static gboolean
+means_preset (const Options *self, const char *name)
+{
+  const ElectorSystemPreset *preset = elector_preset_find (name, NULL);
+  g_auto (ElectorScenarioParts) parts = { 0 };
+
+  if (preset == NULL || self->scenario.preset != NULL || g_file_test (name, G_FILE_TEST_IS_REGULAR)
+      || !elector_scenario_parts_init_preset (&parts, preset, NULL))
+    return FALSE;
+  for (char **setting = self->scenario.settings; setting != NULL && *setting != NULL; setting++)
+    {
+      g_auto (GStrv) words = g_strsplit (*setting, "=", 2);
+      const char *comma = strrchr (*setting, ',');
+
+      if (g_strv_length (words) == 2 && elector_scenario_parts_knows_setting (&parts, words[0])
+          && !elector_scenario_parts_set_parameter (&parts, words[0], comma != NULL ? comma + 1 : words[1], NULL))
+        return TRUE;
+    }
+  return self->untimed_fault != NULL;
+}
+
+static void
+find_preset (Options *self)
+{
+  char ***names = self->algorithms != NULL ? &self->algorithms : &self->scenario.rest;
+
+  if (*names == NULL || (*names)[1] != NULL || (self->algorithms != NULL && self->scenario.rest != NULL)
+      || !means_preset (self, (*names)[0]))
+    return;
+  self->scenario.preset = g_strdup ((*names)[0]);
+  g_clear_pointer (names, g_strfreev);
+}
+
 static ElectorExperiment *
 find_experiment (Options *options, GError **error)
 {
@@ -467,6 +562,8 @@ find_experiment (Options *options, GError **error)
     typed = g_steal_pointer (&options->scenario.rest);
   options->algorithms = elector_cli_split_algorithms (typed);
   rest = options->scenario.rest;
+  for (guint i = 0; options->algorithms[i] != NULL; i++)
+    is_changed |= elector_names_find_preset (options->algorithms[i]) != NULL;
   if ((rest != NULL && rest[1] != NULL) || (rest == NULL && typed == NULL && !is_changed))
     {
       elector_refuse (error, ELECTOR_ERROR_SYNTAX,
@@ -475,10 +572,26 @@ find_experiment (Options *options, GError **error)
     }
   if (rest != NULL ? !names_run (rest[0]) : !is_changed)
     return load_with_algorithms (rest != NULL ? rest[0] : NULL, options, error);
+  options->is_sweep = TRUE;
   if (options->shard == NULL)
     return elector_cli_make_sweep (&options->scenario, options->algorithms, options->measure, error);
   elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--shard needs an experiment with a name or a file"));
   return NULL;
+}
+
+/* Whether the question is what the settings will do: of presets without a fault or a measure, or with an untimed fault. */
+static gboolean
+wants_forecast (const Options *options, const ElectorExperiment *experiment)
+{
+  gboolean are_presets = options->is_sweep && options->measure == NULL;
+
+  for (guint i = 0; are_presets && i < experiment->settings->len; i++)
+    {
+      ElectorScenario *scenario = elector_experiment_get_setting (experiment, i)->scenario;
+
+      are_presets = elector_scenario_get_preset (scenario)->is_complete && elector_scenario_count_own_faults (scenario) == 0;
+    }
+  return are_presets || options->untimed_fault != NULL;
 }
 
 int
@@ -487,11 +600,19 @@ elector_cli_experiment (int argc, char **argv, GError **error)
   g_autoptr (ElectorExperiment) experiment = NULL;
   static Options options; /* its texts are needed to the end */
 
-  if (!parse_options (&options, &argc, &argv, error) || (experiment = find_experiment (&options, error)) == NULL)
+  if (!parse_options (&options, &argc, &argv, error))
     return ELECTOR_CLI_USAGE;
-  if (!read_options (&options, experiment, error))
+  take_untimed_fault (&options);
+  find_preset (&options);
+  if ((experiment = find_experiment (&options, error)) == NULL || !read_options (&options, experiment, error))
     return ELECTOR_CLI_USAGE;
-  return make (experiment, &options, error);
+  if (!wants_forecast (&options, experiment))
+    return make (experiment, &options, error);
+  if (options.scenario.until != NULL)
+    g_printerr ("%s %s\n", _("Warning:"), _("--until has no effect here: each run lasts until its result is known."));
+  return elector_cli_forecast (experiment, options.untimed_fault, (guint) options.n_jobs, options.format, error)
+           ? ELECTOR_CLI_OK
+           : ELECTOR_CLI_USAGE;
 }
 
 /* --- Joining the parts --- */

@@ -6,6 +6,7 @@
 
 #include "base/error.h"
 #include "base/units.h"
+#include "cli/cli-forecast.h"
 #include "cli/cli-names.h"
 #include "cli/cli-terminal.h"
 #include "core/parameter.h"
@@ -125,6 +126,18 @@ experiments_to_json (void)
 }
 
 static json_t *
+settings_to_json (const ElectorSystemPreset *preset)
+{
+  json_t *settings = json_array ();
+
+  for (const ElectorPresetSetting *setting = preset->settings; setting < preset->settings + preset->n_settings; setting++)
+    json_array_append_new (settings, json_pack ("{s:s, s:o, s:s, s:s?}", "id", setting->name, "summary",
+                                                elector_json_string (_ (setting->summary)), "default",
+                                                setting->default_value, "unit", setting->unit));
+  return settings;
+}
+
+static json_t *
 names_to_json (const ElectorCliTopic *topic)
 {
   g_autoptr (GPtrArray) names = elector_cli_names_list (topic->id);
@@ -139,6 +152,8 @@ names_to_json (const ElectorCliTopic *topic)
       if (g_str_equal (topic->id, "faults"))
         json_object_set_new (item, "example",
                              json_string (elector_cli_get_fault_example (i, &(const char *) { NULL })));
+      if (g_str_equal (topic->id, "presets"))
+        json_object_set_new (item, "settings", settings_to_json (elector_preset_get (i)));
       json_array_append_new (items, item);
     }
   return items;
@@ -270,6 +285,34 @@ print_scenario (const char *id)
 }
 
 static void
+print_preset (const ElectorSystemPreset *preset, gboolean has_details)
+{
+  g_autofree char *id = g_strconcat (preset->id, "  ", NULL);
+  g_autofree char *ignored = g_strjoinv (", ", preset->ignored);
+  g_autofree char *sentence = g_strdup_printf (_ ("The model ignores %s."), ignored);
+
+  elector_cli_print_line (ELECTOR_CLI_HEADLINE, id, _ (preset->summary));
+  for (guint i = 0; i < preset->n_settings; i++)
+    {
+      g_autofree char *name = g_strconcat (preset->settings[i].name, "=", preset->settings[i].default_value, NULL);
+
+      elector_cli_print_row (name, 34, _ (preset->settings[i].summary));
+    }
+  if (!has_details)
+    return;
+  elector_cli_print_preset_limits (preset);
+  elector_cli_print_line (ELECTOR_CLI_PLAIN, "  - ", sentence);
+}
+
+static void
+print_presets (const char *only)
+{
+  for (guint i = 0; elector_preset_get (i) != NULL; i++)
+    if (only == NULL || g_str_equal (elector_preset_get (i)->id, only))
+      print_preset (elector_preset_get (i), only != NULL);
+}
+
+static void
 print_topic (const ElectorCliTopic *topic, const char *only)
 {
   g_autoptr (GPtrArray) names = elector_cli_names_list (topic->id);
@@ -277,6 +320,8 @@ print_topic (const ElectorCliTopic *topic, const char *only)
   print_heading (_ (topic->heading), topic->usage);
   if (g_str_equal (topic->id, "faults"))
     print_faults (names, only);
+  else if (g_str_equal (topic->id, "presets"))
+    print_presets (only);
   else if (only != NULL && g_str_equal (topic->id, "algorithms"))
     {
       print_protocol (elector_names_find_protocol (only, NULL));
@@ -320,8 +365,7 @@ print_word (const char *word, json_t *object)
     is_topic |= g_str_equal (topic->id, word);
   for (const ElectorCliTopic *topic = elector_cli_topics; topic->id != NULL; topic++)
     {
-      /* A preset is also a scenario. */
-      if (is_topic ? !g_str_equal (topic->id, word) : g_str_equal (topic->id, "presets") || !has_name (topic, word))
+      if (is_topic ? !g_str_equal (topic->id, word) : !has_name (topic, word))
         continue;
       if (object == NULL && n_found > 0)
         g_print ("\n");

@@ -10,6 +10,7 @@
 #include "cli/cli.h"
 #include "protocols/registry.h"
 #include "run/scenario-names.h"
+#include "run/scenario-preset.h"
 #include "script/script.h"
 
 #include <glib/gi18n.h>
@@ -234,6 +235,8 @@ find_scenario (Mender *self)
         options.algorithm = item->value;
       else if (item->name == NULL && rest[0] == NULL && elector_cli_is_scenario (item->value))
         rest[0] = item->value;
+      else if (is_option (item, "preset"))
+        options.preset = item->value;
       else if (is_option (item, "ids"))
         options.ids = item->value;
       else if (is_option (item, "nodes") && strpbrk (item->value, ",.") == NULL)
@@ -247,7 +250,7 @@ find_scenario (Mender *self)
   self->scenario = run != NULL ? g_object_ref (elector_run_get_scenario (run))
                                : elector_scenario_new_standard (elector_registry_get_protocol (0),
                                                                 ELECTOR_STANDARD_NODES, ELECTOR_STANDARD_SEED);
-  self->protocol = run != NULL && (options.algorithm != NULL || options.rest != NULL)
+  self->protocol = run != NULL && (options.algorithm != NULL || options.rest != NULL || options.preset != NULL)
                        ? elector_scenario_get_config (self->scenario)->protocol
                        : NULL;
 }
@@ -266,6 +269,46 @@ choose_owner (Mender *self, const char *id)
         return;
       add_option (self, "algorithm", g_strdup (protocol->id));
       find_scenario (self);
+    }
+}
+
+/* A word that is a product's setting calls for its preset, in place of the bare algorithm or of none. */
+static void
+choose_preset (Mender *self)
+{
+  const ElectorSystemPreset *preset = NULL;
+  Item *algorithm = find_item (self, "algorithm") != NULL ? find_item (self, "algorithm") : get_item (self, 0);
+
+  for (guint i = 0; preset == NULL && i < self->items->len; i++)
+    {
+      const Item *item = get_item (self, i);
+      const char *word = item->value != NULL && (item->name == NULL || is_option (item, "set")) ? item->value : item->name;
+      g_autofree char *name = g_strndup (word + strspn (word, "-"), strcspn (word + strspn (word, "-"), "=:"));
+
+      preset = elector_preset_find_owner (name);
+    }
+  if (preset == NULL || find_option (self, "preset") == NULL || find_item (self, "preset") != NULL
+      || elector_scenario_get_preset (self->scenario)->preset != NULL)
+    return;
+  if (self->protocol == NULL)
+    add_option (self, "preset", g_strdup (preset->id));
+  else if (g_strcmp0 (algorithm->value, preset->algorithm) == 0)
+    set_option (algorithm, find_option (self, "preset"), g_strdup (preset->id));
+  find_scenario (self);
+}
+
+/* "--system etcd" and the like: an unknown option with the name of a preset. */
+static void
+mend_preset (Mender *self)
+{
+  for (guint i = 0; find_option (self, "preset") != NULL && find_item (self, "preset") == NULL && i < self->items->len; i++)
+    {
+      Item *item = get_item (self, i);
+      const Item *next = get_item (self, i + 1);
+      const char *value = item->value == NULL && next != NULL && next->name == NULL ? next->value : item->value;
+
+      if (item->name != NULL && item->option == NULL && value != NULL && elector_preset_find (value, NULL) != NULL)
+        set_option (item, find_option (self, "preset"), take_value (self, i));
     }
 }
 
@@ -292,7 +335,7 @@ find_value (const Mender *self, const char *long_name, const char *word, Elector
 
   if (find_option (self, long_name) == NULL)
     return NULL;
-  names = elector_cli_list_values (self->command, long_name, self->protocol);
+  names = elector_cli_list_values (self->command, long_name, self->protocol, self->scenario != NULL ? elector_scenario_get_preset (self->scenario)->preset : NULL);
   return g_strdup (elector_cli_names_find (names, word, level));
 }
 
@@ -406,7 +449,7 @@ mend_stray (Mender *self, guint i)
     set_option (item, find_option (self, "nodes"), g_strdup (word));
   else if (strchr (word, '.') != NULL && g_str_equal (self->command, "draw") && find_item (self, "output") == NULL)
     set_option (item, find_option (self, "output"), g_strdup (word));
-  else if (parts[0] != NULL && strpbrk (parts[0], "./") == NULL)
+  else if (parts[0] != NULL && (strpbrk (parts[0], "./") == NULL || elector_preset_find_owner (parts[0]) != NULL))
     {
       item->name = g_strconcat ("--", parts[0], NULL);
       set_value (item, g_strdup (parts[1]));
@@ -520,6 +563,15 @@ add_unit (const Mender *self, const char *name, const char *value)
   return is_valid_setting (self, name, share) ? g_steal_pointer (&share) : g_strdup (value);
 }
 
+static gboolean
+is_product_setting (const Mender *self, const char *name)
+{
+  g_auto (ElectorScenarioParts) parts = { 0 };
+
+  elector_scenario_parts_copy (&parts, self->scenario);
+  return elector_scenario_parts_knows_setting (&parts, name);
+}
+
 static void
 mend_setting (Mender *self, guint i)
 {
@@ -528,6 +580,9 @@ mend_setting (Mender *self, guint i)
   g_autofree char *name = parts[0] != NULL ? find_value (self, "set", parts[0], ELECTOR_CLI_SAME) : NULL;
   g_autofree char *value = NULL;
 
+  /* A product's setting has its own unit, so a refused value lacks none. */
+  if (parts[0] != NULL && is_product_setting (self, parts[0]))
+    return;
   if (name == NULL && parts[0] != NULL)
     {
       /* It may be a similar parameter, a rule, or an option. */
@@ -574,7 +629,7 @@ mend_name (Mender *self, Item *item)
 {
   g_autofree char *name = NULL;
 
-  if (strpbrk (item->value, ",./:") != NULL)
+  if (strpbrk (item->value, ",./:") != NULL || (is_option (item, "algorithm") && runs_scenario (self) && elector_names_find_preset (item->value) != NULL))
     return;
   if (is_option (item, "algorithm") && elector_cli_is_scenario (item->value) && !elector_cli_is_algorithm (item->value)
       && elector_names_find_protocol (item->value, NULL) == NULL && runs_scenario (self))
@@ -646,7 +701,11 @@ elector_cli_mend (const char *command, char **arguments, ElectorCliMatch level, 
   mend_first_operand (&self);
   if (find_item (&self, "algorithm") != NULL && find_item (&self, "algorithm")->value != NULL)
     mend_name (&self, find_item (&self, "algorithm"));
+  mend_preset (&self);
+  if (find_item (&self, "preset") != NULL && find_item (&self, "preset")->value != NULL)
+    mend_name (&self, find_item (&self, "preset"));
   find_scenario (&self);
+  choose_preset (&self);
   mend_structure (&self);
   find_scenario (&self);
   for (guint i = 0; i < items->len; i++)

@@ -89,6 +89,13 @@ elector_cli_names_add_parameters (GPtrArray *names, const ElectorProtocol *proto
     }
 }
 
+void
+elector_cli_names_add_settings (GPtrArray *names, const ElectorSystemPreset *preset)
+{
+  for (guint i = 0; i < preset->n_settings; i++)
+    elector_cli_names_add (names, preset->settings[i].name, _ (preset->settings[i].summary));
+}
+
 /* --- Topics --- */
 
 /* Each example is valid for Raft with five nodes. */
@@ -149,9 +156,8 @@ add_algorithms (GPtrArray *names)
                            _ (elector_registry_get_protocol (i)->summary));
 }
 
-/* tag may be NULL. */
 static void
-add_tagged (GPtrArray *names, const char *tag)
+add_scenarios (GPtrArray *names)
 {
   g_auto (GStrv) ids = elector_library_list ();
 
@@ -160,22 +166,15 @@ add_tagged (GPtrArray *names, const char *tag)
       g_autoptr (GError) error = NULL;
       g_autoptr (ElectorScenario) scenario = elector_library_load (ids[i], &error);
 
-      if (tag == NULL || (scenario != NULL && g_strcmp0 (elector_scenario_get_tag (scenario), tag) == 0))
-        elector_cli_names_add (names, ids[i],
-                               scenario != NULL ? elector_scenario_get_title (scenario) : error->message);
+      elector_cli_names_add (names, ids[i], scenario != NULL ? elector_scenario_get_title (scenario) : error->message);
     }
-}
-
-static void
-add_scenarios (GPtrArray *names)
-{
-  add_tagged (names, NULL);
 }
 
 static void
 add_presets (GPtrArray *names)
 {
-  add_tagged (names, "systems");
+  for (guint i = 0; elector_preset_get (i) != NULL; i++)
+    elector_cli_names_add (names, elector_preset_get (i)->id, _ (elector_preset_get (i)->summary));
 }
 
 static void
@@ -235,7 +234,7 @@ add_measures (GPtrArray *names)
 
 const ElectorCliTopic elector_cli_topics[] = {
   { "algorithms", N_ ("Algorithms"), "elector-cli run NAME", add_algorithms },
-  { "presets", N_ ("Presets"), "elector-cli run NAME", add_presets },
+  { "presets", N_ ("Presets"), "elector-cli experiment --preset=NAME --set SETTING=VALUE", add_presets },
   { "scenarios", N_ ("Scenarios"), "elector-cli run NAME", add_scenarios },
   { "lessons", N_ ("Lessons"), "elector-cli lesson NAME", add_lessons },
   { "assignments", N_ ("Assignments"), "elector-cli grade NAME FILE", add_assignments },

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "core/protocol.h"
+#include "run/preset.h"
 
 typedef struct
 {
@@ -42,4 +42,5 @@ GPtrArray *elector_cli_names_list (const char *topic);
 void elector_cli_names_add_rules (GPtrArray *names, const ElectorProtocol *protocol);
 void elector_cli_names_add_network (GPtrArray *names);
 void elector_cli_names_add_parameters (GPtrArray *names, const ElectorProtocol *protocol);
+void elector_cli_names_add_settings (GPtrArray *names, const ElectorSystemPreset *preset);
 const char *elector_cli_get_fault_example (guint i, const char **summary);

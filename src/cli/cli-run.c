@@ -104,11 +104,13 @@ elector_cli_run (int argc, char **argv, GError **error)
   static Options options; /* its texts are needed to the end */
   ElectorCliPrinter *printer = &options.printer;
   g_autoptr (ElectorRun) run = NULL;
+  g_autofree char *resolved = NULL;
   const GError *missed;
   guint start;
   int status;
 
   elector_cli_reset (&options, sizeof options);
+  options.scenario.shows_settings = TRUE;
   if (!parse_options (&options, argc, argv, error)
       || (run = elector_cli_scenario_make_run (&options.scenario, error)) == NULL)
     return ELECTOR_CLI_USAGE;
@@ -128,6 +130,9 @@ elector_cli_run (int argc, char **argv, GError **error)
     return ELECTOR_CLI_USAGE;
   printer->fail_on |= elector_scenario_get_fail_on (elector_run_get_scenario (run));
   printer->run = run;
+  resolved = elector_cli_describe_settings (elector_run_get_scenario (run));
+  if (resolved != NULL && printer->format == ELECTOR_CLI_TEXT)
+    elector_cli_print_line (ELECTOR_CLI_PLAIN, "", resolved);
   start = elector_trace_get_length (elector_run_get_trace (run));
   status = elector_cli_print_run (printer);
   missed = elector_run_check_point (run, start);

@@ -15,6 +15,7 @@
 #include "run/run-file.h"
 #include "run/scenario-names.h"
 #include "run/scenario-point.h"
+#include "run/scenario-preset.h"
 #include "run/scenario-program.h"
 #include "script/consent.h"
 #include "script/script.h"
@@ -37,6 +38,8 @@ list_options (ElectorCliScenario *self)
 {
   const GOptionEntry entries[] = {
     { "algorithm", 'a', 0, G_OPTION_ARG_STRING, &self->algorithm, N_("Algorithm to run: a name, FILE.py, or exec:COMMAND (bully)"), N_("NAME") },
+    { "preset", 0, 0, G_OPTION_ARG_STRING, &self->preset,
+      N_("A real system, whose own settings --set then takes; see “elector-cli list presets”"), N_("NAME") },
     { "nodes", 'n', 0, G_OPTION_ARG_STRING, &self->nodes, N_("Cluster size: the number of nodes (5; to check: 3)"), N_("N") },
     { "ids", 0, 0, G_OPTION_ARG_STRING, &self->ids,
       N_("Ids of the nodes in ring order, like “3,32,5” or “0..7” (1..N)"), N_("LIST") },
@@ -124,12 +127,12 @@ elector_cli_is_scenario (const char *name)
   return known != NULL || g_file_query_exists (file, NULL);
 }
 
-/* Whether a word names a program, or an algorithm and no scenario. */
+/* Whether a word names a program, or an algorithm or preset and no scenario. */
 gboolean
 elector_cli_is_algorithm (const char *word)
 {
   return elector_script_is_argument (word)
-         || (elector_names_find_protocol (word, NULL) != NULL
+         || ((elector_names_find_protocol (word, NULL) != NULL || elector_preset_find (word, NULL) != NULL)
              && (!elector_cli_is_scenario (word) || g_file_test (word, G_FILE_TEST_IS_DIR)));
 }
 
@@ -241,6 +244,29 @@ check_changes (const ElectorCliScenario *options, ElectorRun *run, GError **erro
                          options->rest[0]);
 }
 
+static gboolean
+names_preset (const ElectorCliScenario *options)
+{
+  return options->preset != NULL || (options->algorithm != NULL && elector_names_find_preset (options->algorithm) != NULL);
+}
+
+static gboolean
+begin_preset (const ElectorCliScenario *options, ElectorScenarioParts *parts, GError **error)
+{
+  const ElectorSystemPreset *preset = elector_preset_find (options->preset != NULL ? options->preset : options->algorithm, error);
+
+  if (preset == NULL)
+    return elector_cli_blame ("--preset", error);
+  if (options->rest != NULL && !elector_cli_is_scenario (options->rest[0]))
+    return elector_cli_words_refuse_stray (options->rest[0], error);
+  if (options->rest != NULL)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _("a preset takes the place of a scenario: leave “%s” out, or write “preset=%s” in a file"),
+                           options->rest[0], preset->id);
+  return (options->algorithm == NULL || elector_preset_check_algorithm (preset, options->algorithm, error))
+         && elector_scenario_parts_init_preset (parts, preset, error);
+}
+
 /* Where it all starts: a scenario, with what was done to it, or standard values. *run is NULL then. */
 static gboolean
 begin_parts (const ElectorCliScenario *options, ElectorScenarioParts *parts, ElectorRun **run, GError **error)
@@ -249,6 +275,8 @@ begin_parts (const ElectorCliScenario *options, ElectorScenarioParts *parts, Ele
   g_autofree char *notice = NULL;
   ElectorRun *chosen;
 
+  if (names_preset (options))
+    return begin_preset (options, parts, error);
   if (options->rest == NULL)
     {
       elector_scenario_parts_init (parts, elector_registry_get_protocol (0), ELECTOR_STANDARD_NODES);
@@ -296,7 +324,7 @@ apply_algorithm (const ElectorCliScenario *options, ElectorScenarioParts *parts,
   const ElectorProtocol *protocol = parts->config.protocol;
   const ElectorConfig old = parts->config;
 
-  if (options->algorithm == NULL)
+  if (options->algorithm == NULL || names_preset (options))
     return TRUE;
   protocol = elector_cli_find_algorithm (options->algorithm, error);
   if (protocol == NULL)
@@ -315,17 +343,6 @@ apply_algorithm (const ElectorCliScenario *options, ElectorScenarioParts *parts,
   parts->config.ids = old.ids;
   parts->config.given = old.given;
   return TRUE;
-}
-
-static gboolean
-apply_setting (ElectorScenarioParts *parts, const char *setting, GError **error)
-{
-  g_autofree char *plain = elector_spelling_normalize (setting);
-  g_auto (GStrv) words = g_strsplit (plain, "=", 2);
-
-  if (words[0] != NULL && words[1] != NULL)
-    return elector_scenario_parts_set (parts, words[0], words[1], error);
-  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not of the form NAME=VALUE"), setting);
 }
 
 static gboolean
@@ -357,11 +374,25 @@ apply_given (const ElectorCliScenario *options, ElectorScenarioParts *parts, GEr
   return TRUE;
 }
 
+/* Leaves the settling time after the last fault. */
+static ElectorTime
+find_settled_end (const ElectorScenarioParts *parts)
+{
+  ElectorTime last = 0;
+
+  for (guint i = 0; i < parts->faults->len; i++)
+    last = MAX (last, g_array_index (parts->faults, ElectorFault, i).time
+                        + g_array_index (parts->faults, ElectorFault, i).duration);
+  last += elector_config_get_settle_time (&parts->config);
+  return CLAMP (last, parts->until != ELECTOR_NEVER ? parts->until : ELECTOR_CLI_DEFAULT_UNTIL, ELECTOR_MAX_DURATION);
+}
+
 static gboolean
 apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, GError **error)
 {
   guint n_nodes = parts->config.n_nodes;
   guint64 seed = parts->seed;
+  guint32 given = parts->use.given;
 
   /* What an option replaces need not suit the new algorithm or the new nodes. */
   for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
@@ -373,16 +404,17 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
       || !elector_protocol_check_size (parts->config.protocol, parts->config.n_nodes, error)
       || !elector_cli_parse_number ("--seed", options->seed, 0, G_MAXUINT64, &parts->seed, error))
     return FALSE;
-  for (guint i = 0; options->settings != NULL && options->settings[i] != NULL; i++)
-    if (!apply_setting (parts, options->settings[i], error))
-      return elector_cli_blame ("--set", error);
+  if (!elector_scenario_parts_set_all (parts, (const char *const *) options->settings, NULL, error))
+    return elector_cli_blame ("--set", error);
+  if (names_preset (options))
+    elector_scenario_parts_add_preset_faults (parts);
   for (guint i = 0; options->rules != NULL && options->rules[i] != NULL; i++)
     if (!elector_scenario_parts_set_rule (parts, options->rules[i], TRUE, error))
       return elector_cli_blame ("--rule", error);
   for (guint i = 0; options->no_rules != NULL && options->no_rules[i] != NULL; i++)
     if (!elector_scenario_parts_set_rule (parts, options->no_rules[i], FALSE, error))
       return elector_cli_blame ("--no-rule", error);
-  if (parts->config.n_nodes != n_nodes || parts->seed != seed)
+  if (parts->config.n_nodes != n_nodes || parts->seed != seed || parts->use.given != given)
     elector_scenario_parts_follow_leader (parts);
   for (guint i = 0; options->faults != NULL && options->faults[i] != NULL; i++)
     if (!elector_scenario_parts_add_fault (parts, options->faults[i], error))
@@ -390,6 +422,10 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
   if (options->until != NULL && strcmp (options->until, "point") != 0
       && !elector_parse_duration (options->until, &parts->until, error))
     return elector_cli_blame ("--until", error);
+  /* A scenario's own end was chosen for other timeouts. */
+  if (options->until == NULL && !options->wants_point
+      && (parts->use.is_complete ? parts->until == ELECTOR_NEVER : parts->use.given != given))
+    parts->until = find_settled_end (parts);
   if (parts->until == ELECTOR_NEVER && !options->wants_point && g_strcmp0 (options->until, "point") != 0)
     parts->until = ELECTOR_CLI_DEFAULT_UNTIL;
   return TRUE;
@@ -405,6 +441,34 @@ elector_cli_find_point (ElectorScenario *scenario, const char *option, GError **
   return ELECTOR_NEVER;
 }
 
+/* Says what a preset or a product's settings have become. NULL if none were used. */
+char *
+elector_cli_describe_settings (ElectorScenario *scenario)
+{
+  const ElectorPresetUse *use = elector_scenario_get_preset (scenario);
+
+  return use->is_complete || use->given != 0 ? elector_scenario_describe_settings (scenario) : NULL;
+}
+
+/* original may be NULL. */
+static void
+comment_on_settings (const ElectorCliScenario *options, ElectorScenario *scenario, ElectorRun *original)
+{
+  g_autofree char *fixed = elector_scenario_describe_fixed_timeout (scenario);
+  g_autofree char *ignored = elector_scenario_describe_ignored (scenario);
+  g_autofree char *resolved = elector_cli_describe_settings (scenario);
+
+  /* A scenario that fixes a timeout itself may do so on purpose. The outlook tells if that does harm. */
+  if (fixed != NULL
+      && (original == NULL
+          || elector_config_find_fixed_timeout (elector_scenario_get_config (elector_run_get_scenario (original))) < 0))
+    g_printerr ("%s %s\n", _("Warning:"), fixed);
+  if (ignored != NULL)
+    g_printerr ("%s %s\n", _("Warning:"), ignored);
+  if (resolved != NULL && !options->shows_settings && elector_scenario_get_preset (scenario)->given != 0)
+    g_printerr ("%s\n", resolved);
+}
+
 /* What is to be run, at its start; its scenario has an end unless wants_point is set. Errors: of the options, of the file. */
 ElectorRun *
 elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error)
@@ -412,22 +476,17 @@ elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error)
   g_autoptr (ElectorScenario) scenario = NULL;
   g_autoptr (ElectorRun) done = NULL;
   g_auto (ElectorScenarioParts) parts = { 0 };
-  g_autofree char *warning = NULL;
   ElectorIntervention *last;
 
   if (!begin_parts (self, &parts, &done, error) || !apply_options (self, &parts, error))
     return NULL;
-  /* A scenario that fixes a timeout itself may do so on purpose. The outlook tells if that does harm. */
-  if (done == NULL || elector_config_find_fixed_timeout (elector_scenario_get_config (elector_run_get_scenario (done))) < 0)
-    warning = elector_config_format_fixed_timeout (&parts.config);
-  if (warning != NULL)
-    g_printerr ("%s %s\n", _("Warning:"), warning);
   last = done != NULL ? elector_run_get_last (done) : NULL;
   if (last != NULL && self->until == NULL)
     parts.until = MAX (parts.until, last->fault.time);
   if (last != NULL)
     elector_scenario_parts_drop_point (&parts);
   scenario = elector_scenario_new (&parts);
+  comment_on_settings (self, scenario, done);
   if (g_strcmp0 (self->until, "point") == 0 && !self->wants_point)
     {
       ElectorTime time = elector_cli_find_point (scenario, "--until", error);

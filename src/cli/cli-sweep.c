@@ -5,6 +5,8 @@
 #include "base/error.h"
 #include "base/units.h"
 #include "cli/cli-names.h"
+#include "experiments/forecast.h"
+#include "run/scenario-preset.h"
 
 #include <glib/gi18n.h>
 #include <string.h>
@@ -56,7 +58,7 @@ elector_cli_split_algorithms (char **arguments)
 gboolean
 elector_cli_scenario_has_options (const ElectorCliScenario *self)
 {
-  return self->nodes != NULL || self->ids != NULL || self->until != NULL || self->branch != NULL || self->faults != NULL
+  return self->preset != NULL || self->nodes != NULL || self->ids != NULL || self->until != NULL || self->branch != NULL || self->faults != NULL
          || self->rules != NULL || self->no_rules != NULL || self->settings != NULL || self->down != NULL
          || self->given[ELECTOR_GIVEN_LOGS] != NULL || self->given[ELECTOR_GIVEN_ZXIDS] != NULL;
 }
@@ -66,7 +68,7 @@ static gboolean
 is_list_of_settings (const Sweep *self, char *setting)
 {
   ElectorCliScenario alone = { .algorithm = self->options.algorithm,
-                               .rest = self->options.rest,
+                               .preset = self->options.preset, .shows_settings = TRUE, .rest = self->options.rest,
                                .settings = (char *[]) { setting, NULL } };
   g_autoptr (ElectorRun) run = NULL;
 
@@ -117,9 +119,8 @@ find_list (Sweep *self, GError **error)
 static const ElectorQuantity *
 choose_quantity (ElectorScenario *scenario)
 {
-  guint n_faults = 0;
+  guint n_faults = elector_scenario_count_own_faults (scenario);
 
-  elector_scenario_get_faults (scenario, &n_faults);
   if (elector_scenario_find_leader_fault (scenario) != G_MAXUINT)
     return elector_quantity_find ("elected");
   return elector_quantity_find (n_faults > 0 ? "leaderless" : "downtime");
@@ -130,9 +131,8 @@ static gboolean
 needs_crash (const Sweep *self, ElectorScenario *scenario)
 {
   guint flags = self->experiment->quantity->flags;
-  guint n_faults = 0;
+  guint n_faults = elector_scenario_count_own_faults (scenario);
 
-  elector_scenario_get_faults (scenario, &n_faults);
   if ((flags & ELECTOR_QUANTITY_NEEDS_CRASH) != 0)
     return elector_scenario_find_leader_fault (scenario) == G_MAXUINT;
   return (flags & ELECTOR_QUANTITY_WHOLE) == 0 && n_faults == 0 && self->options.until == NULL;
@@ -155,7 +155,8 @@ format_title (const Sweep *self, ElectorScenario *scenario)
 static void
 add_setting (Sweep *self, ElectorScenario *scenario, const char *value)
 {
-  const char *id = elector_scenario_get_config (scenario)->protocol->id;
+  const ElectorPresetUse *use = elector_scenario_get_preset (scenario);
+  const char *id = use->is_complete ? use->preset->id : elector_scenario_get_config (scenario)->protocol->id;
   ElectorScenarioParts parts;
   ElectorSetting *setting = NULL;
 
@@ -169,13 +170,13 @@ add_setting (Sweep *self, ElectorScenario *scenario, const char *value)
     }
   elector_scenario_parts_copy (&parts, scenario);
   setting = elector_experiment_add (self->experiment, &parts,
-                                    value != NULL ? g_strdup_printf ("%s %s=%s", id, self->axis, value) : NULL, NULL);
+                                    value != NULL ? g_strdup_printf ("%s %s=%s", id, self->axis, value) : g_strdup (id), use->is_complete ? g_strdup (_ (use->preset->title)) : NULL);
   setting->x_text = g_strdup (value);
   setting->starter = ELECTOR_STARTER_TIMEOUT;
   setting->follows_leader = TRUE;
   setting->crashes = needs_crash (self, scenario);
   if (setting->crashes)
-    setting->crash = elector_experiment_get_standard_crash (elector_scenario_get_config (scenario));
+    setting->crash = use->is_complete ? elector_forecast_get_window (scenario) : elector_experiment_get_standard_crash (elector_scenario_get_config (scenario));
 }
 
 /* value is NULL if nothing is swept. */

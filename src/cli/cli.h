@@ -35,6 +35,7 @@ typedef enum
 typedef struct
 {
   char *algorithm;
+  char *preset;
   char *nodes;
   char *ids;
   char *given[ELECTOR_N_GIVEN_PARTS]; /* --logs, --zxids and --down */
@@ -49,6 +50,7 @@ typedef struct
   char **rest;
   gboolean keeps_operand; /* The command decides itself whether rest names an algorithm. */
   gboolean wants_point; /* The command looks for the point itself, so the scenario gets no end of ours. */
+  gboolean shows_settings; /* The command prints elector_cli_describe_settings() itself. */
 } ElectorCliScenario;
 
 GOptionEntry elector_cli_get_trust_option (void);
@@ -59,6 +61,7 @@ gboolean elector_cli_is_algorithm (const char *word);
 gboolean elector_cli_parse_number (const char *option, const char *text, guint64 minimum, guint64 maximum,
                                    guint64 *number, GError **error);
 ElectorRun *elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error);
+char *elector_cli_describe_settings (ElectorScenario *scenario);
 ElectorTime elector_cli_find_point (ElectorScenario *scenario, const char *option, GError **error);
 const ElectorProtocol *elector_cli_find_algorithm (const char *argument, GError **error);
 gboolean elector_cli_parse_properties (char **ids, guint32 *properties, GError **error);
