@@ -99,11 +99,11 @@ new_element (const Printer *self)
 
 /* Appends one piece of advice and frees its text. Does nothing if that is NULL. */
 static void
-take_advice (json_t *advice, const char *kind, char *text, char **settings)
+take_advice (json_t *advice, const char *kind, char *text, const ElectorWorkaround *workaround)
 {
   if (text != NULL)
-    json_array_append_new (advice, json_pack ("{s:s, s:o, s:o}", "kind", kind, "text", elector_json_take_string (text),
-                                              "settings", elector_json_strings (settings)));
+    json_array_append_new (advice, json_pack ("{s:s, s:o, s:o, s:o}", "kind", kind, "text", elector_json_take_string (text),
+                                              "settings", elector_json_strings (workaround != NULL ? workaround->settings : NULL), "commands", elector_json_strings (workaround != NULL ? workaround->commands : NULL)));
 }
 
 static json_t *
@@ -237,7 +237,7 @@ list_incidents (Printer *self)
       take_advice (advice, "next-step", elector_incident_format_next_step (incident), NULL);
       take_advice (advice, "fix", elector_incident_format_fix (incident), NULL);
       take_advice (advice, "workaround", elector_incident_format_workaround (incident),
-                   incident->workaround != NULL ? incident->workaround->settings : NULL);
+                   incident->workaround);
       json_object_set_new (object, "advice", advice);
       add_downtime (object, vacancy);
       add_statements (self, object, incident);

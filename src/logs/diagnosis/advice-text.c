@@ -197,13 +197,30 @@ format_simulated_fault (const ElectorWorkaround *workaround)
     }
 }
 
+/* A cluster that does not fail over at all, as one with two voters, has no such cost. */
+static void
+append_cost (GString *text, ElectorTime failover_before, ElectorTime failover_after)
+{
+  g_autofree char *before = NULL, *after = NULL;
+
+  if (failover_before == ELECTOR_NEVER || failover_after == ELECTOR_NEVER)
+    return;
+  before = elector_format_elapsed (failover_before);
+  after = elector_format_elapsed (failover_after);
+  g_string_append_c (text, ' ');
+  if (failover_after * 4 <= failover_before * 5)
+    g_string_append_printf (text, _ ("Failover after a real crash then takes about %s, much as before."), after);
+  else
+    g_string_append_printf (text, _ ("Failover after a real crash then takes about %s instead of %s."), after, before);
+}
+
 /* Returns the recommended settings with their simulated benefit and cost, or NULL if there are none. */
 char *
 elector_incident_format_workaround (const ElectorIncident *self)
 {
   const ElectorWorkaround *workaround = self->workaround;
   g_autofree char *current = elector_format_elapsed (self->vacancy->timers->timeout);
-  g_autofree char *settings = NULL, *fault = NULL, *before = NULL, *after = NULL;
+  g_autofree char *settings = NULL, *fault = NULL;
   guint n_runs, n_kept;
   GString *text;
 
@@ -211,8 +228,6 @@ elector_incident_format_workaround (const ElectorIncident *self)
     return NULL;
   settings = g_strjoinv (" ", workaround->settings);
   fault = format_simulated_fault (workaround);
-  before = elector_format_elapsed (workaround->failover_before);
-  after = elector_format_elapsed (workaround->failover_after);
   n_runs = workaround->after.n_runs;
   n_kept = workaround->before.n_runs - workaround->before.n_lost;
 
@@ -234,11 +249,7 @@ elector_incident_format_workaround (const ElectorIncident *self)
         text,
         _ ("In %u simulated runs with %s, the leader survived every time, against %u times with the logged settings."),
         n_runs, fault, n_kept);
-  g_string_append_c (text, ' ');
-  if (workaround->failover_after * 4 <= workaround->failover_before * 5)
-    g_string_append_printf (text, _ ("Failover after a real crash then takes about %s, much as before."), after);
-  else
-    g_string_append_printf (text, _ ("Failover after a real crash then takes about %s instead of %s."), after, before);
+  append_cost (text, workaround->before.failover, workaround->after.failover);
   if (workaround->needs_version != NULL)
     {
       g_string_append_c (text, ' ');

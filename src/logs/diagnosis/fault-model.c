@@ -2,43 +2,25 @@
 
 #include "logs/diagnosis/fault-model.h"
 
-#include "base/intern.h"
+#include "base/units.h"
+#include "core/parameter.h"
+#include "experiments/forecast.h"
+#include "run/scenario-preset.h"
 
 #include <string.h>
-
-/* In timeouts: how long a run may take to elect its first leader, and how long it is watched after the fault. */
-#define SETTLING_MAX 20
-#define AFTERMATH 3
-
-/* In the lease model, node 1 is the store. */
-#define STORE_NODE 1
 
 /* Larger clusters behave alike, and only take longer to simulate. */
 #define NODES_MAX 9
 
-/* The parameter of each model that a logged setting corresponds to. */
-static const struct
-{
-  const char *protocol;
-  const char *parameter;
-  ElectorTimerSetting setting;
-} parameters[] = {
-  { "raft", "election-timeout", ELECTOR_SETTING_TIMEOUT }, { "raft", "heartbeat", ELECTOR_SETTING_HEARTBEAT },
-  { "kraft", "fetch-timeout", ELECTOR_SETTING_TIMEOUT },   { "lease", "lease-duration", ELECTOR_SETTING_TIMEOUT },
-  { "lease", "retry-period", ELECTOR_SETTING_HEARTBEAT },  { "lease", "renew-deadline", ELECTOR_SETTING_DEADLINE },
-};
+/* Longer timeouts take too long to simulate for a report. */
+#define TIMEOUT_MAX (160 * ELECTOR_SEC)
 
-typedef struct
-{
-  guint64 seed;
-  ElectorNodeId leader;
-  ElectorFault begin;
-  ElectorFault end;
-  ElectorTime until;
-  gboolean is_armed; /* the fault has begun */
-  gboolean is_lost;
-  ElectorTime elected; /* when a node first became leader after that, or ELECTOR_NEVER */
-} Trial;
+/* In the lease model, node 1 is the store. */
+static const char *const fault_texts[] = {
+  [ELECTOR_MODEL_LEADER_PAUSED] = "pause leader",
+  [ELECTOR_MODEL_FOLLOWER_CUT_OFF] = "isolate follower",
+  [ELECTOR_MODEL_STORE_PAUSED] = "pause 1",
+};
 
 void
 elector_model_result_clear (ElectorModelResult *self)
@@ -46,143 +28,81 @@ elector_model_result_clear (ElectorModelResult *self)
   g_clear_object (&self->example);
 }
 
-/* Scales a range to another setting. Before and after, it lies below its setting by a lead of one tick, or none. */
-static ElectorRange
-scale (ElectorRange range, ElectorTime old_lead, ElectorTime setting, ElectorTime lead)
-{
-  double high = (double) (range.high + old_lead) * (double) setting / (double) (range.low + old_lead);
+/* --- The model --- */
 
-  return (ElectorRange) { setting - lead, (ElectorTime) high - lead };
+/* Returns 0 if the logs have no such value. */
+static ElectorTime
+get_logged (const ElectorTimers *timers, const ElectorPresetSetting *setting)
+{
+  if (g_strcmp0 (setting->logged_as, "timeout") == 0)
+    return timers->timeout;
+  if (g_strcmp0 (setting->logged_as, "heartbeat") == 0)
+    return timers->heartbeat;
+  return g_strcmp0 (setting->logged_as, "deadline") == 0 ? timers->deadline : 0;
 }
 
+/* Returns FALSE if the format is not of a preset's product: it has no preset, changes how that draws its timeouts, or
+ * has logged values that the product refuses. */
 static gboolean
-set_up (const ElectorCluster *cluster, const ElectorTimers *timers, ElectorScenarioParts *parts)
+set_product_settings (ElectorScenarioParts *parts, const ElectorTimers *timers)
 {
-  const ElectorProtocol *protocol = cluster->system->protocol;
-  const ElectorTime values[ELECTOR_N_SETTINGS] = {
-    [ELECTOR_SETTING_TIMEOUT] = timers->timeout,
-    [ELECTOR_SETTING_HEARTBEAT] = timers->heartbeat,
-    [ELECTOR_SETTING_DEADLINE] = timers->deadline,
-  };
+  const ElectorSystemPreset *preset = parts->use.preset;
+  g_autoptr (GPtrArray) settings = g_ptr_array_new_null_terminated (1, g_free, TRUE);
+
+  for (guint i = 0; preset != NULL && i < preset->n_settings; i++)
+    {
+      const ElectorPresetSetting *setting = &preset->settings[i];
+      g_autofree char *value = elector_format_duration (get_logged (timers, setting));
+
+      if (elector_preset_is_overridden (&parts->use, &parts->config, i))
+        return FALSE;
+      if (get_logged (timers, setting) > 0)
+        g_ptr_array_add (settings, g_strconcat (setting->name, "=", value, NULL));
+    }
+  parts->use.is_complete = TRUE;
+  return settings->len > 0 && elector_scenario_parts_set_all (parts, (const char *const *) settings->pdata, NULL, NULL);
+}
+
+/* For any other product, a logged value is the lower end of its parameter, whose range keeps its proportions. The first
+ * preset with the same algorithm says which parameter that is. */
+static void
+set_parameters (ElectorScenarioParts *parts, const ElectorTimers *timers)
+{
+  const ElectorProtocol *protocol = parts->config.protocol;
+  const ElectorSystemPreset *preset = elector_preset_get (0);
+
+  for (guint i = 1; preset != NULL && !g_str_equal (preset->algorithm, protocol->id); i++)
+    preset = elector_preset_get (i);
+  parts->use = (ElectorPresetUse) { 0 };
+  for (guint i = 0; preset != NULL && i < preset->n_settings; i++)
+    {
+      ElectorTime value = get_logged (timers, &preset->settings[i]);
+      ElectorRange *range = NULL;
+
+      if (value <= 0)
+        continue;
+      range = &parts->config.parameters[elector_protocol_find_parameter (protocol, preset->settings[i].parameter)];
+      *range = (ElectorRange) { value, (ElectorTime) ((double) range->high * (double) value / (double) range->low) };
+    }
+}
+
+static ElectorScenario *
+make_model (const ElectorCluster *cluster, const ElectorTimers *timers)
+{
+  g_auto (ElectorScenarioParts) parts = { 0 };
   guint n_nodes = MIN (elector_cluster_count_voters (cluster), NODES_MAX);
 
   if (cluster->system->election == ELECTOR_ELECTION_LOCK)
     n_nodes++;
-  if (protocol == NULL || n_nodes < 2 || timers->timeout * (SETTLING_MAX + AFTERMATH) > ELECTOR_MAX_DURATION
+  if (cluster->system->protocol == NULL || n_nodes < 2 || timers->timeout > TIMEOUT_MAX
       || (timers->heartbeat > 0 && timers->heartbeat * 1000 < timers->timeout)
-      || !elector_log_system_set_up (cluster->system, n_nodes, parts, NULL))
-    return FALSE;
-  for (guint i = 0; i < G_N_ELEMENTS (parameters); i++)
-    {
-      int index = elector_protocol_find_parameter (protocol, parameters[i].parameter);
-      ElectorTime value = values[parameters[i].setting];
-      ElectorRange *range = &parts->config.parameters[MAX (index, 0)];
-
-      if (strcmp (protocol->id, parameters[i].protocol) != 0 || index < 0 || value <= 0)
-        continue;
-      if (parameters[i].setting == ELECTOR_SETTING_TIMEOUT && cluster->system->timeout_lead > 0)
-        *range = scale (*range, cluster->system->timeout_lead, value, MIN (timers->heartbeat, value / 2));
-      else
-        *range = scale (*range, 0, value, 0);
-    }
-  return elector_protocol_find_rule (protocol, "pre-vote") < 0
-         || elector_scenario_parts_set_rule (parts, "pre-vote", timers->has_pre_vote, NULL);
-}
-
-static guint32
-watch_roles (ElectorRecord *record, gpointer data)
-{
-  Trial *trial = data;
-
-  if (!trial->is_armed || record->kind != ELECTOR_RECORD_ROLE)
-    return 0;
-  if (record->node == trial->leader || record->detail == ELECTOR_ROLE_LEADER)
-    trial->is_lost = TRUE;
-  if (record->detail == ELECTOR_ROLE_LEADER)
-    trial->elected = MIN (trial->elected, record->time);
-  return 0;
-}
-
-static ElectorNodeId
-find_leader (const ElectorWorld *world)
-{
-  return elector_status_find_leader (&world->nodes[0].status, sizeof *world->nodes, world->config.n_nodes,
-                                     ELECTOR_LEADER_LOWEST);
-}
-
-static void
-plan_fault (Trial *trial, ElectorModelFault fault, guint n_nodes, ElectorTime begin, ElectorTime length)
-{
-  ElectorNodeId node = fault == ELECTOR_MODEL_STORE_PAUSED ? STORE_NODE : trial->leader;
-  guint16 groups[NODES_MAX + 1] = { 0 };
-
-  trial->begin = (ElectorFault) { .time = begin, .kind = ELECTOR_FAULT_PAUSE, .node = node };
-  trial->end = (ElectorFault) { .time = begin + length, .kind = ELECTOR_FAULT_RESUME, .node = node };
-  if (fault == ELECTOR_MODEL_LEADER_CRASHED)
-    {
-      trial->begin.kind = ELECTOR_FAULT_CRASH;
-      trial->end.kind = ELECTOR_FAULT_RECOVER;
-    }
-  else if (fault == ELECTOR_MODEL_FOLLOWER_CUT_OFF)
-    {
-      groups[trial->leader % n_nodes] = 1;
-      trial->begin = (ElectorFault) { .time = begin,
-                                      .kind = ELECTOR_FAULT_PARTITION,
-                                      .groups = elector_intern (groups, n_nodes * sizeof *groups) };
-      trial->end = (ElectorFault) { .time = begin + length, .kind = ELECTOR_FAULT_HEAL };
-    }
-}
-
-/* Runs one trial. Returns FALSE if no leader was elected that could be lost. */
-static gboolean
-run_trial (const ElectorScenarioParts *parts, ElectorTime timeout, ElectorModelFault fault, ElectorTime length,
-           Trial *trial)
-{
-  ElectorWorld world;
-  ElectorFault faults[2];
-  ElectorTime time = 0;
-
-  elector_world_init (&world, &parts->config, &parts->network, trial->seed, watch_roles, trial);
-  elector_world_boot (&world);
-  while (find_leader (&world) == ELECTOR_NO_NODE && time < SETTLING_MAX * timeout)
-    elector_world_run (&world, time += timeout / 2);
-
-  /* The fault begins at a different point of the heartbeat cycle in each trial. */
-  time += timeout / 2 + timeout / 2 * (ElectorTime) (trial->seed * 37 % 101) / 101;
-  elector_world_run (&world, time);
-  trial->leader = find_leader (&world);
-  if (trial->leader != ELECTOR_NO_NODE)
-    {
-      plan_fault (trial, fault, parts->config.n_nodes, time + 1, length);
-      faults[0] = trial->begin;
-      faults[1] = trial->end;
-      trial->until = trial->end.time + AFTERMATH * timeout;
-      trial->is_armed = TRUE;
-      elector_world_schedule (&world, faults, G_N_ELEMENTS (faults));
-      while (trial->elected == ELECTOR_NEVER && elector_world_step (&world, trial->until))
-        continue;
-    }
-  elector_world_clear (&world);
-  return trial->is_armed;
-}
-
-/* Takes over the parts. */
-static ElectorScenario *
-make_example (ElectorScenarioParts *parts, const Trial *trial)
-{
-  parts->seed = trial->seed;
-  parts->until = MIN (trial->until, ELECTOR_MAX_DURATION);
-  g_array_append_val (parts->faults, trial->begin);
-  g_array_append_val (parts->faults, trial->end);
-  return elector_scenario_new (parts);
-}
-
-static int
-compare_times (gconstpointer a, gconstpointer b)
-{
-  ElectorTime first = *(const ElectorTime *) a, second = *(const ElectorTime *) b;
-
-  return (first > second) - (first < second);
+      || !elector_log_system_set_up (cluster->system, n_nodes, &parts, NULL))
+    return NULL;
+  if (!set_product_settings (&parts, timers))
+    set_parameters (&parts, timers);
+  elector_scenario_parts_set_rule (&parts, "pre-vote", timers->has_pre_vote, NULL); /* Only Raft has it. */
+  elector_scenario_parts_add_preset_faults (&parts);
+  return elector_scenario_new (&parts);
 }
 
 /* Simulates a fault of the given length with the seeds 1 to n_runs. Returns FALSE if the system has no model, if the
@@ -191,31 +111,130 @@ gboolean
 elector_fault_model_run (const ElectorCluster *cluster, const ElectorTimers *timers, ElectorModelFault fault,
                          ElectorTime length, guint n_runs, GCancellable *cancellable, ElectorModelResult *result)
 {
-  g_auto (ElectorScenarioParts) parts = { 0 };
-  g_autoptr (GArray) failovers = g_array_new (FALSE, FALSE, sizeof (ElectorTime));
-  Trial examples[2] = { 0 }; /* the first trial that kept its leader, and the first that lost it */
+  g_autoptr (ElectorScenario) model = make_model (cluster, timers);
+  g_autoptr (ElectorForecast) forecast = NULL;
+  ElectorFault planned = { 0 };
+  ElectorForecastPlan plan = { model, n_runs, .n_jobs = 1, .skips_pauses = TRUE, .fault = &planned };
 
   *result = (ElectorModelResult) { 0 };
-  if (!set_up (cluster, timers, &parts) || length > ELECTOR_MAX_DURATION / 2)
+  if (model == NULL || length > ELECTOR_MAX_DURATION / 2
+      || !elector_fault_parse_planned (&planned, fault_texts[fault], elector_scenario_get_config (model), NULL))
     return FALSE;
-  for (guint seed = 1; seed <= n_runs; seed++)
-    {
-      Trial trial = { .seed = seed, .elected = ELECTOR_NEVER };
-      ElectorTime failover;
-
-      if (g_cancellable_is_cancelled (cancellable) || !run_trial (&parts, timers->timeout, fault, length, &trial))
-        return FALSE;
-      result->n_runs++;
-      result->n_lost += trial.is_lost;
-      if (examples[trial.is_lost].seed == 0)
-        examples[trial.is_lost] = trial;
-      failover = trial.elected - trial.begin.time;
-      if (trial.elected != ELECTOR_NEVER)
-        g_array_append_val (failovers, failover);
-    }
-  g_array_sort (failovers, compare_times);
-  if (failovers->len > 0)
-    result->failover = g_array_index (failovers, ElectorTime, failovers->len / 2);
-  result->example = make_example (&parts, &examples[result->n_lost > 0]);
+  planned.duration = length;
+  forecast = elector_forecast_new (&plan, cancellable, NULL);
+  if (forecast == NULL)
+    return FALSE;
+  *result = (ElectorModelResult) { n_runs, forecast->asked.n_deposed, forecast->failover_p50,
+                                   elector_forecast_make_example (forecast, &forecast->asked) };
   return TRUE;
+}
+
+/* --- The command that repeats it --- */
+
+/* Takes both values. Returns whether they differ, and so make a sweep. */
+static gboolean
+append_setting (GString *text, const char *name, const char *usual, char *first, char *second)
+{
+  gboolean differ = !g_str_equal (first, second);
+
+  if (differ || !g_str_equal (first, usual))
+    g_string_append_printf (text, " --set %s=%s%s%s", name, first, differ ? "," : "", differ ? second : "");
+  g_free (first);
+  g_free (second);
+  return differ;
+}
+
+static void
+append_network (GString *text, const ElectorNetworkConfig *usual, const ElectorNetworkConfig *network)
+{
+  g_autofree char *delay = elector_format_range (&network->delay);
+  g_autofree char *loss = elector_format_share (network->loss);
+  g_autofree char *duplicate = elector_format_share (network->duplicate);
+
+  if (memcmp (&network->delay, &usual->delay, sizeof usual->delay) != 0)
+    g_string_append_printf (text, " --set delay=%s", delay);
+  if (network->loss != 0)
+    g_string_append_printf (text, " --set loss=%s", loss);
+  if (network->duplicate != 0)
+    g_string_append_printf (text, " --set duplicate=%s", duplicate);
+  if (network->order == ELECTOR_LINKS_ORDERED)
+    g_string_append (text, " --set ordered-links=true");
+}
+
+/* Appends where two models differ from the usual one. Returns FALSE if one sweep cannot give both. */
+static gboolean
+append_model (GString *text, const ElectorScenarioParts *usual, ElectorScenario *first, ElectorScenario *second)
+{
+  const ElectorSystemPreset *preset = usual->use.preset;
+  const ElectorConfig *one = elector_scenario_get_config (first), *other = elector_scenario_get_config (second);
+  const ElectorProtocol *protocol = one->protocol;
+  guint n_sweeps = 0;
+
+  for (guint i = 0; preset != NULL && i < preset->n_settings; i++)
+    n_sweeps += append_setting (text, preset->settings[i].name, preset->settings[i].default_value,
+                                elector_scenario_format_setting (first, i), elector_scenario_format_setting (second, i));
+  for (guint i = 0; i < protocol->n_parameters; i++)
+    {
+      const ElectorParameter *parameter = &protocol->parameters[i];
+      g_autofree char *value = elector_parameter_format (parameter, &usual->config.parameters[i]);
+
+      if (preset == NULL || elector_preset_find_setting (preset, parameter->id) < 0)
+        n_sweeps += append_setting (text, parameter->id, value, elector_parameter_format (parameter, &one->parameters[i]),
+                                    elector_parameter_format (parameter, &other->parameters[i]));
+    }
+  for (guint i = 0; i < protocol->n_rules; i++)
+    {
+      gboolean is_on = elector_config_has_rule (one, i);
+
+      if (preset != NULL && elector_preset_find_setting (preset, protocol->rules[i].id) >= 0)
+        continue;
+      if (is_on != elector_config_has_rule (other, i))
+        return FALSE;
+      if (is_on != elector_config_has_rule (&usual->config, i))
+        g_string_append_printf (text, " --%srule %s", is_on ? "" : "no-", protocol->rules[i].id);
+    }
+  append_network (text, &usual->network, elector_scenario_get_network (first));
+  return n_sweeps <= 1;
+}
+
+/* Returns NULL if one command cannot give both results. */
+static char *
+format_command (const ElectorModelResult *first, const ElectorModelResult *second)
+{
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (first->example)->preset;
+  const ElectorConfig *config = elector_scenario_get_config (first->example);
+  g_autoptr (GString) text = g_string_new ("elector-cli experiment");
+  g_auto (ElectorScenarioParts) usual = { 0 };
+  guint n_faults = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (first->example, &n_faults);
+  g_autofree char *fault = elector_fault_format (&faults[n_faults - 1], config);
+
+  if (preset != NULL && elector_scenario_parts_init_preset (&usual, preset, NULL))
+    g_string_append_printf (text, " --preset=%s", preset->id);
+  else
+    {
+      elector_scenario_parts_init (&usual, config->protocol, 1);
+      g_string_append_printf (text, " -a %s", config->protocol->id);
+    }
+  if (config->n_nodes != usual.config.n_nodes)
+    g_string_append_printf (text, " -n %u", config->n_nodes);
+  if (preset != elector_scenario_get_preset (second->example)->preset
+      || !append_model (text, &usual, first->example, second->example))
+    return NULL;
+  return g_strdup_printf ("%s -f \"%s\" --runs=%u", text->str, fault, first->n_runs);
+}
+
+/* Returns the command that gives both results again, or else one for each. */
+GStrv
+elector_model_results_list_commands (const ElectorModelResult *before, const ElectorModelResult *after)
+{
+  GStrv commands = g_new0 (char *, 3);
+
+  commands[0] = format_command (before, after);
+  if (commands[0] == NULL)
+    {
+      commands[0] = format_command (before, before);
+      commands[1] = format_command (after, after);
+    }
+  return commands;
 }

@@ -27,10 +27,10 @@ diagnosis_sources = files(
 )
 
 diagnosis_lib = static_library('elector-diagnosis', diagnosis_sources,
-  dependencies: [import_dep, pch['library']],
+  dependencies: [import_dep, experiments_dep, pch['library']],
 )
 
 diagnosis_dep = declare_dependency(
   link_with: diagnosis_lib,
-  dependencies: import_dep,
+  dependencies: [import_dep, experiments_dep],
 )

@@ -107,6 +107,25 @@ take_item (Writer *self, const char *label, char *sentence)
   g_free (sentence);
 }
 
+static void
+write_label (Writer *self, const char *label)
+{
+  g_string_append_printf (self->text, self->is_markdown ? "- **%s**\n" : "  %s\n", label);
+}
+
+/* A command is never wrapped, so that it can be copied. */
+static void
+write_commands (Writer *self, char **commands)
+{
+  write_label (self, _ ("To repeat the simulation:"));
+  for (guint i = 0; commands[i] != NULL; i++)
+    {
+      g_autofree char *command = escape_code (self, commands[i]);
+
+      g_string_append_printf (self->text, "%s%s\n", self->is_markdown ? "  - " : "    ", command);
+    }
+}
+
 /* Writes the advice that no earlier incident had, and refers to that incident otherwise. */
 static void
 write_advice (Writer *self, const ElectorIncident *incident)
@@ -125,15 +144,11 @@ write_advice (Writer *self, const ElectorIncident *incident)
         take_item (self, labels[i], g_strdup_printf (_ ("The same as for the incident at %s."), earlier));
       else
         write_item (self, labels[i], sentence);
+      if (sentence != NULL && earlier == NULL && i == G_N_ELEMENTS (sentences) - 1)
+        write_commands (self, incident->workaround->commands);
       if (sentence != NULL && earlier == NULL && time != NULL)
         g_hash_table_insert (self->advice, g_steal_pointer (&sentence), g_strdup (time));
     }
-}
-
-static void
-write_label (Writer *self, const char *label)
-{
-  g_string_append_printf (self->text, self->is_markdown ? "- **%s**\n" : "  %s\n", label);
 }
 
 /* A line that the incident has quoted is only referred to. The others are added to quoted. */

@@ -17,8 +17,6 @@
 /* The simulation reproduces an incident if at least one run in so many loses the leader. */
 #define REPRODUCTION_RATIO 10
 
-#define COST_RUNS (ELECTOR_WORKAROUND_RUNS / 2 + 1)
-
 /* By how much a recommended timeout exceeds the fault, in the order in which they are tried. Real processes need time
  * to recover that the model does not have. */
 static const double margins[] = { 1.3, 1.6, 2.0 };
@@ -42,6 +40,7 @@ static void
 free_workaround (ElectorWorkaround *self)
 {
   g_strfreev (self->settings);
+  g_strfreev (self->commands);
   elector_model_result_clear (&self->before);
   elector_model_result_clear (&self->after);
   g_free (self);
@@ -122,29 +121,15 @@ lengthen (const ElectorCluster *cluster, const ElectorTimers *current, ElectorTi
   return timers;
 }
 
-/* Simulates the fault with other settings. If they prevent it, completes the workaround with their cost. */
+/* Simulates the fault with other settings, and returns whether they prevent it. */
 static gboolean
 try_settings (const ElectorCluster *cluster, const Case *subject, const ElectorTimers *timers,
               ElectorWorkaround *workaround, GCancellable *cancellable)
 {
-  const ElectorTimers *both[] = { subject->timers, timers };
-  ElectorTime *failovers[] = { &workaround->failover_before, &workaround->failover_after };
-
   elector_model_result_clear (&workaround->after);
-  if (!elector_fault_model_run (cluster, timers, subject->fault, subject->length, ELECTOR_WORKAROUND_RUNS, cancellable,
-                                &workaround->after)
-      || workaround->after.n_lost > 0)
-    return FALSE;
-  for (guint i = 0; i < G_N_ELEMENTS (both); i++)
-    {
-      g_auto (ElectorModelResult) crash = { 0 };
-
-      if (!elector_fault_model_run (cluster, both[i], ELECTOR_MODEL_LEADER_CRASHED, 10 * both[i]->timeout, COST_RUNS,
-                                    cancellable, &crash))
-        return FALSE;
-      *failovers[i] = crash.failover;
-    }
-  return TRUE;
+  return elector_fault_model_run (cluster, timers, subject->fault, subject->length, ELECTOR_WORKAROUND_RUNS, cancellable,
+                                  &workaround->after)
+         && workaround->after.n_lost == 0;
 }
 
 static gboolean
@@ -204,6 +189,7 @@ simulate (const ElectorCluster *cluster, const Case *subject, GCancellable *canc
                                    cancellable, &workaround->before)
       || workaround->before.n_lost * REPRODUCTION_RATIO < workaround->before.n_runs)
     return NULL;
+  workaround->commands = elector_model_results_list_commands (&workaround->before, &workaround->after);
   return g_steal_pointer (&workaround);
 }
 
@@ -242,7 +228,7 @@ elector_workarounds_find (ElectorWorkarounds *self, const ElectorVacancy *vacanc
   /* Rounding must not turn a fault that the timeouts would have covered into one that they do not. */
   step = MIN (step, ELECTOR_SEC);
   subject.length = round_up (finding->evidence.fault_length,
-                             finding->evidence.fault_length > vacancy->timers->timeout ? step : step / 5 + 1);
+                             finding->evidence.fault_length > vacancy->timers->timeout ? step : MAX (step / 5, 1));
   for (guint i = 0; i < self->cases->len; i++)
     {
       const Case *known = &g_array_index (self->cases, Case, i);

@@ -22,8 +22,7 @@ typedef struct
   const char *needs_version;   /* the logs do not show that the product is at least this version; or NULL */
   ElectorModelResult before;   /* the fault with the current settings */
   ElectorModelResult after;    /* and with the recommended ones */
-  ElectorTime failover_before; /* after a crash of the leader: the cost of the recommendation */
-  ElectorTime failover_after;
+  GStrv commands; /* that repeat both simulations */
 } ElectorWorkaround;
 
 /* Remembers what has been simulated for one cluster, and owns the results. */

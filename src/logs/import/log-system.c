@@ -8,6 +8,7 @@
 #include "core/parameter.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
+#include "run/scenario-preset.h"
 #include "run/elector-library.h"
 
 #include <glib/gi18n-lib.h>
@@ -159,6 +160,8 @@ elector_log_system_set_up (const ElectorLogSystem *self, guint n_nodes, ElectorS
       memcpy (parts->config.parameters, config->parameters, sizeof config->parameters);
       parts->config.rules = config->rules;
       parts->network = *elector_scenario_get_network (self->preset);
+      parts->use = *elector_scenario_get_preset (self->preset);
+      parts->use.is_complete = FALSE; /* "Settings" has the model's parameters. */
     }
   for (guint i = 0; self->settings[i] != NULL; i++)
     {
@@ -343,7 +346,7 @@ derive_defaults (ElectorLogSystem *self, ElectorTime setting, ElectorProduct *pr
 {
   g_auto (ElectorScenarioParts) parts = { 0 };
   ElectorRange timeout;
-  ElectorTime heartbeat;
+  ElectorTime heartbeat, lead;
 
   if (!elector_log_system_set_up (self, 3, &parts, error))
     return FALSE;
@@ -351,8 +354,8 @@ derive_defaults (ElectorLogSystem *self, ElectorTime setting, ElectorProduct *pr
   heartbeat = elector_config_find_parameter (&parts.config, "heartbeat").low;
   if (timeout.low == 0 || heartbeat == 0)
     return TRUE;
-  self->timeout_lead = CLAMP (setting - timeout.low, 0, heartbeat);
-  timeout = (ElectorRange) { timeout.low + self->timeout_lead, timeout.high + self->timeout_lead };
+  lead = CLAMP (setting - timeout.low, 0, heartbeat);
+  timeout = (ElectorRange) { timeout.low + lead, timeout.high + lead };
   product->defaults[ELECTOR_SETTING_TIMEOUT] = timeout.low;
   product->timeout_spread = (double) timeout.high / (double) timeout.low;
   product->defaults[ELECTOR_SETTING_HEARTBEAT] = heartbeat;
@@ -365,8 +368,11 @@ derive_defaults (ElectorLogSystem *self, ElectorTime setting, ElectorProduct *pr
 static gboolean
 read_preset (ElectorLogSystem *self, Keys *keys, const char *id, ElectorTime *timeout, GError **error)
 {
+  g_autoptr (GFile) scenario = elector_library_find (id);
+  const ElectorSystemPreset *preset = scenario == NULL ? elector_preset_find (id, NULL) : NULL;
+
   keys->key = "Preset";
-  self->preset = elector_library_load (id, error);
+  self->preset = preset != NULL ? elector_scenario_new_preset (preset, ELECTOR_PRESET_MEMBERS, NULL, NULL, error) : elector_library_load (id, error);
   if (self->preset == NULL)
     return FALSE;
   self->protocol = elector_scenario_get_config (self->preset)->protocol;

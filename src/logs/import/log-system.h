@@ -84,7 +84,6 @@ typedef struct
   char *vocabulary;                /* or NULL */
   const ElectorProtocol *protocol; /* the model that simulates it, or NULL */
   ElectorScenario *preset;         /* whose settings the model begins with, or NULL */
-  ElectorTime timeout_lead;        /* by how much the preset's shortest timeout falls below the default setting */
   char **settings;                 /* of the model: "heartbeat=100ms" */
   char **rules;                    /* of the model */
   char *pre_vote_option;           /* or NULL */

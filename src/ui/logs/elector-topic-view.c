@@ -109,8 +109,11 @@ add_advice (ElectorTopicView *self, const ElectorIncident *incident)
   add_paragraph (self, _ ("To find out"), elector_incident_format_next_step (incident));
   add_paragraph (self, _ ("Fix"), elector_incident_format_fix (incident));
   add_paragraph (self, _ ("Workaround"), elector_incident_format_workaround (incident));
-  if (incident->workaround != NULL)
-    add_workaround_buttons (self, incident->workaround);
+  if (incident->workaround == NULL)
+    return;
+  add_workaround_buttons (self, incident->workaround);
+  for (guint i = 0; incident->workaround->commands[i] != NULL; i++)
+    add_paragraph (self, i == 0 ? _ ("To repeat the simulation") : NULL, g_strdup (incident->workaround->commands[i]));
 }
 
 static gboolean
