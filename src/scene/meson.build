@@ -10,6 +10,7 @@ scene_sources = files(
   'exercise-logs.c',
   'exercise-paint.c',
   'focus-paint.c',
+  'forecast-plot.c',
   'line-breaks.c',
   'log-grid.c',
   'log-layout.c',

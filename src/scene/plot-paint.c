@@ -7,6 +7,7 @@
 
 #define LINE_WIDTH 2.0
 #define DOT_RADIUS 2.0
+#define SPARSE_DOT_RADIUS 4.0
 #define BAND_ALPHA 0.15
 #define GRID_ALPHA 0.15
 #define MARK_SIZE 17.0
@@ -68,7 +69,7 @@ get_legend_width (const ElectorPlotScene *scene, ElectorPen *pen)
 void
 elector_plot_place (ElectorPlotScene *scene, ElectorPen *pen, double width, double height, gboolean has_legend)
 {
-  has_legend = has_legend && scene->y.unit != ELECTOR_PLOT_ROW;
+  has_legend = has_legend && !scene->is_sparse && scene->y.unit != ELECTOR_PLOT_ROW;
   elector_plot_scene_place (scene, width, height, has_legend ? get_legend_width (scene, pen) : NAME_GAP,
                             elector_pen_measure (pen, "0", &ink, NULL), get_line_height (pen));
 }
@@ -184,14 +185,14 @@ paint_dots (const ElectorPlotScene *scene, ElectorPen *pen, guint i)
   const ElectorPlotCurve *curve = elector_plot_scene_get_curve (scene, i);
   cairo_t *cr = pen->cr;
 
-  elector_palette_set_source (&pen->palette, cr, get_color (i), ELECTOR_LINE_ALPHA);
+  elector_palette_set_source (&pen->palette, cr, get_color (i), scene->is_sparse ? 1 : ELECTOR_LINE_ALPHA);
   for (guint k = 0; curve->shows_dots && k < curve->dots->len; k++)
     {
       const ElectorPlotDot *dot = &g_array_index (curve->dots, ElectorPlotDot, k);
 
       cairo_new_sub_path (cr);
-      cairo_arc (cr, elector_plot_scene_get_x (scene, dot->x), elector_plot_scene_get_y (scene, dot->y), DOT_RADIUS, 0,
-                 2 * G_PI);
+      cairo_arc (cr, elector_plot_scene_get_x (scene, dot->x), elector_plot_scene_get_y (scene, dot->y),
+                 scene->is_sparse ? SPARSE_DOT_RADIUS : DOT_RADIUS, 0, 2 * G_PI);
     }
   cairo_fill (cr);
 }
@@ -269,6 +270,20 @@ paint_names (const ElectorPlotScene *scene, ElectorPen *pen)
     }
 }
 
+static void
+paint_name_inside (const ElectorPlotScene *scene, ElectorPen *pen, guint i)
+{
+  const ElectorPlotCurve *curve = elector_plot_scene_get_curve (scene, i);
+  const ElectorInk colored = { 0, TRUE, get_color (i), 1 };
+  double height, room = NAME_GAP + elector_pen_measure (pen, curve->name, &colored, &height);
+  double x = elector_plot_scene_get_x (scene, curve->name_place.x);
+  double y = MIN (elector_plot_scene_get_y (scene, curve->name_place.y), scene->top + scene->height - (i + 1) * height);
+  gboolean is_left = x + room > scene->left + scene->width || (curve->is_name_left && x - room >= scene->left);
+
+  elector_pen_write (pen, curve->name, &colored, is_left ? MAX (x - room, scene->left) : x + NAME_GAP, y, 0,
+                     G_MAXDOUBLE);
+}
+
 /* Paints a plot that has been placed. */
 void
 elector_plot_paint (const ElectorPlotScene *scene, ElectorPen *pen, gboolean has_legend)
@@ -286,7 +301,9 @@ elector_plot_paint (const ElectorPlotScene *scene, ElectorPen *pen, gboolean has
       paint_median (scene, pen, elector_plot_scene_get_curve (scene, i)->vertices);
   for (guint i = 0; i < scene->curves->len; i++)
     paint_marks (scene, pen, i);
-  if (has_legend && scene->y.unit != ELECTOR_PLOT_ROW)
+  for (guint i = 0; scene->is_sparse && i < scene->curves->len; i++)
+    paint_name_inside (scene, pen, i);
+  if (has_legend && !scene->is_sparse && scene->y.unit != ELECTOR_PLOT_ROW)
     paint_names (scene, pen);
 }
 

@@ -57,6 +57,8 @@ typedef struct
   GArray *vertices;  /* of ElectorPlotVertex, by x */
   GArray *dots;      /* of ElectorPlotDot */
   GArray *marks;     /* of ElectorPlotDot: values stated elsewhere; the pointer ignores them */
+  ElectorPlotDot name_place; /* in a sparse plot: the point of the curve that its name stands beside */
+  gboolean is_name_left;     /* of that point, if there is room */
 } ElectorPlotCurve;
 
 typedef struct
@@ -65,6 +67,7 @@ typedef struct
   ElectorPlotAxis y;
   GPtrArray *curves; /* of ElectorPlotCurve */
   gboolean needs_legend; /* even in little room */
+  gboolean is_sparse;    /* few curves and dots: the dots are large, and names stand inside the axes */
 
   /* The area inside the axes, once it has been placed. */
   double left;

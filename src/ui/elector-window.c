@@ -531,6 +531,15 @@ find_purpose_action (GtkWidget *widget, const char *name, GVariant *parameter)
   elector_lab_page_find_purpose (self->lab, protocol, (guint) rule);
 }
 
+static void
+show_preset_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorWindow *self = ELECTOR_WINDOW (widget);
+
+  adw_view_stack_set_visible_child_name (self->pages, "lab");
+  elector_lab_page_show_preset (self->lab, g_variant_get_string (parameter, NULL));
+}
+
 /* Asks whether something can go wrong after what is on the stage. */
 static void
 ask_from_here_action (GtkWidget *widget, const char *name, GVariant *parameter)
@@ -1116,6 +1125,7 @@ install_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "win.show-lesson-step", "(su)", show_lesson_step_action);
   gtk_widget_class_install_action (klass, "win.show-course-end", NULL, show_course_end_action);
   gtk_widget_class_install_action (klass, "win.show-page", "s", show_page_action);
+  gtk_widget_class_install_action (klass, "win.show-preset", "s", show_preset_action);
   gtk_widget_class_install_action (klass, "win.find-purpose", "(ss)", find_purpose_action);
   gtk_widget_class_install_action (klass, "win.ask-from-here", NULL, ask_from_here_action);
   gtk_widget_class_install_action (klass, "win.close-error", NULL, close_error_action);

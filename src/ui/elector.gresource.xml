@@ -40,6 +40,8 @@
     <file preprocess="xml-stripblanks" alias="elector-checker-form.ui">lab/elector-checker-form.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-plot.ui">lab/elector-plot.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-question-view.ui">lab/elector-question-view.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-forecast-view.ui">lab/elector-forecast-view.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-settings-view.ui">lab/elector-settings-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-setup-window.ui">simulate/elector-setup-window.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-time-bar.ui">simulate/elector-time-bar.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-contestant-details.ui">showdown/elector-contestant-details.ui</file>

@@ -36,6 +36,7 @@ foreach name, place : {
   'logs': 'display',
   'main-menu': 'display',
   'moves': 'display',
+  'preset-settings': 'display',
   'question-view': 'display',
   'setup': 'display',
   'showdown-numbers': 'display',
@@ -57,7 +58,7 @@ foreach name, place : {
     priority: name in ['learn-page', 'question-view', 'window'] ? 1 : 0,
     env: ui_test_env,
     protocol: 'tap',
-    suite: name in ['export', 'question-view', 'slides-dialog'] ? ['ui', 'sanitized'] : 'ui',
+    suite: name in ['export', 'preset-settings', 'question-view', 'slides-dialog'] ? ['ui', 'sanitized'] : 'ui',
     timeout: test_timeout,
   )
 endforeach

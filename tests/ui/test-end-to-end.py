@@ -429,7 +429,7 @@ class Keyboard(unittest.TestCase):
         self.wait_for_page('Simulate')
 
     def test_lists_of_the_lab(self):
-        """Tab leaves the two lists without changing the question, and the arrow keys lead from one to the other."""
+        """Tab leaves the lists without changing the question, and the arrow keys lead from one to the other."""
         program, hands = self.program, self.hands
         hands.press('space', 'alt+4')
         self.wait_for_page('Lab')
@@ -444,6 +444,8 @@ class Keyboard(unittest.TestCase):
         self.assertEqual(watch.press(hands, 'Tab'), 'Open…')
         self.assertEqual(watch.press(hands, 'shift+Tab'), experiment)
         watch.press_until(hands, 'Up', 'Two nodes lead at once')
+        watch.press_until(hands, 'Up', 'Your settings')
+        watch.press_until(hands, 'Tab', 'System: etcd')
 
     def test_shortcuts_and_quit(self):
         program, hands = self.program, self.hands

@@ -333,6 +333,8 @@ test_lab (void)
       gtk_list_box_select_row (questions, row);
       assert_narrow (window);
     }
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.show-preset", "s", "kafka-partition");
+  assert_narrow (window);
   adw_leaflet_navigate (ui_fixture_get_child (get_page (window), "leaflet"), ADW_NAVIGATION_DIRECTION_BACK);
   assert_narrow (window);
   ui_fixture_close (GTK_WINDOW (window));

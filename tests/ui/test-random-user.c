@@ -19,6 +19,7 @@
 #include "ui/elector-window.h"
 #include "ui/lab/elector-experiment-view.h"
 #include "ui/lab/elector-question-view.h"
+#include "ui/lab/elector-settings-view.h"
 #include "ui/simulate/elector-controls.h"
 #include "ui/simulate/elector-log-row.h"
 #include "ui/simulate/elector-log-view.h"
@@ -561,6 +562,8 @@ static void
 open_window (void)
 {
   g_set_weak_pointer (&window, elector_window_new (NULL));
+  elector_settings_view_set_runs (
+    ELECTOR_SETTINGS_VIEW (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SETTINGS_VIEW)), 5);
   /* Random text must never be run as a command. */
   gtk_widget_action_set_enabled (GTK_WIDGET (window), "win.run-program", FALSE);
   gtk_window_present (GTK_WINDOW (window));

@@ -573,6 +573,9 @@ elector_help_window_open_topic (GtkWindow *owner, const ElectorHelpTopic *topic)
     case ELECTOR_HELP_TOPIC_CODE:
       gtk_widget_activate_action (GTK_WIDGET (owner), "win.show-line", "(suu)", topic->id, topic->rules, topic->step);
       break;
+    case ELECTOR_HELP_TOPIC_PRESET:
+      gtk_widget_activate_action (GTK_WIDGET (owner), "win.show-preset", "s", topic->id);
+      break;
     case ELECTOR_HELP_TOPIC_SCENARIO:
       gtk_widget_activate_action (GTK_WIDGET (owner), "win.show-scenario", "s", topic->id);
       break;

@@ -6,6 +6,7 @@
 #include "protocols/registry.h"
 #include "run/elector-library.h"
 #include "run/elector-listing.h"
+#include "run/preset.h"
 #include "text-index.h"
 
 #include <glib/gi18n.h>
@@ -336,6 +337,29 @@ add_algorithms (Catalog *catalog)
     }
 }
 
+/* --- Presets --- */
+
+static void
+add_preset (Catalog *catalog, const ElectorSystemPreset *preset)
+{
+  const char *text =
+      N_ ("Type your cluster’s settings to see its failover time, and which pauses its leader survives.");
+  ElectorHelpTopic topic = {
+    .kind = ELECTOR_HELP_TOPIC_PRESET,
+    .id = g_strdup (preset->id),
+    .title = g_strdup_printf (_ ("%s: %s"), _ ("Your settings"), _ (preset->title)),
+    .place = g_strdup (_ ("Lab")),
+    .text = g_strdup (_ (text)),
+  };
+
+  add_topic (catalog, topic, (ElectorTextDocument) { .weight = WEIGHT_HOW_TO, .group = elector_preset_get (0) });
+  add_translatable (catalog, ELECTOR_TEXT_TITLE, "Your settings");
+  add_translatable (catalog, ELECTOR_TEXT_CONTEXT, preset->title);
+  add_translatable (catalog, ELECTOR_TEXT_BODY, text);
+  for (guint i = 0; i < preset->n_settings; i++)
+    elector_text_index_add_text (catalog->index, ELECTOR_TEXT_BODY, preset->settings[i].name, NULL);
+}
+
 /* --- Searching --- */
 
 static const Catalog *
@@ -360,6 +384,8 @@ get_catalog (void)
   add_scenarios (&catalog);
   add_manual (&catalog);
   add_algorithms (&catalog);
+  for (guint i = 0; elector_preset_get (i) != NULL; i++)
+    add_preset (&catalog, elector_preset_get (i));
   return &catalog;
 }
 

@@ -15,13 +15,14 @@ typedef enum
   ELECTOR_HELP_TOPIC_SCENARIO,
   ELECTOR_HELP_TOPIC_OPTION, /* It leads to the table of options in the manual. */
   ELECTOR_HELP_TOPIC_CODE,   /* A line of a listing, with its explanation. */
+  ELECTOR_HELP_TOPIC_PRESET, /* It leads to "Your settings" in the Lab. */
 } ElectorHelpTopicKind;
 
 typedef struct
 {
   ElectorHelpTopicKind kind;
   ElectorHelpLocation location; /* Of a section or an option. */
-  char *id;                     /* Of a lesson, a scenario or an option; of a line, that of its algorithm. */
+  char *id;                     /* Of a lesson, a scenario, a preset or an option; of a line, that of its algorithm. */
   guint step;                   /* A step or a line, from 0. */
   guint32 rules;                /* The options with which the listing has that line. */
   char *title;

@@ -7,6 +7,7 @@
 #include "ui/widgets/template.h"
 #include "elector-experiment-view.h"
 #include "elector-question-view.h"
+#include "elector-settings-view.h"
 #include "lab-answer.h"
 
 #include <adwaita.h>
@@ -20,6 +21,7 @@ struct _ElectorLabPage
   AdwLeaflet *leaflet;
   GtkWidget *list;
   GtkWidget *content;
+  GtkListBox *cluster;
   GtkListBox *experiments;
   GtkDropDown *algorithm;
   GtkListBox *questions;
@@ -27,6 +29,7 @@ struct _ElectorLabPage
   GtkStack *views;
   ElectorExperimentView *experiment;
   ElectorQuestionView *question;
+  ElectorSettingsView *settings;
   GtkWidget *rules;
   AdwBin *table;
 
@@ -59,6 +62,48 @@ show_view (ElectorLabPage *self, gpointer view)
   gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->scroller), 0);
 }
 
+/* Where there is room for one of them only, the list gives way to what was chosen in it. */
+static void
+show_content (ElectorLabPage *self)
+{
+  adw_leaflet_set_visible_child (self->leaflet, self->content);
+}
+
+/* The lists from top to bottom; NULL beyond them. */
+static GtkListBox *
+get_list (ElectorLabPage *self, int i)
+{
+  return i == 0 ? self->cluster : i == 1 ? self->questions : i == 2 ? self->experiments : NULL;
+}
+
+/* The list with the selected row; without one, a question is shown. */
+static GtkListBox *
+get_current_list (ElectorLabPage *self)
+{
+  for (int i = 0; get_list (self, i) != NULL; i++)
+    if (gtk_list_box_get_selected_row (get_list (self, i)) != NULL)
+      return get_list (self, i);
+  return self->questions;
+}
+
+/* Of all lists together, one row is selected. */
+static void
+unselect_others (ElectorLabPage *self, GtkListBox *list)
+{
+  for (int i = 0; get_list (self, i) != NULL; i++)
+    if (get_list (self, i) != list)
+      gtk_list_box_unselect_all (get_list (self, i));
+}
+
+static void
+cluster_selected_cb (ElectorLabPage *self, GtkListBoxRow *row)
+{
+  if (row == NULL)
+    return;
+  unselect_others (self, self->cluster);
+  show_view (self, self->settings);
+}
+
 /* Asks a question with a rule switch on, or ELECTOR_RULE_NONE. */
 static void
 ask (ElectorLabPage *self, const ElectorQuestion *question, int rule)
@@ -72,14 +117,14 @@ ask (ElectorLabPage *self, const ElectorQuestion *question, int rule)
   show_view (self, self->question);
 }
 
-/* Of both lists together one row is selected. An experiment leaves the algorithm of the questions alone: another one has
- * other questions, which would move the row that was just clicked. */
+/* An experiment leaves the algorithm of the questions alone: another one has other questions, which would move the row
+ * that was just clicked. */
 static void
 experiment_selected_cb (ElectorLabPage *self, GtkListBoxRow *row)
 {
   if (row == NULL)
     return;
-  gtk_list_box_unselect_all (self->questions);
+  unselect_others (self, self->experiments);
   elector_experiment_view_select (self->experiment, (guint) gtk_list_box_row_get_index (row));
   show_view (self, self->experiment);
 }
@@ -94,7 +139,7 @@ question_selected_cb (ElectorLabPage *self, GtkListBoxRow *row)
 
   if (row == NULL)
     return;
-  gtk_list_box_unselect_all (self->experiments);
+  unselect_others (self, self->questions);
   for (guint i = 0; i < n; i++)
     if (is_listed (&questions[i], get_protocol (self)) && index++ == gtk_list_box_row_get_index (row))
       {
@@ -106,28 +151,22 @@ question_selected_cb (ElectorLabPage *self, GtkListBoxRow *row)
   show_view (self, self->rules);
 }
 
-/* Where there is room for one of them only, the list goes once an experiment is chosen. */
 static void
 experiment_activated_cb (ElectorLabPage *self)
 {
   elector_experiment_view_answer (self->experiment);
-  adw_leaflet_set_visible_child (self->leaflet, self->content);
+  show_content (self);
 }
 
-/* --- The two lists as one --- */
+/* --- The lists as one --- */
 
 /* A row is selected when it gets the focus, so Tab would change the answer on its way to it. The lists are therefore
- * one stop for Tab, at the selected row, and the arrow keys lead through both. */
+ * one stop for Tab, at the selected row, and the arrow keys lead through all. */
 static void
 update_tab_stop (ElectorLabPage *self)
 {
-  gboolean is_experiment;
-
-  if (self->questions == NULL || self->experiments == NULL) /* The page is being disposed. */
-    return;
-  is_experiment = gtk_list_box_get_selected_row (self->experiments) != NULL;
-  gtk_widget_set_can_focus (GTK_WIDGET (self->questions), !is_experiment);
-  gtk_widget_set_can_focus (GTK_WIDGET (self->experiments), is_experiment);
+  for (int i = 0; get_list (self, i) != NULL; i++)
+    gtk_widget_set_can_focus (GTK_WIDGET (get_list (self, i)), get_list (self, i) == get_current_list (self));
 }
 
 static gboolean
@@ -142,12 +181,14 @@ leave_list_cb (GtkWidget *list, GVariant *direction, gpointer user_data)
 static gboolean
 keynav_failed_cb (ElectorLabPage *self, GtkDirectionType direction, GtkListBox *list)
 {
-  GtkListBox *other = direction == GTK_DIR_DOWN ? self->experiments : self->questions;
-  GtkWidget *row = direction == GTK_DIR_DOWN ? gtk_widget_get_first_child (GTK_WIDGET (other))
-                                             : gtk_widget_get_last_child (GTK_WIDGET (other));
+  int index = list == self->cluster ? 0 : list == self->questions ? 1 : 2;
+  GtkListBox *other = get_list (self, direction == GTK_DIR_DOWN ? index + 1 : index - 1);
+  GtkWidget *row;
 
-  if (other == list || (direction != GTK_DIR_DOWN && direction != GTK_DIR_UP))
+  if (other == NULL || (direction != GTK_DIR_DOWN && direction != GTK_DIR_UP))
     return FALSE;
+  row = direction == GTK_DIR_DOWN ? gtk_widget_get_first_child (GTK_WIDGET (other))
+                                  : gtk_widget_get_last_child (GTK_WIDGET (other));
   gtk_list_box_select_row (other, GTK_LIST_BOX_ROW (row));
   gtk_widget_grab_focus (row);
   return TRUE;
@@ -182,7 +223,7 @@ static void
 select_row (ElectorLabPage *self, GtkListBox *list, int index)
 {
   gtk_list_box_select_row (list, gtk_list_box_get_row_at_index (list, index));
-  adw_leaflet_set_visible_child (self->leaflet, self->content);
+  show_content (self);
 }
 
 static void
@@ -285,14 +326,15 @@ algorithm_cb (ElectorLabPage *self)
     gtk_list_box_append (self->questions, elector_label_new (_("What does each option change?"), NULL));
   if (has_rules && get_protocol (self)->n_rules > 0)
     selected = n_rows + 1;
-  if (gtk_list_box_get_selected_row (self->experiments) == NULL)
+  if (get_current_list (self) == self->questions)
     gtk_list_box_select_row (self->questions, gtk_list_box_get_row_at_index (self->questions, selected));
 }
 
-/* An experiment that is not about the chosen algorithm gives way to a question that is. */
+/* An entry that is not about the chosen algorithm gives way to a question that is. */
 static void
 algorithm_chosen_cb (ElectorLabPage *self)
 {
+  gtk_list_box_unselect_all (self->cluster);
   if (gtk_list_box_get_selected_row (self->experiments) != NULL
       && (elector_experiment_view_get_protocols (self->experiment) & elector_registry_get_bit (get_protocol (self))) == 0)
     gtk_list_box_unselect_all (self->experiments);
@@ -356,13 +398,12 @@ elector_lab_page_class_init (ElectorLabPageClass *klass)
                 ELECTOR_TYPE_SCENARIO, G_TYPE_INT64, G_TYPE_BOOLEAN);
   gtk_widget_class_install_action (widget_class, "lab.ask", "(ui)", ask_action);
   gtk_widget_class_install_action (widget_class, "lab.show-experiment", NULL, show_experiment_action);
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_EXPERIMENT_VIEW, ELECTOR_TYPE_QUESTION_VIEW);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_EXPERIMENT_VIEW, ELECTOR_TYPE_QUESTION_VIEW, ELECTOR_TYPE_SETTINGS_VIEW);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-lab-page.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorLabPage, leaflet, list, content, experiments, algorithm, questions,
-                         scroller, views, experiment, question, rules, table);
+                         scroller, views, experiment, question, rules, table, cluster, settings);
   ELECTOR_BIND_CALLBACKS (widget_class, algorithm_chosen_cb, choose_cb, experiment_selected_cb, experiment_activated_cb,
-                          map_cb, question_selected_cb,
-                          searched_cb);
+                          map_cb, question_selected_cb, searched_cb, cluster_selected_cb, show_content);
 }
 
 static void
@@ -371,13 +412,14 @@ elector_lab_page_init (ElectorLabPage *self)
   g_autoptr (GtkStringList) names = gtk_string_list_new (NULL);
 
   gtk_widget_init_template (GTK_WIDGET (self));
-  join_list (self, self->questions);
-  join_list (self, self->experiments);
+  for (int i = 0; get_list (self, i) != NULL; i++)
+    join_list (self, get_list (self, i));
+  update_tab_stop (self);
   gtk_drop_down_set_model (self->algorithm, G_LIST_MODEL (names));
   update_algorithms (self);
   for (guint i = 0; i < elector_experiment_view_get_n_entries (self->experiment); i++)
     show_row (self, i);
-  adw_leaflet_set_visible_child (self->leaflet, self->content);
+  show_content (self);
 }
 
 /* Answers the question that is open, if one is. */
@@ -407,6 +449,14 @@ elector_lab_page_open (ElectorLabPage *self, ElectorExperiment *experiment)
   select_row (self, self->experiments, (int) entry);
 }
 
+/* Shows "Your settings" for the preset with that id. */
+void
+elector_lab_page_show_preset (ElectorLabPage *self, const char *preset)
+{
+  select_row (self, self->cluster, 0);
+  elector_settings_view_choose (self->settings, preset);
+}
+
 static void
 choose_protocol (ElectorLabPage *self, const ElectorProtocol *protocol)
 {
@@ -426,11 +476,10 @@ elector_lab_page_ask_from (ElectorLabPage *self, ElectorScenario *run)
 
   elector_question_init_search_from (&search, run);
   choose_protocol (self, search.config.protocol);
-  gtk_list_box_unselect_all (self->experiments);
-  gtk_list_box_unselect_all (self->questions);
+  unselect_others (self, NULL);
   elector_question_view_ask (self->question, &search);
   show_view (self, self->question);
-  adw_leaflet_set_visible_child (self->leaflet, self->content);
+  show_content (self);
   /* If the focused row went with the old list, GTK would focus the first new row, and so open its question. */
   gtk_widget_child_focus (GTK_WIDGET (self->question), GTK_DIR_TAB_FORWARD);
 }
@@ -451,10 +500,9 @@ elector_lab_page_find_purpose (ElectorLabPage *self, const ElectorProtocol *prot
       if (!elector_question_fits (&questions[i], protocol)
           || !elector_verdicts_find_purpose (&questions[i], protocol, (int) rule, &search, &verdict))
         continue;
-      gtk_list_box_unselect_all (self->experiments);
-      gtk_list_box_unselect_all (self->questions);
+      unselect_others (self, NULL);
       ask (self, &questions[i], verdict.outcome == ELECTOR_OUTCOME_FOUND ? (int) rule : ELECTOR_RULE_NONE);
-      adw_leaflet_set_visible_child (self->leaflet, self->content);
+      show_content (self);
       return;
     }
   for (n = 0; gtk_list_box_get_row_at_index (self->questions, (int) n + 1) != NULL;)

@@ -9,6 +9,7 @@
 #include "core/sites.h"
 #include "protocols/registry.h"
 #include "session/fault-tools.h"
+#include "ui/widgets/elector-preset-form.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
 #include "ui/widgets/template.h"
@@ -31,7 +32,11 @@ struct _ElectorSetupWindow
 
   /* Template children */
   AdwComboRow *algorithm;
+  AdwComboRow *preset;
   GtkSpinButton *nodes;
+  AdwPreferencesGroup *settings;
+  ElectorPresetForm *form;
+  GtkWidget *apply;
   AdwEntryRow *sites;
   GtkLabel *sites_error;
   AdwEntryRow *ids;
@@ -59,6 +64,16 @@ static void
 copy_parts (ElectorSetupWindow *self, ElectorScenarioParts *parts)
 {
   elector_scenario_parts_copy (parts, elector_simulation_get_scenario (self->simulation));
+}
+
+/* Unlike elector_tools_repeat_with(), this drops the user's interventions. */
+static void
+start_scenario (ElectorSetupWindow *self, ElectorScenario *scenario)
+{
+  gboolean playing = elector_simulation_get_playing (self->simulation);
+
+  elector_simulation_set_scenario (self->simulation, scenario);
+  elector_simulation_set_playing (self->simulation, playing);
 }
 
 static AdwEntryRow *
@@ -92,34 +107,74 @@ algorithm_selected_cb (ElectorSetupWindow *self)
   elector_tools_repeat_with (self->simulation, &parts);
 }
 
+/* The first entry is "None": the algorithm with its own defaults. */
+static void
+preset_selected_cb (ElectorSetupWindow *self)
+{
+  guint selected = adw_combo_row_get_selected (self->preset);
+  g_autoptr (ElectorScenario) scenario = NULL;
+  ElectorScenario *old;
+
+  if (self->updating)
+    return;
+  old = elector_simulation_get_scenario (self->simulation);
+  if (selected > 0)
+    scenario = elector_scenario_new_preset (elector_preset_get (selected - 1), ELECTOR_PRESET_MEMBERS, NULL, NULL, NULL);
+  else
+    scenario = elector_scenario_new_standard (self->rows_protocol, elector_scenario_get_config (old)->n_nodes,
+                                              elector_scenario_get_seed (old));
+  start_scenario (self, scenario);
+}
+
+/* All fields are applied together, because the product may refuse one change without another. */
+static void
+apply_settings (ElectorSetupWindow *self)
+{
+  g_auto (GStrv) changes = elector_preset_form_get_changes (self->form);
+  g_auto (ElectorScenarioParts) parts = { 0 };
+  g_autoptr (GError) error = NULL;
+  g_autofree char *result = NULL;
+  guint culprit;
+
+  copy_parts (self, &parts);
+  if (!elector_scenario_parts_set_all (&parts, (const char *const *) changes, &culprit, &error))
+    {
+      elector_preset_form_refuse (self->form, elector_preset_form_get_changed (self->form, culprit), error);
+      return;
+    }
+  if (changes[0] != NULL)
+    elector_tools_repeat_with (self->simulation, &parts);
+  scenario_cb (self);
+  result = elector_scenario_describe_settings (elector_simulation_get_scenario (self->simulation));
+  if (result != NULL)
+    elector_speech_say (self, result);
+}
+
+static void
+settings_changed_cb (ElectorSetupWindow *self, gboolean is_final)
+{
+  elector_css_class_set (self->apply, "suggested-action", elector_preset_form_get_changed (self->form, 0) != NULL);
+  if (is_final)
+    apply_settings (self);
+}
+
 /* Without what the scenario does to nodes that may be gone. */
 static void
 nodes_changed_cb (ElectorSetupWindow *self)
 {
   g_autoptr (ElectorScenario) scenario = NULL;
-  gboolean playing;
 
   if (self->updating)
     return;
-  playing = elector_simulation_get_playing (self->simulation);
   scenario = elector_scenario_new_resized (elector_simulation_get_scenario (self->simulation),
                                            (guint) gtk_spin_button_get_value_as_int (self->nodes));
-  elector_simulation_set_scenario (self->simulation, scenario);
-  elector_simulation_set_playing (self->simulation, playing);
-}
-
-static void
-mark_entry (gpointer row, gboolean good)
-{
-  elector_css_class_set (row, "error", !good);
-  gtk_accessible_update_state (GTK_ACCESSIBLE (row), GTK_ACCESSIBLE_STATE_INVALID,
-                               good ? GTK_ACCESSIBLE_INVALID_FALSE : GTK_ACCESSIBLE_INVALID_TRUE, -1);
+  start_scenario (self, scenario);
 }
 
 static void
 entry_changed_cb (GtkEditable *row)
 {
-  mark_entry (row, TRUE);
+  elector_widget_set_valid (row, TRUE);
 }
 
 /* A toast would cut the message off, so it stands below the row's group until the next change. */
@@ -133,7 +188,7 @@ refuse (ElectorSetupWindow *self, gpointer row, const GError *error)
     label = self->given_error;
   else if (row == self->sites)
     label = self->sites_error;
-  mark_entry (row, FALSE);
+  elector_widget_set_valid (row, FALSE);
   elector_label_tell (label, text);
   elector_speech_say (self, text);
 }
@@ -144,7 +199,6 @@ ids_applied_cb (ElectorSetupWindow *self)
 {
   const char *text = gtk_editable_get_text (GTK_EDITABLE (self->ids));
   ElectorScenario *old = elector_simulation_get_scenario (self->simulation);
-  gboolean playing = elector_simulation_get_playing (self->simulation);
   g_autoptr (GError) error = NULL;
   g_autoptr (GArray) ids = elector_ids_parse (text, &error);
   g_autoptr (ElectorScenario) resized = NULL, scenario = NULL;
@@ -167,8 +221,7 @@ ids_applied_cb (ElectorSetupWindow *self)
       return;
     }
   scenario = elector_scenario_new (&parts);
-  elector_simulation_set_scenario (self->simulation, scenario);
-  elector_simulation_set_playing (self->simulation, playing);
+  start_scenario (self, scenario);
 }
 
 static void
@@ -195,7 +248,6 @@ given_applied_cb (ElectorSetupWindow *self, AdwEntryRow *row)
 {
   const char *text = gtk_editable_get_text (GTK_EDITABLE (row));
   ElectorScenario *old = elector_simulation_get_scenario (self->simulation);
-  gboolean playing = elector_simulation_get_playing (self->simulation);
   ElectorGivenPart part = 0;
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorScenario) resized = NULL, scenario = NULL;
@@ -221,8 +273,7 @@ given_applied_cb (ElectorSetupWindow *self, AdwEntryRow *row)
       return;
     }
   scenario = elector_scenario_new (&parts);
-  elector_simulation_set_scenario (self->simulation, scenario);
-  elector_simulation_set_playing (self->simulation, playing);
+  start_scenario (self, scenario);
 }
 
 static void
@@ -260,7 +311,7 @@ seed_changed_cb (ElectorSetupWindow *self)
 {
   guint64 seed;
 
-  mark_entry (self->seed, read_seed (self, &seed));
+  elector_widget_set_valid (self->seed, read_seed (self, &seed));
 }
 
 static void
@@ -467,13 +518,35 @@ show_given (ElectorSetupWindow *self, const ElectorConfig *config)
   elector_label_tell (self->given_error, NULL);
 }
 
+static void
+show_preset (ElectorSetupWindow *self, ElectorScenario *scenario)
+{
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (scenario)->preset;
+  g_autofree char *title = NULL;
+  guint index = 0;
+
+  while (elector_preset_get (index) != preset)
+    index++;
+  adw_combo_row_set_selected (self->preset, preset != NULL ? index + 1 : 0);
+  gtk_widget_set_visible (GTK_WIDGET (self->settings), preset != NULL);
+  if (preset == NULL)
+    return;
+  /* Translators: a system, like "etcd" */
+  title = g_markup_printf_escaped (_("Settings of %s"), _(preset->title));
+  adw_preferences_group_set_title (self->settings, title);
+  elector_preset_form_fill (self->form, scenario, FALSE);
+  settings_changed_cb (self, FALSE);
+}
+
 /* An option that another one implies is shown as on, and cannot be turned off. */
 static void
-show_values (ElectorSetupWindow *self, const ElectorConfig *config)
+show_values (ElectorSetupWindow *self, ElectorScenario *scenario)
 {
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
   g_autofree char *margin = elector_config_format_lease_margin (config);
-  g_autofree char *warning = elector_protocol_is_lease (config->protocol) ? elector_config_format_lease_warning (config)
-                                                                          : elector_config_format_fixed_timeout (config);
+  g_autofree char *warning = elector_protocol_is_lease (config->protocol)
+                               ? elector_config_format_lease_warning (config)
+                               : elector_scenario_describe_fixed_timeout (scenario);
   guint32 implied = 0;
 
   for (guint i = 0; i < self->switches->len; i++)
@@ -524,7 +597,8 @@ scenario_cb (ElectorSetupWindow *self)
   elector_label_tell (self->sites_error, NULL);
   elector_label_tell (self->ids_error, NULL);
   elector_label_tell (self->parameter_error, NULL);
-  show_values (self, config);
+  show_preset (self, scenario);
+  show_values (self, scenario);
   self->updating = FALSE;
 }
 
@@ -549,10 +623,12 @@ elector_setup_window_class_init (ElectorSetupWindowClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = elector_setup_window_dispose;
+  g_type_ensure (ELECTOR_TYPE_PRESET_FORM);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-setup-window.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupWindow, algorithm, nodes, ids, ids_error, seed, given, logs, zxids,
                          down, given_error, parameters, parameter_error, warning, features, bugs);
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupWindow, sites, sites_error);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupWindow, sites, sites_error, preset, settings, form, apply);
+  ELECTOR_BIND_CALLBACKS (widget_class, apply_settings, preset_selected_cb, settings_changed_cb);
   ELECTOR_BIND_CALLBACKS (widget_class, active_cb, algorithm_selected_cb, entry_changed_cb, given_applied_cb,
                           ids_applied_cb, nodes_changed_cb, seed_applied_cb, seed_changed_cb, sites_applied_cb);
 }
@@ -560,13 +636,15 @@ elector_setup_window_class_init (ElectorSetupWindowClass *klass)
 static void
 elector_setup_window_init (ElectorSetupWindow *self)
 {
-  g_autoptr (GtkStringList) names = gtk_string_list_new (NULL);
+  g_autoptr (GtkStringList) names = gtk_string_list_new (NULL), presets = elector_preset_form_list_presets ();
 
   self->switches = g_ptr_array_new ();
   self->entries = g_ptr_array_new ();
   self->updating = TRUE; /* until it is told what there is */
   gtk_widget_init_template (GTK_WIDGET (self));
   adw_combo_row_set_model (self->algorithm, G_LIST_MODEL (names));
+  gtk_string_list_splice (presets, 0, 0, (const char *[]) { C_("preset", "None"), NULL });
+  adw_combo_row_set_model (self->preset, G_LIST_MODEL (presets));
 }
 
 GtkWidget *

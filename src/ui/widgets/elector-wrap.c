@@ -12,6 +12,7 @@ struct _ElectorWrap
   int line_spacing;
   int max_columns;  /* or 0: lines, not columns */
   int column_width; /* the least */
+  gboolean keeps_natural_widths;
 };
 
 enum
@@ -116,7 +117,7 @@ find_line_end (ElectorWrap *self, GtkWidget *child, int width)
   int all, minimum, natural, used = 0, n_left = self->max_columns > 0 ? count_columns (self, width) : G_MAXINT;
 
   get_line_width (self, &all, &natural);
-  if (self->max_columns == 0 && all <= width)
+  if (self->max_columns == 0 && !self->keeps_natural_widths && all <= width)
     return NULL;
   for (; child != NULL && n_left > 0; child = get_next (child), n_left--)
     {
@@ -184,6 +185,12 @@ get_line_height (const GtkRequestedSize *sizes, guint n_children, int *minimum, 
 }
 
 /* --- The widget --- */
+
+void
+elector_wrap_keep_natural_widths (ElectorWrap *self)
+{
+  self->keeps_natural_widths = TRUE;
+}
 
 static GtkSizeRequestMode
 elector_wrap_get_request_mode (GtkWidget *widget)

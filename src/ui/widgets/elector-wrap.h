@@ -17,3 +17,6 @@
 G_DECLARE_FINAL_TYPE (ElectorWrap, elector_wrap, ELECTOR, WRAP, GtkWidget)
 
 /* Properties (int): "spacing", "line-spacing", "max-columns" (0, the default: lines, not columns), "column-width". */
+
+/* Begins a second line rather than shrinking the children to fit into one. Call it before the widget is shown. */
+void elector_wrap_keep_natural_widths (ElectorWrap *self);

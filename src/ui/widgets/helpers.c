@@ -79,6 +79,15 @@ elector_widget_set_shown (gpointer widget, gboolean shown)
   gtk_accessible_update_state (widget, GTK_ACCESSIBLE_STATE_HIDDEN, !shown || !gtk_widget_get_visible (widget), -1);
 }
 
+/* Marks a field whose value was refused, also for screen readers. */
+void
+elector_widget_set_valid (gpointer widget, gboolean valid)
+{
+  elector_css_class_set (widget, "error", !valid);
+  gtk_accessible_update_state (widget, GTK_ACCESSIBLE_STATE_INVALID,
+                               valid ? GTK_ACCESSIBLE_INVALID_FALSE : GTK_ACCESSIBLE_INVALID_TRUE, -1);
+}
+
 static int
 fit_size (int size, double scale, int available)
 {

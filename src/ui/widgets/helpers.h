@@ -12,6 +12,7 @@ GSettings *elector_settings_get (void);
 gboolean elector_has_motion (GtkWidget *widget);
 void elector_css_class_set (gpointer widget, const char *name, gboolean on);
 void elector_widget_set_shown (gpointer widget, gboolean shown);
+void elector_widget_set_valid (gpointer widget, gboolean valid);
 void elector_dialog_fit (GtkWindow *dialog, GtkWindow *parent);
 GtkWidget *elector_label_new (const char *text, const char *css_class);
 AdwToast *elector_toast_new (const char *text);

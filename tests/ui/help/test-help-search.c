@@ -120,6 +120,8 @@ list_results (const char *query, guint limit)
         g_string_append_printf (list, "%s#%s\n", topic->location.page->path, topic->location.heading->anchor);
       else if (topic->kind == ELECTOR_HELP_TOPIC_OPTION)
         g_string_append_printf (list, "option %s\n", topic->id);
+      else if (topic->kind == ELECTOR_HELP_TOPIC_PRESET)
+        g_string_append_printf (list, "preset %s\n", topic->id);
       else if (topic->kind == ELECTOR_HELP_TOPIC_CODE)
         g_string_append_printf (list, "code %s %u: %s\n", topic->id, topic->step + 1, topic->title);
       else if (topic->kind == ELECTOR_HELP_TOPIC_STEP)
@@ -143,6 +145,13 @@ assert_finds (const char *query, guint limit, const char *pattern)
       g_test_message ("“%s” does not find %s, but\n%s", query, pattern, list);
       g_test_fail ();
     }
+}
+
+static void
+test_presets (void)
+{
+  assert_finds ("electionTimeoutMillis", 3, "preset mongodb");
+  assert_finds ("my zookeeper settings", 3, "preset zookeeper");
 }
 
 static void
@@ -358,5 +367,6 @@ main (int argc, char **argv)
   g_test_add_func ("/help-search/code-and-options", test_code_and_options);
   g_test_add_func ("/help-search/no-answers", test_no_answers);
   g_test_add_func ("/help-search/titles", test_titles);
+  g_test_add_func ("/help-search/presets", test_presets);
   return g_test_run ();
 }

@@ -6,6 +6,7 @@
 #include "ui/code/elector-code-text.h"
 #include "ui/lab/elector-lab-page.h"
 #include "ui/lab/elector-plot.h"
+#include "ui/lab/elector-settings-view.h"
 #include "ui/learn/elector-learn-page.h"
 #include "ui/learn/elector-lesson-bar.h"
 #include "ui/logs/elector-logs-page.h"
@@ -294,6 +295,38 @@ show_options (ElectorWindow *window)
                            GTK_LIST_BOX_ROW (gtk_widget_get_last_child (ui_fixture_get_child (page, "questions"))));
 }
 
+static gboolean
+has_forecast (gpointer view)
+{
+  return gtk_widget_get_mapped (view) && !elector_settings_view_is_busy (view);
+}
+
+static void
+type_timeout (ElectorWindow *window, const char *text)
+{
+  GtkWidget *view = find (window, ELECTOR_TYPE_SETTINGS_VIEW);
+  GtkWidget *label = ui_fixture_find_label (view, "election-timeout (ms)");
+
+  gtk_editable_set_text (GTK_EDITABLE (gtk_label_get_mnemonic_widget (GTK_LABEL (label))), text);
+  ui_fixture_wait_until (has_forecast, view);
+}
+
+static void
+show_settings (ElectorWindow *window)
+{
+  elector_settings_view_set_runs (ELECTOR_SETTINGS_VIEW (find (window, ELECTOR_TYPE_SETTINGS_VIEW)), 100);
+  activate (window, "win.show-preset", "etcd");
+  ui_fixture_wait_mapped (find (window, ELECTOR_TYPE_SETTINGS_VIEW));
+  type_timeout (window, "5000");
+}
+
+static void
+show_refused_settings (ElectorWindow *window)
+{
+  show_settings (window);
+  type_timeout (window, "50");
+}
+
 /* Raft without writes, and its diagram after a partition. */
 static void
 show_partition (ElectorWindow *window)
@@ -317,6 +350,13 @@ static void
 show_setup (ElectorWindow *window)
 {
   ui_fixture_act (find (window, ELECTOR_TYPE_SIMULATE_PAGE), "simulate.setup");
+}
+
+static void
+show_preset_setup (ElectorWindow *window)
+{
+  show_scenario (window, "kafka-failover", 0);
+  show_setup (window);
 }
 
 static void
@@ -362,9 +402,12 @@ const Scene scenes[] = {
   { "assignment", show_assignment },
   { "lab", show_lab },
   { "options", show_options },
+  { "settings", show_settings },
+  { "settings-refused", show_refused_settings },
   { "partition", show_partition },
   { "logs", show_logs },
   { "setup", show_setup },
+  { "setup-preset", show_preset_setup },
   { "export", show_export },
   { "links", show_links },
   { "legend", show_legend },

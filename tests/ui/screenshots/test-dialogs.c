@@ -301,6 +301,7 @@ test_fit (gconstpointer percent)
   check_diagnosis (window);
   check_scenes (window, "lab");
   check_experiment (window);
+  check_scenes (window, "settings setup-preset");
   g_test_message ("%u dialogs, menus and popovers", n_checked);
   g_assert_cmpuint (n_checked, >=, 55);
   scenes_close_windows (window);

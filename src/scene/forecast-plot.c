@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "scene/forecast-plot.h"
+
+#include <glib/gi18n-lib.h>
+
+#define DOTS_MAX 16 /* between the two bounds */
+
+/* The share after a pause of so many steps. Beyond the longest that was tried, this is its upper bound. */
+static double
+get_share (const ElectorForecast *forecast, gint64 n_steps)
+{
+  if (n_steps > forecast->n_pauses)
+    return 1;
+  return n_steps > 0 ? (double) forecast->pauses[n_steps - 1].n_deposed / forecast->n_runs : 0;
+}
+
+char *
+elector_forecast_format_share (const ElectorForecast *forecast, ElectorTime pause)
+{
+  double before = get_share (forecast, MIN (pause / forecast->step, forecast->n_pauses));
+  double after = get_share (forecast, (pause + forecast->step - 1) / forecast->step);
+  g_autofree char *low = elector_plot_unit_format (ELECTOR_PLOT_SHARE, MIN (before, after));
+  g_autofree char *high = elector_plot_unit_format (ELECTOR_PLOT_SHARE, MAX (before, after));
+
+  return g_str_equal (low, high) ? g_steal_pointer (&low) : g_strdup_printf (_ ("%s to %s"), low, high);
+}
+
+/* The line passes through all pauses. Both bounds get a dot, and so do round multiples of the step between them. The
+ * name stands where the line reaches name_share. */
+static ElectorPlotCurve *
+add_curve (ElectorPlotScene *scene, const ElectorForecast *forecast, const char *name, double name_share)
+{
+  guint index = scene->curves->len;
+  ElectorPlotCurve *curve = elector_plot_scene_add_curve (scene, name);
+  guint first = MAX ((guint) (forecast->survived / forecast->step), 1);
+  guint stride = 1;
+
+  while (first + stride * DOTS_MAX < forecast->n_pauses)
+    stride = stride == 2 ? 5 : stride * 2;
+  curve->shows_dots = TRUE;
+  for (guint i = 0; i <= forecast->n_pauses; i++)
+    {
+      ElectorPlotVertex vertex = { (double) forecast->step * i / ELECTOR_SEC, get_share (forecast, i) };
+      ElectorPlotDot dot = { vertex.x, vertex.y, elector_results_plot_make_id (index, i - 1) };
+
+      g_array_append_val (curve->vertices, vertex);
+      if (i >= first && (i == first || i == forecast->n_pauses || i % stride == 0))
+        g_array_append_val (curve->dots, dot);
+      if (curve->name_place.y < name_share)
+        curve->name_place = (ElectorPlotDot) { vertex.x, MIN (vertex.y, name_share) };
+    }
+  return curve;
+}
+
+ElectorPlotScene *
+elector_forecast_plot_new (const ElectorForecast *own, const ElectorForecast *defaults)
+{
+  ElectorPlotScene *scene = elector_plot_scene_new (_ ("Pause of the leader (s)"), ELECTOR_PLOT_NUMBER,
+                                                    _ ("Share of the runs"), ELECTOR_PLOT_SHARE);
+  ElectorPlotCurve *curve = add_curve (scene, own, _ ("Your settings"), 0.35);
+
+  scene->is_sparse = TRUE;
+  if (defaults != NULL)
+    {
+      curve->is_name_left = own->deposed < defaults->deposed;
+      add_curve (scene, defaults, _ ("Defaults"), 0.65)->is_name_left = !curve->is_name_left;
+    }
+  return scene;
+}

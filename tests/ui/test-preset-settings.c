@@ -1,0 +1,303 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A product's own settings, in the Lab and in Setup. */
+
+#include "run/elector-library.h"
+#include "scene/forecast-plot.h"
+#include "ui-fixture.h"
+#include "ui/lab/elector-plot.h"
+#include "ui/lab/elector-settings-view.h"
+#include "ui/simulate/elector-setup-window.h"
+#include "ui/widgets/elector-preset-form.h"
+#include "ui/widgets/helpers.h"
+#include "ui/widgets/speech.h"
+
+#define N_RUNS 20
+#define TIMEOUT "election-timeout (ms)"
+#define HEARTBEAT "heartbeat-interval (ms)"
+
+static gpointer
+get_field (gpointer parent, const char *title)
+{
+  return gtk_label_get_mnemonic_widget (GTK_LABEL (ui_fixture_find_label (parent, title)));
+}
+
+static gboolean
+shows (gpointer widget, const char *text)
+{
+  if (GTK_IS_LABEL (widget))
+    return gtk_widget_is_visible (widget) && strstr (gtk_label_get_text (widget), text) != NULL;
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    if (shows (child, text))
+      return TRUE;
+  return FALSE;
+}
+
+static void
+assert_refused (gpointer parent, const char *title, gboolean is_refused)
+{
+  gtk_test_accessible_assert_state (get_field (parent, title), GTK_ACCESSIBLE_STATE_INVALID, is_refused);
+}
+
+static void
+assert_timeout (ElectorSimulation *simulation, int low_ms, int high_ms)
+{
+  const ElectorConfig *config = elector_scenario_get_config (elector_simulation_get_scenario (simulation));
+  ElectorRange range = config->parameters[elector_protocol_find_parameter (config->protocol, "election-timeout")];
+
+  g_assert_cmpint (range.low, ==, low_ms * ELECTOR_MSEC);
+  g_assert_cmpint (range.high, ==, high_ms * ELECTOR_MSEC);
+}
+
+/* --- The Lab --- */
+
+typedef struct
+{
+  ElectorWindow *window;
+  gpointer view;
+  gpointer plot;
+} Lab;
+
+static gboolean
+is_idle (gpointer view)
+{
+  return !elector_settings_view_is_busy (view);
+}
+
+static void
+show_preset (Lab *lab, const char *id)
+{
+  g_assert_true (gtk_widget_activate_action (lab->view, "win.show-preset", "s", id));
+  ui_fixture_wait_mapped (lab->view);
+  ui_fixture_wait_until (is_idle, lab->view);
+}
+
+static void
+open_lab (Lab *lab, gconstpointer unused)
+{
+  lab->window = ui_fixture_open_window ();
+  lab->view = ui_fixture_find (GTK_WIDGET (lab->window), ELECTOR_TYPE_SETTINGS_VIEW);
+  lab->plot = ui_fixture_find (lab->view, ELECTOR_TYPE_PLOT);
+  g_assert_true (is_idle (lab->view));
+  elector_settings_view_set_runs (lab->view, N_RUNS);
+  show_preset (lab, "etcd");
+}
+
+static void
+close_lab (Lab *lab, gconstpointer unused)
+{
+  ui_fixture_close (GTK_WINDOW (lab->window));
+}
+
+static void
+type (Lab *lab, const char *title, const char *text)
+{
+  gtk_editable_set_text (get_field (lab->view, title), text);
+  ui_fixture_wait_until (is_idle, lab->view);
+}
+
+/* setting may be NULL. */
+static ElectorForecast *
+forecast_etcd (const char *setting)
+{
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_preset (elector_preset_find ("etcd", NULL), 3,
+                                                                      (const char *[]) { setting, NULL }, NULL, NULL);
+
+  return elector_forecast_new (&(ElectorForecastPlan) { .scenario = scenario, .n_runs = N_RUNS, .n_jobs = 1 }, NULL,
+                               NULL);
+}
+
+static void
+test_figures (Lab *lab, gconstpointer unused)
+{
+  type (lab, TIMEOUT, "5s");
+  for (guint curve = 0; curve < 2; curve++)
+    {
+      g_autoptr (ElectorForecast) expected = forecast_etcd (curve == 0 ? "election-timeout=5000" : NULL);
+      GArray *dots = elector_plot_scene_get_curve (elector_plot_get_scene (lab->plot), curve)->dots;
+
+      for (ElectorForecastFigure figure = 0; figure < ELECTOR_FORECAST_N_FIGURES; figure++)
+        {
+          g_autofree char *text = elector_forecast_format_figure (expected, figure);
+
+          g_assert_true (shows (lab->view, text));
+        }
+      g_assert_cmpuint (dots->len, <=, 18);
+      g_assert_cmpfloat (g_array_index (dots, ElectorPlotDot, 0).x, ==, (double) expected->survived / ELECTOR_SEC);
+      g_assert_cmpfloat (g_array_index (dots, ElectorPlotDot, dots->len - 1).x, ==,
+                         (double) expected->deposed / ELECTOR_SEC);
+    }
+  type (lab, "_Pause (s)", "4");
+  g_assert_true (shows (lab->view, "A pause of 4 s deposed the leader in 0% of the runs. Defaults: 100%"));
+}
+
+static void
+test_old_result (Lab *lab, gconstpointer unused)
+{
+  static const char *const cases[][3] = { { TIMEOUT, "50", "1000" },
+                                          { "Latency", "2ms..", "3ms" },
+                                          { "Members", "", "3" } };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      type (lab, cases[i][0], cases[i][1]);
+      assert_refused (lab->view, cases[i][0], TRUE);
+      g_assert_cmpint (shows (lab->view, "at least 5 times"), ==, i == 0);
+      g_assert_true (shows (lab->view, "s (old)"));
+      g_assert_nonnull (elector_plot_get_scene (lab->plot));
+      type (lab, cases[i][0], cases[i][2]);
+      assert_refused (lab->view, cases[i][0], FALSE);
+      g_assert_false (shows (lab->view, "(old)"));
+    }
+}
+
+static void
+test_open_dot (Lab *lab, gconstpointer unused)
+{
+  ElectorSimulation *simulation = ui_fixture_get_simulation (lab->window);
+  gboolean handled = FALSE;
+
+  type (lab, TIMEOUT, "5000");
+  for (guint i = 0; i < 2; i++)
+    g_signal_emit_by_name (ui_fixture_find_controller (lab->plot, GTK_TYPE_EVENT_CONTROLLER_KEY), "key-pressed",
+                           i == 0 ? GDK_KEY_Right : GDK_KEY_Return, 0, 0, &handled);
+  assert_timeout (simulation, 4900, 9900);
+  g_assert_cmpint (elector_simulation_get_time (simulation), >=,
+                   elector_scenario_get_start (elector_simulation_get_scenario (simulation)));
+}
+
+static void
+test_hidden (Lab *lab, gconstpointer unused)
+{
+  gtk_editable_set_text (get_field (lab->view, TIMEOUT), "5000");
+  g_assert_false (is_idle (lab->view));
+  gtk_widget_activate_action (lab->view, "win.show-page", "s", "simulate");
+  g_assert_true (is_idle (lab->view));
+  show_preset (lab, "etcd");
+  g_assert_true (shows (lab->view, "Defaults: "));
+}
+
+static void
+test_all_presets (Lab *lab, gconstpointer unused)
+{
+  for (guint i = 0; elector_preset_get (i) != NULL; i++)
+    {
+      const ElectorSystemPreset *preset = elector_preset_get (i);
+
+      show_preset (lab, preset->id);
+      g_assert_true (shows (lab->view, "with the default settings"));
+      g_assert_true (shows (lab->view, preset->limits[0]));
+      for (guint k = 0; k < preset->n_settings; k++)
+        g_assert_true (shows (ui_fixture_get_child (lab->view, "form"), preset->settings[k].name));
+    }
+}
+
+static void
+said_cb (GString *heard, const char *text)
+{
+  g_string_append (heard, text);
+}
+
+static gboolean
+has_comparison (gpointer heard)
+{
+  return strstr (((GString *) heard)->str, "Defaults: ") != NULL;
+}
+
+static void
+test_speech (Lab *lab, gconstpointer unused)
+{
+  g_autoptr (GString) heard = g_string_new (NULL);
+  g_autoptr (ElectorForecast) expected = forecast_etcd ("election-timeout=5000");
+  g_autofree char *median = elector_forecast_format_figure (expected, ELECTOR_FORECAST_MEDIAN);
+
+  g_signal_connect_swapped (elector_speech_get (), "said", G_CALLBACK (said_cb), heard);
+  type (lab, TIMEOUT, "5000");
+  ui_fixture_wait_until (has_comparison, heard);
+  g_assert_nonnull (strstr (heard->str, median));
+  g_signal_handlers_disconnect_by_data (elector_speech_get (), heard);
+}
+
+/* The longest pause that was tried did not depose every leader. */
+static void
+test_share (void)
+{
+  static const char *const expected[] = { "0%", "0%", "0%", "0% to 30%", "30%", "30% to 100%", "30% to 100%" };
+  ElectorForecastPoint pauses[] = { { .n_deposed = 0 }, { .n_deposed = 3 } };
+  const ElectorForecast forecast = { .n_runs = 10, .step = 2, .pauses = pauses, .n_pauses = 2 };
+
+  for (guint pause = 0; pause < G_N_ELEMENTS (expected); pause++)
+    {
+      g_autofree char *share = elector_forecast_format_share (&forecast, pause);
+
+      g_assert_cmpstr (share, ==, expected[pause]);
+    }
+}
+
+/* --- Setup --- */
+
+static void
+enter (GtkWidget *setup, const char *title, const char *text)
+{
+  gtk_editable_set_text (get_field (setup, title), text);
+  g_signal_emit_by_name (get_field (setup, title), "activate");
+}
+
+static void
+test_setup_preset (void)
+{
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate ("[run]\nnodes=5\n", 0);
+  GtkWidget *setup = elector_setup_window_new (simulation);
+
+  gtk_window_present (GTK_WINDOW (setup));
+  adw_combo_row_set_selected (ui_fixture_get_child (setup, "preset"), 1);
+  g_assert_true (shows (setup, "Settings of etcd"));
+  enter (setup, HEARTBEAT, "500");
+  assert_refused (setup, HEARTBEAT, TRUE);
+  g_assert_true (shows (setup, "at least 5 times"));
+  assert_timeout (simulation, 900, 1900);
+  enter (setup, TIMEOUT, "5000");
+  assert_refused (setup, HEARTBEAT, FALSE);
+  gtk_switch_set_active (get_field (setup, "pre-vote"), FALSE);
+  gtk_spin_button_set_value (ui_fixture_get_child (setup, "nodes"), 5);
+  assert_timeout (simulation, 4500, 9500);
+  g_assert_true (shows (setup, "Settings of etcd"));
+  g_assert_false (gtk_switch_get_active (get_field (setup, "pre-vote")));
+  adw_combo_row_set_selected (ui_fixture_get_child (setup, "preset"), 0);
+  g_assert_false (shows (setup, "Settings of etcd"));
+  ui_fixture_close (GTK_WINDOW (setup));
+}
+
+/* "5s" is the product's value here, not the model's fixed timeout. */
+static void
+test_setup_bundled (void)
+{
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate ("[run]\nnodes=5\n", 0);
+  g_autoptr (ElectorScenario) scenario = elector_library_load ("etcd", NULL);
+  GtkWidget *setup = elector_setup_window_new (simulation);
+
+  elector_simulation_set_scenario (simulation, scenario);
+  gtk_window_present (GTK_WINDOW (setup));
+  enter (setup, TIMEOUT, "5s");
+  assert_timeout (simulation, 4900, 9900);
+  g_assert_cmpuint (elector_scenario_count_own_faults (elector_simulation_get_scenario (simulation)), ==,
+                    elector_scenario_count_own_faults (scenario));
+  ui_fixture_close (GTK_WINDOW (setup));
+}
+
+int
+main (int argc, char **argv)
+{
+  ui_fixture_init (&argc, &argv);
+  g_test_add ("/lab/figures", Lab, NULL, open_lab, test_figures, close_lab);
+  g_test_add ("/lab/old-result", Lab, NULL, open_lab, test_old_result, close_lab);
+  g_test_add ("/lab/open-dot", Lab, NULL, open_lab, test_open_dot, close_lab);
+  g_test_add ("/lab/hidden", Lab, NULL, open_lab, test_hidden, close_lab);
+  g_test_add ("/lab/all-presets", Lab, NULL, open_lab, test_all_presets, close_lab);
+  g_test_add ("/lab/speech", Lab, NULL, open_lab, test_speech, close_lab);
+  g_test_add_func ("/lab/share", test_share);
+  g_test_add_func ("/setup/preset", test_setup_preset);
+  g_test_add_func ("/setup/bundled", test_setup_bundled);
+  return g_test_run ();
+}
