@@ -2195,7 +2195,7 @@ N_("Kubernetes")
 N_("controllers that share a Kubernetes Lease through client-go")
 /* Translators: limits of [preset] in the preset kubernetes */
 N_("The API server always answers here. A leader that cannot reach it gives up sooner, after the renew "
-   "deadline.")
+   "deadline. So may one whose pause begins during a renewal.")
 /* Translators: summary of [setting leader-elect-lease-duration] in the preset kubernetes */
 N_("how long the lease must stay unchanged before another node may take it")
 /* Translators: summary of [setting leader-elect-renew-deadline] in the preset kubernetes */

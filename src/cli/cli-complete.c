@@ -19,7 +19,7 @@
 typedef struct
 {
   const char *command;
-  const ElectorProtocol *protocol; /* that the other words choose, or NULL */
+  const ElectorProtocol *protocol;   /* that the other words choose, or NULL */
   const ElectorSystemPreset *preset; /* likewise */
   GPtrArray *names;
 } Completion;
@@ -174,7 +174,8 @@ offer_initiators (const Completion *self)
 
 /* protocol may be NULL, for any, and preset for none. */
 GPtrArray *
-elector_cli_list_values (const char *command, const char *option, const ElectorProtocol *protocol, const ElectorSystemPreset *preset)
+elector_cli_list_values (const char *command, const char *option, const ElectorProtocol *protocol,
+                         const ElectorSystemPreset *preset)
 {
   static const struct
   {
@@ -185,7 +186,7 @@ elector_cli_list_values (const char *command, const char *option, const ElectorP
     { "format", offer_formats },        { "what", offer_subjects }, { "property", offer_properties },
     { "fail-on", offer_failures },      { "paper", offer_sheets },  { "assume", offer_assumptions },
     { "initiators", offer_initiators }, { "no-rule", offer_rules }, { "fault", offer_faults },
-    { "measure", offer_measures },      { "axis", offer_axes }, { "preset", offer_presets },
+    { "measure", offer_measures },      { "axis", offer_axes },     { "preset", offer_presets },
   };
   Completion self = { command, protocol, preset, elector_cli_names_new () };
 
@@ -297,8 +298,9 @@ print_values (const GOptionEntry *options, const GOptionEntry *option, char **wo
   if (option->arg == G_OPTION_ARG_FILENAME || option->arg == G_OPTION_ARG_FILENAME_ARRAY)
     print_files ();
   if (strcmp (option->long_name, "fault") != 0)
-    print_names (elector_cli_list_values (words[0], option->long_name, find_algorithm (options, words), find_preset (words)),
-                 words[g_strv_length (words) - 1], prefix, strcmp (option->long_name, "set") == 0 ? "=" : "");
+    print_names (
+        elector_cli_list_values (words[0], option->long_name, find_algorithm (options, words), find_preset (words)),
+        words[g_strv_length (words) - 1], prefix, strcmp (option->long_name, "set") == 0 ? "=" : "");
 }
 
 /* "grade" takes one assignment, and then only files. */

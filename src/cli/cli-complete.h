@@ -15,5 +15,6 @@ void elector_cli_complete_options (const GOptionEntry *options, char **words);
 
 /* What may stand at a place of a command line. Each returns an array of ElectorCliName. */
 GPtrArray *elector_cli_list_option_names (const GOptionEntry *options, const char *dashes);
-GPtrArray *elector_cli_list_values (const char *command, const char *option, const ElectorProtocol *protocol, const ElectorSystemPreset *preset);
+GPtrArray *elector_cli_list_values (const char *command, const char *option, const ElectorProtocol *protocol,
+                                    const ElectorSystemPreset *preset);
 GPtrArray *elector_cli_list_operands (const char *command, const GOptionEntry *options);

@@ -102,8 +102,10 @@ static void
 take_advice (json_t *advice, const char *kind, char *text, const ElectorWorkaround *workaround)
 {
   if (text != NULL)
-    json_array_append_new (advice, json_pack ("{s:s, s:o, s:o, s:o}", "kind", kind, "text", elector_json_take_string (text),
-                                              "settings", elector_json_strings (workaround != NULL ? workaround->settings : NULL), "commands", elector_json_strings (workaround != NULL ? workaround->commands : NULL)));
+    json_array_append_new (
+        advice, json_pack ("{s:s, s:o, s:o, s:o}", "kind", kind, "text", elector_json_take_string (text), "settings",
+                           elector_json_strings (workaround != NULL ? workaround->settings : NULL), "commands",
+                           elector_json_strings (workaround != NULL ? workaround->commands : NULL)));
 }
 
 static json_t *
@@ -236,8 +238,7 @@ list_incidents (Printer *self)
                            lines_to_json (self, (const ElectorFact *const *) evidence->pdata, evidence->len));
       take_advice (advice, "next-step", elector_incident_format_next_step (incident), NULL);
       take_advice (advice, "fix", elector_incident_format_fix (incident), NULL);
-      take_advice (advice, "workaround", elector_incident_format_workaround (incident),
-                   incident->workaround);
+      take_advice (advice, "workaround", elector_incident_format_workaround (incident), incident->workaround);
       json_object_set_new (object, "advice", advice);
       add_downtime (object, vacancy);
       add_statements (self, object, incident);

@@ -393,14 +393,18 @@ print_preset_notes (const ElectorExperiment *experiment)
   const ElectorSetting *first = elector_experiment_get_setting (experiment, 0);
   const ElectorPresetUse *use = elector_scenario_get_preset (first->scenario);
 
-  if (use->preset == NULL || (!use->is_complete && use->given == 0))
+  if (use->preset == NULL)
     return;
   g_print ("\n");
   elector_cli_print_resolved (experiment);
   if (use->is_complete && elector_setting_awaits_replacement (first))
     elector_cli_print_line (ELECTOR_CLI_PLAIN, "",
                             _("The fault strikes at the same time in each run. Leave that time out to draw it at random."));
-  elector_cli_print_preset_limits (use->preset);
+  if (use->is_complete)
+    elector_cli_print_preset_limits (use->preset);
+  else
+    g_print ("%s\n    elector-cli experiment --preset=%s\n", _("To ask about your own cluster, add its settings to:"),
+             use->preset->id);
 }
 
 static void

@@ -195,7 +195,8 @@ static void
 print_method (const Answer *self)
 {
   const ElectorForecast *first = get_forecast (self, 0);
-  g_autofree char *example = elector_format_duration ((first->survived / first->step + first->n_pauses + 1) / 2 * first->step);
+  g_autofree char *example =
+      elector_format_duration ((first->survived / first->step + first->n_pauses + 1) / 2 * first->step);
 
   for (guint i = 0; i < self->forecasts->len; i++)
     {
@@ -252,7 +253,8 @@ make_row (const Answer *self, guint i)
   const ElectorSystemPreset *preset = get_preset (forecast->scenario);
   const char *name =
       i < self->experiment->settings->len ? elector_experiment_get_setting (self->experiment, i)->name : "defaults";
-  json_t *row = json_pack ("{s:o, s:s?}", "name", elector_json_string (name), "preset", preset != NULL ? preset->id : NULL);
+  json_t *row =
+      json_pack ("{s:o, s:s?}", "name", elector_json_string (name), "preset", preset != NULL ? preset->id : NULL);
 
   json_object_set_new (row, "product_settings",
                        elector_json_take_string (format_settings (forecast->scenario, G_MAXUINT32, ";")));
@@ -284,8 +286,9 @@ add_lists (json_t *object, const ElectorForecast *forecast)
   for (guint i = 0; preset != NULL && preset->limits[i] != NULL; i++)
     json_array_append_new (limits, elector_json_string (_ (preset->limits[i])));
   for (guint i = 0; i < forecast->n_pauses; i++)
-    json_array_append_new (pauses, json_pack ("{s:o, s:i}", "length_us", time_to_json (forecast->pauses[i].fault.duration),
-                                              "deposed", (int) forecast->pauses[i].n_deposed));
+    json_array_append_new (pauses,
+                           json_pack ("{s:o, s:i}", "length_us", time_to_json (forecast->pauses[i].fault.duration),
+                                      "deposed", (int) forecast->pauses[i].n_deposed));
   json_object_update_new (object, json_pack ("{s:o, s:o, s:o, s:o}", "product_settings", settings, "ignored", ignored,
                                              "limits", limits, "pauses", pauses));
 }
@@ -380,7 +383,8 @@ elector_cli_forecast (const ElectorExperiment *experiment, const char *fault, gu
 
   for (guint i = 0; i < experiment->settings->len; i++)
     if (!add_forecast (&self, elector_experiment_get_setting (experiment, i)->scenario, n_jobs, error))
-      return experiment->settings->len > 1 && elector_cli_blame (elector_experiment_get_setting (experiment, i)->name, error);
+      return experiment->settings->len > 1
+             && elector_cli_blame (elector_experiment_get_setting (experiment, i)->name, error);
   if (elector_cli_is_rehearsal ())
     return TRUE;
   if (experiment->settings->len == 1 && get_preset (first) != NULL)

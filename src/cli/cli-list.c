@@ -130,7 +130,8 @@ settings_to_json (const ElectorSystemPreset *preset)
 {
   json_t *settings = json_array ();
 
-  for (const ElectorPresetSetting *setting = preset->settings; setting < preset->settings + preset->n_settings; setting++)
+  for (const ElectorPresetSetting *setting = preset->settings; setting < preset->settings + preset->n_settings;
+       setting++)
     json_array_append_new (settings, json_pack ("{s:s, s:o, s:s, s:s?}", "id", setting->name, "summary",
                                                 elector_json_string (_ (setting->summary)), "default",
                                                 setting->default_value, "unit", setting->unit));

@@ -272,28 +272,34 @@ choose_owner (Mender *self, const char *id)
     }
 }
 
-/* A word that is a product's setting calls for its preset, in place of the bare algorithm or of none. */
+/* A word that is a product's setting calls for its preset, in place of none, of its bare algorithm, or of "kafka" for
+ * "kafka-partition". */
 static void
 choose_preset (Mender *self)
 {
   const ElectorSystemPreset *preset = NULL;
-  Item *algorithm = find_item (self, "algorithm") != NULL ? find_item (self, "algorithm") : get_item (self, 0);
+  const ElectorSystemPreset *chosen = elector_scenario_get_preset (self->scenario)->preset;
+  Item *named = find_item (self, find_item (self, "preset") != NULL ? "preset" : "algorithm");
 
+  if (named == NULL)
+    named = get_item (self, 0);
   for (guint i = 0; preset == NULL && i < self->items->len; i++)
     {
       const Item *item = get_item (self, i);
-      const char *word = item->value != NULL && (item->name == NULL || is_option (item, "set")) ? item->value : item->name;
+      const char *word =
+          item->value != NULL && (item->name == NULL || is_option (item, "set")) ? item->value : item->name;
       g_autofree char *name = g_strndup (word + strspn (word, "-"), strcspn (word + strspn (word, "-"), "=:"));
 
       preset = elector_preset_find_owner (name);
     }
-  if (preset == NULL || find_option (self, "preset") == NULL || find_item (self, "preset") != NULL
-      || elector_scenario_get_preset (self->scenario)->preset != NULL)
+  if (preset == NULL || find_option (self, "preset") == NULL || preset == chosen)
     return;
-  if (self->protocol == NULL)
+  if (self->protocol == NULL && find_item (self, "preset") == NULL)
     add_option (self, "preset", g_strdup (preset->id));
-  else if (g_strcmp0 (algorithm->value, preset->algorithm) == 0)
-    set_option (algorithm, find_option (self, "preset"), g_strdup (preset->id));
+  else if (named->value != NULL
+           && (self->protocol == NULL || g_str_equal (named->value, preset->algorithm)
+               || g_str_has_prefix (preset->id, named->value)))
+    set_option (named, find_option (self, "preset"), g_strdup (preset->id));
   find_scenario (self);
 }
 
@@ -301,7 +307,8 @@ choose_preset (Mender *self)
 static void
 mend_preset (Mender *self)
 {
-  for (guint i = 0; find_option (self, "preset") != NULL && find_item (self, "preset") == NULL && i < self->items->len; i++)
+  for (guint i = 0; find_option (self, "preset") != NULL && find_item (self, "preset") == NULL && i < self->items->len;
+       i++)
     {
       Item *item = get_item (self, i);
       const Item *next = get_item (self, i + 1);
@@ -335,7 +342,9 @@ find_value (const Mender *self, const char *long_name, const char *word, Elector
 
   if (find_option (self, long_name) == NULL)
     return NULL;
-  names = elector_cli_list_values (self->command, long_name, self->protocol, self->scenario != NULL ? elector_scenario_get_preset (self->scenario)->preset : NULL);
+  names =
+      elector_cli_list_values (self->command, long_name, self->protocol,
+                               self->scenario != NULL ? elector_scenario_get_preset (self->scenario)->preset : NULL);
   return g_strdup (elector_cli_names_find (names, word, level));
 }
 
@@ -600,11 +609,30 @@ mend_setting (Mender *self, guint i)
   set_value (item, g_strconcat (name, "=", value, NULL));
 }
 
+/* In an experiment with a product, a fault needs no time, and "pause 3s" is one of the leader. */
+static gboolean
+mend_untimed_fault (const Mender *self, Item *item)
+{
+  const ElectorConfig *config = elector_scenario_get_config (self->scenario);
+  g_autofree char *kind = g_strdup (item->value);
+  const char *rest = elector_split_word (kind);
+  g_autofree char *whole = g_strdup_printf ("%s leader for %s", kind, rest);
+
+  if (!g_str_equal (self->command, "experiment") || elector_scenario_get_preset (self->scenario)->preset == NULL
+      || find_item (self, "measure") != NULL)
+    return FALSE;
+  if (elector_fault_parse_planned (&(ElectorFault) { 0 }, whole, config, NULL))
+    set_value (item, g_steal_pointer (&whole));
+  return elector_fault_parse_planned (&(ElectorFault) { 0 }, item->value, config, NULL);
+}
+
 static void
 mend_fault (Mender *self, guint i)
 {
   Item *item = get_item (self, i);
 
+  if (mend_untimed_fault (self, item))
+    return;
   set_value (item, elector_cli_mend_fault (item->value, elector_scenario_get_config (self->scenario), self->level));
   for (guint k = 0; k < i; k++)
     {
@@ -629,7 +657,8 @@ mend_name (Mender *self, Item *item)
 {
   g_autofree char *name = NULL;
 
-  if (strpbrk (item->value, ",./:") != NULL || (is_option (item, "algorithm") && runs_scenario (self) && elector_names_find_preset (item->value) != NULL))
+  if (strpbrk (item->value, ",./:") != NULL
+      || (is_option (item, "algorithm") && runs_scenario (self) && elector_names_find_preset (item->value) != NULL))
     return;
   if (is_option (item, "algorithm") && elector_cli_is_scenario (item->value) && !elector_cli_is_algorithm (item->value)
       && elector_names_find_protocol (item->value, NULL) == NULL && runs_scenario (self))

@@ -58,9 +58,9 @@ elector_cli_split_algorithms (char **arguments)
 gboolean
 elector_cli_scenario_has_options (const ElectorCliScenario *self)
 {
-  return self->preset != NULL || self->nodes != NULL || self->ids != NULL || self->until != NULL || self->branch != NULL || self->faults != NULL
-         || self->rules != NULL || self->no_rules != NULL || self->settings != NULL || self->down != NULL
-         || self->given[ELECTOR_GIVEN_LOGS] != NULL || self->given[ELECTOR_GIVEN_ZXIDS] != NULL;
+  return self->preset != NULL || self->nodes != NULL || self->ids != NULL || self->until != NULL || self->branch != NULL
+         || self->faults != NULL || self->rules != NULL || self->no_rules != NULL || self->settings != NULL
+         || self->down != NULL || self->given[ELECTOR_GIVEN_LOGS] != NULL || self->given[ELECTOR_GIVEN_ZXIDS] != NULL;
 }
 
 /* A value that is valid as it stands, like "0,5s", is no list. */
@@ -68,7 +68,9 @@ static gboolean
 is_list_of_settings (const Sweep *self, char *setting)
 {
   ElectorCliScenario alone = { .algorithm = self->options.algorithm,
-                               .preset = self->options.preset, .shows_settings = TRUE, .rest = self->options.rest,
+                               .preset = self->options.preset,
+                               .shows_settings = TRUE,
+                               .rest = self->options.rest,
                                .settings = (char *[]) { setting, NULL } };
   g_autoptr (ElectorRun) run = NULL;
 
@@ -170,13 +172,15 @@ add_setting (Sweep *self, ElectorScenario *scenario, const char *value)
     }
   elector_scenario_parts_copy (&parts, scenario);
   setting = elector_experiment_add (self->experiment, &parts,
-                                    value != NULL ? g_strdup_printf ("%s %s=%s", id, self->axis, value) : g_strdup (id), use->is_complete ? g_strdup (_ (use->preset->title)) : NULL);
+                                    value != NULL ? g_strdup_printf ("%s %s=%s", id, self->axis, value) : g_strdup (id),
+                                    use->is_complete ? g_strdup (_ (use->preset->title)) : NULL);
   setting->x_text = g_strdup (value);
   setting->starter = ELECTOR_STARTER_TIMEOUT;
   setting->follows_leader = TRUE;
   setting->crashes = needs_crash (self, scenario);
   if (setting->crashes)
-    setting->crash = use->is_complete ? elector_forecast_get_window (scenario) : elector_experiment_get_standard_crash (elector_scenario_get_config (scenario));
+    setting->crash = use->is_complete ? elector_forecast_get_window (scenario)
+                                      : elector_experiment_get_standard_crash (elector_scenario_get_config (scenario));
 }
 
 /* value is NULL if nothing is swept. */

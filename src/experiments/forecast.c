@@ -159,8 +159,9 @@ begin (Branch *self, const ElectorForecast *forecast, ElectorRange window, guint
       self->leader = elector_world_find_roles (&self->world).leader;
     }
   if (self->leader == ELECTOR_NO_NODE && self->run->error == NULL && self->world.error == NULL)
-    elector_refuse (&self->run->error, ELECTOR_ERROR_RANGE,
-                    _ ("this cluster has no lasting leader even without a fault; check its size, timeouts and latency"));
+    elector_refuse (
+        &self->run->error, ELECTOR_ERROR_RANGE,
+        _ ("this cluster has no lasting leader even without a fault; check its size, timeouts and latency"));
 }
 
 /* Watches the leader after a fault has ended. It has survived once the messages from that time have been answered, and

@@ -52,8 +52,8 @@ typedef struct
 /* How a scenario uses a preset. In the sets, bit i is setting i. */
 typedef struct
 {
-  const ElectorSystemPreset *preset; /* or NULL */
-  gboolean is_complete;              /* it began as the preset; otherwise it only takes the product's names */
+  const ElectorSystemPreset *preset;          /* or NULL */
+  gboolean is_complete;                       /* it began as the preset; otherwise it only takes the product's names */
   double values[ELECTOR_PRESET_SETTINGS_MAX]; /* durations in milliseconds, and counts; switches are in the config */
   guint32 given;                              /* the settings that were set */
   guint32 ignored;                            /* bit i: preset->ignored[i] was set */

@@ -17,10 +17,10 @@
 /* Settings that are applied together. */
 typedef struct
 {
-  ElectorScenarioParts parts; /* a shallow copy */
-  guint32 changed;            /* the product's settings that got a value */
-  guint32 ranges;             /* those that got a range, which no value of the product stands for */
-  guint32 kept;               /* bit i: parameter i was set itself, so no formula applies to it */
+  ElectorScenarioParts parts;                /* a shallow copy */
+  guint32 changed;                           /* the product's settings that got a value */
+  guint32 ranges;                            /* those that got a range, which no value of the product stands for */
+  guint32 kept;                              /* bit i: parameter i was set itself, so no formula applies to it */
   guint places[ELECTOR_PRESET_SETTINGS_MAX]; /* of each changed one in the list */
 } Batch;
 

@@ -88,16 +88,16 @@ work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
 static void
 begin (ElectorSimulation *self)
 {
-  ElectorForecast *forecast = &self->forecast;
+  ElectorLookahead *forecast = &self->forecast;
   g_autoptr (GTask) task = NULL;
 
-  *forecast = (ElectorForecast) { .outlook = forecast->outlook,
-                                  .pending = g_cancellable_new (),
-                                  .is_wanted = TRUE,
-                                  .position = self->state_position,
-                                  .since = self->state.time,
-                                  .leader_changes = self->state.leader_changes,
-                                  .n_leaders = self->state.n_leaders };
+  *forecast = (ElectorLookahead) { .outlook = forecast->outlook,
+                                   .pending = g_cancellable_new (),
+                                   .is_wanted = TRUE,
+                                   .position = self->state_position,
+                                   .since = self->state.time,
+                                   .leader_changes = self->state.leader_changes,
+                                   .n_leaders = self->state.n_leaders };
   task = g_task_new (NULL, forecast->pending, done_cb, self);
   g_object_set_data (G_OBJECT (task), "simulation", self);
   elector_task_run (task, work, job_new (self), job_free);
@@ -116,7 +116,7 @@ elector_simulation_forget_outlook (ElectorSimulation *self)
 static gboolean
 follow_cursor (ElectorSimulation *self)
 {
-  ElectorForecast *forecast = &self->forecast;
+  ElectorLookahead *forecast = &self->forecast;
   ElectorTrace *trace = elector_run_get_trace (self->run);
 
   if (!forecast->is_wanted || self->state_position < forecast->position || self->state.time < forecast->since
@@ -138,7 +138,7 @@ follow_cursor (ElectorSimulation *self)
 static gboolean
 fits_leaders (const ElectorSimulation *self)
 {
-  const ElectorForecast *forecast = &self->forecast;
+  const ElectorLookahead *forecast = &self->forecast;
 
   return forecast->outlook == NULL || forecast->outlook->state == ELECTOR_OUTLOOK_UNSTABLE
          || (self->state.n_leaders == forecast->n_leaders && self->state.leader_changes == forecast->leader_changes);
@@ -149,7 +149,7 @@ fits_leaders (const ElectorSimulation *self)
 const ElectorOutlook *
 elector_simulation_get_outlook (ElectorSimulation *self)
 {
-  ElectorForecast *forecast = &self->forecast;
+  ElectorLookahead *forecast = &self->forecast;
 
   if (elector_run_is_recorded (self->run))
     return NULL;

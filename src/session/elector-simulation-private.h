@@ -23,7 +23,7 @@ typedef struct
   ElectorTime since;
   guint64 leader_changes;
   guint n_leaders;
-} ElectorForecast;
+} ElectorLookahead;
 
 struct _ElectorSimulation
 {
@@ -79,7 +79,7 @@ struct _ElectorSimulation
 
   ElectorTime difference; /* where the run first differs from the one it is compared with, or NEVER */
 
-  ElectorForecast forecast;
+  ElectorLookahead forecast;
 
   gboolean forgets; /* as was last told */
   gboolean failed;  /* the cursor is at a step that has failed */

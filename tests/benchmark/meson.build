@@ -23,6 +23,8 @@ benchmark('locks', python,
 
 benchmark('kafka-losses', python, args: [files('kafka-losses.py'), elector_cli], timeout: 600)
 
+benchmark('presets', python, args: [files('presets.py'), elector_cli], timeout: 600)
+
 benchmark('walks', executable('bench-walks', 'bench-walks.c', dependencies: search_dep), timeout: 600)
 
 benchmark('pipe', python,

@@ -5,10 +5,12 @@ cli_env.set('ELECTOR_DATADIR', meson.project_source_root() / 'data')
 omitted = get_option('b_sanitize') == 'none' ? {} : {
   'input': ['--except', 'Limits.test_events_in_an_export', 'Limits.test_loops_without_delay'],
   'lesson': ['--except', 'Lesson.test_no_named_node_is_faded', 'Lesson.test_web_page'],
+  'presets': ['--except', 'Advice', 'Forecast.test_formula'],
 }
 
 foreach name : [
-  'check', 'completion', 'consent', 'guesses', 'input', 'kafka-commands', 'lesson-elections', 'marks', 'points', 'roles',
+  'check', 'completion', 'consent', 'guesses', 'input', 'kafka-commands', 'lesson-elections', 'marks', 'points', 'presets',
+  'roles',
 ]
   test(name, python,
     args: [files('test-@0@.py'.format(name)), elector_cli, omitted.get(name, [])],

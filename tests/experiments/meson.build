@@ -1,6 +1,7 @@
 foreach name : [
   'experiment-file',
   'experiment',
+  'forecast',
   'measure',
   'results',
   'systems',

@@ -406,7 +406,9 @@ format_longest_workaround (const ElectorClusterReport *self)
           differ
           || (longest != NULL
               && !g_strv_equal ((const char *const *) longest->settings, (const char *const *) workaround->settings));
-      if (longest == NULL || elector_config_get_leader_timeout (elector_scenario_get_config (workaround->after.example)) > elector_config_get_leader_timeout (elector_scenario_get_config (longest->after.example)))
+      if (longest == NULL
+          || elector_config_get_leader_timeout (elector_scenario_get_config (workaround->after.example))
+                 > elector_config_get_leader_timeout (elector_scenario_get_config (longest->after.example)))
         longest = workaround;
     }
   if (!differ)

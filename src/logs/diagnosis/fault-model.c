@@ -171,16 +171,18 @@ append_model (GString *text, const ElectorScenarioParts *usual, ElectorScenario 
   guint n_sweeps = 0;
 
   for (guint i = 0; preset != NULL && i < preset->n_settings; i++)
-    n_sweeps += append_setting (text, preset->settings[i].name, preset->settings[i].default_value,
-                                elector_scenario_format_setting (first, i), elector_scenario_format_setting (second, i));
+    n_sweeps +=
+        append_setting (text, preset->settings[i].name, preset->settings[i].default_value,
+                        elector_scenario_format_setting (first, i), elector_scenario_format_setting (second, i));
   for (guint i = 0; i < protocol->n_parameters; i++)
     {
       const ElectorParameter *parameter = &protocol->parameters[i];
       g_autofree char *value = elector_parameter_format (parameter, &usual->config.parameters[i]);
 
       if (preset == NULL || elector_preset_find_setting (preset, parameter->id) < 0)
-        n_sweeps += append_setting (text, parameter->id, value, elector_parameter_format (parameter, &one->parameters[i]),
-                                    elector_parameter_format (parameter, &other->parameters[i]));
+        n_sweeps +=
+            append_setting (text, parameter->id, value, elector_parameter_format (parameter, &one->parameters[i]),
+                            elector_parameter_format (parameter, &other->parameters[i]));
     }
   for (guint i = 0; i < protocol->n_rules; i++)
     {

@@ -127,8 +127,8 @@ try_settings (const ElectorCluster *cluster, const Case *subject, const ElectorT
               ElectorWorkaround *workaround, GCancellable *cancellable)
 {
   elector_model_result_clear (&workaround->after);
-  return elector_fault_model_run (cluster, timers, subject->fault, subject->length, ELECTOR_WORKAROUND_RUNS, cancellable,
-                                  &workaround->after)
+  return elector_fault_model_run (cluster, timers, subject->fault, subject->length, ELECTOR_WORKAROUND_RUNS,
+                                  cancellable, &workaround->after)
          && workaround->after.n_lost == 0;
 }
 

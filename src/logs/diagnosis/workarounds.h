@@ -17,12 +17,12 @@ typedef struct
 {
   char **settings; /* as the product spells them */
   ElectorModelFault fault;
-  ElectorTime length;          /* of the simulated fault */
-  gboolean assumes_defaults;   /* the logs do not state the current settings */
-  const char *needs_version;   /* the logs do not show that the product is at least this version; or NULL */
-  ElectorModelResult before;   /* the fault with the current settings */
-  ElectorModelResult after;    /* and with the recommended ones */
-  GStrv commands; /* that repeat both simulations */
+  ElectorTime length;        /* of the simulated fault */
+  gboolean assumes_defaults; /* the logs do not state the current settings */
+  const char *needs_version; /* the logs do not show that the product is at least this version; or NULL */
+  ElectorModelResult before; /* the fault with the current settings */
+  ElectorModelResult after;  /* and with the recommended ones */
+  GStrv commands;            /* that repeat both simulations */
 } ElectorWorkaround;
 
 /* Remembers what has been simulated for one cluster, and owns the results. */

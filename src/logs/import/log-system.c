@@ -372,7 +372,8 @@ read_preset (ElectorLogSystem *self, Keys *keys, const char *id, ElectorTime *ti
   const ElectorSystemPreset *preset = scenario == NULL ? elector_preset_find (id, NULL) : NULL;
 
   keys->key = "Preset";
-  self->preset = preset != NULL ? elector_scenario_new_preset (preset, ELECTOR_PRESET_MEMBERS, NULL, NULL, error) : elector_library_load (id, error);
+  self->preset = preset != NULL ? elector_scenario_new_preset (preset, ELECTOR_PRESET_MEMBERS, NULL, NULL, error)
+                                : elector_library_load (id, error);
   if (self->preset == NULL)
     return FALSE;
   self->protocol = elector_scenario_get_config (self->preset)->protocol;

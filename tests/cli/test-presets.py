@@ -1,0 +1,207 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Presets: the products' own settings, their forecasts, and the commands that repeat the advice of a diagnosis."""
+
+import csv
+import math
+import re
+import shlex
+import sys
+import tempfile
+from pathlib import Path
+
+import command
+from command import Case, call, main, nonempty, parse, parse_object
+
+RECORDINGS = Path(command.HERE, '..', 'logs', 'diagnosis', 'recordings')
+SECOND = 1_000_000
+
+# What is run, its settings, and what they must become.
+RESOLVED = [
+    ('--preset=etcd', '', 'heartbeat=100ms election-timeout=900ms..1.9s'),
+    ('-a etcd', 'heartbeat-interval=500 election-timeout=5000', 'heartbeat=500ms election-timeout=4.5s..9.5s'),
+    ('--preset=ETCD', 'ETCD_ELECTION_TIMEOUT=1250', 'election-timeout=1.1s..2.3s'),
+    ('--preset=etcd', 'election-timeout=500', 'election-timeout=400ms..900ms'),
+    ('--preset=etcd', 'election-timeout=50s', 'election-timeout=49.9s..99.9s'),
+    ('--preset=etcd', 'election-timeout=3s..4s heartbeat-interval=500', 'heartbeat=500ms election-timeout=3s..4s'),
+    ('--preset=mongodb', 'settings.electiontimeoutmillis=5000', 'heartbeat=2s election-timeout=5s..5.75s'),
+    ('--preset=mongodb', 'election-timeout=5s', 'election-timeout=5s..5.75s'),
+    ('--preset=zookeeper', 'tickTime=500 syncLimit=4', 'heartbeat=250ms leader-timeout=2s'),
+    ('--preset=kafka', 'controller.quorum.fetch.timeout.ms=3000 controller.quorum.election.timeout.ms=1500',
+     'fetch-timeout=3s election-timeout=1.5s..3s'),
+    ('kubernetes', 'LeaseDuration=1m30.9s leader-elect-retry-period=5s', 'lease-duration=90s retry-period=5s..11s'),
+    ('kafka-partition', 'min.insync.replicas=2 leader.imbalance.check.interval.seconds=60',
+     'min-insync-replicas=2 rebalance-interval=60s'),
+    ('etcd', 'election-timeout=5000', 'election-timeout=4.9s..9.9s'),
+    ('etcd', 'election-timeout=5s', 'election-timeout=5s'),
+    ('etcd', 'heartbeat=500ms', 'election-timeout=900ms..1.9s'),
+    ('etcd', 'heartbeat=500ms election-timeout=5000', 'election-timeout=4.5s..9.5s'),
+    ('kubernetes-lease', 'lease-duration=2.9s retry-period=1s', 'lease-duration=2.9s retry-period=1s'),
+]
+
+REFUSED = [
+    ('etcd', 'election-timeout=499', 'etcd would refuse'),
+    ('etcd', 'election-timeout=50001', 'at most 50000'),
+    ('etcd', 'heartbeat-interval=0', 'etcd would refuse'),
+    ('etcd', 'election-timeout=', 'whole number of ms'),
+    ('etcd', 'tickTime=5', '--preset=zookeeper'),
+    ('etcd', 'weather=5', 'heartbeat-interval'),
+    ('mongodb', 'electionTimeoutMillis=-5', 'MongoDB would refuse'),
+    ('mongodb', 'electionTimeoutMillis=9000000000000000000', 'cannot simulate'),
+    ('zookeeper', 'syncLimit=0', 'ZooKeeper would refuse'),
+    ('zookeeper', 'syncLimit=5s', 'whole number'),
+    ('kafka', 'controller.quorum.fetch.timeout.ms=-1', 'would refuse'),
+    ('kafka', 'controller.quorum.fetch.timeout.ms=0', 'cannot simulate'),
+    ('kafka-partition', 'acks=0', 'the model takes'),
+    ('kafka-partition', 'replica.lag.time.max.ms=499', 'would refuse'),
+    ('kubernetes', 'leader-elect-lease-duration=10s', 'must exceed the renew deadline'),
+    ('kubernetes', 'RenewDeadline=2.4s', '1.2 times'),
+]
+
+
+class Presets(Case):
+    def output(self, line):
+        status, output, errors = call(*shlex.split(line))
+        self.assertEqual(status, 0, (line, errors))
+        return output
+
+    def recipe(self, line):
+        return parse(self.output(f'run --json --no-outlook -u 1ms {line}'))[0]
+
+    def forecast(self, line):
+        return parse_object(self.output(f'experiment --json {line}'))
+
+    def write(self, text):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        path = Path(folder.name, 'cluster.elector')
+        path.write_text(f'[elector]\nversion=1\n[run]\n{text}')
+        return path
+
+
+class Settings(Presets):
+    def test_resolved(self):
+        for start, settings, expected in RESOLVED:
+            with self.subTest(start=start, settings=settings):
+                recipe = self.recipe(' --set '.join([start, *settings.split()]))
+                self.assertLessEqual(set(expected.split()), set(map('='.join, recipe['parameters'].items())))
+
+    def test_refused(self):
+        for preset, setting, words in REFUSED:
+            self.assert_refused('run', '--preset', preset, '--set', setting, words=[words])
+        self.assert_refused('run', '--preset=etcd', '-a', 'bully', words=['own algorithm'])
+        self.assert_refused('run', '--preset=etcd', 'leader-crash', words=['place of a scenario'])
+
+    def test_listed_defaults_change_nothing(self):
+        for preset in nonempty(parse_object(self.output('list presets --json'))['presets']):
+            settings = ''.join(f' --set {each["id"]}={each["default"]}' for each in preset['settings'])
+            self.assertEqual(self.recipe(f'--preset={preset["id"]}{settings}'), self.recipe(f'--preset={preset["id"]}'))
+
+    def test_switches(self):
+        self.assertNotIn('pre-vote', self.recipe('--preset=etcd --set pre-vote=false')['rules'])
+        self.assertEqual(self.recipe('--preset=kafka-partition --set acks=1')['rules'], ['acks-one'])
+        self.assertEqual(self.recipe('kafka-acks-one --set acks=-1')['rules'], [])
+
+    def test_warnings(self):
+        for line, words in (('--preset=mongodb --set heartbeatTimeoutSecs=3', b'ignores heartbeatTimeoutSecs'),
+                            ('etcd --set election-timeout=5s', b'write election-timeout=5000')):
+            self.assertIn(words, call('run', '-u', '1ms', '--no-outlook', *line.split())[2])
+
+    def test_run_outlasts_its_failover(self):
+        text = self.output('run kubernetes --set LeaseDuration=60s -f "30s crash leader" --beats').decode()
+        self.assertIn('lease-duration=60s', text)
+        self.assertRegex(text, r'(?m)^1:[23]\d\.\d+ .*Node')
+
+    def test_files(self):
+        expected = self.recipe('--preset=etcd -n 5 --set election-timeout=5000 --set heartbeat-interval=500')
+        for group in 'settings', 'etcd', 'raft':
+            path = self.write(f'preset=etcd\nnodes=5\n[{group}]\nHeartbeat-Interval=500\nelection-timeout=5s\n')
+            self.assertEqual(self.recipe(f'{path} -o {path}.saved'), expected)
+        self.assertIn('election-timeout=4.5s..9.5s', Path(f'{path}.saved').read_text())
+        self.assertEqual(self.recipe(f'{path}.saved'), expected)
+        path = self.write('preset=etcd\n[settings]\npre-vote=false\nelection-timeout=300\n')
+        self.assert_refused('run', str(path), words=['cluster.elector:7:', 'etcd would refuse'])
+
+    def test_sweep_in_a_file(self):
+        path = self.write('preset=mongodb\n[experiment]\nmeasure=elected\ncrash=5s\nruns=5\n'
+                          'sweep=electionTimeoutMillis\nvalues=2000,30000\n')
+        for row, timeout in zip(self.forecast(path), (2 * SECOND, 30 * SECOND), strict=True):
+            self.assertAlmostEqual(row['p50_us'], 1.05 * timeout, delta=0.1 * timeout)
+
+
+class Forecast(Presets):
+    def test_formula(self):
+        """The first of two followers times out. Each has drawn from 4.9 to 9.9 s, on average 50 ms before the fault."""
+        row, defaults = self.forecast('etcd --set election-timeout=5000 -f "pause leader for 6s"')
+        self.assertAlmostEqual(row['failover_p50_us'] / SECOND, 4.85 + 5 * (1 - math.sqrt(0.5)), delta=0.17)
+        self.assertAlmostEqual(row['failover_p99_us'] / SECOND, 4.85 + 5 * 0.9, delta=0.4)
+        self.assertAlmostEqual(row['pause_survived_us'] / SECOND, 4.8, delta=0.11)
+        self.assertAlmostEqual(row['pause_deposed_us'] / SECOND, 9.7, delta=0.31)
+        self.assertEqual(row['pause_step_us'], 100_000)
+        for pause in nonempty(row['pauses']):
+            waiting = min(max((9.85 - pause['length_us'] / SECOND) / 5, 0), 1)
+            self.assertAlmostEqual(pause['deposed'] / 1000, 1 - waiting ** 2, delta=0.05)
+        self.assertIn({'length_us': 6 * SECOND, 'deposed': row['fault_deposed']}, row['pauses'])
+        self.assertEqual((defaults['name'], defaults['fault_deposed']), ('defaults', 1000))
+
+    def test_moment_is_drawn(self):
+        """Nothing but the time since the last heartbeat is random: it shortens the session of 9 s by up to 2 s."""
+        row, = self.forecast('--preset=kafka-partition --runs=40')
+        self.assertAlmostEqual(row['pause_survived_us'] / SECOND, 7, delta=0.21)
+        self.assertAlmostEqual(row['pause_deposed_us'] / SECOND, 9, delta=0.21)
+
+    def test_formats_and_threads_agree(self):
+        line = '--preset=mongodb --set electionTimeoutMillis=5000 --runs=10'
+        rows = self.forecast(f'{line} -j 1')
+        self.assertEqual(self.forecast(f'{line} -j 3'), rows)
+        text = self.output(f'experiment {line}').decode()
+        table = csv.DictReader(self.output(f'experiment {line} --csv').decode().splitlines())
+        for row, cells in zip(rows, table, strict=True):
+            for key in 'failover_p50_us', 'failover_p99_us', 'pause_survived_us', 'pause_deposed_us':
+                self.assertEqual(int(cells[key]), row[key])
+                self.assertIn(f' {row[key] / SECOND:.3g} s', text)
+        self.assertIn('heartbeatTimeoutSecs', text)
+
+    def test_no_answer(self):
+        row, = self.forecast('--preset=etcd -n 2 --runs=2')
+        self.assertEqual((row['late'], row['failover_p50_us'], row['pause_deposed_us']), (2, None, None))
+        self.assert_refused('experiment', '--preset=etcd', '--set', 'delay=3s', words=['no lasting leader'])
+        self.assert_refused('experiment', 'kubernetes', '--set', 'LeaseDuration=11m', words=['10 minutes'])
+        self.assert_refused('experiment', '--preset=etcd', '-f', 'recover 2', words=['no effect'])
+
+    def test_limit_follows_the_timeouts(self):
+        row, = self.forecast('lease --set lease-duration=30s --runs=5')
+        self.assertEqual(row['late'], 0)
+        self.assertGreater(row['min_us'], 28 * SECOND)
+
+    def test_fault_that_finds_no_leader(self):
+        line = 'raft -f "0s partition 1|2|3|4|5" -f "3s crash leader" --runs=3'
+        self.assertEqual(self.forecast(line)[0]['no_leader'], 3)
+        self.assertNotIn(b'0.0', self.output(f'experiment {line}'))
+        self.assertEqual(self.forecast('raft -f "3s pause leader for 1ms" --runs=3')[0]['no_leader'], 0)
+
+
+class Advice(Presets):
+    def check(self, arguments):
+        text = call('diagnose', '--all', *arguments)[1].decode()
+        pattern = r'against (\d+) times.*takes about ([\d.]+) s.*\n  To repeat .*\n((?:    elector-cli .*\n)+)'
+        for kept, failover, lines in nonempty(re.findall(pattern, text)):
+            before, after = [row for line in lines.splitlines() for row in self.forecast(line.split('experiment')[1])
+                             if row['name'] != 'defaults']
+            self.assertEqual((before['n'] - before['fault_deposed'], after['fault_deposed']), (int(kept), 0))
+            self.assertAlmostEqual(after['failover_p50_us'] / SECOND, float(failover),
+                                   delta=0.05 if '.' in failover else 0.5)
+        return text
+
+    def test_commands_repeat_it(self):
+        for name in 'etcd', 'kubernetes':
+            self.assertIn(f'--preset={name}', self.check([RECORDINGS / name]))
+
+    def test_format_without_a_preset(self):
+        path = self.write('').with_suffix('.format')
+        path.write_text(Path(command.DATA, 'systems', 'etcd.format').read_text().replace(
+            'Preset=etcd', 'Settings=heartbeat=100ms;election-timeout=1s..2s'))
+        self.assertIn('election-timeout=1s..2s,4s..8s', self.check([RECORDINGS / 'etcd', f'--format-file={path}']))
+
+
+if __name__ == '__main__':
+    sys.exit(main())
