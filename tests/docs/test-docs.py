@@ -183,8 +183,8 @@ class Reference(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.page = DOCS / 'algorithms.md'
-        algorithms, cls.network, cls.scenarios = re.split(r'^(?:Network parameters|Scenarios) .*', call('list').stdout,
-                                                          flags=re.MULTILINE)
+        algorithms, cls.network, _ = re.split(r'^(?:Network parameters|Scenarios) .*', call('list').stdout,
+                                              flags=re.MULTILINE)
         cls.algorithms = dict(re.findall(r'^(\S+)  .*\n((?: .*\n)+)', algorithms, re.MULTILINE))
 
     def test_algorithms(self):
@@ -206,11 +206,9 @@ class Reference(unittest.TestCase):
         self.assertIn('delay', names)
         self.assertCountEqual(find_rows(find_section(self.page, 'Network parameters'), 'Parameter'), names)
 
-    def test_presets(self):
-        presets = set(find_rows(find_section(self.page, 'Presets'), 'Scenario'))
-        tagged = {path.stem for path in (ROOT / 'data/scenarios').glob('*.elector') if '\ntag=systems\n' in read(path)}
-        self.assertEqual(presets, tagged)
-        self.assertLessEqual(presets, set(re.findall(r'^  (\S+)', self.scenarios, re.MULTILINE)))
+    def test_forecast(self):
+        command, table = re.findall(r'```\w+\n(.*?)```', read(DOCS / 'experiments.md'), re.DOTALL)[:2]
+        self.assertIn(table, call(*shlex.split(command)[1:]).stdout)
 
     def test_algorithms_of_experiments(self):
         for name in ('messages', 'heartbeat'):
