@@ -161,6 +161,8 @@ set_value (ElectorScenarioParts *parts, const ElectorSweep *sweep, const char *v
     return elector_parse_number (value, 1, ELECTOR_MAX_NODES, &n_nodes, error)
            && elector_scenario_parts_set_n_nodes (parts, (guint) n_nodes, error);
   key = elector_protocol_find_parameter (parts->config.protocol, sweep->axis);
+  if (sweep->keeps_ratio && (parts->use.is_complete || key < 0) && elector_scenario_parts_knows_setting (parts, sweep->axis))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“keep-ratio” does not apply to a product’s setting"));
   before = key >= 0 ? parts->config.parameters[key].low : 0;
   if (!elector_scenario_parts_set (parts, sweep->axis, value, error))
     return FALSE;
@@ -173,9 +175,10 @@ set_value (ElectorScenarioParts *parts, const ElectorSweep *sweep, const char *v
 static double
 read_value (const ElectorScenarioParts *parts, const char *axis)
 {
-  int key = elector_protocol_find_parameter (parts->config.protocol, axis);
-  const ElectorRange *range = key >= 0 ? &parts->config.parameters[key] : &parts->network.delay;
   int setting = parts->use.preset != NULL ? elector_preset_find_setting (parts->use.preset, axis) : -1;
+  const char *id = setting >= 0 ? parts->use.preset->settings[setting].parameter : NULL;
+  int key = elector_protocol_find_parameter (parts->config.protocol, id != NULL ? id : axis);
+  const ElectorRange *range = key >= 0 ? &parts->config.parameters[key] : &parts->network.delay;
 
   if (setting >= 0 && (parts->use.given >> setting & 1) != 0
       && !elector_preset_is_overridden (&parts->use, &parts->config, (guint) setting))

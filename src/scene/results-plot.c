@@ -171,9 +171,14 @@ add_curves (ElectorPlotScene *scene, const ElectorResults *results)
 static gboolean
 sweeps_number (const ElectorExperiment *experiment)
 {
-  const ElectorConfig *config = elector_scenario_get_config (elector_experiment_get_setting (experiment, 0)->scenario);
+  ElectorScenario *scenario = elector_experiment_get_setting (experiment, 0)->scenario;
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (scenario)->preset;
   int key = elector_protocol_find_parameter (config->protocol, experiment->axis);
+  int setting = preset != NULL ? elector_preset_find_setting (preset, experiment->axis) : -1;
 
+  if (setting >= 0)
+    return preset->settings[setting].unit == NULL;
   return g_str_equal (experiment->axis, "nodes") || (key >= 0 && config->protocol->parameters[key].is_number);
 }
 
