@@ -58,14 +58,14 @@ run_target('real-conformance',
   env: cli_env,
 )
 
-# meson compile real-kafka-failovers: measures the failover times of Kafka, and compares the preset with them.
+# meson compile real-kafka-failovers: measures the failover times of Kafka, and compares the model with them.
 run_target('real-kafka-failovers',
   command: ['/usr/bin/python3', '-B', files('main.py'), 'failovers', elector_cli,
             '--output', meson.current_build_dir() / 'recordings'],
   env: cli_env,
 )
 
-# meson compile real-etcd-stalls: stalls a real etcd for 15 minutes, and compares its leader changes with the preset's.
+# meson compile real-etcd-stalls: stalls a real etcd for 15 minutes, and compares its leader changes with the model's.
 run_target('real-etcd-stalls',
   command: ['/usr/bin/python3', '-B', files('stalls.py'), elector_cli],
   env: cli_env,
@@ -73,6 +73,20 @@ run_target('real-etcd-stalls',
 
 test('etcd-stalls', python,
   args: ['-B', files('stalls.py'), elector_cli, '--recorded'],
+  env: run_env,
+  suite: ['diagnosis', 'unsanitized'],
+  timeout: test_timeout,
+)
+
+# meson compile real-presets: compares the presets' predictions with real etcd, MongoDB and ZooKeeper.
+run_target('real-presets',
+  command: ['/usr/bin/python3', '-B', files('presets.py'), elector_cli,
+            '--output', meson.current_build_dir() / 'recordings'],
+  env: cli_env,
+)
+
+test('preset-trials', python,
+  args: ['-B', files('presets.py'), elector_cli, '--recorded'],
   env: run_env,
   suite: ['diagnosis', 'unsanitized'],
   timeout: test_timeout,

@@ -6,7 +6,7 @@ import os
 import random
 import tempfile
 import time
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 import faults
@@ -88,23 +88,30 @@ def observed(cluster, observer):
             "observations": sorted(observer.observations, key=lambda seen: seen["time"])}
 
 
-def record(system, folder, steps, seed=0, settings=(), niceness=NICENESS, operation=None, case=None):
-    """Writes a recording to the new `folder`. Call it once per process: it enters a network namespace for good.
-
-    If `steps` is None, it plays the conformance `case`, or else draws a random sequence from `seed`.
-    """
-    folder = Path(folder).resolve()
+@contextmanager
+def temporary_cluster(system, folder, settings, niceness=NICENESS):
+    """Yields a cluster that is not yet started, with its data in memory and its logs in the new `folder`."""
     folder.mkdir(parents=True)
     with suppress(PermissionError):
         os.setpriority(os.PRIO_PROCESS, 0, niceness)  # Other load on the machine must not cause elections.
     with tempfile.TemporaryDirectory(prefix="elector-servers-", dir="/dev/shm") as data:
         cluster = SYSTEMS[system](Path(data), folder, list(settings))
         try:
-            recording = {"system": system, "version": cluster.version(), "seed": seed, "settings": list(settings),
-                         "pre_vote": cluster.has_pre_vote(), "operation": operation,
-                         **(run_sequence(cluster, seed, case) if steps is None else run(cluster, steps, seed))}
+            yield cluster
         finally:
             cluster.stop()
+
+
+def record(system, folder, steps, seed=0, settings=(), niceness=NICENESS, operation=None, case=None):
+    """Writes a recording to the new `folder`. Call it once per process: it enters a network namespace for good.
+
+    If `steps` is None, it plays the conformance `case`, or else draws a random sequence from `seed`.
+    """
+    folder = Path(folder).resolve()
+    with temporary_cluster(system, folder, settings, niceness) as cluster:
+        recording = {"system": system, "version": cluster.version(), "seed": seed, "settings": list(settings),
+                     "pre_vote": cluster.has_pre_vote(), "operation": operation,
+                     **(run_sequence(cluster, seed, case) if steps is None else run(cluster, steps, seed))}
     recording["logged_elections"] = cluster.logged_elections(folder)
     (folder / "record.json").write_text(json.dumps(recording, indent=1) + "\n")
     labels.write(folder, recording)

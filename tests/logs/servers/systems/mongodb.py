@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A MongoDB replica set. It needs pymongo."""
 
+import json
 import socket
 import time
 
@@ -15,6 +16,8 @@ def port(member):
 
 
 class MongoDB(Cluster):
+    """A setting is an option of mongod, or NAME=JSON for the settings of the replica set."""
+
     faults = ("kill", "terminate", "freeze-leader", "freeze-followers", "transfer", "isolate-leader",
               "isolate-writing-leader", "isolate-follower", "kill-followers", "raise-priority")
     timeout = 10.0
@@ -38,21 +41,24 @@ class MongoDB(Cluster):
         self._clients = {}
         self._last_visit = dict.fromkeys(MEMBERS, 0.0)
         self._writes = 0
+        flags = [setting for setting in self.settings if setting.startswith("-")]
+        pairs = [setting.split("=", 1) for setting in self.settings if setting not in flags]
         for member in MEMBERS:
             (self.data / member).mkdir()
             self.define(member, ["mongod", "--replSet=rs", f"--port={port(member)}", "--bind_ip=127.0.0.1",
                                  "--nounixsocket", f"--dbpath={member}", "--wiredTigerCacheSizeGB=0.25",
                                  "--oplogSize=50", "--setParameter=diagnosticDataCollectionEnabled=false",
-                                 *self.settings])
+                                 *flags])
             self.start(member)
             self._clients[member] = pymongo.MongoClient("127.0.0.1", port(member), directConnection=True,
                                                         serverSelectionTimeoutMS=1000, socketTimeoutMS=5000)
         for member in MEMBERS:
             wait_for(member, lambda: self._command(member, "ping"))
         members = [{"_id": index, "host": f"127.0.0.1:{port(member)}"} for index, member in enumerate(MEMBERS)]
+        config = {"_id": "rs", "members": members, "settings": {name: json.loads(value) for name, value in pairs}}
         # On a busy machine, the command outlasts the client's timeout, and still succeeds.
         wait_for("the replica set", lambda: self._command("n1", "isMaster").get("setName")
-                 or self._command("n1", "replSetInitiate", {"_id": "rs", "members": members}))
+                 or self._command("n1", "replSetInitiate", config))
 
     def probe(self, member):
         self._visit(member)
@@ -81,6 +87,12 @@ class MongoDB(Cluster):
         self._writes += 1
         self._command(member, "insert", "orders", documents=[{"_id": self._writes}], writeConcern={"w": 1},
                       database="shop")
+
+    def write_everywhere(self, leader):
+        """Returns whether all members acknowledge a write within a second."""
+        reply = self._command(leader, "insert", "orders", documents=[{}], database="shop",
+                              writeConcern={"w": len(MEMBERS), "wtimeout": 1000})
+        return reply["n"] == 1 and "writeConcernError" not in reply
 
     def has_write(self, member):
         return bool(self._command(member, "find", "orders", filter={"_id": self._writes},
