@@ -2143,7 +2143,7 @@ N_("etcd 3.5 and later; for 3.4, set pre-vote=false")
 /* Translators: limits of [preset] in the preset etcd */
 N_("The model has no disk. A slow fsync acts like a pause, and also lengthens an election.")
 /* Translators: summary of [setting election-timeout] in the preset etcd */
-N_("how long a follower waits for its leader")
+N_("how long a follower waits for its leader: at random, from one heartbeat less to almost twice as long")
 /* Translators: summary of [setting heartbeat-interval] in the preset etcd */
 N_("the time between two heartbeats")
 /* Translators: summary of [setting pre-vote] in the preset etcd */
@@ -2187,6 +2187,8 @@ N_("the KRaft controller quorum of Kafka 4")
 N_("The default latency includes the time to handle a message, and is fitted to one real cluster.")
 /* Translators: limits of [preset] in the preset kafka */
 N_("This is the active controller. For the leader of a partition, use the preset kafka-partition.")
+/* Translators: summary of [setting controller.quorum.fetch.timeout.ms] in the preset kafka */
+N_("how long a follower waits for its leader")
 /* Translators: summary of [setting controller.quorum.election.timeout.ms] in the preset kafka */
 N_("how long a candidate waits for votes")
 /* Translators: title of [preset] in the preset kubernetes */
@@ -2194,14 +2196,15 @@ N_("Kubernetes")
 /* Translators: summary of [preset] in the preset kubernetes */
 N_("controllers that share a Kubernetes Lease through client-go")
 /* Translators: limits of [preset] in the preset kubernetes */
-N_("The API server always answers here. A leader that cannot reach it gives up sooner, after the renew "
-   "deadline. So may one whose pause begins during a renewal.")
+N_("The renew deadline runs only during a renewal, and the API server always answers here. A leader that"
+   " cannot reach it gives up after that deadline. So may a real leader whose pause begins during a "
+   "renewal.")
 /* Translators: summary of [setting leader-elect-lease-duration] in the preset kubernetes */
 N_("how long the lease must stay unchanged before another node may take it")
 /* Translators: summary of [setting leader-elect-renew-deadline] in the preset kubernetes */
 N_("how long the leader tries to renew the lease before it steps down")
 /* Translators: summary of [setting leader-elect-retry-period] in the preset kubernetes */
-N_("the time between two attempts to renew or acquire the lease")
+N_("the time between two renewals; the other nodes poll after 1 to 2.2 times that")
 /* Translators: summary of [setting ReleaseOnCancel] in the preset kubernetes */
 N_("a leader that misses its renew deadline keeps leading while it tries to release the lease")
 /* Translators: because of [refusal 1] in the preset kubernetes */
@@ -2211,11 +2214,11 @@ N_("the renew deadline must exceed 1.2 times the retry period")
 /* Translators: summary of [preset] in the preset mongodb */
 N_("a MongoDB replica set with equal priorities, under writes")
 /* Translators: limits of [preset] in the preset mongodb */
-N_("Writes can resume later than the election: after a frozen primary, a real winner took none until "
-   "about 11 s after the fault, which fits heartbeatTimeoutSecs.")
+N_("Writes can resume later than the election. After a real primary froze, its successor accepted no "
+   "writes until about 11 s after the fault, probably because of heartbeatTimeoutSecs.")
 /* Translators: limits of [preset] in the preset mongodb */
-N_("A client writes every 100 ms, so a longer heartbeatIntervalMillis changes nothing. An idle MongoDB "
-   "survives more pauses than an idle model.")
+N_("A simulated client writes every 100 ms, so a longer heartbeatIntervalMillis changes nothing. Without"
+   " writes, a real MongoDB survives more pauses than the model does.")
 /* Translators: summary of [setting electionTimeoutMillis] in the preset mongodb */
 N_("how long a secondary waits for its primary")
 /* Translators: title of [preset] in the preset zookeeper */
@@ -2225,6 +2228,9 @@ N_("a ZooKeeper ensemble, with the defaults of its sample configuration")
 /* Translators: limits of [preset] in the preset zookeeper */
 N_("ZooKeeper notices a killed process at once, by its closed connections, and then elects in about half"
    " a second. A crash in the model is a lost host.")
+/* Translators: limits of [preset] in the preset zookeeper */
+N_("Processing takes no time in the model. On a busy host, an election can take a few tenths of a second"
+   " longer.")
 /* Translators: summary of [setting tickTime] in the preset zookeeper */
 N_("the length of a tick; the leader pings twice in each")
 /* Translators: summary of [setting syncLimit] in the preset zookeeper */

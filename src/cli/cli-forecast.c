@@ -9,6 +9,7 @@
 #include "cli/cli-setting.h"
 #include "cli/cli-terminal.h"
 #include "cli/cli-words.h"
+#include "core/lease.h"
 #include "experiments/forecast.h"
 #include "run/run-file.h"
 #include "run/scenario-preset.h"
@@ -118,8 +119,6 @@ print_headline (const Answer *self)
 
   if (!g_str_equal (axis, "nodes"))
     g_string_append_printf (g_string_append (text, ", "), ngettext ("%u member", "%u members", n_members), n_members);
-  if (n_servers > 0)
-    g_string_append_printf (text, " (%s)", _ ("--nodes also counts the server"));
   if (*settings != '\0')
     g_string_append_printf (text, ", %s", settings);
   if (!elector_spelling_is_same_name (axis, "delay"))
@@ -168,8 +167,8 @@ print_table (const Answer *self)
     self->experiment->axis != NULL ? self->experiment->axis : "",
     _ ("Failover after the leader’s host is lost, median"),
     _ ("Failover, 99th percentile"),
-    _ ("Longest pause that the leader survived in all runs"),
-    _ ("Shortest pause that deposed it in all runs"),
+    _ ("Longest pause that the leader survived in every run"),
+    _ ("Shortest pause that deposed it in every run"),
     asked,
     NULL,
   };
@@ -202,7 +201,10 @@ print_method (const Answer *self)
     {
       const ElectorForecast *forecast = get_forecast (self, i);
       g_autofree char *limit = elector_format_duration (forecast->limit);
+      g_autofree char *warning = elector_config_format_lease_warning (elector_scenario_get_config (forecast->scenario));
 
+      if (warning != NULL)
+        take_line (ELECTOR_CLI_NOTABLE, "", g_strdup_printf ("%s: %s", get_heading (self, i), warning));
       if (forecast->n_late > 0) /* Translators: the heading of a column, a duration, and two numbers of runs */
         take_line (ELECTOR_CLI_NOTABLE, "",
                    g_strdup_printf (_ ("%s: no new leader within %s in %u of %u runs."), get_heading (self, i), limit,

@@ -15,6 +15,7 @@
 #include "run/run-file.h"
 #include "script/lock.h"
 #include "script/script.h"
+#include "run/scenario-preset.h"
 #include "search/guarantees.h"
 
 #include <errno.h>
@@ -201,7 +202,10 @@ make_plan (Job *self, Options *options, GError **error)
   if (!self->only_shrinks && !elector_config_check_lock (config, error))
     return FALSE;
   elector_plan_init (&self->plan, config, elector_scenario_get_network (self->start),
-                     min_nodes > 0 ? (guint) min_nodes : config->n_nodes, config->n_nodes, properties, n_runs);
+                     min_nodes > 0
+                         ? (guint) min_nodes + elector_preset_count_servers (elector_scenario_get_preset (self->start))
+                         : config->n_nodes,
+                     config->n_nodes, properties, n_runs);
   self->plan.owns_script = TRUE;
   self->plan.excuses_limits = TRUE;
   self->plan.stops_at_first = options->stops_at_first;

@@ -609,14 +609,15 @@ mend_setting (Mender *self, guint i)
   set_value (item, g_strconcat (name, "=", value, NULL));
 }
 
-/* In an experiment with a product, a fault needs no time, and "pause 3s" is one of the leader. */
+/* In an experiment with a product, a fault needs no time. "pause 3s" is one of the leader, and one stall is a pause. */
 static gboolean
 mend_untimed_fault (const Mender *self, Item *item)
 {
   const ElectorConfig *config = elector_scenario_get_config (self->scenario);
   g_autofree char *kind = g_strdup (item->value);
   const char *rest = elector_split_word (kind);
-  g_autofree char *whole = g_strdup_printf ("%s leader for %s", kind, rest);
+  g_autofree char *whole = g_strjoin (g_ascii_isdigit (*rest) ? " leader for " : " ",
+                                      g_str_equal (kind, "stall") ? "pause" : kind, rest, NULL);
 
   if (!g_str_equal (self->command, "experiment") || elector_scenario_get_preset (self->scenario)->preset == NULL
       || find_item (self, "measure") != NULL)

@@ -353,11 +353,11 @@ apply_nodes (const ElectorCliScenario *options, ElectorScenarioParts *parts, GEr
   if (!elector_cli_parse_number ("--nodes", options->nodes, 1, ELECTOR_MAX_NODES, &n_nodes, error))
     return FALSE;
   if (options->ids == NULL)
-    return options->nodes == NULL || elector_scenario_parts_set_n_nodes (parts, (guint) n_nodes, error)
+    return options->nodes == NULL || elector_scenario_parts_set_size (parts, (guint) n_nodes, error)
            || elector_cli_blame ("--nodes", error);
   if (!elector_scenario_parts_set_ids (parts, options->ids, error))
     return elector_cli_blame ("--ids", error);
-  return options->nodes == NULL || n_nodes == parts->config.n_nodes
+  return options->nodes == NULL || n_nodes + elector_preset_count_servers (&parts->use) == parts->config.n_nodes
          || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--ids lists %u ids, but --nodes says %u; leave --nodes out"),
                             parts->config.n_nodes, (guint) n_nodes);
 }

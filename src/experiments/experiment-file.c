@@ -8,6 +8,7 @@
 #include "protocols/registry.h"
 #include "run/run-file.h"
 #include "run/scenario-names.h"
+#include "run/scenario-preset.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -263,12 +264,13 @@ elector_experiment_to_data (const ElectorExperiment *self)
 
   if (sweep == NULL || self->settings->len == 0)
     return NULL;
-  /* Only the model's parameters are written, so the values of a product's setting would lose their meaning. */
+  /* Only the model's parameters are written, so values in a preset's terms would lose their meaning. */
   for (guint i = 0; sweep->axis != NULL && i < self->settings->len; i++)
     {
       const ElectorPresetUse *use = elector_scenario_get_preset (elector_experiment_get_setting (self, i)->scenario);
 
-      if (use->given != 0 && elector_preset_find_setting (use->preset, sweep->axis) >= 0)
+      if (strcmp (sweep->axis, "nodes") == 0 ? elector_preset_count_servers (use) > 0
+                                             : use->given != 0 && elector_preset_find_setting (use->preset, sweep->axis) >= 0)
         return NULL;
     }
   write_scenario (self, keys);

@@ -159,7 +159,7 @@ set_value (ElectorScenarioParts *parts, const ElectorSweep *sweep, const char *v
     return TRUE;
   if (strcmp (sweep->axis, "nodes") == 0)
     return elector_parse_number (value, 1, ELECTOR_MAX_NODES, &n_nodes, error)
-           && elector_scenario_parts_set_n_nodes (parts, (guint) n_nodes, error);
+           && elector_scenario_parts_set_size (parts, (guint) n_nodes, error);
   key = elector_protocol_find_parameter (parts->config.protocol, sweep->axis);
   if (sweep->keeps_ratio && (parts->use.is_complete || key < 0) && elector_scenario_parts_knows_setting (parts, sweep->axis))
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“keep-ratio” does not apply to a product’s setting"));
@@ -184,7 +184,7 @@ read_value (const ElectorScenarioParts *parts, const char *axis)
       && !elector_preset_is_overridden (&parts->use, &parts->config, (guint) setting))
     return parts->use.values[setting] * (parts->use.preset->settings[setting].unit != NULL ? ELECTOR_MSEC : 1);
   if (strcmp (axis, "nodes") == 0)
-    return parts->config.n_nodes;
+    return parts->config.n_nodes - elector_preset_count_servers (&parts->use);
   if (strcmp (axis, "loss") == 0)
     return parts->network.loss;
   if (strcmp (axis, "duplicate") == 0)
@@ -205,6 +205,8 @@ add_value (ElectorExperiment *self, const ElectorSweep *sweep, const ElectorProt
 
   elector_scenario_parts_copy (&parts, sweep->scenario);
   elector_scenario_parts_set_protocol (&parts, protocol);
+  if (protocol != elector_scenario_get_config (sweep->scenario)->protocol)
+    parts.use = (ElectorPresetUse) { 0 };
   if (!set_value (&parts, sweep, value, error) || !elector_protocol_check_size (protocol, parts.config.n_nodes, error))
     return FALSE;
   if (sweep->axis != NULL)

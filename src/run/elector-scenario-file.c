@@ -239,11 +239,11 @@ read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
   if (!elector_key_reader_check_keys (self, known, error) || !begin_parts (self, program, parts, error))
     return FALSE;
   until = elector_key_reader_get (self, "until");
-  n_nodes = parts->config.n_nodes;
+  n_nodes = parts->config.n_nodes - elector_preset_count_servers (&parts->use);
   if (!elector_key_reader_get_number (self, "nodes", 1, ELECTOR_MAX_NODES, &n_nodes, error)
       || !elector_key_reader_get_number (self, "seed", 0, G_MAXUINT64, &parts->seed, error))
     return FALSE;
-  if (!elector_scenario_parts_set_n_nodes (parts, (guint) n_nodes, error))
+  if (!elector_scenario_parts_set_size (parts, (guint) n_nodes, error))
     return elector_key_reader_locate (self, "nodes", error);
   if (!read_ids (self, parts, error) || !read_given (self, parts, error) || !read_sites (self, &parts->config, error)
       || !read_vocabulary (self, &parts->config, error) || !read_fail_on (self, parts, error)

@@ -230,6 +230,27 @@ elector_scenario_parts_init_preset (ElectorScenarioParts *self, const ElectorSys
   return elector_parse_range (preset->delay, &self->network.delay, error);
 }
 
+/* The nodes that a typed size does not count: with a preset, "2" means two replicas. */
+guint
+elector_preset_count_servers (const ElectorPresetUse *use)
+{
+  return use->is_complete ? use->preset->n_servers : 0;
+}
+
+/* Sets the number of nodes from a typed size. */
+gboolean
+elector_scenario_parts_set_size (ElectorScenarioParts *self, guint size, GError **error)
+{
+  guint n_servers = find_preset (self) != NULL ? elector_preset_count_servers (&self->use) : 0;
+  const ElectorProtocol *protocol = self->config.protocol;
+  guint most = (protocol->sizes.maximum != 0 ? protocol->sizes.maximum : ELECTOR_MAX_NODES) - n_servers;
+
+  if (n_servers > 0 && size > most)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("the preset %s takes at most %u members"),
+                           self->use.preset->id, most);
+  return elector_scenario_parts_set_n_nodes (self, size + n_servers, error);
+}
+
 /* Adds the first election and the clients of a scenario that began as a preset. */
 void
 elector_scenario_parts_add_preset_faults (ElectorScenarioParts *self)
@@ -269,8 +290,7 @@ elector_scenario_new_preset (const ElectorSystemPreset *preset, guint n_members,
   if (culprit != NULL)
     *culprit = G_MAXUINT;
   if (!elector_scenario_parts_init_preset (&parts, preset, error)
-      || !elector_scenario_parts_set_n_nodes (&parts, CLAMP (n_members + preset->n_servers, 1, ELECTOR_MAX_NODES),
-                                              error)
+      || !elector_scenario_parts_set_size (&parts, n_members, error)
       || !elector_scenario_parts_set_all (&parts, settings, culprit, error))
     return NULL;
   elector_scenario_parts_add_preset_faults (&parts);

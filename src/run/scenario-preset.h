@@ -16,6 +16,8 @@ ElectorScenario *elector_scenario_new_with_defaults (ElectorScenario *other);
 
 gboolean elector_scenario_parts_init_preset (ElectorScenarioParts *self, const ElectorSystemPreset *preset,
                                              GError **error);
+guint elector_preset_count_servers (const ElectorPresetUse *use);
+gboolean elector_scenario_parts_set_size (ElectorScenarioParts *self, guint size, GError **error);
 void elector_scenario_parts_use_names (ElectorScenarioParts *self, const ElectorSystemPreset *preset);
 void elector_scenario_parts_add_preset_faults (ElectorScenarioParts *self);
 gboolean elector_scenario_parts_knows_setting (const ElectorScenarioParts *self, const char *name);

@@ -35,6 +35,8 @@ GUESSES = [
     ('experiment --system etcd --pause 3s --runs 2', "experiment --preset etcd --fault 'pause leader for 3s' --runs 2"),
     ('experiment --preset kafka --set broker.session.timeout.ms=5000 --runs 2',
      'experiment --preset kafka-partition --set broker.session.timeout.ms=5000 --runs 2'),
+    ("experiment --preset etcd -f 'stall leader for 3s' --runs 2",
+     "experiment --preset etcd -f 'pause leader for 3s' --runs 2"),
     ('run raft --runs 2', 'experiment raft --runs 2'),
     ('simulate raft --size 7', 'run raft --nodes 7'),
     ('analyze logs', 'diagnose logs'),

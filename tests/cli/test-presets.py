@@ -96,6 +96,11 @@ class Settings(Presets):
             settings = ''.join(f' --set {each["id"]}={each["default"]}' for each in preset['settings'])
             self.assertEqual(self.recipe(f'--preset={preset["id"]}{settings}'), self.recipe(f'--preset={preset["id"]}'))
 
+    def test_size_counts_members(self):
+        for start, nodes in (('kubernetes -n 2', 3), (self.write('preset=kubernetes\nnodes=2'), 3), ('lease -n 2', 2),
+                             (self.write('preset=kubernetes'), 4), ('kubernetes-lease -n 3', 3), ('-a etcd -n 2', 2)):
+            self.assertEqual(self.recipe(start)['nodes'], nodes, start)
+
     def test_switches(self):
         self.assertNotIn('pre-vote', self.recipe('--preset=etcd --set pre-vote=false')['rules'])
         self.assertEqual(self.recipe('--preset=kafka-partition --set acks=1')['rules'], ['acks-one'])
@@ -162,6 +167,11 @@ class Forecast(Presets):
                 self.assertEqual(int(cells[key]), row[key])
                 self.assertIn(f' {row[key] / SECOND:.3g} s', text)
         self.assertIn('heartbeatTimeoutSecs', text)
+
+    def test_unsafe_lease(self):
+        for duration, is_unsafe in ('11s', True), ('15s', False):
+            text = self.output(f'experiment kubernetes --set LeaseDuration={duration} --runs=1')
+            self.assertEqual(b'margin is negative' in text, is_unsafe)
 
     def test_no_answer(self):
         row, = self.forecast('--preset=etcd -n 2 --runs=2')

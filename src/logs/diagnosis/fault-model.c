@@ -219,7 +219,7 @@ format_command (const ElectorModelResult *first, const ElectorModelResult *secon
       g_string_append_printf (text, " -a %s", config->protocol->id);
     }
   if (config->n_nodes != usual.config.n_nodes)
-    g_string_append_printf (text, " -n %u", config->n_nodes);
+    g_string_append_printf (text, " -n %u", config->n_nodes - elector_preset_count_servers (&usual.use));
   if (preset != elector_scenario_get_preset (second->example)->preset
       || !append_model (text, &usual, first->example, second->example))
     return NULL;
