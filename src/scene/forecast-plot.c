@@ -26,6 +26,16 @@ elector_forecast_format_share (const ElectorForecast *forecast, ElectorTime paus
   return g_str_equal (low, high) ? g_steal_pointer (&low) : g_strdup_printf (_ ("%s to %s"), low, high);
 }
 
+/* Moves along the line to its next vertex, but no higher than share. */
+static void
+move_name (ElectorPlotDot *place, const ElectorPlotVertex *next, double share)
+{
+  double part = next->y > share ? (share - place->y) / (next->y - place->y) : 1;
+
+  place->x += part * (next->x - place->x);
+  place->y = MIN (next->y, share);
+}
+
 /* The line passes through all pauses. Both bounds get a dot, and so do round multiples of the step between them. The
  * name stands where the line reaches name_share. */
 static ElectorPlotCurve *
@@ -48,7 +58,7 @@ add_curve (ElectorPlotScene *scene, const ElectorForecast *forecast, const char 
       if (i >= first && (i == first || i == forecast->n_pauses || i % stride == 0))
         g_array_append_val (curve->dots, dot);
       if (curve->name_place.y < name_share)
-        curve->name_place = (ElectorPlotDot) { vertex.x, MIN (vertex.y, name_share) };
+        move_name (&curve->name_place, &vertex, name_share);
     }
   return curve;
 }
@@ -57,7 +67,7 @@ ElectorPlotScene *
 elector_forecast_plot_new (const ElectorForecast *own, const ElectorForecast *defaults)
 {
   ElectorPlotScene *scene = elector_plot_scene_new (_ ("Pause of the leader (s)"), ELECTOR_PLOT_NUMBER,
-                                                    _ ("Share of the runs"), ELECTOR_PLOT_SHARE);
+                                                    _ ("Runs that deposed the leader"), ELECTOR_PLOT_SHARE);
   ElectorPlotCurve *curve = add_curve (scene, own, _ ("Your settings"), 0.35);
 
   scene->is_sparse = TRUE;

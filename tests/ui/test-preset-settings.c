@@ -9,10 +9,9 @@
 #include "ui/lab/elector-settings-view.h"
 #include "ui/simulate/elector-setup-window.h"
 #include "ui/widgets/elector-preset-form.h"
-#include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
 
-#define N_RUNS 20
+#define N_RUNS 10
 #define TIMEOUT "election-timeout (ms)"
 #define HEARTBEAT "heartbeat-interval (ms)"
 

@@ -100,11 +100,12 @@ describe_figures (ElectorForecastView *self)
     {
       g_autofree char *figure =
           g_strdup_printf (_ ("%s: %s"), _ (cards[i].title), gtk_label_get_text (self->values[i]));
+      g_auto (GStrv) notes = g_strsplit (gtk_label_get_text (self->notes[i]), "\n", -1);
 
       elector_speech_append (text, figure);
-      elector_speech_append (text, gtk_label_get_text (self->notes[i]));
+      for (guint k = 0; notes[k] != NULL; k++)
+        elector_speech_append (text, notes[k]);
     }
-  g_string_replace (text, "\n", ". ", 0);
   return g_string_free (text, FALSE);
 }
 

@@ -224,8 +224,10 @@ static void
 show_limits (ElectorSettingsView *self)
 {
   const ElectorSystemPreset *preset = self->preset;
+  g_autofree char *summary = g_strdup_printf (_ ("Modeled system: %s."), _ (preset->summary));
 
   elector_children_remove (self->limits);
+  gtk_box_append (self->limits, elector_label_new (summary, NULL));
   for (guint i = 0; preset->limits != NULL && preset->limits[i] != NULL; i++)
     gtk_box_append (self->limits, elector_label_new (_ (preset->limits[i]), NULL));
   if (preset->ignored != NULL && preset->ignored[0] != NULL)
@@ -235,7 +237,6 @@ show_limits (ElectorSettingsView *self)
 
       gtk_box_append (self->limits, elector_label_new (text, NULL));
     }
-  gtk_widget_set_visible (GTK_WIDGET (self->limits), gtk_widget_get_first_child (GTK_WIDGET (self->limits)) != NULL);
 }
 
 /* Another system starts from its defaults, without the result of the previous one. */

@@ -148,6 +148,7 @@ elector_preset_form_add_field (ElectorPresetForm *self, const char *title, gpoin
   GtkWidget *label = elector_label_new (title, "dim-label");
 
   gtk_label_set_mnemonic_widget (GTK_LABEL (label), control);
+  gtk_accessible_reset_relation (control, GTK_ACCESSIBLE_RELATION_LABELLED_BY); /* It would repeat the name. */
   gtk_accessible_update_property (control, GTK_ACCESSIBLE_PROPERTY_LABEL, title, -1);
   g_object_set (control, "vexpand", TRUE, "valign", GTK_ALIGN_CENTER, NULL);
   gtk_box_append (GTK_BOX (box), label);
@@ -182,7 +183,7 @@ format_title (const ElectorPresetSetting *setting)
 {
   if (setting->rule != NULL && !g_str_equal (setting->words[TRUE][0], "true"))
     return g_strconcat (setting->name, "=", setting->words[TRUE][0], NULL);
-  if (setting->unit != NULL && !setting->shows_unit)
+  if (setting->unit != NULL && !setting->shows_unit && !g_str_has_suffix (setting->name, ".ms"))
     return g_strdup_printf ("%s (%s)", setting->name, setting->unit);
   return g_strdup (setting->name);
 }
