@@ -21,8 +21,8 @@ static const struct
   const char *title;
 } cards[] = {
   { ELECTOR_FORECAST_MEDIAN, N_ ("Median failover time if the leader’s host is lost") },
-  { ELECTOR_FORECAST_SURVIVED, N_ ("Longest pause that the leader survived in all runs") },
-  { ELECTOR_FORECAST_DEPOSED, N_ ("Shortest pause that deposed the leader in all runs") },
+  { ELECTOR_FORECAST_SURVIVED, N_ ("Longest pause that the leader survived in every run") },
+  { ELECTOR_FORECAST_DEPOSED, N_ ("Shortest pause that deposed the leader in every run") },
 };
 
 struct _ElectorForecastView
@@ -70,7 +70,7 @@ format_note (ElectorForecastView *self, ElectorForecastFigure figure)
   other = elector_forecast_format_figure (self->defaults, figure);
   other_p99 = elector_forecast_format_figure (self->defaults, ELECTOR_FORECAST_P99);
   if (figure == ELECTOR_FORECAST_MEDIAN)
-    return g_strdup_printf (_ ("99th percentile: %s\nDefaults: %s and %s"), p99, other, other_p99);
+    return g_strdup_printf (_ ("99th percentile: %s\nDefaults: %s (99th: %s)"), p99, other, other_p99);
   return g_strdup_printf (_ ("Defaults: %s"), other);
 }
 
@@ -115,7 +115,13 @@ static char *
 describe_pause (const ElectorForecast *forecast, ElectorTime pause)
 {
   g_autofree char *share = elector_forecast_format_share (forecast, pause);
+  ElectorTime shorter = pause / forecast->step * forecast->step;
 
+  if (shorter != pause && pause > forecast->survived && pause < forecast->n_pauses * forecast->step)
+    return g_strdup_printf (_ ("The nearest simulated pauses, of %g s and %g s, deposed the leader in %s of the runs"),
+                            (double) shorter / ELECTOR_SEC, (double) (shorter + forecast->step) / ELECTOR_SEC, share);
+  if (forecast->deposed == ELECTOR_NEVER && pause > forecast->n_pauses * forecast->step)
+    return g_strdup (_ ("No pause of that length was simulated"));
   return g_strdup_printf (_ ("A pause of %g s deposed the leader in %s of the runs"), (double) pause / ELECTOR_SEC,
                           share);
 }

@@ -3,6 +3,7 @@
 #include "elector-settings-view.h"
 
 #include "base/units.h"
+#include "core/lease.h"
 #include "elector-forecast-view.h"
 #include "ui/widgets/background-job.h"
 #include "ui/widgets/elector-preset-form.h"
@@ -147,6 +148,8 @@ read_form (ElectorSettingsView *self)
       return NULL;
     }
   warning = elector_scenario_describe_fixed_timeout (scenario);
+  if (warning == NULL)
+    warning = elector_config_format_lease_warning (elector_scenario_get_config (scenario));
   elector_label_tell (self->warning, warning);
   elector_preset_form_accept (self->form, scenario);
   return scenario;
