@@ -135,7 +135,8 @@ class Pages(Case):
             for number, step in enumerate(steps, 1):
                 with self.subTest(lesson=path.name, size=size, step=number):
                     self.assertTrue(browser.driver.current_url.endswith(f'#step-{number}'))
-                    self.assertEqual(browser.read('#player h2, #player .text')[-1], step['text'])
+                    self.assertEqual(browser.read('#player h2, #player .text')[-1],
+                                     source.get('challenge', 'think', fallback=step['text']))
                     self.assertEqual(browser.evaluate(self.module.MEASURE_STEP)['covered'], [])
                     if 'ask' in step:
                         answers.append(len(answers) % 2 == turn)
