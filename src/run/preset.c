@@ -213,7 +213,7 @@ elector_preset_find_owner (const char *setting)
       const ElectorPresetSetting *found = &self->settings[MAX (index, 0)];
       const char *id = found->rule != NULL ? found->rule : found->parameter;
 
-      if (index >= 0 && (id == NULL || !elector_spelling_is_same_name (id, setting)))
+      if (index >= 0 && (id == NULL || !(g_str_equal (id, found->name) || elector_spelling_is_same_name (id, setting))))
         return self;
     }
   return NULL;

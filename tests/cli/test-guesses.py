@@ -29,7 +29,7 @@ GUESSES = [
     ('run raft --crash follower --duration 10', "run raft --fault '3s crash follower' --until 10s"),
     ('run rafft -n3 --set loss=0.2', 'run raft --nodes 3 --set loss=20%'),
     ('run --rule pre-vote', 'run --rule pre-vote --algorithm raft'),
-    ('run -a etcd', 'run etcd'),
+    ('run -a etcd-healed', 'run etcd-healed'),
     ('experiment raft --electionTimeoutMillis=5000 --runs 2',
      'experiment --preset mongodb --set electionTimeoutMillis=5000 --runs 2'),
     ('experiment --system etcd --pause 3s --runs 2', "experiment --preset etcd --fault 'pause leader for 3s' --runs 2"),

@@ -54,16 +54,16 @@ class Commands(Case):
         self.assertEqual(sent, {(2, False, 1), (3, False, 1), (4, False, 1), (2, True, 1), (3, True, 0), (4, True, 1)})
 
     def test_own_names_of_settings(self):
-        self.assert_refused('run', KAFKA, '--set=acks=1', words=['--rule acks-one'])
+        self.assertIn('acks-one', self.output('run', KAFKA, '--set=acks=1', '-u', '1s'))
         self.assert_refused('run', KAFKA, '--rule=unclean.leader.election.enable', words=['--rule unclean-election'])
-        self.assert_refused('run', KAFKA, '--set=replica.lag.time.max.ms=9', words=['--set replica-lag-time='])
-        self.assert_refused('run', self.write('[kafka-partition]\nbroker.session.timeout.ms=9'),
-                            words=['own.elector:6:', '“session-timeout”'])
+        self.assertIn('session-timeout=6s',
+                      self.output('run', self.write('[kafka-partition]\nbroker.session.timeout.ms=6000'), '-u', '1s'))
 
     def test_completion(self):
         for words, offer in ((['run', '-a', 'ka'], 'kafka-partition'), (['check', '-a', 'ka'], ''),
                              (['run', 'kafka-failover', '--rule', 'a'], 'acks-one'),
-                             (['fuzz', KAFKA, '--set', 'm'], 'min-insync-replicas=')):
+                             (['fuzz', KAFKA, '--set', 'min.'], 'min.insync.replicas='),
+                             (['fuzz', KAFKA, '--set', 'min-'], 'min-insync-replicas=')):
             self.assertEqual(self.output('--complete', *words).partition('\t')[0], offer)
 
     def test_model_checker_says_why_not(self):
@@ -76,11 +76,11 @@ class Commands(Case):
             self.assert_refused('run', self.write(f'{name}={value}'), words=['own.elector:5:', '2 to 32 nodes'])
 
     def test_bad_minimum(self):
-        for value in '0', '1.5', '2s':
+        for value, reason in ('0', 'at least 1'), ('1.5', 'whole number'), ('2s', 'whole number'):
             setting = f'min-insync-replicas={value}'
-            self.assert_refused('run', KAFKA, '--set', setting, words=['whole number from 1'])
+            self.assert_refused('run', KAFKA, '--set', setting, words=[reason])
             self.assert_refused('run', self.write(f'[kafka-partition]\n{setting}'),
-                                words=['own.elector:6:', 'whole number from 1'])
+                                words=['own.elector:6:', reason])
 
     def test_lowest_id_is_the_controller(self):
         records, summary = self.run_json(KAFKA, '--ids=30,10,0,20', '--until=1s')

@@ -192,7 +192,7 @@ check_shown_run (const ElectorSetting *setting, guint64 seed)
   g_autoptr (ElectorScenario) scenario = elector_setting_write_scenario (setting, seed);
   g_autoptr (ElectorRun) run = elector_run_new (scenario);
   const ElectorState *end = elector_trace_get_end (elector_run_get_trace (run));
-  ElectorTime crash = ELECTOR_NEVER;
+  ElectorTime crash = ELECTOR_NEVER, limit = elector_experiment_get_limit (elector_scenario_get_config (scenario));
   ElectorTrial trial;
   guint n;
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n);
@@ -203,11 +203,11 @@ check_shown_run (const ElectorSetting *setting, guint64 seed)
       crash = faults[i].time;
   g_assert_cmpint (crash, ==, trial.faults[0].time);
   elector_run_advance (run, crash);
-  while (!has_come (end, setting->quantity) && elector_run_step (run, crash + ELECTOR_EXPERIMENT_LIMIT))
+  while (!has_come (end, setting->quantity) && elector_run_step (run, crash + limit))
     ;
   g_assert_cmpint (trial.late, ==, !has_come (end, setting->quantity));
   if (trial.late)
-    elector_run_advance (run, crash + ELECTOR_EXPERIMENT_LIMIT);
+    elector_run_advance (run, crash + limit);
   g_assert_cmpint (elector_run_get_time (run) - crash, ==, trial.value);
   g_assert_cmpint (elector_scenario_get_until (scenario), >, crash + trial.value);
   g_assert_nonnull (elector_scenario_get_title (scenario));
