@@ -393,6 +393,7 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
   guint n_nodes = parts->config.n_nodes;
   guint64 seed = parts->seed;
   guint32 given = parts->use.given;
+  ElectorTime timeout;
 
   /* What an option replaces need not suit the new algorithm or the new nodes. */
   for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
@@ -404,6 +405,7 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
       || !elector_protocol_check_size (parts->config.protocol, parts->config.n_nodes, error)
       || !elector_cli_parse_number ("--seed", options->seed, 0, G_MAXUINT64, &parts->seed, error))
     return FALSE;
+  timeout = elector_config_get_leader_timeout (&parts->config);
   if (!elector_scenario_parts_set_all (parts, (const char *const *) options->settings, NULL, error))
     return elector_cli_blame ("--set", error);
   if (names_preset (options))
@@ -422,9 +424,10 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
   if (options->until != NULL && strcmp (options->until, "point") != 0
       && !elector_parse_duration (options->until, &parts->until, error))
     return elector_cli_blame ("--until", error);
-  /* A scenario's own end was chosen for other timeouts. */
+  /* A scenario's own end was chosen for a shorter timeout. */
   if (options->until == NULL && !options->wants_point
-      && (parts->use.is_complete ? parts->until == ELECTOR_NEVER : parts->use.given != given))
+      && (parts->use.is_complete ? parts->until == ELECTOR_NEVER
+                                 : parts->use.given != given && elector_config_get_leader_timeout (&parts->config) > timeout))
     parts->until = find_settled_end (parts);
   if (parts->until == ELECTOR_NEVER && !options->wants_point && g_strcmp0 (options->until, "point") != 0)
     parts->until = ELECTOR_CLI_DEFAULT_UNTIL;

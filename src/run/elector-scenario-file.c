@@ -206,10 +206,7 @@ begin_parts (ElectorKeyReader *self, const ElectorProtocol *program, ElectorScen
     return elector_key_reader_complain (self, "algorithm", error,
                                         _("a file cannot start a program; pass it with --algorithm instead"));
   else if (algorithm != NULL && !elector_names_is_former_id (protocol, algorithm))
-    {
-      preset = elector_names_find_preset (algorithm);
-      protocol = elector_names_find_protocol (preset != NULL ? preset->algorithm : algorithm, error);
-    }
+    protocol = elector_names_find_protocol (algorithm, error); /* never a preset: a program may be called "etcd" */
   if (protocol == NULL)
     return elector_key_reader_locate (self, "algorithm", error);
   if (!read_preset (self, "preset", program != NULL || algorithm != NULL ? protocol : NULL, &preset, error))

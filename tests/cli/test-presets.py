@@ -116,6 +116,16 @@ class Settings(Presets):
         self.assertIn('lease-duration=60s', text)
         self.assertRegex(text, r'(?m)^1:[23]\d\.\d+ .*Node')
 
+    def test_scenario_keeps_its_run(self):
+        self.assertEqual(self.run_json('etcd', '--set=election-timeout=1000'), self.run_json('etcd'))
+        self.assertIn(b'leads term 2', self.output('run etcd --set election-timeout=5000 --beats'))
+
+    def test_program_with_the_name_of_a_preset(self):
+        path = self.write('algorithm=etcd\n')
+        program = path.with_name('etcd.py')
+        program.write_text('class Node:\n    def start(self):\n        self.leader = 1\n')
+        self.assertEqual(self.recipe(f'{path} -a {program}'), self.recipe(program))
+
     def test_files(self):
         expected = self.recipe('--preset=etcd -n 5 --set election-timeout=5000 --set heartbeat-interval=500')
         for group in 'settings', 'etcd', 'raft':
