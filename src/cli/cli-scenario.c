@@ -244,10 +244,12 @@ check_changes (const ElectorCliScenario *options, ElectorRun *run, GError **erro
                          options->rest[0]);
 }
 
+/* Beside a file, --algorithm may name a program that is known only once that file is read. */
 static gboolean
 names_preset (const ElectorCliScenario *options)
 {
-  return options->preset != NULL || (options->algorithm != NULL && elector_names_find_preset (options->algorithm) != NULL);
+  return options->preset != NULL
+         || (options->rest == NULL && options->algorithm != NULL && elector_names_find_preset (options->algorithm) != NULL);
 }
 
 static gboolean

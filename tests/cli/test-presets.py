@@ -125,6 +125,8 @@ class Settings(Presets):
         program = path.with_name('etcd.py')
         program.write_text('class Node:\n    def start(self):\n        self.leader = 1\n')
         self.assertEqual(self.recipe(f'{path} -a {program}'), self.recipe(program))
+        saved = self.recipe(f'{program} -o {path}.saved')
+        self.assertEqual(self.recipe(f'{path}.saved -a etcd'), saved)
 
     def test_files(self):
         expected = self.recipe('--preset=etcd -n 5 --set election-timeout=5000 --set heartbeat-interval=500')
