@@ -22,7 +22,9 @@ class Program:
         self.grades = grades
 
     def call(self, *arguments, stdout=subprocess.PIPE):
-        environment = {**os.environ, 'LC_ALL': 'C.UTF-8', 'LANGUAGE': '', 'ELECTOR_DATADIR': self.data,
+        # The whole course takes a minute, and the test course-pages writes it.
+        data = 'keys/course' if arguments[:2] == ('lesson', '--all') else self.data
+        environment = {**os.environ, 'LC_ALL': 'C.UTF-8', 'LANGUAGE': '', 'ELECTOR_DATADIR': data,
                        'ELECTOR_GRADES_DIR': str(self.grades)}
         return subprocess.run([self.path, *arguments], stdout=stdout, stderr=subprocess.PIPE, encoding='utf-8',
                               env=environment, cwd=self.folder, stdin=subprocess.DEVNULL, check=False)
@@ -125,8 +127,8 @@ def observe(program, arguments):
     """Runs a command line. Returns its result, its JSON fields and its CSV columns."""
     result = program.call(*arguments)
     fields, columns = set(), []
-    if result.stdout and {'--format=json', '--format=gradescope'}.intersection(arguments):
+    if result.stdout and {'--json', '--format=json', '--format=gradescope'}.intersection(arguments):
         fields = {field for value in parse_json(result.stdout) for field in list_fields(value)}
-    if result.stdout and {'--format=csv', '--format=moodle', '--format=canvas'}.intersection(arguments):
+    if result.stdout and {'--csv', '--format=csv', '--format=moodle', '--format=canvas'}.intersection(arguments):
         columns = next(csv.reader(result.stdout.splitlines()))
     return result, fields, columns

@@ -81,6 +81,7 @@ def write_keys(program):
         program.output('fuzz', '-a', 'bully', '-n', '3', '-p', 'single-leader', '--runs=50', '-o', found)
         shutil.copy(min(pathlib.Path(found).iterdir()), folder / 'fail-on.elector')
     assert contract.read_keys(folder / 'fail-on.elector').has_option('run', 'fail-on')
+    program.output('run', 'keys/preset.elector', '-o', 'keys/saved-preset.elector')
 
 
 def write_files(program, source, writer, commands):
@@ -140,6 +141,8 @@ def record_cases(program, options):
         if line.startswith('#'):
             continue
         arguments = shlex.split(line)
+        if '--help' in arguments and len(arguments) > 2:
+            sys.exit(f'this case cannot fail, because --help accepts any option: {line}')
         result, case_fields, case_columns = contract.observe(program, arguments)
         if result.returncode == 2:
             print(f'not offered: {line}\n  {result.stderr.strip()}')
@@ -167,7 +170,7 @@ def record_runs(program):
             arguments = [str(path.relative_to(program.folder)), *branch, *until]
             runs[shlex.join(arguments)] = program.play(*arguments)
     for line in ('keys/epochs.elector', 'keys/stalls.elector', 'scenarios/etcd-slow-disk.elector',
-                 'scenarios/mongodb.elector --nodes=3'):
+                 'scenarios/mongodb.elector --nodes=3', 'keys/preset.elector', 'keys/saved-preset.elector'):
         runs[line] = program.play(*line.split())
     return runs
 

@@ -18,10 +18,11 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
-/* The positions in order.txt of the first release that ran users' programs, of version 1.0.0, and of 1.7.0. */
+/* The positions in order.txt of the first release that ran users' programs, and of 1.0.0, 1.7.0 and 1.8.0. */
 #define FIRST_WITH_PROGRAMS 2
 #define FIRST_STABLE 3
 #define FIRST_WITH_SLIDES 10
+#define FIRST_WITH_SLIDES_DRAFT 11
 
 static char *
 read_text (const char *path)
@@ -333,6 +334,21 @@ test_slides (gconstpointer release)
 }
 
 static void
+test_slides_draft (gconstpointer release)
+{
+  g_autoptr (GFile) file = g_file_new_build_filename (release, "slides.draft", NULL);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorSlides) slides = elector_slides_load_draft (file, &error);
+  g_autofree char *original = read_text (g_file_peek_path (file));
+  g_autofree char *saved = NULL;
+
+  g_assert_no_error (error);
+  g_assert_cmpstr (slides->items[0].text, ==, "Three nodes start.\nWatch their timers. ");
+  saved = elector_slides_format_draft (slides);
+  g_assert_cmpstr (saved, ==, original);
+}
+
+static void
 load_progress (GSettings *settings, const char *path, const char *group)
 {
   g_autofree char *text = read_text (path);
@@ -450,6 +466,8 @@ main (int argc, char *argv[])
         }
       if (i >= FIRST_WITH_SLIDES)
         add_test (releases[i], "slides", test_slides);
+      if (i >= FIRST_WITH_SLIDES_DRAFT)
+        add_test (releases[i], "slides-draft", test_slides_draft);
     }
   g_test_add_data_func ("/compat/corrected-model/lease", "lease.elector", test_corrected_model);
   g_test_add_data_func ("/compat/corrected-model/kraft", "kraft.elector", test_corrected_model);

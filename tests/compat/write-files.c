@@ -148,6 +148,15 @@ write_experiment (void)
   g_assert_true (g_file_set_contents ("experiments/lab.elector", text, -1, NULL));
 }
 
+/* This is what Make Slides autosaves. */
+static void
+write_slides_draft (const ElectorSlides *slides)
+{
+  g_autofree char *text = elector_slides_format_draft (slides);
+
+  g_assert_true (g_file_set_contents ("slides.draft", text, -1, NULL));
+}
+
 /* The slides have every kind of question, titles and an edited text. */
 static void
 write_slides (void)
@@ -177,6 +186,7 @@ write_slides (void)
   g_assert_cmpuint (asked, ==, (1u << ELECTOR_N_SLIDE_QUESTIONS) - 2);
   text = elector_slides_format (slides, NULL);
   g_assert_true (g_file_set_contents ("slides/questions.lesson", text, -1, NULL));
+  write_slides_draft (slides);
 }
 
 static void

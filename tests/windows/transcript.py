@@ -85,6 +85,8 @@ def observe(program, case, folder, environment=None):
     """Runs a case. Returns its exit status, its output and the files that it wrote, as one text."""
     line, _, input_name = case.partition(' < ')
     command, *arguments = shlex.split(line)
+    if case.startswith('lesson --all'):  # as in compat/contract.py
+        environment = {**(environment or os.environ), 'ELECTOR_DATADIR': 'keys/course'}
     before = list_files(folder)
     # Files, because a background process of Wine could keep a pipe open.
     with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors, \
