@@ -14,7 +14,7 @@ if get_option('gui') and is_linux
   )
   desktop_file_validate = find_program('desktop-file-validate', required: false)
   if desktop_file_validate.found()
-    test('desktop-file', desktop_file_validate, args: desktop_file, suite: 'data', timeout: test_timeout)
+    test('desktop-file', desktop_file_validate, args: desktop_file, suite: ['data', 'quick'], timeout: test_timeout)
   endif
 
   # An address that is not set is left out.
@@ -51,7 +51,7 @@ if get_option('gui') and is_linux
     endif
     test('metainfo', appstreamcli,
       args: ['validate', '--no-net', '--explain', accepted, metainfo_file],
-      suite: 'data',
+      suite: ['data', 'quick'],
       timeout: test_timeout,
     )
   endif
@@ -67,7 +67,7 @@ if get_option('gui')
   if glib_compile_schemas.found()
     test('schema', glib_compile_schemas,
       args: ['--strict', '--dry-run', meson.current_source_dir()],
-      suite: 'data',
+      suite: ['data', 'quick'],
       timeout: test_timeout,
     )
   endif

@@ -1,4 +1,11 @@
-# One program per module; the folders mirror src. Suites are called like the folders.
+# One program per module; the folders mirror src. Each test lists its suites in this order:
+#
+# 1. its subject, which is usually the folder;
+# 2. the first tier that runs it: "quick" (up to about three seconds, and no further packages), "ci" or "release";
+# 3. if it runs under the sanitizers, the first tier that does so: "sanitized-ci" or "sanitized-release".
+#
+# CI runs a slow C test only once, so one that is "sanitized-ci" is "release". Of the tests that drive elector-cli, only
+# those of bad input are "sanitized-ci".
 #
 # A failing random test prints its seed and the one command that repeats it.
 test_inc = include_directories('.')
@@ -81,13 +88,19 @@ endif
 test('style', python,
   args: [files('check-style.py'), meson.project_source_root()],
   env: test_env,
-  suite: 'style',
+  suite: ['style', 'quick'],
+  timeout: test_timeout,
+)
+
+test('tiers', python,
+  args: [files('test-tiers.py'), meson.project_build_root()],
+  suite: ['style', 'quick'],
   timeout: test_timeout,
 )
 
 test('check-style', python,
   args: files('test-check-style.py'),
   env: test_env,
-  suite: 'style',
+  suite: ['style', 'ci'],
   timeout: test_timeout,
 )

@@ -1,41 +1,38 @@
 test('ordered-links', python,
   args: ['-B', files('test-ordered-links.py'), elector_cli],
   protocol: 'tap',
-  suite: ['adapters', 'unsanitized'],
+  suite: ['adapters', 'ci'],
   timeout: test_timeout,
 )
 
-# The adapters are not C, so a build with sanitizers would only repeat these tests. Each skips itself if its compiler is
-# missing, so that one installed after "meson setup" is used.
-if get_option('b_sanitize') == 'none'
-  foreach language : ['Java', 'Go']
-    test('adapter-' + language.to_lower(), python,
-      args: ['-B', files('test-adapters.py'), child_driver, language],
-      env: {'ELECTOR_CLI': elector_cli.full_path(), 'ELECTOR_DATADIR': meson.project_source_root() / 'data',
-            'LANGUAGE': '', 'LC_ALL': 'C.UTF-8'},
-      depends: elector_cli,
-      priority: 1,
-      protocol: 'tap',
-      suite: 'adapters',
-      timeout: test_timeout,
-    )
-  endforeach
-
-  test('adapter-pysyncobj', python,
-    args: ['-B', files('test-pysyncobj.py'), elector_cli],
-    protocol: 'tap',
-    suite: 'adapters',
-    timeout: test_timeout,
-  )
-
-  test('adapter-etcd', python,
-    args: ['-B', files('test-etcd.py'), elector_cli],
+# Each of these skips itself if its compiler is missing, so that one installed after "meson setup" is used.
+foreach language : ['Java', 'Go']
+  test('adapter-' + language.to_lower(), python,
+    args: ['-B', files('test-adapters.py'), child_driver, language],
+    env: {'ELECTOR_CLI': elector_cli.full_path(), 'ELECTOR_DATADIR': meson.project_source_root() / 'data',
+          'LANGUAGE': '', 'LC_ALL': 'C.UTF-8'},
+    depends: elector_cli,
     priority: 1,
     protocol: 'tap',
-    suite: 'adapters',
+    suite: ['adapters', 'ci'],
     timeout: test_timeout,
   )
-endif
+endforeach
+
+test('adapter-pysyncobj', python,
+  args: ['-B', files('test-pysyncobj.py'), elector_cli],
+  protocol: 'tap',
+  suite: ['adapters', 'ci'],
+  timeout: test_timeout,
+)
+
+test('adapter-etcd', python,
+  args: ['-B', files('test-etcd.py'), elector_cli],
+  priority: 1,
+  protocol: 'tap',
+  suite: ['adapters', 'ci'],
+  timeout: test_timeout,
+)
 
 # meson compile etcd-current: the tests of etcd's library with go.etcd.io/raft/v3, which Go downloads.
 run_target('etcd-current',

@@ -1,5 +1,10 @@
 algorithm_programs = {}
-foreach name : ['guarantees', 'rings', 'scenarios', 'shipped']
+foreach name, tiers : {
+  'guarantees': ['quick'],
+  'rings': ['quick', 'sanitized-ci'],
+  'scenarios': ['quick', 'sanitized-ci'],
+  'shipped': ['quick', 'sanitized-ci'],
+}
   algorithm_programs += {
     name: executable('test-' + name, 'test-@0@.c'.format(name), dependencies: [checker_dep, fixture_dep]),
   }
@@ -7,7 +12,7 @@ foreach name : ['guarantees', 'rings', 'scenarios', 'shipped']
     algorithm_programs[name],
     env: run_env,
     protocol: 'tap',
-    suite: name == 'guarantees' ? ['algorithms', 'unsanitized'] : 'algorithms',
+    suite: ['algorithms', tiers],
     timeout: test_timeout,
   )
 endforeach
@@ -15,7 +20,7 @@ endforeach
 test('algorithms-zookeeper', python,
   args: ['-B', files('test-zookeeper.py')],
   env: test_env,
-  suite: 'algorithms',
+  suite: ['algorithms', 'quick', 'sanitized-release'],
   timeout: test_timeout,
 )
 

@@ -1,9 +1,13 @@
 # The archives themselves are tested by build-aux/archive/test, which is not part of the suite.
-foreach name : ['elf', 'run', 'summary']
+foreach name, tiers : {
+  'elf': ['ci'],
+  'run': ['quick'],
+  'summary': ['ci'],
+}
   test('archive-' + name, python,
     args: [files('test-' + name + '.py'), meson.project_source_root()],
     env: test_env,
-    suite: ['archive', 'unsanitized'],
+    suite: ['archive', tiers],
     timeout: test_timeout,
   )
 endforeach

@@ -21,7 +21,7 @@ foreach name : [
     ),
     env: base_env,
     protocol: 'tap',
-    suite: 'base',
+    suite: ['base', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach

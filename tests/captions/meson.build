@@ -3,7 +3,7 @@ caption_runs = files('runs.py')
 test('captions', python,
   args: ['-B', files('test-captions.py'), elector_cli],
   env: run_env,
-  suite: ['captions', 'unsanitized'],
+  suite: ['captions', 'ci'],
   timeout: test_timeout,
 )
 
@@ -11,7 +11,7 @@ test('captions-random', python,
   args: ['-B', caption_runs, elector_cli],
   env: run_env,
   priority: 1,
-  suite: 'captions',
+  suite: ['captions', 'ci', 'sanitized-release'],
   timeout: test_timeout,
 )
 

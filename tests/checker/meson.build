@@ -1,22 +1,22 @@
-check_tests = [
-  'async',
-  'commits',
-  'counterexample',
-  'explorer',
-  'explorer-ring',
-  'explorer-start',
-  'explorer-way',
-  'log-properties',
-  'stored-verdicts',
-  'verdicts',
-]
+check_tests = {
+  'async': ['ci'],
+  'commits': ['ci'],
+  'counterexample': ['quick', 'sanitized-ci'],
+  'explorer': ['ci'],
+  'explorer-ring': ['quick', 'sanitized-ci'],
+  'explorer-start': ['release', 'sanitized-ci'],
+  'explorer-way': ['quick', 'sanitized-ci'],
+  'log-properties': ['ci'],
+  'stored-verdicts': ['quick', 'sanitized-ci'],
+  'verdicts': ['quick', 'sanitized-ci'],
+}
 
 explorer_fixture_lib = static_library('elector-explorer-fixture', 'explorer-fixture.c',
   dependencies: checker_dep,
 )
 
 check_programs = {}
-foreach name : check_tests
+foreach name, tiers : check_tests
   program = executable('test-' + name, 'test-@0@.c'.format(name),
     dependencies: [checker_dep, fixture_dep],
     link_with: [run_fixture_lib, explorer_fixture_lib],
@@ -31,7 +31,7 @@ foreach name : check_tests
     program,
     env: run_env,
     protocol: 'tap',
-    suite: name in ['async', 'commits', 'explorer', 'log-properties'] ? ['checker', 'unsanitized'] : 'checker',
+    suite: ['checker', tiers],
     timeout: test_timeout,
   )
 endforeach
@@ -42,13 +42,12 @@ run_target('reductions', command: [check_programs['async'], '-m', 'slow'])
 # meson compile verdict-simulations: 100 random simulations for each stored "No", instead of a sample.
 run_target('verdict-simulations', command: [check_programs['stored-verdicts'], '-m', 'slow'])
 
-# In the suite of the listings, which the sanitizer stage leaves out: the search is Python.
 test('brute-force', python,
   args: ['-B', files('brute-force.py'), elector_cli],
   env: test_env,
   priority: 1,
   protocol: 'tap',
-  suite: 'listing',
+  suite: ['listing', 'ci'],
   timeout: test_timeout,
 )
 

@@ -88,6 +88,7 @@ class TapResult(unittest.TestResult):
         self.current = None
         self.problems = []
         self.skip_reason = None
+        self.began = 0
 
     def report(self, test, problems=(), skip_reason=None):
         self.n_lines += 1
@@ -107,10 +108,13 @@ class TapResult(unittest.TestResult):
     def startTest(self, test):
         super().startTest(test)
         self.current, self.problems, self.skip_reason = test, [], None
+        self.began = sum(os.times()[:4])
 
     def stopTest(self, test):
         if self.current is not None:
             self.report(test, self.problems, self.skip_reason)
+            if (seconds := sum(os.times()[:4]) - self.began) >= 1:
+                print(f'# {seconds:.0f} s of CPU time')
         self.current = None
         super().stopTest(test)
 

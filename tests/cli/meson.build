@@ -8,27 +8,39 @@ omitted = get_option('b_sanitize') == 'none' ? {} : {
   'presets': ['--except', 'Advice', 'Forecast.test_formula'],
 }
 
-foreach name : [
-  'check', 'completion', 'consent', 'guesses', 'input', 'kafka-commands', 'lesson-elections', 'marks', 'points', 'presets',
-  'roles',
-]
+foreach name, tiers : {
+  'check': ['ci'],
+  'completion': ['ci', 'sanitized-release'],
+  'consent': ['quick', 'sanitized-release'],
+  'guesses': ['ci'],
+  'input': ['ci', 'sanitized-ci'],
+  'kafka-commands': ['ci', 'sanitized-release'],
+  'lesson-elections': ['quick', 'sanitized-release'],
+  'marks': ['ci'],
+  'points': ['ci'],
+  'presets': ['ci', 'sanitized-release'],
+  'roles': ['ci'],
+}
   test(name, python,
     args: [files('test-@0@.py'.format(name)), elector_cli, omitted.get(name, [])],
     env: cli_env,
     protocol: 'tap',
-    suite: name in ['check', 'guesses', 'marks', 'points', 'roles'] ? ['cli', 'unsanitized'] : 'cli',
+    suite: ['cli', tiers],
     timeout: test_timeout,
   )
 endforeach
 
 # The quick tests run the sample, and the full run adds the rest.
 cli_sample = ['BuildFolder', 'Experiment', 'Golden', 'Import', 'Recipe', 'SavedRun', 'Usage']
-foreach name, selection : {'cli-sample': cli_sample, 'cli': ['--except'] + cli_sample}
+foreach name, tiers : {
+  'cli-sample': ['quick', 'sanitized-ci'],
+  'cli': ['ci'],
+}
   test(name, python,
-    args: [files('test-cli.py'), elector_cli, selection],
+    args: [files('test-cli.py'), elector_cli, name == 'cli' ? '--except' : [], cli_sample],
     env: cli_env,
     protocol: 'tap',
-    suite: name == 'cli' ? ['cli', 'unsanitized'] : 'cli',
+    suite: ['cli', tiers],
     timeout: test_timeout,
   )
 endforeach
@@ -37,7 +49,7 @@ test('cli-lesson', python,
   args: [files('test-lesson.py'), elector_cli, omitted.get('lesson', [])],
   env: cli_env,
   protocol: 'tap',
-  suite: 'cli',
+  suite: ['cli', 'ci', 'sanitized-release'],
   timeout: test_timeout,
 )
 
@@ -47,7 +59,7 @@ foreach algorithm : ['bully', 'kraft', 'lease', 'raft', 'ring']
   test('judge-' + algorithm, python,
     args: [judge, elector_cli, '--algorithm=' + algorithm],
     env: cli_env,
-    suite: 'cli',
+    suite: ['cli', 'ci', 'sanitized-release'],
     timeout: test_timeout,
   )
 endforeach

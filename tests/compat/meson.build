@@ -7,7 +7,7 @@ test('compat-cli', python,
   env: compat_env,
   priority: 1,
   protocol: 'tap',
-  suite: ['compat', 'unsanitized'],
+  suite: ['compat', 'ci'],
   timeout: test_timeout,
 )
 
@@ -16,7 +16,7 @@ test('compat-sample', python,
   args: [files('test-cli.py'), elector_cli, 'Sample'],
   env: compat_env,
   protocol: 'tap',
-  suite: ['compat', 'unsanitized'],
+  suite: ['compat', 'quick'],
   timeout: test_timeout,
 )
 
@@ -24,7 +24,7 @@ test('compat-models', python,
   args: [files('test-models.py'), elector_cli],
   env: compat_env,
   protocol: 'tap',
-  suite: 'compat',
+  suite: ['compat', 'quick', 'sanitized-release'],
   timeout: test_timeout,
 )
 
@@ -32,7 +32,7 @@ test('compat-findings', python,
   args: [files('test-findings.py'), elector_cli],
   env: compat_env,
   protocol: 'tap',
-  suite: ['compat', 'unsanitized'],
+  suite: ['compat', 'quick'],
   timeout: test_timeout,
 )
 
@@ -55,7 +55,7 @@ test('compat-files', executable('test-files', 'test-files.c', 'lesson-walk.c', d
   depends: unpacked_releases,
   env: run_env,
   protocol: 'tap',
-  suite: 'compat',
+  suite: ['compat', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
@@ -67,7 +67,7 @@ foreach release : import('fs').read('releases/order.txt').split()
       executable('test-algorithm-' + release, 'test-algorithm.c', example, dependencies: [run_dep, fixture_dep]),
       env: run_env,
       protocol: 'tap',
-      suite: 'compat',
+      suite: ['compat', 'quick', 'sanitized-ci'],
       timeout: test_timeout,
     )
   endif
@@ -81,6 +81,6 @@ test('windows-cases', python,
   args: [files('../windows/test-cases.py'), elector_cli],
   env: compat_env,
   protocol: 'tap',
-  suite: ['compat', 'unsanitized'],
+  suite: ['compat', 'ci'],
   timeout: test_timeout,
 )

@@ -13,7 +13,7 @@ foreach name : [
     ),
     env: test_env,
     protocol: 'tap',
-    suite: 'core',
+    suite: ['core', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach
@@ -26,6 +26,6 @@ test('harmless-faults', python,
   ],
   priority: 1,
   protocol: 'tap',
-  suite: ['core', 'unsanitized'],
+  suite: ['core', 'ci'],
   timeout: test_timeout,
 )

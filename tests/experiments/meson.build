@@ -13,7 +13,7 @@ foreach name : [
     ),
     env: run_env,
     protocol: 'tap',
-    suite: 'experiments',
+    suite: ['experiments', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach
@@ -22,7 +22,7 @@ test('published-raft', python,
   args: [files('published-raft.py'), elector_cli],
   env: test_env,
   protocol: 'tap',
-  suite: 'experiments',
+  suite: ['experiments', 'quick', 'sanitized-release'],
   timeout: test_timeout,
 )
 
@@ -34,6 +34,6 @@ test('shards', python,
   args: [files('test-shards.py'), elector_cli],
   env: shards_env,
   protocol: 'tap',
-  suite: 'experiments',
+  suite: ['experiments', 'ci', 'sanitized-ci'],
   timeout: test_timeout,
 )

@@ -1,9 +1,9 @@
-foreach name : [
-  'export-safety',
-  'hand-out',
-  'paper',
-  'sequence',
-]
+foreach name, tiers : {
+  'export-safety': ['quick', 'sanitized-ci'],
+  'hand-out': ['quick', 'sanitized-ci'],
+  'paper': ['release', 'sanitized-ci'],
+  'sequence': ['quick', 'sanitized-ci'],
+}
   test(name,
     executable('test-' + name, 'test-@0@.c'.format(name),
       dependencies: [export_dep, fixture_dep],
@@ -11,7 +11,7 @@ foreach name : [
     ),
     env: run_env,
     protocol: 'tap',
-    suite: 'export',
+    suite: ['export', tiers],
     timeout: test_timeout,
   )
 endforeach
@@ -20,24 +20,25 @@ test('alternatives', python,
   args: [files('test-alternatives.py'), elector_cli],
   env: run_env,
   protocol: 'tap',
-  suite: 'export',
+  suite: ['export', 'quick', 'sanitized-release'],
   timeout: test_timeout,
 )
 
 list_leaders = executable('list-leaders', 'list-leaders.c', dependencies: lessons_dep)
 
-foreach name, entry : {
-  'animation': [files('test-animation.py'), [], []],
-  'pages': [files('test-pages.py'), ['Pages'], []],
-  'course-pages': [files('test-pages.py'), ['Course'], ['unsanitized']],
-  'browser': [files('test-browser.py'), [], ['unsanitized']],
+foreach name, tiers : {
+  'animation': ['ci', 'sanitized-release'],
+  'pages': ['quick', 'sanitized-release'],
+  'course-pages': ['ci'],
+  'browser': ['ci'],
 }
   test(name, python,
-    args: [entry[0], elector_cli, entry[1]],
+    args: [files('test-@0@.py'.format(name.split('-')[-1])), elector_cli,
+           {'pages': 'Pages', 'course-pages': 'Course'}.get(name, [])],
     depends: list_leaders,
     env: run_env,
     protocol: 'tap',
-    suite: ['export'] + entry[2],
+    suite: ['export', tiers],
     timeout: test_timeout,
   )
 endforeach

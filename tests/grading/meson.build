@@ -3,24 +3,32 @@ grading_env.set('ELECTOR_DATADIR', meson.project_source_root() / 'data')
 
 # The quick tests run the sample, and the full run adds the rest.
 grade_sample = ['Output.test_json', 'Conditions.test_failed_condition_in_every_format']
-foreach name, selection : {'grade-sample': grade_sample, 'grade': ['--except'] + grade_sample}
+foreach name, tiers : {
+  'grade-sample': ['quick', 'sanitized-release'],
+  'grade': ['ci'],
+}
   test(name, python,
-    args: [files('test-grade.py'), elector_cli, selection],
+    args: [files('test-grade.py'), elector_cli, name == 'grade' ? '--except' : [], grade_sample],
     env: grading_env,
     protocol: 'tap',
-    suite: name == 'grade' ? ['grading', 'unsanitized'] : 'grading',
+    suite: ['grading', tiers],
     timeout: test_timeout,
   )
 endforeach
 
-foreach name, suites : {'downloads': ['grading'], 'gradebooks': ['grading'], 'resume': ['grading'],
-                        'identity': ['grading'], 'random-classes': ['grading', 'unsanitized'],
-                        'compiled': ['grading', 'unsanitized']}
+foreach name, tiers : {
+  'downloads': ['ci', 'sanitized-ci'],
+  'gradebooks': ['ci', 'sanitized-ci'],
+  'resume': ['ci', 'sanitized-release'],
+  'identity': ['ci', 'sanitized-release'],
+  'random-classes': ['ci'],
+  'compiled': ['ci'],
+}
   test('grade-' + name, python,
     args: [files('test-@0@.py'.format(name)), elector_cli],
     env: grading_env,
     protocol: 'tap',
-    suite: suites,
+    suite: ['grading', tiers],
     timeout: test_timeout,
   )
 endforeach
@@ -29,7 +37,7 @@ test('grade-assignments', python,
   args: [files('test-assignments.py'), elector_cli],
   env: grading_env,
   protocol: 'tap',
-  suite: ['grading', 'unsanitized'],
+  suite: ['grading', 'ci'],
   timeout: test_timeout,
 )
 
@@ -39,7 +47,7 @@ test('grade-verdicts', python,
   env: grading_env,
   priority: 1,
   protocol: 'tap',
-  suite: 'grading',
+  suite: ['grading', 'ci', 'sanitized-release'],
   timeout: test_timeout,
 )
 
@@ -54,7 +62,7 @@ test('grade-styles-sample', python,
   env: grading_env,
   priority: 1,
   protocol: 'tap',
-  suite: ['grading', 'unsanitized'],
+  suite: ['grading', 'ci'],
   timeout: test_timeout,
 )
 
@@ -66,7 +74,7 @@ test('grade-names-sample', python,
   env: grading_env,
   priority: 1,
   protocol: 'tap',
-  suite: ['grading', 'unsanitized'],
+  suite: ['grading', 'ci'],
   timeout: test_timeout,
 )
 

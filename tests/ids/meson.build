@@ -6,7 +6,7 @@ foreach name : ['node-ids', 'stage-ids']
     ),
     env: run_env,
     protocol: 'tap',
-    suite: 'ids',
+    suite: ['ids', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach
@@ -15,6 +15,6 @@ test('relabel', python,
   args: [files('test-relabel.py'), elector_cli],
   env: cli_env,
   protocol: 'tap',
-  suite: ['ids', 'unsanitized'],
+  suite: ['ids', 'ci'],
   timeout: test_timeout,
 )

@@ -9,7 +9,7 @@ foreach name : [
     ),
     env: run_env,
     protocol: 'tap',
-    suite: 'lessons',
+    suite: ['lessons', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach
@@ -18,7 +18,7 @@ test('lesson-pictures',
   executable('test-lesson-pictures', 'test-lesson-pictures.c', dependencies: [export_dep, test_dep]),
   env: run_env,
   protocol: 'tap',
-  suite: 'lessons',
+  suite: ['lessons', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
@@ -26,7 +26,7 @@ test('lesson-texts',
   executable('test-lesson-texts', 'test-lesson-texts.c', dependencies: [export_dep, test_dep]),
   env: run_env,
   protocol: 'tap',
-  suite: 'lessons',
+  suite: ['lessons', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
@@ -34,6 +34,6 @@ test('slides',
   executable('test-slides', 'test-slides.c', dependencies: [export_dep, fixture_dep], link_with: run_fixture_lib),
   env: run_env,
   protocol: 'tap',
-  suite: 'lessons',
+  suite: ['lessons', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )

@@ -1,6 +1,6 @@
 test('lint', python,
   args: files('test-lint.py'),
   env: test_env,
-  suite: 'lint',
+  suite: ['lint', 'ci', 'sanitized-release'],
   timeout: test_timeout,
 )

@@ -116,6 +116,24 @@ class Lint(unittest.TestCase):
         self.plant('src/pair.c', '#include "pair.h"\n')
         self.assertRegex(self.lint(1), r'pair\.h:4:.*redundant-expression')
 
+    def test_tidy_since(self):
+        def list_failures(commit):
+            return set(re.findall(r'fails on src/(\S+)', self.lint(1, f'--tidy-since={commit}', 'src')))
+
+        null = PLANTED['src/null.c'][0]
+        for name, text in ('kept.c', null), ('edited.c', ''), ('format.c', UNFORMATTED_C):
+            self.plant(f'src/{name}', text)
+        self.assertEqual(list_failures('HEAD'), {'kept.c', 'format.c'})
+        if shutil.which('git') is None:
+            return
+        self.addCleanup(shutil.rmtree, self.tree / '.git')
+        for line in 'init', 'add src .clang-tidy', '-c user.name=test -c user.email= commit --no-gpg-sign -m release':
+            subprocess.run(['git', *line.split()], cwd=self.tree, capture_output=True, check=True)
+        self.write('src/edited.c', null)
+        self.plant('src/untracked.c', null)
+        self.assertEqual(list_failures('HEAD'), {'edited.c', 'untracked.c', 'format.c'})
+        self.assertIn('kept.c', list_failures('0123abcd'))
+
     def test_fix(self):
         self.plant('src/format.c', UNFORMATTED_C)
         self.lint(1, 'src/format.c')

@@ -3,7 +3,12 @@ twin_lib = static_library('elector-twin', 'twin.c',
 )
 
 listing_programs = {}
-foreach name : ['log-bugs', 'runs', 'searches', 'texts']
+foreach name, tiers : {
+  'log-bugs': ['quick'],
+  'runs': ['ci'],
+  'searches': ['ci'],
+  'texts': ['quick'],
+}
   program = executable('test-' + name, 'test-@0@.c'.format(name),
     dependencies: [run_dep, checker_dep, test_dep],
     link_with: twin_lib,
@@ -13,7 +18,7 @@ foreach name : ['log-bugs', 'runs', 'searches', 'texts']
     env: run_env,
     priority: 1,
     protocol: 'tap',
-    suite: 'listing',
+    suite: ['listing', tiers],
     timeout: test_timeout,
   )
 endforeach

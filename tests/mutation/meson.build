@@ -1,10 +1,13 @@
-foreach name : ['line-trial', 'statement']
+foreach name, tiers : {
+  'line-trial': ['ci'],
+  'statement': ['quick', 'sanitized-ci'],
+}
   test('mutation-' + name,
     executable('test-' + name, 'test-@0@.c'.format(name), dependencies: [mutation_dep, fixture_dep]),
     env: run_env,
     priority: name == 'line-trial' ? 1 : 0,
     protocol: 'tap',
-    suite: name == 'line-trial' ? ['mutation', 'unsanitized'] : 'mutation',
+    suite: ['mutation', tiers],
     timeout: test_timeout,
   )
 endforeach
@@ -39,13 +42,16 @@ run_target('grade-mutants', command: [python, files('grade_mutants.py'), elector
 audit_env = run_env
 audit_env.set('WRITE_MUTANTS', write_mutants.full_path())
 
-foreach name, cases : {'audit': ['Operators', 'Audits'], 'audit-shipped': ['Shipped']}
+foreach name, tiers : {
+  'audit': ['ci', 'sanitized-release'],
+  'audit-shipped': ['ci'],
+}
   test('mutation-' + name, python,
-    args: [files('test-audit.py'), elector_cli, cases],
+    args: [files('test-audit.py'), elector_cli, name == 'audit' ? ['Operators', 'Audits'] : 'Shipped'],
     depends: write_mutants,
     env: audit_env,
     protocol: 'tap',
-    suite: name == 'audit' ? ['mutation'] : ['mutation', 'unsanitized'],
+    suite: ['mutation', tiers],
     timeout: test_timeout,
   )
 endforeach

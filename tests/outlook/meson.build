@@ -1,7 +1,10 @@
 situations_lib = static_library('elector-situations', 'situations.c', dependencies: [run_dep, test_dep])
 
 outlook_programs = {}
-foreach name : ['playback', 'sweep']
+foreach name, tiers : {
+  'playback': ['quick', 'sanitized-ci'],
+  'sweep': ['ci'],
+}
   program = executable('test-' + name, 'test-@0@.c'.format(name),
     dependencies: [session_dep, fixture_dep],
     link_with: [situations_lib, run_fixture_lib],
@@ -10,7 +13,7 @@ foreach name : ['playback', 'sweep']
   test('outlook-' + name, program,
     env: run_env,
     protocol: 'tap',
-    suite: name == 'sweep' ? ['outlook', 'unsanitized'] : 'outlook',
+    suite: ['outlook', tiers],
     timeout: test_timeout,
   )
 endforeach
@@ -19,7 +22,7 @@ test('outlook-sweep-sample', outlook_programs['sweep'],
   args: ['-p', '/sample'],
   env: run_env,
   protocol: 'tap',
-  suite: 'outlook',
+  suite: ['outlook', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
@@ -30,7 +33,7 @@ test('outlook-summary', python,
   args: ['-B', files('test-summary.py'), elector_cli],
   env: run_env,
   protocol: 'tap',
-  suite: ['outlook', 'unsanitized'],
+  suite: ['outlook', 'ci'],
   timeout: test_timeout,
 )
 
@@ -38,7 +41,7 @@ test('outlook-stalls', python,
   args: ['-B', files('test-stalls.py'), elector_cli],
   env: run_env,
   protocol: 'tap',
-  suite: ['outlook', 'unsanitized'],
+  suite: ['outlook', 'ci'],
   timeout: test_timeout,
 )
 
@@ -46,7 +49,7 @@ test('outlook-replicas', python,
   args: ['-B', files('test-replicas.py'), elector_cli],
   env: run_env,
   protocol: 'tap',
-  suite: 'outlook',
+  suite: ['outlook', 'quick', 'sanitized-release'],
   timeout: test_timeout,
 )
 
@@ -60,6 +63,6 @@ test('outlook-programs', executable('test-programs', 'test-programs.c', dependen
   args: [python.full_path(), files('../script/trial-program.py')],
   env: run_env,
   protocol: 'tap',
-  suite: 'outlook',
+  suite: ['outlook', 'release', 'sanitized-ci'],
   timeout: test_timeout,
 )

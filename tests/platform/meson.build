@@ -20,7 +20,7 @@ foreach name, sources : platform_tests
     executable('test-' + name, sources, program_resources['elector-cli'], dependencies: script_dep, c_args: test_args),
     env: {'G_DEBUG': 'fatal-warnings', 'LANGUAGE': '', 'LC_ALL': 'C.UTF-8', 'ASAN_OPTIONS': 'detect_leaks=0'},
     protocol: 'tap',
-    suite: 'platform',
+    suite: ['platform', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach

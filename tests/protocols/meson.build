@@ -1,31 +1,35 @@
-protocols_tests = [
-  'bully',
-  'bully-counts',
-  'bully-random',
-  'bully-rules',
-  'kraft',
-  'lease',
-  'raft',
-  'raft-random',
-  'registry',
-  'ring',
-  'ring-counts',
-  'ring-random',
-]
+# An algorithm allocates nothing.
+protocols_env = test_env
+protocols_env.set('LSAN_OPTIONS', 'detect_leaks=0')
+
+protocols_tests = {
+  'bully': ['quick', 'sanitized-ci'],
+  'bully-counts': ['quick', 'sanitized-ci'],
+  'bully-random': ['quick', 'sanitized-ci'],
+  'bully-rules': ['quick', 'sanitized-ci'],
+  'kraft': ['quick', 'sanitized-ci'],
+  'lease': ['quick', 'sanitized-ci'],
+  'raft': ['quick', 'sanitized-ci'],
+  'raft-random': ['release', 'sanitized-ci'],
+  'registry': ['quick', 'sanitized-ci'],
+  'ring': ['quick', 'sanitized-ci'],
+  'ring-counts': ['quick', 'sanitized-ci'],
+  'ring-random': ['quick', 'sanitized-ci'],
+}
 
 node_fixture_lib = static_library('elector-node-fixture', 'node-fixture.c', dependencies: fixture_dep)
 
 protocols_programs = {}
-foreach name : protocols_tests
+foreach name, tiers : protocols_tests
   program = executable('test-' + name, 'test-@0@.c'.format(name),
     dependencies: fixture_dep,
     link_with: name in ['bully', 'kraft', 'lease', 'raft', 'ring'] ? node_fixture_lib : [],
   )
   protocols_programs += {name: program}
   test(name, program,
-    env: test_env,
+    env: protocols_env,
     protocol: 'tap',
-    suite: 'protocols',
+    suite: ['protocols', tiers],
     timeout: test_timeout,
   )
 endforeach
@@ -34,9 +38,9 @@ recordings = meson.project_source_root() / 'tests/logs/diagnosis/recordings'
 test('kraft-recordings',
   executable('test-kraft-recordings', 'test-kraft-recordings.c', dependencies: fixture_dep, link_with: node_fixture_lib),
   args: [recordings / 'kafka', recordings / 'kafka-3.9'],
-  env: test_env,
+  env: protocols_env,
   protocol: 'tap',
-  suite: 'protocols',
+  suite: ['protocols', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
@@ -44,9 +48,9 @@ kafka_partition = executable('test-kafka-partition', 'test-kafka-partition.c', d
 
 test('kafka-partition', kafka_partition,
   args: files('kafka-partition.jsonl'),
-  env: test_env,
+  env: protocols_env,
   protocol: 'tap',
-  suite: 'protocols',
+  suite: ['protocols', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
@@ -67,9 +71,9 @@ test('example', python,
       c_args: example_args,
     ),
   ],
-  env: test_env,
+  env: protocols_env,
   protocol: 'tap',
-  suite: 'protocols',
+  suite: ['protocols', 'ci', 'sanitized-release'],
   timeout: test_timeout,
 )
 
@@ -82,9 +86,9 @@ foreach name, dependencies : {'registration': [], 'relay': [checker_dep, export_
       dependencies: [fixture_dep, dependencies],
       link_with: relay_lib,
     ),
-    env: test_env,
+    env: protocols_env,
     protocol: 'tap',
-    suite: 'protocols',
+    suite: ['protocols', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach
@@ -98,9 +102,9 @@ test('relay-cli', python,
       link_with: relay_lib,
     ),
   ],
-  env: test_env,
+  env: protocols_env,
   protocol: 'tap',
-  suite: 'protocols',
+  suite: ['protocols', 'ci', 'sanitized-release'],
   timeout: test_timeout,
 )
 
@@ -113,16 +117,15 @@ run_target('raft-100000',
 raft_oracle = executable('test-raft-oracle', 'test-raft-oracle.c', 'raft-oracle.c', dependencies: fixture_dep)
 
 test('raft-oracle', raft_oracle,
-  env: test_env,
+  env: protocols_env,
   protocol: 'tap',
-  suite: 'protocols',
+  suite: ['protocols', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
 # meson compile raft-oracle-10000: the monitor against the oracle in 10,000 random runs with log-repair.
 run_target('raft-oracle-10000', command: ['env', 'ELECTOR_TEST_RUNS=10000', raft_oracle])
 
-# These also run under the sanitizers.
 lock_sample = [
   'Assumptions.test_behind_a_pipe',
   'Assumptions.test_the_search_prints_them',
@@ -134,14 +137,14 @@ test('locks', python,
   args: [files('test-locks.py'), elector_cli, '--except', lock_sample, 'Styles.test_campaign', 'WholeSearches'],
   priority: 1,
   protocol: 'tap',
-  suite: ['locks', 'unsanitized'],
+  suite: ['locks', 'ci'],
   timeout: test_timeout,
 )
 
 test('locks-sample', python,
   args: [files('test-locks.py'), elector_cli, lock_sample],
   protocol: 'tap',
-  suite: 'locks',
+  suite: ['locks', 'quick', 'sanitized-release'],
   timeout: test_timeout,
 )
 

@@ -19,7 +19,7 @@ foreach name : [
     ),
     env: run_env,
     protocol: 'tap',
-    suite: 'run',
+    suite: ['run', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach

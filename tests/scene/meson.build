@@ -7,7 +7,7 @@ foreach name : ['log-grid', 'plot-scene', 'resource-scene', 'signs', 'stage-scen
     ),
     env: run_env,
     protocol: 'tap',
-    suite: 'scene',
+    suite: ['scene', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach
@@ -19,7 +19,7 @@ test('contrast',
   ),
   env: run_env,
   protocol: 'tap',
-  suite: 'scene',
+  suite: ['scene', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 

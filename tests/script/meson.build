@@ -1,21 +1,22 @@
 subdir('host')
 
-foreach name, file : {
-  'script': 'test-script.py',
-  'script-captions': 'test-captions.py',
-  'script-logs': 'test-logs.py',
-  'script-ordinary-code': 'test-ordinary-code.py',
-  'script-stateful': 'test-stateful.py',
-  'script-ticks': 'test-ticks.py',
-  'script-trials': 'test-trials.py',
+foreach name, tiers : {
+  'script': ['ci', 'sanitized-ci'],
+  'script-captions': ['ci'],
+  'script-logs': ['ci', 'sanitized-release'],
+  'script-ordinary-code': ['ci'],
+  'script-stateful': ['ci', 'sanitized-release'],
+  'script-ticks': ['quick', 'sanitized-release'],
+  'script-trials': ['ci', 'sanitized-release'],
 }
   test(name, python,
     # Under the sanitizers, the search for a death takes minutes, and the other searches cover its code.
-    args: [files(file), elector_cli] + (name == 'script-stateful' and get_option('b_sanitize') != 'none'
-                                        ? ['--except', 'Searches.test_a_death_is_found_and_shrunk'] : []),
+    args: [files('test-@0@.py'.format(name.replace('script-', ''))), elector_cli,
+           name == 'script-stateful' and get_option('b_sanitize') != 'none'
+           ? ['--except', 'Searches.test_a_death_is_found_and_shrunk'] : []],
     env: cli_env,
     protocol: 'tap',
-    suite: name in ['script-captions', 'script-ordinary-code'] ? ['script', 'unsanitized'] : 'script',
+    suite: ['script', tiers],
     timeout: test_timeout,
   )
 endforeach
@@ -24,7 +25,7 @@ test('replies',
   executable('test-replies', 'test-replies.c', dependencies: [script_dep, test_dep]),
   env: test_env,
   protocol: 'tap',
-  suite: 'script',
+  suite: ['script', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
@@ -34,7 +35,7 @@ test('reply-mutations',
   ),
   env: test_env,
   protocol: 'tap',
-  suite: 'script',
+  suite: ['script', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 

@@ -3,7 +3,7 @@ test_fuzzer = executable('test-fuzzer', 'test-fuzzer.c', dependencies: [search_d
 test('fuzzer', test_fuzzer,
   env: run_env,
   protocol: 'tap',
-  suite: 'search',
+  suite: ['search', 'release', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
@@ -12,7 +12,7 @@ test('fuzz', python,
   env: run_env,
   priority: 1,
   protocol: 'tap',
-  suite: ['search', 'unsanitized'],
+  suite: ['search', 'ci'],
   timeout: test_timeout,
 )
 
@@ -20,7 +20,7 @@ test('fuzz-reports', python,
   args: [files('test-fuzz-reports.py'), elector_cli],
   env: run_env,
   protocol: 'tap',
-  suite: ['search', 'unsanitized'],
+  suite: ['search', 'ci'],
   timeout: test_timeout,
 )
 
@@ -31,7 +31,7 @@ test('rare-mistakes', python,
   env: run_env,
   priority: 1,
   protocol: 'tap',
-  suite: ['search', 'unsanitized'],
+  suite: ['search', 'ci'],
   timeout: test_timeout,
 )
 

@@ -14,19 +14,24 @@ foreach name : [
     ),
     env: run_env,
     protocol: 'tap',
-    suite: 'session',
+    suite: ['session', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach
 
 editor_fixture = files('editor-fixture.c')
 
-foreach name : ['attributes', 'drafts', 'editor', 'node-steps']
+foreach name, tiers : {
+  'attributes': ['quick', 'sanitized-ci'],
+  'drafts': ['quick', 'sanitized-ci'],
+  'editor': ['release', 'sanitized-ci'],
+  'node-steps': ['quick', 'sanitized-ci'],
+}
   test(name,
     executable('test-' + name, 'test-@0@.c'.format(name), editor_fixture, dependencies: [session_dep, test_dep]),
     env: run_env,
     protocol: 'tap',
-    suite: 'session',
+    suite: ['session', tiers],
     timeout: test_timeout,
   )
 endforeach

@@ -10,7 +10,7 @@ foreach name : [
     ),
     env: test_env,
     protocol: 'tap',
-    suite: 'sim',
+    suite: ['sim', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach

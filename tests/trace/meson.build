@@ -17,7 +17,7 @@ foreach name : [
     ),
     env: run_env,
     protocol: 'tap',
-    suite: 'trace',
+    suite: ['trace', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach
@@ -25,6 +25,6 @@ endforeach
 test('account', executable('test-account', 'test-account.c', dependencies: [search_dep, fixture_dep]),
   env: run_env,
   protocol: 'tap',
-  suite: 'trace',
+  suite: ['trace', 'release', 'sanitized-ci'],
   timeout: test_timeout,
 )

@@ -1,5 +1,6 @@
 ui_test_env = test_env
 ui_test_env.set('GTK_A11Y', 'test')
+ui_test_env.set('LSAN_OPTIONS', 'detect_leaks=0') # GTK has leaks of its own.
 ui_test_env.set('GSETTINGS_SCHEMA_DIR', meson.project_build_root() / 'data')
 ui_test_env.set('ELECTOR_DATADIR', meson.project_source_root() / 'data')
 
@@ -16,52 +17,57 @@ ui_test_dep = declare_dependency(
   link_with: [ui_fixture_lib, run_fixture_lib, fixture_lib],
 )
 
-# With a display of its own; with a display and a bus of its own.
+# Each has a display of its own, and code-view also a bus.
 # Without a bus GTK's test backend stands for the accessibility bus.
 ui_programs = {}
-foreach name, place : {
-  'clicks': 'display',
-  'code-view': 'bus',
-  'export': 'display',
-  'files': 'display',
-  'headline': 'display',
-  'icons': 'display',
-  'inspector': 'display',
-  'job-bar': 'display',
-  'lab-page': 'display',
-  'learn-page': 'display',
-  'lesson': 'display',
-  'library-popover': 'display',
-  'log-view': 'display',
-  'logs': 'display',
-  'main-menu': 'display',
-  'moves': 'display',
-  'preset-settings': 'display',
-  'question-view': 'display',
-  'setup': 'display',
-  'showdown-numbers': 'display',
-  'showdown-page': 'large display',
-  'slides-dialog': 'display',
-  'stage': 'display',
-  'stage-tools': 'display',
-  'timeline': 'display',
-  'window': 'display',
+foreach name, tiers : {
+  'clicks': ['ci'],
+  'code-view': ['ci'],
+  'export': ['quick', 'sanitized-ci'],
+  'files': ['ci'],
+  'headline': ['ci'],
+  'icons': ['quick'],
+  'inspector': ['quick'],
+  'job-bar': ['quick'],
+  'lab-page': ['ci'],
+  'learn-page': ['ci'],
+  'lesson': ['ci'],
+  'library-popover': ['quick'],
+  'log-view': ['ci'],
+  'logs': ['ci'],
+  'main-menu': ['ci'],
+  'moves': ['ci'],
+  'preset-settings': ['quick', 'sanitized-ci'],
+  'question-view': ['release', 'sanitized-ci'],
+  'setup': ['ci'],
+  'showdown-numbers': ['ci'],
+  'showdown-page': ['ci'],
+  'slides-dialog': ['quick', 'sanitized-ci'],
+  'stage': ['quick'],
+  'stage-tools': ['quick'],
+  'timeline': ['quick'],
+  'window': ['quick'],
 }
   program = executable('test-' + name, 'test-' + name + '.c', dependencies: ui_test_dep)
   ui_programs += {name: program}
   test(name == 'lesson' ? 'lesson-window' : name, xrun,
-    args: {
-      'display': ['-b', program, '--tap'],
-      'large display': ['-b', '-g', '2800x1600', program, '--tap'],
-      'bus': [program, '--tap'],
-    }[place],
+    args: [{'code-view': [], 'showdown-page': ['-b', '-g', '2800x1600']}.get(name, '-b'), program, '--tap'],
     priority: name in ['learn-page', 'question-view', 'window'] ? 1 : 0,
     env: ui_test_env,
     protocol: 'tap',
-    suite: name in ['export', 'preset-settings', 'question-view', 'slides-dialog'] ? ['ui', 'sanitized'] : 'ui',
+    suite: ['ui', tiers],
     timeout: test_timeout,
   )
 endforeach
+
+# This case leaves out a whole search at the size of the sanitizers.
+test('question-view-fuzz', xrun,
+  args: ['-b', ui_programs['question-view'], '--tap', '-p', '/question-view/fuzz'],
+  env: ui_test_env,
+  protocol: 'tap',
+  suite: ['ui', 'ci'],
+  timeout: test_timeout,
+)
 
 # meson compile clicks-500: best while every processor is busy.
 clicks_env = ui_test_env
@@ -79,7 +85,7 @@ test('presentation', xrun,
   ],
   env: ui_test_env,
   protocol: 'tap',
-  suite: 'ui',
+  suite: ['ui', 'ci'],
   timeout: test_timeout,
 )
 
@@ -109,7 +115,7 @@ test('random-user', xrun,
   env: random_user_env,
   priority: 2, # long tests start first, so that no core is idle at the end
   protocol: 'tap',
-  suite: ['ui', 'random-user'],
+  suite: ['ui', 'release', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
@@ -135,7 +141,7 @@ foreach language : ['', 'de']
     env: narrow_env,
     priority: 1,
     protocol: 'tap',
-    suite: 'ui',
+    suite: ['ui', 'ci'],
     timeout: test_timeout,
   )
 endforeach
@@ -154,7 +160,7 @@ test('window-cantarell', xrun,
     '-p', '/window/panel',
   ],
   env: cantarell_env,
-  suite: 'ui',
+  suite: ['ui', 'ci'],
   timeout: test_timeout,
 )
 
@@ -171,7 +177,7 @@ test('example-window', xrun,
   ],
   env: ui_test_env,
   protocol: 'tap',
-  suite: 'ui',
+  suite: ['ui', 'ci'],
   timeout: test_timeout,
 )
 
@@ -187,7 +193,7 @@ test('relay-window', xrun,
   ],
   env: ui_test_env,
   protocol: 'tap',
-  suite: 'ui',
+  suite: ['ui', 'ci'],
   timeout: test_timeout,
 )
 
@@ -202,7 +208,7 @@ foreach name : ['end-to-end', 'without-sight']
     args: ['-w', '/usr/bin/python3', '-B', files('test-@0@.py'.format(name)), elector],
     env: end_to_end_env,
     priority: 2,
-    suite: 'ui',
+    suite: ['ui', 'ci'],
     timeout: test_timeout,
   )
 endforeach
@@ -212,7 +218,7 @@ test('click', xrun,
   args: ['-w', '/usr/bin/python3', '-B', files('test-end-to-end.py'), elector, 'Keyboard.test_space'],
   env: end_to_end_env,
   priority: 1,
-  suite: 'ui',
+  suite: ['ui', 'quick'],
   timeout: test_timeout,
 )
 
@@ -223,14 +229,14 @@ wayland_start = ['/usr/bin/python3', files('test-wayland.py'), elector]
 test('wayland-start', xrun,
   args: wayland_args + wayland_start,
   env: end_to_end_env,
-  suite: 'ui',
+  suite: ['ui', 'ci'],
   timeout: test_timeout,
 )
 
 test('wayland-layout', xrun,
   args: wayland_args + [ui_programs['window'], '-p', '/window/crash', '-p', '/window/rewrapped-code'],
   env: ui_test_env,
-  suite: 'ui',
+  suite: ['ui', 'ci'],
   timeout: test_timeout,
 )
 

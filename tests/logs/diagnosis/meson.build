@@ -2,7 +2,7 @@ test('fault-model',
   executable('test-fault-model', 'test-fault-model.c', dependencies: [diagnosis_dep, test_dep]),
   env: run_env,
   protocol: 'tap',
-  suite: 'diagnosis',
+  suite: ['diagnosis', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
@@ -10,15 +10,25 @@ test('diagnosis-table',
   executable('test-table', 'test-table.c', dependencies: [diagnosis_dep, test_dep]),
   env: {'ELECTOR_MANUAL_PAGE': meson.project_source_root() / 'data' / 'man' / 'elector-cli.1'},
   protocol: 'tap',
-  suite: 'diagnosis',
+  suite: ['diagnosis', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
-foreach name : ['deaths', 'elimination', 'evidence', 'members', 'properties', 'recordings', 'routine', 'rules', 'whole-logs']
+foreach name, tiers : {
+  'deaths': ['ci', 'sanitized-release'],
+  'elimination': ['quick', 'sanitized-release'],
+  'evidence': ['ci', 'sanitized-release'],
+  'members': ['quick', 'sanitized-release'],
+  'properties': ['ci'],
+  'recordings': ['quick', 'sanitized-release'],
+  'routine': ['ci', 'sanitized-release'],
+  'rules': ['ci', 'sanitized-release'],
+  'whole-logs': ['quick', 'sanitized-release'],
+}
   test('diagnosis-' + name, python,
     args: ['-B', files('test-@0@.py'.format(name)), elector_cli],
     env: run_env,
-    suite: name == 'properties' ? ['diagnosis', 'unsanitized'] : 'diagnosis',
+    suite: ['diagnosis', tiers],
     timeout: test_timeout,
   )
 endforeach

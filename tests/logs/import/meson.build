@@ -11,7 +11,7 @@ foreach name : [
     ),
     env: run_env,
     protocol: 'tap',
-    suite: 'import',
+    suite: ['import', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach
@@ -19,15 +19,18 @@ endforeach
 test('patterns', python,
   args: ['-B', files('test-patterns.py'), executable('read-lines', 'read-lines.c', dependencies: import_dep)],
   env: run_env,
-  suite: 'import',
+  suite: ['import', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
-foreach name : ['pastes', 'report']
+foreach name, tiers : {
+  'pastes': ['ci'],
+  'report': ['quick'],
+}
   test('import-' + name, python,
     args: ['-B', files('test-@0@.py'.format(name)), elector_cli],
     env: run_env,
-    suite: ['import', 'unsanitized'],
+    suite: ['import', tiers],
     timeout: test_timeout,
   )
 endforeach

@@ -5,13 +5,13 @@ test('replay',
   ),
   env: run_env,
   protocol: 'tap',
-  suite: 'diagnosis',
+  suite: ['diagnosis', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
 test('diagnosis-replay', python,
   args: ['-B', files('test-replay.py'), elector_cli],
   env: run_env,
-  suite: 'diagnosis',
+  suite: ['diagnosis', 'quick', 'sanitized-release'],
   timeout: test_timeout,
 )

@@ -1,28 +1,28 @@
 test('real-server-scorer', python,
   args: ['-B', files('test-scorer.py')],
   env: test_env,
-  suite: 'diagnosis',
+  suite: ['diagnosis', 'quick', 'sanitized-release'],
   timeout: test_timeout,
 )
 
 test('random-sequence-scorer', python,
   args: ['-B', files('test-mistakes.py')],
   env: test_env,
-  suite: 'diagnosis',
+  suite: ['diagnosis', 'quick', 'sanitized-release'],
   timeout: test_timeout,
 )
 
 test('conformance-scorer', python,
   args: ['-B', files('test-conformance.py')],
   env: test_env,
-  suite: 'diagnosis',
+  suite: ['diagnosis', 'quick', 'sanitized-release'],
   timeout: test_timeout,
 )
 
 test('recorded-absences', python,
   args: ['-B', files('test-absences.py'), elector_cli],
   env: run_env,
-  suite: 'diagnosis',
+  suite: ['diagnosis', 'quick', 'sanitized-release'],
   timeout: test_timeout,
 )
 
@@ -74,7 +74,7 @@ run_target('real-etcd-stalls',
 test('etcd-stalls', python,
   args: ['-B', files('stalls.py'), elector_cli, '--recorded'],
   env: run_env,
-  suite: ['diagnosis', 'unsanitized'],
+  suite: ['diagnosis', 'ci'],
   timeout: test_timeout,
 )
 
@@ -88,21 +88,21 @@ run_target('real-presets',
 test('preset-trials', python,
   args: ['-B', files('presets.py'), elector_cli, '--recorded'],
   env: run_env,
-  suite: ['diagnosis', 'unsanitized'],
+  suite: ['diagnosis', 'ci'],
   timeout: test_timeout,
 )
 
 test('cut-logs-oracle', python,
   args: ['-B', files('test-cut-logs.py')],
   env: test_env,
-  suite: 'diagnosis',
+  suite: ['diagnosis', 'quick', 'sanitized-release'],
   timeout: test_timeout,
 )
 
 test('cut-logs-sample', python,
   args: ['-B', files('cut-logs.py'), elector_cli, '--count=140', '--min-right=30'],
   env: run_env,
-  suite: ['diagnosis', 'unsanitized'],
+  suite: ['diagnosis', 'ci'],
   timeout: test_timeout,
 )
 

@@ -5,16 +5,22 @@ test('child',
   executable('test-child', 'test-child.c', dependencies: [script_dep, seccomp_dep, test_dep]),
   env: test_env,
   protocol: 'tap',
-  suite: 'script',
+  suite: ['script', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
 )
 
-foreach name : ['python-api', 'python-errors', 'python-logs', 'python-modules', 'python-state']
+foreach name, tiers : {
+  'python-api': ['quick', 'sanitized-ci'],
+  'python-errors': ['quick', 'sanitized-ci'],
+  'python-logs': ['quick', 'sanitized-ci'],
+  'python-modules': ['ci', 'sanitized-release'],
+  'python-state': ['quick', 'sanitized-ci'],
+}
   test(name, python,
     args: ['-B', files('test-@0@.py'.format(name)), child_driver],
     env: test_env,
     protocol: 'tap',
-    suite: 'script',
+    suite: ['script', tiers],
     timeout: test_timeout,
   )
 endforeach
@@ -28,12 +34,15 @@ sandbox_sample = [
   'Python.test_the_kernel_refuses',
   'Python.test_the_source_is_loaded_inside_the_sandbox',
 ]
-foreach name, selection : {'sandbox-sample': sandbox_sample, 'sandbox': ['--except'] + sandbox_sample}
+foreach name, tiers : {
+  'sandbox-sample': ['quick', 'sanitized-ci'],
+  'sandbox': ['ci', 'sanitized-release'],
+}
   test(name, python,
-    args: ['-B', files('test-sandbox.py'), child_driver, selection],
+    args: ['-B', files('test-sandbox.py'), child_driver, name == 'sandbox' ? '--except' : [], sandbox_sample],
     env: test_env,
     protocol: 'tap',
-    suite: 'script',
+    suite: ['script', tiers],
     timeout: test_timeout,
   )
 endforeach

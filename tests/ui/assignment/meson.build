@@ -7,6 +7,6 @@ test('assignment', xrun,
   env: ui_test_env,
   priority: 1,
   protocol: 'tap',
-  suite: 'ui',
+  suite: ['ui', 'ci'],
   timeout: test_timeout,
 )

@@ -7,7 +7,7 @@ test('editor-window', xrun,
   env: ui_test_env,
   priority: 1,
   protocol: 'tap',
-  suite: 'ui',
+  suite: ['ui', 'ci'],
   timeout: test_timeout,
 )
 
@@ -20,7 +20,7 @@ test('workbench', xrun,
   env: ui_test_env,
   priority: 1,
   protocol: 'tap',
-  suite: 'ui',
+  suite: ['ui', 'ci'],
   timeout: test_timeout,
 )
 
@@ -32,7 +32,7 @@ test('consent-window', xrun,
   ],
   env: ui_test_env,
   protocol: 'tap',
-  suite: 'ui',
+  suite: ['ui', 'ci'],
   timeout: test_timeout,
 )
 

@@ -6,7 +6,7 @@ test('help', xrun,
   ],
   env: ui_test_env,
   protocol: 'tap',
-  suite: 'ui',
+  suite: ['ui', 'ci'],
   timeout: test_timeout,
 )
 
@@ -22,7 +22,7 @@ foreach language : ['', 'de']
     args: '--tap',
     env: search_env,
     protocol: 'tap',
-    suite: 'ui',
+    suite: ['ui', 'quick'],
     timeout: test_timeout,
   )
 endforeach

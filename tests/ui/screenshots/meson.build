@@ -9,7 +9,7 @@ foreach name, high_contrast : {'legibility': '0', 'legibility-high-contrast': '1
     args: ['-b', '-g', '2000x1200', 'env', 'ADW_DEBUG_HIGH_CONTRAST=' + high_contrast, legibility, '--tap'],
     env: ui_test_env,
     protocol: 'tap',
-    suite: ['ui', 'unsanitized'],
+    suite: ['ui', 'ci'],
     timeout: test_timeout,
     workdir: meson.project_source_root(),
   )
@@ -23,7 +23,7 @@ foreach screen, language : {'1024x600': 'de', '1366x768': ''}
     env: narrow_env,
     priority: 1,
     protocol: 'tap',
-    suite: ['ui', 'unsanitized'],
+    suite: ['ui', 'ci'],
     timeout: test_timeout,
     workdir: meson.project_source_root(),
   )

@@ -6,6 +6,6 @@ test('exercise-page', xrun,
   ],
   env: ui_test_env,
   protocol: 'tap',
-  suite: 'ui',
+  suite: ['ui', 'ci'],
   timeout: test_timeout,
 )

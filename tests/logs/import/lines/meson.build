@@ -17,7 +17,7 @@ foreach name : [
     ),
     env: test_env,
     protocol: 'tap',
-    suite: 'import',
+    suite: ['import', 'quick', 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach
