@@ -13,6 +13,8 @@ typedef struct
   const char *summary;     /* marked for translation */
   const char *examples[4]; /* what follows the name; ends with NULL */
   gboolean has_csv;
+  gboolean lacks_json;
+  gboolean saves_run; /* with --output */
 } ElectorCliCommand;
 
 /* The array ends with a name of NULL. */

@@ -7,6 +7,10 @@
 #include "cli/cli-commands.h"
 #include "cli/cli-complete.h"
 #include "cli/cli-terminal.h"
+#include "cli/cli.h"
+#include "export/export.h"
+#include "platform/platform.h"
+#include "run/run-file.h"
 
 #include <glib/gi18n.h>
 #include <stdlib.h>
@@ -112,7 +116,8 @@ gather_options (const GOptionEntry *const *tables, const ElectorCliCommand *comm
 {
   const GOptionEntry entries[] = {
     { "csv", 0, 0, G_OPTION_ARG_NONE, &shared->is_csv, N_ ("Short for --format=csv"), NULL },
-    { "json", 0, 0, G_OPTION_ARG_NONE, &shared->is_json, N_ ("Short for --format=json"), NULL },
+    { "json", 0, command->lacks_json ? G_OPTION_FLAG_HIDDEN : 0, G_OPTION_ARG_NONE, &shared->is_json,
+      N_ ("Short for --format=json"), NULL },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &shared->output,
       N_ ("Save the output in this file; its extension sets the format"), N_ ("FILE") },
     { "help", 'h', 0, G_OPTION_ARG_NONE, &shared->wants_help, N_ ("Show the options of this command"), NULL },
@@ -137,6 +142,75 @@ find_format_of_file (const char *path, const ElectorCliCommand *command)
   return g_str_has_suffix (path, ".json") ? "json" : NULL;
 }
 
+/* --- The output file --- */
+
+static char *guarded_output;
+
+/* Ends the program, because a reader may pass over an error, as the grader does for one submission. */
+static void
+check_input (const char *path)
+{
+  if (is_rehearsal || !elector_cli_is_same_file (guarded_output, path))
+    return;
+  elector_cli_set_silent (FALSE);
+  g_printerr (_ ("elector-cli: --output: %s is also an input; choose another name\n"), guarded_output);
+  exit (ELECTOR_CLI_USAGE);
+}
+
+/* Keeps the output from replacing a file that the command reads, unless a run replaces a run. The readers announce
+ * their files, except for standard input and what a command of the user opens. */
+static void
+guard_output (const char *output, const ElectorCliCommand *command, char **words)
+{
+  g_autoptr (GFile) file = g_file_new_for_commandline_arg (output);
+  g_autofree char *old = command->saves_run ? elector_scenario_load_text (file, &(gsize) { 0 }, NULL) : NULL;
+
+  if (old != NULL && !g_str_has_suffix (output, ".py") && elector_run_file_has_group (old, -1, "elector"))
+    return;
+  guarded_output = g_strdup (output);
+  elector_platform_watch_inputs (check_input);
+  for (guint i = 1; words[i] != NULL; i++)
+    {
+      const char *program = strstr (words[i], "exec:");
+      g_auto (GStrv) arguments = NULL;
+
+      if (program != NULL && g_shell_parse_argv (program + strlen ("exec:"), NULL, &arguments, NULL))
+        for (guint k = 0; arguments[k] != NULL; k++)
+          check_input (arguments[k]);
+      else if (!g_str_equal (words[i - 1], "-o") && !g_str_equal (words[i - 1], "--output"))
+        check_input (g_str_equal (words[i], "-") ? "/dev/stdin" : words[i]);
+    }
+}
+
+/* Warns if the extension promises another format. Any output may be called .txt, and text may be code or Markdown. */
+static void
+check_extension (const char *output, const char *format)
+{
+  static const char *const extensions[][2] = {
+    { "run", "elector" }, { "json", "json" },   { "gradescope", "json" }, { "csv", "csv" }, { "moodle", "csv" },
+    { "canvas", "csv" },  { "markdown", "md" }, { "text", "txt" },        { "text", "md" }, { "text", "py" },
+  };
+  const char *dot = strrchr (output, '.');
+  const char *usual = NULL;
+  gboolean promises = !elector_export_check_name (output, ELECTOR_EXPORT_TEXT, NULL);
+
+  for (guint i = 0; dot != NULL && i < G_N_ELEMENTS (extensions); i++)
+    {
+      gboolean is_named = g_ascii_strcasecmp (extensions[i][1], dot + 1) == 0;
+      gboolean is_written = g_str_equal (extensions[i][0], format);
+
+      if (is_named && (is_written || g_str_equal (extensions[i][1], "txt")))
+        return;
+      promises |= is_named;
+      if (is_written && usual == NULL)
+        usual = extensions[i][1];
+    }
+  if (promises && usual != NULL)
+    g_printerr (_ ("elector-cli: warning: despite its name, %s will be a .%s file\n"), output, usual);
+}
+
+/* --- Parsing --- */
+
 static gboolean
 apply_shared (const Shared *shared, const GOptionEntry *options, const ElectorCliCommand *command, char **words,
               GError **error)
@@ -144,22 +218,21 @@ apply_shared (const Shared *shared, const GOptionEntry *options, const ElectorCl
   char **format = elector_cli_words_find_option (options, "--format")->arg_data;
   const GOptionEntry *shard = elector_cli_words_find_option (options, "--shard");
   const char *wanted = shared->is_json ? "json" : shared->is_csv ? "csv" : NULL;
-  guint n_mentions = 0;
+  const char *output = *(char **) elector_cli_words_find_option (options, "--output")->arg_data;
+  gboolean is_shard = shard != NULL && *(char **) shard->arg_data != NULL;
 
   if ((shared->is_json && shared->is_csv) || (wanted != NULL && *format != NULL && !g_str_equal (*format, wanted)))
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the options ask for two formats; choose one"));
-  if (wanted == NULL && shared->output != NULL && (shard == NULL || *(char **) shard->arg_data == NULL))
+  if (wanted == NULL && shared->output != NULL && !is_shard)
     wanted = find_format_of_file (shared->output, command);
   if (*format == NULL)
     *format = g_strdup (wanted);
-  if (shared->output == NULL || g_str_equal (shared->output, "-"))
+  if (is_rehearsal || output == NULL || g_str_equal (output, "-"))
     return TRUE;
-  for (guint i = 1; words[i] != NULL; i++)
-    n_mentions += elector_cli_is_same_file (words[i], shared->output) && !g_str_equal (words[i - 1], "-o")
-                  && !g_str_equal (words[i - 1], "--output");
-  if (n_mentions > 0)
-    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("--output: %s is also an input"), shared->output);
-  return is_rehearsal || elector_cli_redirect (shared->output, error);
+  guard_output (output, command, words);
+  if (command->saves_run || shared->output != NULL)
+    check_extension (output, command->saves_run ? "run" : is_shard ? "json" : *format != NULL ? *format : "text");
+  return shared->output == NULL || elector_cli_redirect (output, error);
 }
 
 /* For words that were refused. GOptionContext also takes "-?" and "--help-all" for --help. */

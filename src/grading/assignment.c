@@ -139,6 +139,7 @@ read_source (const Reader *self, const char *key, char **source, GError **error)
   if (status.st_size > ELECTOR_SCRIPT_SIZE_MAX)
     return elector_key_reader_complain (&self->keys, key, error, _ ("“%s” exceeds the limit of %u bytes"), name,
                                         ELECTOR_SCRIPT_SIZE_MAX);
+  elector_platform_announce_input (path);
   if (!g_file_get_contents (path, &data, &length, error))
     return elector_key_reader_locate (&self->keys, key, error);
   *source = elector_decode_text (data, length, &bad_line);

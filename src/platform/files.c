@@ -82,3 +82,18 @@ elector_platform_replace_file (const char *path, const char *text, gboolean is_d
   errno = code;
   return FALSE;
 }
+
+static void (*input_watcher) (const char *path);
+
+void
+elector_platform_announce_input (const char *path)
+{
+  if (input_watcher != NULL && path != NULL)
+    input_watcher (path);
+}
+
+void
+elector_platform_watch_inputs (void (*watcher) (const char *path))
+{
+  input_watcher = watcher;
+}

@@ -107,6 +107,11 @@ gssize elector_platform_read_input (int fd, char *buffer, gsize size, gint64 tim
 
 GInputStream *elector_platform_open_stdin (void);
 
+/* Code that reads a user's file announces it first, so that the watcher can keep an output from replacing it. path may
+ * be NULL. Set the watcher before other threads start. */
+void elector_platform_announce_input (const char *path);
+void elector_platform_watch_inputs (void (*watcher) (const char *path));
+
 /* --- Other programs --- */
 
 /* Splits a command into words as a shell does, without expansions. On Windows a backslash is an ordinary character.

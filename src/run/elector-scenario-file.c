@@ -8,6 +8,7 @@
 #include "core/node-ids.h"
 #include "core/parameter.h"
 #include "core/sites.h"
+#include "platform/platform.h"
 #include "protocols/registry.h"
 #include "run/run-file.h"
 #include "run/scenario-names.h"
@@ -400,6 +401,7 @@ elector_scenario_load_text (GFile *file, gsize *length, GError **error)
   g_autoptr (GError) problem = NULL;
   char *data = NULL;
 
+  elector_platform_announce_input (g_file_peek_path (file));
   info = g_file_query_info (file, G_FILE_ATTRIBUTE_STANDARD_SIZE "," G_FILE_ATTRIBUTE_STANDARD_TYPE,
                             G_FILE_QUERY_INFO_NONE, NULL, &problem);
   if (info != NULL && g_file_info_get_file_type (info) != G_FILE_TYPE_REGULAR)

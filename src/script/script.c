@@ -228,6 +228,7 @@ elector_script_read_source (const char *path, GError **error)
   gsize length = 0;
   char *source = NULL;
 
+  elector_platform_announce_input (path);
   if (info == NULL)
     reason = _ ("there is no such file");
   else if (g_file_info_get_file_type (info) != G_FILE_TYPE_REGULAR)

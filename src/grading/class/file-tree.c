@@ -159,6 +159,8 @@ elector_file_dup_text (const ElectorFile *self)
 
   if (self->disk_path == NULL)
     return g_strdup (self->text);
+  if (is_metadata (self))
+    elector_platform_announce_input (self->disk_path);
   if (is_metadata (self) && !self->is_too_large && g_file_get_contents (self->disk_path, &data, &length, NULL))
     return elector_script_decode_source (data, length);
   return may_be_source (self) ? elector_script_read_source (self->disk_path, NULL) : NULL;
@@ -233,6 +235,7 @@ open_archive (Unpacker *self, const char *options)
   (void) archive_read_set_options (self->archive, options);
   if (self->data != NULL)
     return archive_read_open_memory (self->archive, self->data->str, self->data->len) == ARCHIVE_OK;
+  elector_platform_announce_input (self->file->disk_path);
   return archive_read_open_filename (self->archive, self->file->disk_path, BLOCK_SIZE) == ARCHIVE_OK;
 }
 

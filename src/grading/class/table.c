@@ -3,6 +3,7 @@
 #include "grading/class/table.h"
 
 #include "base/error.h"
+#include "platform/platform.h"
 #include "script/script.h"
 
 #include <glib/gi18n-lib.h>
@@ -124,6 +125,7 @@ read_text (const char *path, const char *name, GError **error)
   gsize length = 0;
   GStatBuf status;
 
+  elector_platform_announce_input (path);
   if (g_stat (path, &status) == 0 && status.st_size > TABLE_SIZE_MAX)
     elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("%s: the file exceeds the limit of %d MiB"), name,
                     TABLE_SIZE_MAX >> 20);

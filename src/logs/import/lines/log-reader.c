@@ -73,6 +73,8 @@ read_path (ElectorLogJob *job, const char *name, const char *path)
       elector_log_job_note_unreadable (job, name, g_strerror (errno));
       return;
     }
+  if (!g_str_has_suffix (path, ".md")) /* A report may replace an earlier one beside the logs. */
+    elector_platform_announce_input (path);
   read_input (&(Input) { .job = job, .fd = fd }, name);
   g_close (fd, NULL);
 }
