@@ -7,15 +7,17 @@ import gzip
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
+from unittest import mock
 from xml.etree import ElementTree
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / 'cli'))
 
-from command import DATA, Case, call, main  # noqa: E402
+from command import DATA, Case, call, main, size  # noqa: E402
 
 HEAD = '[elector]\nversion=1\ntitle=T\n[run]\nnodes=3\n[lesson]\n[step 1]\ntext=A\nuntil=agreed\n'
 QUESTION = ('[step 2]\ntext=B\nask=Who?\nanswer=node\ndo=crash 3\nuntil=agreed 2\njudge=winner\nbecause=of its id.\n')
@@ -151,9 +153,13 @@ class Pages(Folder):
 
 class Course(Folder):
     def test_course(self):
-        self.assertEqual(call('lesson', '--all', '-o', str(self.folder / 'a/b'))[::2], (0, b''))
+        lessons = sorted(path.name for path in Path(DATA).glob('lessons/*.lesson'))
+        others = set(lessons) - set(size.sample(lessons))
+        data = shutil.copytree(DATA, self.folder / 'data', ignore=lambda *_: others)
+        with mock.patch('command.DATA', str(data)):
+            self.assertEqual(call('lesson', '--all', '-o', str(self.folder / 'a/b'))[::2], (0, b''))
         links = re.findall(r'class="card" href="(.*?)"', (self.folder / 'a/b/index.html').read_text(encoding='utf-8'))
-        self.assertEqual(sorted(links), sorted(f'{path.stem}.html' for path in Path(DATA).glob('lessons/*.lesson')))
+        self.assertEqual(sorted(links), sorted(f'{path.stem}.html' for path in data.glob('lessons/*.lesson')))
         self.assertEqual(set(os.listdir(self.folder / 'a/b')), {'index.html', *links})
         for link in links:
             document, recording = read_page(self.folder / 'a/b' / link)

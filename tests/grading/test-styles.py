@@ -158,7 +158,7 @@ class Sample(Case):
         self.assertRegex(text.rpartition("fires.")[2], f"Node {node} receives OK")
 
     def test_planted_bugs(self):
-        for assignment, bug, choices in [
+        for assignment, bug, choices in command.size.sample([
             ("raft", "deposed-without-timer", {"replies": "all"}),
             ("raft", "forgets-vote", {"timing": "clock", "draw": "scaled"}),
             ("raft", "follows-old-leader", {}),
@@ -170,7 +170,7 @@ class Sample(Case):
             ("raft", "half-is-a-majority", {"timing": "clock", "draw": "stored"}),
             ("raft-log", "figure-8", {}),
             ("raft-log", "waits-for-all", {"timing": "ticks", "draw": "scaled"}),
-        ]:
+        ]):
             with self.subTest(bug):
                 self.assert_caught(assignment, choose(assignment, **choices), bug)
 

@@ -90,13 +90,13 @@ class Verdicts(command.Case):
             self.check_twins(assignment)
 
     def test_some_twins(self):
-        for assignment, name, style, length, number in [
+        for assignment, name, style, length, number in size.sample([
             ("bully", "no-timer-after-ok", "clock", 50, 3),
             ("bully", "timeout-below-round-trip", "countdown", 10, 6),
             ("raft", "vote-not-on-disk", "countdown", 50, 6),
             ("raft", "counts-old-votes", "clock", 100, 6),
             ("raft", "counts-duplicates", "clock", 100, 7),
-        ]:
+        ], 2):
             with self.subTest(name):
                 source = ticks.twin(corpus.mistakes(assignment)[name], style, length)
                 self.check_mistake(assignment, name, source, "10%", [number])

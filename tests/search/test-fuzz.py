@@ -328,7 +328,7 @@ class Outcomes(Case):
         self.assertEqual(len(list((self.folder / "failures").iterdir())), 8)
 
     def test_shipped_programs(self):
-        for name in "ring-list", "hirschberg-sinclair", "zookeeper":
+        for name in size.sample(["zookeeper", "ring-list", "hirschberg-sinclair"]):
             with self.subTest(name):
                 result = self.search("-a", name, "-n", "3..4", f"--runs={size.scale(480)}", status=0)
                 self.assertEqual(result["not_tested"], [])
