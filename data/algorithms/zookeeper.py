@@ -62,6 +62,8 @@ class Node:
         if self.leader == self.id:
             self.state = "LEADING"  # It has won.
             self.heard = {self.id}
+            self.stored = {}
+            self.committed = self.own_vote()[1]
             self.after(0, self.tick, routine=True)
         else:
             # It follows the node that it chose.
@@ -120,29 +122,47 @@ class Node:
 
     def client_write(self):
         self.disk.zxid = (self.disk.zxid or 0) + 1
+        self.defer_write()
+        self.commit(self.id, self.disk.zxid)
+        self.replicate()
 
     def tick(self):
         if self.is_quorum(self.heard):
             self.disk.epoch = self.vote[0] + 1
             self.heard = {self.id}
             self.watch()
+        self.replicate()
+        self.after(HEARTBEAT, self.tick,
+                   routine=True)
+
+    def replicate(self):
         epoch, zxid, _ = self.own_vote()
         self.broadcast("HEARTBEAT",
                        epoch=epoch, zxid=zxid)
-        self.after(HEARTBEAT, self.tick,
-                   routine=True)
 
     def on_heartbeat(self, sender, epoch, zxid):
         if sender == self.leader:
             latest = max(self.own_vote()[:2],
                          (epoch, zxid))
             self.disk.epoch, self.disk.zxid = latest
-            self.send(sender, "ACK")
+            self.send(sender, "ACK", zxid=zxid)
             self.watch()
 
-    def on_ack(self, sender):
+    def on_ack(self, sender, zxid):
         if self.state == "LEADING":
             self.heard.add(sender)
+            self.commit(sender, zxid)
+
+    def commit(self, node, zxid):
+        if zxid > self.stored.get(node, 0):
+            self.stored[node] = zxid
+        for _ in range(100):
+            ahead = [z for z in self.stored.values()
+                     if z > self.committed]
+            if not self.is_quorum(ahead):
+                break
+            self.committed += 1
+            self.accept_deferred_write()
 
     def watch(self):
         self.after(LEADER_TIMEOUT, self.timeout,

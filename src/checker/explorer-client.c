@@ -36,7 +36,10 @@ pack_client (const ElectorModel *model, gconstpointer what, guint detail, guint 
   packed->commits_early = client->commits_early;
   memcpy (packed->terms, client->terms, sizeof packed->terms);
   for (guint i = 0; i < model->n_nodes; i++)
-    packed->seen[names[i + 1] - 1] = client->seen[i];
+    {
+      packed->seen[names[i + 1] - 1] = client->seen[i];
+      packed->deferred[names[i + 1] - 1] = client->deferred[i];
+    }
   return ELECTOR_MODEL_PLACE_CLIENT;
 }
 
@@ -70,6 +73,8 @@ static void
 take_over (ElectorModel *self, ElectorModelClient *client)
 {
   const ElectorClient *past = &self->start.client;
+  gboolean has_entries = self->config.protocol->script == NULL
+                         || (self->config.protocol->fields >> ELECTOR_FIELD_LOG_LENGTH & 1) != 0;
 
   self->first_position = past->written->len - MIN (past->written->len, N_PAST_POSITIONS);
   client->term = self->search->fencing ? past->term : 0;
@@ -87,8 +92,11 @@ take_over (ElectorModel *self, ElectorModelClient *client)
     {
       const ElectorPendingWrite *write = &g_array_index (past->pending, ElectorPendingWrite, i);
 
-      self->past[write->node - 1].pending |= elector_model_get_position (self, write->position);
+      *(has_entries ? &self->past[write->node - 1].pending : &client->deferred[write->node - 1])
+        |= elector_model_get_position (self, write->position);
     }
+  if (!has_entries && self->config.protocol->has_log)
+    client->n_reserved = (guint8) (past->written->len - self->first_position);
   for (guint i = 0; i < self->n_nodes; i++) /* a leader that is even further behind overwrites a write all the same */
     if (self->start.nodes[i].status.role == ELECTOR_ROLE_LEADER)
       client->seen[i] = (guint8) (MAX (self->start.nodes[i].n_seen, self->first_position) - self->first_position);
@@ -109,7 +117,7 @@ elector_model_init_client (ElectorModel *self)
 static guint
 get_length (const ElectorModelClient *self)
 {
-  return self->written > 0 ? 64 - (guint) __builtin_clzll (self->written) : 0;
+  return MAX (self->written > 0 ? 64 - (guint) __builtin_clzll (self->written) : 0, self->n_reserved);
 }
 
 /* Does the same as world-client.c. */
@@ -127,6 +135,22 @@ accept (ElectorModelClient *self, const ElectorModel *model, guint node, guint32
   bit = G_GUINT64_CONSTANT (1) << (position - 1);
   self->lost |= (self->written & bit) != 0;
   self->written |= bit;
+}
+
+/* Likewise. */
+static void
+note_deferral (ElectorModelClient *self, ElectorModel *model, guint node, guint32 term, guint detail)
+{
+  if (detail == ELECTOR_COMMIT_DEFERS)
+    {
+      self->deferred[node] |= elector_model_get_position (model, model->first_position + ++self->seen[node]);
+      self->n_reserved = MAX (self->n_reserved, self->seen[node]);
+    }
+  else if (self->deferred[node] != 0)
+    {
+      accept (self, model, node, term, (guint) __builtin_ctzll (self->deferred[node]) + 1);
+      self->deferred[node] &= self->deferred[node] - 1;
+    }
 }
 
 /* Returns the number of the client after a step of the node, or 0 when there are too many different clients. */
@@ -149,7 +173,11 @@ elector_model_tell_client (ElectorModelView *self, guint16 client, guint node, c
 
       if (event >= ELECTOR_MODEL_EVENT_COMMITS)
         break;
-      if (event >= ELECTOR_MODEL_EVENT_ACCEPTS)
+      if (event == ELECTOR_MODEL_EVENT_CEASES)
+        changed.deferred[node] = 0;
+      if (event >= ELECTOR_MODEL_EVENT_DEFERRAL)
+        note_deferral (&changed, model, node, contents->term, event - ELECTOR_MODEL_EVENT_DEFERRAL);
+      else if (event >= ELECTOR_MODEL_EVENT_ACCEPTS)
         accept (&changed, model, node, contents->term, event - ELECTOR_MODEL_EVENT_ACCEPTS);
       else
         changed.seen[node] = event == ELECTOR_MODEL_EVENT_LEADS ? (guint8) get_length (&changed) : 0;

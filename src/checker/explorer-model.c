@@ -461,6 +461,8 @@ apply_effect (ElectorModelView *self, const ElectorModelStep *step, guint input,
     note_vote (self->model->search, node, effect->peer);
   else if (effect->kind == ELECTOR_RECORD_LOG || effect->kind == ELECTOR_RECORD_ENTRIES)
     note_log (self, node, input, effect);
+  else if (effect->kind == ELECTOR_RECORD_COMMIT && effect->detail != 0)
+    note_event (self, ELECTOR_MODEL_EVENT_DEFERRAL + effect->detail);
   else if (effect->kind == ELECTOR_RECORD_COMMIT)
     note_commit (self, node, effect->a);
 }

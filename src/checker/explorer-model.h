@@ -47,6 +47,7 @@
 #define ELECTOR_MODEL_EVENT_LEADS 0u   /* the node begins to lead */
 #define ELECTOR_MODEL_EVENT_CEASES 1u  /* the node ceases to lead */
 #define ELECTOR_MODEL_EVENT_ACCEPTS 2u /* + the position of the write; 0: the node counts by itself */
+#define ELECTOR_MODEL_EVENT_DEFERRAL 0x100u /* + the detail of the COMMIT effect */
 #define ELECTOR_MODEL_EVENT_COMMITS 0x8000u /* + the index; only for commit-majority, and always the last event */
 
 /* A node as world and judge see it. Its extra timers follow, if any, and then the protocol's state, without its
@@ -107,7 +108,9 @@ typedef struct
 {
   guint64 cut;     /* see elector_model_get_link() */
   guint64 written; /* bit i: position i + 1 is taken */
+  guint64 deferred[ELECTOR_EXPLORER_MAX_NODES]; /* likewise, of the writes that each leader has deferred */
   guint32 term;    /* newest term that the resource has seen; only with fencing */
+  guint8 n_reserved; /* the last position that a deferred write has got */
   guint8 n_writes; /* writes made so far */
   guint8 lost;     /* a write has taken the place of another one */
   guint8 deposed;  /* a leader was deposed that could talk with a majority */

@@ -333,6 +333,10 @@ elector_effects_commit (ElectorEffects *self, guint32 position)
   elector_effects_add (self, ELECTOR_RECORD_COMMIT, 0)->a = position;
 }
 
+/* The detail of a COMMIT effect at position 0, for a leader that has no log, but waits for its followers. */
+#define ELECTOR_COMMIT_DEFERS 1       /* The write that it has just got waits. */
+#define ELECTOR_COMMIT_TAKES_OLDEST 2 /* It accepts the oldest write that waits. */
+
 /* What the monitor can watch; core/property.h has the definitions. */
 typedef enum
 {
@@ -695,6 +699,9 @@ struct _ElectorProtocol
   ElectorTime (*get_connection_timeout) (const ElectorConfig *config);
 
   const ElectorNativeSetting *native_settings; /* for hints in errors; the last has no name. May be NULL. */
+
+  /* With COMMIT_IN_SYNC: the replicas that a leader has proposed as in sync, and already waits for. May be NULL. */
+  guint32 (*list_proposed) (gconstpointer state);
 };
 
 /* Neither of these returns UNSTATED. */

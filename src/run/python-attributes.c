@@ -16,6 +16,8 @@ const ElectorPythonMember elector_python_members[] = {
   { "broadcast", "(\"NAME\", **fields)", N_ ("Sends to all other nodes"), TRUE, TRUE },
   { "cancel", "(method)", N_ ("Stops a timer"), TRUE, FALSE },
   { "send", "(to, \"NAME\", **fields)", N_ ("Sends to one node"), TRUE, FALSE },
+  { "defer_write", "()", N_ ("Makes the client’s write wait"), TRUE, FALSE },
+  { "accept_deferred_write", "()", N_ ("Accepts the oldest write that waits"), TRUE, FALSE },
   { "disk", NULL, N_ ("Its attributes survive a crash"), TRUE, FALSE },
   { "id", NULL, N_ ("The id of this node"), TRUE, FALSE },
   { "leader", NULL, N_ ("The id of the leader, or None"), TRUE, FALSE },

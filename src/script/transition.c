@@ -214,6 +214,20 @@ add_stored_values (Builder *self)
       elector_effects_value (&self->effects, i, read_stored_value (self, after, &values[i]));
 }
 
+/* Without a log, a write is accepted at once, unless a Python program defers it. */
+static void
+add_writes (Builder *self)
+{
+  const json_t *root = self->script->source != NULL ? self->reply->root : NULL;
+  json_int_t n_accepted = json_integer_value (json_object_get (root, "accept_deferred"));
+
+  if (self->key->kind == ELECTOR_INPUT_WRITE)
+    elector_effects_add (&self->effects, ELECTOR_RECORD_COMMIT,
+                         json_is_true (json_object_get (root, "defer")) ? ELECTOR_COMMIT_DEFERS : 0);
+  for (json_int_t i = 0; i < MIN (n_accepted, ELECTOR_REPLY_SENDS_MAX); i++)
+    elector_effects_add (&self->effects, ELECTOR_RECORD_COMMIT, ELECTOR_COMMIT_TAKES_OLDEST);
+}
+
 /* Adds what has changed in the fields that are drawn. */
 static void
 add_status (Builder *self)
@@ -226,8 +240,8 @@ add_status (Builder *self)
     add_vote (self, is_new_term);
   if (shows (self, ELECTOR_FIELD_LOG_LENGTH))
     add_log (self, is_new_term);
-  else if (self->key->kind == ELECTOR_INPUT_WRITE)
-    elector_effects_commit (&self->effects, 0); /* Without a log there is nothing to wait for. */
+  else
+    add_writes (self);
   if (self->script->protocol.read_replicas != NULL)
     add_stored_values (self);
   else if (self->script->protocol.values[0].id != NULL && reply->votes != self->next.votes)

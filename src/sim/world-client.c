@@ -134,6 +134,21 @@ elector_world_note_commit (ElectorWorld *self, ElectorNodeId node, guint32 posit
       accept (self, node, write.position, write.number, write.by_hand, cause);
 }
 
+/* A deferred write gets its position at once, so that a later leader begins after it. */
+void
+elector_world_note_deferral (ElectorWorld *self, ElectorNodeId node, guint detail, guint32 cause)
+{
+  ElectorPendingWrite write;
+
+  if (detail == ELECTOR_COMMIT_DEFERS)
+    {
+      elector_world_note_log (self, node, ++self->nodes[node - 1].n_seen);
+      g_array_set_size (self->client.written, MAX (self->client.written->len, self->nodes[node - 1].n_seen));
+    }
+  else if (take_pending (self, node, G_MAXUINT32, &write))
+    accept (self, node, write.position, write.number, write.by_hand, cause);
+}
+
 void
 elector_world_note_role (ElectorWorld *self, ElectorNodeId id, ElectorRole role, guint32 cause)
 {

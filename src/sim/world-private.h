@@ -29,6 +29,7 @@ void elector_world_receive_write (ElectorWorld *self, const ElectorMessage *mess
 void elector_world_note_role (ElectorWorld *self, ElectorNodeId id, ElectorRole role, guint32 cause);
 void elector_world_note_log (ElectorWorld *self, ElectorNodeId node, guint32 length);
 void elector_world_note_commit (ElectorWorld *self, ElectorNodeId node, guint32 position, guint32 cause);
+void elector_world_note_deferral (ElectorWorld *self, ElectorNodeId node, guint detail, guint32 cause);
 gboolean elector_world_apply_to_client (ElectorWorld *self, const ElectorFault *fault);
 
 /* Tells the queued event of a stall from a wake-up of the node's timers, whose slot is 0. */

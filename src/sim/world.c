@@ -223,7 +223,10 @@ apply_effect (ElectorWorld *self, ElectorNodeId id, ElectorRecord *effect, guint
     case ELECTOR_RECORD_COMMIT:
       if (effect->a != 0)
         elector_world_emit (self, effect);
-      elector_world_note_commit (self, id, effect->a, cause);
+      if (G_UNLIKELY (effect->detail != 0))
+        elector_world_note_deferral (self, id, effect->detail, cause);
+      else
+        elector_world_note_commit (self, id, effect->a, cause);
       return;
     default:
       break;

@@ -219,16 +219,22 @@ commits_own_write (const ElectorSafety *safety, ElectorNodeId node)
          && elector_logs_find_write (&safety->logs, view->commit, view->status.term) != NULL;
 }
 
-/* A leader with a log accepts a write when it commits the entry; without a commit, it has asked nobody. */
+/* A leader with a log accepts a write when it commits the entry; without a commit, it has asked nobody, unless it
+ * has deferred the write. */
 static ElectorCommonBeat
 choose_acceptance (const ElectorBeats *self, ElectorNodeId node)
 {
-  if (!self->state.config->protocol->has_log)
+  const ElectorProtocol *protocol = self->state.config->protocol;
+  const ElectorRecord *head = self->event.head;
+  gboolean has_just_come = head->kind == ELECTOR_RECORD_WRITE
+                           || (head->kind == ELECTOR_RECORD_DELIVER && head->detail != 0 && head->detail == protocol->write_message);
+
+  if (!protocol->has_log)
     return ELECTOR_BEAT_ACCEPTS;
   if (elector_beats_commit_in_sync (self))
     return self->event.commits ? ELECTOR_BEAT_ACCEPTS_IN_SYNC : ELECTOR_BEAT_ACCEPTS_EARLY;
   if (!self->event.commits)
-    return ELECTOR_BEAT_ACCEPTS_ALONE;
+    return has_just_come ? ELECTOR_BEAT_ACCEPTS_ALONE : ELECTOR_BEAT_ACCEPTS;
   if (is_commit_on_majority (&self->state.safety, node) && commits_own_write (&self->state.safety, node))
     return ELECTOR_BEAT_ACCEPTS_SAFE;
   return ELECTOR_BEAT_ACCEPTS;

@@ -28,6 +28,7 @@ typedef struct
   gboolean tells_status; /* a node is not what it was, or believes in another leader */
   gboolean drops; /* the node has lost entries, and that is worth a caption */
   gboolean is_asked;  /* The user has sent the write that the node handles. */
+  gboolean answers;   /* the node has accepted, refused or appended a write */
   gboolean commits;   /* the node has committed entries */
   ElectorEntries log; /* of the node, before it */
   ElectorNodeState before; /* likewise, if the algorithm declares captions */

@@ -151,6 +151,9 @@ end_event (ElectorBeats *self)
     elector_beats_tell_event (self);
   else if (self->event.head->kind == ELECTOR_RECORD_PARTITION)
     elector_beats_tell_partition (self);
+  if (self->event.is_asked && !self->event.answers && self->event.head->kind != ELECTOR_RECORD_DROP
+      && elector_beats_leads (self, self->event.head->node))
+    elector_beats_tell (self, ELECTOR_BEAT_DEFERS, self->event.position, self->event.head->node, 0);
   if (self->event.overwritten_commit > 0)
     {
       ElectorCommonBeat kind = self->event.n_overwritten > 1 ? ELECTOR_BEAT_DROPS_COMMITS : ELECTOR_BEAT_DROPS_COMMITTED;
@@ -261,6 +264,7 @@ note_record (ElectorBeats *self, const ElectorRecord *record, guint position)
       event->fails = TRUE;
       break;
     case ELECTOR_RECORD_LOG:
+      event->answers = TRUE;
       note_log (self, record, position);
       break;
     case ELECTOR_RECORD_COMMIT:
@@ -270,6 +274,7 @@ note_record (ElectorBeats *self, const ElectorRecord *record, guint position)
       break;
     case ELECTOR_RECORD_ACCEPT:
     case ELECTOR_RECORD_REFUSE:
+      event->answers = TRUE;
       elector_beats_tell_client (self, record, position);
       break;
     case ELECTOR_RECORD_VERDICT:

@@ -143,6 +143,7 @@
   BEAT (WRITE_DROPPED, .one = N_("The write fails: it is lost between {peers} and {nodes}."), \
         .asserts = "record=drop message=WRITE") \
   BEAT (APPENDS, .one = N_("{Nodes} appends the write to its log."), .asserts = "record=log role=leader") \
+  BEAT (DEFERS, .one = N_("{Nodes} gets a write, and does not accept it yet."), .asserts = "role=leader") \
   BEAT (FENCED, .one = N_("A write from {nodes} is rejected: its term is over."), \
         .asserts = "record=refuse why=fenced superseded") \
   BEAT (UNSAFE, .one = N_("{Nodes} appends a write, but too few nodes have it."), \

@@ -182,7 +182,7 @@ class Elected(unittest.TestCase):
     def test_new_epoch_needs_a_quorum(self):
         server = make_elected(4, 4)
         for peer, epoch in (1, 0), (2, 1):
-            server.receive(peer, 'ACK')
+            server.receive(peer, 'ACK', zxid=0)
             server.fire('tick')
             self.assertEqual(server.disk['epoch'], epoch)
 

@@ -236,7 +236,7 @@ expect (Expected *nodes, const ElectorState *state, const ElectorRecord *record)
   gboolean is_send = record->kind == ELECTOR_RECORD_SEND;
   ElectorRecordKind kind = is_send ? ELECTOR_RECORD_SEND : ELECTOR_RECORD_DELIVER;
 
-  self->zxid += record->kind == ELECTOR_RECORD_ACCEPT;
+  self->zxid += record->kind == ELECTOR_RECORD_WRITE && elector_status_leads (&state->nodes[record->node - 1].status);
   if (is (config, record, ELECTOR_RECORD_SEND, "NOTIFICATION"))
     self->vote = read_number (config, record, "vote", 2);
   if (config->protocol->loads_zxid && is (config, record, kind, "HEARTBEAT")

@@ -56,6 +56,7 @@ class Step:
         self.disk = Disk()
         self.sends: list[dict[str, Any]] = []
         self.timers: list[dict[str, Any]] = []
+        self.writes: dict[str, int] = {}
         self.slots = TimerSlots(evaluation.node_class.slot_names)
 
     def get_ring(self, name: str = 'ring') -> list[int]:
@@ -272,6 +273,14 @@ class NodeApi:
         _step.encode_call(self, name, (), {})
         _step.set_timer(name, bounds, routine, draw='new' if redraw else 'same')
         return method
+
+    def defer_write(self) -> None:
+        _step.writes['defer'] = True
+
+    def accept_deferred_write(self) -> None:
+        _step.writes['accept_deferred'] = _step.writes.get('accept_deferred', 0) + 1
+        if _step.writes['accept_deferred'] > _SENDS_MAX:
+            raise Limit(f'One step can accept at most {_SENDS_MAX:,} writes.')
 
     def cancel(self, method: Any, *arguments: Any, **keywords: Any) -> None:
         method, arguments, keywords = _unpack(method, arguments, keywords)

@@ -201,6 +201,7 @@ class Stepper:
             'leader': leader,
             'send': step.sends,
             'timers': step.timers,
+            **step.writes,
         }
         if step.slots.calls:
             reply['state'][timer_slots.KEY] = step.slots.calls

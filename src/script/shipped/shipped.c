@@ -50,6 +50,7 @@ apply_traits (ElectorScript *script, const ElectorShippedTraits *traits)
   memcpy (protocol->promises, traits->promises, sizeof protocol->promises);
   protocol->lowest = traits->formula;
   protocol->highest = traits->formula;
+  protocol->revision = traits->revision;
   protocol->is_endless = traits->is_endless;
   protocol->has_phases = traits->has_phases;
   protocol->deciding_values = traits->deciding_values;

@@ -141,8 +141,8 @@ static const ElectorPromise zookeeper_promises[ELECTOR_N_PROPERTIES] = {
                                       N_ ("Fast Leader Election guarantees a leader only while a majority is up and connected, and its messages arrive "
                                           "in time.") },
   [ELECTOR_PROPERTY_WRITES] = { ELECTOR_PROMISE_NEVER,
-                                N_ ("This model does not guarantee that accepted writes are kept: it leaves out Zab, by which "
-                                    "ZooKeeper commits a write only when a quorum has it.") },
+                                N_ ("This model does not guarantee that accepted writes are kept: it accepts a write once a quorum has it, "
+                                    "but leaves out how Zab synchronizes a new leader with its followers.") },
   [ELECTOR_PROPERTY_STABILITY] = { ELECTOR_PROMISE_ASSUMING,
                                    N_ ("Fast Leader Election guarantees that the leader stays only while every message arrives in time, no link is "
                                        "cut and no node is paused. A node that returns joins the present leader.") },
@@ -189,6 +189,7 @@ static const ElectorShippedTraits traits[] = {
       .meanings = { { "ACK", ELECTOR_MEANING_HEARD } },
       .parameters = zookeeper_parameters,
       .promises = zookeeper_promises,
+      .revision = 1,
       .is_endless = TRUE, /* It counts rounds. */
       .deciding_values = &elector_zookeeper_values,
       .caption = elector_caption_zookeeper,

@@ -32,6 +32,7 @@ typedef struct
   const ElectorParameterSummary *parameters;
   const ElectorPromise *promises; /* ELECTOR_N_PROPERTIES of them */
   ElectorFormula formula;         /* for one initiator, whichever it is */
+  guint revision;
   gboolean is_endless;
   gboolean has_phases;
   const ElectorDecidingValues *deciding_values;
