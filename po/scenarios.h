@@ -5060,137 +5060,168 @@ N_("The node has won: none of its voters had a better epoch, zxid and id. A real
 /* Translators: line-64 of the listing zookeeper */
 N_("The leader begins to count the nodes that follow it, starting with itself.")
 /* Translators: line-65 of the listing zookeeper */
-N_("The first heartbeat goes out at once.")
+N_("The leader does not know yet which writes each node has stored.")
 /* Translators: line-66 of the listing zookeeper */
-N_("The quorum voted for another node.")
+N_("Only writes after this zxid have a client that waits for this leader.")
+/* Translators: line-67 of the listing zookeeper */
+N_("The first heartbeat goes out at once.")
 /* Translators: line-68 of the listing zookeeper */
-N_("The node follows the winner, which may not have decided yet itself.")
+N_("The quorum voted for another node.")
 /* Translators: line-70 of the listing zookeeper */
-N_("Handles the vote of a node that is already following or leading.")
-/* Translators: line-71 of the listing zookeeper */
-N_("This is the round in which the sender decided, and the vote that won.")
+N_("The node follows the winner, which may not have decided yet itself.")
 /* Translators: line-72 of the listing zookeeper */
+N_("Handles the vote of a node that is already following or leading.")
+/* Translators: line-73 of the listing zookeeper */
+N_("This is the round in which the sender decided, and the vote that won.")
+/* Translators: line-74 of the listing zookeeper */
 N_("The node remembers each sender’s leader, whatever the round. ZooKeeper keeps these reports in "
    "outofelection, and counts them only if their epochs match too.")
-/* Translators: line-73 of the listing zookeeper */
-N_("These nodes report the same leader as the sender does.")
 /* Translators: line-75 of the listing zookeeper */
+N_("These nodes report the same leader as the sender does.")
+/* Translators: line-77 of the listing zookeeper */
 N_("The leader itself must be among them. Otherwise the node could keep joining a leader that has "
    "crashed.")
-/* Translators: line-76 of the listing zookeeper */
-N_("Did the sender decide on this node’s own vote, in the same round?")
-/* Translators: line-77 of the listing zookeeper */
-N_("Then the votes that this node has already counted support the same result.")
 /* Translators: line-78 of the listing zookeeper */
-N_("If that vote names this node, it needs no report from the leader.")
+N_("Did the sender decide on this node’s own vote, in the same round?")
 /* Translators: line-79 of the listing zookeeper */
-N_("Joining takes both the leader’s own word and a quorum.")
+N_("Then the votes that this node has already counted support the same result.")
+/* Translators: line-80 of the listing zookeeper */
+N_("If that vote names this node, it needs no report from the leader.")
 /* Translators: line-81 of the listing zookeeper */
+N_("Joining takes both the leader’s own word and a quorum.")
+/* Translators: line-83 of the listing zookeeper */
 N_("The node accepts the result, even if its own vote was better. A working leader therefore stays in "
    "charge.")
-/* Translators: line-82 of the listing zookeeper */
-N_("The election is already over, so there is no better vote to wait for.")
 /* Translators: line-84 of the listing zookeeper */
-N_("Runs when the node has waited in vain for a quorum.")
+N_("The election is already over, so there is no better vote to wait for.")
 /* Translators: line-86 of the listing zookeeper */
+N_("Runs when the node has waited in vain for a quorum.")
+/* Translators: line-88 of the listing zookeeper */
 N_("The node has no quorum yet, and doubles its wait, up to a limit. A node that is cut off thus sends "
    "fewer and fewer messages.")
-/* Translators: line-88 of the listing zookeeper */
-N_("The node repeats its vote, because messages may have been lost, or nodes may have come back.")
 /* Translators: line-90 of the listing zookeeper */
-N_("Sends this node’s vote to all others, and waits for theirs.")
-/* Translators: line-91 of the listing zookeeper */
-N_("Each new vote costs n − 1 messages, so a round in which all nodes vote takes at least n(n − 1).")
+N_("The node repeats its vote, because messages may have been lost, or nodes may have come back.")
 /* Translators: line-92 of the listing zookeeper */
+N_("Sends this node’s vote to all others, and waits for theirs.")
+/* Translators: line-93 of the listing zookeeper */
+N_("Each new vote costs n − 1 messages, so a round in which all nodes vote takes at least n(n − 1).")
+/* Translators: line-94 of the listing zookeeper */
 N_("If no quorum forms in time, the node sends its vote again.")
-/* Translators: line-95 of the listing zookeeper */
-N_("Tells some nodes how this one votes.")
-/* Translators: line-96 of the listing zookeeper */
-N_("These are either all other nodes, or the one that needs an answer.")
 /* Translators: line-97 of the listing zookeeper */
+N_("Tells some nodes how this one votes.")
+/* Translators: line-98 of the listing zookeeper */
+N_("These are either all other nodes, or the one that needs an answer.")
+/* Translators: line-99 of the listing zookeeper */
 N_("NOTIFICATION carries the vote and its round. The state tells the receiver whether that vote is a "
    "proposal or a result.")
-/* Translators: line-102 of the listing zookeeper */
+/* Translators: line-104 of the listing zookeeper */
 N_("Builds the vote with which this node proposes itself.")
-/* Translators: line-103 of the listing zookeeper */
+/* Translators: line-105 of the listing zookeeper */
 N_("The order sets the priority: epoch, then zxid, then id. The epoch numbers the leaders, and the zxid "
    "identifies the node’s last write.")
-/* Translators: line-106 of the listing zookeeper */
+/* Translators: line-108 of the listing zookeeper */
 N_("Checks whether these nodes are enough to elect or keep a leader.")
-/* Translators: line-107 of the listing zookeeper */
+/* Translators: line-109 of the listing zookeeper */
 N_("A quorum is more than half of all configured nodes, alive or not. Any two quorums overlap, so at "
    "most one side of a partition has one.")
-/* Translators: line-110 of the listing zookeeper */
+/* Translators: line-112 of the listing zookeeper */
 N_("After the election, ZooKeeper runs Zab to agree on an epoch and replicate writes. This model only "
    "copies the epoch and the zxid with each heartbeat.")
-/* Translators: line-113 of the listing zookeeper */
-N_("A node that starts knows no leader, even if it led before a crash.")
-/* Translators: line-114 of the listing zookeeper */
-N_("The round is not stored on disk. After a crash, the node learns the current one from the others.")
 /* Translators: line-115 of the listing zookeeper */
-N_("No node has reported a leader yet.")
+N_("A node that starts knows no leader, even if it led before a crash.")
 /* Translators: line-116 of the listing zookeeper */
-N_("This is how long the node waits for a quorum before it repeats its vote.")
+N_("The round is not stored on disk. After a crash, the node learns the current one from the others.")
+/* Translators: line-117 of the listing zookeeper */
+N_("No node has reported a leader yet.")
 /* Translators: line-118 of the listing zookeeper */
+N_("This is how long the node waits for a quorum before it repeats its vote.")
+/* Translators: line-120 of the listing zookeeper */
 N_("Runs at boot, and when the node restarts after a crash. Only its epoch and zxid survive.")
-/* Translators: line-119 of the listing zookeeper */
-N_("A node always begins by voting. If there is a leader already, the answers will say so.")
 /* Translators: line-121 of the listing zookeeper */
-N_("Runs when a client’s write reaches the leader. This model accepts it at once; ZooKeeper commits it "
-   "only when a quorum has it.")
-/* Translators: line-122 of the listing zookeeper */
-N_("Each write raises the zxid, so within an epoch the node with the highest has the newest data.")
+N_("A node always begins by voting. If there is a leader already, the answers will say so.")
 /* Translators: line-124 of the listing zookeeper */
-N_("Runs on the leader whenever a heartbeat is due.")
+N_("Each write raises the zxid, so within an epoch the node with the highest has the newest data.")
 /* Translators: line-125 of the listing zookeeper */
-N_("Has a quorum answered since the count last began?")
+N_("The client gets no answer until a quorum has the write. A leader that is cut off thus accepts none.")
 /* Translators: line-126 of the listing zookeeper */
+N_("The leader’s own copy counts toward the quorum.")
+/* Translators: line-127 of the listing zookeeper */
+N_("The followers get the write at once, without waiting for the next heartbeat.")
+/* Translators: line-129 of the listing zookeeper */
+N_("Runs on the leader whenever a heartbeat is due.")
+/* Translators: line-130 of the listing zookeeper */
+N_("Has a quorum answered since the count last began?")
+/* Translators: line-131 of the listing zookeeper */
 N_("With a quorum behind it, the leader establishes the next epoch. In later elections, nodes that have "
    "this epoch beat those that missed it.")
-/* Translators: line-127 of the listing zookeeper */
+/* Translators: line-132 of the listing zookeeper */
 N_("The count begins again, because the leader must keep its quorum.")
-/* Translators: line-128 of the listing zookeeper */
+/* Translators: line-133 of the listing zookeeper */
 N_("The quorum renews the leader’s timeout. A leader that is cut off does not get here, and steps down.")
-/* Translators: line-129 of the listing zookeeper */
+/* Translators: line-134 of the listing zookeeper */
+N_("Each heartbeat also repeats the writes that a follower may have missed.")
+/* Translators: line-138 of the listing zookeeper */
+N_("Sends the leader’s data to all other nodes.")
+/* Translators: line-139 of the listing zookeeper */
 N_("These two numbers stand for the leader’s data.")
-/* Translators: line-130 of the listing zookeeper */
+/* Translators: line-140 of the listing zookeeper */
 N_("HEARTBEAT shows that the leader is alive, and carries its epoch and zxid. A node that misses it may "
    "fall behind.")
-/* Translators: line-136 of the listing zookeeper */
+/* Translators: line-144 of the listing zookeeper */
 N_("Only the leader that this node has chosen counts. A heartbeat alone never wins a follower.")
-/* Translators: line-137 of the listing zookeeper */
+/* Translators: line-145 of the listing zookeeper */
 N_("The node takes the newer of its own data and the leader’s, so a late heartbeat cannot set it back. A"
    " real follower truncates entries that its leader lacks.")
-/* Translators: line-139 of the listing zookeeper */
+/* Translators: line-147 of the listing zookeeper */
 N_("The follower catches up with the leader. Both numbers survive a crash, and make up its vote in the "
    "next election.")
-/* Translators: line-140 of the listing zookeeper */
-N_("ACK tells the leader that this node still follows it.")
-/* Translators: line-141 of the listing zookeeper */
-N_("The leader is alive, so the wait for a heartbeat starts again.")
-/* Translators: line-143 of the listing zookeeper */
-N_("Handles ACK: a follower has answered a heartbeat.")
-/* Translators: line-144 of the listing zookeeper */
-N_("An ACK that arrives after this node has stepped down means nothing.")
-/* Translators: line-145 of the listing zookeeper */
-N_("The sender counts toward the quorum that keeps this leader in charge.")
-/* Translators: line-147 of the listing zookeeper */
-N_("Starts or restarts a follower’s wait for its leader, or a leader’s wait for a quorum.")
 /* Translators: line-148 of the listing zookeeper */
+N_("ACK tells the leader that this node still follows it, and has stored this zxid.")
+/* Translators: line-149 of the listing zookeeper */
+N_("The leader is alive, so the wait for a heartbeat starts again.")
+/* Translators: line-151 of the listing zookeeper */
+N_("Handles ACK: a follower has answered a heartbeat.")
+/* Translators: line-152 of the listing zookeeper */
+N_("An ACK that arrives after this node has stepped down means nothing.")
+/* Translators: line-153 of the listing zookeeper */
+N_("The sender counts toward the quorum that keeps this leader in charge.")
+/* Translators: line-154 of the listing zookeeper */
+N_("The answer may complete the quorum of a write.")
+/* Translators: line-156 of the listing zookeeper */
+N_("Notes that a node has stored all writes up to a zxid, and accepts those that a quorum has.")
+/* Translators: line-157 of the listing zookeeper */
+N_("An ACK that arrives late says nothing new.")
+/* Translators: line-158 of the listing zookeeper */
+N_("This is the last write that the node is known to have.")
+/* Translators: line-159 of the listing zookeeper */
+N_("One answer commits at most this many writes; later answers commit the rest.")
+/* Translators: line-160 of the listing zookeeper */
+N_("These stand for the nodes that have the oldest waiting write.")
+/* Translators: line-162 of the listing zookeeper */
+N_("Is that write still short of a quorum?")
+/* Translators: line-163 of the listing zookeeper */
+N_("Writes are committed in order, so all later ones wait too.")
+/* Translators: line-164 of the listing zookeeper */
+N_("A quorum has the write, so it is committed.")
+/* Translators: line-165 of the listing zookeeper */
+N_("The client learns that its write has succeeded.")
+/* Translators: line-167 of the listing zookeeper */
+N_("Starts or restarts a follower’s wait for its leader, or a leader’s wait for a quorum.")
+/* Translators: line-168 of the listing zookeeper */
 N_("Unlike in Raft, this timeout need not be random. Nodes that start together do not split the vote, "
    "because they all switch to the best one.")
-/* Translators: line-151 of the listing zookeeper */
+/* Translators: line-171 of the listing zookeeper */
 N_("Runs when a follower has not heard from its leader, or a leader from a quorum, for a whole timeout.")
-/* Translators: line-153 of the listing zookeeper */
+/* Translators: line-173 of the listing zookeeper */
 N_("The node has lost contact with its leader or its quorum, and starts a new election. That succeeds "
    "only if a quorum agrees.")
-/* Translators: line-159 of the listing zookeeper */
+/* Translators: line-179 of the listing zookeeper */
 N_("A node gives up on its leader or its quorum after this many seconds. ZooKeeper waits for syncLimit ×"
    " tickTime, or until the connection closes.")
-/* Translators: line-160 of the listing zookeeper */
+/* Translators: line-180 of the listing zookeeper */
 N_("A longer wait gives a slow node with newer data a chance, but delays every election. ZooKeeper’s "
    "finalizeWait is 200 ms.")
-/* Translators: line-161 of the listing zookeeper */
+/* Translators: line-181 of the listing zookeeper */
 N_("A node first repeats its vote after this many seconds. ZooKeeper calls it minNotificationInterval.")
-/* Translators: line-162 of the listing zookeeper */
+/* Translators: line-182 of the listing zookeeper */
 N_("The wait stops doubling at this many seconds. ZooKeeper calls it maxNotificationInterval.")

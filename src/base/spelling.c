@@ -232,20 +232,12 @@ find_nearest (const char *word, const char *const *names)
   return nearest == NULL && n_containing == 1 ? containing : nearest;
 }
 
-/* Returns the name that word resembles most, or NULL. names ends with NULL. */
-const char *
-elector_spelling_find_nearest (const char *word, const char *const *names)
-{
-  g_autofree char *plain = elector_spelling_normalize_name (word);
-
-  return find_nearest (plain, names);
-}
-
 /* Appends the name that word resembles most, if any, to the message of *error. names ends with NULL. Returns FALSE. */
 gboolean
 elector_spelling_suggest (GError **error, const char *word, const char *const *names)
 {
-  const char *nearest = elector_spelling_find_nearest (word, names);
+  g_autofree char *plain = elector_spelling_normalize_name (word);
+  const char *nearest = find_nearest (plain, names);
 
   if (nearest != NULL && error != NULL && *error != NULL)
     {

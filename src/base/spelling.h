@@ -16,5 +16,4 @@ char *elector_spelling_normalize_fault (const char *text);
 gboolean elector_spelling_is_same_name (const char *one, const char *other);
 
 guint elector_spelling_get_distance (const char *one, const char *other);
-const char *elector_spelling_find_nearest (const char *word, const char *const *names);
 gboolean elector_spelling_suggest (GError **error, const char *word, const char *const *names);

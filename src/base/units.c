@@ -261,6 +261,8 @@ elector_parse_number (const char *text, guint64 minimum, guint64 maximum, guint6
   if (g_error_matches (problem, G_NUMBER_PARSER_ERROR, G_NUMBER_PARSER_ERROR_OUT_OF_BOUNDS))
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _("“%s” is not between %" PRIu64 " and %" PRIu64), copy, minimum, maximum);
+  if (strchr (copy, ',') != NULL && g_regex_match_simple ("^\\d{1,3}(,\\d{3})+$", copy, G_REGEX_RAW, 0))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a whole number: leave out the comma"), copy);
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a whole number"), copy);
 }
 
@@ -273,6 +275,17 @@ elector_format_duration (ElectorTime duration)
 
   g_ascii_formatd (number, sizeof number, "%.15g", (double) duration / (double) unit->usec);
   return g_strconcat (number, unit->name, NULL);
+}
+
+/* A measured duration with three digits, like "14.6 s" or "752 ms", with the decimal mark of the locale. */
+char *
+elector_format_measured (ElectorTime duration)
+{
+  gboolean is_short = duration < ELECTOR_SEC - ELECTOR_MSEC / 2;
+  double value = (double) duration / (double) (is_short ? ELECTOR_MSEC : ELECTOR_SEC);
+  int n_decimals = duration == 0 || value >= 99.95 ? 0 : value >= 9.995 ? 1 : duration >= ELECTOR_MSEC ? 2 : 3;
+
+  return g_strdup_printf ("%.*f %s", n_decimals, value, is_short ? "ms" : "s");
 }
 
 /* Like elector_format_duration(), but beyond one hour in hours or minutes if that is exact: "24h", "1.5h", "100min". */

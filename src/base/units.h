@@ -22,6 +22,7 @@ gboolean elector_parse_boolean (const char *text, gboolean *value);
 gboolean elector_parse_number (const char *text, guint64 minimum, guint64 maximum, guint64 *number, GError **error);
 
 char *elector_format_duration (ElectorTime duration);
+char *elector_format_measured (ElectorTime duration);
 char *elector_format_interval (ElectorTime interval);
 char *elector_format_range (const ElectorRange *range);
 char *elector_format_bounds (const char *low, const char *high);

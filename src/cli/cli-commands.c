@@ -78,7 +78,8 @@ const ElectorCliCommand elector_cli_commands[] = {
 /* The headings in a command's help, with their options. The first has those that no other one names. */
 static const char *const groups[][2] = {
   { N_ ("Options:"), "" },
-  { N_ ("What to run:"), " algorithm preset nodes fault set rule no-rule until seed ids down logs zxids branch " },
+  { N_ ("What to run:"),
+    " algorithm preset nodes fault set rule no-rule until duration seed ids down logs zxids branch " },
   { N_ ("Bounds of the search:"), " max-terms max-timeouts crashes cuts writes pending losses duplicates no-recovery "
                                   "partition heal unbounded " },
   { N_ ("Method of the search:"), " exact no-symmetry no-reductions merge-ticks no-merge-ticks memory " },

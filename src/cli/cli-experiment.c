@@ -4,13 +4,13 @@
 
 #include "base/error.h"
 #include "base/escape.h"
-#include "base/spelling.h"
 #include "base/units.h"
 #include "cli/cli-forecast.h"
 #include "cli/cli-setting.h"
 #include "cli/cli-sweep.h"
 #include "cli/cli-terminal.h"
 #include "cli/cli-words.h"
+#include "core/node-ids.h"
 #include "experiments/experiment-algorithms.h"
 #include "experiments/shards.h"
 #include "platform/platform.h"
@@ -30,6 +30,7 @@ typedef struct
   ElectorCliScenario scenario;
   char **algorithms;
   char *measure;
+  char **sweep;
   char *runs;
   char *seed;
   char *jobs;
@@ -70,6 +71,8 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
       N_("Algorithms to compare: names, FILE.py, or exec:COMMAND; can be repeated"), N_("LIST") },
     { "measure", 0, 0, G_OPTION_ARG_STRING, &self->measure,
       N_("The metric to measure; see “elector-cli list measures” (downtime, or what suits the faults)"), N_("NAME") },
+    { "sweep", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->sweep, N_("Compare the values of a parameter, or of “nodes”"),
+      N_("NAME=A,B") },
     { "runs", 0, 0, G_OPTION_ARG_STRING, &self->runs, N_("Number of runs, or trials, for each curve or setting"), N_("N") },
     { "seed", 's', 0, G_OPTION_ARG_STRING, &self->seed, N_("Seed of the first run (1)"), N_("N") },
     { "jobs", 'j', 0, G_OPTION_ARG_STRING, &self->jobs, N_("Number of threads (one per processor)"), N_("N") },
@@ -120,20 +123,6 @@ read_options (Options *self, ElectorExperiment *experiment, GError **error)
                                                         "instead"));
 }
 
-static void
-refuse_name (const char *name, GError **error)
-{
-  guint n;
-  const ElectorPreset *presets = elector_experiment_get_presets (&n);
-  g_autofree const char **ids = g_new0 (const char *, n + 1);
-
-  for (guint i = 0; i < n; i++)
-    ids[i] = presets[i].id;
-  elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                  _("there is no experiment, scenario or algorithm “%s” (see “elector-cli experiment --help”)"), name);
-  elector_spelling_suggest (error, name, ids);
-}
-
 /* A preset, unless there is a file of that name. */
 static ElectorExperiment *
 load (const char *name, GError **error)
@@ -150,7 +139,8 @@ load (const char *name, GError **error)
     }
   experiment = elector_experiment_new_preset (name);
   if (experiment == NULL)
-    refuse_name (name, error);
+    elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                    _("there is no experiment, scenario or algorithm “%s” (see “elector-cli experiment --help”)"), name);
   return experiment;
 }
 
@@ -176,12 +166,12 @@ names_run (const char *name)
 
 #define NAME_WIDTH_MIN 12
 
-/* A value in the unit that people read: milliseconds, or as it is. is_cut: it would have been larger. */
+/* is_cut: it would have been larger. */
 static void
 print_value (double value, gboolean is_time, gboolean is_cut)
 {
-  double number = is_time ? value / (double) ELECTOR_MSEC : value;
-  g_autofree char *text = g_strdup_printf ("%s%.1f", is_cut ? ">" : "", number);
+  g_autofree char *number = is_time ? elector_format_measured ((ElectorTime) value) : g_strdup_printf ("%.1f", value);
+  g_autofree char *text = g_strconcat (is_cut ? ">" : "", number, NULL);
 
   g_print (" %10s", text);
 }
@@ -215,15 +205,23 @@ print_row (const ElectorResults *results, guint i, guint width)
   g_print (" %10u%s%s\n", s.n_late, *statement != '\0' ? "  " : "", statement);
 }
 
-/* Returns how many runs have replaced the leader, and sets the times of those: median, 90th percentile, and worst. */
+static gboolean
+is_outage (const ElectorResults *results)
+{
+  return (results->experiment->quantity->flags & ELECTOR_QUANTITY_OUTAGE) != 0;
+}
+
+/* Returns in how many runs a replacement or an outage came to its end, and sets the times of those: median, 90th
+ * percentile, and worst. */
 static guint
-summarize_replacements (const ElectorResults *results, guint i, gint64 times[3])
+summarize_ended (const ElectorResults *results, guint i, gint64 times[3])
 {
   g_autofree guint *order = elector_results_sort (results, i);
   guint n = 0;
 
   for (guint k = 0; k < results->n; k++)
-    if (!elector_results_is_late (results, i, order[k]))
+    if (!elector_results_is_late (results, i, order[k])
+        && (!is_outage (results) || elector_results_get_value (results, i, order[k]) > 0))
       order[n++] = order[k];
   for (guint k = 0; n > 0 && k < 3; k++)
     times[k] = elector_results_get_value (results, i, order[elector_results_get_rank (n, (guint[]) { 50, 90, 100 }[k])]);
@@ -246,39 +244,127 @@ format_limits (const ElectorExperiment *experiment)
   return elector_format_range (&limits);
 }
 
-static void
-print_replacements (const ElectorResults *results)
+/* A leader may be replaced although the measure's end point never comes. The shards of earlier releases have no notes. */
+static guint
+count_replaced (const ElectorResults *results, guint i, guint n_ended)
 {
-  const ElectorSetting *first = elector_experiment_get_setting (results->experiment, 0);
-  const ElectorFault *faults = elector_scenario_get_faults (first->scenario, &(guint) { 0 });
-  g_autofree char *fault =
-    elector_scenario_format_fault (first->scenario, &faults[elector_scenario_find_leader_fault (first->scenario)]);
-  g_autofree char *limit = format_limits (results->experiment);
-  g_autofree char *title = g_strdup_printf (_("Replacement of the leader within %s of the fault “%s”"), limit, fault);
-  g_autofree char *method = g_strdup_printf (_("%u runs each. Times in ms, of the runs that replaced it, %s."), results->n,
-                                             first->quantity->wait == ELECTOR_WAIT_LEADER ? _("until another node is elected")
-                                             : first->quantity->wait == ELECTOR_WAIT_HEARD ? _("until a node hears from the new leader")
-                                                                                           : _("until all live nodes follow the new leader"));
+  guint n = 0, n_faults;
+
+  elector_scenario_get_faults (elector_experiment_get_setting (results->experiment, i)->scenario, &n_faults);
+  for (guint k = 0; k < n_faults; k++)
+    n += elector_results_count_note (results, i, ELECTOR_NOTE (ELECTOR_NOTE_REPLACED, k));
+  return MAX (n, n_ended);
+}
+
+/* Prints how often the leader was replaced, or how often there was an outage, and how long that took. */
+static void
+print_shares (const ElectorResults *results, const char *title, const char *method)
+{
   guint width = get_name_width (results->experiment);
 
   elector_cli_print_line (ELECTOR_CLI_HEADLINE, "", title);
   elector_cli_print_line (ELECTOR_CLI_PLAIN, "", method);
-  g_print ("\n%-*s %10s %10s %10s %10s %10s\n", (int) width, "", _("replaced"), "%", _("median"), "p90", _("worst"));
+  g_print ("\n%-*s %10s %10s %10s %10s %10s\n", (int) width, "", is_outage (results) ? _("affected") : _("replaced"), "%",
+           _("median"), "p90", _("worst"));
   for (guint i = 0; i < results->experiment->settings->len; i++)
     {
       gint64 times[3] = { 0 };
-      guint n = summarize_replacements (results, i, times);
-      guint n_unstruck = elector_results_count_unstruck (results, i);
+      guint n_ended = summarize_ended (results, i, times), n, n_down;
+      guint n_unstruck = is_outage (results) ? 0 : elector_results_count_unstruck (results, i);
+      ElectorSummary summary;
 
+      elector_results_summarize (results, i, &summary);
+      n = is_outage (results) ? n_ended + summary.n_late : count_replaced (results, i, n_ended);
       g_print ("%-*s", (int) width, elector_experiment_get_setting (results->experiment, i)->name);
       if (n_unstruck < results->n)
         g_print (" %10u %10.1f", n, 100.0 * n / (results->n - n_unstruck));
-      for (guint k = 0; n > 0 && k < G_N_ELEMENTS (times); k++)
+      for (guint k = 0; n_ended > 0 && k < G_N_ELEMENTS (times); k++)
         print_value ((double) times[k], TRUE, FALSE);
+      if (n == 0 && is_outage (results))
+        g_print ("  %s", _("no outage"));
+      n_down = is_outage (results) ? summary.n_late : elector_results_count_note (results, i, ELECTOR_NOTE_DOWN);
+      if (n_down > 0)
+        g_print (_("  still down at the end in %u of %u runs"), n_down, results->n);
+      if (n > n_ended && !is_outage (results))
+        g_print (_("  (no time for %u of %u runs, in which a live node never followed the new leader)"), n - n_ended, results->n);
       if (n_unstruck > 0)
         g_print (_("  (not counted: %u of %u runs had no leader for the fault to strike)"), n_unstruck, results->n);
       g_print ("\n");
     }
+}
+
+static void
+print_replacements (const ElectorResults *results)
+{
+  ElectorWait wait = results->experiment->quantity->wait;
+  g_autofree char *limit = format_limits (results->experiment);
+  g_autofree char *title = g_strdup_printf (_("Replacement of the leader within %s of a fault"), limit);
+  g_autofree char *method = g_strdup_printf (_("%u runs each. Times of the runs that replaced it, %s."), results->n,
+                                             wait == ELECTOR_WAIT_LEADER  ? _("until another node is elected")
+                                             : wait == ELECTOR_WAIT_HEARD ? _("until a node hears from the new leader")
+                                                                          : _("until all live nodes follow the new leader"));
+
+  print_shares (results, title, method);
+}
+
+static void
+print_outages (const ElectorResults *results)
+{
+  g_autofree char *method = g_strdup_printf (_("%u runs each. Total time without a working leader, of the affected runs "
+                                               "that had one at the end."), results->n);
+
+  print_shares (results, results->experiment->title, method);
+}
+
+static const char *
+get_caveat (const ElectorResults *results, guint i)
+{
+  ElectorScenario *scenario = elector_experiment_get_setting (results->experiment, i)->scenario;
+  guint n_faults;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+
+  return is_outage (results) ? elector_outage_get_caveat (elector_scenario_get_network (scenario), faults, n_faults) : NULL;
+}
+
+/* Returns the lines below the table for one setting. */
+static char *
+format_notes (const ElectorResults *results, guint i)
+{
+  const ElectorConfig *config = elector_scenario_get_config (elector_experiment_get_setting (results->experiment, i)->scenario);
+  g_autofree char *causes = elector_results_format_faults (results, i, ELECTOR_NOTE_REPLACED);
+  g_autofree char *missed = elector_results_format_faults (results, i, ELECTOR_NOTE_MISSED);
+  GString *text = g_string_new (NULL);
+
+  if (*causes != '\0') /* Translators: here and below, %s is a list like “3s crash leader (20/20)” */
+    g_string_append_printf (text, _("Replaced because of: %s\n"), causes);
+  if (*missed != '\0')
+    g_string_append_printf (text, _("Did not strike before the measurement ended: %s\n"), missed);
+  for (guint node = 1; node <= config->n_nodes; node++)
+    if (elector_results_count_note (results, i, ELECTOR_NOTE (ELECTOR_NOTE_LED, node)) == results->n)
+      g_string_append_printf (text, _("Node %u led in every run; with another leader, the result may differ.\n"),
+                              elector_config_get_id (config, node));
+  if (get_caveat (results, i) != NULL)
+    g_string_append_printf (text, "%s\n", get_caveat (results, i));
+  return g_string_free (text, FALSE);
+}
+
+/* What holds for all settings is said once. */
+static void
+print_notes (const ElectorResults *results)
+{
+  guint n = results->experiment->settings->len;
+  g_auto (GStrv) notes = g_new0 (char *, n + 1);
+  gboolean differ = FALSE;
+
+  for (guint i = 0; i < n; i++)
+    {
+      notes[i] = format_notes (results, i);
+      differ |= strcmp (notes[i], notes[0]) != 0;
+    }
+  for (guint i = 0; i < (differ ? n : 1); i++)
+    if (*notes[i] != '\0')
+      g_print ("\n%s%s%s", differ ? elector_experiment_get_setting (results->experiment, i)->name : "", differ ? ":\n" : "",
+               notes[i]);
 }
 
 static void
@@ -296,7 +382,7 @@ print_text (const ElectorResults *results)
     g_print ("%s.", _(experiment->quantity->name));
   g_print (" ");
   if (experiment->quantity->unit == ELECTOR_UNIT_TIME)
-    g_print (_("Times in ms, from %u runs each."), results->n);
+    g_print (_("Times from %u runs each."), results->n);
   else
     g_print (_("Counts from %u runs each."), results->n);
   g_print ("\n\n%-*s %10s %10s %10s %10s %10s %10s\n", (int) width, "", _("mean"), _("median"), "p90", "p99",
@@ -345,17 +431,35 @@ means_to_json (const ElectorResults *results, guint i)
   return means;
 }
 
+static json_t *
+faults_to_json (const ElectorResults *results, guint i, ElectorNoteKind kind)
+{
+  ElectorScenario *scenario = elector_experiment_get_setting (results->experiment, i)->scenario;
+  guint n_faults, n;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+  json_t *array = json_array ();
+
+  for (guint k = 0; k < n_faults; k++)
+    if ((n = elector_results_count_note (results, i, ELECTOR_NOTE (kind, k))) > 0)
+      json_array_append_new (array, json_pack ("{s:o, s:i}", "fault",
+                                               elector_json_take_string (elector_scenario_format_fault (scenario, &faults[k])),
+                                               "runs", (int) n));
+  return array;
+}
+
 static void
 add_replacements (json_t *object, const ElectorResults *results, guint i)
 {
   static const char *const keys[] = { "replaced_p50_us", "replaced_p90_us", "replaced_max_us" };
   gint64 times[G_N_ELEMENTS (keys)] = { 0 };
-  guint n = summarize_replacements (results, i, times);
+  guint n = summarize_ended (results, i, times);
 
-  json_object_set_new (object, "replaced", json_integer (n));
+  json_object_set_new (object, "replaced", json_integer (count_replaced (results, i, n)));
   for (guint k = 0; k < G_N_ELEMENTS (keys); k++)
     json_object_set_new (object, keys[k], n > 0 ? json_integer (times[k]) : json_null ());
   json_object_set_new (object, "no_leader", json_integer (elector_results_count_unstruck (results, i)));
+  json_object_set_new (object, "replaced_by", faults_to_json (results, i, ELECTOR_NOTE_REPLACED));
+  json_object_set_new (object, "still_down", json_integer (elector_results_count_note (results, i, ELECTOR_NOTE_DOWN)));
 }
 
 static void
@@ -382,6 +486,9 @@ print_json (const ElectorResults *results)
       elector_cli_add_setting_numbers (object, setting);
       if (elector_setting_awaits_replacement (setting))
         add_replacements (object, results, i);
+      json_object_set_new (object, "missed_faults", faults_to_json (results, i, ELECTOR_NOTE_MISSED));
+      if (get_caveat (results, i) != NULL)
+        json_object_set_new (object, "outage_note", elector_json_string (get_caveat (results, i)));
       json_array_append_new (settings, object);
     }
   elector_cli_print_json (settings, TRUE);
@@ -418,14 +525,16 @@ print_results (const ElectorResults *results, ElectorCliFormat format)
            && elector_setting_awaits_replacement (elector_experiment_get_setting (results->experiment, 0)))
     print_replacements (results);
   else if (format == ELECTOR_CLI_TEXT)
-    print_text (results);
+    (is_outage (results) ? print_outages : print_text) (results);
   else
     {
       csv = elector_results_to_csv (results);
       g_print ("%s", csv);
     }
-  if (format == ELECTOR_CLI_TEXT)
-    print_preset_notes (results->experiment);
+  if (format != ELECTOR_CLI_TEXT)
+    return;
+  print_notes (results);
+  print_preset_notes (results->experiment);
 }
 
 /* --- Making it --- */
@@ -507,6 +616,23 @@ load_with_algorithms (const char *name, const Options *options, GError **error)
                                                                                             : NULL;
 }
 
+/* --sweep is another spelling of a list in --nodes or --set. */
+static void
+take_sweeps (Options *self)
+{
+  for (char **sweep = self->sweep; sweep != NULL && *sweep != NULL; sweep++)
+    if (g_str_has_prefix (*sweep, "nodes=") && self->scenario.nodes == NULL)
+      self->scenario.nodes = *sweep + strlen ("nodes=");
+    else
+      {
+        guint n = self->scenario.settings != NULL ? g_strv_length (self->scenario.settings) : 0;
+
+        self->scenario.settings = g_renew (char *, self->scenario.settings, n + 2);
+        self->scenario.settings[n] = *sweep;
+        self->scenario.settings[n + 1] = NULL;
+      }
+}
+
 /* Takes the first fault without a time out of the options. */
 static void
 take_untimed_fault (Options *self)
@@ -578,7 +704,8 @@ find_experiment (Options *options, GError **error)
     return load_with_algorithms (rest != NULL ? rest[0] : NULL, options, error);
   options->is_sweep = TRUE;
   if (options->shard == NULL)
-    return elector_cli_make_sweep (&options->scenario, options->algorithms, options->measure, error);
+    return elector_cli_make_sweep (&options->scenario, options->algorithms, options->measure,
+                                   options->format_text == NULL || strcmp (options->format_text, "text") == 0, error);
   elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--shard needs an experiment with a name or a file"));
   return NULL;
 }
@@ -606,6 +733,7 @@ elector_cli_experiment (int argc, char **argv, GError **error)
 
   if (!parse_options (&options, &argc, &argv, error))
     return ELECTOR_CLI_USAGE;
+  take_sweeps (&options);
   take_untimed_fault (&options);
   find_preset (&options);
   if ((experiment = find_experiment (&options, error)) == NULL || !read_options (&options, experiment, error))

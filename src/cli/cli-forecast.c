@@ -139,7 +139,7 @@ get_heading (const Answer *self, guint i)
   return setting->x_text != NULL ? setting->x_text : _ ("Your settings");
 }
 
-/* Row 0 has the headings, and the last one the fault. */
+/* Row 0 has the headings, and the last two the fault. */
 static char *
 format_cell (const Answer *self, guint row, guint column)
 {
@@ -149,7 +149,9 @@ format_cell (const Answer *self, guint row, guint column)
     return g_strdup (get_heading (self, column));
   if (row <= ELECTOR_FORECAST_N_FIGURES)
     return elector_forecast_format_figure (forecast, (ElectorForecastFigure) (row - 1));
-  return g_strdup_printf ("%u/%u", forecast->asked.n_deposed, forecast->n_runs);
+  return g_strdup_printf ("%u/%u",
+                          row == ELECTOR_FORECAST_N_FIGURES + 1 ? forecast->asked.n_deposed : forecast->n_interrupted,
+                          forecast->n_runs);
 }
 
 static int
@@ -170,6 +172,7 @@ print_table (const Answer *self)
     _ ("Longest pause that the leader survived in every run"),
     _ ("Shortest pause that deposed it in every run"),
     asked,
+    _ ("Runs in which that caused an outage"),
     NULL,
   };
   int width = 0;
@@ -196,6 +199,7 @@ print_method (const Answer *self)
   const ElectorForecast *first = get_forecast (self, 0);
   g_autofree char *example =
       elector_format_duration ((first->survived / first->step + first->n_pauses + 1) / 2 * first->step);
+  const char *caveat = NULL;
 
   for (guint i = 0; i < self->forecasts->len; i++)
     {
@@ -203,6 +207,9 @@ print_method (const Answer *self)
       g_autofree char *limit = elector_format_duration (forecast->limit);
       g_autofree char *warning = elector_config_format_lease_warning (elector_scenario_get_config (forecast->scenario));
 
+      if (caveat == NULL && self->fault != NULL)
+        caveat =
+            elector_outage_get_caveat (elector_scenario_get_network (forecast->scenario), &forecast->asked.fault, 1);
       if (warning != NULL)
         take_line (ELECTOR_CLI_NOTABLE, "", g_strdup_printf ("%s: %s", get_heading (self, i), warning));
       if (forecast->n_late > 0) /* Translators: the heading of a column, a duration, and two numbers of runs */
@@ -212,6 +219,7 @@ print_method (const Answer *self)
     }
   take_line (ELECTOR_CLI_PLAIN, "",
              g_strdup_printf (_ ("From %u simulated runs each, with the fault at a random moment."), first->n_runs));
+  take_line (ELECTOR_CLI_PLAIN, "", g_strdup (caveat));
   if (self->fault == NULL)
     take_line (ELECTOR_CLI_PLAIN, "",
                g_strdup_printf (_ ("For the risk of one pause, add: -f \"pause leader for %s\""), example));
@@ -270,6 +278,8 @@ make_row (const Answer *self, guint i)
   json_object_set_new (row, "fault", self->fault != NULL ? elector_json_string (self->fault) : json_null ());
   json_object_set_new (row, "fault_deposed",
                        self->fault != NULL ? json_integer (forecast->asked.n_deposed) : json_null ());
+  json_object_set_new (row, "fault_interrupted",
+                       self->fault != NULL ? json_integer (forecast->n_interrupted) : json_null ());
   return row;
 }
 
@@ -352,19 +362,20 @@ add_forecast (Answer *self, ElectorScenario *scenario, guint n_jobs, GError **er
   ElectorForecastPlan plan = { .n_runs = self->experiment->n_runs, .n_jobs = n_jobs };
   ElectorForecast *forecast = NULL;
   ElectorScenarioParts parts;
-  ElectorFault fault = { 0 };
+  g_autoptr (GArray) faults = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
 
   if (elector_scenario_count_own_faults (scenario) > 0)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("--fault: a fault without a time must be the only one"));
   if (self->fault != NULL
-      && !elector_fault_parse_planned (&fault, self->fault, elector_scenario_get_config (scenario), error))
+      && !elector_faults_parse (faults, self->fault, FALSE, elector_scenario_get_config (scenario), error))
     return elector_cli_blame ("--fault", error);
   if (elector_cli_is_rehearsal ())
     return TRUE;
   elector_scenario_parts_copy (&parts, scenario);
   parts.seed = self->experiment->seed;
   plan.scenario = elector_scenario_new (&parts);
-  plan.fault = self->fault != NULL ? &fault : NULL;
+  plan.fault = faults->len > 0 ? &g_array_index (faults, ElectorFault, 0) : NULL;
+  plan.n_further = MAX (faults->len, 1) - 1;
   forecast = elector_forecast_new (&plan, NULL, error);
   g_object_unref (plan.scenario);
   if (forecast != NULL)

@@ -444,6 +444,7 @@ print_json (const Job *self)
   for (guint i = 0; i < self->result->failures->len; i++)
     json_array_append_new (failures, failure_to_json (self, i));
   json_object_set_new (object, "failures", failures);
+  json_object_set_new (object, "missed_faults", elector_json_strings ((char **) self->result->missed->pdata));
   add_work (object, self->result);
   json_object_set_new (object, "cpu_us", json_integer (self->cpu_time));
   json_object_set_new (object, "not_checked", elector_cli_criteria_to_json (elector_plan_list_unchecked (&self->plan)));

@@ -5,7 +5,6 @@
 #include "base/error.h"
 #include "base/escape.h"
 #include "base/explorer-crew.h"
-#include "base/spelling.h"
 #include "cli/cli-audit.h"
 #include "cli/cli-grade-data.h"
 #include "cli/cli-grade-report.h"
@@ -192,13 +191,9 @@ parse_format (Class *self, const Arguments *arguments, GError **error)
 {
   while (arguments->format != NULL && g_strcmp0 (format_ids[self->format], arguments->format) != 0)
     if (format_ids[++self->format] == NULL)
-      {
-        elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                        _ ("--format: “%s” is not one of text, csv, json, moodle, canvas and gradescope"),
-                        arguments->format);
-        elector_spelling_suggest (error, arguments->format, format_ids);
-        return FALSE;
-      }
+      return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                             _ ("--format: “%s” is not one of text, csv, json, moodle, canvas and gradescope"),
+                             arguments->format);
   if (!is_gradebook (self->format) && (arguments->gradebook != NULL || arguments->column != NULL))
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                            _ ("--gradebook and --column need --format=moodle or --format=canvas"));
@@ -294,12 +289,7 @@ load_assignment (Class *self, const char *name, GError **error)
     {
       self->challenge = elector_lesson_load (name, NULL);
       if (self->challenge == NULL)
-        {
-          elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("unknown assignment “%s”; the built-in ones are %s"), name,
-                          choices);
-          elector_spelling_suggest (error, name, (const char *const *) ids);
-          return FALSE;
-        }
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("unknown assignment “%s”"), name);
     }
   else if (!load_file (self, name, error))
     return FALSE;

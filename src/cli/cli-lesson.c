@@ -6,7 +6,6 @@
 
 #include "base/error.h"
 #include "base/escape.h"
-#include "base/spelling.h"
 #include "base/units.h"
 #include "core/node-text.h"
 #include "cli/cli-words.h"
@@ -290,9 +289,7 @@ load_lesson (const char *name, GError **error)
     {
       if (g_strv_contains ((const char *const *) ids, name))
         return elector_lesson_load (name, error);
-      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("there is no lesson “%s”; the bundled ones are %s"), name,
-                      choices);
-      elector_spelling_suggest (error, name, (const char *const *) ids);
+      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("there is no lesson “%s”"), name);
       return NULL;
     }
   file = g_file_new_for_path (name);

@@ -260,9 +260,11 @@ print_faults (const GPtrArray *names, const char *only)
         elector_cli_print_row (example, 32, summary);
     }
   g_print ("\n");
-  elector_cli_print_line (ELECTOR_CLI_PLAIN, "",
-                          _ ("A node is its id, “leader” or “follower”. “for 4s” ends a crash, shutdown, pause, "
-                             "isolation, partition or cut after that time."));
+  elector_cli_print_line (
+      ELECTOR_CLI_PLAIN, "",
+      _ ("A node is its id, “leader”, “follower” or “server”. A list like 1,2, or a site’s name, stands for several. "
+         "“for 4s” ends a crash, shutdown, pause, "
+         "isolation, partition or cut after that time."));
 }
 
 static void

@@ -29,9 +29,8 @@ typedef struct
 {
   const char *command;
   const GOptionEntry *options;
-  ElectorCliMatch level;
   GPtrArray *items;
-  GPtrArray *notes;
+  ElectorCliMending *mending;
   GPtrArray *operands;             /* the names that the command takes */
   const ElectorProtocol *protocol; /* that the words choose, or NULL */
   ElectorScenario *scenario;       /* what they run, apart from settings and faults */
@@ -91,15 +90,6 @@ set_option (Item *item, const GOptionEntry *option, char *value)
   g_free (item->name);
   *item = (Item) { option, g_strconcat ("--", option->long_name, NULL), item->value, FALSE };
   set_value (item, value);
-}
-
-static void
-add_option (Mender *self, const char *long_name, char *value)
-{
-  Item *item = g_new0 (Item, 1);
-
-  set_option (item, find_option (self, long_name), value);
-  g_ptr_array_add (self->items, item);
 }
 
 /* Removes the operand that follows an item, and returns it; or NULL. */
@@ -255,70 +245,6 @@ find_scenario (Mender *self)
                        : NULL;
 }
 
-/* If the words choose no algorithm, chooses the first one that has a rule or parameter. */
-static void
-choose_owner (Mender *self, const char *id)
-{
-  for (guint i = 0; self->protocol == NULL && i < elector_registry_get_n_protocols (); i++)
-    {
-      const ElectorProtocol *protocol = elector_registry_get_protocol (i);
-
-      if (elector_protocol_find_rule (protocol, id) < 0 && elector_protocol_find_parameter (protocol, id) < 0)
-        continue;
-      if (i == 0 || find_item (self, "algorithm") != NULL)
-        return;
-      add_option (self, "algorithm", g_strdup (protocol->id));
-      find_scenario (self);
-    }
-}
-
-/* A word that is a product's setting calls for its preset, in place of none, of its bare algorithm, or of "kafka" for
- * "kafka-partition". */
-static void
-choose_preset (Mender *self)
-{
-  const ElectorSystemPreset *preset = NULL;
-  const ElectorSystemPreset *chosen = elector_scenario_get_preset (self->scenario)->preset;
-  Item *named = find_item (self, find_item (self, "preset") != NULL ? "preset" : "algorithm");
-
-  if (named == NULL)
-    named = get_item (self, 0);
-  for (guint i = 0; preset == NULL && i < self->items->len; i++)
-    {
-      const Item *item = get_item (self, i);
-      const char *word =
-          item->value != NULL && (item->name == NULL || is_option (item, "set")) ? item->value : item->name;
-      g_autofree char *name = g_strndup (word + strspn (word, "-"), strcspn (word + strspn (word, "-"), "=:"));
-
-      preset = elector_preset_find_owner (name);
-    }
-  if (preset == NULL || find_option (self, "preset") == NULL || preset == chosen)
-    return;
-  if (self->protocol == NULL && find_item (self, "preset") == NULL)
-    add_option (self, "preset", g_strdup (preset->id));
-  else if (named->value != NULL
-           && (self->protocol == NULL || g_str_equal (named->value, preset->algorithm)
-               || g_str_has_prefix (preset->id, named->value)))
-    set_option (named, find_option (self, "preset"), g_strdup (preset->id));
-  find_scenario (self);
-}
-
-/* "--system etcd" and the like: an unknown option with the name of a preset. */
-static void
-mend_preset (Mender *self)
-{
-  for (guint i = 0; find_option (self, "preset") != NULL && find_item (self, "preset") == NULL && i < self->items->len;
-       i++)
-    {
-      Item *item = get_item (self, i);
-      const Item *next = get_item (self, i + 1);
-      const char *value = item->value == NULL && next != NULL && next->name == NULL ? next->value : item->value;
-
-      if (item->name != NULL && item->option == NULL && value != NULL && elector_preset_find (value, NULL) != NULL)
-        set_option (item, find_option (self, "preset"), take_value (self, i));
-    }
-}
-
 /* --- Names --- */
 
 /* The options that take a name of which the user may have made an option or an operand, by precedence. */
@@ -334,18 +260,35 @@ static const struct
   { "fail-on", N_ ("“%s” is a property") }, { "assume", N_ ("“%s” is an assumption") },
 };
 
-/* Returns the value of an option that word may mean, or NULL. */
-static char *
-find_value (const Mender *self, const char *long_name, const char *word, ElectorCliMatch level)
+void
+elector_cli_mending_offer (ElectorCliMending *self, GPtrArray *names, const char *word)
 {
-  g_autoptr (GPtrArray) names = NULL;
+  g_autofree char *quoted = g_strdup_printf (_ ("“%s”"), word);
 
+  if (self->choices != NULL || strstr (self->message, *word == '-' ? word : quoted) == NULL)
+    return;
+  elector_cli_names_sort (names, word);
+  self->choices = g_ptr_array_ref (names);
+}
+
+static GPtrArray *
+list_values (const Mender *self, const char *long_name)
+{
   if (find_option (self, long_name) == NULL)
-    return NULL;
-  names =
-      elector_cli_list_values (self->command, long_name, self->protocol,
-                               self->scenario != NULL ? elector_scenario_get_preset (self->scenario)->preset : NULL);
-  return g_strdup (elector_cli_names_find (names, word, level));
+    return elector_cli_names_new ();
+  return elector_cli_list_values (self->command, long_name, self->protocol,
+                                  self->scenario != NULL ? elector_scenario_get_preset (self->scenario)->preset : NULL);
+}
+
+/* Returns the name that word is a spelling of, or else offers the names and returns word. */
+static char *
+respell (const Mender *self, GPtrArray *names, const char *word)
+{
+  const char *name = elector_cli_names_find (names, word, ELECTOR_CLI_SIMILAR);
+
+  if (g_strcmp0 (name, word) != 0)
+    elector_cli_mending_offer (self->mending, names, word);
+  return g_strdup (name != NULL ? name : word);
 }
 
 static void
@@ -354,92 +297,81 @@ add_note (Mender *self, const char *format, const char *name)
   g_autoptr (GString) note = g_string_new (format);
 
   g_string_replace (note, "%s", name, 1);
-  g_ptr_array_add (self->notes, g_strdup (note->str));
+  g_ptr_array_add (self->mending->notes, g_strdup (note->str));
 }
 
+/* Whether an option exists, and one more of it would not override an earlier value. */
 static gboolean
-means_false (const char *value)
+has_room (const Mender *self, const GOptionEntry *option)
 {
-  gboolean is_on = TRUE;
-
-  return value != NULL && (g_str_equal (value, "off") || (elector_parse_boolean (value, &is_on) && !is_on));
+  return option != NULL && (option->arg == G_OPTION_ARG_STRING_ARRAY || find_item (self, option->long_name) == NULL);
 }
 
-/* Makes an item the option of one kind, with the name that word means. */
-static gboolean
-adopt_name (Mender *self, guint i, guint kind, const char *word, ElectorCliMatch level)
+/* Makes an item the option of one kind, with a name of that kind. A value that has no place there prevents that. */
+static void
+adopt_name (Mender *self, guint i, guint kind, const char *name, gboolean is_negated)
 {
   const char *long_name = kinds[kind].option;
   Item *item = get_item (self, i);
   gboolean is_rule = g_str_equal (long_name, "rule");
-  gboolean is_negated = is_rule && g_str_has_prefix (word, "no-") && level == ELECTOR_CLI_SAME;
-  g_autofree char *name = find_value (self, long_name, word, level);
+  gboolean is_setting = g_str_equal (long_name, "set");
   g_autofree char *value = NULL;
+  gboolean is_on = TRUE;
 
-  is_negated &= name == NULL;
-  if (is_negated)
-    name = find_value (self, long_name, word + strlen ("no-"), level);
-  if (name == NULL || (level == ELECTOR_CLI_RELATED && kind > 2))
-    return FALSE;
-  if (g_str_equal (long_name, "set") && (value = take_value (self, i)) == NULL)
-    return FALSE;
-  if (value != NULL)
-    set_option (item, find_option (self, long_name), g_strconcat (name, "=", value, NULL));
-  else if (g_str_equal (long_name, "fault"))
-    {
-      value = take_value (self, i);
-      set_option (item, find_option (self, long_name), g_strjoin (" ", word, value, NULL));
-    }
-  else
-    {
-      gboolean turns_off =
-          is_rule && (is_negated || means_false (item->value)) && find_option (self, "no-rule") != NULL;
-
-      set_option (item, find_option (self, turns_off ? "no-rule" : long_name), g_strdup (name));
-    }
+  if (is_negated && !is_rule)
+    return;
+  if (is_setting || g_str_equal (long_name, "fault"))
+    value = take_value (self, i);
+  else if (item->value != NULL && !(is_rule && elector_parse_boolean (item->value, &is_on)))
+    return;
+  if (is_on == is_negated)
+    long_name = "no-rule";
+  if (!has_room (self, find_option (self, long_name)))
+    return;
+  set_option (item, find_option (self, long_name), g_strjoin (is_setting ? "=" : " ", name, value, NULL));
   add_note (self, _ (kinds[kind].note), name);
-  return TRUE;
 }
 
-static gboolean
-adopt_option (Mender *self, guint i, const char *word, ElectorCliMatch level)
-{
-  g_autoptr (GPtrArray) names = elector_cli_list_option_names (self->options, "");
-  const char *name = elector_cli_names_find (names, word, level);
-  const GOptionEntry *option = name != NULL ? find_option (self, name) : NULL;
-  g_autofree char *typed = g_strdup (get_item (self, i)->name);
-
-  if (option == NULL || g_str_equal (name, "help"))
-    return FALSE;
-  set_option (get_item (self, i), option, takes_value (option) ? take_value (self, i) : NULL);
-  g_ptr_array_add (self->notes, g_strdup_printf (_ ("“%s” may mean “--%s”"), typed, name));
-  return TRUE;
-}
-
-/* A better match of any kind goes before a worse one. */
+/* Looks the word up among the options and the names of all kinds at once, so that it must be unambiguous. */
 static void
 mend_unknown_option (Mender *self, guint i)
 {
-  const Item *item = get_item (self, i);
-  g_autofree char *word = g_strdup (item->name + strspn (item->name, "-"));
+  Item *item = get_item (self, i);
+  g_autofree char *typed = g_strdup (item->name);
+  const char *word = typed + strspn (typed, "-");
+  g_autoptr (GPtrArray) choices = elector_cli_list_option_names (self->options, "--");
+  g_autoptr (GPtrArray) all = elector_cli_list_option_names (self->options, "");
+  const char *name = elector_cli_names_find (all, word, ELECTOR_CLI_SAME);
+  guint ends[G_N_ELEMENTS (kinds) + 1] = { all->len };
+  gboolean is_negated = FALSE;
+  const GOptionEntry *option = NULL;
 
-  for (ElectorCliMatch level = ELECTOR_CLI_SAME; level <= self->level; level++)
+  elector_cli_mending_offer (self->mending, choices, typed);
+  for (guint kind = 0; kind < G_N_ELEMENTS (kinds); kind++)
     {
-      if (adopt_option (self, i, word, level))
-        return;
-      for (guint kind = 0; kind < G_N_ELEMENTS (kinds); kind++)
-        if (adopt_name (self, i, kind, word, level))
-          return;
+      g_autoptr (GPtrArray) names = list_values (self, kinds[kind].option);
+
+      for (guint k = 0; k < names->len; k++)
+        elector_cli_names_add (all, ((const ElectorCliName *) names->pdata[k])->name, NULL);
+      ends[kind + 1] = all->len;
     }
+  name = name != NULL ? name : elector_cli_names_find (all, word, ELECTOR_CLI_SIMILAR);
+  is_negated = name == NULL && g_str_has_prefix (word, "no-");
+  name = is_negated ? elector_cli_names_find (all, word + strlen ("no-"), ELECTOR_CLI_SAME) : name;
+  option = name != NULL && !is_negated ? find_option (self, name) : NULL;
+  if (option != NULL && !g_str_equal (name, "help") && has_room (self, option)
+      && (takes_value (option) || item->value == NULL))
+    {
+      set_option (item, option, takes_value (option) ? take_value (self, i) : NULL);
+      g_ptr_array_add (self->mending->notes, g_strdup_printf (_ ("“%s” may mean “--%s”"), typed, name));
+    }
+  for (guint kind = 0; kind < G_N_ELEMENTS (kinds); kind++)
+    for (guint k = ends[kind]; k < ends[kind + 1]; k++)
+      if (((const ElectorCliName *) all->pdata[k])->name == name)
+        adopt_name (self, i, kind, name, is_negated);
 }
 
 /* --- Operands --- */
-
-static gboolean
-is_count (const char *word)
-{
-  return g_ascii_string_to_unsigned (word, 10, 1, ELECTOR_MAX_NODES, NULL, NULL);
-}
 
 /* Makes an option of an operand that is left over. */
 static void
@@ -449,15 +381,11 @@ mend_stray (Mender *self, guint i)
   g_auto (GStrv) parts = g_strsplit (item->value, "=", 2);
   g_autofree char *word = g_strdup (item->value);
   gboolean is_fault = strchr (word, ' ') != NULL
-                      || (elector_parse_duration (word, &(ElectorTime) { 0 }, NULL) && !is_count (word)
-                          && get_item (self, i + 1) != NULL && get_item (self, i + 1)->name == NULL);
+                      || (elector_parse_duration (word, &(ElectorTime) { 0 }, NULL) && get_item (self, i + 1) != NULL
+                          && get_item (self, i + 1)->name == NULL);
 
   if (is_fault && runs_scenario (self))
     set_option (item, find_option (self, "fault"), g_strdup (word));
-  else if (is_count (word) && find_option (self, "nodes") != NULL)
-    set_option (item, find_option (self, "nodes"), g_strdup (word));
-  else if (strchr (word, '.') != NULL && g_str_equal (self->command, "draw") && find_item (self, "output") == NULL)
-    set_option (item, find_option (self, "output"), g_strdup (word));
   else if (parts[0] != NULL && (strpbrk (parts[0], "./") == NULL || elector_preset_find_owner (parts[0]) != NULL))
     {
       item->name = g_strconcat ("--", parts[0], NULL);
@@ -485,32 +413,24 @@ static void
 mend_first_operand (Mender *self)
 {
   Item *item = get_item (self, 0);
-  const char *name = NULL;
 
-  if (item == NULL || item->name != NULL || is_known_operand (self, item->value)
-      || strpbrk (item->value, "./ ") != NULL)
-    return;
-  name = elector_cli_names_find (self->operands, item->value, self->level);
-  if (name != NULL)
-    set_value (item, g_strdup (name));
+  if (item != NULL && item->name == NULL && !is_known_operand (self, item->value)
+      && strpbrk (item->value, "./ ") == NULL)
+    set_value (item, respell (self, self->operands, item->value));
 }
 
-/* "list" takes one word, of which the last one that it knows says most. "experiment" takes a list of algorithms. */
+/* "experiment" takes a list of algorithms. */
 static void
 merge_operands (Mender *self)
 {
   Item *first = get_item (self, 0);
 
-  while (first != NULL && first->name == NULL && get_item (self, 1) != NULL && get_item (self, 1)->name == NULL)
+  while (g_str_equal (self->command, "experiment") && get_item (self, 1) != NULL && first->name == NULL
+         && get_item (self, 1)->name == NULL && elector_names_find_protocol (get_item (self, 1)->value, NULL) != NULL)
     {
-      gboolean are_algorithms = g_str_equal (self->command, "experiment")
-                                && elector_names_find_protocol (get_item (self, 1)->value, NULL) != NULL;
-      g_autofree char *next = are_algorithms || g_str_equal (self->command, "list") ? take_next (self, 0) : NULL;
+      g_autofree char *next = take_next (self, 0);
 
-      if (next == NULL)
-        break;
-      if (are_algorithms || is_known_operand (self, next))
-        set_value (first, are_algorithms ? g_strconcat (first->value, ",", next, NULL) : g_steal_pointer (&next));
+      set_value (first, g_strconcat (first->value, ",", next, NULL));
     }
   if (first != NULL && first->name == NULL && strchr (first->value, ',') != NULL
       && g_str_equal (self->command, "experiment") && !is_known_operand (self, first->value))
@@ -545,34 +465,6 @@ mend_structure (Mender *self)
 /* --- Values --- */
 
 static gboolean
-is_valid_setting (const Mender *self, const char *name, const char *value)
-{
-  g_auto (ElectorScenarioParts) parts = { 0 };
-  g_auto (GStrv) values = g_strsplit (value, ",", 2);
-
-  elector_scenario_parts_copy (&parts, self->scenario);
-  return elector_scenario_parts_set (&parts, name, value, NULL)
-         || (values[0] != NULL && values[1] != NULL && elector_scenario_parts_set (&parts, name, values[0], NULL));
-}
-
-/* Returns value with the unit that makes it valid, if it lacks one. A fraction may be a share. */
-static char *
-add_unit (const Mender *self, const char *name, const char *value)
-{
-  char *end = NULL;
-  double number = g_ascii_strtod (value, &end);
-  g_autofree char *percentage = elector_format_share ((guint) (CLAMP (number, 0, 1) * ELECTOR_PER_MILLION + 0.5));
-  g_autofree char *share = number < 1 && *end == '\0' ? g_strdup (percentage) : g_strconcat (value, "%", NULL);
-  g_autofree char *duration = g_strconcat (value, number < 10 ? "s" : "ms", NULL);
-
-  if (is_valid_setting (self, name, value) || end == value)
-    return g_strdup (value);
-  if (is_valid_setting (self, name, duration))
-    return g_steal_pointer (&duration);
-  return is_valid_setting (self, name, share) ? g_steal_pointer (&share) : g_strdup (value);
-}
-
-static gboolean
 is_product_setting (const Mender *self, const char *name)
 {
   g_auto (ElectorScenarioParts) parts = { 0 };
@@ -586,95 +478,42 @@ mend_setting (Mender *self, guint i)
 {
   Item *item = get_item (self, i);
   g_auto (GStrv) parts = g_strsplit (item->value, "=", 2);
-  g_autofree char *name = parts[0] != NULL ? find_value (self, "set", parts[0], ELECTOR_CLI_SAME) : NULL;
-  g_autofree char *value = NULL;
+  g_autoptr (GPtrArray) names = list_values (self, "set");
+  g_autofree char *name = NULL;
 
-  /* A product's setting has its own unit, so a refused value lacks none. */
-  if (parts[0] != NULL && is_product_setting (self, parts[0]))
+  if (parts[0] == NULL || is_product_setting (self, parts[0]))
     return;
-  if (name == NULL && parts[0] != NULL)
-    {
-      /* It may be a similar parameter, a rule, or an option. */
-      g_free (item->name);
-      *item = (Item) { NULL, g_strconcat ("--", parts[0], NULL), item->value, FALSE };
-      set_value (item, g_strdup (parts[1]));
-      mend_unknown_option (self, i);
-      if (is_option (item, "set"))
-        mend_setting (self, i);
-    }
-  if (name == NULL || parts[1] == NULL)
+  name = respell (self, names, parts[0]);
+  set_value (item, g_strjoin ("=", name, parts[1], NULL));
+  if (elector_cli_names_find (names, name, ELECTOR_CLI_SAME) != NULL)
     return;
-  choose_owner (self, name);
-  value = add_unit (self, name, parts[1]);
-  set_value (item, g_strconcat (name, "=", value, NULL));
-}
 
-/* In an experiment with a product, a fault needs no time. "pause 3s" is one of the leader, and one stall is a pause. */
-static gboolean
-mend_untimed_fault (const Mender *self, Item *item)
-{
-  const ElectorConfig *config = elector_scenario_get_config (self->scenario);
-  g_autofree char *kind = g_strdup (item->value);
-  const char *rest = elector_split_word (kind);
-  g_autofree char *whole = g_strjoin (g_ascii_isdigit (*rest) ? " leader for " : " ",
-                                      g_str_equal (kind, "stall") ? "pause" : kind, rest, NULL);
-
-  if (!g_str_equal (self->command, "experiment") || elector_scenario_get_preset (self->scenario)->preset == NULL
-      || find_item (self, "measure") != NULL)
-    return FALSE;
-  if (elector_fault_parse_planned (&(ElectorFault) { 0 }, whole, config, NULL))
-    set_value (item, g_steal_pointer (&whole));
-  return elector_fault_parse_planned (&(ElectorFault) { 0 }, item->value, config, NULL);
-}
-
-static void
-mend_fault (Mender *self, guint i)
-{
-  Item *item = get_item (self, i);
-
-  if (mend_untimed_fault (self, item))
-    return;
-  set_value (item, elector_cli_mend_fault (item->value, elector_scenario_get_config (self->scenario), self->level));
-  for (guint k = 0; k < i; k++)
-    {
-      Item *before = get_item (self, k);
-      char *joined = is_option (before, "fault") && before->value != NULL
-                         ? elector_cli_join_faults (before->value, item->value)
-                         : NULL;
-
-      if (joined == NULL)
-        continue;
-      set_value (before, joined);
-      g_clear_pointer (&item->name, g_free);
-      g_clear_pointer (&item->value, g_free);
-      item->is_joined = FALSE;
-      return;
-    }
+  /* It may be a rule, or an option. */
+  g_free (item->name);
+  *item = (Item) { NULL, g_strconcat ("--", name, NULL), item->value, FALSE };
+  set_value (item, g_strdup (parts[1]));
+  mend_unknown_option (self, i);
 }
 
 /* An option whose values have names. One that may also be a program or a list keeps those. */
 static void
 mend_name (Mender *self, Item *item)
 {
-  g_autofree char *name = NULL;
+  g_autoptr (GPtrArray) names = list_values (self, item->option->long_name);
 
-  if (strpbrk (item->value, ",./:") != NULL
-      || (is_option (item, "algorithm") && runs_scenario (self) && elector_names_find_preset (item->value) != NULL))
+  if (item->value == NULL || strpbrk (item->value, ",./:") != NULL
+      || (is_option (item, "algorithm") && runs_scenario (self)
+          && (elector_names_find_preset (item->value) != NULL
+              || elector_names_find_protocol (item->value, NULL) != NULL)))
     return;
   if (is_option (item, "algorithm") && elector_cli_is_scenario (item->value) && !elector_cli_is_algorithm (item->value)
-      && elector_names_find_protocol (item->value, NULL) == NULL && runs_scenario (self))
+      && runs_scenario (self))
     {
       g_clear_pointer (&item->name, g_free);
       *item = (Item) { .value = item->value };
       return;
     }
-  name = find_value (self, item->option->long_name, item->value,
-                     is_option (item, "algorithm") ? MIN (self->level, ELECTOR_CLI_SIMILAR) : self->level);
-  if (name == NULL)
-    return;
-  set_value (item, g_strdup (name));
-  if (is_option (item, "rule") || is_option (item, "no-rule"))
-    choose_owner (self, name);
+  set_value (item, respell (self, names, item->value));
 }
 
 static void
@@ -687,60 +526,36 @@ mend_value (Mender *self, guint i)
   if (item->option == NULL || item->value == NULL || is_option (item, "set"))
     return;
   if (is_option (item, "fault"))
-    mend_fault (self, i);
-  else if (g_strcmp0 (item->option->arg_description, "TIME") == 0)
-    {
-      if (!elector_parse_duration (item->value, &(ElectorTime) { 0 }, NULL) && g_ascii_isdigit (*item->value))
-        set_value (item, g_strconcat (item->value, "s", NULL));
-    }
+    set_value (
+        item, elector_cli_mend_fault (item->value, elector_scenario_get_config (self->scenario),
+                                      !g_str_equal (self->command, "experiment") || find_item (self, "measure") != NULL,
+                                      self->mending));
   else
     mend_name (self, item);
 }
 
-/* "draw" needs a file, unless it writes text. */
-static void
-add_output (Mender *self)
-{
-  const Item *format = find_item (self, "format");
-  g_auto (GStrv) words = write_items (self);
-
-  if (!g_str_equal (self->command, "draw") || find_item (self, "output") != NULL || elector_cli_words_rehearse (words))
-    return;
-  for (guint i = 1; find_item (self, "output") == NULL; i++)
-    {
-      g_autofree char *path =
-          g_strdup_printf ("run-%u.%s", i, format != NULL && format->value != NULL ? format->value : "svg");
-
-      if (!g_file_test (path, G_FILE_TEST_EXISTS))
-        add_option (self, "output", g_steal_pointer (&path));
-    }
-}
-
-/* Returns the command with its mended arguments. Adds a sentence to notes for each word of another kind. */
+/* Returns the command with its mended arguments. */
 GStrv
-elector_cli_mend (const char *command, char **arguments, ElectorCliMatch level, GPtrArray *notes)
+elector_cli_mend (const char *command, char **arguments, ElectorCliMending *mending)
 {
   const GOptionEntry *options = elector_cli_words_list_options (command);
   g_autoptr (GPtrArray) items = g_ptr_array_new_with_free_func (free_item);
   g_autoptr (GPtrArray) operands = elector_cli_list_operands (command, options);
-  Mender self = { command, options, level, items, notes, operands };
+  Mender self = { command, options, items, mending, operands };
   GStrv words = NULL;
 
   read_items (&self, arguments);
   merge_operands (&self);
   mend_first_operand (&self);
-  if (find_item (&self, "algorithm") != NULL && find_item (&self, "algorithm")->value != NULL)
+  if (find_item (&self, "algorithm") != NULL)
     mend_name (&self, find_item (&self, "algorithm"));
-  mend_preset (&self);
-  if (find_item (&self, "preset") != NULL && find_item (&self, "preset")->value != NULL)
+  if (find_item (&self, "preset") != NULL)
     mend_name (&self, find_item (&self, "preset"));
   find_scenario (&self);
-  choose_preset (&self);
   mend_structure (&self);
   find_scenario (&self);
   for (guint i = 0; i < items->len; i++)
     mend_value (&self, i);
-  add_output (&self);
   words = write_items (&self);
   g_object_unref (self.scenario);
   return words;

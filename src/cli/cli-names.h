@@ -25,14 +25,14 @@ typedef struct
 typedef enum
 {
   ELECTOR_CLI_SAME,    /* apart from case, hyphens and a plural */
-  ELECTOR_CLI_SIMILAR, /* a typing error, a part of the name, or a synonym from the glossary */
-  ELECTOR_CLI_RELATED, /* a word of the name's summary */
+  ELECTOR_CLI_SIMILAR, /* a typing slip, or a declared synonym */
 } ElectorCliMatch;
 
 /* An array of ElectorCliName, which it owns. */
 GPtrArray *elector_cli_names_new (void);
 void elector_cli_names_add (GPtrArray *names, const char *name, const char *summary);
 const char *elector_cli_names_find (const GPtrArray *names, const char *word, ElectorCliMatch level);
+void elector_cli_names_sort (GPtrArray *names, const char *word); /* the nearest to word first */
 char *elector_cli_names_join (const GPtrArray *names);
 
 /* The array ends with an id of NULL. */

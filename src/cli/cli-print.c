@@ -628,6 +628,35 @@ add_lock_notes (json_t *object, const ElectorConfig *config)
     json_object_set_new (object, "lock_notes", elector_json_take_string (notes));
 }
 
+static const char *
+get_outage_caveat (ElectorRun *run)
+{
+  ElectorPlace end = elector_run_get_place (run);
+  g_autoptr (ElectorScenario) inputs = elector_run_copy_inputs (run, &end);
+  guint n_faults;
+  const ElectorFault *faults = elector_scenario_get_faults (inputs, &n_faults);
+
+  return elector_outage_get_caveat (elector_scenario_get_network (inputs), faults, n_faults);
+}
+
+static void
+add_outages (json_t *object, const ElectorCliPrinter *self)
+{
+  json_t *outages = json_array ();
+  const char *caveat = get_outage_caveat (self->run);
+
+  for (guint i = 0; i < self->outages->len; i++)
+    {
+      ElectorRange outage = g_array_index (self->outages, ElectorRange, i);
+
+      json_array_append_new (outages, json_pack ("{s:I, s:o?}", "start_us", (json_int_t) outage.low, "end_us",
+                                                 outage.high != ELECTOR_NEVER ? json_integer (outage.high) : NULL));
+    }
+  json_object_set_new (object, "outages", outages);
+  if (caveat != NULL)
+    json_object_set_new (object, "outage_note", elector_json_string (caveat));
+}
+
 static void
 print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, const ElectorState *end)
 {
@@ -656,6 +685,8 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   for (guint i = 0; i < self->failovers->len; i++)
     json_array_append_new (json_object_get (object, "failovers_us"),
                            json_integer (g_array_index (self->failovers, ElectorTime, i)));
+  if (self->checks != NULL)
+    add_outages (object, self);
   elector_cli_print_json (object, FALSE);
 }
 
@@ -722,7 +753,7 @@ print_quantity (const ElectorCliPrinter *self, const ElectorQuantity *quantity, 
                 const ElectorState *end)
 {
   gint64 value = elector_counts_get (counts, quantity);
-  g_autofree char *duration = elector_format_duration (value);
+  g_autofree char *duration = elector_format_measured (value);
 
   g_print ("%s:", get_quantity_name (self, quantity));
   if ((quantity->flags & ELECTOR_QUANTITY_BY_TYPE) == 0 && quantity->unit == ELECTOR_UNIT_TIME)
@@ -874,7 +905,7 @@ print_failovers (const GArray *times)
 
   for (guint i = 0; i < MIN (times->len, FAILOVERS_SHOWN); i++)
     {
-      g_autofree char *time = elector_format_duration (g_array_index (times, ElectorTime, i));
+      g_autofree char *time = elector_format_measured (g_array_index (times, ElectorTime, i));
 
       g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", time);
     }
@@ -882,6 +913,33 @@ print_failovers (const GArray *times)
     g_string_append_printf (text, _(", and %u more"), times->len - FAILOVERS_SHOWN);
   if (times->len > 0)
     g_print ("%s: %s\n", _("Failover time"), text->str);
+}
+
+/* An outage that is still open is always shown. */
+static void
+print_outages (const ElectorCliPrinter *self)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+  const char *caveat = get_outage_caveat (self->run);
+  guint n_ended = self->outages->len - elector_outage_watch_is_down (&self->watch);
+  g_autofree char *since = elector_format_clock (self->watch.outage.low);
+
+  for (guint i = 0; i < MIN (n_ended, FAILOVERS_SHOWN); i++)
+    {
+      ElectorRange outage = g_array_index (self->outages, ElectorRange, i);
+      g_autofree char *length = elector_format_measured (outage.high - outage.low), *start = elector_format_clock (outage.low);
+
+      /* Translators: the length of an outage, and when it began */
+      g_string_append_printf (g_string_append (text, i > 0 ? ", " : ""), _("%s from %s"), length, start);
+    }
+  if (n_ended > FAILOVERS_SHOWN)
+    g_string_append_printf (text, _(", and %u more"), n_ended - FAILOVERS_SHOWN);
+  if (n_ended < self->outages->len)
+    g_string_append_printf (g_string_append (text, n_ended > 0 ? "; " : ""), _("still down at the end, since %s"), since);
+  print_escaped (_("Outages:"), " ",
+                 text->len > 0 ? text->str : self->watch.has_worked ? C_("outages", "none") : _("no leader was ever elected"));
+  if (caveat != NULL)
+    print_escaped (" ", " ", caveat);
 }
 
 static void
@@ -894,6 +952,8 @@ print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   g_print ("\n");
   print_timed (ELECTOR_CLI_HEADLINE, end->time, headline);
   g_print ("\n");
+  if (self->checks != NULL)
+    print_outages (self);
   print_failovers (self->failovers);
   for (guint i = 0; i < n; i++)
     if ((quantities[i].flags & (ELECTOR_QUANTITY_COMPARED | ELECTOR_QUANTITY_WRITES)) != 0
@@ -917,13 +977,24 @@ print_recipe_json (const ElectorCliPrinter *self)
   elector_cli_print_json (object, FALSE);
 }
 
-/* Like elector_run_step(), with the checks. */
+/* Like elector_run_step(), with the checks. An outage or a failover counts in full if it ends after self->since. */
 static gboolean
 step (ElectorCliPrinter *self, ElectorTime until)
 {
+  ElectorTrace *trace = elector_run_get_trace (self->run);
+  const ElectorWorld *world = elector_run_get_world (self->run);
+  guint position = elector_trace_get_length (trace);
   gboolean happened = elector_run_step (self->run, until);
+  ElectorWatchNews news;
 
-  check (self->checks, elector_run_get_trace (self->run));
+  check (self->checks, trace);
+  for (; position < elector_trace_get_length (trace); position++)
+    elector_outage_watch_fold (&self->watch, elector_trace_get_record (trace, position));
+  news = elector_outage_watch_look (&self->watch, world);
+  if ((news & ELECTOR_WATCH_OUTAGE_ENDED) != 0 && world->time >= self->since)
+    g_array_append_val (self->outages, self->watch.outage);
+  if ((news & ELECTOR_WATCH_FAILED_OVER) != 0 && world->time >= self->since)
+    g_array_append_val (self->failovers, self->watch.failover);
   return happened;
 }
 
@@ -953,7 +1024,6 @@ begin (ElectorCliPrinter *self)
 {
   ElectorTrace *trace = elector_run_get_trace (self->run);
   const ElectorState *end = elector_trace_get_end (trace);
-  ElectorRecord leader = { .kind = ELECTOR_RECORD_ROLE, .detail = ELECTOR_ROLE_LEADER };
 
   if (self->format == ELECTOR_CLI_JSON)
     print_recipe_json (self);
@@ -966,9 +1036,6 @@ begin (ElectorCliPrinter *self)
   elector_counts_read (&self->before, end);
   self->before.leaderless += end->n_leaders == 0 ? self->since - end->time : 0;
   self->printed = elector_trace_get_length (trace);
-  leader.node = elector_status_find_roles (&end->nodes[0].status, sizeof *end->nodes, end->config).leader;
-  if (leader.node != ELECTOR_NO_NODE)
-    elector_failover_watch_fold (&self->watch, &leader, end);
 }
 
 /* Returns the line for a verdict among the events, or NULL. A violation that is no failure is only stated, because the
@@ -1009,13 +1076,8 @@ print_records (ElectorCliPrinter *self)
   for (; self->printed < elector_trace_get_length (trace); self->printed++)
     {
       const ElectorRecord *record = elector_trace_get_record (trace, self->printed);
-      ElectorTime failover = self->checks != NULL
-                               ? elector_failover_watch_fold (&self->watch, record, elector_trace_get_end (trace))
-                               : ELECTOR_NEVER;
       g_autofree char *text = NULL;
 
-      if (failover != ELECTOR_NEVER)
-        g_array_append_val (self->failovers, failover);
       if (self->format == ELECTOR_CLI_JSON)
         {
           elector_safety_fold (&self->safety, record);
@@ -1040,6 +1102,8 @@ print_summary (ElectorCliPrinter *self)
   ElectorCounts counts;
 
   elector_counts_read_since (&counts, end, &self->before);
+  if (elector_outage_watch_is_down (&self->watch))
+    g_array_append_val (self->outages, self->watch.outage);
   if (self->format == ELECTOR_CLI_JSON)
     print_summary_json (self, &counts, end);
   else
@@ -1240,15 +1304,18 @@ elector_cli_print_run (ElectorCliPrinter *self)
 {
   ElectorTime until = elector_scenario_get_until (elector_run_get_scenario (self->run));
   g_autoptr (GArray) failovers = g_array_new (FALSE, FALSE, sizeof (ElectorTime));
+  g_autoptr (GArray) outages = g_array_new (FALSE, FALSE, sizeof (ElectorRange));
   g_auto (Checks) checks = { 0 };
   g_autoptr (GError) error = NULL;
   int status;
 
   self->failovers = failovers;
+  self->outages = outages;
   if (!elector_run_is_recorded (self->run))
     {
       checks_init (&checks, elector_run_get_trace (self->run));
       self->checks = &checks;
+      elector_outage_watch_init (&self->watch, elector_run_get_world (self->run));
       check (&checks, elector_run_get_trace (self->run));
     }
   if (self->beats)

@@ -4,9 +4,7 @@
 
 #include "base/escape.h"
 #include "base/error.h"
-#include "base/spelling.h"
 #include "base/units.h"
-#include "cli/cli-names.h"
 #include "cli/cli-words.h"
 #include "core/node-ids.h"
 #include "core/parameter.h"
@@ -60,6 +58,7 @@ list_options (ElectorCliScenario *self)
     { "no-rule", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->no_rules,
       N_("Disable an option that the scenario or --rule turns on; can be repeated"), N_("NAME") },
     { "until", 'u', 0, G_OPTION_ARG_STRING, &self->until, N_("Duration: the time at which the run ends, or “point” (20s)"), N_("TIME") },
+    { "duration", 0, 0, G_OPTION_ARG_STRING, &self->until, N_("The same as --until"), N_("TIME") },
     { "branch", 0, 0, G_OPTION_ARG_STRING, &self->branch, N_("Which branch of a saved run to play (the current one)"),
       N_("NAME") },
     elector_cli_get_trust_option (),
@@ -177,9 +176,6 @@ load (const char *name, const char *algorithm, GError **error)
 {
   g_autoptr (GFile) file = g_file_new_for_commandline_arg (name);
   g_autoptr (GFile) known = elector_library_find (name);
-  g_autoptr (GPtrArray) algorithms = NULL;
-  g_autofree char *choices = NULL;
-  g_auto (GStrv) ids = NULL;
 
   if (elector_script_is_argument (name))
     {
@@ -188,13 +184,7 @@ load (const char *name, const char *algorithm, GError **error)
     }
   if (elector_cli_is_scenario (name) || strpbrk (name, "./") != NULL)
     return load_file (known != NULL && !g_file_query_exists (file, NULL) ? known : file, algorithm, error);
-  ids = elector_library_list ();
-  algorithms = elector_cli_names_list ("algorithms");
-  choices = elector_cli_names_join (algorithms);
-  elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                  _("there is no file, scenario or algorithm “%s” (see “elector-cli list scenarios”; the algorithms are %s)"),
-                  name, choices);
-  elector_spelling_suggest (error, name, (const char *const *) ids);
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("there is no file, scenario or algorithm “%s” (see “elector-cli list”)"), name);
   return NULL;
 }
 

@@ -176,7 +176,7 @@ find_algorithm (const char *name, GError **error)
 {
   if (name == NULL)
     return elector_registry_get_protocol (0);
-  return elector_cli_find_algorithm (elector_names_translate_textbook_name (name), error);
+  return elector_cli_find_algorithm (name, error);
 }
 
 static gboolean

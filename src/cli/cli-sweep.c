@@ -4,7 +4,6 @@
 
 #include "base/error.h"
 #include "base/units.h"
-#include "cli/cli-names.h"
 #include "experiments/forecast.h"
 #include "run/scenario-preset.h"
 
@@ -20,6 +19,8 @@ typedef struct
   char *axis;
   GStrv values;
   const ElectorQuantity *quantity; /* NULL until the first scenario has decided it */
+  gboolean is_text;
+  ElectorTime until; /* the latest end of a scenario */
   ElectorExperiment *experiment;
 } Sweep;
 
@@ -96,6 +97,12 @@ take_list (Sweep *self, char **slot, GError **error)
   self->slot = slot;
   self->axis = axis;
   self->values = g_strsplit (equals != NULL ? equals + 1 : *slot, ",", -1);
+  if (g_regex_match_simple (
+          "(^|[=,])\\s*[1-9]\\d{0,2},0\\d\\d(?!\\d)|=\\s*[1-9]\\d{0,2},\\d{3}\\s*[a-z]|=\\s*[1-9],\\d00$", *slot,
+          G_REGEX_RAW, 0))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _ ("in “%s”, a comma separates the values of a sweep: write each number without one"),
+                           *slot);
   if (g_strv_length (self->values) > VALUES_MAX)
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("there are more than 1000 values"));
   for (guint i = 0; self->values[i] != NULL; i++)
@@ -117,15 +124,16 @@ find_list (Sweep *self, GError **error)
   return TRUE;
 }
 
-/* With a fault on the leader, the question is its replacement; without any fault, a failover. */
+/* With a fault on the leader, the question is its replacement; without any fault, a failover. Otherwise it is
+ * the outage, but programs that read JSON or CSV rely on "leaderless". */
 static const ElectorQuantity *
-choose_quantity (ElectorScenario *scenario)
+choose_quantity (const Sweep *self, ElectorScenario *scenario)
 {
   guint n_faults = elector_scenario_count_own_faults (scenario);
 
   if (elector_scenario_find_leader_fault (scenario) != G_MAXUINT)
     return elector_quantity_find ("elected");
-  return elector_quantity_find (n_faults > 0 ? "leaderless" : "downtime");
+  return elector_quantity_find (n_faults == 0 ? "downtime" : self->is_text ? "outage" : "leaderless");
 }
 
 /* As in the Lab, a count without any fault is that of one election, unless --until asks for a whole run. */
@@ -164,13 +172,13 @@ add_setting (Sweep *self, ElectorScenario *scenario, const char *value)
 
   if (self->experiment == NULL)
     {
-      self->experiment =
-          elector_experiment_new ("scenario", self->quantity != NULL ? self->quantity : choose_quantity (scenario));
-      self->experiment->title = format_title (self, scenario);
+      self->experiment = elector_experiment_new ("scenario", self->quantity != NULL ? self->quantity
+                                                                                    : choose_quantity (self, scenario));
       self->experiment->axis = g_strdup (self->axis);
       self->experiment->seed = elector_scenario_get_seed (scenario);
     }
   elector_scenario_parts_copy (&parts, scenario);
+  self->until = MAX (self->until, parts.until);
   setting = elector_experiment_add (self->experiment, &parts,
                                     value != NULL ? g_strdup_printf ("%s %s=%s", id, self->axis, value) : g_strdup (id),
                                     use->is_complete ? g_strdup (_ (use->preset->title)) : NULL);
@@ -208,19 +216,33 @@ add_value (Sweep *self, const char *value, GError **error)
 static gboolean
 find_measure (Sweep *self, const char *measure, GError **error)
 {
-  g_autoptr (GPtrArray) names = elector_cli_names_list ("measures");
-  g_autofree char *choices = elector_cli_names_join (names);
-
   self->quantity = elector_quantity_find (measure);
   return (self->quantity != NULL && (self->quantity->flags & ELECTOR_QUANTITY_LEVEL) == 0)
-         || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("--measure: “%s” is not one of %s"), measure, choices);
+         || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("--measure: there is no measure “%s”"), measure);
+}
+
+/* A preset's run ends later with a longer timeout, but only counts of the same time can be compared. */
+static void
+align_ends (Sweep *self)
+{
+  for (guint i = 0; self->experiment->quantity->wait == ELECTOR_WAIT_NONE && i < self->experiment->settings->len; i++)
+    {
+      ElectorSetting *setting = self->experiment->settings->pdata[i];
+      g_autoptr (ElectorScenario) old = setting->scenario;
+      ElectorScenarioParts parts;
+
+      elector_scenario_parts_copy (&parts, old);
+      parts.until = self->until;
+      setting->scenario = elector_scenario_new (&parts);
+    }
 }
 
 /* Each setting is what "run" makes of the options, with one of algorithms, which may be empty. measure may be NULL. */
 ElectorExperiment *
-elector_cli_make_sweep (const ElectorCliScenario *options, char **algorithms, const char *measure, GError **error)
+elector_cli_make_sweep (const ElectorCliScenario *options, char **algorithms, const char *measure, gboolean is_text,
+                        GError **error)
 {
-  g_auto (Sweep) self = { .options = *options };
+  g_auto (Sweep) self = { .options = *options, .is_text = is_text };
 
   self.options.algorithm = algorithms[0];
   if (options->settings != NULL)
@@ -234,5 +256,8 @@ elector_cli_make_sweep (const ElectorCliScenario *options, char **algorithms, co
         if (!add_value (&self, self.values != NULL ? g_strstrip (self.values[k]) : NULL, error))
           return NULL;
     }
+  g_assert (self.experiment != NULL);
+  align_ends (&self);
+  self.experiment->title = format_title (&self, elector_experiment_get_setting (self.experiment, 0)->scenario);
   return g_steal_pointer (&self.experiment);
 }

@@ -172,9 +172,9 @@ guard_output (const char *output, const ElectorCliCommand *command, char **words
   for (guint i = 1; words[i] != NULL; i++)
     {
       const char *program = strstr (words[i], "exec:");
-      g_auto (GStrv) arguments = NULL;
+      g_auto (GStrv) arguments = program != NULL ? elector_platform_split_command (program + strlen ("exec:")) : NULL;
 
-      if (program != NULL && g_shell_parse_argv (program + strlen ("exec:"), NULL, &arguments, NULL))
+      if (arguments != NULL)
         for (guint k = 0; arguments[k] != NULL; k++)
           check_input (arguments[k]);
       else if (!g_str_equal (words[i - 1], "-o") && !g_str_equal (words[i - 1], "--output"))

@@ -9,7 +9,7 @@
 #include "experiments/results.h"
 #include "run/elector-run.h"
 #include "scene/paper.h"
-#include "trace/failovers.h"
+#include "trace/outages.h"
 #include "trace/quantity.h"
 
 /* Exit statuses. */
@@ -83,7 +83,8 @@ typedef struct
   guint printed;         /* records that have been dealt with */
   guint stated;          /* bit i: the text has stated a violation of property i that has not ended */
   ElectorCounts before; /* what had been counted when since came */
-  ElectorFailoverWatch watch;
+  ElectorOutageWatch watch;
+  GArray *outages;      /* of ElectorRange */
   GArray *failovers;    /* of ElectorTime */
   ElectorSafety safety; /* the logs after the last record that was printed as JSON */
   struct ElectorCliChecks *checks; /* what is watched besides the properties; NULL for a recorded run */

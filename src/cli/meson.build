@@ -34,12 +34,6 @@ cli_sources = files(
   'main.c',
 )
 
-# The lookup of unknown words reads the glossary's synonyms.
-cli_sources += gnome.compile_resources('cli-resources', 'cli.gresource.xml',
-  c_name: 'elector_cli',
-  source_dir: meson.project_source_root() / 'docs/help',
-)[0]
-
 cli_deps = [replay_dep, class_dep, textbook_dep, mutation_dep, checker_dep, export_dep]
 cli_args = ['-DELECTOR_LOCALEDIR="@0@"'.format(localedir), '-DELECTOR_VERSION="@0@"'.format(meson.project_version())]
 

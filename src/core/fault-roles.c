@@ -13,6 +13,10 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+/* A partition of the largest cluster has fewer words, however it is spaced. */
+#define WORDS_MAX 2500
+#define NAMES_MAX 50
+
 /* --- Who holds a role --- */
 
 static const ElectorStatus *
@@ -98,6 +102,22 @@ parse_resolved (ElectorFault *fault, const char *text, gboolean had_role, const 
          || elector_fault_parse (fault, had_role ? normal : text, config, error);
 }
 
+static gboolean
+check_length (const char *text, GError **error)
+{
+  guint n_words = 1;
+  guint n_names = 0;
+
+  for (const char *p = text; *p != '\0'; p++)
+    {
+      n_words += *p == ' ' || *p == '\t';
+      n_names += g_ascii_isalpha (*p) && !g_ascii_isalpha (p[1]);
+    }
+  return (n_words <= WORDS_MAX && n_names <= NAMES_MAX)
+         || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("a fault can have at most %d words, and %d with letters"),
+                            WORDS_MAX, NAMES_MAX);
+}
+
 /* Replaces one role after the other, until the text is valid. Adds those that it has replaced to *named. */
 static gboolean
 parse_roles (ElectorFault *fault, const char *text, const ElectorConfig *config, ElectorRoles roles, guint *named,
@@ -142,6 +162,9 @@ elector_fault_parse_open (ElectorFault *fault, const char *text, const ElectorCo
   g_autoptr (GError) first_error = NULL;
   guint n = config->n_nodes;
 
+  if (!check_length (text, error))
+    return FALSE;
+
   /* Each node is tried as the leader, and in a small cluster with each follower. */
   for (guint i = 0; i < n * (n <= 9 ? n : 1); i++)
     {
@@ -163,6 +186,13 @@ elector_fault_parse_open (ElectorFault *fault, const char *text, const ElectorCo
     }
   g_propagate_error (error, g_steal_pointer (&first_error));
   return FALSE;
+}
+
+/* Whether it names the leader's role, and could cost that node its role. */
+gboolean
+elector_fault_harms_leader (const ElectorFault *self)
+{
+  return (self->roles & ELECTOR_FAULT_ON_LEADER) != 0 && self->kind != ELECTOR_FAULT_WRITE;
 }
 
 gboolean
@@ -262,8 +292,145 @@ elector_fault_parse_planned (ElectorFault *fault, const char *text, const Electo
   if (elector_fault_parse (fault, text, config, NULL))
     return TRUE;
   action = g_strstrip (g_strdup (text));
-  if (!split_duration (action, config, &duration, error) || !elector_fault_parse_open (fault, action, config, error))
+  if (!check_length (action, error) || !split_duration (action, config, &duration, error)
+      || !elector_fault_parse_open (fault, action, config, error))
     return FALSE;
   fault->duration = duration;
   return fault->roles == 0 || check_roles (fault, config, error);
+}
+
+/* --- Lists, sites and servers --- */
+
+/* Replaces each match of pattern that is a whole word by the ids of some nodes, if there are any. */
+static void
+replace_name (char **text, const char *pattern, ElectorNodeSet nodes, const ElectorConfig *config)
+{
+  g_autofree char *whole = g_strdup_printf ("(?<![\\pL\\pN])(?:%s)(?![\\pL\\pN])", pattern);
+  g_autoptr (GRegex) regex = g_regex_new (whole, G_REGEX_CASELESS, 0, NULL);
+  g_autoptr (GString) ids = g_string_new (NULL);
+  g_autofree char *old = *text;
+
+  for (guint node = 1; node <= config->n_nodes; node++)
+    if (elector_node_set_has (&nodes, node))
+      g_string_append_printf (ids, "%s%u", ids->len > 0 ? "," : "", elector_config_get_id (config, node));
+  *text = nodes.n > 0 ? g_regex_replace_literal (regex, old, -1, 0, ids->str, 0, NULL) : g_strdup (old);
+}
+
+/* Returns the operand of a fault with ids for the names of sites and servers, and without spaces at commas. */
+static char *
+replace_names (const char *operand, const ElectorConfig *config)
+{
+  g_autofree char *server =
+      g_regex_escape_string (config->protocol->server != NULL ? config->protocol->server : "server", -1);
+  g_autoptr (GString) pattern = g_string_new (NULL);
+  g_auto (GStrv) parts = g_regex_split_simple (" *, *", operand, 0, 0);
+  char *text = g_strjoinv (",", parts);
+
+  /* "East" is a part of "East 2", so longer names come first. A name that is a number means a node, and one that is
+   * a role is ambiguous. */
+  for (glong length = ELECTOR_MAX_SITE_NAME; length > 0; length--)
+    for (guint site = 1; site <= elector_config_count_sites (config); site++)
+      {
+        const char *name = elector_config_name_site (config, site);
+        g_autofree char *escaped = g_regex_escape_string (name, -1);
+        g_autofree char *lower = g_ascii_strdown (name, -1);
+
+        if (g_utf8_strlen (name, -1) != length || name[strspn (name, "0123456789")] == '\0'
+            || g_strv_contains ((const char *const[]) { "leader", "follower", NULL },
+                                elector_vocabulary_find_original (lower)))
+          continue;
+        g_string_assign (pattern, escaped);
+        if (elector_config_get_sites (config)->names[site - 1] == NULL)
+          g_string_append_printf (pattern, "|site[ -]?%c", 'a' + (int) site - 1); /* in any language */
+        replace_name (&text, pattern->str, elector_config_list_site (config, site), config);
+      }
+  g_string_printf (pattern, "(?:%s|server)s?", server);
+  g_string_replace (pattern, " ", "[ _-]?", 0);
+  replace_name (&text, pattern->str, elector_config_list_servers (config), config);
+  return text;
+}
+
+static gboolean
+add_fault (GArray *faults, const char *text, gboolean is_timed, const ElectorConfig *config, GError **error)
+{
+  g_autofree char *normal = elector_spelling_normalize_fault (text);
+  ElectorFault fault = { 0 };
+
+  if (!(is_timed ? elector_fault_parse_timed : elector_fault_parse_planned) (&fault, normal, config, error))
+    return FALSE;
+  g_array_append_val (faults, fault);
+  return TRUE;
+}
+
+/* A follower is found by its leader, so its fault comes first. */
+static int
+compare_roles (gconstpointer a, gconstpointer b)
+{
+  return (int) ((const ElectorFault *) b)->roles - (int) ((const ElectorFault *) a)->roles;
+}
+
+/* Adds a fault for each node of the list with which operand begins, or for each link between two lists. */
+static gboolean
+add_each (GArray *faults, const char *head, const char *operand, gboolean is_timed, const ElectorConfig *config,
+          GError **error)
+{
+  g_auto (GStrv) parts = g_regex_split_simple ("^([^\\s<>-]+)(?:(<?->|[->])(\\S+))?(.*)$", operand, 0, 0);
+  gboolean is_list =
+      g_strv_length (parts) > 4 && !g_str_has_suffix (head, "partition ") && !g_str_has_suffix (head, "isolate ");
+  g_auto (GStrv) nodes = g_strsplit (is_list ? parts[1] : "", ",", -1);
+  g_auto (GStrv) peers = g_strsplit (is_list ? parts[3] : "", ",", -1);
+  guint n_peers = MAX (g_strv_length (peers), 1);
+  guint64 n = (guint64) g_strv_length (nodes) * n_peers;
+
+  if (n > ELECTOR_MAX_NODES)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("a fault can name at most %d nodes or links"),
+                           ELECTOR_MAX_NODES);
+  for (guint i = 0; i < MAX (n, 1); i++)
+    {
+      g_autofree char *one = is_list ? g_strconcat (head, nodes[i / n_peers], parts[2],
+                                                    peers[0] != NULL ? peers[i % n_peers] : "", parts[4], NULL)
+                                     : g_strconcat (head, operand, NULL);
+      const ElectorFault *added = NULL;
+
+      if (!add_fault (faults, one, is_timed, config, error))
+        return FALSE;
+      added = &g_array_index (faults, ElectorFault, i);
+      if (n > 1 && added->node == ELECTOR_NO_NODE && added->roles == 0)
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("“%s” is not a list of nodes"), parts[1]);
+    }
+  g_array_sort (faults, compare_roles);
+  return TRUE;
+}
+
+/* Appends the faults that a text stands for, as people type it. A text that is one valid fault keeps that meaning.
+ * Errors: ELECTOR_ERROR. */
+gboolean
+elector_faults_parse (GArray *faults, const char *text, gboolean is_timed, const ElectorConfig *config, GError **error)
+{
+  g_autoptr (GError) refusal = NULL;
+  g_autoptr (GArray) each = NULL;
+  g_autofree char *normal = NULL;
+  g_autofree char *operand = NULL;
+  g_auto (GStrv) parts = NULL;
+
+  if (add_fault (faults, text, is_timed, config, &refusal))
+    return TRUE;
+  normal = elector_spelling_normalize_fault (text);
+  if (!check_length (normal, error))
+    return FALSE;
+  parts = g_regex_split_simple (is_timed ? "^(\\d\\S* [a-z]+ )" : "^([a-z]+ )", normal, 0, 0);
+  operand = g_strv_length (parts) > 2 ? replace_names (parts[2], config) : NULL;
+
+  /* Without a name, it is a list only if a node stands before and after the comma, unlike in "1,500ms". */
+  if (operand == NULL
+      || (g_str_equal (operand, parts[2]) && !g_regex_match_simple ("^\\S+,(\\d+|[a-z]+)([ <>-]|$)", operand, 0, 0)))
+    {
+      g_propagate_error (error, g_steal_pointer (&refusal));
+      return FALSE;
+    }
+  each = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
+  if (!add_each (each, parts[1], operand, is_timed, config, error))
+    return FALSE;
+  g_array_append_vals (faults, each->data, each->len);
+  return TRUE;
 }

@@ -4,6 +4,8 @@
  *
  *   crash leader · isolate follower · cut leader-follower · pause leader for 4s · pause leader 4s
  *
+ * A list, a site and the servers stand for a fault on each of their nodes: crash 1,2 · isolate East · cut leader-server
+ *
  * The words of a vocabulary, such as “primary”, name the same roles. A text that is valid without a role keeps its
  * meaning, because a timer or a message may have such a name. sim/world-agenda.c resolves the roles in a run. */
 
@@ -36,6 +38,9 @@ gboolean elector_fault_parse_for_roles (ElectorFault *fault, const char *text, c
 gboolean elector_fault_parse_open (ElectorFault *fault, const char *text, const ElectorConfig *config, GError **error);
 gboolean elector_fault_parse_planned (ElectorFault *fault, const char *text, const ElectorConfig *config,
                                       GError **error);
+gboolean elector_faults_parse (GArray *faults, const char *text, gboolean is_timed, const ElectorConfig *config,
+                               GError **error);
+gboolean elector_fault_harms_leader (const ElectorFault *self);
 gboolean elector_fault_has_holders (const ElectorFault *self, ElectorRoles roles);
 gboolean elector_fault_bind (ElectorFault *self, const ElectorConfig *config, ElectorRoles roles);
 gboolean elector_faults_are_plain (const ElectorFault *faults, guint n_faults);

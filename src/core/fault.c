@@ -105,7 +105,7 @@ parse_link (ElectorFault *self, const char *text, const ElectorConfig *config, G
   if (!elector_config_parse_node (config, ends[0], &self->node, error)
       || !elector_config_parse_node (config, ends[1], &self->peer, error))
     return FALSE;
-  if (self->node == self->peer)
+  if (self->node == self->peer && !elector_fault_kind_names_message (self->kind)) /* A program may send to itself. */
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _("“%s” is not a link: its ends are the same node"), text);
   return TRUE;
 }

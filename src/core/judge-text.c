@@ -216,7 +216,7 @@ format_promise (const ElectorFinding *self, ElectorProperty property, const Elec
   /* A finding does not tell which of two features is to blame; trace/warning.c does. */
   if (last != NULL && last != sacrifice && property == ELECTOR_PROPERTY_WRITES && !elector_rule_is_bug (last))
     return g_strdup_printf (_("The options “%s” and “%s” each give up this guarantee."), sacrifice->id, last->id);
-  if (sacrifice != NULL)
+  if (sacrifice != NULL && !self->is_unassumed)
     return g_strdup_printf (_("The option “%s” gives up this guarantee."), sacrifice->id);
   if (property == ELECTOR_PROPERTY_SINGLE_LEADER && self->b != 0)
     return elector_excuse_format ((ElectorExcuse) { self->b }, config);

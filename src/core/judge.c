@@ -346,10 +346,8 @@ is_liveness (ElectorProperty property)
 }
 
 static gboolean
-is_promised (const ElectorState *state, ElectorProperty property)
+meets_assumptions (const ElectorState *state, ElectorProperty property)
 {
-  if (elector_config_find_sacrifice (state->config, property) != NULL)
-    return FALSE;
   switch (elector_config_get_promise (state->config, property)->kind)
     {
     case ELECTOR_PROMISE_ALWAYS:
@@ -372,6 +370,12 @@ is_promised (const ElectorState *state, ElectorProperty property)
     default:
       return FALSE;
     }
+}
+
+static gboolean
+is_promised (const ElectorState *state, ElectorProperty property)
+{
+  return elector_config_find_sacrifice (state->config, property) == NULL && meets_assumptions (state, property);
 }
 
 /* What a property that does not hold since so long amounts to. */
@@ -397,6 +401,7 @@ weigh (ElectorJudge *self, const ElectorState *state, ElectorProperty property, 
                                                                            : ELECTOR_VERDICT_BROKEN;
   if (state->time - since < patience)
     return ELECTOR_VERDICT_WAITING;
+  found->is_unassumed = !meets_assumptions (state, property);
   return promised && state->time - calm >= patience ? ELECTOR_VERDICT_BROKEN_PROMISE : ELECTOR_VERDICT_BROKEN;
 }
 

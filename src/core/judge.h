@@ -68,6 +68,7 @@ typedef struct
   guint32 a;
   guint32 b;
   ElectorExcuse clock; /* the clock that suspends the guarantee, if any */
+  gboolean is_unassumed; /* agreement, availability: the guarantee would not apply now, whatever the options */
 } ElectorFinding;
 
 /* The healthy leader, and the current series of deposed ones. */

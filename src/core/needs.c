@@ -115,14 +115,14 @@ can_follow (const ElectorTopology *topology, guint node, guint leader)
 
 /* A leader goes by its own view of the in-sync replicas. */
 static gboolean
-reaches_in_sync (const ElectorTopology *topology, guint leader)
+reaches_in_sync (const ElectorTopology *topology, guint leader, guint32 proposed)
 {
   ElectorReplicas replicas = elector_topology_read_replicas (topology, leader);
 
   if (replicas.accepts_alone)
     return TRUE;
   for (guint node = 1; node <= topology->config->n_nodes; node++)
-    if (node != leader && elector_node_mask_has (replicas.in_sync, node)
+    if (node != leader && elector_node_mask_has (replicas.in_sync | proposed, node)
         && (!elector_topology_connects (topology, leader, node) || !can_follow (topology, node, leader)))
       return FALSE;
   return (guint) __builtin_popcount (replicas.in_sync) >= replicas.minimum;
@@ -136,8 +136,39 @@ elector_need_can_commit (const ElectorTopology *topology, guint leader)
     case ELECTOR_COMMIT_MAJORITY:
       return elector_topology_reaches_majority (topology, leader);
     case ELECTOR_COMMIT_IN_SYNC:
-      return elector_topology_is_up (topology, leader) && reaches_in_sync (topology, leader);
+      return elector_topology_is_up (topology, leader) && reaches_in_sync (topology, leader, 0);
     default:
       return elector_topology_is_up (topology, leader);
     }
+}
+
+gboolean
+elector_need_works (const ElectorTopology *topology, guint node, gconstpointer state)
+{
+  const ElectorConfig *config = topology->config;
+  const ElectorStatus *own = elector_topology_get_status (topology, node);
+  gboolean has_terms = (config->protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0;
+  guint n_helpers = 0;
+
+  if (!elector_status_leads (own))
+    return FALSE;
+  if (config->protocol->list_proposed != NULL && state != NULL)
+    return reaches_in_sync (topology, node, config->protocol->list_proposed (state));
+  if (elector_protocol_get_commit_rule (config->protocol) != ELECTOR_COMMIT_MAJORITY)
+    return elector_need_can_commit (topology, node);
+
+  /* A program that only looks at its writes, with neither a log nor a quorum, accepts them alone. */
+  if ((config->protocol->fields >> ELECTOR_FIELD_LOG_LENGTH & 1) == 0
+      && elector_config_get_need (config) != ELECTOR_NEED_MAJORITY)
+    return TRUE;
+
+  /* Without terms, a node has left the leader behind once it no longer follows it. */
+  for (guint other = 1; other <= config->n_nodes; other++)
+    {
+      const ElectorStatus *status = elector_topology_get_status (topology, other);
+
+      n_helpers += (has_terms ? status->term <= own->term : status->leader == node)
+                   && elector_topology_connects (topology, node, other);
+    }
+  return n_helpers >= elector_config_get_majority (config);
 }

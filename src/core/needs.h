@@ -56,3 +56,7 @@ gboolean elector_need_is_met_for (const ElectorTopology *topology, guint node);
 
 /* Whether a leader reaches the nodes that it needs in order to accept a write now. */
 gboolean elector_need_can_commit (const ElectorTopology *topology, guint leader);
+
+/* Whether a node leads and can commit, counting only the nodes that have not left it behind. A lock's holder works
+ * until it steps down. state is the node's own, or NULL if that is unknown. */
+gboolean elector_need_works (const ElectorTopology *topology, guint node, gconstpointer state);

@@ -259,6 +259,8 @@ format_verdict (const ElectorRecord *self, const ElectorConfig *config)
                              .a = self->a,
                              .b = self->b };
 
+  /* A record does not tell whether a fault or an option has kept the nodes from electing; trace/warning.c does. */
+  finding.is_unassumed = self->detail == ELECTOR_PROPERTY_AGREEMENT || self->detail == ELECTOR_PROPERTY_AVAILABILITY;
   return elector_finding_format (&finding, (ElectorProperty) self->detail, config);
 }
 

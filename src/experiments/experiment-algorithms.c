@@ -92,6 +92,7 @@ add_like (ElectorExperiment *self, const ElectorSetting *model, const ElectorPro
   setting->crashes = model->crashes;
   setting->crash = model->crash;
   setting->starter = model->starter;
+  setting->skips_routine = !is_same;
   if (is_same)
     setting->statement = model->statement;
 }

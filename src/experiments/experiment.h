@@ -48,6 +48,7 @@ typedef struct
   ElectorStarter starter;    /* then: who starts the election; where nobody crashes, it is asked for one */
   ElectorStatement statement;
   gboolean follows_leader;   /* the faults on the scenario's declared leader go to the leader of each seed */
+  gboolean skips_routine;    /* routine messages do not count, except those of the built-in algorithm that it copies */
 } ElectorSetting;
 
 /* Kept with g_atomic_rc_box_acquire(). */
@@ -116,6 +117,17 @@ extern const char *const elector_starters[ELECTOR_N_STARTERS]; /* their words fo
 
 /* --- One run --- */
 
+/* What else a run shows; the results count the runs that do. Shards store these numbers. */
+typedef enum
+{
+  ELECTOR_NOTE_MISSED = 0,   /* This fault of the scenario did not strike. */
+  ELECTOR_NOTE_REPLACED = 1, /* The leader was replaced because of this fault. */
+  ELECTOR_NOTE_LED = 2,      /* This node led when the first outage began, or else at the end. */
+  ELECTOR_NOTE_DOWN = 3,     /* The leader was not replaced, and none worked at the end. Its index is 0. */
+} ElectorNoteKind;
+
+#define ELECTOR_NOTE(kind, index) (8 * (guint) (index) + (kind))
+
 typedef struct
 {
   gint64 value;   /* microseconds, or a number */
@@ -128,5 +140,6 @@ typedef struct
 } ElectorTrial;
 
 gboolean elector_experiment_needs_trace (const ElectorQuantity *quantity);
-gboolean elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *trial, GCancellable *cancellable);
+gboolean elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *trial, GArray *notes,
+                              GCancellable *cancellable);
 ElectorScenario *elector_setting_write_scenario (const ElectorSetting *self, guint64 seed);

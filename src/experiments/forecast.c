@@ -13,6 +13,7 @@
 #include "base/units.h"
 #include "experiments/results.h"
 #include "run/scenario-preset.h"
+#include "trace/outages.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -56,8 +57,9 @@ typedef struct
   ElectorWorld world;
   ElectorNodeId leader; /* when the fault struck */
   gboolean is_deposed;
-  ElectorTime elected; /* when another node first led, or ELECTOR_NEVER */
-  guint n_quiet;       /* the leader's messages since a node last changed its role, term or leader */
+  ElectorOutageWatch watch;
+  gboolean has_failed_over;
+  guint n_quiet; /* the leader's messages since a node last changed its role, term or leader */
 } Branch;
 
 /* --- One run --- */
@@ -66,22 +68,24 @@ static guint32
 watch (ElectorRecord *record, gpointer data)
 {
   Branch *self = data;
-  gboolean is_leader = record->node == self->leader;
 
   if (record->kind == ELECTOR_RECORD_SEND)
-    self->n_quiet += is_leader;
-  else if (record->kind == ELECTOR_RECORD_CRASH)
-    self->is_deposed |= is_leader;
-  else if (record->kind == ELECTOR_RECORD_TERM || record->kind == ELECTOR_RECORD_LEADER)
+    self->n_quiet += record->node == self->leader;
+  else if (record->kind == ELECTOR_RECORD_TERM || record->kind == ELECTOR_RECORD_LEADER
+           || record->kind == ELECTOR_RECORD_ROLE)
     self->n_quiet = 0;
-  else if (record->kind == ELECTOR_RECORD_ROLE)
-    {
-      self->n_quiet = 0;
-      self->is_deposed |= is_leader != (record->detail == ELECTOR_ROLE_LEADER);
-      if (!is_leader && record->detail == ELECTOR_ROLE_LEADER)
-        self->elected = MIN (self->elected, record->time);
-    }
+  elector_outage_watch_fold (&self->watch, record);
   return 0;
+}
+
+static void
+look (Branch *self)
+{
+  if (!self->watch.is_dirty)
+    return;
+  self->has_failed_over |= (elector_outage_watch_update (&self->watch, &self->world) & ELECTOR_WATCH_FAILED_OVER) != 0;
+  self->is_deposed |=
+      self->watch.leader != self->leader || self->world.nodes[self->leader - 1].status.role != ELECTOR_ROLE_LEADER;
 }
 
 static void
@@ -98,12 +102,13 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Branch, branch_clear)
 static void
 branch_off (Branch *self, const Branch *parent, ElectorFault fault)
 {
-  *self = (Branch) { .run = parent->run, .leader = parent->leader, .elected = ELECTOR_NEVER };
+  *self = (Branch) { .run = parent->run, .leader = parent->leader, .watch = parent->watch };
   elector_world_copy (&self->world, &parent->world);
   self->world.sink = watch;
   self->world.sink_data = self;
   if (!elector_world_apply (&self->world, &fault) && self->run->error == NULL && self->world.error == NULL)
     elector_refuse (&self->run->error, ELECTOR_ERROR_RANGE, _ ("the fault has no effect on this cluster"));
+  look (self);
 }
 
 static gboolean
@@ -116,7 +121,10 @@ step (Branch *self, ElectorTime until)
     elector_refuse (&run->error, ELECTOR_ERROR_RANGE,
                     _ ("one run exceeds the limit of a million events: use fewer nodes, or fewer heartbeats per "
                        "timeout"));
-  return run->error == NULL && elector_world_step (&self->world, until);
+  if (run->error != NULL || !elector_world_step (&self->world, until))
+    return FALSE;
+  look (self);
+  return TRUE;
 }
 
 /* Stops before the events of that microsecond, which is where a scenario's fault strikes. */
@@ -136,7 +144,8 @@ find_agreed (const Branch *self)
                                      self->world.config.n_nodes);
 }
 
-/* Plays a run up to the moment of its fault, which is later than drawn if no node leads then. */
+/* Plays a run up to the moment of its fault, which is later than drawn if no node leads then, or if
+ * it needs a follower and has none. */
 static void
 begin (Branch *self, const ElectorForecast *forecast, ElectorRange window, guint run)
 {
@@ -156,12 +165,17 @@ begin (Branch *self, const ElectorForecast *forecast, ElectorRange window, guint
     {
       time += elector_rng_range (&rng, window);
       advance (self, time);
-      self->leader = elector_world_find_roles (&self->world).leader;
+      elector_outage_watch_init (&self->watch, &self->world);
+      if (elector_fault_has_holders (&(ElectorFault) { .roles = forecast->roles },
+                                     elector_world_find_roles (&self->world)))
+        self->leader = self->watch.leader;
     }
   if (self->leader == ELECTOR_NO_NODE && self->run->error == NULL && self->world.error == NULL)
     elector_refuse (
         &self->run->error, ELECTOR_ERROR_RANGE,
-        _ ("this cluster has no lasting leader even without a fault; check its size, timeouts and latency"));
+        self->watch.leader != ELECTOR_NO_NODE
+            ? _ ("the fault names a follower, but no node follows the leader")
+            : _ ("this cluster has no lasting leader even without a fault; check its size, timeouts and latency"));
 }
 
 /* Watches the leader after a fault has ended. It has survived once the messages from that time have been answered, and
@@ -185,20 +199,26 @@ try_crash (const Branch *healthy, ElectorTime limit)
   g_auto (Branch) branch = { 0 };
 
   branch_off (&branch, healthy, (ElectorFault) { .kind = ELECTOR_FAULT_CRASH, .node = healthy->leader });
-  while (branch.elected == ELECTOR_NEVER && step (&branch, healthy->world.time + limit))
+  while (!branch.has_failed_over && step (&branch, healthy->world.time + limit))
     continue;
-  return branch.elected != ELECTOR_NEVER ? branch.elected - healthy->world.time : ELECTOR_NEVER;
+  return branch.has_failed_over ? branch.watch.failover : ELECTOR_NEVER;
 }
 
 /* A fault without an end is watched for as long as a failover is waited for. */
 static gboolean
-try_fault (const Branch *healthy, const ElectorFault *fault, ElectorTime limit)
+try_fault (const Branch *healthy, const ElectorForecastPlan *plan, ElectorTime limit, gboolean *is_interrupted)
 {
+  const ElectorFault *fault = plan->fault;
   g_auto (Branch) branch = { 0 };
 
   branch_off (&branch, healthy, *fault);
-  return is_deposed_after (&branch, healthy->world.time + (fault->duration > 0 ? fault->duration : limit),
-                           elector_config_get_leader_timeout (&healthy->world.config));
+  for (guint i = 1; i <= plan->n_further; i++)
+    elector_world_apply (&branch.world, &fault[i]);
+  look (&branch);
+  is_deposed_after (&branch, healthy->world.time + (fault->duration > 0 ? fault->duration : limit),
+                    elector_config_get_leader_timeout (&healthy->world.config));
+  *is_interrupted = branch.watch.outage.high > 0;
+  return branch.is_deposed;
 }
 
 static void
@@ -237,6 +257,7 @@ make_run (gpointer data, guint worker, guint index)
   Branch healthy = { .run = &run };
   gboolean survives[PAUSES_MAX] = { FALSE };
   gboolean is_deposed = FALSE;
+  gboolean is_interrupted = FALSE;
 
   if (index > (guint) g_atomic_int_get (&job->failed))
     return;
@@ -244,7 +265,7 @@ make_run (gpointer data, guint worker, guint index)
   if (healthy.leader != ELECTOR_NO_NODE)
     {
       job->failovers[index] = try_crash (&healthy, result->limit);
-      is_deposed = job->plan->fault != NULL && try_fault (&healthy, job->plan->fault, result->limit);
+      is_deposed = job->plan->fault != NULL && try_fault (&healthy, job->plan, result->limit, &is_interrupted);
       if (result->n_pauses > 0)
         try_pauses (&healthy, result->step, survives);
     }
@@ -252,6 +273,7 @@ make_run (gpointer data, guint worker, guint index)
 
   g_mutex_lock (&job->lock);
   count (&result->asked, index, is_deposed);
+  result->n_interrupted += is_interrupted;
   for (guint i = 0; i < result->n_pauses; i++)
     count (&result->pauses[i], index, !survives[i]);
   if (run.error != NULL && index < job->failed)
@@ -315,6 +337,8 @@ prepare (const ElectorForecastPlan *plan)
   self->asked = point;
   if (plan->fault != NULL)
     self->asked.fault = *plan->fault;
+  for (guint i = 0; plan->fault != NULL && i <= plan->n_further; i++)
+    self->roles |= plan->fault[i].roles;
   self->n_pauses = plan->skips_pauses ? 0 : PAUSES_MAX;
   self->pauses = g_new (ElectorForecastPoint, self->n_pauses);
   elector_fault_parse_planned (&point.fault, "pause leader", config, NULL);
@@ -394,12 +418,12 @@ elector_forecast_unref (ElectorForecast *self)
 /* --- Showing it --- */
 
 static char *
-format_time (const char *prefix, ElectorTime time, int n_digits)
+format_time (const char *prefix, ElectorTime time)
 {
   gboolean is_short = time < ELECTOR_SEC - ELECTOR_MSEC / 2;
   double value = (double) time / (double) (is_short ? ELECTOR_MSEC : ELECTOR_SEC);
 
-  return g_strdup_printf ("%s%.*g %s", prefix, value < 999 ? n_digits : 5, value, is_short ? "ms" : "s");
+  return g_strdup_printf ("%s%.*g %s", prefix, value < 999 ? 4 : 5, value, is_short ? "ms" : "s");
 }
 
 /* The bounds are multiples of the step, and are not rounded. */
@@ -410,12 +434,12 @@ elector_forecast_format_figure (const ElectorForecast *self, ElectorForecastFigu
   ElectorTime longest = self->n_pauses * self->step;
 
   if (figure == ELECTOR_FORECAST_SURVIVED && self->survived == 0)
-    return format_time ("< ", self->step, 4);
+    return format_time ("< ", self->step);
   if (figure == ELECTOR_FORECAST_SURVIVED)
-    return format_time (self->survived == longest ? "≥ " : "", self->survived, 4);
+    return format_time (self->survived == longest ? "≥ " : "", self->survived);
   if (figure == ELECTOR_FORECAST_DEPOSED)
-    return format_time (self->deposed == ELECTOR_NEVER ? "> " : "", longest, 4);
-  return failover == ELECTOR_NEVER ? format_time ("> ", self->limit, 3) : format_time ("", failover, 3);
+    return format_time (self->deposed == ELECTOR_NEVER ? "> " : "", longest);
+  return failover == ELECTOR_NEVER ? format_time ("> ", self->limit) : elector_format_measured (failover);
 }
 
 ElectorScenario *

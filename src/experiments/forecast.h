@@ -16,9 +16,10 @@ typedef struct
   guint n_jobs;
   gboolean skips_pauses;
   const ElectorFault *fault; /* one more to try, whose time is drawn; or NULL */
+  guint n_further;           /* faults that follow it in memory, and strike with it */
 } ElectorForecastPlan;
 
-/* What one fault did in all runs. A leader is deposed if it loses its role, or if another node takes that role. */
+/* What one fault did in all runs. A leader is deposed if it loses its role, or if another node takes its place. */
 typedef struct
 {
   ElectorFault fault; /* its duration is the length of a pause */
@@ -46,6 +47,8 @@ typedef struct
   guint n_pauses;
 
   ElectorForecastPoint asked; /* of the plan's fault */
+  guint n_interrupted;        /* runs in which that caused an outage */
+  guint roles;                /* the ElectorFaultRole items for which each run has waited */
 } ElectorForecast;
 
 typedef enum

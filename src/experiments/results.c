@@ -17,6 +17,12 @@
 /* The address space of a thread whose run reaches the limit on messages in flight. */
 #define THREAD_MEMORY ((guint64) 512 * 1024 * 1024)
 
+static int
+compare_notes (gconstpointer a, gconstpointer b)
+{
+  return (a > b) - (a < b);
+}
+
 /* Room for the runs of a part of an experiment, none made yet. The whole is part 1 of 1. Errors: ELECTOR_ERROR. */
 ElectorResults *
 elector_results_new (ElectorExperiment *experiment, guint part, guint n_parts, GError **error)
@@ -42,6 +48,9 @@ elector_results_new (ElectorExperiment *experiment, guint part, guint n_parts, G
   self->values = g_new0 (gint64, n_settings * self->n);
   self->late = g_new0 (guint8, n_settings * self->n);
   self->by_type = g_new0 (guint64, n_settings * ELECTOR_MAX_MESSAGE_TYPES);
+  self->notes = g_new0 (GTree *, n_settings + 1);
+  for (guint i = 0; i < n_settings; i++)
+    self->notes[i] = g_tree_new (compare_notes);
   self->failed = G_MAXUINT;
   g_mutex_init (&self->lock);
   return self;
@@ -56,6 +65,9 @@ clear_results (gpointer data)
   g_free (self->values);
   g_free (self->late);
   g_free (self->by_type);
+  for (guint i = 0; self->notes[i] != NULL; i++)
+    g_tree_unref (self->notes[i]);
+  g_free (self->notes);
   g_clear_error (&self->error);
   g_mutex_clear (&self->lock);
 }
@@ -94,12 +106,13 @@ make_run (gpointer data, guint worker, guint i)
   ElectorResults *self = data;
   guint n_settings = self->experiment->settings->len, setting = i % n_settings, run = i / n_settings;
   gsize place = (gsize) setting * self->n + run;
+  g_autoptr (GArray) notes = g_array_new (FALSE, FALSE, sizeof (guint));
   ElectorTrial trial;
 
   if (g_cancellable_is_cancelled (self->cancellable) || i > (guint) g_atomic_int_get (&self->failed))
     return;
   if (!elector_setting_run (elector_experiment_get_setting (self->experiment, setting),
-                            elector_results_get_seed (self, run), &trial, self->cancellable))
+                            elector_results_get_seed (self, run), &trial, notes, self->cancellable))
     {
       if (trial.error != NULL)
         note_error (self, i, trial.error);
@@ -114,6 +127,8 @@ make_run (gpointer data, guint worker, guint i)
         self->by_type[setting * ELECTOR_MAX_MESSAGE_TYPES + type] += (guint64) trial.by_type[type];
       g_mutex_unlock (&self->lock);
     }
+  for (guint k = 0; k < notes->len; k++)
+    elector_results_add_note (self, setting, g_array_index (notes, guint, k), 1);
   g_atomic_int_inc (&self->n_done);
 }
 
@@ -173,6 +188,21 @@ elector_results_count_unstruck (const ElectorResults *self, guint setting)
   for (guint run = 0; run < self->n; run++)
     n += elector_results_get_value (self, setting, run) > limit;
   return n;
+}
+
+void
+elector_results_add_note (ElectorResults *self, guint setting, guint note, guint n_runs)
+{
+  g_mutex_lock (&self->lock);
+  g_tree_insert (self->notes[setting], GUINT_TO_POINTER (note),
+                 GUINT_TO_POINTER (elector_results_count_note (self, setting, note) + n_runs));
+  g_mutex_unlock (&self->lock);
+}
+
+guint
+elector_results_count_note (const ElectorResults *self, guint setting, guint note)
+{
+  return GPOINTER_TO_UINT (g_tree_lookup (self->notes[setting], GUINT_TO_POINTER (note)));
 }
 
 /* The seed that a run was made with. */
@@ -244,13 +274,14 @@ elector_results_summarize (const ElectorResults *self, guint setting, ElectorSum
 
 /* --- Words --- */
 
-/* A value with its unit, "176.3 ms", or a number. is_cut: it is only known to be larger, "> 20000.0 ms". */
+/* A value with its unit, "176 ms", or a number. is_cut: it is only known to be larger, "> 20.0 s". */
 char *
 elector_results_format_value (const ElectorQuantity *quantity, double value, gboolean is_cut)
 {
+  g_autofree char *time = elector_format_measured ((ElectorTime) value);
+
   if (quantity->unit == ELECTOR_UNIT_TIME)
-    /* Translators: a duration in milliseconds; the second one is a lower bound */
-    return g_strdup_printf (is_cut ? _("> %.1f ms") : _("%.1f ms"), value / (double) ELECTOR_MSEC);
+    return g_strconcat (is_cut ? "> " : "", time, NULL);
   return g_strdup_printf (value < 100 ? "%.4g" : "%.0f", value);
 }
 
@@ -300,6 +331,26 @@ elector_results_format_types (const ElectorResults *results, guint i)
         g_string_append_printf (text, "%s%s %.1f", text->len > 0 ? ", " : "",
                                 elector_protocol_get_message_name (protocol, type),
                                 (double) sum / results->n);
+    }
+  return g_string_free (text, FALSE);
+}
+
+/* Returns the faults with a kind of note, like "3s crash leader (20/20); 9s heal (4/20)"; empty if there are none. */
+char *
+elector_results_format_faults (const ElectorResults *self, guint setting, ElectorNoteKind kind)
+{
+  ElectorScenario *scenario = elector_experiment_get_setting (self->experiment, setting)->scenario;
+  guint n_faults;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < n_faults; i++)
+    {
+      guint n = elector_results_count_note (self, setting, ELECTOR_NOTE (kind, i));
+      g_autofree char *fault = n > 0 ? elector_scenario_format_fault (scenario, &faults[i]) : NULL;
+
+      if (n > 0)
+        g_string_append_printf (text, "%s%s (%u/%u)", text->len > 0 ? "; " : "", fault, n, self->n);
     }
   return g_string_free (text, FALSE);
 }
@@ -362,12 +413,13 @@ elector_results_to_csv (const ElectorResults *self)
 
   for (guint i = 0; i < self->experiment->settings->len; i++)
     has_ids |= elector_config_has_ids (get_config (self, i));
-  g_string_append_printf (text, ",%s%s\n", names, has_ids ? ",ids" : "");
+  g_string_append_printf (text, ",%s%s,missed_faults\n", names, has_ids ? ",ids" : "");
   for (guint i = 0; i < self->experiment->settings->len; i++)
     {
       g_auto (GStrv) row = elector_results_list_row (self, i);
       g_autofree char *recipe = elector_recipe_format (elector_experiment_get_setting (self->experiment, i)->scenario,
                                                        self->experiment->seed, NULL);
+      g_autofree char *missed = elector_results_format_faults (self, i, ELECTOR_NOTE_MISSED);
 
       if (row == NULL)
         continue;
@@ -379,6 +431,7 @@ elector_results_to_csv (const ElectorResults *self)
         }
       if (has_ids)
         elector_recipe_append_node_ids (text, get_config (self, i));
+      elector_csv_append_field (g_string_append_c (text, ','), missed);
       g_string_append_c (text, '\n');
     }
   return g_string_free (text, FALSE);

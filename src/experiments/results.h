@@ -23,11 +23,12 @@ typedef struct
   gint64 *values;   /* of run first + k of setting i at [i * n + k] */
   guint8 *late;     /* likewise: what was waited for did not come in time */
   guint64 *by_type; /* of setting i at [i * ELECTOR_MAX_MESSAGE_TYPES + type]: sums over its runs */
+  GTree **notes;    /* of setting i at [i]: from each ELECTOR_NOTE() to the number of runs that made it */
   const char *producer; /* of a shard that was read: identifies the release that wrote it; interned */
   int n_done;    /* how many have been made, atomic */
   GError *error; /* of the first run in which a step failed, or NULL */
   guint failed;  /* the number of that run among all, or G_MAXUINT; atomic */
-  GMutex lock;   /* of by_type and error */
+  GMutex lock;   /* of by_type, notes and error */
   GCancellable *cancellable; /* borrowed while the runs are made */
 } ElectorResults;
 
@@ -60,6 +61,8 @@ guint elector_results_get_n_done (ElectorResults *self);
 gint64 elector_results_get_value (const ElectorResults *self, guint setting, guint run);
 gboolean elector_results_is_late (const ElectorResults *self, guint setting, guint run);
 guint elector_results_count_unstruck (const ElectorResults *self, guint setting);
+void elector_results_add_note (ElectorResults *self, guint setting, guint note, guint n_runs);
+guint elector_results_count_note (const ElectorResults *self, guint setting, guint note);
 guint64 elector_results_get_seed (const ElectorResults *self, guint run);
 guint *elector_results_sort (const ElectorResults *self, guint setting);
 guint elector_results_get_rank (guint n, guint percent);
@@ -69,6 +72,7 @@ gboolean elector_results_summarize (const ElectorResults *self, guint setting, E
 char *elector_results_format_value (const ElectorQuantity *quantity, double value, gboolean is_cut);
 char *elector_results_format_statement (const ElectorSetting *setting);
 char *elector_results_format_types (const ElectorResults *results, guint setting);
+char *elector_results_format_faults (const ElectorResults *self, guint setting, ElectorNoteKind kind);
 
 GStrv elector_results_list_columns (const ElectorResults *self);
 GStrv elector_results_list_row (const ElectorResults *self, guint setting);

@@ -34,6 +34,7 @@ free_setting (gpointer data)
   g_free (setting->name);
   g_array_unref (setting->values);
   g_array_unref (setting->late);
+  g_array_unref (setting->notes);
   g_array_unref (setting->counts);
   g_clear_pointer (&setting->types, g_ptr_array_unref);
   g_free (setting);
@@ -68,6 +69,7 @@ elector_shard_data_add_setting (ElectorShardData *self, const char *name)
   setting->name = g_strdup (name);
   setting->values = g_array_new (FALSE, FALSE, sizeof (gint64));
   setting->late = g_array_new (FALSE, FALSE, sizeof (gint64));
+  setting->notes = g_array_new (FALSE, FALSE, sizeof (gint64));
   setting->counts = g_array_new (FALSE, FALSE, sizeof (gint64));
   g_ptr_array_add (self->settings, setting);
   return setting;
@@ -215,13 +217,22 @@ copy_runs (ElectorResults *results, guint index, const ElectorShardSetting *stor
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("values: expected %u, found %u"), results->n,
                            stored->values->len);
   if (!check_elements ("values", stored->values, is_time ? 2 * ELECTOR_MAX_DURATION : G_MAXUINT32, error)
-      || !check_elements ("late", stored->late, (gint64) results->n - 1, error))
+      || !check_elements ("late", stored->late, (gint64) results->n - 1, error)
+      || !check_elements ("notes", stored->notes, G_MAXINT32, error))
     return FALSE;
 
   for (guint i = 0; i < stored->values->len; i++)
     results->values[offset + i] = g_array_index (stored->values, gint64, i);
   for (guint i = 0; i < stored->late->len; i++)
     results->late[offset + (gsize) g_array_index (stored->late, gint64, i)] = TRUE;
+  for (guint i = 0; i < stored->notes->len; i += 2)
+    {
+      const gint64 *pair = &g_array_index (stored->notes, gint64, i);
+
+      if (i + 1 == stored->notes->len || pair[1] > results->n)
+        return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("notes[%u]: the number of runs is wrong"), i + 1);
+      elector_results_add_note (results, index, (guint) pair[0], (guint) pair[1]);
+    }
   return TRUE;
 }
 

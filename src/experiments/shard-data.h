@@ -14,6 +14,7 @@ typedef struct
   char *name;
   GArray *values;   /* of gint64: one per run */
   GArray *late;     /* of gint64: the indices of the late runs */
+  GArray *notes;    /* of gint64: pairs of an ELECTOR_NOTE() and its number of runs */
   GArray *counts;   /* of gint64: messages sent, by type */
   GPtrArray *types; /* of char *: the type of each count; NULL in the formats before version 2 */
 } ElectorShardSetting;

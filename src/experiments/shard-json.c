@@ -61,6 +61,14 @@ append_setting (GString *text, const ElectorResults *results, guint index)
         separator = ",";
       }
 
+  separator = "],\n      \"notes\": [";
+  for (GTreeNode *note = g_tree_node_first (results->notes[index]); note != NULL; note = g_tree_node_next (note))
+    {
+      g_string_append_printf (text, "%s%u,%u", separator, GPOINTER_TO_UINT (g_tree_node_key (note)),
+                              GPOINTER_TO_UINT (g_tree_node_value (note)));
+      separator = ",";
+    }
+
   g_string_append (text, "],\n      \"by_type\": {");
   separator = "";
   for (guint type = 0; type < protocol->messages.length; type++)
@@ -199,8 +207,8 @@ read_setting (ElectorShardData *data, json_t *object, guint64 version, GError **
   if (!read_string (object, "name", &name, error))
     return FALSE;
   setting = elector_shard_data_add_setting (data, name);
-  if (!read_integers (object, "values", setting->values, error)
-      || !read_integers (object, "late", setting->late, error))
+  if (!read_integers (object, "values", setting->values, error) || !read_integers (object, "late", setting->late, error)
+      || (json_object_get (object, "notes") != NULL && !read_integers (object, "notes", setting->notes, error)))
     return FALSE;
   if (version == 1)
     return read_integers (object, "by_type", setting->counts, error);

@@ -80,6 +80,9 @@ add_shard (ElectorResults *self, const ElectorResults *shard)
 
       memcpy (self->values + to, shard->values + from, shard->n * sizeof *self->values);
       memcpy (self->late + to, shard->late + from, shard->n);
+      for (GTreeNode *note = g_tree_node_first (shard->notes[i]); note != NULL; note = g_tree_node_next (note))
+        elector_results_add_note (self, (guint) i, GPOINTER_TO_UINT (g_tree_node_key (note)),
+                                  GPOINTER_TO_UINT (g_tree_node_value (note)));
     }
   for (gsize i = 0; i < n_settings * ELECTOR_MAX_MESSAGE_TYPES; i++)
     self->by_type[i] += shard->by_type[i];

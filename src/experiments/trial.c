@@ -4,8 +4,11 @@
 
 #include "core/given.h"
 #include "core/needs.h"
+#include "core/node-text.h"
 #include "experiments/experiment.h"
 #include "run/elector-run.h"
+#include "script/script.h"
+#include "trace/outages.h"
 
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
@@ -30,8 +33,11 @@ typedef struct
   ElectorStatus *nodes;         /* by id */
   guint n_leaders;              /* how many of them lead */
   ElectorTime leaderless_since; /* valid while n_leaders is 0 */
-  ElectorNodeId elected;        /* the last node that has become leader */
-  ElectorNodeId struck;         /* the leader that a fault of the scenario has hit */
+  ElectorOutageWatch watch;     /* zeros until something needs it */
+  ElectorWatchNews happened;    /* at its last update */
+  ElectorNodeId led;            /* see ELECTOR_NOTE_LED */
+  ElectorNodeId struck;         /* the leader that has been replaced, or 0 */
+  GArray *notes;                /* borrowed, or NULL */
   gboolean news;                /* a node is not what it was */
   guint n_events;
   ElectorCounts counts; /* what only a trace tells is not in it */
@@ -55,10 +61,8 @@ note_status (Trial *self, const ElectorRecord *record)
   else if (before > 0 && self->n_leaders == 0)
     self->leaderless_since = record->time;
   if (record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER)
-    {
-      self->counts.leader_changes++;
-      self->elected = record->node;
-    }
+    self->counts.leader_changes++;
+  elector_outage_watch_fold (&self->watch, record);
 }
 
 static guint32
@@ -92,11 +96,34 @@ read_counts (const Trial *self)
   return counts;
 }
 
+static void
+add_note (const Trial *self, ElectorNoteKind kind, guint index)
+{
+  guint note = ELECTOR_NOTE (kind, index);
+
+  if (self->notes != NULL)
+    g_array_append_val (self->notes, note);
+}
+
+/* A built-in algorithm may announce its leader with a routine message, as Raft does, so its copies count those too. */
+static guint64
+list_skipped (const Trial *self)
+{
+  const ElectorProtocol *protocol = self->world.config.protocol;
+  const ElectorProtocol *base = protocol->script != NULL ? elector_script_get_base (protocol->script) : NULL;
+  guint64 skipped = self->setting->skips_routine ? protocol->quiet_messages : 0;
+
+  for (guint i = 0; base != NULL && base->script == NULL && i < protocol->messages.length; i++)
+    if (elector_protocol_find_message (base, protocol->messages.ids[i]) >= 0)
+      skipped &= ~(G_GUINT64_CONSTANT (1) << i);
+  return skipped;
+}
+
 /* Adds what was counted since counting began, without messages that only pass the time if skips_quiet. */
 static void
 add_count (const Trial *self, gboolean skips_quiet, ElectorTrial *trial)
 {
-  guint64 skipped = skips_quiet ? self->world.config.protocol->quiet_messages : 0;
+  guint64 skipped = skips_quiet ? self->world.config.protocol->quiet_messages : list_skipped (self);
   ElectorCounts counts = read_counts (self);
 
   elector_counts_subtract (&counts, &self->before);
@@ -111,11 +138,13 @@ add_count (const Trial *self, gboolean skips_quiet, ElectorTrial *trial)
 
 /* --- Conditions --- */
 
-/* The leader that all live nodes follow, or 0. */
+/* The leader that all live nodes follow, unless it is the one that was replaced; or 0. */
 static ElectorNodeId
 find_agreed (const Trial *self)
 {
-  return elector_status_find_agreed (self->nodes + 1, sizeof *self->nodes, self->world.config.n_nodes);
+  ElectorNodeId agreed = elector_status_find_agreed (self->nodes + 1, sizeof *self->nodes, self->world.config.n_nodes);
+
+  return agreed != self->struck ? agreed : ELECTOR_NO_NODE;
 }
 
 /* The leader with the lowest id, or 0. */
@@ -133,9 +162,17 @@ find_hearer (const Trial *self)
   gboolean appoints = elector_config_has_controller (&self->world.config);
 
   for (guint i = appoints ? ELECTOR_CONTROLLER + 1 : 1; self->n_leaders > 0 && i <= self->world.config.n_nodes; i++)
-    if (self->nodes[i].leader != i && elector_status_leads (&self->nodes[self->nodes[i].leader]))
+    if (self->nodes[i].leader != i && self->nodes[i].leader != self->struck
+        && elector_status_leads (&self->nodes[self->nodes[i].leader]))
       return (ElectorNodeId) i;
   return ELECTOR_NO_NODE;
+}
+
+/* The node that leads once the watched leader's failure is over, or 0. */
+static ElectorNodeId
+find_successor (const Trial *self)
+{
+  return self->watch.failed == ELECTOR_NEVER ? self->watch.leader : ELECTOR_NO_NODE;
 }
 
 static ElectorNodeId
@@ -149,19 +186,32 @@ find_leader (const Trial *self)
 /* When an experiment has what it waits for; what is only counted is counted until all agree. */
 static const Condition conditions[] = {
   [ELECTOR_WAIT_NONE] = find_agreed,
-  [ELECTOR_WAIT_LEADER] = find_leading,
+  [ELECTOR_WAIT_LEADER] = find_successor,
   [ELECTOR_WAIT_HEARD] = find_hearer,
   [ELECTOR_WAIT_AGREED] = find_agreed,
 };
 
 /* --- Running --- */
 
+static G_GNUC_NO_INLINE void
+look (Trial *self)
+{
+  self->happened = elector_outage_watch_look (&self->watch, &self->world);
+  if ((self->happened & ELECTOR_WATCH_OUTAGE_ENDED) != 0)
+    self->counts.outage += self->watch.outage.high - self->watch.outage.low;
+  if (self->watch.outage.high == 0)
+    self->led = self->watch.leader;
+}
+
 /* Like elector_world_step(). Returns FALSE, too, when it was canceled. */
 static gboolean
 step (Trial *self, ElectorTime until)
 {
-  return elector_world_step (&self->world, until)
-         && (++self->n_events % EVENTS_BETWEEN_LOOKS != 0 || !g_cancellable_is_cancelled (self->cancellable));
+  if (!elector_world_step (&self->world, until))
+    return FALSE;
+  if (G_UNLIKELY (self->watch.is_dirty))
+    look (self);
+  return ++self->n_events % EVENTS_BETWEEN_LOOKS != 0 || !g_cancellable_is_cancelled (self->cancellable);
 }
 
 /* Lets everything happen up to and including until. */
@@ -200,6 +250,7 @@ apply (Trial *self, ElectorTime time, ElectorFaultKind kind, ElectorNodeId node,
   *fault = (ElectorFault) { .time = time, .kind = kind, .node = node };
   elector_world_set_time (&self->world, time);
   elector_world_apply (&self->world, fault);
+  look (self);
 }
 
 /* Returns FALSE when there is none in time. */
@@ -221,6 +272,10 @@ crash_leader (Trial *self, guint64 seed, ElectorTrial *trial)
       time = self->world.time + 1;
       run_to (self, time - 1);
     }
+  if (self->watch.kinds == 0)
+    elector_outage_watch_init (&self->watch, &self->world);
+  if (elector_status_leads (&self->nodes[self->watch.leader])) /* and not a stale leader beside it */
+    leader = self->watch.leader;
   apply (self, time, ELECTOR_FAULT_CRASH, leader, trial);
   return TRUE;
 }
@@ -261,6 +316,14 @@ start_election (Trial *self, ElectorTime time, ElectorTrial *trial)
   apply (self, time, ELECTOR_FAULT_CAMPAIGN, (ElectorNodeId) starter, trial);
 }
 
+/* Runs on from an election until the quantity's end point. Returns whether that comes in time. */
+static gboolean
+await_end_point (Trial *self, ElectorTime until)
+{
+  self->watch.kinds = 0; /* Nothing asks the watch any more. */
+  return run_until (self, conditions[self->setting->quantity->wait], until) != ELECTOR_NO_NODE;
+}
+
 static void
 run_crash (Trial *self, guint64 seed, ElectorTrial *trial)
 {
@@ -277,7 +340,8 @@ run_crash (Trial *self, guint64 seed, ElectorTrial *trial)
   self->before = read_counts (self);
   if (self->setting->starter != ELECTOR_STARTER_TIMEOUT || counts_messages (self->setting))
     start_election (self, crash + self->world.network.config.delay.high + 1, trial);
-  trial->late = run_until (self, conditions[quantity->wait], crash + self->limit) == ELECTOR_NO_NODE;
+  trial->late = run_until (self, find_successor, crash + self->limit) == ELECTOR_NO_NODE
+                || !await_end_point (self, crash + self->limit);
   if (quantity->wait != ELECTOR_WAIT_NONE)
     {
       trial->value = self->world.time - crash;
@@ -291,36 +355,69 @@ run_crash (Trial *self, guint64 seed, ElectorTrial *trial)
   add_count (self, TRUE, trial);
 }
 
-static ElectorNodeId
-find_replacement (const Trial *self)
+/* Whether a fault may cost the leader its role without a failure, as one cut link or a forced election does. */
+static gboolean
+may_depose (const ElectorFault *fault)
 {
-  ElectorWait wait = self->setting->quantity->wait;
-  ElectorNodeId found = self->elected != ELECTOR_NO_NODE && self->elected != self->struck ? conditions[wait] (self)
-                                                                                          : ELECTOR_NO_NODE;
-
-  return wait != ELECTOR_WAIT_AGREED || found != self->struck ? found : ELECTOR_NO_NODE;
+  return elector_fault_harms_leader (fault) || fault->kind == ELECTOR_FAULT_CAMPAIGN
+         || fault->kind == ELECTOR_FAULT_TRANSFER || fault->kind == ELECTOR_FAULT_FIRE;
 }
 
-/* Measures from the fault at this place of the scenario's list. */
+/* Measures the first replacement of the leader once the fault at this place of the scenario's list has struck. A failover
+ * is due to the fault with which it began. Any other change is due to the last fault that may depose the leader and did
+ * not make it fail; without one, it does not count. */
 static void
 run_replacement (Trial *self, guint index, ElectorTrial *trial)
 {
   const ElectorWorld *world = &self->world;
-  ElectorTime time = world->faults[index].time;
+  ElectorTime end = world->faults[world->n_faults - 1].time + self->limit;
+  ElectorTime start = ELECTOR_NEVER, suspected = ELECTOR_NEVER;
+  guint culprit = index, suspect = index;
+  gboolean has_struck = FALSE;
 
   trial->late = TRUE;
-  trial->value = self->limit + 1; /* see elector_results_count_unstruck() */
-  run_to (self, time - 1);
-  while (world->applied.number == 0 || world->applied.index != index)
+  elector_outage_watch_init (&self->watch, world);
+  while (start == ELECTOR_NEVER)
     {
-      self->struck = elector_world_find_roles (world).leader;
-      self->elected = ELECTOR_NO_NODE;
-      if (!step (self, time + self->limit))
-        return;
+      guint64 n_applied = world->applied.number;
+      guint fault;
+
+      if (self->watch.leader != ELECTOR_NO_NODE)
+        self->struck = self->watch.leader;
+      self->happened = 0;
+      trial->value = self->limit + !has_struck; /* see elector_results_count_unstruck() */
+      if (!step (self, end))
+        {
+          elector_world_set_time (&self->world, end);
+          if (has_struck && elector_outage_watch_is_down (&self->watch))
+            add_note (self, ELECTOR_NOTE_DOWN, 0);
+          return;
+        }
+      fault = world->applied.number != n_applied ? world->applied.index : ELECTOR_NOT_LISTED;
+      has_struck |= fault == index;
+      if (fault != ELECTOR_NOT_LISTED)
+        end = MAX (end, world->time + self->limit);
+      if ((self->happened & ELECTOR_WATCH_LEADER_FAILED) != 0)
+        culprit = fault != ELECTOR_NOT_LISTED ? fault : suspect;
+      else if (has_struck && fault != ELECTOR_NOT_LISTED && may_depose (&world->faults[fault]))
+        {
+          suspect = fault;
+          suspected = world->time;
+        }
+      if (has_struck && (self->happened & ELECTOR_WATCH_FAILED_OVER) != 0)
+        start = world->time - self->watch.failover;
+      else if (self->watch.leader != ELECTOR_NO_NODE && self->watch.leader != self->struck)
+        {
+          culprit = suspect;
+          start = suspected;
+        }
     }
-  time = world->time;
-  trial->late = run_until (self, find_replacement, time + self->limit) == ELECTOR_NO_NODE;
-  trial->value = world->time - time;
+  trial->value = self->limit;
+  if (world->time > start + self->limit)
+    return;
+  add_note (self, ELECTOR_NOTE_REPLACED, culprit);
+  trial->late = !await_end_point (self, start + self->limit);
+  trial->value = world->time - start;
 }
 
 /* Nobody crashes; somebody is asked for an election in a settled system. */
@@ -343,6 +440,7 @@ run_whole (Trial *self, guint64 seed, ElectorTrial *trial)
 {
   ElectorWait wait = self->setting->quantity->wait;
   ElectorTime until = elector_scenario_get_until (self->setting->scenario);
+  gboolean is_outage = (self->setting->quantity->flags & ELECTOR_QUANTITY_OUTAGE) != 0;
 
   if (wait != ELECTOR_WAIT_NONE)
     {
@@ -350,11 +448,18 @@ run_whole (Trial *self, guint64 seed, ElectorTrial *trial)
       trial->value = self->world.time;
       return;
     }
+  if (is_outage)
+    elector_outage_watch_init (&self->watch, &self->world);
   if (self->setting->crashes)
     crash_leader (self, seed, trial);
   if (until == ELECTOR_NEVER)
     until = ELECTOR_EXPERIMENT_UNTIL;
   run_to (self, MAX (until, self->world.time));
+  trial->late = is_outage && (elector_outage_watch_is_down (&self->watch) || !self->watch.has_worked);
+  if (trial->late)
+    self->counts.outage += self->world.time - self->watch.outage.low;
+  if (is_outage && self->led != ELECTOR_NO_NODE)
+    add_note (self, ELECTOR_NOTE_LED, self->led);
   add_count (self, FALSE, trial);
 }
 
@@ -405,12 +510,14 @@ read_trace (const ElectorSetting *setting, guint64 seed, ElectorTrial *trial)
 }
 
 /* Makes one run. The same seed gives the same one. Returns FALSE when it was canceled or a step failed; trial then has
- * no value. */
+ * no value. Appends each ELECTOR_NOTE() to notes, which may be NULL. */
 gboolean
-elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *trial, GCancellable *cancellable)
+elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *trial, GArray *notes,
+                     GCancellable *cancellable)
 {
   const ElectorConfig *config = elector_scenario_get_config (self->scenario);
-  Trial state = { .setting = self, .cancellable = cancellable, .limit = elector_experiment_get_limit (config) };
+  Trial state = { .setting = self, .cancellable = cancellable, .notes = notes,
+                  .limit = elector_experiment_get_limit (config) };
   g_autoptr (ElectorScenario) scenario = get_scenario (self, seed);
   guint n_faults;
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
@@ -429,6 +536,9 @@ elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *tri
     run_crash (&state, seed, trial);
   else
     run_whole (&state, seed, trial);
+  for (guint i = 0; i < n_faults; i++)
+    if (!elector_world_has_struck (&state.world, i))
+      add_note (&state, ELECTOR_NOTE_MISSED, i);
   trial->end = state.world.time;
   trial->error = g_steal_pointer (&state.world.error);
   g_free (state.nodes);
@@ -447,7 +557,7 @@ elector_setting_write_scenario (const ElectorSetting *self, guint64 seed)
   ElectorScenarioParts parts;
   ElectorTrial trial;
 
-  elector_setting_run (self, seed, &trial, NULL);
+  elector_setting_run (self, seed, &trial, NULL, NULL);
   g_clear_error (&trial.error); /* the scenario shows it */
   parts = write_parts (self, seed, &trial);
   g_free (parts.title);

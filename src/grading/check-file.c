@@ -356,8 +356,7 @@ read_budget (ElectorCheck *self, const ElectorKeyReader *reader, ElectorRequirem
 static gboolean
 read_fault (ElectorCheck *self, const ElectorKeyReader *reader, const char *key, GError **error)
 {
-  const ElectorFault *last =
-      self->faults->len > 0 ? &g_array_index (self->faults, ElectorFault, self->faults->len - 1) : NULL;
+  guint first = self->faults->len;
   ElectorConfig config;
   ElectorFault fault = { 0 };
 
@@ -367,15 +366,15 @@ read_fault (ElectorCheck *self, const ElectorKeyReader *reader, const char *key,
   elector_config_init (&config, elector_registry_get_protocol (0), self->min_nodes);
   if (self->ids != NULL)
     elector_config_set_ids (&config, &g_array_index (self->ids, guint32, 0), self->ids->len);
-  if (!elector_fault_parse_timed (&fault, elector_key_reader_get (reader, key), &config, error))
+  if (!elector_faults_parse (self->faults, elector_key_reader_get (reader, key), TRUE, &config, error))
     return elector_key_reader_locate (reader, key, error);
+  fault = g_array_index (self->faults, ElectorFault, first);
   if (!elector_fault_kind_is_listable (fault.kind) || fault.n_events != 0)
     return elector_key_reader_complain (reader, key, error,
                                         _ ("a check can list only crash, recover, pause, resume, campaign, write and "
                                            "the faults of links, each at a plain time"));
-  if (last != NULL && last->time > fault.time)
+  if (first > 0 && g_array_index (self->faults, ElectorFault, first - 1).time > fault.time)
     return elector_key_reader_complain (reader, key, error, _ ("faults must be listed in order of time"));
-  g_array_append_val (self->faults, fault);
   self->schedules |= 1u << ELECTOR_SCHEDULE_LISTED;
   return TRUE;
 }

@@ -297,6 +297,7 @@ format_work (const ElectorCheckSearch *self, const ElectorCheckResult *result)
                      work->str, bounds);
   else
     g_string_printf (text, _ ("Nothing found in %s; not exhaustive."), work->str);
+  elector_fuzz_result_append_missed (self->result, text);
   if (result->is_reduced)
     g_string_append_printf (
         text, " %s", _ ("The runs were fewer or shorter than usual, because the program is costly to simulate."));

@@ -5,8 +5,8 @@
 #include "base/error.h"
 #include "base/units.h"
 #include "core/node-text.h"
-#include "run/elector-run.h"
 #include "trace/history.h"
+#include "trace/outages.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -57,7 +57,8 @@ elector_gauge_parse (ElectorGauge *self, const char *text, const ElectorConfig *
   if (elector_log_measure_find (copy, &self->log.kind))
     return elector_log_measure_parse_arguments (&self->log, part, config, error);
   self->quantity = elector_quantity_find (copy);
-  if (self->quantity != NULL && self->quantity->wait == ELECTOR_WAIT_NONE)
+  if (self->quantity != NULL && self->quantity->wait == ELECTOR_WAIT_NONE
+      && (self->quantity->flags & ELECTOR_QUANTITY_OUTAGE) == 0)
     {
       self->part = find_part (self->quantity, config, part);
       if (*part == '\0' || self->part >= 0)
@@ -129,29 +130,31 @@ elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const Elec
   return self->compare == '=' ? value == self->limit : value;
 }
 
-/* Whether a reign begins with a fault that crashes a node. */
-static gboolean
-begins_with_crash (ElectorRun *run, const ElectorHistoryReign *reign)
+static guint32
+watch_record (ElectorRecord *record, gpointer watch)
 {
-  const ElectorRecord *record = elector_trace_get_record (elector_run_get_trace (run), reign->position);
-
-  return record->kind == ELECTOR_RECORD_CRASH && record->code == 0;
+  elector_outage_watch_fold (watch, record);
+  return 0;
 }
 
-/* Runs a scenario, and returns the time from the first crash of its only leader until a node leads again, or
- * ELECTOR_NEVER. The first election does not count, nor does one after a leader has stepped down. */
+/* Runs a scenario, and returns the length of its first failover, or ELECTOR_NEVER. */
 ElectorTime
 elector_gauge_measure_failover (ElectorScenario *scenario)
 {
-  g_autoptr (ElectorRun) run = elector_run_new (scenario);
   ElectorTime until = elector_scenario_get_until (scenario);
-  const ElectorHistoryReign *reigns;
-  guint n;
+  guint n_faults;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+  ElectorOutageWatch watch = { 0 };
+  gboolean is_found = FALSE;
+  ElectorWorld world;
 
-  elector_run_advance (run, until != ELECTOR_NEVER ? until : MAX_RUN);
-  reigns = elector_history_get_reigns (elector_trace_get_history (elector_run_get_trace (run)), &n);
-  for (guint i = 1; i + 1 < n; i++)
-    if (reigns[i].n_leaders == 0 && begins_with_crash (run, &reigns[i]))
-      return reigns[i + 1].time - reigns[i].time;
-  return ELECTOR_NEVER;
+  elector_world_init (&world, elector_scenario_get_config (scenario), elector_scenario_get_network (scenario),
+                      elector_scenario_get_seed (scenario), watch_record, &watch);
+  elector_world_boot (&world);
+  elector_world_schedule (&world, faults, n_faults);
+  elector_outage_watch_init (&watch, &world);
+  while (!is_found && elector_world_step (&world, until != ELECTOR_NEVER ? until : MAX_RUN))
+    is_found = (elector_outage_watch_look (&watch, &world) & ELECTOR_WATCH_FAILED_OVER) != 0;
+  elector_world_clear (&world);
+  return is_found ? watch.failover : ELECTOR_NEVER;
 }

@@ -165,6 +165,12 @@ read_replicas (const ElectorConfig *config, const guint32 *values, ElectorReplic
   replicas->accepts_alone = elector_config_has_rule (config, KAFKA_RULE_ACKS_ONE);
 }
 
+static guint32
+list_proposed (gconstpointer state)
+{
+  return ((const KafkaState *) state)->proposal;
+}
+
 /* The next heartbeat has to arrive within the session, and a follower has to catch up within the lag time. */
 static ElectorTime
 get_delay_bound (const ElectorConfig *config)
@@ -220,6 +226,7 @@ const ElectorProtocol elector_kafka_partition = {
   .n_servers = 1,
   .selection = ELECTOR_SELECTION_APPOINTMENT,
   .commit_rule = ELECTOR_COMMIT_IN_SYNC,
+  .list_proposed = list_proposed,
   .read_replicas = read_replicas,
   .has_log = TRUE,
   .is_endless = TRUE,

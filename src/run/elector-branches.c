@@ -33,7 +33,7 @@ struct _ElectorBranches
   GQueue redo;
   GPtrArray *watched; /* of ElectorRun, the last one at the end */
   gsize memory; /* how much the runs may take that are not watched, in bytes */
-  gboolean migrated; /* read from a file that was saved with another revision of the protocol */
+  const char *notice; /* interned, or NULL */
   gboolean forked;   /* the property */
 };
 
@@ -500,16 +500,16 @@ elector_branches_fork (ElectorBranches *self, ElectorRun *run)
 }
 
 void
-elector_branches_set_migrated (ElectorBranches *self, gboolean migrated)
+elector_branches_set_notice (ElectorBranches *self, const char *notice)
 {
-  self->migrated = migrated;
+  self->notice = g_intern_string (notice);
 }
 
-/* Whether the tree was read from a file that was saved with another revision of its protocol. */
-gboolean
-elector_branches_get_migrated (ElectorBranches *self)
+/* What the user should know about the file that the tree was read from, translated; or NULL. */
+const char *
+elector_branches_get_notice (ElectorBranches *self)
 {
-  return self->migrated;
+  return self->notice;
 }
 
 static void

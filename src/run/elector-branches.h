@@ -16,8 +16,8 @@ G_DECLARE_FINAL_TYPE (ElectorBranches, elector_branches, ELECTOR, BRANCHES, GObj
 ElectorBranches *elector_branches_new (ElectorRun *run);
 ElectorBranches *elector_branches_new_of (GPtrArray *branches, guint current);
 void elector_branches_set_memory (ElectorBranches *self, gsize bytes);
-void elector_branches_set_migrated (ElectorBranches *self, gboolean migrated);
-gboolean elector_branches_get_migrated (ElectorBranches *self);
+void elector_branches_set_notice (ElectorBranches *self, const char *notice);
+const char *elector_branches_get_notice (ElectorBranches *self);
 
 guint elector_branches_get_n (ElectorBranches *self);
 ElectorBranch *elector_branches_get (ElectorBranches *self, guint i);

@@ -336,13 +336,15 @@ read_faults (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error
   parts->file = g_intern_string (self->name);
   for (guint i = 0; keys[i] != NULL; i++)
     {
+      guint k = parts->faults->len;
       guint64 number;
 
       if (!elector_parse_number (keys[i], 0, G_MAXUINT32, &number, NULL))
         return elector_key_reader_complain (self, keys[i], error, _("faults must be numbered, like “1=2s crash 5”"));
       if (!elector_scenario_parts_add_fault (parts, elector_key_reader_get (self, keys[i]), error))
         return elector_key_reader_locate (self, keys[i], error);
-      g_array_index (parts->faults, ElectorFault, parts->faults->len - 1).line = elector_key_reader_find_line (self, keys[i]);
+      for (; k < parts->faults->len; k++)
+        g_array_index (parts->faults, ElectorFault, k).line = elector_key_reader_find_line (self, keys[i]);
     }
   return TRUE;
 }

@@ -196,12 +196,12 @@ stops_leader (const ElectorScenarioParts *self, const ElectorFault *fault)
              || fault->kind == ELECTOR_FAULT_PAUSE);
 }
 
-/* Returns the place of the first fault that names the leader's role, or that stops the declared leader; or G_MAXUINT. */
+/* Returns the place of the first fault that harms the leader by its role, or that stops the declared leader; or G_MAXUINT. */
 guint
 elector_scenario_find_leader_fault (ElectorScenario *self)
 {
   for (guint i = 0; i < self->parts.faults->len; i++)
-    if ((g_array_index (self->parts.faults, ElectorFault, i).roles & ELECTOR_FAULT_ON_LEADER) != 0
+    if (elector_fault_harms_leader (&g_array_index (self->parts.faults, ElectorFault, i))
         || stops_leader (&self->parts, &g_array_index (self->parts.faults, ElectorFault, i)))
       return i;
   return G_MAXUINT;
@@ -418,13 +418,7 @@ elector_scenario_parts_set_rule (ElectorScenarioParts *self, const char *id, gbo
 gboolean
 elector_scenario_parts_add_fault (ElectorScenarioParts *self, const char *text, GError **error)
 {
-  g_autofree char *normal = elector_spelling_normalize_fault (text);
-  ElectorFault fault;
-
-  if (!elector_fault_parse_timed (&fault, normal, &self->config, error))
-    return FALSE;
-  g_array_append_val (self->faults, fault);
-  return TRUE;
+  return elector_faults_parse (self->faults, text, TRUE, &self->config, error);
 }
 
 /* --- Scenarios --- */

@@ -282,6 +282,8 @@ elector_preset_setting_parse (const ElectorPresetSetting *self, const char *text
       if (self->shows_unit || fmod (*value, get_unit (self)) == 0)
         return TRUE;
     }
+  if (g_regex_match_simple ("^\\d+,\\d{3}", plain, 0, 0))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s: write “%s” without the comma"), self->name, plain);
   if (self->shows_unit)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s takes a duration, like %s, not “%s”"), self->name,
                            self->default_value, plain);

@@ -8,6 +8,8 @@
 #include "base/units.h"
 #include "core/node-ids.h"
 #include "platform/platform.h"
+#include "run/scenario-preset.h"
+#include "run/scenario-program.h"
 
 #include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
@@ -239,6 +241,21 @@ place_by_time (GPtrArray *branches)
     }
 }
 
+static void
+set_notice (const Reader *self, ElectorBranches *branches, gboolean is_migrated)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  if (g_key_file_has_group (self->keys.keys, ELECTOR_PROGRAM_GROUP) && elector_scenario_get_preset (self->scenario)->is_complete)
+    g_string_append (text, _("The file’s program is unused, because the file also names a preset"));
+  if (is_migrated)
+    g_string_append_printf (g_string_append (text, text->len > 0 ? ". " : ""),
+                            /* Translators: %s is the name of an algorithm */
+                            _("The %s model was corrected: faults keep their times, but the run may differ"),
+                            _(elector_scenario_get_config (self->scenario)->protocol->name));
+  elector_branches_set_notice (branches, text->len > 0 ? text->str : NULL);
+}
+
 static ElectorBranches *
 parse (const char *data, gssize length, const char *name, const ElectorProtocol *algorithm, GError **error)
 {
@@ -258,7 +275,7 @@ parse (const char *data, gssize length, const char *name, const ElectorProtocol 
       if (is_migrated)
         place_by_time (self.branches);
       branches = elector_branches_new_of (self.branches, (guint) MAX (self.current, 0));
-      elector_branches_set_migrated (branches, is_migrated);
+      set_notice (&self, branches, is_migrated);
     }
   elector_intervention_unref (self.last);
   g_ptr_array_unref (self.branches);
@@ -298,14 +315,7 @@ elector_run_file_load_for (GFile *file, const ElectorProtocol *algorithm, GError
 char *
 elector_run_file_format_notice (ElectorBranches *branches)
 {
-  ElectorRun *run = elector_branch_get_run (elector_branches_get_current (branches));
-  ElectorScenario *scenario = elector_run_get_scenario (run);
-
-  if (!elector_branches_get_migrated (branches))
-    return NULL;
-  /* Translators: %s is the name of an algorithm */
-  return g_strdup_printf (_("The %s model was corrected: faults keep their times, but the run may differ"),
-                          _(elector_scenario_get_config (scenario)->protocol->name));
+  return g_strdup (elector_branches_get_notice (branches));
 }
 
 /* Whether a text has a group, which says what kind of file it is, right or wrong. length may be -1. */

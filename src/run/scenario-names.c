@@ -111,8 +111,8 @@ elector_names_hint_at_setting (GError **error, const ElectorProtocol *protocol, 
 }
 
 /* Textbooks name some algorithms after their authors. Returns the id for such a name, or else the name. */
-const char *
-elector_names_translate_textbook_name (const char *name)
+static const char *
+translate_textbook_name (const char *name)
 {
   static const char *const names[][2] = {
     { "chang-roberts", "ring" },     { "lcr", "ring" },      { "garcia-molina", "bully" },
@@ -150,11 +150,13 @@ elector_names_find_protocol (const char *name, GError **error)
   for (guint i = 0; i < n; i++)
     ids[i] = elector_registry_get_protocol (i)->id;
   found = find (ids, name);
+  if (found < 0)
+    found = find (ids, translate_textbook_name (name));
   if (found >= 0)
     return elector_registry_get_protocol ((guint) found);
   elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("there is no algorithm “%s”"), name);
   list_algorithms (error, ids);
-  elector_spelling_suggest (error, elector_names_translate_textbook_name (name), ids);
+  elector_spelling_suggest (error, name, ids);
   return NULL;
 }
 

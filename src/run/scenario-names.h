@@ -7,7 +7,6 @@
 
 #include "run/preset.h"
 
-const char *elector_names_translate_textbook_name (const char *name);
 const ElectorProtocol *elector_names_find_protocol (const char *name, GError **error);
 const ElectorSystemPreset *elector_names_find_preset (const char *algorithm);
 gboolean elector_names_was_free (const char *id);

@@ -24,6 +24,7 @@ typedef struct
   guint64 n_runs;         /* systematic runs in which nothing has failed */
   guint n_late_runs;      /* runs that have missed a deadline by chance */
   char *limit;            /* how the first run that a limit of Elector has ended came to it, or NULL */
+  GPtrArray *missed;      /* borrowed from the result of the running search, or NULL */
   gboolean is_reduced;    /* Set when their cost has made runs fewer or shorter. */
   guint32 exercised;      /* the criteria that executions have exercised; see ElectorExecution */
   gboolean shortens_runs; /* Steps are scarce, so a run goes on or ends as soon as the cluster has settled. */

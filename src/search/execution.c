@@ -2,6 +2,7 @@
 
 #include "search/execution.h"
 
+#include "base/units.h"
 #include "core/judge-text.h"
 #include "core/lease.h"
 #include "core/node-ids.h"
@@ -538,14 +539,29 @@ elector_execution_inject (ElectorExecution *self, const ElectorFault *fault)
          && note_fault (self, fault, n_new_steps);
 }
 
-/* Injects the faults of a sorted list up to a time. A fault that waits for a role is given up with the deadline. */
+static void
+note_missed (const ElectorExecution *self, const ElectorFault *fault, GPtrArray *missed)
+{
+  g_autofree char *time = elector_format_duration (fault->time);
+  g_autofree char *action = elector_fault_format (fault, &self->world.config);
+  g_autofree char *text = g_strjoin (" ", time, action, NULL);
+
+  if (missed != NULL && !elector_execution_has_ended (self)
+      && !g_ptr_array_find_with_equal_func (missed, text, g_str_equal, NULL))
+    g_ptr_array_add (missed, g_steal_pointer (&text));
+}
+
+/* Injects the faults of a sorted list up to a time. A fault that waits for a role is given up with the deadline. Adds
+ * the text of those that do not strike to missed, which may be NULL. */
 void
-elector_execution_inject_all (ElectorExecution *self, const ElectorFault *faults, guint n_faults, ElectorTime until)
+elector_execution_inject_all (ElectorExecution *self, const ElectorFault *faults, guint n_faults, ElectorTime until,
+                              GPtrArray *missed)
 {
   if (elector_faults_are_plain (faults, n_faults))
     {
-      for (guint i = 0; i < n_faults && faults[i].time <= until; i++)
-        elector_execution_inject (self, &faults[i]);
+      for (guint i = 0; i < n_faults; i++)
+        if (faults[i].time > until || !elector_execution_inject (self, &faults[i]))
+          note_missed (self, &faults[i], missed);
       return;
     }
   elector_world_schedule (&self->world, faults, n_faults);
@@ -559,6 +575,9 @@ elector_execution_inject_all (ElectorExecution *self, const ElectorFault *faults
           && (elector_execution_has_ended (self) || next >= until || next == elector_execution_get_deadline (self)))
         break;
     }
+  for (guint i = 0; i < n_faults; i++)
+    if (!elector_world_has_struck (&self->world, i))
+      note_missed (self, &faults[i], missed);
   elector_world_schedule (&self->world, NULL, 0);
 }
 

@@ -120,7 +120,7 @@ void elector_execution_approach (ElectorExecution *self, const ElectorFault *fau
 /* Approaches a fault, and applies it. Returns FALSE, and ignores it, if it changes nothing. */
 gboolean elector_execution_inject (ElectorExecution *self, const ElectorFault *fault);
 void elector_execution_inject_all (ElectorExecution *self, const ElectorFault *faults, guint n_faults,
-                                   ElectorTime until);
+                                   ElectorTime until, GPtrArray *missed);
 
 /* These two apply a fault now. The first takes the kind and the delay from fault, and applies it to a message. */
 gboolean elector_execution_move_message (ElectorExecution *self, ElectorFault fault, guint32 slot);

@@ -103,6 +103,14 @@ format_outcome (const ElectorFuzzResult *self, const ElectorPlan *plan)
                           work);
 }
 
+void
+elector_fuzz_result_append_missed (const ElectorFuzzResult *self, GString *text)
+{
+  for (guint i = 0; i < self->missed->len; i++)
+    g_string_append_printf (g_string_append_c (text, ' '), _ ("In at least one run, the fault “%s” did not strike."),
+                            (const char *) self->missed->pdata[i]);
+}
+
 char *
 elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const ElectorPlan *plan)
 {
@@ -117,6 +125,7 @@ elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const Elector
   g_autofree char *advice = is_costly && !has_servers ? elector_plan_explain_new_steps (plan) : NULL;
   GString *text = g_string_new (outcome);
 
+  elector_fuzz_result_append_missed (self, text);
   if (advice != NULL)
     g_string_append_printf (text, " %s", advice);
   if (self->n_late_runs > 0 && self->outcome != ELECTOR_FUZZ_VIOLATED)

@@ -139,7 +139,8 @@ replay (Fuzzer *self, ElectorScenario *scenario, ElectorTime until)
   guint n_faults = 0;
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
 
-  elector_execution_inject_all (execution, faults, n_faults, until);
+  elector_execution_inject_all (execution, faults, n_faults, until,
+                                scenario == self->plan->given_run ? self->result->missed : NULL);
   if (until == ELECTOR_NEVER)
     elector_execution_finish (execution, execution->watch);
   else
@@ -571,7 +572,9 @@ elector_fuzz (const ElectorPlan *plan, ElectorEffort *effort, ElectorFuzzProgres
   effort->exercised = 0;
   effort->is_reduced = FALSE;
   effort->n_late_runs = 0;
+  effort->missed = result->missed = g_ptr_array_new_null_terminated (1, g_free, TRUE);
   run_stages (&self);
+  effort->missed = NULL;
   result->limit = g_steal_pointer (&effort->limit);
   result->is_reduced = effort->is_reduced;
   result->n_late_runs = effort->n_late_runs;
@@ -591,6 +594,7 @@ elector_fuzz_result_free (ElectorFuzzResult *self)
 {
   g_ptr_array_unref (self->failures);
   g_array_unref (self->queries);
+  g_ptr_array_unref (self->missed);
   g_free (self->refusal);
   g_free (self->limit);
   g_free (self);

@@ -44,6 +44,7 @@ typedef struct
   ElectorFuzzOutcome outcome;
   GPtrArray *failures; /* of ElectorFailure, in the order in which they were found */
   GArray *queries;     /* of ElectorQueryReport */
+  GPtrArray *missed;   /* of char *, ending with NULL: the given or listed faults that did not strike in some run */
   char *refusal;       /* why the model checker could not run a query, or NULL */
   char *limit;         /* how a run has exceeded a limit of Elector, or NULL */
 
@@ -76,6 +77,7 @@ gboolean elector_query_report_is_exhaustive (const ElectorQueryReport *self);
 /* These return translated text: "120 schedules, 2,000 timed runs and 60,000 random walks", and a sentence each. */
 char *elector_fuzz_result_format_work (const ElectorFuzzResult *self);
 char *elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const ElectorPlan *plan);
+void elector_fuzz_result_append_missed (const ElectorFuzzResult *self, GString *text);
 char *elector_query_report_format (const ElectorQueryReport *self);
 
 /* Returns the bounds of the model checker's searches, translated. */

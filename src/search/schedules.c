@@ -144,7 +144,7 @@ run_listed (Run *self)
   const GArray *listed = self->plan->listed;
 
   elector_execution_inject_all (self->execution, (const ElectorFault *) (gpointer) listed->data, listed->len,
-                                ELECTOR_NEVER);
+                                ELECTOR_NEVER, self->execution->effort->missed);
 }
 
 static void

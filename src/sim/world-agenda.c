@@ -331,6 +331,16 @@ elector_world_is_waiting (const ElectorWorld *self, guint index)
   return FALSE;
 }
 
+/* Whether the fault at this place of the list has had an effect. */
+gboolean
+elector_world_has_struck (const ElectorWorld *self, guint index)
+{
+  for (guint i = 0; self->idle_faults != NULL && i < self->idle_faults->len; i++)
+    if (g_array_index (self->idle_faults, guint, i) == index)
+      return FALSE;
+  return index < self->next_fault && !elector_world_is_waiting (self, index);
+}
+
 /* Whether something may still happen up to a time because of the first n_faults faults. */
 gboolean
 elector_world_expects_faults (const ElectorWorld *self, guint n_faults, ElectorTime until)

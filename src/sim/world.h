@@ -158,6 +158,7 @@ ElectorTime elector_world_stretch (const ElectorWorld *self, ElectorTime duratio
 gboolean elector_world_apply (ElectorWorld *self, const ElectorFault *fault);
 ElectorRoles elector_world_find_roles (const ElectorWorld *self);
 gboolean elector_world_is_waiting (const ElectorWorld *self, guint index);
+gboolean elector_world_has_struck (const ElectorWorld *self, guint index);
 gboolean elector_world_expects_faults (const ElectorWorld *self, guint n_faults, ElectorTime until);
 ElectorTime elector_world_get_next_fault_time (const ElectorWorld *self);
 guint elector_world_get_ordinal (const ElectorWorld *self, guint32 slot);

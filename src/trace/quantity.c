@@ -39,6 +39,7 @@ static const ElectorQuantity quantities[] = {
   { "writes-accepted", N_("Writes accepted"), NUMBER (writes_accepted), WRITES | COMPARED, "accepted-writes" },
   { "writes-refused", N_("Writes rejected"), NUMBER (writes_refused), WRITES },
   { "writes-lost", N_("Writes lost"), NUMBER (writes_lost), WRITES | COMPARED, "lost-writes" },
+  { "outage", N_("Outage time"), TIME (outage), WHOLE | ELECTOR_QUANTITY_OUTAGE },
 
   { "winner", N_("Leader"), NUMBER (winner), LEVEL },
   { "leaders", N_("Leaders"), NUMBER (leaders), LEVEL },
@@ -65,7 +66,7 @@ elector_quantity_find (const char *id)
 gboolean
 elector_quantity_is_counted (const ElectorQuantity *self)
 {
-  return self->wait == ELECTOR_WAIT_NONE && (self->flags & ELECTOR_QUANTITY_LEVEL) == 0;
+  return self->wait == ELECTOR_WAIT_NONE && (self->flags & (LEVEL | ELECTOR_QUANTITY_OUTAGE)) == 0;
 }
 
 /* What programs call it in JSON and in tables: "leaderless_us". Owned. */

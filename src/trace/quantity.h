@@ -22,6 +22,7 @@ typedef struct
   gint64 writes_accepted;
   gint64 writes_refused;
   gint64 writes_lost;
+  gint64 outage; /* microseconds; a state does not know it */
 
   /* As it is at that time. */
   gint64 winner;
@@ -55,6 +56,7 @@ typedef enum
   ELECTOR_QUANTITY_COMPARED = 1 << 4,    /* the Showdown shows it */
   ELECTOR_QUANTITY_WHOLE = 1 << 5,       /* experiments count it in the whole run, even if the leader crashes in it */
   ELECTOR_QUANTITY_NEEDS_CRASH = 1 << 6, /* experiments measure it from the crash of the leader on */
+  ELECTOR_QUANTITY_OUTAGE = 1 << 7,      /* only experiments count it; a run that is still down at its end is late */
 } ElectorQuantityFlags;
 
 typedef struct

@@ -614,6 +614,23 @@ was_committed (const ElectorLogs *logs, guint32 number)
   return FALSE;
 }
 
+/* Whether an option gives up a guarantee whose assumptions do not hold anyway. */
+static gboolean
+is_unassumed (ElectorTrace *trace, guint position)
+{
+  const ElectorRecord *record = elector_trace_get_record (trace, position);
+  ElectorState state = { 0 };
+  gboolean result = FALSE;
+
+  if (!is_violation (record)
+      || elector_config_find_sacrifice (elector_trace_get_config (trace), record->detail) == NULL)
+    return FALSE;
+  elector_trace_seek (trace, &state, &(guint) { G_MAXUINT }, position + 1, record->time);
+  result = state.judge.findings[record->detail].is_unassumed;
+  elector_state_clear (&state);
+  return result;
+}
+
 /* Returns the option that allows the violation, or NULL. A write that the whole ISR had can only be lost by an option
  * that gives up leader completeness. Any other lost write was acknowledged too early, which is another option's doing.
  */
@@ -624,6 +641,8 @@ find_sacrifice (const Violation *self)
   guint32 incomplete = elector_config_get_promise (self->config, ELECTOR_PROPERTY_LEADER_COMPLETENESS)->given_up;
   const ElectorRule *found = NULL;
 
+  if (is_unassumed (self->trace, self->position))
+    return NULL;
   if (self->property == ELECTOR_PROPERTY_WRITES
       && elector_protocol_get_commit_rule (self->config->protocol) == ELECTOR_COMMIT_IN_SYNC)
     suspects.rules &=
@@ -855,7 +874,7 @@ elector_warning_format_allowed (ElectorTrace *trace, ElectorProperty property, c
   sentence = is_overlap ? format_overlap (&violation, cause) : NULL;
   sentence = elector_vocabulary_reword (violation.config,
                                         sentence != NULL ? sentence : format_sentence (&violation, cause, &effect));
-  permission = format_permission (&violation, finding);
+  permission = obstacle != NULL ? g_strdup (obstacle) : format_permission (&violation, finding);
   g_free (effect.text);
   return g_strjoin (" ", sentence, permission, NULL);
 }

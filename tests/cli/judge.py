@@ -223,11 +223,6 @@ class Judge:
         self.failures = collections.defaultdict(list)
         self.states = []
         self.pauses = set()     # when each began
-        self.elected = None     # the node that was elected last
-        self.has_crashed = False  # that node, since then
-        self.reached_most = False  # likewise
-        self.failed_at = None   # since when it is down, paused or cut off from a majority
-        self.failovers = []
 
     def leaders(self):
         return [i for i, node in self.nodes.items() if node.leads()]
@@ -436,7 +431,6 @@ class Judge:
         if kind == 'verdict':
             return
         if kind in HEADS or line['time_us'] != self.time:
-            self.watch_failure()
             self.pass_time(line['time_us'])
         if kind in HEADS:
             self.sender = line['peer'] if kind == 'deliver' else None
@@ -447,20 +441,6 @@ class Judge:
         if handler:
             handler(line, self.nodes.get(line.get('node')))
             self.has_changed |= kind not in COUNTED
-
-    def watch_failure(self):
-        """After an event: a leader that has failed stays so until it is well again, and still leads."""
-        node = self.nodes.get(self.elected)
-        if node is None:
-            return
-        self.has_crashed |= not node.is_up
-        reaches_most = 2 * sum(self.is_open(self.elected, other) for other in self.nodes) > len(self.nodes)
-        self.reached_most |= reaches_most
-        is_cut_off = self.reached_most and not reaches_most
-        if self.failed_at is None and (self.has_crashed or node.is_paused or is_cut_off):
-            self.failed_at = self.time
-        elif node.leads() and not (self.has_crashed or is_cut_off):
-            self.failed_at = None
 
     def breaks(self, name):
         return [failure for failure in self.failures[name] if failure.verdict != 'waiting']
@@ -503,9 +483,6 @@ class Judge:
             if self.asked[0] == line['node']:
                 self.asked = (None, 0)
             self.leaders_elected += 1
-            if self.failed_at is not None and self.elected != line['node']:
-                self.failovers.append(self.time - self.failed_at)
-            self.elected, self.has_crashed, self.reached_most, self.failed_at = line['node'], False, False, None
             node.is_electing = False
         if node.role == 'leader' and node.term:
             if self.term_leaders.setdefault(node.term, line['node']) != line['node']:
@@ -739,8 +716,6 @@ def summarize(judge, message_types):
         'properties': sorted(judge.verdicts()),
         'not_checked': [],
     }
-    if judge.failovers:
-        summary['failovers_us'] = judge.failovers
     if judge.writes['asked']:
         summary['writes'] = {name: judge.writes[name] for name in ('asked', 'accepted', 'refused', 'lost')}
     return summary
@@ -755,6 +730,7 @@ def compare(judge, summary, status):
     differences = compare_members({**summary, 'properties': sorted(item['name'] for item in items)},
                                   summarize(judge, summary.get('messages', ())),
                                   ('idle_faults', 'late_faults', 'not_tested', 'outlook',
+                                   'failovers_us', 'outages', 'outage_note',  # See test-outages.py.
                                    'lease_margin_us', 'lease_warning', 'lock_notes'))
     differences += [f'{name} is violated, but not tested' for name in summary.get('not_tested', ())
                     if name in verdicts and verdicts[name] != 'holds']

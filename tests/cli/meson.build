@@ -17,6 +17,7 @@ foreach name, tiers : {
   'kafka-commands': ['ci', 'sanitized-release'],
   'lesson-elections': ['quick', 'sanitized-release'],
   'marks': ['ci'],
+  'outages': ['ci'],
   'points': ['ci'],
   'presets': ['ci', 'sanitized-release'],
   'roles': ['ci'],

@@ -48,7 +48,8 @@ MEMBERS = {
     'leader': {'node', 'leader'},
     'verdict': {'property', 'verdict', 'reason'},
     'summary': {'messages', 'election_messages', 'elections', 'split_votes', 'leaders_elected', 'leader', 'leaders',
-                'leaderless_us', 'properties', 'not_tested', 'not_checked', 'outlook', 'failovers_us'},
+                'leaderless_us', 'properties', 'not_tested', 'not_checked', 'outlook', 'failovers_us', 'outages',
+                'outage_note'},
 }
 MESSAGES = {'ELECTION', 'OK', 'VICTORY', 'HEARTBEAT'}
 PROPERTIES = ['single-leader', 'agreement', 'availability', 'stability']
@@ -448,7 +449,7 @@ class Experiment(Case):
         """Who waits 20 s for a leader and gives up has not measured 20 s."""
         arguments = ['raft-timeouts', '--runs=5']
         row = call('experiment', *arguments)[1].decode().splitlines()[4].split()
-        self.assertEqual(row[:7], ['150-150'] + ['>20000.0'] * 5 + ['5'])
+        self.assertEqual(row[:12], ['150-150'] + ['>20.0', 's'] * 5 + ['5'])
         rows = list(csv.DictReader(io.StringIO(call('experiment', *arguments, '--format=csv')[1].decode())))
         curves = json.loads(call('experiment', *arguments, '--format=json')[1])
         for name in ('mean_us', 'p50_us', 'max_us'):

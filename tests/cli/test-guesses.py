@@ -3,6 +3,7 @@
 
 import os
 import pty
+import random
 import re
 import shlex
 import shutil
@@ -23,36 +24,42 @@ GUESSES = [
     ("run raft -f 'crash leader'", "run raft -f '3s crash leader'"),
     ('run raft -f 2s crash leader', "run raft -f '2s crash leader'"),
     ("run raft -f 'kill node 3 at 2s' --seeed 4", "run raft -f '2s crash 3' --seed 4"),
-    ("run raft -f 'freeze master for 1s' --timeout 500",
-     "run raft -f '3s pause leader for 1s' --set election-timeout=500ms"),
-    ("run raft -f '3s crash leader' -f '5s recover leader'", "run raft -f '3s crash leader for 2s'"),
-    ('run raft --crash follower --duration 10', "run raft --fault '3s crash follower' --until 10s"),
-    ('run rafft -n3 --set loss=0.2', 'run raft --nodes 3 --set loss=20%'),
-    ('run --rule pre-vote', 'run --rule pre-vote --algorithm raft'),
+    ("run raft -f 'freeze master fro 1s'", "run raft -f '3s pause leader for 1s'"),
+    ('run raft --crash follower --duration 10s', "run raft --fault '3s crash follower' --duration 10s"),
+    ('run rafft -n3', 'run raft --nodes 3'),
     ('run -a etcd-healed', 'run etcd-healed'),
-    ('experiment raft --electionTimeoutMillis=5000 --runs 2',
-     'experiment --preset mongodb --set electionTimeoutMillis=5000 --runs 2'),
-    ('experiment --system etcd --pause 3s --runs 2', "experiment --preset etcd --fault 'pause leader for 3s' --runs 2"),
-    ('experiment --preset kafka --set broker.session.timeout.ms=5000 --runs 2',
-     'experiment --preset kafka-partition --set broker.session.timeout.ms=5000 --runs 2'),
-    ("experiment --preset etcd -f 'stall leader for 3s' --runs 2",
-     "experiment --preset etcd -f 'pause leader for 3s' --runs 2"),
-    ('run raft --runs 2', 'experiment raft --runs 2'),
+    ('run raft --no-prevote', 'run raft --no-rule pre-vote'),
+    ("experiment kubernetes -f 'puase apiserver for 12s' --runs 2",
+     "experiment kubernetes -f 'pause apiserver for 12s' --runs 2"),
+    ('experiment --system etcd --trials 2', 'experiment --preset etcd --runs 2'),
     ('simulate raft --size 7', 'run raft --nodes 7'),
     ('analyze logs', 'diagnose logs'),
-    ('faults', 'list faults'),
     ("run raft -f '2s partition 1,2 3,4,5' --assert any", "run raft -f '2s partition 1,2|3,4,5' --fail-on any"),
-    ('list parameters raft', 'list raft'),
     ('experiment bully raft --runs 2', 'experiment --algorithm bully,raft --runs 2'),
     ('solve bully --crashed 5 --starter 2', 'solve bully --crashed 5 --initiators 2'),
     ('list algos', 'list algorithms'),
-    ('draw raft -u 1s', 'draw raft -u 1s --output run-1.svg'),
     ('draw raft --mermaid -u 1s', 'draw raft --format mermaid -u 1s'),
-    ('experiment raft --metric failover --trials 2', 'experiment raft --measure downtime --runs 2'),
     ('check bully --crash 0', 'check bully --crashes 0'),
-    (f'run raft --out {shlex.quote(ODD_NAME)} --until 1', f'run raft --output {shlex.quote(ODD_NAME)} --until 1s'),
+    (f'run raft --out {shlex.quote(ODD_NAME)} --until 1s', f'run raft --output {shlex.quote(ODD_NAME)} --until 1s'),
     (f'run {shlex.quote(ODD_NAME)} --jsno', f'run {shlex.quote(ODD_NAME)} --json'),
 ]
+
+# Any command that is accepted in place of these would ask another question. Each has a part of its message.
+NO_GUESSES = [
+    ('run raft --explode', '--nodes'), ('explode', 'diagnose'), ('run paxos', 'nearest'), ('list weather', 'faults'),
+    ('experiment raft --measure mood', 'downtime'), ("run raft --prevote -f '3s crash 9'", '--rule'),
+    ("experiment raft -f 'pause apiserver for 12s'", 'follower'), ('run raft --rule no-persist-vote', 'forgets-vote'),
+    ("experiment --preset=mongodb --set 'members[0].priority=5'", 'priority'), ('lesson raft', 'from raft-'),
+    ('run raft --runs 2', '--runs'), ('run --rule pre-vote', 'raft has it'), ('run raft --until 10', 'unit'),
+    ("run raft -f '3s crash followers'", 'followers'), ("run raft -f '3s restart 2'", 'from recover'),
+    ('experiment --preset etcd --pause 3s', '--fault'), ("run raft -f 'crash 3 2s'", 'time'), ('run craft', 'kraft'),
+    ('run raft --prevote=5', '--rule'), ('run raft -n 3 --size 5', '--nodes'), ('run raft --jsno=no', 'from --json'),
+    ('list parameters raft', 'list'), ('experiment raft --set electionTimeoutMillis=5000', '--preset=mongodb'),
+    ('experiment --preset=etcd --set election-timeout=5,000', 'comma'),
+    ('run --preset=etcd --set election-timeout=5,000', 'comma'), (f"run -f '3s crash{' leader' * 3000}'", 'at most'),
+]
+
+FOREIGN_WORDS = 'arbiter gateway paxos zone quorum disk not slow both priority witness timeout'.split()
 
 
 class FolderCase(Case):
@@ -89,13 +96,38 @@ class Corrections(FolderCase):
         self.assertTrue((self.folder / ODD_NAME).exists())
 
     def test_choices_without_a_correction(self):
-        for typed, choice in (('run raft --explode', '--nodes'), ('explode', 'diagnose'), ('run paxos', 'kraft'),
-                              ('list weather', 'faults'), ('experiment raft --measure mood', 'downtime'),
-                              ("run raft --prevote -f '3s crash 9'", '--rule')):
+        for typed, choice in NO_GUESSES:
             with self.subTest(typed=typed):
                 errors = call(*shlex.split(typed))[2].decode()
                 self.assertNotIn('Try:', errors)
                 self.assertIn(choice, errors)
+
+    def suggest(self, line):
+        """Returns the words of the suggestion, or None."""
+        errors = call(*shlex.split(line), cwd=self.folder)[2].decode()
+        return shlex.split(errors.partition('Try:\n\n    elector-cli')[2]) or None
+
+    def test_damaged_examples(self):
+        """Each word of each example gets a typing slip, is replaced by a foreign word, or gets one before it."""
+        rng = random.Random(int(os.environ.get('ELECTOR_TEST_SEED', 1)))
+        examples = [example for name in re.findall(r'^  ([a-z]+) ', self.output('--help'), re.MULTILINE)
+                    for example in re.findall(r'^    elector-cli (.*)', self.output(name, '--help'), re.MULTILINE)]
+        # The name of a file is free.
+        places = [(line, word) for line in examples for word in re.finditer(r'(?<![\w.])[A-Za-z][\w-]+[./]?', line)
+                  if word[0][-1] not in './']
+        places, n_mended = command.size.sample(places * 3), 0
+        for line, word in places:
+            before, text, after = line[:word.start()], word[0], line[word.end():]
+            i, letter, foreign = rng.randrange(len(text) - 1), rng.choice('aeinorstl'), rng.choice(FOREIGN_WORDS)
+            slip = text[:i] + rng.choice([text[i + 1:], letter + text[i:], letter + text[i + 1:],
+                                          text[i + 1] + text[i] + text[i + 2:]])
+            with self.subTest(line=line, slip=slip, foreign=foreign):
+                if slip != text and (suggested := self.suggest(before + slip + after)):
+                    n_mended += 1
+                    self.assertEqual(re.split('[= ]', shlex.join(suggested)), re.split('[= ]', line))
+                for damage in foreign, f'{foreign} {text}':
+                    self.assertIsNone(self.suggest(before + damage + after))
+        self.assertGreater(n_mended, len(places) / 2)
 
     def test_a_guess_starts_no_program(self):
         call('simulate', '-a', 'exec:touch started', cwd=self.folder)
@@ -132,6 +164,10 @@ class Shared(FolderCase):
         listing = str(Path(command.DATA, 'listings', 'bully_algorithm.py').resolve())
         for short, long in (('run raft -u 1s --json', 'run -a raft -u 1s --format=json'),
                             (f'run {shlex.quote(listing)} -u 1s', f'run -a {shlex.quote(listing)} -u 1s'),
+                            ('run chang-roberts --duration 2s', 'run ring -u 2s'),
+                            ('experiment raft --runs=3 --sweep nodes=3,4', 'experiment raft --runs=3 -n 3,4'),
+                            ('experiment raft --runs=3 --sweep loss=0%,5%',
+                             'experiment raft --runs=3 --set loss=0%,5%'),
                             ('solve ring', 'solve -a ring'), ('diagnose logs', 'import --why logs'),
                             ('draw raft -u 1s --csv', 'draw -a raft -u 1s --format=csv -o -'),
                             ('experiment -a raft,bully --runs=3 --csv',

@@ -209,14 +209,14 @@ class Conventions(FileCase):
 
     def test_hints(self):
         for arguments, words in (
-                (['run', 'split-voet'], ['did you mean “split-vote”']),
+                (['run', 'split-voet'], ['elector-cli run split-vote']),
                 (['run', '-a', 'rfat'], ['did you mean “raft”']),
                 (['run', '--rule', 'pre-vote'], ['-a raft']),
                 (['run', '-a', 'raft', '--rule', 'prevote'], ['did you mean “pre-vote”']),
                 (['run', '-a', 'raft', '--rule', 'stickiness'], ['did you mean “leader-stickiness”']),
                 (['run', '--set', 'hartbeat=1s'], ['did you mean “heartbeat”']),
                 (['run', '--node=3'], ['run --nodes 3']),
-                (['experiment', 'mesages'], ['did you mean “messages”']),
+                (['experiment', 'mesages'], ['elector-cli experiment messages']),
                 (['chekc'], ['elector-cli check\n']),
                 (['help', 'rnu'], ['elector-cli run --help\n']),
                 (['run', '--fault=“800ms', 'crash', '5”'], ['“crash”', 'typographic quotes']),

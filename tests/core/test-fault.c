@@ -164,7 +164,7 @@ test_bad (void)
     "restore 5-5", "partition 1,2|2,3", "partition 1,1", "partition 1,9", "partition 0|1", "loss 101%",
     "duplicate 100.1%", "delay 20ms..10ms", "delay 61min", "delay 0..3601s",
     "write 9", "write 0", "writes 0", "writes 999us", "writes 61min", "fire 9 A", "loss 1-9 20%", "loss 1>1 20%",
-    "loss 1>2 101%", "drop 1>9 ECHO", "drop 2>2 ECHO",
+    "loss 1>2 101%", "drop 1>9 ECHO",
     "drop 1>2 ECHO #0", "delay 1>2 ECHO 61min", "stall 9 off", "stall 0 1s every 2s", "stall 0s every 1s",
     "stall 2s every 2s", "stall 999us every 1s", "stall 1s every 169h", "stall 61min every 2h",
   };

@@ -132,7 +132,7 @@ run_once (const char *preset, const char *name, guint64 seed)
   g_autoptr (ElectorExperiment) experiment = elector_experiment_new_preset (preset);
   ElectorTrial trial;
 
-  g_assert_true (elector_setting_run (find_setting (experiment, name), seed, &trial, NULL));
+  g_assert_true (elector_setting_run (find_setting (experiment, name), seed, &trial, NULL, NULL));
   return trial.value;
 }
 
@@ -197,7 +197,7 @@ check_shown_run (const ElectorSetting *setting, guint64 seed)
   guint n;
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n);
 
-  g_assert_true (elector_setting_run (setting, seed, &trial, NULL));
+  g_assert_true (elector_setting_run (setting, seed, &trial, NULL, NULL));
   for (guint i = 0; i < n; i++)
     if (faults[i].kind == ELECTOR_FAULT_CRASH && faults[i].time > 0)
       crash = faults[i].time;
@@ -248,7 +248,7 @@ measure (const char *quantity, gboolean crashes, const char *fault, const char *
   setting = elector_experiment_add (experiment, &parts, NULL, NULL);
   setting->crashes = crashes;
   setting->crash = (ElectorRange) { 5 * ELECTOR_SEC, 5 * ELECTOR_SEC };
-  g_assert_true (elector_setting_run (setting, 1, &trial, NULL));
+  g_assert_true (elector_setting_run (setting, 1, &trial, NULL, NULL));
   g_assert_false (trial.late);
   return trial.value;
 }
@@ -292,7 +292,7 @@ test_late (void)
   setting = elector_experiment_add (experiment, &parts, NULL, NULL);
   setting->crashes = TRUE;
   setting->crash = (ElectorRange) { 5 * ELECTOR_SEC, 6 * ELECTOR_SEC };
-  g_assert_true (elector_setting_run (setting, 1, &trial, NULL));
+  g_assert_true (elector_setting_run (setting, 1, &trial, NULL, NULL));
   g_assert_true (trial.late);
   g_assert_cmpint (trial.value, ==, ELECTOR_EXPERIMENT_LIMIT);
   g_assert_cmpuint (trial.n_faults, ==, 0);
@@ -316,7 +316,7 @@ test_scenario (void)
           ElectorTrial trial;
 
           g_assert_cmpuint (elector_scenario_get_config (setting->scenario)->n_nodes, ==, 7);
-          g_assert_true (elector_setting_run (setting, 3, &trial, NULL));
+          g_assert_true (elector_setting_run (setting, 3, &trial, NULL, NULL));
           if (strcmp (quantities[k].id, "downtime") == 0)
             check_shown_run (setting, 3);
         }
@@ -354,7 +354,7 @@ test_counts (gconstpointer protocol)
           if (!elector_quantity_is_counted (&quantities[i]))
             continue;
           g_test_message ("seed %" G_GUINT64_FORMAT ", %s", seed, quantities[i].id);
-          g_assert_true (elector_setting_run (&setting, elector_scenario_get_seed (scenario), &trial, NULL));
+          g_assert_true (elector_setting_run (&setting, elector_scenario_get_seed (scenario), &trial, NULL, NULL));
           g_assert_cmpint (trial.value, ==, elector_counts_get (&counts, &quantities[i]));
         }
     }

@@ -169,11 +169,14 @@ class Output(Case):
         self.assertIn(warning, call(*run, '--beats')[1])
         self.assertIn(warning, call(*run, '--beats', '--format=json')[2])
 
-    def test_a_site_is_no_node(self):
+    def test_a_site_stands_for_its_nodes(self):
         for fault in ('crash Dublin', 'pause DUBLIN', 'cut 3-Dublin', 'partition Dublin|3,4,5', 'clock Dublin 80%',
                       'stall Dublin 1s every 5s', 'delay Dublin-3 80ms', 'loss dublin>3 5%'):
-            self.assert_refused('run', 'two-sites', '-f', f'1s {fault}',
-                                words=['“Dublin” is a site, not a node: its nodes are 1 and 2'])
+            nodes = ['1,2'] if 'partition' in fault else '12'
+            plain = [f'--fault=1s {fault.lower().replace("dublin", node)}' for node in nodes]
+            self.assertEqual(self.run_json('two-sites', '-u', '2s', '--no-outlook', '-f', f'1s {fault}'),
+                             self.run_json('two-sites', '-u', '2s', '--no-outlook', *plain))
+        self.assert_refused('run', 'two-sites', '--down=Dublin', words=['is a site, not a node: its nodes are 1 and 2'])
         self.assert_refused('run', 'two-sites', '-f', '1s crash Dubliner', words=['not a whole number'])
         self.assert_refused('run', 'two-sites', '-f', '1s crash 9', words=['there is no node 9'])
 

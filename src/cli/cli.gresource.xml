@@ -1,7 +1,0 @@
-<?xml version="1.0" encoding="UTF-8"?>
-<!-- SPDX-License-Identifier: GPL-3.0-or-later -->
-<gresources>
-  <gresource prefix="/org/elector/cli">
-    <file>glossary.md</file>
-  </gresource>
-</gresources>

@@ -1,0 +1,188 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "trace/outages.h"
+
+#include "core/needs.h"
+
+#include <glib/gi18n-lib.h>
+
+#define KIND(name) (G_GUINT64_CONSTANT (1) << ELECTOR_RECORD_##name)
+#define FAULT_KINDS (2 * KIND (HEAL) - KIND (CRASH)) /* from CRASH to HEAL */
+
+G_STATIC_ASSERT (ELECTOR_N_RECORDS <= 64);
+
+void
+elector_outage_watch_init (ElectorOutageWatch *self, const ElectorWorld *world)
+{
+  *self = (ElectorOutageWatch) { .failed = ELECTOR_NEVER,
+                                 .returned = ELECTOR_NEVER,
+                                 .elected = elector_world_find_roles (world).leader };
+  elector_outage_watch_update (self, world);
+}
+
+void
+elector_outage_watch_note (ElectorOutageWatch *self, const ElectorRecord *record)
+{
+  if (record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER)
+    self->elected = record->node;
+  else if (record->kind == ELECTOR_RECORD_ROLE && (self->kinds & KIND (TERM)) == 0)
+    return;
+  self->is_disturbed |= elector_record_is_fault (record);
+  self->is_dirty = TRUE;
+}
+
+/* Whether an election needs a majority or servers. Otherwise each side of a partition can have a leader. */
+static gboolean
+needs_others (const ElectorConfig *config)
+{
+  ElectorNeed need = elector_config_get_need (config);
+
+  return need == ELECTOR_NEED_MAJORITY || need == ELECTOR_NEED_SERVER || need == ELECTOR_NEED_CONTROLLER;
+}
+
+/* Whether a node has its majority, its servers or its controller. One that needs none of these loses its support when
+ * half of the running nodes cannot hear it, and have no other leader. */
+static gboolean
+has_support (const ElectorTopology *topology, guint leader)
+{
+  guint n_lost = 0;
+
+  if (needs_others (topology->config))
+    return elector_need_is_met_for (topology, leader);
+  for (guint node = 1; node <= topology->config->n_nodes; node++)
+    {
+      guint followed = elector_topology_get_status (topology, node)->leader;
+
+      n_lost += elector_topology_is_up (topology, node) && !elector_topology_delivers (topology, leader, node)
+                && (followed == leader || followed == ELECTOR_NO_NODE);
+    }
+  return elector_topology_is_up (topology, leader) && 2 * n_lost < topology->n_up;
+}
+
+/* Whether a node leads the cluster, unlike a stale leader or that of a minority. */
+static gboolean
+is_in_charge (const ElectorTopology *topology, guint node)
+{
+  return node != ELECTOR_NO_NODE && elector_need_works (topology, node, NULL)
+         && (needs_others (topology->config) ? elector_need_is_met_for (topology, node)
+                                             : 2 * elector_topology_count_reach (topology, node) > topology->n_up);
+}
+
+/* Whether a node that is connected with the leader is a candidate, or in a later term. */
+static gboolean
+is_contested (const ElectorTopology *topology, guint leader)
+{
+  for (guint node = 1; node <= topology->config->n_nodes; node++)
+    {
+      const ElectorStatus *status = elector_topology_get_status (topology, node);
+
+      if ((status->role == ELECTOR_ROLE_CANDIDATE || status->role == ELECTOR_ROLE_PRE_CANDIDATE
+           || status->term > elector_topology_get_status (topology, leader)->term)
+          && elector_topology_connects (topology, leader, node))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static void
+watch (ElectorOutageWatch *self, const ElectorTopology *topology, ElectorNodeId leader)
+{
+  self->leader = leader;
+  self->had_support = leader != ELECTOR_NO_NODE && has_support (topology, leader);
+  self->failed = self->returned = ELECTOR_NEVER;
+}
+
+static ElectorWatchNews
+follow_leader (ElectorOutageWatch *self, const ElectorTopology *topology, ElectorTime now)
+{
+  gboolean leads = elector_status_leads (elector_topology_get_status (topology, self->leader));
+  gboolean is_supported = has_support (topology, self->leader);
+  gboolean is_away = !elector_topology_is_up (topology, self->leader) || (self->had_support && !is_supported);
+
+  /* A timer may still run out between the leader's return and its next message. So the return cancels the failure only
+   * once it has lasted as long as that did, or for a timeout; or when the next fault comes. */
+  if (self->returned != ELECTOR_NEVER
+      && (self->is_disturbed
+          || now - self->returned
+                 > MIN (self->returned - self->failed, elector_config_get_leader_timeout (topology->config))))
+    self->failed = self->returned = ELECTOR_NEVER;
+  self->had_support |= is_supported;
+  if (self->failed != ELECTOR_NEVER)
+    self->returned =
+        leads && !is_away && !is_contested (topology, self->leader) ? MIN (self->returned, now) : ELECTOR_NEVER;
+  else if (is_away)
+    {
+      self->failed = now;
+      return ELECTOR_WATCH_LEADER_FAILED;
+    }
+  else if (!leads)
+    watch (self, topology, ELECTOR_NO_NODE); /* It has yielded. */
+  return 0;
+}
+
+/* The time until the first leader begins to work belongs to the boot, unless it never does. */
+static ElectorWatchNews
+follow_outage (ElectorOutageWatch *self, gboolean works, ElectorTime now)
+{
+  gboolean had_worked = self->has_worked;
+
+  self->has_worked |= works;
+  if (!works && !elector_outage_watch_is_down (self) && (had_worked || self->elected != ELECTOR_NO_NODE))
+    self->outage = (ElectorRange) { now, ELECTOR_NEVER };
+  if (!works || !elector_outage_watch_is_down (self))
+    return 0;
+  self->outage = had_worked ? (ElectorRange) { self->outage.low, now } : (ElectorRange) { 0 };
+  return self->outage.high > self->outage.low ? ELECTOR_WATCH_OUTAGE_ENDED : 0;
+}
+
+ElectorWatchNews
+elector_outage_watch_update (ElectorOutageWatch *self, const ElectorWorld *world)
+{
+  ElectorWatchNews news = 0;
+  gboolean works = FALSE;
+  ElectorTopology topology;
+
+  ELECTOR_TOPOLOGY_INIT (&topology, &world->config, world);
+  if (self->leader != ELECTOR_NO_NODE)
+    news = follow_leader (self, &topology, world->time);
+  if (self->elected != ELECTOR_NO_NODE && self->failed != ELECTOR_NEVER)
+    {
+      if (self->elected != self->leader)
+        {
+          self->failover = world->time - self->failed;
+          news |= ELECTOR_WATCH_FAILED_OVER;
+        }
+      watch (self, &topology, self->elected);
+    }
+
+  /* While no node leads, only a fault or an election can change anything. */
+  self->kinds = FAULT_KINDS | KIND (ROLE);
+  for (guint node = world->config.n_nodes; node > 0; node--)
+    if (elector_status_leads (&world->nodes[node - 1].status))
+      {
+        self->kinds |= KIND (TERM) | KIND (LEADER) | KIND (VALUE);
+        works = works || elector_need_works (&topology, node, elector_world_get_state (world, (ElectorNodeId) node));
+        if (self->leader == ELECTOR_NO_NODE
+            || (node != self->leader && is_in_charge (&topology, node) && !is_in_charge (&topology, self->leader)))
+          watch (self, &topology, (ElectorNodeId) node);
+      }
+  if (!works && world->config.protocol->list_proposed != NULL)
+    self->kinds |= KIND (DELIVER); /* A proposal can end without a record of its own. */
+  news |= follow_outage (self, works, world->time);
+  self->elected = ELECTOR_NO_NODE;
+  self->is_dirty = self->is_disturbed = FALSE;
+  return news;
+}
+
+const char *
+elector_outage_get_caveat (const ElectorNetworkConfig *network, const ElectorFault *faults, guint n_faults)
+{
+  gboolean is_injected = network->loss > 0;
+
+  for (guint i = 0; i < n_faults; i++)
+    is_injected |= faults[i].kind == ELECTOR_FAULT_LOSS || faults[i].kind == ELECTOR_FAULT_DELAY
+                   || faults[i].kind == ELECTOR_FAULT_MESSAGE_DROP || faults[i].kind == ELECTOR_FAULT_MESSAGE_DELAY
+                   || faults[i].kind == ELECTOR_FAULT_HOLD;
+  return is_injected ? _ ("Loss and delay count as an outage only once a role changes; writes may stall before that.")
+                     : NULL;
+}
