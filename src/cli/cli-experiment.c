@@ -10,7 +10,6 @@
 #include "cli/cli-sweep.h"
 #include "cli/cli-terminal.h"
 #include "cli/cli-words.h"
-#include "core/node-ids.h"
 #include "experiments/experiment-algorithms.h"
 #include "experiments/shards.h"
 #include "platform/platform.h"
@@ -316,57 +315,6 @@ print_outages (const ElectorResults *results)
   print_shares (results, results->experiment->title, method);
 }
 
-static const char *
-get_caveat (const ElectorResults *results, guint i)
-{
-  ElectorScenario *scenario = elector_experiment_get_setting (results->experiment, i)->scenario;
-  guint n_faults;
-  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
-
-  return is_outage (results) ? elector_outage_get_caveat (elector_scenario_get_network (scenario), faults, n_faults) : NULL;
-}
-
-/* Returns the lines below the table for one setting. */
-static char *
-format_notes (const ElectorResults *results, guint i)
-{
-  const ElectorConfig *config = elector_scenario_get_config (elector_experiment_get_setting (results->experiment, i)->scenario);
-  g_autofree char *causes = elector_results_format_faults (results, i, ELECTOR_NOTE_REPLACED);
-  g_autofree char *missed = elector_results_format_faults (results, i, ELECTOR_NOTE_MISSED);
-  GString *text = g_string_new (NULL);
-
-  if (*causes != '\0') /* Translators: here and below, %s is a list like “3s crash leader (20/20)” */
-    g_string_append_printf (text, _("Replaced because of: %s\n"), causes);
-  if (*missed != '\0')
-    g_string_append_printf (text, _("Did not strike before the measurement ended: %s\n"), missed);
-  for (guint node = 1; node <= config->n_nodes; node++)
-    if (elector_results_count_note (results, i, ELECTOR_NOTE (ELECTOR_NOTE_LED, node)) == results->n)
-      g_string_append_printf (text, _("Node %u led in every run; with another leader, the result may differ.\n"),
-                              elector_config_get_id (config, node));
-  if (get_caveat (results, i) != NULL)
-    g_string_append_printf (text, "%s\n", get_caveat (results, i));
-  return g_string_free (text, FALSE);
-}
-
-/* What holds for all settings is said once. */
-static void
-print_notes (const ElectorResults *results)
-{
-  guint n = results->experiment->settings->len;
-  g_auto (GStrv) notes = g_new0 (char *, n + 1);
-  gboolean differ = FALSE;
-
-  for (guint i = 0; i < n; i++)
-    {
-      notes[i] = format_notes (results, i);
-      differ |= strcmp (notes[i], notes[0]) != 0;
-    }
-  for (guint i = 0; i < (differ ? n : 1); i++)
-    if (*notes[i] != '\0')
-      g_print ("\n%s%s%s", differ ? elector_experiment_get_setting (results->experiment, i)->name : "", differ ? ":\n" : "",
-               notes[i]);
-}
-
 static void
 print_text (const ElectorResults *results)
 {
@@ -487,8 +435,8 @@ print_json (const ElectorResults *results)
       if (elector_setting_awaits_replacement (setting))
         add_replacements (object, results, i);
       json_object_set_new (object, "missed_faults", faults_to_json (results, i, ELECTOR_NOTE_MISSED));
-      if (get_caveat (results, i) != NULL)
-        json_object_set_new (object, "outage_note", elector_json_string (get_caveat (results, i)));
+      if (elector_results_get_caveat (results, i) != NULL)
+        json_object_set_new (object, "outage_note", elector_json_string (elector_results_get_caveat (results, i)));
       json_array_append_new (settings, object);
     }
   elector_cli_print_json (settings, TRUE);
@@ -517,7 +465,7 @@ print_preset_notes (const ElectorExperiment *experiment)
 static void
 print_results (const ElectorResults *results, ElectorCliFormat format)
 {
-  g_autofree char *csv = NULL;
+  g_autofree char *csv = NULL, *notes = NULL;
 
   if (format == ELECTOR_CLI_JSON)
     print_json (results);
@@ -533,7 +481,8 @@ print_results (const ElectorResults *results, ElectorCliFormat format)
     }
   if (format != ELECTOR_CLI_TEXT)
     return;
-  print_notes (results);
+  notes = elector_results_format_notes (results);
+  g_print ("%s", notes);
   print_preset_notes (results->experiment);
 }
 

@@ -10,6 +10,7 @@
 #include "core/node-text.h"
 #include "run/run-file.h"
 #include "trace/elector-trace.h"
+#include "trace/outages.h"
 
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
@@ -336,8 +337,8 @@ elector_results_format_types (const ElectorResults *results, guint i)
 }
 
 /* Returns the faults with a kind of note, like "3s crash leader (20/20); 9s heal (4/20)"; empty if there are none. */
-char *
-elector_results_format_faults (const ElectorResults *self, guint setting, ElectorNoteKind kind)
+static char *
+format_faults (const ElectorResults *self, guint setting, ElectorNoteKind kind)
 {
   ElectorScenario *scenario = elector_experiment_get_setting (self->experiment, setting)->scenario;
   guint n_faults;
@@ -352,6 +353,61 @@ elector_results_format_faults (const ElectorResults *self, guint setting, Electo
       if (n > 0)
         g_string_append_printf (text, "%s%s (%u/%u)", text->len > 0 ? "; " : "", fault, n, self->n);
     }
+  return g_string_free (text, FALSE);
+}
+
+/* What the measure cannot see in a setting, translated; or NULL. */
+const char *
+elector_results_get_caveat (const ElectorResults *results, guint i)
+{
+  ElectorScenario *scenario = elector_experiment_get_setting (results->experiment, i)->scenario;
+  guint n_faults;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+
+  return (results->experiment->quantity->flags & ELECTOR_QUANTITY_OUTAGE) != 0
+           ? elector_outage_get_caveat (elector_scenario_get_network (scenario), faults, n_faults) : NULL;
+}
+
+/* Returns the lines below the table for one setting. */
+static char *
+format_notes (const ElectorResults *results, guint i)
+{
+  const ElectorConfig *config = elector_scenario_get_config (elector_experiment_get_setting (results->experiment, i)->scenario);
+  g_autofree char *causes = format_faults (results, i, ELECTOR_NOTE_REPLACED);
+  g_autofree char *missed = format_faults (results, i, ELECTOR_NOTE_MISSED);
+  GString *text = g_string_new (NULL);
+
+  if (*causes != '\0') /* Translators: here and below, %s is a list like “3s crash leader (20/20)” */
+    g_string_append_printf (text, _("Replaced because of: %s\n"), causes);
+  if (*missed != '\0')
+    g_string_append_printf (text, _("Did not strike before the measurement ended: %s\n"), missed);
+  for (guint node = 1; node <= config->n_nodes; node++)
+    if (elector_results_count_note (results, i, ELECTOR_NOTE (ELECTOR_NOTE_LED, node)) == results->n)
+      g_string_append_printf (text, _("Node %u led in every run; with another leader, the result may differ.\n"),
+                              elector_config_get_id (config, node));
+  if (elector_results_get_caveat (results, i) != NULL)
+    g_string_append_printf (text, "%s\n", elector_results_get_caveat (results, i));
+  return g_string_free (text, FALSE);
+}
+
+/* Returns paragraphs on what the figures do not show, each after a line break. What holds for all settings is said once. */
+char *
+elector_results_format_notes (const ElectorResults *results)
+{
+  guint n = results->experiment->settings->len;
+  g_auto (GStrv) notes = g_new0 (char *, n + 1);
+  GString *text = g_string_new (NULL);
+  gboolean differ = FALSE;
+
+  for (guint i = 0; i < n; i++)
+    {
+      notes[i] = format_notes (results, i);
+      differ |= strcmp (notes[i], notes[0]) != 0;
+    }
+  for (guint i = 0; i < (differ ? n : 1); i++)
+    if (*notes[i] != '\0')
+      g_string_append_printf (text, "\n%s%s%s", differ ? elector_experiment_get_setting (results->experiment, i)->name : "",
+                              differ ? ":\n" : "", notes[i]);
   return g_string_free (text, FALSE);
 }
 
@@ -419,7 +475,7 @@ elector_results_to_csv (const ElectorResults *self)
       g_auto (GStrv) row = elector_results_list_row (self, i);
       g_autofree char *recipe = elector_recipe_format (elector_experiment_get_setting (self->experiment, i)->scenario,
                                                        self->experiment->seed, NULL);
-      g_autofree char *missed = elector_results_format_faults (self, i, ELECTOR_NOTE_MISSED);
+      g_autofree char *missed = format_faults (self, i, ELECTOR_NOTE_MISSED);
 
       if (row == NULL)
         continue;

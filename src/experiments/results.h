@@ -72,7 +72,8 @@ gboolean elector_results_summarize (const ElectorResults *self, guint setting, E
 char *elector_results_format_value (const ElectorQuantity *quantity, double value, gboolean is_cut);
 char *elector_results_format_statement (const ElectorSetting *setting);
 char *elector_results_format_types (const ElectorResults *results, guint setting);
-char *elector_results_format_faults (const ElectorResults *self, guint setting, ElectorNoteKind kind);
+char *elector_results_format_notes (const ElectorResults *results);
+const char *elector_results_get_caveat (const ElectorResults *results, guint setting);
 
 GStrv elector_results_list_columns (const ElectorResults *self);
 GStrv elector_results_list_row (const ElectorResults *self, guint setting);

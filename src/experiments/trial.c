@@ -76,6 +76,8 @@ count_record (ElectorRecord *record, gpointer user_data)
       self->counts.messages[record->detail]++;
       self->counts.election_messages += (protocol->quiet_messages >> record->detail & 1) == 0;
     }
+  else if (record->kind == ELECTOR_RECORD_DELIVER || record->kind == ELECTOR_RECORD_SET_TIMER) /* frequent, and no status */
+    elector_outage_watch_fold (&self->watch, record);
   else if (record->kind != ELECTOR_RECORD_STEP)
     note_status (self, record);
   else if (protocol->steps[record->code].starts_election)

@@ -117,6 +117,21 @@ describe_cb (const ElectorPlotPick *pick, guint64 id, gpointer user_data)
 }
 
 static void
+append_notes (GtkLabel *status, const ElectorResults *results)
+{
+  g_autoptr (GString) text = g_string_new (gtk_label_get_label (status));
+  g_autofree char *notes = elector_results_format_notes (results);
+  guint n_down = 0, n_runs = elector_results_get_n_runs (results);
+
+  for (guint i = 0; i < n_runs && (results->experiment->quantity->flags & ELECTOR_QUANTITY_OUTAGE) != 0; i++)
+    n_down += results->late[i];
+  if (n_down > 0)
+    g_string_append_printf (text, _("\nStill down at the end in %u of %u runs."), n_down, n_runs);
+  g_string_append (text, notes);
+  gtk_label_set_label (status, g_strchomp (text->str));
+}
+
+static void
 show_results (ElectorExperimentView *self)
 {
   ElectorResults *results = get_results (self);
@@ -137,6 +152,8 @@ show_results (ElectorExperimentView *self)
   else
     gtk_label_set_label (self->status, _("Run the experiment to plot its results here. Each dot is a run that you can "
                                          "open."));
+  if (results != NULL)
+    append_notes (self->status, results);
 }
 
 static void

@@ -29,7 +29,7 @@ typedef enum
 static const char *const titles[N_COLUMNS] = {
   [COLUMN_NAME] = "",           [COLUMN_MEAN] = N_("Mean"),   [COLUMN_MEDIAN] = N_("Median"),
   [COLUMN_P90] = N_("90%"),     [COLUMN_P99] = N_("99%"),     [COLUMN_WORST] = N_("Worst"),
-  [COLUMN_LATE] = N_("No leader in 20 s"), [COLUMN_TYPES] = N_("By type, mean"),
+  [COLUMN_LATE] = N_("No leader at the end"), [COLUMN_TYPES] = N_("By type, mean"),
   [COLUMN_STATEMENT] = N_("Published"),
 };
 
@@ -80,12 +80,12 @@ write_name (const ElectorExperiment *experiment, const ElectorSetting *setting)
 
 /* A button with the value of the run at a rank, that shows this run. */
 static GtkWidget *
-make_run_button (const ElectorResults *results, guint setting, const guint *runs, guint rank, Column column)
+make_run_button (const ElectorResults *results, guint setting, const guint *runs, guint rank, Column column,
+                 gint64 cut)
 {
   const ElectorSetting *what = elector_experiment_get_setting (results->experiment, setting);
   gint64 value = elector_results_get_value (results, setting, runs[rank]);
-  g_autofree char *text = elector_results_format_value (what->quantity, (double) value,
-                                                    elector_results_is_late (results, setting, runs[rank]));
+  g_autofree char *text = elector_results_format_value (what->quantity, (double) value, value >= cut);
   g_autofree char *name = write_name (results->experiment, what);
   g_autofree char *label = NULL;
   GtkWidget *button = gtk_button_new_with_label (text);
@@ -142,7 +142,7 @@ attach_row (GtkGrid *grid, const ElectorResults *results, guint i)
   for (guint k = 0; k < G_N_ELEMENTS (ranks); k++)
     gtk_grid_attach (grid,
                      make_run_button (results, i, runs, elector_results_get_rank (summary.n, ranks[k].percent),
-                                      ranks[k].column),
+                                      ranks[k].column, summary.cut),
                      (int) ranks[k].column, row, 1, 1);
   attach (grid, COLUMN_LATE, row, late, "numeric");
   if (has_column (results, COLUMN_TYPES))
