@@ -131,6 +131,8 @@ class Runs(Case):
                 # A leader that is elected in a minority has no majority to lose.
                 ("bully -f '2s isolate 1,2' -f '6s crash 1' -f '8s isolate 3'", []),
                 ("raft -s 3 --rule majority-of-live-nodes -f '0s crash 1,2,3 for 9s' -f '6s campaign follower'", []),
+                ("raft --rule majority-of-live-nodes -f '0s partition 1,2|3,4|5'", []),
+                ("raft --rule majority-of-live-nodes -f '0s partition 1|2|3|4|5' -f '6s isolate 4'", []),
                 ("bully -f '2s crash 1,2,3' -f '8s isolate leader for 1ms'", [])):
             with self.subTest(line):
                 self.assertEqual([round(time / SECOND, 2) for time in play(line)[1].get('failovers_us', [])], expected)
