@@ -264,7 +264,7 @@ static gboolean
 begin_parts (const ElectorCliScenario *options, ElectorScenarioParts *parts, ElectorRun **run, GError **error)
 {
   g_autoptr (ElectorBranches) branches = NULL;
-  g_autofree char *notice = NULL;
+  const char *notice = NULL;
   ElectorRun *chosen;
 
   if (names_preset (options))
@@ -280,7 +280,7 @@ begin_parts (const ElectorCliScenario *options, ElectorScenarioParts *parts, Ele
   chosen = branches != NULL ? choose_branch (options, branches, error) : NULL;
   if (chosen == NULL || !check_changes (options, chosen, error))
     return FALSE;
-  notice = elector_run_file_format_notice (branches);
+  notice = elector_branches_get_notice (branches);
   if (notice != NULL)
     g_printerr ("elector-cli: %s\n", notice);
   elector_scenario_parts_copy (parts, elector_run_get_scenario (chosen));

@@ -311,13 +311,6 @@ elector_run_file_load_for (GFile *file, const ElectorProtocol *algorithm, GError
   return data != NULL ? parse (data, (gssize) length, name, algorithm, error) : NULL;
 }
 
-/* Returns what the user has to be told about a run that was just read, or NULL. Free with g_free(). */
-char *
-elector_run_file_format_notice (ElectorBranches *branches)
-{
-  return g_strdup (elector_branches_get_notice (branches));
-}
-
 /* Whether a text has a group, which says what kind of file it is, right or wrong. length may be -1. */
 gboolean
 elector_run_file_has_group (const char *data, gssize length, const char *group)

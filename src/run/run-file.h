@@ -13,7 +13,6 @@ ElectorBranches *elector_run_file_parse (const char *data, gssize length, const 
 
 ElectorBranches *elector_run_file_load (GFile *file, GError **error);
 ElectorBranches *elector_run_file_load_for (GFile *file, const ElectorProtocol *algorithm, GError **error);
-char *elector_run_file_format_notice (ElectorBranches *branches);
 gboolean elector_run_file_save (GFile *file, const char *text, GError **error);
 gboolean elector_run_file_has_group (const char *data, gssize length, const char *group);
 

@@ -18,11 +18,11 @@
 /* Long enough to outlast a slow start of the window. */
 #define NOTICE_SECONDS 15
 
-/* Shows a run that was read from file, which may be NULL, and tells the user if it was migrated. */
+/* Shows a run that was read from file, which may be NULL, and its notice. */
 void
 elector_files_show_run (ElectorFiles *self, ElectorBranches *branches, GFile *file)
 {
-  g_autofree char *notice = elector_run_file_format_notice (branches);
+  const char *notice = elector_branches_get_notice (branches);
 
   elector_window_show_run (self->window, branches, file);
   if (notice != NULL)

@@ -80,7 +80,7 @@ assert_run_opens_whole (GFile *file, ElectorTime until)
   g_autoptr (ElectorBranches) reopened = NULL;
   g_autofree char *original = read_text (g_file_peek_path (file));
   g_autoptr (GKeyFile) keys = parse_keys (original);
-  g_autofree char *notice = NULL;
+  const char *notice = NULL;
   g_autofree char *saved = NULL;
   ElectorScenario *scenario = NULL;
   gboolean is_corrected = FALSE;
@@ -90,7 +90,7 @@ assert_run_opens_whole (GFile *file, ElectorTime until)
   scenario = elector_run_get_scenario (elector_branch_get_run (elector_branches_get (branches, 0)));
   is_corrected = g_key_file_get_uint64 (keys, "model", "revision", NULL)
                  != elector_scenario_get_config (scenario)->protocol->revision;
-  notice = elector_run_file_format_notice (branches);
+  notice = elector_branches_get_notice (branches);
   g_assert_cmpint (notice != NULL, ==, is_corrected);
   if (is_corrected)
     {
@@ -104,7 +104,7 @@ assert_run_opens_whole (GFile *file, ElectorTime until)
   assert_nothing_lost (original, saved);
   reopened = elector_run_file_parse (saved, -1, "saved", &error);
   g_assert_no_error (error);
-  g_assert_null (elector_run_file_format_notice (reopened));
+  g_assert_null (elector_branches_get_notice (reopened));
 
   for (guint i = 0; i < elector_branches_get_n (branches); i++)
     {
