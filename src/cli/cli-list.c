@@ -263,7 +263,7 @@ print_faults (const GPtrArray *names, const char *only)
   elector_cli_print_line (
       ELECTOR_CLI_PLAIN, "",
       _ ("A node is its id, “leader”, “follower” or “server”. A list like 1,2, or a site’s name, stands for several. "
-         "“for 4s” ends a crash, shutdown, pause, "
+         "“for 4s” ends a crash, kill, shutdown, pause, "
          "isolation, partition or cut after that time."));
 }
 

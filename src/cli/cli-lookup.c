@@ -13,7 +13,6 @@
 /* Each name, and the words that mean exactly the same. Unlike the glossary, this has no related terms. */
 static const char *const synonyms[][5] = {
   { "algorithm", "algo", "protocol" },
-  { "crash", "kill" },
   { "delay", "latency" },
   { "diagnose", "analyze", "analyse" },
   { "fail-on", "assert" },

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Respells a fault, and puts its words into the order of its grammar: "kill node 3 at 2s" becomes "2s crash 3". */
+/* Respells a fault, and puts its words into the order of its grammar: "kill node 3 at 2s" becomes "2s kill 3". */
 
 #include "base/spelling.h"
 #include "cli/cli-mend.h"

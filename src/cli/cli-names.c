@@ -100,7 +100,8 @@ elector_cli_names_add_settings (GPtrArray *names, const ElectorSystemPreset *pre
 
 /* Each example is valid for Raft with five nodes. */
 static const char *const fault_examples[][2] = {
-  { "3s crash leader", N_ ("kill a node: it keeps only its stable storage") },
+  { "3s crash leader", N_ ("stop a node without warning: it keeps only its stable storage") },
+  { "3s kill leader for 1s", N_ ("kill a process: a crash, which only ZooKeeper notices at once") },
   { "5s recover 2", N_ ("restart a node that has crashed") },
   { "3s shutdown leader for 4s", N_ ("stop a node gracefully") },
   { "3s pause leader for 4s", N_ ("freeze a node, as a long garbage collection does") },

@@ -234,7 +234,7 @@ elector_faults_are_plain (const ElectorFault *faults, guint n_faults)
 static gboolean
 can_last (const char *text)
 {
-  static const char *const words[] = { "crash", "shutdown", "pause", "cut", "partition", "isolate", NULL };
+  static const char *const words[] = { "crash", "kill", "shutdown", "pause", "cut", "partition", "isolate", NULL };
   g_autofree char *word = g_strndup (text, strcspn (text, " \t"));
 
   return g_strv_contains (words, word);
@@ -253,7 +253,7 @@ split_duration (char *text, const ElectorConfig *config, ElectorTime *duration, 
   if (!can_last (text))
     return !has_for || !elector_fault_parse_open (&(ElectorFault) { 0 }, parts[1], config, NULL)
            || elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                              _ ("“for” can follow only crash, shutdown, pause, cut, partition and isolate"));
+                              _ ("“for” can follow only crash, kill, shutdown, pause, cut, partition and isolate"));
   if (!elector_parse_duration (parts[has_for ? 2 : 3], duration, has_for ? error : NULL))
     return !has_for;
   text[strlen (parts[1])] = '\0';

@@ -32,6 +32,7 @@ typedef enum
 } Operand;
 
 #define ISOLATE "isolate"
+#define KILL "kill"
 
 #define GRAMMAR(name, word, operand, record, undo, disturbs, is_listable, harmless) \
   { word, OPERAND_##operand, ELECTOR_FAULT_##undo, is_listable },
@@ -43,6 +44,12 @@ static const struct
   ElectorFaultKind undo;
   gboolean is_listable;
 } grammar[] = { ELECTOR_FAULTS (GRAMMAR) };
+
+ElectorFaultKind
+elector_fault_kind_for_kill (const ElectorProtocol *protocol)
+{
+  return protocol->kill_is_shutdown ? ELECTOR_FAULT_SHUTDOWN : ELECTOR_FAULT_CRASH;
+}
 
 const char *
 elector_fault_kind_get_word (ElectorFaultKind kind)
@@ -358,6 +365,9 @@ elector_fault_parse (ElectorFault *fault, const char *text, const ElectorConfig 
   fault->time = time;
   fault->isolates = strcmp (word, ISOLATE) == 0;
   fault->kind = fault->isolates ? ELECTOR_FAULT_PARTITION : find_kind (word, rest);
+  fault->kills = strcmp (word, KILL) == 0;
+  if (fault->kills)
+    fault->kind = elector_fault_kind_for_kill (config->protocol);
   if (fault->kind == ELECTOR_N_FAULTS)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a known fault; “elector-cli list faults” names them"),
                            word);
@@ -487,6 +497,8 @@ format_action (const ElectorFault *self, const ElectorConfig *config)
 
   if (value == NULL)
     return g_strdup (grammar[self->kind].word);
+  if (self->kills)
+    return g_strconcat (KILL " ", value, NULL);
   return g_strdup_printf ("%s %s%s%s", self->isolates ? ISOLATE : grammar[self->kind].word, has_link ? link : "",
                           has_link ? " " : "", value);
 }

@@ -5,6 +5,7 @@
  *
  *   crash 5 · recover 5 · pause 3 · resume 3 · campaign 3 · transfer 3 (the leader hands over to node 3)
  *   shutdown 5 (graceful: the node may send its last messages; “recover 5” starts it again)
+ *   kill 5 (a crash, or a shutdown if the protocol has kill_is_shutdown)
  *   clock 2 80% (the clock of node 2, and so its timers, run at this rate; 100% is right)
  *   stall 3 1.5s every 20s (node 3 is paused for so long, at random times) · stall 3 off · without a node: each node
  *   fire 3 election (this timer of node 3 runs out now)
@@ -105,6 +106,7 @@ typedef struct
   guint roles;          /* the ElectorFaultRole of each role that it names instead of a node */
   const char *text;     /* with roles: its words; interned */
   ElectorTime duration; /* after which it is undone, or 0 */
+  gboolean kills;       /* crash, shutdown: its word is "kill", so the algorithm that runs decides which it is */
 } ElectorFault;
 
 gboolean elector_fault_parse (ElectorFault *fault, const char *text, const ElectorConfig *config, GError **error);
@@ -115,6 +117,7 @@ gboolean elector_fault_is_known_to (const ElectorFault *self, const ElectorProto
 void elector_fault_settle_isolation (ElectorFault *self, const ElectorNetwork *network);
 char *elector_fault_format (const ElectorFault *self, const ElectorConfig *config);
 
+ElectorFaultKind elector_fault_kind_for_kill (const ElectorProtocol *protocol);
 const char *elector_fault_kind_get_word (ElectorFaultKind kind);
 gboolean elector_fault_kind_is_listable (ElectorFaultKind kind);
 gboolean elector_fault_kind_names_message (ElectorFaultKind kind);

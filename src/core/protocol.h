@@ -702,7 +702,18 @@ struct _ElectorProtocol
 
   /* With COMMIT_IN_SYNC: the replicas that a leader has proposed as in sync, and already waits for. May be NULL. */
   guint32 (*list_proposed) (gconstpointer state);
+
+  guint32 shutdown_rules; /* bit i: with option i, it works as if handles_shutdown were set */
+
+  /* Its last step only stands for its connections closing, which they also do when the process is killed. */
+  gboolean kill_is_shutdown;
 };
+
+static inline gboolean
+elector_config_handles_shutdown (const ElectorConfig *self)
+{
+  return self->protocol->handles_shutdown || (self->rules & self->protocol->shutdown_rules) != 0;
+}
 
 /* Neither of these returns UNSTATED. */
 

@@ -18,7 +18,7 @@ static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS + 1] = {
   [ELECTOR_RECORD_BOOT] = { N_("Node {node} starts."), N_("Node {node} appears in the logs.") },
   [ELECTOR_RECORD_CRASH] = { N_("Node {node} crashes."), N_("Node {node} goes down."),
                              N_("Node {node} is down from the start.") },
-  [ELECTOR_RECORD_SHUTDOWN] = { N_("Node {node} is told to shut down.") },
+  [ELECTOR_RECORD_SHUTDOWN] = { N_("Node {node} is told to shut down."), N_("Node {node} is killed.") },
   [ELECTOR_RECORD_RECOVER] = { N_("Node {node} recovers.") },
   [ELECTOR_RECORD_PAUSE] = { N_("Node {node} is paused."), N_("Node {node} stalls.") },
   [ELECTOR_RECORD_RESUME] = { N_("Node {node} resumes.") },
@@ -111,6 +111,8 @@ get_case (const ElectorRecord *self, const ElectorConfig *config)
         return 2;
       /* A log does not tell a crash from a stop. */
       return config->start != 0 || (self->code & (ELECTOR_RECORD_GRACEFUL | ELECTOR_RECORD_FAILED)) != 0;
+    case ELECTOR_RECORD_SHUTDOWN:
+      return elector_record_is_kill (self);
     case ELECTOR_RECORD_LOSS:
     case ELECTOR_RECORD_DELAY:
     case ELECTOR_RECORD_DUPLICATION:

@@ -111,6 +111,9 @@ typedef enum
 /* Set in the code of the PAUSE with which a stall begins, and of the RESUME with which it ends by itself. */
 #define ELECTOR_RECORD_STALLED (1 << 14)
 
+/* Set in the code of a SHUTDOWN that is not graceful: the process is killed, and its connections close. */
+#define ELECTOR_RECORD_KILLED (1 << 15)
+
 typedef struct
 {
   ElectorTime time;
@@ -142,6 +145,12 @@ elector_record_is_fault (const ElectorRecord *self)
     return (self->code & ELECTOR_RECORD_BY_HAND) != 0;
   return self->kind == ELECTOR_RECORD_SHUTDOWN || self->kind == ELECTOR_RECORD_CLOCK || self->kind == ELECTOR_RECORD_STALL
          || (self->kind == ELECTOR_RECORD_DROP && self->code == ELECTOR_DROP_TAKEN);
+}
+
+static inline gboolean
+elector_record_is_kill (const ElectorRecord *self)
+{
+  return self->kind == ELECTOR_RECORD_SHUTDOWN && (self->code & ELECTOR_RECORD_KILLED) != 0;
 }
 
 /* Whether it tells of a message: sent, doubled, postponed, delivered, dropped. */

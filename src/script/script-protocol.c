@@ -640,6 +640,7 @@ inherit_traits (ElectorScript *self, GError **error)
   self->protocol.vocabulary = elector_vocabulary_get_id (elector_config_get_default_vocabulary (&self->base));
   self->protocol.is_endless = base->is_endless;
   self->protocol.has_phases = base->has_phases;
+  self->protocol.kill_is_shutdown = base->kill_is_shutdown;
   if (self->source != NULL) /* Only Python reports its lines, which carry the attributes. */
     self->protocol.deciding_values = base->deciding_values;
   self->protocol.get_base_config = get_base_config;

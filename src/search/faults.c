@@ -302,7 +302,7 @@ draw_request (const ElectorExecution *execution, ElectorRng *rng, guint any, Ele
 
   if (choice > 0 && protocol->can_transfer)
     fault.kind = ELECTOR_FAULT_TRANSFER;
-  if (choice > 1 && protocol->handles_shutdown)
+  if (choice > 1 && elector_config_handles_shutdown (&execution->setup.config))
     {
       fault.kind = ELECTOR_FAULT_SHUTDOWN;
       fault.node = (ElectorNodeId) find_leader (execution, any);

@@ -364,7 +364,7 @@ find_last_fault (ElectorSimulation *simulation)
       seen = beat.position;
       if (neutral[fault->kind] != 0)
         {
-          beat.text = &elector_common_beats[neutral[fault->kind]];
+          beat.text = &elector_common_beats[elector_record_is_kill (fault) ? ELECTOR_BEAT_KILLED : neutral[fault->kind]];
           beat.sentence = NULL;
           if (beat.text->many == NULL || beat.last_time > beat.time)
             beat.nodes = (ElectorNodeSet) { 0 };

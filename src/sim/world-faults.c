@@ -47,15 +47,16 @@ pause_node (ElectorWorld *self, ElectorNodeId node)
 
 /* Lets a node take a last step, if its protocol has one, and then takes it down. Both are one event. */
 static void
-shut_down (ElectorWorld *self, ElectorNodeId node)
+shut_down (ElectorWorld *self, ElectorNodeId node, gboolean kills)
 {
-  guint32 cause = elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_SHUTDOWN, .node = node });
+  ElectorRecord head = { .kind = ELECTOR_RECORD_SHUTDOWN, .node = node, .code = kills ? ELECTOR_RECORD_KILLED : 0 };
+  guint32 cause = elector_world_emit (self, &head);
   ElectorRecord record = { .kind = ELECTOR_RECORD_CRASH,
                            .node = node,
                            .code = ELECTOR_RECORD_GRACEFUL,
                            .cause = cause };
 
-  if (self->config.protocol->handles_shutdown)
+  if (elector_config_handles_shutdown (&self->config))
     elector_world_run_step (self, &(ElectorInput) { .kind = ELECTOR_INPUT_SHUTDOWN, .node = node }, cause);
   if (self->error == NULL && elector_world_get_condition (self, node) != ELECTOR_CONDITION_CRASHED)
     elector_world_crash (self, &record);
@@ -132,19 +133,21 @@ apply_to_node (ElectorWorld *self, const ElectorFault *fault)
     [ELECTOR_FAULT_SHUTDOWN] = 1 << ELECTOR_CONDITION_UP,
   };
   ElectorNodeId node = fault->node;
+  ElectorFaultKind kind = fault->kills ? elector_fault_kind_for_kill (self->config.protocol) : fault->kind;
 
-  if ((fitting[fault->kind] >> elector_world_get_condition (self, node) & 1) == 0
-      && (fault->kind != ELECTOR_FAULT_PAUSE || !self->nodes[node - 1].status.is_stalled))
+  /* A paused process cannot shut down, but it can be killed. */
+  if ((fitting[fault->kills ? ELECTOR_FAULT_CRASH : kind] >> elector_world_get_condition (self, node) & 1) == 0
+      && (kind != ELECTOR_FAULT_PAUSE || !self->nodes[node - 1].status.is_stalled))
     return FALSE;
-  if (fault->kind == ELECTOR_FAULT_CRASH)
+  if (kind == ELECTOR_FAULT_CRASH)
     elector_world_crash (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_CRASH, .node = node });
-  else if (fault->kind == ELECTOR_FAULT_SHUTDOWN)
-    shut_down (self, node);
-  else if (fault->kind == ELECTOR_FAULT_RECOVER)
+  else if (kind == ELECTOR_FAULT_SHUTDOWN)
+    shut_down (self, node, fault->kills);
+  else if (kind == ELECTOR_FAULT_RECOVER)
     elector_world_happen (self, ELECTOR_RECORD_RECOVER, ELECTOR_INPUT_RECOVER, node);
-  else if (fault->kind == ELECTOR_FAULT_CAMPAIGN)
+  else if (kind == ELECTOR_FAULT_CAMPAIGN)
     elector_world_happen (self, ELECTOR_RECORD_CAMPAIGN, ELECTOR_INPUT_CAMPAIGN, node);
-  else if (fault->kind == ELECTOR_FAULT_PAUSE)
+  else if (kind == ELECTOR_FAULT_PAUSE)
     pause_node (self, node);
   else
     elector_world_resume (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_RESUME, .node = node });

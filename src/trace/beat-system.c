@@ -405,7 +405,9 @@ elector_beats_tell_fault (ElectorBeats *self, const ElectorRecord *record, guint
 
   if (record->kind == ELECTOR_RECORD_CRASH && (record->code & ELECTOR_RECORD_GRACEFUL) != 0)
     return; /* Its shutdown has a beat. */
-  if (record->kind == ELECTOR_RECORD_SHUTDOWN && self->event.led)
+  if (elector_record_is_kill (record))
+    kind = self->event.led ? ELECTOR_BEAT_LEADER_KILLED : ELECTOR_BEAT_KILLED;
+  else if (record->kind == ELECTOR_RECORD_SHUTDOWN && self->event.led)
     kind = ELECTOR_BEAT_LEADER_SHUTS_DOWN;
   else if (record->kind == ELECTOR_RECORD_PARTITION && record->a != 2)
     kind = record->a > 2 ? ELECTOR_BEAT_PARTITIONED : ELECTOR_BEAT_ONE_GROUP;

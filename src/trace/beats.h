@@ -28,6 +28,8 @@
   BEAT (SHUTS_DOWN, .one = N_("{Nodes} shuts down gracefully."), \
         .many = N_("{Nodes} shut down gracefully."), \
         .asserts = "record=shutdown") \
+  BEAT (LEADER_KILLED, .one = N_("{Nodes}, the leader, is killed."), .asserts = "record=shutdown was-leader") \
+  BEAT (KILLED, .one = N_("{Nodes} is killed."), .many = N_("{Nodes} are killed."), .asserts = "record=shutdown") \
   BEAT (FREEZES, .one = N_("{Nodes} is paused."), .many = N_("{Nodes} are paused."), .asserts = "record=pause") \
   BEAT (CLOCK, .one = N_("The clock of {nodes} now runs at {a:percent}."), .asserts = "record=clock per-million={a}") \
   BEAT (STALLS, .one = N_("{Nodes} stalls."), .many = N_("{Nodes} stall."), .asserts = "record=pause") \

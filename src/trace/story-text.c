@@ -87,7 +87,7 @@ format_short_name (ElectorTrace *trace, guint position)
     case ELECTOR_RECORD_RESTORE:
       return g_strdup_printf (has_second ? _ ("Link %s–%s restored") : _ ("Link %s→%s restored"), node, peer);
     case ELECTOR_RECORD_SHUTDOWN:
-      return g_strdup_printf (_ ("Node %s shuts down"), node);
+      return g_strdup_printf (elector_record_is_kill (record) ? _ ("Node %s killed") : _ ("Node %s shuts down"), node);
     case ELECTOR_RECORD_CAMPAIGN:
       return g_strdup_printf (_ ("Node %s told to campaign"), node);
     case ELECTOR_RECORD_TRANSFER:

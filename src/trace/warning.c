@@ -413,6 +413,8 @@ get_node_cause (const ElectorRecord *cause)
   if (cause->kind == ELECTOR_RECORD_VERDICT)
     return cause->detail == ELECTOR_PROPERTY_TERM_VOTE ? _ ("voted twice")
                                                        : _ ("committed an entry without a majority");
+  if (elector_record_is_kill (cause))
+    return _ ("was killed");
   return predicates[cause->kind] != NULL ? _ (predicates[cause->kind]) : NULL;
 }
 

@@ -23,7 +23,7 @@ GUESSES = [
     ('run -a raft --loss=20% --prevote', 'run -a raft --set loss=20% --rule pre-vote'),
     ("run raft -f 'crash leader'", "run raft -f '3s crash leader'"),
     ('run raft -f 2s crash leader', "run raft -f '2s crash leader'"),
-    ("run raft -f 'kill node 3 at 2s' --seeed 4", "run raft -f '2s crash 3' --seed 4"),
+    ("run raft -f 'kill node 3 at 2s' --seeed 4", "run raft -f '2s kill 3' --seed 4"),
     ("run raft -f 'freeze master fro 1s'", "run raft -f '3s pause leader for 1s'"),
     ('run raft --crash follower --duration 10s', "run raft --fault '3s crash follower' --duration 10s"),
     ('run rafft -n3', 'run raft --nodes 3'),
