@@ -17,6 +17,7 @@ class Node:
 
     def on_notification(self, sender, state,
                         round, vote):
+        self.closed.discard(sender)
         if self.state != "LOOKING":
             if state == "LOOKING":
                 # It says who has been elected.
@@ -114,6 +115,7 @@ class Node:
     def __init__(self):
         self.state = "LOOKING"
         self.round = 0
+        self.closed = set()
         self.reports = {}
         self.patience = MIN_RESEND
 
@@ -151,6 +153,7 @@ class Node:
     def on_ack(self, sender, zxid):
         if self.state == "LEADING":
             self.heard.add(sender)
+            self.closed.discard(sender)
             self.commit(sender, zxid)
 
     def commit(self, node, zxid):
@@ -171,6 +174,20 @@ class Node:
     def timeout(self):
         # It has lost its leader or its quorum.
         self.start_election()
+
+    def shutdown(self):
+        self.broadcast("CLOSE")
+
+    def on_close(self, sender):
+        self.closed.add(sender)
+        rest = set(self.ring) - self.closed
+        if sender == self.leader:
+            # It has lost its leader.
+            self.start_election()
+        elif (self.state == "LEADING"
+              and not self.is_quorum(rest)):
+            # It has lost its quorum.
+            self.start_election()
 
 
 BASED_ON = "zookeeper"

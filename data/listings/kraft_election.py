@@ -207,6 +207,8 @@ class Node:                                           #: class
             return                                    #: asks-already
         if rank == 1:                                 #: if-preferred
             self.ask_pre_votes()  # I go first.       #: succeed
+        elif rank == 0:                               #: if-no-preference
+            self.ask_pre_votes()  # We all try.       #: no-preference
         else:                                         #: else-back-off
             self.fetched = False  # I back off.       #: back-off
             self.cancel(self.fetch_timeout)           #: stop-fetch-timer
@@ -262,6 +264,9 @@ class Node:                                           #: class
 
     def recover(self):                                #: def-recover
         leader = self.disk.leader                     #: recover
+        if leader == self.id:                         #: if-led
+            self.broadcast("EndQuorumEpoch", rank=0,  #: start-resigned
+                           epoch=self.disk.term)      #: start-resigned
         if leader in (None, self.id):                 #: if-no-stored-leader
             self.wait_for_leader()                    #: recover-waits
         else:                                         #: else-stored-leader

@@ -89,7 +89,9 @@ class Node:                                           #: class
 
     def shutdown(self):                               #: def-shutdown
         if self.holds_lease():                        #: if-can-release
-            self.request("RELEASE", self.version)     #: release
+            self.request("RELEASE", self.version)     #: release -keeps-lease
+            #+keeps-lease pass  # The lease has to expire.  #: keep-lease -release-on-cancel
+            #+keeps-lease&release-on-cancel self.request("RELEASE", self.version)  #: release
 
     # The API server                                  #: section-server
 
@@ -164,6 +166,7 @@ class Node:                                           #: class
 
 BASED_ON = "lease"                                    #: based-on
 #+release-on-cancel BASED_ON += " release-on-cancel"  #: based-on-option
+#+keeps-lease BASED_ON += " keeps-lease"              #: based-on-option
 NEEDS_TIMELY_ANSWERS = True                           #: timely-answers
 STORES = 1  # the lowest id                           #: stores
 RETRY_PERIOD = 2, 4.4  # time between polls           #: retry-period

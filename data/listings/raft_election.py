@@ -336,6 +336,17 @@ class Node:                                           #: class
     def abort_transfer(self):                         #: def-abort-transfer
         self.successor = None                         #: transfer-failed
 
+    #+transfer-on-shutdown def shutdown(self):        #: def-shutdown
+        #+transfer-on-shutdown if self.leader == self.id and self.peers:  #: if-can-transfer
+            #+transfer-on-shutdown best = max(self.peers, key=self.rank)  #: choose-successor
+            #+transfer-on-shutdown self.send(best, "TimeoutNow",  #: shut-down
+                      #+transfer-on-shutdown term=self.disk.term)  #: shut-down
+
+    #+transfer-on-shutdown def rank(self, peer):      #: def-rank
+        #+transfer-on-shutdown return self.match_index[peer], peer  #: rank-by-log -check-quorum
+        #+transfer-on-shutdown&check-quorum return (self.match_index[peer],  #: rank-by-answer
+                #+transfer-on-shutdown&check-quorum peer in self.active, peer)  #: rank-by-answer
+
     def on_timeout_now(self, sender, term):           #: def-on-timeout-now
         self.observe(term)                            #: timeout-now-observes
         busy = (self.candidate                        #: busy
@@ -408,6 +419,7 @@ BASED_ON = "raft"                                     #: based-on
 #+counts-rejections BASED_ON += " counts-rejections"  #: based-on-option
 #+commits-old-terms BASED_ON += " commits-old-terms"  #: based-on-option
 #+keeps-timeout BASED_ON += " keeps-timeout"          #: based-on-option
+#+transfer-on-shutdown BASED_ON += " transfer-on-shutdown"  #: based-on-option
 HEARTBEAT = 0.1  # time between heartbeats            #: heartbeat-interval
 ELECTION_TIMEOUT = 0.6, 1.2  # wait for a leader      #: election-timeout
 

@@ -350,9 +350,12 @@ receive_end (KraftState *self, const ElectorInput *input, ElectorEffects *effect
     follow (self, input, effects, message->from);
   if (self->role != ELECTOR_ROLE_FOLLOWER)
     return;
-  if (rank == 1)
+  if (rank <= 1)
     {
-      STEP (SUCCEED, message->from, 0, 0);
+      if (rank == 1)
+        STEP (SUCCEED, message->from, 0, 0);
+      else
+        STEP (NO_PREFERENCE, message->from, 0, 0);
       ask_pre_votes (self, input, effects);
       return;
     }
@@ -489,6 +492,13 @@ static void
 recover (KraftState *self, const ElectorInput *input, ElectorEffects *effects)
 {
   STEP (RECOVER, self->epoch, self->log_length, 0);
+  if (self->led)
+    {
+      STEP (START_RESIGNED, self->epoch, 0, 0);
+      for (guint id = 1; id <= input->config->n_nodes; id++)
+        if (id != input->node)
+          send (self, input, effects, KRAFT_END, 0, id);
+    }
   if (self->stored_leader == ELECTOR_NO_NODE)
     {
       start_timer (self, input, effects, KRAFT_TIMER_ELECTION);

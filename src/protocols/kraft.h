@@ -15,6 +15,9 @@
  * a follower willing to grant pre-votes. That stands in for the pre-vote of the old leader, which Kafka keeps running
  * during a shutdown until the next election.
  *
+ * A leader that restarts sends EndQuorumEpoch too. It no longer knows its followers' logs, and so ranks none of them:
+ * all ask for pre-votes at once.
+ *
  * A former leader that hears of no successor moves to the next epoch before it asks for pre-votes.
  *
  * tests/protocols/test-kraft-recordings.c replays the logs of real controllers on this model. */
@@ -42,7 +45,7 @@ typedef enum
   KRAFT_EPOCH,
   KRAFT_LOG_LENGTH,
   KRAFT_LOG_EPOCH, /* of the last entry */
-  KRAFT_RANK = 1,  /* in KRAFT_END: the receiver's place among the preferred successors, from 1 */
+  KRAFT_RANK = 1,  /* in KRAFT_END: the receiver's place among the preferred successors, from 1; 0: there are none */
 } KraftContent;
 
 /* ElectorMessage.flags */
@@ -110,7 +113,9 @@ typedef enum
   STEP (NO_SUCCESSOR, "no-successor", N_("has not heard from a successor of node {a} during its backoff")) \
   STEP (REJOIN, "rejoin", N_("follows node {a}, its stored leader of epoch {b}")) \
   STEP (BOOT, "boot", N_("starts and knows no leader"), .quiet = TRUE) \
-  STEP (RECOVER, "recover", N_("recovers in epoch {a} with its vote and its log (length {b})"))
+  STEP (RECOVER, "recover", N_("recovers in epoch {a} with its vote and its log (length {b})")) \
+  STEP (START_RESIGNED, "start-resigned", N_("led epoch {a} before it restarted and resigns from it")) \
+  STEP (NO_PREFERENCE, "no-preference", N_("learns that node {a} has resigned without naming a successor"))
 
 typedef enum
 {

@@ -49,6 +49,11 @@ static const ElectorRule rules[LEASE_N_RULES] = {
     N_("A leader stops at its renew deadline."),
     N_("Breaks: a leader that is cut off stops within one renew deadline, not two"),
     .title = N_("Release on cancel"), .kind = ELECTOR_RULE_KIND_BUG },
+  [LEASE_RULE_KEEPS_LEASE] = { "keeps-lease",
+    N_("a leader that is shut down releases the lease only with release-on-cancel, as in client-go"),
+    N_("A leader that is shut down releases the lease."),
+    N_("Adds: the old leader’s work has until the lease expires to end"),
+    .title = N_("Lease kept on shutdown"), .kind = ELECTOR_RULE_KIND_FEATURE },
 };
 
 static const ElectorStep steps[LEASE_N_STEPS] = { ELECTOR_LEASE_STEPS (ELECTOR_STEP) };

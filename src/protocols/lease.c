@@ -264,7 +264,10 @@ receive_timeout (LeaseState *self, const ElectorInput *input, ElectorEffects *ef
 static void
 shut_down (const LeaseState *self, const ElectorInput *input, ElectorEffects *effects)
 {
-  if (!is_holder (self, input))
+  gboolean keeps_lease = elector_input_has_rule (input, LEASE_RULE_KEEPS_LEASE)
+                         && !elector_input_has_rule (input, LEASE_RULE_RELEASE_ON_CANCEL);
+
+  if (keeps_lease || !is_holder (self, input))
     return;
   STEP (RELEASE, self->version, 0, 0);
   send (input, effects, LEASE_RELEASE, LEASE_SERVER, self->version);

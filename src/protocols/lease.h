@@ -13,7 +13,8 @@
  *
  * A leader stops only at its renew deadline, even if it has seen another holder: client-go treats that like any other
  * failed renewal. A leader that is shut down releases the lease. With client-go's ReleaseOnCancel it also tries that
- * after a missed deadline, and leads meanwhile; that is the option release-on-cancel. */
+ * after a missed deadline, and leads meanwhile; that is the option release-on-cancel. Without ReleaseOnCancel, client-go
+ * never releases the lease; that is the option keeps-lease. */
 
 #pragma once
 
@@ -59,6 +60,7 @@ typedef enum
 typedef enum
 {
   LEASE_RULE_RELEASE_ON_CANCEL,
+  LEASE_RULE_KEEPS_LEASE,
   LEASE_N_RULES
 } LeaseRule;
 

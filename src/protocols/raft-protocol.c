@@ -144,6 +144,11 @@ static const ElectorRule rules[RAFT_N_RULES] = {
     N_("A node draws a new election timeout each time it restarts the timer."),
     N_("Adds: repeated short stalls depose fewer leaders"),
     .title = N_("Timeout kept within a term"), .kind = ELECTOR_RULE_KIND_FEATURE },
+  [RAFT_RULE_TRANSFER_ON_SHUTDOWN] = { "transfer-on-shutdown",
+    N_("a leader that is shut down tells its most up-to-date follower to take over"),
+    N_("A leader that is shut down just stops."),
+    N_("Adds: a planned restart does not cost an election timeout"),
+    .title = N_("Leadership transfer on shutdown"), .kind = ELECTOR_RULE_KIND_FEATURE },
 };
 
 /* A heartbeat has to come before the shortest timeout runs out, and a question and its answer have to fit into what
@@ -311,6 +316,8 @@ static const ElectorBeatText beats[] = {
   BEAT (TRANSFER, TRANSFER, N_("{Nodes} starts to transfer leadership to {peers}."),
         .asserts = "record=transfer role=leader"),
   BEAT (HAND_OVER, HAND_OVER, N_("{Nodes} tells {peers} to take over."), .asserts = "replies=TIMEOUT-NOW"),
+  BEAT (SHUT_DOWN, SHUT_DOWN, N_("{Nodes} tells node {a} to take over."),
+        .asserts = "record=shutdown was-leader sends=TIMEOUT-NOW sends-to={a}"),
   BEAT (TRANSFER_FAILED, TRANSFER_FAILED, N_("The leadership transfer times out; {nodes} remains the leader."),
         .asserts = "timeout=transfer role=leader"),
   BEAT_IF (LED, FOLLOW, FOLLOW, N_("{Nodes} finds another leader in term {b} and steps down."),
@@ -369,6 +376,7 @@ const ElectorProtocol elector_raft = {
   .peer_size = sizeof (RaftPeer),
   .persistent_size = G_STRUCT_OFFSET (RaftState, role),
   .can_transfer = TRUE,
+  .shutdown_rules = 1u << RAFT_RULE_TRANSFER_ON_SHUTDOWN,
   .has_log = TRUE,
   .loads_log = TRUE,
   .fields = (1u << ELECTOR_FIELD_VALUES) - 1,

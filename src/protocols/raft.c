@@ -782,6 +782,30 @@ transfer (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
   replicate (self, input, effects, input->target);
 }
 
+/* The successor is the follower with the highest matchIndex. Among equals, one that has answered since the last quorum
+ * check comes first, because the others may be down; then the highest id. */
+static void
+shut_down (const RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  ElectorNodeId successor = ELECTOR_NO_NODE;
+  guint64 best = 0;
+
+  if (self->role != ELECTOR_ROLE_LEADER || input->config->n_nodes == 1)
+    return;
+  for (guint id = 1; id <= input->config->n_nodes; id++)
+    {
+      guint64 rank = 2 * (guint64) self->peers[id - 1].match + self->peers[id - 1].active;
+
+      if (id != input->node && rank >= best)
+        {
+          best = rank;
+          successor = (ElectorNodeId) id;
+        }
+    }
+  STEP (SHUT_DOWN, successor, 0, 0);
+  send (self, input, effects, RAFT_TIMEOUT_NOW, self->term, 0, successor);
+}
+
 static void
 receive_timeout_now (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 {
@@ -930,6 +954,9 @@ elector_raft_step (gpointer state, const ElectorInput *input, ElectorEffects *ef
       break;
     case ELECTOR_INPUT_TRANSFER:
       transfer (self, input, effects);
+      break;
+    case ELECTOR_INPUT_SHUTDOWN:
+      shut_down (self, input, effects);
       break;
     case ELECTOR_INPUT_LOAD:
       load (self, input, effects);

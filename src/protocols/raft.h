@@ -99,6 +99,7 @@ typedef enum
   RAFT_RULE_COUNTS_REJECTIONS,
   RAFT_RULE_COMMITS_OLD_TERMS,
   RAFT_RULE_KEEPS_TIMEOUT,
+  RAFT_RULE_TRANSFER_ON_SHUTDOWN,
   RAFT_N_RULES
 } RaftRule;
 
@@ -180,7 +181,8 @@ enum
   STEP (BACK_UP, "back-up", N_("lowers nextIndex for node {a} to {b} and tries again")) \
   STEP (SEND_MORE, "send-more", N_("sends node {a} the next entries, from index {b}"), .quiet = TRUE) \
   STEP (COUNT_REJECTION, "count-rejection", N_("mistakes the rejection from node {a} for a success")) \
-  STEP (COMMIT_OLD, "commit-old", N_("counts the replicas of entry {a}, although it is from the earlier term {b}"))
+  STEP (COMMIT_OLD, "commit-old", N_("counts the replicas of entry {a}, although it is from the earlier term {b}")) \
+  STEP (SHUT_DOWN, "shut-down", N_("tells node {a} to take over before it stops"))
 
 typedef enum
 {

@@ -16,8 +16,8 @@ ALL_NODES = re.compile(r'The network|Messages now|No partition|No node|A client|
                        r'|No network partition')
 
 # The assertions whose value is a node that the sentence may name.
-ABOUT_NODE = ('sent-to', 'follows', 'appoints', 'fences', 'unfences', 'restarted', 'restarted-in-session', 'joins-isr',
-              'leaves-isr', 'lags', 'caught-up')
+ABOUT_NODE = ('sent-to', 'sends-to', 'follows', 'appoints', 'fences', 'unfences', 'restarted', 'restarted-in-session',
+              'joins-isr', 'leaves-isr', 'lags', 'caught-up')
 
 # A sentence with one of these phrases must have one of these assertions.
 PHRASES = {
@@ -235,6 +235,9 @@ class Assertions:
 
     def asks_lower(self, message):
         return self._asks(message, range(1, self._node.number))
+
+    def sends_to(self, number):
+        return [record['peer'] for record in self._of_kind('send')] == [number]
 
     def sent_to(self, number):
         return number in self._before.sent_to

@@ -316,6 +316,11 @@ caption_own_vote (const ElectorShippedEvent *event, const Vote *vote)
 {
   if (steps_down (event) && event->head->kind == ELECTOR_RECORD_TIMER)
     return say (_ ("{Nodes} has not confirmed its quorum in time, and steps down."), NULL);
+  if (steps_down (event) && event->head->kind == ELECTOR_RECORD_DELIVER)
+    return say (_ ("{Nodes} has too few connections left for a quorum, and steps down."), NULL);
+  if (event->head->kind == ELECTOR_RECORD_DELIVER)
+    return FORMAT (_ ("{Nodes} loses its leader and votes for itself, with zxid %s."),
+                   _ ("{Nodes} lose their leader and vote for themselves, with zxid %s."), vote->zxid);
   if (steps_down (event))
     return FORMAT_ONE (_ ("{Nodes} steps down and votes for itself, with zxid %s."), vote->zxid);
   if (times_out (event))
@@ -388,6 +393,8 @@ elector_caption_zookeeper (const ElectorShippedEvent *event)
   Vote old = load_vote (event, event->before);
   Vote vote = load_vote (event, get_node (event));
 
+  if (event->head->kind == ELECTOR_RECORD_SHUTDOWN && event->sent != NULL)
+    return say (_ ("The connections of {nodes} close."), _ ("The connections of {nodes} close."));
   if (vote.round == 0)
     return NO_CAPTION;
   if (received != NULL)

@@ -53,6 +53,7 @@ apply_traits (ElectorScript *script, const ElectorShippedTraits *traits)
   protocol->revision = traits->revision;
   protocol->is_endless = traits->is_endless;
   protocol->has_phases = traits->has_phases;
+  protocol->kill_is_shutdown = traits->kill_is_shutdown;
   protocol->deciding_values = traits->deciding_values;
   protocol->get_delay_bound = traits->get_delay_bound;
   protocol->clock_tolerance = 0;

@@ -191,6 +191,7 @@ static const ElectorShippedTraits traits[] = {
       .promises = zookeeper_promises,
       .revision = 1,
       .is_endless = TRUE, /* It counts rounds. */
+      .kill_is_shutdown = TRUE,
       .deciding_values = &elector_zookeeper_values,
       .caption = elector_caption_zookeeper,
       .get_delay_bound = get_zookeeper_delay_bound,

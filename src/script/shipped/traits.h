@@ -35,6 +35,7 @@ typedef struct
   guint revision;
   gboolean is_endless;
   gboolean has_phases;
+  gboolean kill_is_shutdown;
   const ElectorDecidingValues *deciding_values;
   ElectorCaptionFunc caption;
   ElectorTime (*get_delay_bound) (const ElectorConfig *config);
