@@ -142,6 +142,7 @@ parse_start (Options *options, ElectorSearch *search, GError **error)
   ElectorPlace place;
 
   if (!elector_cli_scenario_has_run (&options->scenario) && options->scenario.nodes == NULL && options->scenario.ids == NULL
+      && options->scenario.sites == NULL
       && options->scenario.given[ELECTOR_GIVEN_LOGS] == NULL && options->scenario.given[ELECTOR_GIVEN_ZXIDS] == NULL)
     options->scenario.nodes = g_strdup (STANDARD_NODES);
   run = elector_cli_scenario_make_run (&options->scenario, error);

@@ -48,11 +48,16 @@ const ElectorCliCommand elector_cli_commands[] = {
     elector_cli_solve,
     N_ ("solve a textbook exercise: the messages of an election, round by round"),
     { "bully --ids 0..7 --crashed 7 --initiators 4", "raft --logs '1 1 2 | 1 1 | 1' --crashed 1" } },
+  { "forecast",
+    elector_cli_forecast,
+    N_ ("say what your cluster survives: the outage after the loss of members, a site or its server"),
+    { "etcd --sites=3+2 --set election-timeout=2000", "kubernetes -n 2 -f 'crash server for 30s' --runs 100",
+      "etcd,kafka -n 5 --runs 100 --csv" },
+    .has_csv = TRUE },
   { "experiment",
     elector_cli_experiment,
-    N_ ("predict what your cluster’s settings do; measure many runs, sweep a value or compare algorithms: statistics"),
-    { "--preset=mongodb --set electionTimeoutMillis=5000 -f 'pause leader for 4s'", "raft -n 3,5,9 --runs 100",
-      "-a bully,raft --set loss=10% --measure elections -u 20s --runs 100 --csv" },
+    N_ ("measure many runs, sweep a value or compare algorithms: statistics"),
+    { "raft -n 3,5,9 --runs 100", "-a bully,raft --set loss=10% --measure elections -u 20s --runs 100 --csv" },
     .has_csv = TRUE },
   { "merge",
     elector_cli_merge,
@@ -79,7 +84,7 @@ const ElectorCliCommand elector_cli_commands[] = {
 static const char *const groups[][2] = {
   { N_ ("Options:"), "" },
   { N_ ("What to run:"),
-    " algorithm preset nodes fault set rule no-rule until duration seed ids down logs zxids branch " },
+    " algorithm preset nodes sites fault set rule no-rule until duration seed ids down logs zxids branch " },
   { N_ ("Bounds of the search:"), " max-terms max-timeouts crashes cuts writes pending losses duplicates no-recovery "
                                   "partition heal unbounded " },
   { N_ ("Method of the search:"), " exact no-symmetry no-reductions merge-ticks no-merge-ticks memory " },
@@ -102,7 +107,7 @@ elector_cli_find_command (const char *name)
 void
 elector_cli_print_overview (void)
 {
-  static const char *const shown[] = { "run", "diagnose", "draw", "check", "experiment", "list" };
+  static const char *const shown[] = { "run", "diagnose", "draw", "check", "forecast", "list" };
 
   g_print ("%s\n\n%s\n", _ ("Usage: elector-cli COMMAND [OPTION…]"), _ ("Examples:"));
   for (gsize i = 0; i < G_N_ELEMENTS (shown); i++)

@@ -120,7 +120,8 @@ offer_formats (const Completion *self)
   offer (self, "json", NULL);
   for (guint i = 0; is_command (self, "solve") && i < ELECTOR_N_PAPERS; i++)
     offer (self, elector_export_formats[i].id, _ (elector_export_formats[i].about));
-  if (is_command (self, "experiment") || is_command (self, "merge") || is_command (self, "grade"))
+  if (is_command (self, "experiment") || is_command (self, "forecast") || is_command (self, "merge")
+      || is_command (self, "grade"))
     offer (self, "csv", NULL);
   if (is_command (self, "grade"))
     {
@@ -223,7 +224,7 @@ elector_cli_list_operands (const char *command, const GOptionEntry *options)
   if (elector_cli_words_find_option (options, "--algorithm") != NULL)
     offer_algorithms (&self);
   if (elector_cli_words_find_option (options, "--fault") != NULL)
-    offer_topic (&self, "scenarios");
+    offer_topic (&self, is_command (&self, "forecast") ? "presets" : "scenarios");
   if (is_command (&self, "grade"))
     offer_topic (&self, "assignments");
   if (is_command (&self, "lesson"))

@@ -4,8 +4,10 @@
 
 #include "base/error.h"
 #include "base/escape.h"
+#include "base/spelling.h"
 #include "base/units.h"
 #include "cli/cli-forecast.h"
+#include "cli/cli-names.h"
 #include "cli/cli-setting.h"
 #include "cli/cli-sweep.h"
 #include "cli/cli-terminal.h"
@@ -36,7 +38,7 @@ typedef struct
   char *format_text;
   char *shard;
 
-  char *untimed_fault; /* which strikes at a random moment */
+  GStrv untimed;       /* the faults that strike at a random moment, or NULL */
   gboolean is_sweep;   /* it is made of the options, and has no name or file */
   guint64 n_jobs;
   guint64 part;
@@ -47,8 +49,7 @@ typedef struct
 static char *
 describe (void)
 {
-  GString *text = g_string_new (_("With --preset, says how long a failover takes with your cluster’s settings, and\n"
-                                  "which pauses its leader survives. A fault without a time is tried as well.\n"
+  GString *text = g_string_new (_("With --preset, or a fault without a time, answers like “elector-cli forecast”.\n"
                                   "\n"
                                   "Otherwise, simulates many runs of a scenario or an algorithm for statistics. One\n"
                                   "list of values in --nodes or --set is a sweep. With a fault on the leader, it\n"
@@ -62,13 +63,27 @@ describe (void)
   return g_string_free (text, FALSE);
 }
 
-static gboolean
-parse_options (Options *self, int *argc, char ***argv, GError **error)
+static char *
+describe_forecast (void)
 {
+  GString *text = g_string_new (_("Says what a cluster survives, and how long each failure leaves it without a\n"
+                                  "working leader. --set takes the product’s own settings, which\n"
+                                  "“elector-cli list presets” shows. One list of values in --nodes or --set is\n"
+                                  "compared. Arbiters, observers and weights are not modeled. The products:"));
+
+  for (guint i = 0; elector_preset_get (i) != NULL; i++)
+    g_string_append_printf (text, "\n  %-16s %s", elector_preset_get (i)->id, _(elector_preset_get (i)->summary));
+  return g_string_free (text, FALSE);
+}
+
+static gboolean
+parse_options (Options *self, gboolean is_forecast, int *argc, char ***argv, GError **error)
+{
+  int hidden = is_forecast ? G_OPTION_FLAG_HIDDEN : 0;
   const GOptionEntry entries[] = {
     { "algorithm", 'a', 0, G_OPTION_ARG_STRING_ARRAY, &self->algorithms,
       N_("Algorithms to compare: names, FILE.py, or exec:COMMAND; can be repeated"), N_("LIST") },
-    { "measure", 0, 0, G_OPTION_ARG_STRING, &self->measure,
+    { "measure", 0, hidden, G_OPTION_ARG_STRING, &self->measure,
       N_("The metric to measure; see “elector-cli list measures” (downtime, or what suits the faults)"), N_("NAME") },
     { "sweep", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->sweep, N_("Compare the values of a parameter, or of “nodes”"),
       N_("NAME=A,B") },
@@ -76,16 +91,27 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
     { "seed", 's', 0, G_OPTION_ARG_STRING, &self->seed, N_("Seed of the first run (1)"), N_("N") },
     { "jobs", 'j', 0, G_OPTION_ARG_STRING, &self->jobs, N_("Number of threads (one per processor)"), N_("N") },
     { "threads", 0, 0, G_OPTION_ARG_STRING, &self->jobs, N_("The same as --jobs"), N_("N") },
-    { "shard", 0, 0, G_OPTION_ARG_STRING, &self->shard,
+    { "shard", 0, hidden, G_OPTION_ARG_STRING, &self->shard,
       N_("Run only shard K of N, and print it as JSON for “elector-cli merge”"), N_("K/N") },
     { "format", 0, 0, G_OPTION_ARG_STRING, &self->format_text, N_("text, csv or json"),
       N_("FORMAT") },
+
+    /* For "experiment", the list ends here. */
+    { is_forecast ? "fault" : NULL, 'f', 0, G_OPTION_ARG_STRING_ARRAY, &self->scenario.faults,
+      N_("Your own failure, without a time, like “crash server for 30s”; see “elector-cli list faults”; several strike "
+         "together"), N_("FAULT") },
+    { "nodes", 'n', 0, G_OPTION_ARG_STRING, &self->scenario.nodes,
+      N_("Cluster size: a product’s members (3), or an algorithm’s nodes (5)"), N_("N") },
+    { "until", 'u', 0, G_OPTION_ARG_STRING, &self->scenario.until,
+      N_("For how long a fault without an end is watched"), N_("TIME") },
+    { G_OPTION_REMAINING, 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &self->scenario.rest, NULL, N_("PRODUCT|ALGORITHM…") },
     G_OPTION_ENTRY_NULL
   };
-  g_autofree char *summary = describe ();
+  g_autofree char *summary = is_forecast ? describe_forecast () : describe ();
 
   elector_cli_reset (self, sizeof *self);
   self->scenario.keeps_operand = self->scenario.shows_settings = TRUE;
+  self->scenario.prefers_preset = is_forecast;
   return elector_cli_parse (argc, argv, entries, &self->scenario, NULL, summary, error);
 }
 
@@ -456,9 +482,9 @@ print_preset_notes (const ElectorExperiment *experiment)
     elector_cli_print_line (ELECTOR_CLI_PLAIN, "",
                             _("The fault strikes at the same time in each run. Leave that time out to draw it at random."));
   if (use->is_complete)
-    elector_cli_print_preset_limits (use->preset);
+    elector_cli_print_preset_limits (use->preset, g_strv_length (use->preset->limits));
   else
-    g_print ("%s\n    elector-cli experiment --preset=%s\n", _("To ask about your own cluster, add its settings to:"),
+    g_print ("%s\n    elector-cli forecast %s\n", _("To ask about your own cluster, add its settings to:"),
              use->preset->id);
 }
 
@@ -582,17 +608,23 @@ take_sweeps (Options *self)
       }
 }
 
-/* Takes the first fault without a time out of the options. */
+/* Takes the faults without a time out of the options. */
 static void
-take_untimed_fault (Options *self)
+take_untimed_faults (Options *self)
 {
-  for (char **fault = self->scenario.faults; self->measure == NULL && fault != NULL && *fault != NULL; fault++)
+  guint n = 0;
+
+  for (char **fault = self->scenario.faults; self->measure == NULL && fault != NULL && *fault != NULL;)
     if (g_ascii_isalpha (**fault) && strchr (*fault, ' ') != NULL)
       {
-        self->untimed_fault = *fault;
+        self->untimed = g_renew (char *, self->untimed, n + 2);
+        self->untimed[n++] = elector_spelling_normalize_fault (*fault);
+        self->untimed[n] = NULL;
+        g_free (*fault);
         memmove (fault, fault + 1, g_strv_length (fault) * sizeof *fault);
-        return;
       }
+    else
+      fault++;
 }
 
 /* "mongodb" names a scenario and a preset. With a setting in the product's own spelling, or a fault without a time, the
@@ -615,7 +647,7 @@ means_preset (const Options *self, const char *name)
           && !elector_scenario_parts_set_parameter (&parts, words[0], comma != NULL ? comma + 1 : words[1], NULL))
         return TRUE;
     }
-  return self->untimed_fault != NULL;
+  return self->untimed != NULL;
 }
 
 static void
@@ -671,7 +703,18 @@ wants_forecast (const Options *options, const ElectorExperiment *experiment)
 
       are_presets = elector_scenario_get_preset (scenario)->is_complete && elector_scenario_count_own_faults (scenario) == 0;
     }
-  return are_presets || options->untimed_fault != NULL;
+  return are_presets || options->untimed != NULL;
+}
+
+static int
+answer (const Options *options, const ElectorExperiment *experiment, GError **error)
+{
+  ElectorCliForecast question = { experiment, options->untimed, 0, (guint) options->n_jobs, options->format,
+                                  !options->scenario.prefers_preset };
+
+  if (options->scenario.until != NULL)
+    question.until = elector_scenario_get_until (elector_experiment_get_setting (experiment, 0)->scenario);
+  return elector_cli_forecast_answer (question, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;
 }
 
 int
@@ -680,20 +723,62 @@ elector_cli_experiment (int argc, char **argv, GError **error)
   g_autoptr (ElectorExperiment) experiment = NULL;
   static Options options; /* its texts are needed to the end */
 
-  if (!parse_options (&options, &argc, &argv, error))
+  if (!parse_options (&options, FALSE, &argc, &argv, error))
     return ELECTOR_CLI_USAGE;
   take_sweeps (&options);
-  take_untimed_fault (&options);
+  take_untimed_faults (&options);
   find_preset (&options);
   if ((experiment = find_experiment (&options, error)) == NULL || !read_options (&options, experiment, error))
     return ELECTOR_CLI_USAGE;
-  if (!wants_forecast (&options, experiment))
-    return make (experiment, &options, error);
-  if (options.scenario.until != NULL)
-    g_printerr ("%s %s\n", _("Warning:"), _("--until has no effect here: each run lasts until its result is known."));
-  return elector_cli_forecast (experiment, options.untimed_fault, (guint) options.n_jobs, options.format, error)
-           ? ELECTOR_CLI_OK
-           : ELECTOR_CLI_USAGE;
+  return wants_forecast (&options, experiment) ? answer (&options, experiment, error) : make (experiment, &options, error);
+}
+
+/* Gathers the systems of "forecast" in algorithms. An operand that names a scenario, and no product, stays. */
+static gboolean
+take_systems (Options *self, GError **error)
+{
+  g_auto (GStrv) typed = g_steal_pointer (&self->algorithms);
+  char **rest = self->scenario.rest;
+
+  if (typed == NULL && rest != NULL
+      && (elector_preset_find (rest[0], NULL) != NULL || elector_cli_is_algorithm (rest[0])
+          || !elector_cli_is_scenario (rest[0])))
+    typed = g_steal_pointer (&self->scenario.rest);
+  self->algorithms = elector_cli_split_algorithms (typed);
+  for (char **name = self->algorithms; *name != NULL; name++)
+    if (elector_preset_find (*name, NULL) == NULL && elector_names_find_protocol (*name, NULL) == NULL
+        && !elector_cli_is_algorithm (*name))
+      {
+        g_autoptr (GPtrArray) presets = elector_cli_names_list ("presets");
+        g_autofree char *list = elector_cli_names_join (presets);
+
+        if (name != self->algorithms && rest != NULL && rest[1] != NULL && !g_regex_match_simple ("^[a-z-]+$", *name, G_REGEX_RAW, 0))
+          return elector_cli_words_refuse_stray (*name, error);
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                               _("“%s” is not modeled; the products are %s. If it elects its leader by a majority, "
+                                 "“elector-cli forecast raft” with your --nodes or --sites still says which losses leave "
+                                 "one, but its times are not yours."), *name, list);
+      }
+  return typed != NULL || rest != NULL || self->scenario.preset != NULL
+         || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("name a product or an algorithm: try “elector-cli forecast --help”"));
+}
+
+int
+elector_cli_forecast (int argc, char **argv, GError **error)
+{
+  g_autoptr (ElectorExperiment) experiment = NULL;
+  static Options options; /* its texts are needed to the end */
+
+  if (!parse_options (&options, TRUE, &argc, &argv, error) || !take_systems (&options, error))
+    return ELECTOR_CLI_USAGE;
+  if (options.measure != NULL || options.shard != NULL)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--measure and --shard belong to “elector-cli experiment”"));
+  take_sweeps (&options);
+  take_untimed_faults (&options);
+  experiment = elector_cli_make_sweep (&options.scenario, options.algorithms, NULL, TRUE, error);
+  if (experiment == NULL || !read_options (&options, experiment, error))
+    return ELECTOR_CLI_USAGE;
+  return answer (&options, experiment, error);
 }
 
 /* --- Joining the parts --- */

@@ -1,14 +1,31 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The answer of "experiment --preset": a forecast for each setting of an experiment, beside one for the defaults. */
+/* The answer of "forecast" and of "experiment --preset": a forecast for each setting of an experiment, beside one for
+ * the defaults. */
 
 #pragma once
 
 #include "cli/cli.h"
 
-/* fault has no time, and may be NULL. */
-gboolean elector_cli_forecast (const ElectorExperiment *experiment, const char *fault, guint n_jobs,
-                               ElectorCliFormat format, GError **error);
+typedef struct
+{
+  const ElectorExperiment *experiment;
+  char **faults; /* without a time; or NULL */
+  ElectorTime until;
+  guint n_jobs;
+  ElectorCliFormat format;
+  gboolean is_experiment; /* That command also prints the failover, and its CSV has one line for each setting. */
+
+  /* The answer. */
+  GPtrArray *forecasts; /* one for each setting, and then perhaps that of the defaults */
+  const char *fault;    /* all faults in one text, or NULL */
+} ElectorCliForecast;
+
+gboolean elector_cli_forecast_answer (ElectorCliForecast self, GError **error);
+void elector_cli_forecast_print_text (const ElectorCliForecast *self);
+
+/* Returns the preset that a scenario began as, or NULL. */
+const ElectorSystemPreset *elector_cli_get_preset (ElectorScenario *scenario);
 
 void elector_cli_print_resolved (const ElectorExperiment *experiment);
-void elector_cli_print_preset_limits (const ElectorSystemPreset *preset);
+void elector_cli_print_preset_limits (const ElectorSystemPreset *preset, guint n_limits);

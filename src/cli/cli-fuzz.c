@@ -130,7 +130,7 @@ parse_node_range (ElectorCliScenario *options, guint64 *min_nodes, GError **erro
 {
   g_auto (GStrv) bounds = NULL;
   guint64 max_nodes = 0;
-  gboolean is_fixed = elector_cli_scenario_has_run (options) || options->ids != NULL;
+  gboolean is_fixed = elector_cli_scenario_has_run (options) || options->ids != NULL || options->sites != NULL;
 
   for (guint part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
     is_fixed |= options->given[part] != NULL;

@@ -303,7 +303,7 @@ print_preset (const ElectorSystemPreset *preset, gboolean has_details)
     }
   if (!has_details)
     return;
-  elector_cli_print_preset_limits (preset);
+  elector_cli_print_preset_limits (preset, g_strv_length (preset->limits));
   elector_cli_print_line (ELECTOR_CLI_PLAIN, "  - ", sentence);
 }
 

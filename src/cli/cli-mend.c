@@ -526,10 +526,9 @@ mend_value (Mender *self, guint i)
   if (item->option == NULL || item->value == NULL || is_option (item, "set"))
     return;
   if (is_option (item, "fault"))
-    set_value (
-        item, elector_cli_mend_fault (item->value, elector_scenario_get_config (self->scenario),
-                                      !g_str_equal (self->command, "experiment") || find_item (self, "measure") != NULL,
-                                      self->mending));
+    set_value (item, elector_cli_mend_fault (item->value, elector_scenario_get_config (self->scenario),
+                                             find_option (self, "sweep") == NULL || find_item (self, "measure") != NULL,
+                                             self->mending));
   else
     mend_name (self, item);
 }

@@ -41,6 +41,8 @@ list_options (ElectorCliScenario *self)
     { "nodes", 'n', 0, G_OPTION_ARG_STRING, &self->nodes, N_("Cluster size: the number of nodes (5; to check: 3)"), N_("N") },
     { "ids", 0, 0, G_OPTION_ARG_STRING, &self->ids,
       N_("Ids of the nodes in ring order, like “3,32,5” or “0..7” (1..N)"), N_("LIST") },
+    { "sites", 0, 0, G_OPTION_ARG_STRING, &self->sites,
+      N_("Data centers: their sizes, like “3+2” or “East=3+West=2”, or their nodes, like “East: 1,2 | West: 3”"), N_("SITES") },
     { "logs", 0, 0, G_OPTION_ARG_STRING, &self->given[ELECTOR_GIVEN_LOGS],
       N_("The nodes’ logs at the start, as terms, like “1 1 2 | 1 | -” (empty)"), N_("LOGS") },
     { "zxids", 0, 0, G_OPTION_ARG_STRING, &self->given[ELECTOR_GIVEN_ZXIDS],
@@ -69,6 +71,36 @@ list_options (ElectorCliScenario *self)
   return g_memdup2 (entries, sizeof entries);
 }
 
+/* The name of a setting, as a file or a flag spells it, and the sign before its value. */
+#define SETTING_NAME "[\"']?-*([A-Za-z][\\w.\\[\\]-]*)[\"']?\\s*[=:]\\s*"
+
+/* Takes the values of --set, and returns one "name=value" for each setting in them. A comma that no name follows belongs
+ * to the value. */
+static GStrv
+split_settings (GStrv arguments)
+{
+  g_autoptr (GStrvBuilder) settings = g_strv_builder_new ();
+
+  for (guint i = 0; arguments[i] != NULL; i++)
+    {
+      g_autofree char *plain = g_utf8_make_valid (arguments[i], -1);
+      g_auto (GStrv) parts = g_regex_split_simple ("(?:^[\\s{-]*|[,;\\s]+(?:- )?)" SETTING_NAME, plain, 0, 0);
+      gboolean is_list = g_strv_length (parts) > 2 && *parts[0] == '\0';
+
+      if (!is_list)
+        g_strv_builder_add (settings, arguments[i]);
+      for (guint k = 1; is_list && parts[k] != NULL && parts[k + 1] != NULL; k += 2)
+        {
+          g_auto (GStrv) value = g_regex_split_simple ("[,;}\\s]+$", parts[k + 1], 0, 0);
+          g_autofree char *setting = g_strconcat (parts[k], "=", value[0], NULL);
+
+          g_strv_builder_add (settings, setting);
+        }
+    }
+  g_strfreev (arguments);
+  return g_strv_builder_end (settings);
+}
+
 /* Reads the options of a command, and those of a scenario unless that is NULL. rest: what the help says of all else. */
 gboolean
 elector_cli_parse (int *argc, char ***argv, const GOptionEntry *entries, ElectorCliScenario *scenario, const char *rest,
@@ -87,6 +119,8 @@ elector_cli_parse (int *argc, char ***argv, const GOptionEntry *entries, Elector
     }
   if (trusts_files)
     elector_consent_give_to_all ();
+  if (scenario != NULL && scenario->settings != NULL)
+    scenario->settings = split_settings (scenario->settings);
   if (scenario != NULL && scenario->down != NULL)
     scenario->given[ELECTOR_GIVEN_DOWN] = g_strjoinv (",", scenario->down);
   return TRUE;
@@ -225,7 +259,7 @@ check_changes (const ElectorCliScenario *options, ElectorRun *run, GError **erro
   if (elector_run_get_last (run) == NULL
       || (options->algorithm == NULL && options->nodes == NULL && options->ids == NULL && options->seed == NULL
           && options->settings == NULL && options->rules == NULL && options->no_rules == NULL
-          && options->faults == NULL
+          && options->faults == NULL && options->sites == NULL
           && options->given[ELECTOR_GIVEN_LOGS] == NULL && options->given[ELECTOR_GIVEN_ZXIDS] == NULL
           && options->given[ELECTOR_GIVEN_DOWN] == NULL))
     return TRUE;
@@ -239,7 +273,9 @@ static gboolean
 names_preset (const ElectorCliScenario *options)
 {
   return options->preset != NULL
-         || (options->rest == NULL && options->algorithm != NULL && elector_names_find_preset (options->algorithm) != NULL);
+         || (options->rest == NULL && options->algorithm != NULL
+             && (options->prefers_preset ? elector_preset_find (options->algorithm, NULL)
+                                         : elector_names_find_preset (options->algorithm)) != NULL);
 }
 
 static gboolean
@@ -354,10 +390,37 @@ apply_nodes (const ElectorCliScenario *options, ElectorScenarioParts *parts, GEr
                             parts->config.n_nodes, (guint) n_nodes);
 }
 
+/* Applies --sites, and a product's setting for the number of members. Adds the other settings to rest. */
+static gboolean
+apply_members (const ElectorCliScenario *options, ElectorScenarioParts *parts, GPtrArray *rest, GError **error)
+{
+  const ElectorSystemPreset *preset = parts->use.preset;
+  gboolean may_resize = options->nodes == NULL && options->ids == NULL;
+
+  if (preset == NULL && parts->config.protocol->script == NULL)
+    preset = elector_preset_find (parts->config.protocol->id, NULL);
+  for (char **setting = options->settings; setting != NULL && *setting != NULL; setting++)
+    {
+      g_auto (GStrv) words = g_strsplit (*setting, "=", 2);
+      guint64 n = 0;
+
+      if (preset == NULL || g_strv_length (words) < 2 || !elector_preset_counts_members (preset, words[0]))
+        g_ptr_array_add (rest, *setting);
+      else if (!elector_parse_number (words[1], 1, ELECTOR_MAX_NODES, &n, error)
+               || !elector_scenario_parts_set_members (parts, (guint) n, may_resize, error))
+        return elector_cli_blame (words[0], error) || elector_cli_blame ("--set", error);
+      may_resize &= n == 0;
+    }
+  g_ptr_array_add (rest, NULL);
+  return options->sites == NULL
+         || elector_scenario_parts_set_sites (parts, options->sites, may_resize && (options->rest == NULL || strchr (options->sites, '+') != NULL), error)
+         || elector_cli_blame ("--sites", error);
+}
+
 static gboolean
 apply_given (const ElectorCliScenario *options, ElectorScenarioParts *parts, GError **error)
 {
-  gboolean may_resize = options->nodes == NULL && options->ids == NULL;
+  gboolean may_resize = options->nodes == NULL && options->ids == NULL && options->sites == NULL;
 
   for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
     if (options->given[part] != NULL
@@ -385,6 +448,7 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
   guint n_nodes = parts->config.n_nodes;
   guint64 seed = parts->seed;
   guint32 given = parts->use.given;
+  g_autoptr (GPtrArray) settings = g_ptr_array_new ();
   ElectorTime timeout;
 
   /* What an option replaces need not suit the new algorithm or the new nodes. */
@@ -393,12 +457,13 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
       elector_config_parse_given (&parts->config, part, "", NULL);
   if (!apply_algorithm (options, parts, error))
     return elector_cli_blame ("--algorithm", error);
-  if (!apply_nodes (options, parts, error) || !apply_given (options, parts, error)
+  if (!apply_nodes (options, parts, error) || !apply_members (options, parts, settings, error)
+      || !apply_given (options, parts, error)
       || !elector_protocol_check_size (parts->config.protocol, parts->config.n_nodes, error)
       || !elector_cli_parse_number ("--seed", options->seed, 0, G_MAXUINT64, &parts->seed, error))
     return FALSE;
   timeout = elector_config_get_leader_timeout (&parts->config);
-  if (!elector_scenario_parts_set_all (parts, (const char *const *) options->settings, NULL, error))
+  if (!elector_scenario_parts_set_all (parts, (const char *const *) settings->pdata, NULL, error))
     return elector_cli_blame ("--set", error);
   if (names_preset (options))
     elector_scenario_parts_add_preset_faults (parts);

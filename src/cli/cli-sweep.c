@@ -59,9 +59,10 @@ elector_cli_split_algorithms (char **arguments)
 gboolean
 elector_cli_scenario_has_options (const ElectorCliScenario *self)
 {
-  return self->preset != NULL || self->nodes != NULL || self->ids != NULL || self->until != NULL || self->branch != NULL
-         || self->faults != NULL || self->rules != NULL || self->no_rules != NULL || self->settings != NULL
-         || self->down != NULL || self->given[ELECTOR_GIVEN_LOGS] != NULL || self->given[ELECTOR_GIVEN_ZXIDS] != NULL;
+  return self->preset != NULL || self->nodes != NULL || self->ids != NULL || self->sites != NULL || self->until != NULL
+         || self->branch != NULL || self->faults != NULL || self->rules != NULL || self->no_rules != NULL
+         || self->settings != NULL || self->down != NULL || self->given[ELECTOR_GIVEN_LOGS] != NULL
+         || self->given[ELECTOR_GIVEN_ZXIDS] != NULL;
 }
 
 /* A value that is valid as it stands, like "0,5s", is no list. */
@@ -71,6 +72,7 @@ is_list_of_settings (const Sweep *self, char *setting)
   ElectorCliScenario alone = { .algorithm = self->options.algorithm,
                                .preset = self->options.preset,
                                .shows_settings = TRUE,
+                               .prefers_preset = self->options.prefers_preset,
                                .rest = self->options.rest,
                                .settings = (char *[]) { setting, NULL } };
   g_autoptr (ElectorRun) run = NULL;

@@ -38,6 +38,7 @@ typedef struct
   char *preset;
   char *nodes;
   char *ids;
+  char *sites;
   char *given[ELECTOR_N_GIVEN_PARTS]; /* --logs, --zxids and --down */
   char *seed;
   char *until;
@@ -51,6 +52,7 @@ typedef struct
   gboolean keeps_operand; /* The command decides itself whether rest names an algorithm. */
   gboolean wants_point; /* The command looks for the point itself, so the scenario gets no end of ours. */
   gboolean shows_settings; /* The command prints elector_cli_describe_settings() itself. */
+  gboolean prefers_preset; /* An algorithm with the name of a product means its preset. */
 } ElectorCliScenario;
 
 GOptionEntry elector_cli_get_trust_option (void);
@@ -107,6 +109,7 @@ int elector_cli_check (int argc, char **argv, GError **error);
 int elector_cli_diagnose (int argc, char **argv, GError **error);
 int elector_cli_draw (int argc, char **argv, GError **error);
 int elector_cli_experiment (int argc, char **argv, GError **error);
+int elector_cli_forecast (int argc, char **argv, GError **error);
 int elector_cli_fuzz (int argc, char **argv, GError **error);
 int elector_cli_grade (int argc, char **argv, GError **error);
 int elector_cli_import (int argc, char **argv, GError **error);

@@ -1,19 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Each run plays the healthy cluster up to a random moment, and then branches. In one branch the leader crashes. In
- * another it is paused, and after each step of time a further branch resumes it. So every pause is tried in every run,
- * and nothing assumes that a longer one does more harm. Only once the leader is deposed during the pause are the longer
- * pauses known without trying them. */
+/* Each run has a branch for each row of the table, and one for each sweep. There the leader is paused, and after each
+ * step of time a further branch resumes it. So every pause is tried in every run, and nothing assumes that a longer one
+ * does more harm. Only once the leader is deposed during the pause are the longer pauses known without trying them. */
 
 #include "experiments/forecast.h"
 
 #include "base/error.h"
 #include "base/explorer-crew.h"
 #include "base/memory.h"
-#include "base/units.h"
+#include "core/given.h"
+#include "core/parameter.h"
+#include "core/stores.h"
+#include "experiments/forecast-run.h"
 #include "experiments/results.h"
 #include "run/scenario-preset.h"
-#include "trace/outages.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -22,9 +23,6 @@
 
 /* An example must fit into a scenario, which lasts at most an hour. */
 #define TIMEOUT_MAX (600 * ELECTOR_SEC)
-
-/* Of one run with all its branches. */
-#define EVENTS_MAX 1000000
 
 /* After a fault, the leader is watched for so many timeouts, or until it has had so many quiet rounds of messages. */
 #define AFTERMATH 3
@@ -37,207 +35,88 @@ typedef struct
   const ElectorForecastPlan *plan;
   GCancellable *cancellable;
   ElectorForecast *result;
-  ElectorRange window;
+  ElectorForecastTable *table;
   ElectorTime *failovers; /* by run */
-  GMutex lock;            /* of the result's points, and of error */
-  guint failed;           /* the first run with an error, or G_MAXUINT; atomic */
+  GMutex lock;            /* of the result, and of what follows */
+  guint n_done;
+  gboolean has_effect; /* the asked fault, in some run */
+  guint failed;        /* the first run with an error, or G_MAXUINT; atomic */
   GError *error;
 } Job;
 
-typedef struct
-{
-  GCancellable *cancellable;
-  guint n_events;
-  GError *error;
-} Run;
-
-typedef struct
-{
-  Run *run;
-  ElectorWorld world;
-  ElectorNodeId leader; /* when the fault struck */
-  gboolean is_deposed;
-  ElectorOutageWatch watch;
-  gboolean has_failed_over;
-  guint n_quiet; /* the leader's messages since a node last changed its role, term or leader */
-} Branch;
-
 /* --- One run --- */
-
-static guint32
-watch (ElectorRecord *record, gpointer data)
-{
-  Branch *self = data;
-
-  if (record->kind == ELECTOR_RECORD_SEND)
-    self->n_quiet += record->node == self->leader;
-  else if (record->kind == ELECTOR_RECORD_TERM || record->kind == ELECTOR_RECORD_LEADER
-           || record->kind == ELECTOR_RECORD_ROLE)
-    self->n_quiet = 0;
-  elector_outage_watch_fold (&self->watch, record);
-  return 0;
-}
-
-static void
-look (Branch *self)
-{
-  if (!self->watch.is_dirty)
-    return;
-  self->has_failed_over |= (elector_outage_watch_update (&self->watch, &self->world) & ELECTOR_WATCH_FAILED_OVER) != 0;
-  self->is_deposed |=
-      self->watch.leader != self->leader || self->world.nodes[self->leader - 1].status.role != ELECTOR_ROLE_LEADER;
-}
-
-static void
-branch_clear (Branch *self)
-{
-  if (self->world.error != NULL && self->run->error == NULL)
-    self->run->error = g_steal_pointer (&self->world.error);
-  elector_world_clear (&self->world);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Branch, branch_clear)
-
-/* Makes self a copy of parent in which a fault strikes now. */
-static void
-branch_off (Branch *self, const Branch *parent, ElectorFault fault)
-{
-  *self = (Branch) { .run = parent->run, .leader = parent->leader, .watch = parent->watch };
-  elector_world_copy (&self->world, &parent->world);
-  self->world.sink = watch;
-  self->world.sink_data = self;
-  if (!elector_world_apply (&self->world, &fault) && self->run->error == NULL && self->world.error == NULL)
-    elector_refuse (&self->run->error, ELECTOR_ERROR_RANGE, _ ("the fault has no effect on this cluster"));
-  look (self);
-}
-
-static gboolean
-step (Branch *self, ElectorTime until)
-{
-  Run *run = self->run;
-
-  if (run->error == NULL && run->n_events++ % 1024 == 0
-      && !g_cancellable_set_error_if_cancelled (run->cancellable, &run->error) && run->n_events > EVENTS_MAX)
-    elector_refuse (&run->error, ELECTOR_ERROR_RANGE,
-                    _ ("one run exceeds the limit of a million events: use fewer nodes, or fewer heartbeats per "
-                       "timeout"));
-  if (run->error != NULL || !elector_world_step (&self->world, until))
-    return FALSE;
-  look (self);
-  return TRUE;
-}
-
-/* Stops before the events of that microsecond, which is where a scenario's fault strikes. */
-static void
-advance (Branch *self, ElectorTime time)
-{
-  while (!self->is_deposed && step (self, time - 1))
-    continue;
-  if (!self->is_deposed && self->run->error == NULL)
-    elector_world_set_time (&self->world, time);
-}
-
-static ElectorNodeId
-find_agreed (const Branch *self)
-{
-  return elector_status_find_agreed (&self->world.nodes[0].status, sizeof *self->world.nodes,
-                                     self->world.config.n_nodes);
-}
-
-/* Plays a run up to the moment of its fault, which is later than drawn if no node leads then, or if
- * it needs a follower and has none. */
-static void
-begin (Branch *self, const ElectorForecast *forecast, ElectorRange window, guint run)
-{
-  const ElectorConfig *config = elector_scenario_get_config (forecast->scenario);
-  guint64 seed = elector_scenario_get_seed (forecast->scenario) + run;
-  guint n_faults = 0;
-  const ElectorFault *faults = elector_scenario_get_faults (forecast->scenario, &n_faults);
-  ElectorTime time = 0;
-  ElectorRng rng;
-
-  elector_world_init (&self->world, config, elector_scenario_get_network (forecast->scenario), seed, NULL, NULL);
-  self->world.is_strict = TRUE;
-  elector_world_schedule (&self->world, faults, n_faults);
-  elector_world_boot (&self->world);
-  elector_rng_seed (&rng, seed, config->n_nodes + 1);
-  for (guint i = 0; self->leader == ELECTOR_NO_NODE && (i < 20 || time < forecast->limit); i++)
-    {
-      time += elector_rng_range (&rng, window);
-      advance (self, time);
-      elector_outage_watch_init (&self->watch, &self->world);
-      if (elector_fault_has_holders (&(ElectorFault) { .roles = forecast->roles },
-                                     elector_world_find_roles (&self->world)))
-        self->leader = self->watch.leader;
-    }
-  if (self->leader == ELECTOR_NO_NODE && self->run->error == NULL && self->world.error == NULL)
-    elector_refuse (
-        &self->run->error, ELECTOR_ERROR_RANGE,
-        self->watch.leader != ELECTOR_NO_NODE
-            ? _ ("the fault names a follower, but no node follows the leader")
-            : _ ("this cluster has no lasting leader even without a fault; check its size, timeouts and latency"));
-}
 
 /* Watches the leader after a fault has ended. It has survived once the messages from that time have been answered, and
  * all nodes follow it through further rounds without a change. */
 static gboolean
-is_deposed_after (Branch *self, ElectorTime end, ElectorTime timeout)
+is_deposed_after (ElectorForecastBranch *self, ElectorTime end)
 {
   ElectorTime answered = end + 4 * self->world.network.config.delay.high + 1;
+  ElectorTime until = answered + AFTERMATH * elector_config_get_leader_timeout (&self->world.config);
 
-  advance (self, answered);
+  elector_forecast_branch_advance (self, answered);
   self->n_quiet = 0;
-  while (!self->is_deposed && step (self, answered + AFTERMATH * timeout))
-    if (self->n_quiet >= QUIET_ROUNDS * self->world.config.n_nodes && find_agreed (self) == self->leader)
+  while (!self->is_deposed && elector_forecast_branch_step (self, until))
+    if (self->n_quiet >= QUIET_ROUNDS * self->world.config.n_nodes
+        && elector_forecast_branch_agrees (self, self->run->leader))
       break;
   return self->is_deposed;
 }
 
-static ElectorTime
-try_crash (const Branch *healthy, ElectorTime limit)
+/* Returns a fault for the leader, or one for each server. */
+static GArray *
+make_faults (const ElectorForecastRun *run, ElectorFaultKind kind, gboolean on_servers)
 {
-  g_auto (Branch) branch = { 0 };
+  const ElectorConfig *config = &run->healthy.world.config;
+  GArray *faults = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
 
-  branch_off (&branch, healthy, (ElectorFault) { .kind = ELECTOR_FAULT_CRASH, .node = healthy->leader });
-  while (!branch.has_failed_over && step (&branch, healthy->world.time + limit))
+  for (ElectorFault fault = { .kind = kind, .node = 1 }; fault.node <= config->n_nodes; fault.node++)
+    if (on_servers ? elector_config_is_server (config, fault.node) : fault.node == run->leader)
+      g_array_append_val (faults, fault);
+  return faults;
+}
+
+static ElectorTime
+try_crash (ElectorForecastRun *run, ElectorTime limit)
+{
+  g_autoptr (GArray) faults = make_faults (run, ELECTOR_FAULT_CRASH, FALSE);
+  g_auto (ElectorForecastBranch) branch = { 0 };
+
+  elector_forecast_branch_init (&branch, &run->healthy, faults);
+  while (!branch.has_failed_over && elector_forecast_branch_step (&branch, run->healthy.world.time + limit))
     continue;
   return branch.has_failed_over ? branch.watch.failover : ELECTOR_NEVER;
 }
 
-/* A fault without an end is watched for as long as a failover is waited for. */
 static gboolean
-try_fault (const Branch *healthy, const ElectorForecastPlan *plan, ElectorTime limit, gboolean *is_interrupted)
+try_fault (ElectorForecastRun *run, const ElectorForecastPlan *plan, gboolean *has_effect)
 {
-  const ElectorFault *fault = plan->fault;
-  g_auto (Branch) branch = { 0 };
+  g_autoptr (GArray) faults = elector_forecast_run_bind (run, plan->fault, plan->n_further + 1);
+  g_auto (ElectorForecastBranch) branch = { 0 };
 
-  branch_off (&branch, healthy, *fault);
-  for (guint i = 1; i <= plan->n_further; i++)
-    elector_world_apply (&branch.world, &fault[i]);
-  look (&branch);
-  is_deposed_after (&branch, healthy->world.time + (fault->duration > 0 ? fault->duration : limit),
-                    elector_config_get_leader_timeout (&healthy->world.config));
-  *is_interrupted = branch.watch.outage.high > 0;
-  return branch.is_deposed;
+  *has_effect = elector_forecast_branch_init (&branch, &run->healthy, faults);
+  return is_deposed_after (&branch, run->healthy.world.time + elector_forecast_plan_get_span (plan));
 }
 
 static void
-try_pauses (const Branch *healthy, ElectorTime length, gboolean survives[PAUSES_MAX])
+try_sweep (ElectorForecastRun *run, const ElectorForecastSweep *sweep, gboolean on_servers, gboolean *survives)
 {
-  ElectorTime timeout = elector_config_get_leader_timeout (&healthy->world.config);
-  g_auto (Branch) paused = { 0 };
+  g_autoptr (GArray) faults = make_faults (run, on_servers ? ELECTOR_FAULT_CRASH : ELECTOR_FAULT_PAUSE, on_servers);
+  g_autoptr (GArray) ends = make_faults (run, on_servers ? ELECTOR_FAULT_RECOVER : ELECTOR_FAULT_RESUME, on_servers);
+  g_auto (ElectorForecastBranch) struck = { 0 };
 
-  branch_off (&paused, healthy, (ElectorFault) { .kind = ELECTOR_FAULT_PAUSE, .node = healthy->leader });
-  for (guint i = 0; i < PAUSES_MAX; i++)
+  run->n_events = 0;
+  elector_forecast_branch_init (&struck, &run->healthy, faults);
+  for (guint i = 0; i < sweep->n_points; i++)
     {
-      Branch resumed;
+      ElectorForecastBranch ended;
 
-      advance (&paused, healthy->world.time + (i + 1) * length);
-      if (paused.is_deposed || paused.run->error != NULL)
+      elector_forecast_branch_advance (&struck, run->healthy.world.time + (i + 1) * sweep->step);
+      if (struck.is_deposed || run->error != NULL)
         break;
-      branch_off (&resumed, &paused, (ElectorFault) { .kind = ELECTOR_FAULT_RESUME, .node = healthy->leader });
-      survives[i] = !is_deposed_after (&resumed, paused.world.time, timeout);
-      branch_clear (&resumed);
+      elector_forecast_branch_init (&ended, &struck, ends);
+      survives[i] = !is_deposed_after (&ended, struck.world.time);
+      elector_forecast_branch_clear (&ended);
     }
 }
 
@@ -253,37 +132,41 @@ make_run (gpointer data, guint worker, guint index)
 {
   Job *job = data;
   ElectorForecast *result = job->result;
-  Run run = { .cancellable = job->cancellable };
-  Branch healthy = { .run = &run };
-  gboolean survives[PAUSES_MAX] = { FALSE };
+  ElectorForecastSweep *sweeps[] = { &result->pause, &result->server };
+  gboolean survives[G_N_ELEMENTS (sweeps)][PAUSES_MAX] = { { FALSE } };
   gboolean is_deposed = FALSE;
-  gboolean is_interrupted = FALSE;
+  gboolean has_effect = FALSE;
+  ElectorForecastRun run;
 
   if (index > (guint) g_atomic_int_get (&job->failed))
     return;
-  begin (&healthy, result, job->window, index);
-  if (healthy.leader != ELECTOR_NO_NODE)
+  elector_forecast_run_init (&run, result, index, job->cancellable);
+  if (run.error == NULL)
     {
-      job->failovers[index] = try_crash (&healthy, result->limit);
-      is_deposed = job->plan->fault != NULL && try_fault (&healthy, job->plan, result->limit, &is_interrupted);
-      if (result->n_pauses > 0)
-        try_pauses (&healthy, result->step, survives);
+      job->failovers[index] = try_crash (&run, result->limit);
+      is_deposed = job->plan->fault != NULL && try_fault (&run, job->plan, &has_effect);
+      elector_forecast_table_try (job->table, &run, index);
+      for (guint k = 0; k < G_N_ELEMENTS (sweeps) && sweeps[k]->n_points > 0; k++)
+        try_sweep (&run, sweeps[k], sweeps[k] == &result->server, survives[k]);
     }
-  branch_clear (&healthy);
 
   g_mutex_lock (&job->lock);
+  elector_node_set_add (&result->leaders, run.leader);
   count (&result->asked, index, is_deposed);
-  result->n_interrupted += is_interrupted;
-  for (guint i = 0; i < result->n_pauses; i++)
-    count (&result->pauses[i], index, !survives[i]);
+  job->has_effect |= has_effect;
+  for (guint k = 0; k < G_N_ELEMENTS (sweeps); k++)
+    for (guint i = 0; i < sweeps[k]->n_points; i++)
+      count (&sweeps[k]->points[i], index, !survives[k][i]);
   if (run.error != NULL && index < job->failed)
     {
       g_clear_error (&job->error);
       job->error = g_steal_pointer (&run.error);
       g_atomic_int_set (&job->failed, index);
     }
+  if (job->plan->progress != NULL)
+    job->plan->progress (++job->n_done, job->plan->progress_data);
   g_mutex_unlock (&job->lock);
-  g_clear_error (&run.error);
+  elector_forecast_run_clear (&run);
 }
 
 /* --- All runs --- */
@@ -323,30 +206,54 @@ round_down (ElectorTime time)
   return MAX (time / power * power, 1);
 }
 
+static void
+prepare_sweep (ElectorForecastSweep *self, ElectorTime timeout, ElectorFault fault)
+{
+  self->step = round_down (timeout / STEPS_PER_TIMEOUT);
+  self->n_points = PAUSES_MAX;
+  self->points = g_new (ElectorForecastPoint, self->n_points);
+  for (guint i = 0; i < self->n_points; i++)
+    {
+      fault.duration += self->step;
+      self->points[i] = (ElectorForecastPoint) { fault, .first_run = { G_MAXUINT, G_MAXUINT } };
+    }
+}
+
+static void
+prepare_sweeps (ElectorForecast *self, const ElectorConfig *config)
+{
+  ElectorTime timeout = get_timeout (self->scenario);
+  ElectorTime deadline = elector_config_find_parameter (config, "renew-deadline").low;
+  ElectorFault pause = { 0 };
+
+  elector_fault_parse_open (&pause, "pause leader", config, NULL);
+  prepare_sweep (&self->pause, timeout, pause);
+  if (elector_config_get_need (config) != ELECTOR_NEED_SERVER)
+    return;
+  prepare_sweep (&self->server, deadline > 0 ? deadline : timeout, (ElectorFault) { .kind = ELECTOR_FAULT_CRASH });
+  self->server.limit = elector_forecast_find_limit (self, ELECTOR_LOSS_SERVER);
+}
+
 static ElectorForecast *
 prepare (const ElectorForecastPlan *plan)
 {
   ElectorForecast *self = g_atomic_rc_box_new0 (ElectorForecast);
   const ElectorConfig *config = elector_scenario_get_config (plan->scenario);
-  ElectorForecastPoint point = { .first_run = { G_MAXUINT, G_MAXUINT } };
+  guint n_faults = plan->fault != NULL ? plan->n_further + 1 : 0;
 
   self->scenario = g_object_ref (plan->scenario);
   self->n_runs = plan->n_runs;
   self->limit = elector_experiment_get_limit (config);
-  self->step = round_down (get_timeout (plan->scenario) / STEPS_PER_TIMEOUT);
-  self->asked = point;
+  self->caveat = elector_outage_get_caveat (elector_scenario_get_network (plan->scenario), plan->fault, n_faults);
+  for (guint node = 1; node <= config->n_nodes; node++)
+    if (!elector_config_is_server (config, node) && (config->given == NULL || !config->given->nodes[node - 1].is_down))
+      elector_node_set_add (&self->members, node);
   if (plan->fault != NULL)
-    self->asked.fault = *plan->fault;
-  for (guint i = 0; plan->fault != NULL && i <= plan->n_further; i++)
+    self->asked = (ElectorForecastPoint) { *plan->fault, .first_run = { G_MAXUINT, G_MAXUINT } };
+  for (guint i = 0; i < n_faults; i++)
     self->roles |= plan->fault[i].roles;
-  self->n_pauses = plan->skips_pauses ? 0 : PAUSES_MAX;
-  self->pauses = g_new (ElectorForecastPoint, self->n_pauses);
-  elector_fault_parse_planned (&point.fault, "pause leader", config, NULL);
-  for (guint i = 0; i < self->n_pauses; i++)
-    {
-      point.fault.duration += self->step;
-      self->pauses[i] = point;
-    }
+  if (!plan->skips_pauses)
+    prepare_sweeps (self, config);
   return self;
 }
 
@@ -358,21 +265,24 @@ compare_times (gconstpointer a, gconstpointer b)
   return (first > second) - (first < second);
 }
 
-static void
-summarize (ElectorForecast *self, ElectorTime *failovers)
+void
+elector_forecast_rank (ElectorTime *times, guint n, ElectorTime *p50, ElectorTime *p99)
 {
-  qsort (failovers, self->n_runs, sizeof *failovers, compare_times);
-  self->failover_p50 = failovers[elector_results_get_rank (self->n_runs, 50)];
-  self->failover_p99 = failovers[elector_results_get_rank (self->n_runs, 99)];
-  for (guint i = 0; i < self->n_runs; i++)
-    self->n_late += failovers[i] == ELECTOR_NEVER;
-  for (guint i = 0; i < self->n_pauses && self->pauses[i].n_deposed == 0; i++)
-    self->survived = self->pauses[i].fault.duration;
+  qsort (times, n, sizeof *times, compare_times);
+  *p50 = times[elector_results_get_rank (n, 50)];
+  *p99 = times[elector_results_get_rank (n, 99)];
+}
+
+static void
+find_bounds (ElectorForecastSweep *self, guint n_runs)
+{
+  for (guint i = 0; i < self->n_points && self->points[i].n_deposed == 0; i++)
+    self->survived = self->points[i].fault.duration;
   self->deposed = ELECTOR_NEVER;
-  for (guint i = self->n_pauses; i > 0 && self->pauses[i - 1].n_deposed == self->n_runs; i--)
+  for (guint i = self->n_points; i > 0 && self->points[i - 1].n_deposed == n_runs; i--)
     {
-      self->deposed = self->pauses[i - 1].fault.duration;
-      self->n_pauses = i;
+      self->deposed = self->points[i - 1].fault.duration;
+      self->n_points = i;
     }
 }
 
@@ -381,7 +291,8 @@ elector_forecast_new (const ElectorForecastPlan *plan, GCancellable *cancellable
 {
   g_autoptr (ElectorForecast) self = prepare (plan);
   g_autofree ElectorTime *failovers = g_new0 (ElectorTime, plan->n_runs);
-  Job job = { plan, cancellable, self, elector_forecast_get_window (plan->scenario), failovers, .failed = G_MAXUINT };
+  g_autoptr (ElectorForecastTable) table = elector_forecast_table_new (self, plan);
+  Job job = { plan, cancellable, self, table, failovers, .failed = G_MAXUINT };
 
   if (get_timeout (plan->scenario) > TIMEOUT_MAX)
     {
@@ -391,13 +302,20 @@ elector_forecast_new (const ElectorForecastPlan *plan, GCancellable *cancellable
   g_mutex_init (&job.lock);
   elector_share_out (elector_memory_limit_threads (MAX (plan->n_jobs, 1), THREAD_MEMORY), make_run, &job, plan->n_runs);
   g_mutex_clear (&job.lock);
+  if (job.error == NULL && plan->fault != NULL && !job.has_effect)
+    elector_refuse (&job.error, ELECTOR_ERROR_RANGE, _ ("the fault has no effect on this cluster"));
   if (job.error != NULL)
     {
       g_propagate_error (error, job.error);
       return NULL;
     }
-  summarize (self, failovers);
-  return g_steal_pointer (&self);
+  elector_forecast_rank (failovers, self->n_runs, &self->failover_p50, &self->failover_p99);
+  for (guint i = 0; i < self->n_runs; i++)
+    self->n_late += failovers[i] == ELECTOR_NEVER;
+  find_bounds (&self->pause, self->n_runs);
+  find_bounds (&self->server, self->n_runs);
+  elector_forecast_table_conclude (table, cancellable);
+  return g_cancellable_set_error_if_cancelled (cancellable, error) ? NULL : g_steal_pointer (&self);
 }
 
 static void
@@ -406,7 +324,14 @@ clear_forecast (gpointer data)
   ElectorForecast *self = data;
 
   g_object_unref (self->scenario);
-  g_free (self->pauses);
+  for (guint i = 0; i < self->n_rows; i++)
+    {
+      g_free (self->rows[i].reason);
+      g_clear_object (&self->rows[i].example);
+    }
+  g_free (self->rows);
+  g_free (self->pause.points);
+  g_free (self->server.points);
 }
 
 void
@@ -415,57 +340,24 @@ elector_forecast_unref (ElectorForecast *self)
   g_atomic_rc_box_release_full (self, clear_forecast);
 }
 
-/* --- Showing it --- */
-
-static char *
-format_time (const char *prefix, ElectorTime time)
+const ElectorForecastRow *
+elector_forecast_find_row (const ElectorForecast *self, const ElectorForecastRow *like)
 {
-  gboolean is_short = time < ELECTOR_SEC - ELECTOR_MSEC / 2;
-  double value = (double) time / (double) (is_short ? ELECTOR_MSEC : ELECTOR_SEC);
-
-  return g_strdup_printf ("%s%.*g %s", prefix, value < 999 ? 4 : 5, value, is_short ? "ms" : "s");
-}
-
-/* The bounds are multiples of the step, and are not rounded. */
-char *
-elector_forecast_format_figure (const ElectorForecast *self, ElectorForecastFigure figure)
-{
-  ElectorTime failover = figure == ELECTOR_FORECAST_MEDIAN ? self->failover_p50 : self->failover_p99;
-  ElectorTime longest = self->n_pauses * self->step;
-
-  if (figure == ELECTOR_FORECAST_SURVIVED && self->survived == 0)
-    return format_time ("< ", self->step);
-  if (figure == ELECTOR_FORECAST_SURVIVED)
-    return format_time (self->survived == longest ? "≥ " : "", self->survived);
-  if (figure == ELECTOR_FORECAST_DEPOSED)
-    return format_time (self->deposed == ELECTOR_NEVER ? "> " : "", longest);
-  return failover == ELECTOR_NEVER ? format_time ("> ", self->limit) : elector_format_measured (failover);
+  for (guint i = 0; self != NULL && i < self->n_rows; i++)
+    if (self->rows[i].kind == like->kind && self->rows[i].count == like->count && self->rows[i].site == like->site)
+      return &self->rows[i];
+  return NULL;
 }
 
 ElectorScenario *
 elector_forecast_make_example (const ElectorForecast *self, const ElectorForecastPoint *point)
 {
-  const ElectorSystemPreset *preset = elector_scenario_get_preset (self->scenario)->preset;
-  guint index = point->first_run[point->n_deposed > 0];
-  Run run = { 0 };
-  Branch healthy = { .run = &run };
-  ElectorFault fault = point->fault;
-  g_autofree char *text = elector_fault_format (&fault, elector_scenario_get_config (self->scenario));
-  ElectorScenarioParts parts;
+  const ElectorConfig *config = elector_scenario_get_config (self->scenario);
+  ElectorTime span = point->fault.duration + AFTERMATH * elector_config_get_leader_timeout (config);
+  g_autofree char *title = elector_fault_format (&point->fault, config);
+  g_autoptr (GArray) faults = g_array_append_val (g_array_new (FALSE, FALSE, sizeof (ElectorFault)), point->fault);
+  g_auto (ElectorForecastRun) run = { 0 };
 
-  begin (&healthy, self, elector_forecast_get_window (self->scenario), index);
-  fault.time = healthy.world.time;
-  branch_clear (&healthy);
-  g_clear_error (&run.error);
-
-  elector_scenario_parts_copy (&parts, self->scenario);
-  parts.seed += index;
-  g_array_append_val (parts.faults, fault);
-  parts.until = MIN (fault.time + fault.duration + AFTERMATH * elector_config_get_leader_timeout (&parts.config),
-                     ELECTOR_MAX_DURATION);
-  g_free (parts.tag);
-  parts.tag = g_strdup ("experiment");
-  g_free (parts.title);
-  parts.title = g_strdup_printf ("%s: %s", _ (preset != NULL ? preset->title : parts.config.protocol->name), text);
-  return elector_scenario_new (&parts);
+  elector_forecast_run_init (&run, self, point->first_run[point->n_deposed > 0], NULL);
+  return elector_forecast_run_export (&run, faults, run.healthy.world.time + span, title);
 }

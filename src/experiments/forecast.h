@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What a cluster's settings will do: how long a failover takes, and which faults its leader survives. The command
+/* What a cluster survives: the outcome of each usual failure, and the pauses that its leader outlasts. The command
  * line, the Lab and the advice of the log diagnosis all ask here. Results do not depend on the number of threads. */
 
 #pragma once
 
+#include "core/node-set.h"
 #include "run/elector-scenario.h"
 
 #define ELECTOR_FORECAST_RUNS 1000
@@ -14,9 +15,13 @@ typedef struct
   ElectorScenario *scenario; /* the healthy cluster; its seed is that of the first run */
   guint n_runs;
   guint n_jobs;
-  gboolean skips_pauses;
+  gboolean skips_pauses; /* leaves both sweeps empty */
+  gboolean skips_failures;
   const ElectorFault *fault; /* one more to try, whose time is drawn; or NULL */
   guint n_further;           /* faults that follow it in memory, and strike with it */
+  ElectorTime until;         /* for how long a fault without an end is watched; 0: until its outcome is known */
+  void (*progress) (guint n_done, gpointer data); /* or NULL; called after each run, by one thread at a time */
+  gpointer progress_data;
 } ElectorForecastPlan;
 
 /* What one fault did in all runs. A leader is deposed if it loses its role, or if another node takes its place. */
@@ -27,11 +32,69 @@ typedef struct
   guint first_run[2]; /* that kept the leader, and that deposed it; G_MAXUINT if there is none */
 } ElectorForecastPoint;
 
+/* One fault with the lengths step, 2 step, and so on up to deposed, or else up to the longest one that was tried. */
+typedef struct
+{
+  ElectorTime step;
+  ElectorTime survived; /* no length up to this one deposed a leader; 0 if the shortest did */
+  ElectorTime deposed;  /* every length from this one on deposed all; or ELECTOR_NEVER */
+  ElectorForecastPoint *points;
+  guint n_points;    /* 0 if the fault was not tried */
+  const char *limit; /* translated: why the product's bounds may be lower; or NULL */
+} ElectorForecastSweep;
+
+typedef enum
+{
+  ELECTOR_LOSS_ASKED,
+  ELECTOR_LOSS_FOLLOWER,
+  ELECTOR_LOSS_LEADER_STOPPED,
+  ELECTOR_LOSS_LEADER_KILLED,
+  ELECTOR_LOSS_LEADER,
+  ELECTOR_LOSS_LEADER_ISOLATED,
+  ELECTOR_LOSS_MEMBERS,
+  ELECTOR_LOSS_SITE,
+  ELECTOR_LOSS_SITE_ISOLATED,
+  ELECTOR_LOSS_SERVER,
+} ElectorLossKind;
+
+/* From the best to the worst. */
+typedef enum
+{
+  ELECTOR_FORECAST_UNAFFECTED,
+  ELECTOR_FORECAST_RECOVERS,
+  ELECTOR_FORECAST_UNKNOWN,
+  ELECTOR_FORECAST_SPLIT_BRAIN,
+  ELECTOR_FORECAST_DOWN,
+} ElectorForecastOutcome;
+
+/* What one failure did in all runs. */
+typedef struct
+{
+  ElectorLossKind kind;
+  guint count; /* of lost members, for ELECTOR_LOSS_MEMBERS; else 0 */
+  guint site;  /* or 0 */
+
+  ElectorForecastOutcome outcome; /* of the worst run */
+  guint n_interrupted;            /* runs with an outage */
+  ElectorTime p50;                /* of their total outage; ELECTOR_NEVER if there is none, or if it had no end */
+  ElectorTime p99;
+  ElectorTime watched;      /* for how long every run was watched; 0 if each ended with its outcome */
+  char *reason;             /* translated: why it is down, unknown or split, or else a warning; or NULL */
+  const char *limit;        /* translated: why the product's outage may be longer; or NULL */
+  ElectorScenario *example; /* a run with this outcome; elector_scenario_get_start() is the time of its fault */
+} ElectorForecastRow;
+
 /* Kept with g_atomic_rc_box_acquire(). */
 typedef struct
 {
   ElectorScenario *scenario;
   guint n_runs;
+  ElectorNodeSet members; /* the nodes that can lead, and begin up */
+  ElectorNodeSet leaders; /* those that led when a fault struck */
+
+  ElectorForecastRow *rows;
+  guint n_rows;
+  const char *caveat; /* see elector_outage_get_caveat() */
 
   /* From the loss of the leader's host until another node is elected; ELECTOR_NEVER if that is above limit. */
   ElectorTime failover_p50;
@@ -39,26 +102,12 @@ typedef struct
   ElectorTime limit;
   guint n_late;
 
-  /* The pauses are step, 2 step, and so on up to deposed, or else up to the longest one that was tried. */
-  ElectorTime step;
-  ElectorTime survived; /* no pause up to this one deposed a leader; 0 if the shortest did */
-  ElectorTime deposed;  /* every pause from this one on deposed all; or ELECTOR_NEVER */
-  ElectorForecastPoint *pauses;
-  guint n_pauses;
+  ElectorForecastSweep pause;  /* of the leader */
+  ElectorForecastSweep server; /* an outage of a lock's servers */
 
   ElectorForecastPoint asked; /* of the plan's fault */
-  guint n_interrupted;        /* runs in which that caused an outage */
   guint roles;                /* the ElectorFaultRole items for which each run has waited */
 } ElectorForecast;
-
-typedef enum
-{
-  ELECTOR_FORECAST_MEDIAN,
-  ELECTOR_FORECAST_P99,
-  ELECTOR_FORECAST_SURVIVED,
-  ELECTOR_FORECAST_DEPOSED,
-  ELECTOR_FORECAST_N_FIGURES
-} ElectorForecastFigure;
 
 /* Takes up to some seconds. Errors: G_IO_ERROR_CANCELLED, that of a failed step, and ELECTOR_ERROR if the settings
  * elect no leader or exceed the limits. */
@@ -66,12 +115,52 @@ ElectorForecast *elector_forecast_new (const ElectorForecastPlan *plan, GCancell
 void elector_forecast_unref (ElectorForecast *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorForecast, elector_forecast_unref)
 
-/* Like "5.71 s", "780 ms" or "> 20 s". */
-char *elector_forecast_format_figure (const ElectorForecast *self, ElectorForecastFigure figure);
+/* Returns the row for the same failure as a row of another forecast, or NULL. self may be NULL. */
+const ElectorForecastRow *elector_forecast_find_row (const ElectorForecast *self, const ElectorForecastRow *like);
 
-/* One run of a point: one that deposes the leader, if any does. elector_scenario_get_start() is the time of its fault.
- */
+/* One run of a pause or of the asked fault: one that deposes the leader, if any does. */
 ElectorScenario *elector_forecast_make_example (const ElectorForecast *self, const ElectorForecastPoint *point);
 
 /* When the fault of a run strikes. */
 ElectorRange elector_forecast_get_window (ElectorScenario *scenario);
+
+/* --- In words (forecast-text.c). All but the ids are translated. --- */
+
+typedef enum
+{
+  ELECTOR_FORECAST_SERVER_SURVIVED,
+  ELECTOR_FORECAST_SERVER_DEPOSED,
+  ELECTOR_FORECAST_SURVIVED,
+  ELECTOR_FORECAST_DEPOSED,
+  ELECTOR_FORECAST_MEDIAN,
+  ELECTOR_FORECAST_P99,
+  ELECTOR_FORECAST_N_FIGURES
+} ElectorForecastFigure;
+
+/* Like "5.71 s", "780 ms" or "> 20 s"; NULL for a sweep that is empty. */
+char *elector_forecast_format_figure (const ElectorForecast *self, ElectorForecastFigure figure);
+
+/* The system, its size, and all that differs from the defaults: "etcd, 5 members (3+2), election-timeout=2000". */
+char *elector_forecast_format_subject (ElectorScenario *scenario);
+
+/* Says that a forecast for so many members is slow; or returns NULL. */
+char *elector_forecast_format_slowness (ElectorScenario *scenario);
+
+/* "It survives the loss of any 2 members, but not of Site A." NULL if the algorithm declares no need. */
+char *elector_forecast_format_headline (const ElectorForecast *self);
+
+/* Sentences on the whole table: the number of runs, who led, and what it cannot show. */
+char *elector_forecast_format_method (const ElectorForecast *self);
+
+/* Continues "If": "the leader is cut off". */
+char *elector_forecast_format_failure (const ElectorForecast *self, const ElectorForecastRow *row);
+
+/* One of a row's percentiles, like "2.31 s" or "at least 10.2 s"; NULL for ELECTOR_NEVER. */
+char *elector_forecast_format_outage (const ElectorForecastRow *row, ElectorTime percentile);
+
+/* The share of runs with an outage, like "40%". It is "0%" or "100%" only if that is exact. */
+char *elector_forecast_format_interrupted (const ElectorForecast *self, const ElectorForecastRow *row);
+
+const char *elector_forecast_outcome_get_title (ElectorForecastOutcome outcome); /* "Keeps working" */
+const char *elector_forecast_outcome_to_id (ElectorForecastOutcome outcome);
+const char *elector_loss_kind_to_id (ElectorLossKind kind);

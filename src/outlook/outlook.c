@@ -316,7 +316,8 @@ look_ahead (ElectorFindings *self, const ElectorOutlookRequest *request, Elector
                          && elector_protocol_get_selection (request->config->protocol) == ELECTOR_SELECTION_LOCK
                          && has_had_leader (request, cancellable);
   outlook->expires = MIN (find_expiry (self), find_replica_expiry (self));
-  if ((outlook->destination != ELECTOR_OUTLOOK_WORKING || outlook->is_impaired)
+  outlook->is_preliminary = request->skips_remedies;
+  if (!request->skips_remedies && (outlook->destination != ELECTOR_OUTLOOK_WORKING || outlook->is_impaired)
       && measurement.failure == ELECTOR_OUTLOOK_FAILURE_NONE)
     {
       if (progress != NULL && measurement.is_random)

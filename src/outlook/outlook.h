@@ -56,6 +56,7 @@ typedef struct ElectorOutlookRequest
   ElectorTime time;
   guint64 n_events;
   const ElectorWorld *world; /* at that place; NULL: it is rebuilt from the inputs */
+  gboolean skips_remedies;   /* The outlook stays preliminary. */
 } ElectorOutlookRequest;
 
 /* Takes a preliminary outlook over, on the thread that makes the final one. */

@@ -554,7 +554,8 @@ elector_scenario_get_start (ElectorScenario *self)
     {
       const ElectorFault *fault = &g_array_index (faults, ElectorFault, i - 1);
 
-      if (fault->kind == ELECTOR_FAULT_CRASH || fault->kind == ELECTOR_FAULT_CAMPAIGN || fault->duration > 0)
+      if (fault->kind == ELECTOR_FAULT_CRASH || fault->kind == ELECTOR_FAULT_CAMPAIGN || fault->duration > 0
+          || fault->kind == ELECTOR_FAULT_SHUTDOWN || fault->isolates)
         return fault->time;
     }
   return 0;

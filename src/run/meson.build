@@ -19,6 +19,7 @@ run_sources = files(
   'scenario-point.c',
   'scenario-preset.c',
   'scenario-program.c',
+  'scenario-sites.c',
   'source-notes.c',
 )
 

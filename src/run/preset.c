@@ -13,6 +13,7 @@
 #include <string.h>
 
 #define SETTING_GROUP "setting "
+#define LIMIT_GROUP "limit "
 #define REFUSAL_GROUP "refusal "
 
 /* --- Reading. The files are compiled in, so a mistake in one is a programming error. --- */
@@ -57,6 +58,16 @@ read_setting (ElectorSystemPreset *self, const char *group)
   setting->shows_unit = setting->unit != NULL && g_str_has_suffix (setting->default_value, setting->unit);
 }
 
+static void
+read_limit (ElectorSystemPreset *self, const char *group)
+{
+  guint n = g_strv_length (self->limits);
+
+  self->limits = g_renew (char *, self->limits, n + 2);
+  self->limits[n] = g_key_file_get_string (self->keys, group, "because", NULL);
+  self->limits[n + 1] = NULL;
+}
+
 static ElectorSystemPreset *
 read_preset (const char *id)
 {
@@ -84,10 +95,13 @@ read_preset (const char *id)
     .prefixes = get_list (keys, "preset", "prefixes", ""),
     .keys = keys,
   };
+  self->n_general_limits = g_strv_length (self->limits);
   groups = g_key_file_get_groups (keys, NULL);
   for (guint i = 0; groups[i] != NULL; i++)
     if (g_str_has_prefix (groups[i], SETTING_GROUP))
       read_setting (self, groups[i]);
+    else if (g_str_has_prefix (groups[i], LIMIT_GROUP))
+      read_limit (self, groups[i]);
   return self;
 }
 
@@ -169,6 +183,45 @@ find_name (const ElectorSystemPreset *self, const char *typed, char **names)
     if (is_name (self, typed, names[i]))
       return i;
   return -1;
+}
+
+static gboolean
+is_listed (const ElectorSystemPreset *self, const char *group, const char *key, const char *name)
+{
+  g_auto (GStrv) names = get_list (self->keys, group, key, "");
+
+  return find_name (self, name, names) >= 0;
+}
+
+/* Returns why the product's outage after a failure of the forecast may be longer, translated; or NULL. */
+const char *
+elector_preset_find_limit (const ElectorSystemPreset *self, const char *failure)
+{
+  g_auto (GStrv) groups = g_key_file_get_groups (self->keys, NULL);
+
+  for (guint i = 0; groups[i] != NULL; i++)
+    if (is_listed (self, groups[i], "failures", failure))
+      return _ (get_text (self->keys, groups[i], "because"));
+  return NULL;
+}
+
+/* Whether a setting of the product is its number of members. */
+gboolean
+elector_preset_counts_members (const ElectorSystemPreset *self, const char *name)
+{
+  return is_listed (self, "preset", "members", name);
+}
+
+/* Whether a setting makes members unequal. Its name may have a member's number, as in "members[2].votes". */
+gboolean
+elector_preset_weighs_members (const ElectorSystemPreset *self, const char *name)
+{
+  g_auto (GStrv) words = g_strsplit_set (name, ".[]", -1);
+
+  for (guint i = 0; words[i] != NULL; i++)
+    if (is_listed (self, "preset", "weights", words[i]))
+      return TRUE;
+  return FALSE;
 }
 
 /* These three return an index, or -1. A setting is also found by the parameter that it stands for. */

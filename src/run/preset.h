@@ -36,10 +36,11 @@ typedef struct
   GStrv rules;
   const char *delay;
   guint n_servers;
-  gboolean campaigns; /* a member starts the first election at once */
-  const char *load;   /* a fault that stands for the clients, or NULL */
-  GStrv ignored;      /* the product's settings that the model does not have */
-  GStrv limits;       /* where the model is wrong, in sentences; marked for translation */
+  gboolean campaigns;     /* a member starts the first election at once */
+  const char *load;       /* a fault that stands for the clients, or NULL */
+  GStrv ignored;          /* the product's settings that the model does not have */
+  GStrv limits;           /* where the model is wrong, in sentences; marked for translation */
+  guint n_general_limits; /* They come first; the others stand at rows of a forecast. */
   ElectorPresetSetting settings[ELECTOR_PRESET_SETTINGS_MAX];
   guint n_settings;
 
@@ -63,6 +64,10 @@ const ElectorSystemPreset *elector_preset_get (guint i); /* NULL after the last 
 const ElectorSystemPreset *elector_preset_find (const char *name, GError **error);
 const ElectorSystemPreset *elector_preset_find_owner (const char *setting);
 gboolean elector_preset_check_algorithm (const ElectorSystemPreset *self, const char *id, GError **error);
+
+const char *elector_preset_find_limit (const ElectorSystemPreset *self, const char *failure);
+gboolean elector_preset_counts_members (const ElectorSystemPreset *self, const char *name);
+gboolean elector_preset_weighs_members (const ElectorSystemPreset *self, const char *name);
 
 int elector_preset_find_setting (const ElectorSystemPreset *self, const char *name);
 int elector_preset_find_logged (const ElectorSystemPreset *self, const char *logged_as);

@@ -101,6 +101,8 @@ refuse_name (const ElectorSystemPreset *preset, const char *name, GError **error
 {
   g_autoptr (GString) names = g_string_new (NULL);
 
+  if (elector_preset_weighs_members (preset, name))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, "%s: %s", name, elector_preset_describe_weights ());
   for (guint i = 0; i < preset->n_settings; i++)
     g_string_append_printf (names, "%s, ", preset->settings[i].name);
   g_string_append (names, "delay, loss");
@@ -285,12 +287,31 @@ ElectorScenario *
 elector_scenario_new_preset (const ElectorSystemPreset *preset, guint n_members, const char *const *settings,
                              guint *culprit, GError **error)
 {
+  g_autofree char *members = g_strdup_printf ("%u", n_members);
+
+  return elector_scenario_new_cluster (preset, members, settings, culprit, error);
+}
+
+static gboolean
+set_members (ElectorScenarioParts *self, const char *text, GError **error)
+{
+  guint64 size = 0;
+
+  if (strpbrk (text, "+|:=,") != NULL)
+    return elector_scenario_parts_set_sites (self, text, TRUE, error);
+  return elector_parse_number (text, 1, ELECTOR_MAX_NODES, &size, error)
+         && elector_scenario_parts_set_size (self, (guint) size, error);
+}
+
+ElectorScenario *
+elector_scenario_new_cluster (const ElectorSystemPreset *preset, const char *members, const char *const *settings,
+                              guint *culprit, GError **error)
+{
   g_auto (ElectorScenarioParts) parts = { 0 };
 
   if (culprit != NULL)
     *culprit = G_MAXUINT;
-  if (!elector_scenario_parts_init_preset (&parts, preset, error)
-      || !elector_scenario_parts_set_size (&parts, n_members, error)
+  if (!elector_scenario_parts_init_preset (&parts, preset, error) || !set_members (&parts, members, error)
       || !elector_scenario_parts_set_all (&parts, settings, culprit, error))
     return NULL;
   elector_scenario_parts_add_preset_faults (&parts);
@@ -380,19 +401,33 @@ elector_scenario_describe_settings (ElectorScenario *self)
   return g_strdup_printf (_ ("In the model, that is %s with %s."), config->protocol->id, list->str);
 }
 
+const char *
+elector_preset_describe_weights (void)
+{
+  return _ ("Arbiters, observers, priorities and weights are not modeled: every member has one vote, stores data and "
+            "can lead. “elector-cli forecast raft” with one member for each vote still says which losses leave a "
+            "majority of the votes, but not whether writes go on.");
+}
+
 char *
 elector_scenario_describe_ignored (ElectorScenario *self)
 {
   const ElectorPresetUse *use = elector_scenario_get_preset (self);
   g_autoptr (GString) list = g_string_new (NULL);
+  g_autofree char *text = NULL;
+  gboolean has_weights = FALSE;
 
   if (use->ignored == 0)
     return NULL;
   for (guint i = 0; use->preset->ignored[i] != NULL; i++)
     if ((use->ignored >> i & 1) != 0)
-      g_string_append_printf (list, "%s%s", list->len > 0 ? ", " : "", use->preset->ignored[i]);
+      {
+        g_string_append_printf (list, "%s%s", list->len > 0 ? ", " : "", use->preset->ignored[i]);
+        has_weights |= elector_preset_weighs_members (use->preset, use->preset->ignored[i]);
+      }
   /* Translators: a list of settings */
-  return g_strdup_printf (_ ("The model ignores %s."), list->str);
+  text = g_strdup_printf (_ ("The model ignores %s."), list->str);
+  return g_strjoin (" ", text, has_weights ? elector_preset_describe_weights () : NULL, NULL);
 }
 
 char *

@@ -11,6 +11,10 @@
 ElectorScenario *elector_scenario_new_preset (const ElectorSystemPreset *preset, guint n_members,
                                               const char *const *settings, guint *culprit, GError **error);
 
+/* Likewise with a typed number of members, or with sites as for elector_scenario_parts_set_sites(). */
+ElectorScenario *elector_scenario_new_cluster (const ElectorSystemPreset *preset, const char *members,
+                                               const char *const *settings, guint *culprit, GError **error);
+
 /* The same nodes and network with the product's defaults; NULL if that changes nothing, or without a preset. */
 ElectorScenario *elector_scenario_new_with_defaults (ElectorScenario *other);
 
@@ -18,6 +22,10 @@ gboolean elector_scenario_parts_init_preset (ElectorScenarioParts *self, const E
                                              GError **error);
 guint elector_preset_count_servers (const ElectorPresetUse *use);
 gboolean elector_scenario_parts_set_size (ElectorScenarioParts *self, guint size, GError **error);
+gboolean elector_scenario_parts_set_members (ElectorScenarioParts *self, guint n_members, gboolean may_resize,
+                                             GError **error);
+gboolean elector_scenario_parts_set_sites (ElectorScenarioParts *self, const char *text, gboolean may_resize,
+                                           GError **error);
 void elector_scenario_parts_use_names (ElectorScenarioParts *self, const ElectorSystemPreset *preset);
 void elector_scenario_parts_add_preset_faults (ElectorScenarioParts *self);
 gboolean elector_scenario_parts_knows_setting (const ElectorScenarioParts *self, const char *name);
@@ -41,3 +49,6 @@ char *elector_scenario_format_setting (ElectorScenario *self, guint i);
 char *elector_scenario_describe_settings (ElectorScenario *self);
 char *elector_scenario_describe_ignored (ElectorScenario *self);
 char *elector_scenario_describe_fixed_timeout (ElectorScenario *self);
+
+/* A translated sentence on arbiters and weights. */
+const char *elector_preset_describe_weights (void);

@@ -10,16 +10,16 @@
 static double
 get_share (const ElectorForecast *forecast, gint64 n_steps)
 {
-  if (n_steps > forecast->n_pauses)
+  if (n_steps > forecast->pause.n_points)
     return 1;
-  return n_steps > 0 ? (double) forecast->pauses[n_steps - 1].n_deposed / forecast->n_runs : 0;
+  return n_steps > 0 ? (double) forecast->pause.points[n_steps - 1].n_deposed / forecast->n_runs : 0;
 }
 
 char *
 elector_forecast_format_share (const ElectorForecast *forecast, ElectorTime pause)
 {
-  double before = get_share (forecast, MIN (pause / forecast->step, forecast->n_pauses));
-  double after = get_share (forecast, (pause + forecast->step - 1) / forecast->step);
+  double before = get_share (forecast, MIN (pause / forecast->pause.step, forecast->pause.n_points));
+  double after = get_share (forecast, (pause + forecast->pause.step - 1) / forecast->pause.step);
   g_autofree char *low = elector_plot_unit_format (ELECTOR_PLOT_SHARE, MIN (before, after));
   g_autofree char *high = elector_plot_unit_format (ELECTOR_PLOT_SHARE, MAX (before, after));
 
@@ -43,19 +43,19 @@ add_curve (ElectorPlotScene *scene, const ElectorForecast *forecast, const char 
 {
   guint index = scene->curves->len;
   ElectorPlotCurve *curve = elector_plot_scene_add_curve (scene, name);
-  guint first = MAX ((guint) (forecast->survived / forecast->step), 1);
+  guint first = MAX ((guint) (forecast->pause.survived / forecast->pause.step), 1);
   guint stride = 1;
 
-  while (first + stride * DOTS_MAX < forecast->n_pauses)
+  while (first + stride * DOTS_MAX < forecast->pause.n_points)
     stride = stride == 2 ? 5 : stride * 2;
   curve->shows_dots = TRUE;
-  for (guint i = 0; i <= forecast->n_pauses; i++)
+  for (guint i = 0; i <= forecast->pause.n_points; i++)
     {
-      ElectorPlotVertex vertex = { (double) forecast->step * i / ELECTOR_SEC, get_share (forecast, i) };
+      ElectorPlotVertex vertex = { (double) forecast->pause.step * i / ELECTOR_SEC, get_share (forecast, i) };
       ElectorPlotDot dot = { vertex.x, vertex.y, elector_results_plot_make_id (index, i - 1) };
 
       g_array_append_val (curve->vertices, vertex);
-      if (i >= first && (i == first || i == forecast->n_pauses || i % stride == 0))
+      if (i >= first && (i == first || i == forecast->pause.n_points || i % stride == 0))
         g_array_append_val (curve->dots, dot);
       if (curve->name_place.y < name_share)
         move_name (&curve->name_place, &vertex, name_share);
@@ -73,7 +73,7 @@ elector_forecast_plot_new (const ElectorForecast *own, const ElectorForecast *de
   scene->is_sparse = TRUE;
   if (defaults != NULL)
     {
-      curve->is_name_left = own->deposed < defaults->deposed;
+      curve->is_name_left = own->pause.deposed < defaults->pause.deposed;
       add_curve (scene, defaults, _ ("Defaults"), 0.65)->is_name_left = !curve->is_name_left;
     }
   return scene;

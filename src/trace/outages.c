@@ -139,7 +139,6 @@ ElectorWatchNews
 elector_outage_watch_update (ElectorOutageWatch *self, const ElectorWorld *world)
 {
   ElectorWatchNews news = 0;
-  gboolean works = FALSE;
   ElectorTopology topology;
 
   ELECTOR_TOPOLOGY_INIT (&topology, &world->config, world);
@@ -157,18 +156,19 @@ elector_outage_watch_update (ElectorOutageWatch *self, const ElectorWorld *world
 
   /* While no node leads, only a fault or an election can change anything. */
   self->kinds = FAULT_KINDS | KIND (ROLE);
+  self->n_working = 0;
   for (guint node = world->config.n_nodes; node > 0; node--)
     if (elector_status_leads (&world->nodes[node - 1].status))
       {
         self->kinds |= KIND (TERM) | KIND (LEADER) | KIND (VALUE);
-        works = works || elector_need_works (&topology, node, elector_world_get_state (world, (ElectorNodeId) node));
+        self->n_working += elector_need_works (&topology, node, elector_world_get_state (world, (ElectorNodeId) node));
         if (self->leader == ELECTOR_NO_NODE
             || (node != self->leader && is_in_charge (&topology, node) && !is_in_charge (&topology, self->leader)))
           watch (self, &topology, (ElectorNodeId) node);
       }
-  if (!works && world->config.protocol->list_proposed != NULL)
+  if (self->n_working == 0 && world->config.protocol->list_proposed != NULL)
     self->kinds |= KIND (DELIVER); /* A proposal can end without a record of its own. */
-  news |= follow_outage (self, works, world->time);
+  news |= follow_outage (self, self->n_working > 0, world->time);
   self->elected = ELECTOR_NO_NODE;
   self->is_dirty = self->is_disturbed = FALSE;
   return news;

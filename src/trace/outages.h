@@ -23,6 +23,7 @@ typedef struct
 {
   ElectorRange outage;  /* the latest; high is ELECTOR_NEVER while it lasts, and both are 0 before the first */
   ElectorTime failover; /* the length of the latest */
+  guint n_working;      /* leaders */
   gboolean has_worked;  /* some leader has */
 
   ElectorNodeId leader; /* the one that is watched, or 0 */

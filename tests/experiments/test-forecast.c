@@ -48,13 +48,13 @@ test_examples (gconstpointer data)
       g_autoptr (ElectorForecast) forecast =
           elector_forecast_new (&(ElectorForecastPlan) { cluster, 1, 1 }, NULL, NULL);
 
-      g_assert_cmpint (forecast->survived, >, 0);
-      g_assert_cmpint (forecast->deposed, ==, forecast->n_pauses * forecast->step);
-      for (guint i = 0; i < forecast->n_pauses; i++)
+      g_assert_cmpint (forecast->pause.survived, >, 0);
+      g_assert_cmpint (forecast->pause.deposed, ==, forecast->pause.n_points * forecast->pause.step);
+      for (guint i = 0; i < forecast->pause.n_points; i++)
         {
-          g_autoptr (ElectorScenario) example = elector_forecast_make_example (forecast, &forecast->pauses[i]);
+          g_autoptr (ElectorScenario) example = elector_forecast_make_example (forecast, &forecast->pause.points[i]);
 
-          g_assert_cmpuint (loses_leader (example), ==, forecast->pauses[i].n_deposed);
+          g_assert_cmpuint (loses_leader (example), ==, forecast->pause.points[i].n_deposed);
         }
     }
 }

@@ -123,9 +123,10 @@ test_figures (Lab *lab, gconstpointer unused)
           g_assert_true (shows (lab->view, text));
         }
       g_assert_cmpuint (dots->len, <=, 18);
-      g_assert_cmpfloat (g_array_index (dots, ElectorPlotDot, 0).x, ==, (double) expected->survived / ELECTOR_SEC);
+      g_assert_cmpfloat (g_array_index (dots, ElectorPlotDot, 0).x, ==,
+                         (double) expected->pause.survived / ELECTOR_SEC);
       g_assert_cmpfloat (g_array_index (dots, ElectorPlotDot, dots->len - 1).x, ==,
-                         (double) expected->deposed / ELECTOR_SEC);
+                         (double) expected->pause.deposed / ELECTOR_SEC);
     }
   type (lab, "_Pause (s)", "4");
   g_assert_true (shows (lab->view, "A pause of 4 s deposed the leader in 0% of the runs. Defaults: 100%"));
@@ -224,7 +225,7 @@ test_share (void)
 {
   static const char *const expected[] = { "0%", "0%", "0%", "0% to 30%", "30%", "30% to 100%", "30% to 100%" };
   ElectorForecastPoint pauses[] = { { .n_deposed = 0 }, { .n_deposed = 3 } };
-  const ElectorForecast forecast = { .n_runs = 10, .step = 2, .pauses = pauses, .n_pauses = 2 };
+  const ElectorForecast forecast = { .n_runs = 10, .pause.step = 2, .pause.points = pauses, .pause.n_points = 2 };
 
   for (guint pause = 0; pause < G_N_ELEMENTS (expected); pause++)
     {

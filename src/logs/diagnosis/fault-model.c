@@ -114,7 +114,9 @@ elector_fault_model_run (const ElectorCluster *cluster, const ElectorTimers *tim
   g_autoptr (ElectorScenario) model = make_model (cluster, timers);
   g_autoptr (ElectorForecast) forecast = NULL;
   ElectorFault planned = { 0 };
-  ElectorForecastPlan plan = { model, n_runs, .n_jobs = 1, .skips_pauses = TRUE, .fault = &planned };
+  ElectorForecastPlan plan = {
+    model, n_runs, .n_jobs = 1, .skips_pauses = TRUE, .skips_failures = TRUE, .fault = &planned
+  };
 
   *result = (ElectorModelResult) { 0 };
   if (model == NULL || length > ELECTOR_MAX_DURATION / 2

@@ -115,12 +115,13 @@ static char *
 describe_pause (const ElectorForecast *forecast, ElectorTime pause)
 {
   g_autofree char *share = elector_forecast_format_share (forecast, pause);
-  ElectorTime shorter = pause / forecast->step * forecast->step;
+  ElectorTime shorter = pause / forecast->pause.step * forecast->pause.step;
 
-  if (shorter != pause && pause > forecast->survived && pause < forecast->n_pauses * forecast->step)
+  if (shorter != pause && pause > forecast->pause.survived && pause < forecast->pause.n_points * forecast->pause.step)
     return g_strdup_printf (_ ("The nearest simulated pauses, of %g s and %g s, deposed the leader in %s of the runs"),
-                            (double) shorter / ELECTOR_SEC, (double) (shorter + forecast->step) / ELECTOR_SEC, share);
-  if (forecast->deposed == ELECTOR_NEVER && pause > forecast->n_pauses * forecast->step)
+                            (double) shorter / ELECTOR_SEC, (double) (shorter + forecast->pause.step) / ELECTOR_SEC,
+                            share);
+  if (forecast->pause.deposed == ELECTOR_NEVER && pause > forecast->pause.n_points * forecast->pause.step)
     return g_strdup (_ ("No pause of that length was simulated"));
   return g_strdup_printf (_ ("A pause of %g s deposed the leader in %s of the runs"), (double) pause / ELECTOR_SEC,
                           share);
@@ -176,7 +177,7 @@ describe_dot_cb (const ElectorPlotPick *pick, guint64 id, gpointer user_data)
 {
   guint index = 0;
   const ElectorForecast *forecast = find_dot (user_data, id, &index);
-  ElectorTime pause = forecast->step * (index + 1);
+  ElectorTime pause = forecast->pause.step * (index + 1);
   g_autofree char *name = mark_if_old (user_data, g_strdup (pick->curve == 0 ? _ ("Your settings") : _ ("Defaults")));
   g_autofree char *share = elector_forecast_format_share (forecast, pause);
 
@@ -189,7 +190,7 @@ dot_activated_cb (ElectorForecastView *self, guint64 id)
 {
   guint index = 0;
   const ElectorForecast *forecast = find_dot (self, id, &index);
-  g_autoptr (ElectorScenario) run = elector_forecast_make_example (forecast, &forecast->pauses[index]);
+  g_autoptr (ElectorScenario) run = elector_forecast_make_example (forecast, &forecast->pause.points[index]);
 
   g_signal_emit_by_name (gtk_widget_get_ancestor (GTK_WIDGET (self), ELECTOR_TYPE_LAB_PAGE), "show-run", run,
                          elector_scenario_get_start (run), TRUE);
