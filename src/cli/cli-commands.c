@@ -148,7 +148,7 @@ elector_cli_print_help (const ElectorCliCommand *command, const char *operands, 
                         const GOptionEntry *entries)
 {
   for (const GOptionEntry *entry = entries; entry->long_name != NULL; entry++)
-    if (*entry->long_name == '\0')
+    if (*entry->long_name == '\0' && operands == NULL)
       operands = _ (entry->arg_description);
   g_print ("%s\n", _ ("Examples:"));
   for (guint i = 0; command->examples[i] != NULL; i++)

@@ -104,7 +104,6 @@ parse_options (Options *self, gboolean is_forecast, int *argc, char ***argv, GEr
       N_("Cluster size: a product’s members (3), or an algorithm’s nodes (5)"), N_("N") },
     { "until", 'u', 0, G_OPTION_ARG_STRING, &self->scenario.until,
       N_("For how long a fault without an end is watched"), N_("TIME") },
-    { G_OPTION_REMAINING, 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &self->scenario.rest, NULL, N_("PRODUCT|ALGORITHM…") },
     G_OPTION_ENTRY_NULL
   };
   g_autofree char *summary = is_forecast ? describe_forecast () : describe ();
@@ -112,7 +111,7 @@ parse_options (Options *self, gboolean is_forecast, int *argc, char ***argv, GEr
   elector_cli_reset (self, sizeof *self);
   self->scenario.keeps_operand = self->scenario.shows_settings = TRUE;
   self->scenario.prefers_preset = is_forecast;
-  return elector_cli_parse (argc, argv, entries, &self->scenario, NULL, summary, error);
+  return elector_cli_parse (argc, argv, entries, &self->scenario, is_forecast ? _("PRODUCT|ALGORITHM…") : NULL, summary, error);
 }
 
 static gboolean
@@ -752,10 +751,11 @@ take_systems (Options *self, GError **error)
         g_autoptr (GPtrArray) presets = elector_cli_names_list ("presets");
         g_autofree char *list = elector_cli_names_join (presets);
 
-        if (name != self->algorithms && rest != NULL && rest[1] != NULL && !g_regex_match_simple ("^[a-z-]+$", *name, G_REGEX_RAW, 0))
+        if (name != self->algorithms && rest != NULL && rest[1] != NULL && self->scenario.faults != NULL)
           return elector_cli_words_refuse_stray (*name, error);
         return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                               _("“%s” is not modeled; the products are %s. If it elects its leader by a majority, "
+                               _("there is no product or algorithm “%s”; the products are %s. Any other is not modeled. If it "
+                                 "elects its leader by a majority, "
                                  "“elector-cli forecast raft” with your --nodes or --sites still says which losses leave "
                                  "one, but its times are not yours."), *name, list);
       }
@@ -769,6 +769,9 @@ elector_cli_forecast (int argc, char **argv, GError **error)
   g_autoptr (ElectorExperiment) experiment = NULL;
   static Options options; /* its texts are needed to the end */
 
+  for (int i = 1; i < argc; i++)
+    if (g_regex_match_simple ("^--(arbiter|observer|learner|weight)s?(=|$)", argv[i], G_REGEX_RAW, 0))
+      return elector_refuse (error, ELECTOR_ERROR_RANGE, "%s: %s", argv[i], elector_preset_describe_weights ());
   if (!parse_options (&options, TRUE, &argc, &argv, error) || !take_systems (&options, error))
     return ELECTOR_CLI_USAGE;
   if (options.measure != NULL || options.shard != NULL)

@@ -121,6 +121,15 @@ add_footnote (char *text, const char *limit, GPtrArray *footnotes)
   return g_strdup_printf ("%s [%u]", plain, index + 1);
 }
 
+/* The median says "at least" in full; the other columns are kept narrow. */
+static char *
+format_briefly (const ElectorForecastRow *row, ElectorTime outage)
+{
+  g_autofree char *time = outage != ELECTOR_NEVER ? elector_format_measured (outage) : NULL;
+
+  return time != NULL ? g_strconcat (row->limit != NULL ? "≥ " : "", time, NULL) : g_strdup (_ ("no end"));
+}
+
 static void
 add_figures (GPtrArray *cells, const ElectorForecast *forecast, const ElectorForecastRow *row,
              const ElectorForecastRow *usual)
@@ -128,15 +137,12 @@ add_figures (GPtrArray *cells, const ElectorForecast *forecast, const ElectorFor
   if (row->p50 == ELECTOR_NEVER && (row->n_interrupted == 0 || row->n_interrupted == forecast->n_runs))
     return;
   g_ptr_array_add (cells, elector_forecast_format_interrupted (forecast, row));
-  for (guint i = 0; i < 2; i++)
-    {
-      char *time = elector_forecast_format_outage (row, i == 0 ? row->p50 : row->p99);
-
-      g_ptr_array_add (cells, time != NULL ? time : g_strdup (_ ("no end")));
-    }
+  g_ptr_array_add (cells,
+                   (row->p50 != ELECTOR_NEVER ? elector_forecast_format_outage : format_briefly) (row, row->p50));
+  g_ptr_array_add (cells, format_briefly (row, row->p99));
   if (usual != NULL)
-    g_ptr_array_add (cells, usual->outcome == ELECTOR_FORECAST_RECOVERS
-                                ? elector_forecast_format_outage (usual, usual->p50)
+    g_ptr_array_add (cells, usual->outcome == ELECTOR_FORECAST_RECOVERS && usual->n_interrupted > 0
+                                ? format_briefly (usual, usual->p50)
                                 : g_strdup (elector_forecast_outcome_get_title (usual->outcome)));
 }
 
@@ -279,7 +285,7 @@ print_notes (const ElectorCliForecast *self, const GPtrArray *footnotes)
       elector_cli_print_line (ELECTOR_CLI_PLAIN, number, footnotes->pdata[i]);
     }
   elector_cli_print_line (ELECTOR_CLI_PLAIN, "",
-                          _ ("“Outages” is the share of runs with a time in which no leader could commit. The median "
+                          _ ("“Outages” is the share of runs with a time in which no leader worked. The median "
                              "and the 99th percentile (p99) are of those runs’ total time."));
   if (self->fault == NULL)
     elector_cli_print_line (ELECTOR_CLI_PLAIN, "", _ ("For another failure, add a fault: -f \"pause leader for 2s\""));

@@ -19,9 +19,11 @@ static const char *const synonyms[][5] = {
   { "follower", "secondary", "standby", "slave" },
   { "initiators", "starter" },
   { "isolate", "disconnect" },
+  { "kubernetes", "k8s", "client-go" },
   { "leader", "primary", "master", "coordinator" },
   { "loss", "packet-loss" },
   { "measure", "metric" },
+  { "mongodb", "mongo" },
   { "nodes", "members", "size", "cluster-size" },
   { "output", "out" },
   { "partition", "split", "netsplit" },
@@ -29,6 +31,8 @@ static const char *const synonyms[][5] = {
   { "preset", "system" },
   { "run", "simulate" },
   { "runs", "trials" },
+  { "sites", "zones", "data-centers", "dc" },
+  { "zookeeper", "zk" },
 };
 
 static const ElectorCliName *

@@ -235,7 +235,7 @@ add_measures (GPtrArray *names)
 
 const ElectorCliTopic elector_cli_topics[] = {
   { "algorithms", N_ ("Algorithms"), "elector-cli run NAME", add_algorithms },
-  { "presets", N_ ("Presets"), "elector-cli experiment --preset=NAME --set SETTING=VALUE", add_presets },
+  { "presets", N_ ("Presets"), "elector-cli forecast NAME --set SETTING=VALUE", add_presets },
   { "scenarios", N_ ("Scenarios"), "elector-cli run NAME", add_scenarios },
   { "lessons", N_ ("Lessons"), "elector-cli lesson NAME", add_lessons },
   { "assignments", N_ ("Assignments"), "elector-cli grade NAME FILE", add_assignments },

@@ -421,6 +421,9 @@ elector_faults_parse (GArray *faults, const char *text, gboolean is_timed, const
   parts = g_regex_split_simple (is_timed ? "^(\\d\\S* [a-z]+ )" : "^([a-z]+ )", normal, 0, 0);
   operand = g_strv_length (parts) > 2 ? replace_names (parts[2], config) : NULL;
 
+  if (operand != NULL && g_regex_match_simple ("\\bservers?( for |$)", operand, 0, 0))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("this cluster has no server apart from its members"));
+
   /* Without a name, it is a list only if a node stands before and after the comma, unlike in "1,500ms". */
   if (operand == NULL
       || (g_str_equal (operand, parts[2]) && !g_regex_match_simple ("^\\S+,(\\d+|[a-z]+)([ <>-]|$)", operand, 0, 0)))

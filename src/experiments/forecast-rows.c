@@ -15,7 +15,7 @@
 
 #include <glib/gi18n-lib.h>
 
-/* A leader with a quorum or a server has lasted once nothing has changed for so many of the longest timeout. */
+/* A leader with a quorum or a server has lasted once nothing has changed for so many timeouts. */
 #define CALM_TIMEOUTS 2
 
 /* By default, stalls are watched for at least so many of their intervals. */
@@ -304,7 +304,7 @@ elector_forecast_table_try (ElectorForecastTable *self, ElectorForecastRun *run,
       g_auto (ElectorForecastBranch) branch = { 0 };
 
       failure->samples[index] = take_sample (self, failure, run, faults, &branch);
-      if (branch.world.first_node_error.node != ELECTOR_NO_NODE)
+      if (branch.world.error != NULL)
         g_clear_error (&run->error);
     }
 }
@@ -421,8 +421,22 @@ warn (const ElectorForecastTable *self, const Failure *failure, const ElectorFor
     return g_strdup_printf (_ ("Two leaders work at once in %u of %u runs, for up to %s."), n_overlaps, n_runs,
                             overlap);
   if (!can_elect (&end->world))
-    return g_strdup (_ ("The leader works, but could not be replaced."));
+    return g_strdup (end->world.network.partitioned
+                         ? _ ("The leader works only on its own side, and could not be replaced.")
+                         : _ ("The leader works, but could not be replaced."));
   return n_idle > 0 ? g_strdup_printf (_ ("The fault had no effect in %u of %u runs."), n_idle, n_runs) : NULL;
+}
+
+/* Whether the one working leader stays. One that has lost its support does only if it cannot be replaced. The outlook
+ * of a slow program or a large cluster may be unknown, which contradicts nothing. */
+static gboolean
+will_last (const ElectorForecastBranch *end, const ElectorOutlook *outlook)
+{
+  gboolean has_support = end->watch.failed == ELECTOR_NEVER || end->watch.returned != ELECTOR_NEVER;
+
+  if (outlook->destination == ELECTOR_OUTLOOK_UNKNOWN)
+    return has_support && !end->world.is_held;
+  return outlook->destination == ELECTOR_OUTLOOK_WORKING && (has_support || !can_elect (&end->world));
 }
 
 /* Corrects the outcome of the worst run by what follows its end, and returns the reason. */
@@ -442,13 +456,7 @@ confirm (ElectorForecastRow *row, const ElectorForecastBranch *end, const Electo
     return g_strdup_printf (_ ("%u leaders still work after %s."), end->watch.n_working, span);
   if (outlook->destination == ELECTOR_OUTLOOK_UNSTABLE && row->outcome == ELECTOR_FORECAST_RECOVERS)
     return end->overlap == 0 ? g_strdup (_ ("The leader keeps changing.")) : NULL;
-
-  /* The outlook of a slow program may be unknown, which contradicts nothing. */
-  if (outlook->destination == ELECTOR_OUTLOOK_UNKNOWN
-          ? end->watch.failed == ELECTOR_NEVER
-          : outlook->destination == ELECTOR_OUTLOOK_WORKING
-                && (end->watch.failed == ELECTOR_NEVER || end->watch.returned != ELECTOR_NEVER
-                    || !can_elect (&end->world)))
+  if (will_last (end, outlook))
     return NULL;
   row->outcome = ELECTOR_FORECAST_UNKNOWN;
   return g_strdup_printf (_ ("A leader still works after %s, but that may not last."), span);

@@ -251,6 +251,7 @@ elector_forecast_format_method (const ElectorForecast *self)
   const ElectorConfig *config = elector_scenario_get_config (self->scenario);
   g_autofree char *runs = elector_format_count (self->n_runs);
   g_autofree char *leaders = elector_node_set_format (&self->leaders, config, NAMED_MAX);
+  guint site = elector_config_get_site (config, elector_node_set_get_first (&self->leaders));
   GString *text = g_string_new (NULL);
 
   g_string_printf (text, _ ("Simulated runs: %s for each failure, which strikes at a random moment."), runs);
@@ -259,12 +260,14 @@ elector_forecast_format_method (const ElectorForecast *self)
           g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Node %s was always the leader then.",
                                         "Only nodes %s were the leader then.", self->leaders.n),
                            leaders));
+  if (self->leaders.n == 1 && self->members.n > 1 && site != ELECTOR_NO_SITE)
+    take (text, " ", g_strdup_printf (_ ("It is in %s."), elector_config_name_site (config, site)));
   if (elector_config_get_need (config) == ELECTOR_NEED_UNDECLARED)
     take (text, " ",
           g_strdup (_ ("This program does not declare what an election needs (see BASED_ON), so it is unknown how "
                        "many members it may lose.")));
   if (elector_config_count_sites (config) > 0)
-    take (text, " ", g_strdup (_ ("The latency is the same within and between sites.")));
+    take (text, " ", g_strdup (_ ("All links have the same latency. In a partition, only the leader’s side works.")));
   take (text, " ", g_strdup (self->caveat));
   return g_string_free (text, FALSE);
 }

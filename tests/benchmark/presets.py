@@ -2,35 +2,27 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Usage: presets.py ELECTOR-CLI
 
-Prints the CPU time and peak memory of each preset's forecast with a doubled timeout, beside its defaults; medians of
-three rounds. The targets are 3 s and 100 MB for etcd, and 20 s for any preset."""
+Prints the CPU time and peak memory of each preset's forecast with five members and the defaults; medians of three
+rounds. The targets are 3 s and 100 MB for etcd, and 30 s for any preset."""
 
 import os
 import statistics
 import subprocess
 import sys
 
-SETTINGS = {
-    "etcd": "election-timeout=2000",
-    "mongodb": "electionTimeoutMillis=20000",
-    "zookeeper": "syncLimit=10",
-    "kafka": "controller.quorum.fetch.timeout.ms=4000",
-    "kafka-partition": "broker.session.timeout.ms=18000",
-    "kubernetes": "leader-elect-lease-duration=30s",
-}
+PRESETS = "etcd", "mongodb", "zookeeper", "kafka", "kafka-partition", "kubernetes"
 
 
-def measure(preset, setting):
-    with subprocess.Popen([sys.argv[1], "experiment", "--preset", preset, "--set", setting],
-                          stdout=subprocess.DEVNULL) as process:
+def measure(preset):
+    with subprocess.Popen([sys.argv[1], "forecast", preset, "--nodes=5"], stdout=subprocess.DEVNULL) as process:
         _, status, usage = os.wait4(process.pid, 0)
     assert status == 0, preset
     return usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024 / 1e6
 
 
 def main():
-    for preset, setting in SETTINGS.items():
-        seconds, megabytes = map(statistics.median, zip(*(measure(preset, setting) for _ in range(3))))
+    for preset in PRESETS:
+        seconds, megabytes = map(statistics.median, zip(*(measure(preset) for _ in range(3))))
         print(f"{preset:18}{seconds:5.1f} s {megabytes:5.0f} MB", flush=True)
 
 

@@ -12,6 +12,7 @@ foreach name, tiers : {
   'check': ['ci'],
   'completion': ['ci', 'sanitized-release'],
   'consent': ['quick', 'sanitized-release'],
+  'failures': ['ci', 'sanitized-release'],
   'guesses': ['ci'],
   'input': ['ci', 'sanitized-ci'],
   'kafka-commands': ['ci', 'sanitized-release'],

@@ -46,7 +46,7 @@ test_examples (gconstpointer data)
       g_autoptr (ElectorScenario) cluster =
           make_cluster (data, seed % 4 == 0 ? 5 : 3, seed % 2 == 1 ? "delay=40ms..90ms" : NULL, seed);
       g_autoptr (ElectorForecast) forecast =
-          elector_forecast_new (&(ElectorForecastPlan) { cluster, 1, 1 }, NULL, NULL);
+          elector_forecast_new (&(ElectorForecastPlan) { cluster, 1, 1, .skips_failures = TRUE }, NULL, NULL);
 
       g_assert_cmpint (forecast->pause.survived, >, 0);
       g_assert_cmpint (forecast->pause.deposed, ==, forecast->pause.n_points * forecast->pause.step);
@@ -57,6 +57,20 @@ test_examples (gconstpointer data)
           g_assert_cmpuint (loses_leader (example), ==, forecast->pause.points[i].n_deposed);
         }
     }
+}
+
+/* The window opens a row's run just before its failure. */
+static void
+test_rows (gconstpointer data)
+{
+  g_autoptr (ElectorScenario) cluster = elector_scenario_new_cluster (data, "East=2+1", NULL, NULL, NULL);
+  g_autoptr (ElectorForecast) forecast =
+      elector_forecast_new (&(ElectorForecastPlan) { cluster, 3, 2, .skips_pauses = TRUE }, NULL, NULL);
+
+  g_assert_cmpuint (forecast->n_rows, >=, 10);
+  for (guint i = 0; i < forecast->n_rows; i++)
+    g_assert_cmpint (elector_scenario_get_start (forecast->rows[i].example), >=,
+                     elector_forecast_get_window (cluster).low);
 }
 
 static void
@@ -79,8 +93,10 @@ main (int argc, char **argv)
   for (guint i = 0; elector_preset_get (i) != NULL; i++)
     {
       g_autofree char *path = g_strconcat ("/forecast/examples/", elector_preset_get (i)->id, NULL);
+      g_autofree char *rows = g_strconcat ("/forecast/rows/", elector_preset_get (i)->id, NULL);
 
       g_test_add_data_func (path, elector_preset_get (i), test_examples);
+      g_test_add_data_func (rows, elector_preset_get (i), test_rows);
     }
   g_test_add_func ("/forecast/cancel", test_cancel);
   return g_test_run ();
