@@ -203,8 +203,8 @@ class Experiments(Case):
                 ("raft -f '3s write leader' -f '10s crash leader'", r'100.0 +[78]\d\d ms'),
                 ("raft -f '3s isolate leader' --measure downtime", r'20 +100.0 .*never followed'),
                 ("raft -f '3s cut leader-follower'", 'because of: 3s cut leader-follower'),
-                ("raft -f 'crash follower'", 'deposed it +0/20.*outage +0/20'),
-                ("raft -n 3 -f 'crash follower,follower'", 'deposed it +0/20.*outage +20/20'),
+                ("raft -f 'crash follower'", 'follower” +Keeps working.*deposed it +0/20'),
+                ("raft -n 3 -f 'crash follower,follower'", 'follower” +Down.*deposed it +0/20'),
                 ("raft -f '30s crash follower'", r'Did not strike.*30s crash follower \(20/20\)')):
             with self.subTest(line):
                 self.assertRegex(ask(f'experiment --runs 20 {line}'), re.compile(text, re.DOTALL))
