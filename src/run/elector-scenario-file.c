@@ -287,6 +287,50 @@ read_parameters (ElectorKeyReader *self, const char *group, const char *const *k
          || elector_key_reader_locate (self, keys[culprit], error);
 }
 
+/* Gives a setting the lowest whole value from which the preset computes the range of parameter i, if its present value
+ * does not and another one does. Each formula grows with its settings, so a binary search finds it. */
+static void
+solve_setting (ElectorScenarioParts *parts, guint i, int setting)
+{
+  const ElectorParameter *parameter = &parts->config.protocol->parameters[i];
+  ElectorRange wanted = parts->config.parameters[i], range = { 0 };
+  ElectorPresetUse use = parts->use;
+
+  elector_preset_compute (use.preset, use.values, parameter, &range);
+  if (range.low == wanted.low && range.high == wanted.high)
+    return;
+  use.values[setting] = 1u << 24;
+  for (guint step = 1u << 23; step > 0; step /= 2)
+    {
+      use.values[setting] -= step;
+      elector_preset_compute (use.preset, use.values, parameter, &range);
+      if (range.low < wanted.low)
+        use.values[setting] += step;
+    }
+  elector_preset_compute (use.preset, use.values, parameter, &range);
+  if (range.low == wanted.low && range.high == wanted.high)
+    parts->use = use;
+}
+
+/* With "product", the parameters decide, and the product's settings follow from them. Each parameter determines the one
+ * setting in its formula that the file has not given and no earlier parameter has used. */
+static void
+derive_settings (ElectorScenarioParts *parts)
+{
+  const ElectorProtocol *protocol = parts->config.protocol;
+  guint32 known = parts->use.given;
+
+  for (guint i = 0; i < protocol->n_parameters; i++)
+    {
+      guint32 used = elector_preset_compute (parts->use.preset, parts->use.values, &protocol->parameters[i],
+                                             &(ElectorRange) { 0 });
+
+      if ((used & ~known) != 0)
+        solve_setting (parts, i, g_bit_nth_lsf (used & ~known, -1));
+      known |= used;
+    }
+}
+
 /* A product's settings may stand in the group of its algorithm, in [settings], or in a group with its own name. */
 static gboolean
 read_all_parameters (ElectorKeyReader *self, const char *const *beyond, ElectorScenarioParts *parts, GError **error)
@@ -304,6 +348,8 @@ read_all_parameters (ElectorKeyReader *self, const char *const *beyond, ElectorS
   for (guint i = 0; groups[i] != NULL; i++)
     if (!read_parameters (self, groups[i], NULL, parts, error))
       return FALSE;
+  if (groups[1] != NULL && !parts->use.is_complete)
+    derive_settings (parts);
   return TRUE;
 }
 

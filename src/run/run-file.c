@@ -393,10 +393,13 @@ elector_run_file_format (ElectorBranches *branches)
   ElectorRun *run = elector_branch_get_run (elector_branches_get_current (branches));
   ElectorScenario *scenario = elector_run_get_scenario (run);
   guint revision = elector_scenario_get_config (scenario)->protocol->revision;
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (scenario)->preset;
   g_autofree char *head = NULL;
   GString *text;
 
   elector_scenario_write (scenario, keys, TRUE);
+  if (preset != NULL)
+    g_key_file_set_string (keys, "run", "product", preset->id);
   if (revision > 0)
     g_key_file_set_uint64 (keys, MODEL_GROUP, "revision", revision);
   head = g_key_file_to_data (keys, NULL, NULL);

@@ -199,7 +199,7 @@ update_bugs (ElectorSidePanel *self, ElectorSimulation *simulation)
   const ElectorConfig *config = elector_simulation_get_state (simulation)->config;
   ElectorScenario *scenario = elector_simulation_get_scenario (simulation);
   gboolean is_real =
-    g_strcmp0 (elector_scenario_get_tag (scenario), "systems") == 0 || elector_scenario_get_preset (scenario)->is_complete;
+    g_strcmp0 (elector_scenario_get_tag (scenario), "systems") == 0 || elector_scenario_get_preset (scenario)->preset != NULL;
   g_autofree char *text = is_real ? elector_names_format_deviations (config) : elector_names_format_bugs (config);
 
   elector_label_tell (self->bugs, elector_lesson_bar_get_lesson (self->lesson_bar) == NULL ? text : NULL);
