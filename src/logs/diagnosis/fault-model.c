@@ -63,25 +63,31 @@ set_product_settings (ElectorScenarioParts *parts, const ElectorTimers *timers)
   return settings->len > 0 && elector_scenario_parts_set_all (parts, (const char *const *) settings->pdata, NULL, NULL);
 }
 
-/* For any other product, a logged value is the lower end of its parameter, whose range keeps its proportions. The first
- * preset with the same algorithm says which parameter that is. */
+/* For any other product, a logged value is the lower end of its parameter, whose range keeps its proportions. */
 static void
 set_parameters (ElectorScenarioParts *parts, const ElectorTimers *timers)
 {
   const ElectorProtocol *protocol = parts->config.protocol;
-  const ElectorSystemPreset *preset = elector_preset_get (0);
+  const struct
+  {
+    const char *algorithm;
+    const char *parameter;
+    ElectorTime value;
+  } logged[] = {
+    { "raft", "election-timeout", timers->timeout }, { "raft", "heartbeat", timers->heartbeat },
+    { "kraft", "fetch-timeout", timers->timeout },   { "lease", "lease-duration", timers->timeout },
+    { "lease", "retry-period", timers->heartbeat },  { "lease", "renew-deadline", timers->deadline },
+  };
 
-  for (guint i = 1; preset != NULL && !g_str_equal (preset->algorithm, protocol->id); i++)
-    preset = elector_preset_get (i);
   parts->use = (ElectorPresetUse) { 0 };
-  for (guint i = 0; preset != NULL && i < preset->n_settings; i++)
+  for (gsize i = 0; i < G_N_ELEMENTS (logged); i++)
     {
-      ElectorTime value = get_logged (timers, &preset->settings[i]);
+      ElectorTime value = logged[i].value;
       ElectorRange *range = NULL;
 
-      if (value <= 0)
+      if (value <= 0 || !g_str_equal (logged[i].algorithm, protocol->id))
         continue;
-      range = &parts->config.parameters[elector_protocol_find_parameter (protocol, preset->settings[i].parameter)];
+      range = &parts->config.parameters[elector_protocol_find_parameter (protocol, logged[i].parameter)];
       *range = (ElectorRange) { value, (ElectorTime) ((double) range->high * (double) value / (double) range->low) };
     }
 }
