@@ -413,7 +413,8 @@ elector_beats_find_script_text (ElectorBeats *self, guint *step)
       const ElectorBeatText *text = NULL;
 
       deeds.comment = NULL; /* Comments are not translated. */
-      text = is_notable (self, &deeds) ? tell_declared (self, &deeds) : NULL;
+      if (is_notable (self, &deeds) || deeds.head->kind == ELECTOR_RECORD_SHUTDOWN)
+        text = tell_declared (self, &deeds);
       if (text != NULL || self->event.relays)
         return text;
     }
