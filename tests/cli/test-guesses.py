@@ -149,7 +149,8 @@ class Help(FolderCase):
     def test_every_fault_has_an_example(self):
         faults = parse_object(self.output('list', 'faults', '--json'))['faults']
         header = Path(command.HERE, '..', '..', 'src', 'core', 'fault.h').read_text()
-        self.assertEqual({fault['id'] for fault in faults}, {*re.findall(r'FAULT \(\w+, +"(\w+)"', header), 'isolate'})
+        self.assertEqual({fault['id'] for fault in faults},
+                         {*re.findall(r'FAULT \(\w+, +"(\w+)"', header), 'isolate', 'kill'})
         self.output('run', 'raft', '-u', '6s', '--no-outlook', *(f'--fault={fault["example"]}' for fault in faults))
 
     def test_topics(self):

@@ -147,6 +147,40 @@ class Settings(Presets):
         self.assert_refused('experiment', str(path), words=['keep-ratio'])
 
 
+class Stops(Presets):
+    def test_failover(self):
+        for system, fault, low, high in (
+                ('etcd', 'shutdown leader', 0.006, 0.012),  # TimeoutNow, RequestVote and Vote take 2 to 4 ms each.
+                ('etcd', 'kill leader', 0.8, 2),
+                ('etcd -n 5 -f "1s crash 5"', 'shutdown leader', 0.006, 0.012),
+                ('mongodb', 'shutdown leader', 0.006, 0.012),
+                ('zookeeper', 'kill leader', 0.2, 0.22),  # finalizeWait
+                ('kubernetes', 'shutdown leader', 13, 24),
+                ('kubernetes --set ReleaseOnCancel=true', 'shutdown leader', 0, 4.5),
+                ('kafka', 'kill leader for 500ms', 0.52, 0.72)):
+            with self.subTest(system=system, fault=fault):
+                line = f'run --json --no-outlook --preset={system} -f "3s {fault}" -u {3.1 + high:.3f}s'
+                failover, = parse(self.output(line))[-1]['failovers_us']
+                self.assertTrue(low <= failover / SECOND <= high, failover)
+
+    def test_saved_kill(self):
+        path = self.write('preset=zookeeper\nsites=kill: 3 | rest: 1,2\nuntil=3s\n[faults]\n1=1s kill kill for 1s\n')
+        saved = path.with_name('saved.elector')
+        self.output(f'run {path} --no-outlook -o {saved}')
+        self.assertIn(b'Node 3, the leader, is killed.', self.output(f'run {saved} --no-outlook --beats'))
+        self.assertRegex(self.output(f'run {saved} --no-outlook --beats -a kraft'), rb'Node 3.* crashes')
+
+    def test_saved_run_remembers_its_preset(self):
+        for preset, first, second in (('etcd', 'election-timeout=2000', 'heartbeat-interval=200'),
+                                      ('zookeeper', 'tickTime=500', 'syncLimit=3'),
+                                      ('kubernetes', 'LeaseDuration=60s', 'RenewDeadline=40s')):
+            saved, line = self.write(''), f'--preset={preset} --set {first}'
+            self.output(f'run {line} --no-outlook -u 1ms -o {saved}')
+            self.assertIn(f'\nproduct={preset}\n', saved.read_text())
+            for more in '', f'--set {second}':
+                self.assertEqual(self.recipe(f'{saved} {more}'), self.recipe(f'{line} {more}'))
+
+
 class Forecast(Presets):
     def test_formula(self):
         """The first of two followers times out. Each has drawn from 4.9 to 9.9 s, on average 50 ms before the fault."""

@@ -163,7 +163,7 @@ test_lead (void)
   assert_reasons (self, "Node 3 has had fetches from too few nodes and resigns from epoch 5.");
   tell (self, message (KRAFT_VOTE, 2, 5, 9, 5, 0), "already-voted VOTE-REPLY:5>2");
   elector_protocol_forget (&elector_kraft, self->state, N);
-  tell (self, recover, "recover +election");
+  tell (self, recover, "recover start-resigned END-EPOCH:5>1 END-EPOCH:5>2 +election");
   tell (self, message (KRAFT_VOTE, 2, 5, 9, 5, 0), "already-voted VOTE-REPLY:5>2");
 
   /* Without a successor, it ends the epoch itself. */
@@ -270,6 +270,9 @@ test_end_epoch (void)
   tell (self, timeout (KRAFT_TIMER_ELECTION), "no-chance " STOP "role:follower +fetch fetch FETCH:4>1 +next-fetch");
   tell (self, message (KRAFT_END, 1, 4, 1, 0, 0),
         "succeed ask-pre-votes " STOP "role:pre-candidate +election VOTE?:4>1 VOTE?:4>2");
+  tell (self, timeout (KRAFT_TIMER_ELECTION), "no-chance " STOP "role:follower +fetch fetch FETCH:4>1 +next-fetch");
+  tell (self, message (KRAFT_END, 1, 4, 0, 0, 0),
+        "no-preference ask-pre-votes " STOP "role:pre-candidate +election VOTE?:4>1 VOTE?:4>2");
   become_leader (leader);
   tell (leader, shut_down, "shut-down END-EPOCH:5>1 END-EPOCH:5>2");
 }

@@ -248,7 +248,7 @@ test_margin (void)
       wait_for_leaders (self, 1);
       elector_fixture_do (self, "cut 1-2");
       time = wait_for_leaders (self, 0);
-      g_assert_cmpint (time, ==, (rules != 0 ? 22 : 12) * ELECTOR_SEC);
+      g_assert_cmpint (time, ==, (elector_config_has_rule (&config, LEASE_RULE_RELEASE_ON_CANCEL) ? 22 : 12) * ELECTOR_SEC);
       g_assert_cmpint (elector_config_get_lease (&config).margin, ==, 15 * ELECTOR_SEC - time);
     }
 }

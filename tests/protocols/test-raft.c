@@ -470,6 +470,22 @@ test_transfer (void)
         "successor 0\n");
 }
 
+/* The longest log decides, then a recent answer, then the id. */
+static void
+test_transfer_on_shutdown (void)
+{
+  g_autoptr (Subject) self = subject_new (1u << RAFT_RULE_TRANSFER_ON_SHUTDOWN);
+  const ElectorInput shut_down = { .kind = ELECTOR_INPUT_SHUTDOWN };
+
+  tell (self, shut_down, "");
+  become_leader (self);
+  tell (self, shut_down, "Node 3 tells node 5 to take over before it stops.\nTIMEOUT-NOW>5 5\n");
+  get_state (self)->peers[1].active = TRUE;
+  tell (self, shut_down, "Node 3 tells node 2 to take over before it stops.\nTIMEOUT-NOW>2 5\n");
+  get_state (self)->peers[0].match = 1;
+  tell (self, shut_down, "Node 3 tells node 1 to take over before it stops.\nTIMEOUT-NOW>1 5\n");
+}
+
 /* Asked again, the leader does not take more time. Asked to stay, or to hand over to another node, it does so. */
 static void
 test_transfer_again (void)
@@ -1066,6 +1082,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/raft/repair-follower", test_repair_follower);
   g_test_add_func ("/raft/repair-leader", test_repair_leader);
   g_test_add_func ("/raft/keeps-timeout", test_keeps_timeout);
+  g_test_add_func ("/raft/transfer-on-shutdown", test_transfer_on_shutdown);
   g_test_add_func ("/raft/commits-old-terms", test_commits_old_terms);
   g_test_add_func ("/raft/snapshot-follower", test_snapshot_follower);
   g_test_add_func ("/raft/snapshot-leader", test_snapshot_leader);
