@@ -340,6 +340,7 @@ class Node:                                           #: class
         #+transfer-on-shutdown if self.leader == self.id and self.peers:  #: if-can-transfer
             #+transfer-on-shutdown best = max(self.peers, key=self.rank)  #: choose-successor
             #+transfer-on-shutdown self.send(best, "TimeoutNow",  #: shut-down
+                      #+transfer-on-shutdown log=self.disk.log,  #: shut-down -log-repair
                       #+transfer-on-shutdown term=self.disk.term)  #: shut-down
 
     #+transfer-on-shutdown def rank(self, peer):      #: def-rank
@@ -347,12 +348,15 @@ class Node:                                           #: class
         #+transfer-on-shutdown&check-quorum return (self.match_index[peer],  #: rank-by-answer
                 #+transfer-on-shutdown&check-quorum peer in self.active, peer)  #: rank-by-answer
 
-    def on_timeout_now(self, sender, term):           #: def-on-timeout-now
+    def on_timeout_now(self, sender, term):           #: def-on-timeout-now -transfer-on-shutdown
+    #+transfer-on-shutdown def on_timeout_now(self, sender, term, log=()):  #: def-on-timeout-now
         self.observe(term)                            #: timeout-now-observes
         busy = (self.candidate                        #: busy
                 or self.leader == self.id)            #: busy
         if busy or term < self.disk.term:             #: if-late-timeout-now
             return  # It comes too late.              #: late-timeout-now
+        #+transfer-on-shutdown if tail_of(log) > tail_of(self.disk.log):  #: if-behind -log-repair
+            #+transfer-on-shutdown self.disk.log = log  #: catch-up -log-repair
         self.become_candidate()                       #: timeout-now -leader-stickiness
         #+leader-stickiness self.become_candidate(forced=True)  #: timeout-now
 

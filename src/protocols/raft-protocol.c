@@ -47,6 +47,7 @@ static const ElectorValue extra_contents[RAFT_N_MESSAGES][ELECTOR_MAX_EXTRA_VALU
   [RAFT_APPEND] = { [RAFT_PREV_LOG_INDEX] = { "prev_log_index", N_("prevLogIndex"), ELECTOR_VALUE_NUMBER },
                     [RAFT_PREV_LOG_TERM] = { "prev_log_term", N_("prevLogTerm"), ELECTOR_VALUE_TERM },
                     [RAFT_LEADER_COMMIT] = { "leader_commit", N_("leaderCommit"), ELECTOR_VALUE_NUMBER } },
+  [RAFT_TIMEOUT_NOW] = { LOG_LENGTH },
 };
 
 /* Words for files; people read them translated. */

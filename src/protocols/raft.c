@@ -783,7 +783,10 @@ transfer (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 }
 
 /* The successor is the follower with the highest matchIndex. Among equals, one that has answered since the last quorum
- * check comes first, because the others may be down; then the highest id. */
+ * check comes first, because the others may be down; then the highest id.
+ *
+ * A real leader waits until its successor has the whole log, which a last step cannot do. So without log-repair, this
+ * TimeoutNow stands for the log too. Otherwise a successor would lose whenever it overtakes an AppendEntries. */
 static void
 shut_down (const RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 {
@@ -803,16 +806,27 @@ shut_down (const RaftState *self, const ElectorInput *input, ElectorEffects *eff
         }
     }
   STEP (SHUT_DOWN, successor, 0, 0);
-  send (self, input, effects, RAFT_TIMEOUT_NOW, self->term, 0, successor);
+  elector_effects_send (effects, &(ElectorMessage) { .type = RAFT_TIMEOUT_NOW,
+                                                     .from = input->node,
+                                                     .to = successor,
+                                                     .values = { self->term },
+                                                     .extra = { repairs_log (input) ? 0 : self->log_length } });
 }
 
 static void
 receive_timeout_now (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 {
+  guint32 length = input->message.extra[0]; /* of the leader's log, or 0; see shut_down() */
+
   if (input->message.values[RAFT_TERM] != self->term || self->role != ELECTOR_ROLE_FOLLOWER)
     {
       STEP (LATE_TIMEOUT_NOW, input->message.from, input->message.values[RAFT_TERM], self->term);
       return;
+    }
+  if (length > (self->log_term == self->term ? self->log_length : 0))
+    {
+      STEP (CATCH_UP, input->message.from, length, 0);
+      set_log (self, effects, length, self->term);
     }
   STEP (TIMEOUT_NOW, input->message.from, self->term, 0);
   start_election (self, input, effects, RAFT_FLAG_TRANSFER);

@@ -182,7 +182,8 @@ enum
   STEP (SEND_MORE, "send-more", N_("sends node {a} the next entries, from index {b}"), .quiet = TRUE) \
   STEP (COUNT_REJECTION, "count-rejection", N_("mistakes the rejection from node {a} for a success")) \
   STEP (COMMIT_OLD, "commit-old", N_("counts the replicas of entry {a}, although it is from the earlier term {b}")) \
-  STEP (SHUT_DOWN, "shut-down", N_("tells node {a} to take over before it stops"))
+  STEP (SHUT_DOWN, "shut-down", N_("tells node {a} to take over before it stops")) \
+  STEP (CATCH_UP, "catch-up", N_("catches up with the log of node {a} (length {b})"))
 
 typedef enum
 {

@@ -38,6 +38,8 @@ append_effect (const Subject *self, GString *text, const ElectorRecord *effect)
                                 message.values[RAFT_LOG_TERM], message.extra[RAFT_LEADER_COMMIT]);
       else if ((self->config.rules & RAFT_REPAIR_RULES) != 0 && message.type == RAFT_APPEND_REPLY)
         g_string_append_printf (text, " length %u", message.values[RAFT_LOG_LENGTH]);
+      else if (message.type == RAFT_TIMEOUT_NOW && message.extra[0] != 0)
+        g_string_append_printf (text, " length %u", message.extra[0]);
       else
         g_assert_cmpuint (message.extra[0] | message.extra[1] | message.extra[2], ==, 0);
       g_string_append_c (text, '\n');
@@ -479,11 +481,29 @@ test_transfer_on_shutdown (void)
 
   tell (self, shut_down, "");
   become_leader (self);
-  tell (self, shut_down, "Node 3 tells node 5 to take over before it stops.\nTIMEOUT-NOW>5 5\n");
+  tell (self, shut_down, "Node 3 tells node 5 to take over before it stops.\nTIMEOUT-NOW>5 5 length 7\n");
   get_state (self)->peers[1].active = TRUE;
-  tell (self, shut_down, "Node 3 tells node 2 to take over before it stops.\nTIMEOUT-NOW>2 5\n");
+  tell (self, shut_down, "Node 3 tells node 2 to take over before it stops.\nTIMEOUT-NOW>2 5 length 7\n");
   get_state (self)->peers[0].match = 1;
-  tell (self, shut_down, "Node 3 tells node 1 to take over before it stops.\nTIMEOUT-NOW>1 5\n");
+  tell (self, shut_down, "Node 3 tells node 1 to take over before it stops.\nTIMEOUT-NOW>1 5 length 7\n");
+}
+
+/* The TimeoutNow of a shutdown has overtaken the last AppendEntries. */
+static void
+test_catch_up (void)
+{
+  g_autoptr (Subject) self = subject_new (1u << RAFT_RULE_TRANSFER_ON_SHUTDOWN);
+  ElectorInput input = message (RAFT_TIMEOUT_NOW, 2, 4, 0, 0, 0);
+
+  input.message.extra[0] = 5;
+  tell (self, input,
+        "Node 3 catches up with the log of node 2 (length 5).\n"
+        "log 5/4\n"
+        "Node 3 takes over, because node 2 asks it to.\n"
+        "Node 3 starts an election for term 5 and votes for itself.\n"
+        "term 5\ncandidate\nvote 3\nstart election\n"
+        "Node 3 requests votes for term 5 from all nodes (log length 5).\n"
+        "VOTE!>1 5\nVOTE!>2 5\nVOTE!>4 5\nVOTE!>5 5\n");
 }
 
 /* Asked again, the leader does not take more time. Asked to stay, or to hand over to another node, it does so. */
@@ -1083,6 +1103,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/raft/repair-leader", test_repair_leader);
   g_test_add_func ("/raft/keeps-timeout", test_keeps_timeout);
   g_test_add_func ("/raft/transfer-on-shutdown", test_transfer_on_shutdown);
+  g_test_add_func ("/raft/catch-up", test_catch_up);
   g_test_add_func ("/raft/commits-old-terms", test_commits_old_terms);
   g_test_add_func ("/raft/snapshot-follower", test_snapshot_follower);
   g_test_add_func ("/raft/snapshot-leader", test_snapshot_leader);
