@@ -3,6 +3,7 @@
 /* A forecast in words, for the command line and the Lab alike. */
 
 #include "base/units.h"
+#include "core/node-ids.h"
 #include "core/parameter.h"
 #include "core/sites.h"
 #include "core/stores.h"
@@ -233,16 +234,21 @@ format_survival (const ElectorForecast *self)
 char *
 elector_forecast_format_headline (const ElectorForecast *self)
 {
-  g_autofree char *survival = NULL;
+  GString *text = NULL;
+  gboolean splits = FALSE;
 
   if (self->n_rows == 0
       || elector_config_get_need (elector_scenario_get_config (self->scenario)) == ELECTOR_NEED_UNDECLARED)
     return NULL;
-  survival = format_survival (self);
+  text = g_string_new (NULL);
+  if (self->rows[0].kind == ELECTOR_LOSS_ASKED && self->rows[0].outcome == ELECTOR_FORECAST_DOWN)
+    g_string_append (text, _ ("The given faults bring it down."));
+  take (text, " ", format_survival (self));
   for (guint i = 0; i < self->n_rows; i++)
-    if (self->rows[i].outcome == ELECTOR_FORECAST_SPLIT_BRAIN)
-      return g_strconcat (survival, " ", _ ("It can end up with two leaders."), NULL);
-  return g_steal_pointer (&survival);
+    splits |= self->rows[i].outcome == ELECTOR_FORECAST_SPLIT_BRAIN;
+  if (splits)
+    take (text, " ", g_strdup (_ ("It can end up with two leaders.")));
+  return g_string_free (text, FALSE);
 }
 
 char *
@@ -251,14 +257,20 @@ elector_forecast_format_method (const ElectorForecast *self)
   const ElectorConfig *config = elector_scenario_get_config (self->scenario);
   g_autofree char *runs = elector_format_count (self->n_runs);
   g_autofree char *leaders = elector_node_set_format (&self->leaders, config, NAMED_MAX);
+  ElectorNodeSet servers = elector_config_list_servers (config);
   guint site = elector_config_get_site (config, elector_node_set_get_first (&self->leaders));
   GString *text = g_string_new (NULL);
 
   g_string_printf (text, _ ("Simulated runs: %s for each failure, which strikes at a random moment."), runs);
+  if (servers.n == 1)
+    take (text, " ",
+          g_strdup_printf (_ ("Node %u is the %s, and no member."),
+                           elector_config_get_id (config, elector_node_set_get_first (&servers)),
+                           name_server (config)));
   if (self->leaders.n < self->members.n)
     take (text, " ",
-          g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Node %s was always the leader then.",
-                                        "Only nodes %s were the leader then.", self->leaders.n),
+          g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Node %s led before every failure.",
+                                        "Only nodes %s led before a failure.", self->leaders.n),
                            leaders));
   if (self->leaders.n == 1 && self->members.n > 1 && site != ELECTOR_NO_SITE)
     take (text, " ", g_strdup_printf (_ ("It is in %s."), elector_config_name_site (config, site)));

@@ -113,6 +113,7 @@ class Arithmetic(Failures):
                             ('etcd --sites=1+1+1', 'any 1 member or of any one site.'),
                             ('etcd -n 5 --down 1', 'any 1 member.'),
                             ('etcd -n 2', 'a single member can bring it down.'),
+                            ('etcd -f "crash 1,2"', 'The given faults bring it down.'),
                             ('etcd -u 100ms', 'It is unknown'),
                             ('kubernetes', 'any 2 members, but not of the API server.'),
                             ('bully', 'two leaders')):
@@ -171,13 +172,13 @@ class Outcomes(Failures):
         for fault, has_limit in ('crash leader', True), ('kill leader', False), ('crash follower', False):
             rows = self.rows(f'mongodb --runs=1 -f "{fault}"')
             self.assertEqual([name for name, row in rows.items() if row['limit']],
-                             ['asked'] * has_limit + ['leader-lost', 'leader-isolated'])
+                             ['asked'] * has_limit + ['leader-stopped', 'leader-lost', 'leader-isolated'])
         self.assertRegex(self.text('kubernetes'), r'(?s)cut off[^\n]*at least.*server outage[^\n]*at most')
 
     def test_takeover_is_not_the_pause(self):
         answer = self.answer('mongodb --rule priorities --runs=6')
         self.assertGreater(answer['pause_survived_us'], 9 * SECOND)
-        self.assertIn('Node 3 was always', answer['method'])
+        self.assertIn('Node 3 led before every', answer['method'])
 
     def test_program(self):
         answer = self.answer(f'{self.write("fixed.py", PROGRAM)} --runs=1 --set replication-factor=2s')
