@@ -10,6 +10,7 @@
 #include "core/node-ids.h"
 #include "platform/platform.h"
 #include "protocols/registry.h"
+#include "script/script.h"
 
 #include <glib/gi18n.h>
 
@@ -327,6 +328,14 @@ print_text (ElectorExplorer *explorer, gboolean with_coverage)
   elector_cli_print_line (progress.outcome == ELECTOR_OUTCOME_HOLDS   ? ELECTOR_CLI_GOOD
                           : progress.outcome == ELECTOR_OUTCOME_FOUND ? ELECTOR_CLI_BAD
                                                                       : ELECTOR_CLI_NOTABLE, "", verdict);
+  if (progress.outcome == ELECTOR_OUTCOME_HOLDS && search->config.protocol->script != NULL
+      && !elector_script_is_shipped (search->config.protocol->script))
+    {
+      g_autofree char *hint = g_strdup_printf (_("A cluster of %u nodes cannot show every bug. “elector-cli fuzz” tries "
+                                                 "3 to 5 nodes, and more faults."), search->config.n_nodes);
+
+      elector_cli_print_line (ELECTOR_CLI_NOTABLE, "", hint);
+    }
   print_steps (explorer);
   g_print ("\n");
   elector_cli_print_line (ELECTOR_CLI_PLAIN, method, doubt);

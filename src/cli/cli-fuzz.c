@@ -16,7 +16,7 @@
 #include "script/lock.h"
 #include "script/script.h"
 #include "run/scenario-preset.h"
-#include "search/guarantees.h"
+#include "search/conditions.h"
 
 #include <errno.h>
 #include <glib/gi18n.h>
@@ -27,6 +27,9 @@
 #define MAX_RUNS 1000000000000
 #define MAX_THREADS 1024
 #define PROGRESS_INTERVAL (500 * ELECTOR_MSEC)
+
+/* With --time, the search for warnings gets as much CPU time again, up to this. */
+#define WARNING_TIME (2 * ELECTOR_SEC)
 
 /* Longer runs are only counted in the text. */
 #define MAX_FAULTS_SHOWN 40
@@ -56,10 +59,12 @@ typedef struct
   gint64 shown_at; /* when the progress was last shown */
   ElectorFuzzResult *result;
   ElectorTime cpu_time;
-  const char *output;  /* or NULL */
-  GError *save_error;  /* the first one */
-  GPtrArray *paths;    /* where each failure was saved, or NULL */
-  GPtrArray *accounts; /* the ElectorAccount of each failure, or NULL */
+  const char *output;     /* or NULL */
+  GError *save_error;     /* the first one */
+  GPtrArray *paths;       /* where each failure was saved, or NULL */
+  GPtrArray *accounts;    /* the ElectorAccount of each failure, or NULL */
+  ElectorBugReport *mild; /* of the search for warnings, or NULL */
+  GPtrArray *warnings;    /* of its ElectorBugFinding items */
 } Job;
 
 static void
@@ -68,6 +73,8 @@ job_clear (Job *self)
   g_clear_pointer (&self->result, elector_fuzz_result_free);
   g_clear_pointer (&self->paths, g_ptr_array_unref);
   g_clear_pointer (&self->accounts, g_ptr_array_unref);
+  g_clear_pointer (&self->mild, elector_bug_report_free);
+  g_clear_pointer (&self->warnings, g_ptr_array_unref);
   g_clear_object (&self->start);
   g_clear_error (&self->save_error);
 }
@@ -358,13 +365,44 @@ print_heading (const Job *self)
                                               "model checker, which keeps no order, is left out."));
 }
 
+static char *
+format_verdict (const Job *self)
+{
+  g_autofree char *verdict = elector_fuzz_result_format_verdict (self->result, &self->plan);
+  GString *text = g_string_new (verdict);
+
+  if (self->mild != NULL && *self->mild->notes != '\0')
+    g_string_append_printf (text, " %s", self->mild->notes);
+  return g_string_free (text, FALSE);
+}
+
+/* They come last, so that the output does not end with "Nothing found". */
+static void
+print_warnings (const Job *self)
+{
+  for (guint i = 0; i < self->warnings->len; i++)
+    {
+      const ElectorBugFinding *finding = self->warnings->pdata[i];
+      g_autofree char *line = g_strdup_printf ("%s %s. %s. %s", _ ("Warning:"), finding->kind,
+                                               self->mild->rows[finding->condition].name, finding->text);
+      gboolean has_steps = finding->account != NULL && finding->failure.criterion == ELECTOR_PROPERTY_SINGLE_LEADER;
+      g_auto (GStrv) steps = has_steps ? elector_account_format (finding->account) : NULL;
+
+      g_print ("\n");
+      elector_cli_print_line (ELECTOR_CLI_NOTABLE, "", line);
+      for (guint k = 0; has_steps && steps[k] != NULL; k++)
+        print_line ("  %s", steps[k]);
+      elector_cli_print_line (ELECTOR_CLI_PLAIN, "  ", finding->remark);
+    }
+}
+
 static void
 print_verdict (const Job *self)
 {
   const ElectorFuzzResult *result = self->result;
   g_autofree char *unexercised =
       elector_criteria_format (result->unexercised & ~elector_plan_list_unchecked (&self->plan));
-  g_autofree char *verdict = elector_fuzz_result_format_verdict (result, &self->plan);
+  g_autofree char *verdict = format_verdict (self);
 
   if (result->failures->len == 0)
     print_heading (self);
@@ -379,6 +417,7 @@ print_verdict (const Job *self)
 
       print_line ("%s", text);
     }
+  print_warnings (self);
 }
 
 static json_t *
@@ -395,6 +434,21 @@ failure_to_json (const Job *self, guint index)
   json_object_set_new (object, "file", elector_json_string (self->paths->pdata[index]));
   elector_cli_add_recipe (object, failure->scenario, elector_scenario_get_seed (failure->scenario), NULL);
   json_object_set_new (object, "account", elector_account_to_json (self->accounts->pdata[index]));
+  return object;
+}
+
+static json_t *
+warning_to_json (const Job *self, const ElectorBugFinding *finding)
+{
+  const ElectorFailure *failure = &finding->failure;
+  json_t *object =
+      json_pack ("{s:s, s:s}", "kind", finding->kind, "condition", self->mild->rows[finding->condition].id);
+
+  json_object_set_new (object, "reason", elector_json_string (failure->reason));
+  json_object_set_new (object, "advice", elector_json_string (finding->remark));
+  json_object_set_new (object, "time_us", json_integer (failure->time));
+  elector_cli_add_recipe (object, failure->scenario, elector_scenario_get_seed (failure->scenario), NULL);
+  json_object_set_new (object, "account", elector_account_to_json (finding->account));
   return object;
 }
 
@@ -427,7 +481,8 @@ print_json (const Job *self)
 {
   g_autoptr (json_t) object = json_object ();
   json_t *failures = json_array ();
-  g_autofree char *verdict = elector_fuzz_result_format_verdict (self->result, &self->plan);
+  json_t *warnings = json_array ();
+  g_autofree char *verdict = format_verdict (self);
 
   /* Otherwise a recipe would format the replies of the whole search. */
   if (self->plan.config.protocol->script != NULL)
@@ -449,6 +504,9 @@ print_json (const Job *self)
   json_object_set_new (object, "cpu_us", json_integer (self->cpu_time));
   json_object_set_new (object, "not_checked", elector_cli_criteria_to_json (elector_plan_list_unchecked (&self->plan)));
   json_object_set_new (object, "late_runs", json_integer (self->result->n_late_runs));
+  for (guint i = 0; i < self->warnings->len; i++)
+    json_array_append_new (warnings, warning_to_json (self, self->warnings->pdata[i]));
+  json_object_set_new (object, "warnings", warnings);
   elector_cli_print_json (object, TRUE);
 }
 
@@ -489,6 +547,30 @@ show_progress (const ElectorFuzzResult *result, gpointer data)
   elector_cli_show_status (work);
 }
 
+/* This follows the search for failures and has its own time, so that it changes neither those nor the exit status. Each
+ * kind is reported for its mildest condition. */
+static void
+find_warnings (Job *self)
+{
+  const ElectorProtocol *protocol = self->plan.config.protocol;
+  g_auto (ElectorEffort) effort = { 0 };
+  guint32 seen = 0;
+
+  if (self->only_shrinks || protocol->script == NULL || elector_script_is_shipped (protocol->script))
+    return;
+  elector_effort_init (&effort, protocol, MIN (self->cpu_limit, WARNING_TIME), self->cancellable);
+  self->mild = elector_find_warnings (&self->plan, &effort);
+  for (guint i = 0; i < self->mild->findings->len; i++)
+    {
+      const ElectorBugFinding *finding = self->mild->findings->pdata[i];
+
+      if (finding->status != ELECTOR_BUGS_WARNING || (seen >> finding->failure.criterion & 1) != 0)
+        continue;
+      seen |= 1U << finding->failure.criterion;
+      g_ptr_array_add (self->warnings, (gpointer) finding);
+    }
+}
+
 static gboolean
 quit_cb (gpointer loop)
 {
@@ -505,20 +587,23 @@ search_thread (gpointer data)
   elector_effort_init (&effort, self->plan.config.protocol, self->cpu_limit, self->cancellable);
   self->result = elector_fuzz (&self->plan, &effort, show_progress, self);
   report_failures (self, self->result);
+  find_warnings (self);
   self->cpu_time = elector_effort_get_cpu_time (&effort);
   g_idle_add (quit_cb, self->loop);
   return NULL;
 }
 
-/* Ctrl+C ends the search, which then still reports what it has found. */
+/* Ctrl+C or SIGTERM ends the search, which then still reports what it has found. */
 static void
 search (Job *self)
 {
   g_autoptr (GCancellable) cancellable = g_cancellable_new ();
   g_autoptr (GMainLoop) loop = g_main_loop_new (NULL, FALSE);
   guint signal = elector_cli_cancel_on (ELECTOR_STOP_INTERRUPT, cancellable);
+  guint termination = elector_cli_cancel_on (ELECTOR_STOP_TERMINATE, cancellable);
   GThread *thread = NULL;
 
+  self->warnings = g_ptr_array_new ();
   self->accounts = g_ptr_array_new_with_free_func (free_account);
   self->paths = g_ptr_array_new_with_free_func (g_free);
   self->cancellable = cancellable;
@@ -528,6 +613,7 @@ search (Job *self)
   g_main_loop_run (loop);
   g_thread_join (thread);
   g_source_remove (signal);
+  g_source_remove (termination);
   elector_cli_show_status ("");
 }
 

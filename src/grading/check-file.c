@@ -57,9 +57,6 @@ static const struct
   { "one-leader-per-term", 0, ELECTOR_PROPERTY_BIT (TERM_LEADER) },
 };
 
-/* Listed faults have numbered keys, so their place ends the list. */
-static const char *const schedule_ids[ELECTOR_N_SCHEDULES] = { "none", "single", "double", "random", NULL };
-
 void
 elector_check_clear (ElectorCheck *self)
 {
@@ -113,7 +110,7 @@ elector_check_format (const ElectorCheck *self)
     g_string_append_printf (text, "..%u", self->max_nodes);
   for (guint i = 0; i < ELECTOR_N_SCHEDULES && self->query.properties == 0; i++)
     if ((self->schedules >> i & 1) != 0)
-      append_word (faults, ",", schedule_ids[i] != NULL ? schedule_ids[i] : _ ("listed"));
+      append_word (faults, ",", elector_schedule_ids[i] != NULL ? elector_schedule_ids[i] : _ ("listed"));
   if (faults->len > 0)
     g_string_append_printf (text, "; faults=%s%s", faults->str, self->has_partitions ? "; partitions=true" : "");
   if (self->query.properties != 0 || self->n_walks > 0)
@@ -460,7 +457,8 @@ read_runs (ElectorCheck *self, const ElectorKeyReader *reader, GError **error)
   for (guint i = 0; keys[i] != NULL; i++)
     if (is_number (keys[i]) && !read_fault (self, reader, keys[i], error))
       return FALSE;
-  return read_requirements (self, reader, error) && read_names (reader, "faults", schedule_ids, &self->schedules, error)
+  return read_requirements (self, reader, error)
+         && read_names (reader, "faults", elector_schedule_ids, &self->schedules, error)
          && read_count (reader, "walks", 1, WALKS_MAX, &self->n_walks, error)
          && read_budget (self, reader, ELECTOR_REQUIRE_BUDGET, error)
          && read_budget (self, reader, ELECTOR_REQUIRE_TOTAL_BUDGET, error) && check_coverage (self, reader, error);

@@ -211,16 +211,6 @@ elector_check_search_is_cut_short (const ElectorCheckSearch *self)
 
 /* --- The outcome --- */
 
-char *
-elector_check_format_reason (const char *reason, guint n_nodes)
-{
-  g_autofree char *text = g_utf8_make_valid (reason, -1);
-
-  /* Translators: %s is a sentence that says what went wrong */
-  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s (Run with %u node.)", "%s (Run with %u nodes.)", n_nodes),
-                          text, n_nodes);
-}
-
 static const char *
 explain_unexercised (guint32 criteria)
 {

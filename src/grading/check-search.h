@@ -19,9 +19,6 @@ typedef struct
 void elector_check_init_plan (const ElectorCheck *check, ElectorPlan *plan, const ElectorProtocol *protocol,
                               guint64 seed, guint percent);
 
-/* Adds the number of nodes to the reason why a simulated run fails. */
-char *elector_check_format_reason (const char *reason, guint n_nodes);
-
 /* percent scales the work. */
 void elector_check_search_run (ElectorCheckSearch *self, const ElectorCheck *check, const ElectorProtocol *protocol,
                                guint64 seed, guint percent, ElectorEffort *effort);

@@ -122,7 +122,7 @@ format_reason (const ElectorFailure *failure)
   if (failure->stage == ELECTOR_STAGE_WALKS || failure->stage == ELECTOR_STAGE_TIMED_RUNS)
     return g_strdup_printf (_ ("Random walk with %u nodes, in which events come in any order. %s"), n_nodes,
                             failure->reason);
-  return elector_check_format_reason (failure->reason, n_nodes);
+  return elector_failure_format_reason (failure->reason, n_nodes);
 }
 
 static void

@@ -149,7 +149,7 @@ elector_precondition_decide (const ElectorAssignment *assignment, const ElectorP
       if (!elector_execution_has_ended (last))
         continue;
       result->outcome = last->reason != NULL ? ELECTOR_FUZZ_VIOLATED : ELECTOR_FUZZ_UNDECIDED;
-      result->reason = last->reason != NULL ? elector_check_format_reason (last->reason, n_nodes)
+      result->reason = last->reason != NULL ? elector_failure_format_reason (last->reason, n_nodes)
                                             : g_strdup (_ ("Grading ran out of CPU time."));
     }
   return result;

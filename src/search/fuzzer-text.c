@@ -65,8 +65,18 @@ elector_fuzz_result_format_work (const ElectorFuzzResult *self)
   return g_strdup (text->len > 0 ? text->str : _ ("no complete run"));
 }
 
-static char *
-format_outcome (const ElectorFuzzResult *self, const ElectorPlan *plan)
+char *
+elector_failure_format_reason (const char *reason, guint n_nodes)
+{
+  g_autofree char *text = g_utf8_make_valid (reason, -1);
+
+  /* Translators: %s is a sentence that says what went wrong */
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s (Run with %u node.)", "%s (Run with %u nodes.)", n_nodes),
+                          text, n_nodes);
+}
+
+char *
+elector_fuzz_result_format_outcome (const ElectorFuzzResult *self, const ElectorPlan *plan)
 {
   g_autofree char *work = elector_fuzz_result_format_work (self);
   g_autofree char *criteria = NULL;
@@ -74,7 +84,8 @@ format_outcome (const ElectorFuzzResult *self, const ElectorPlan *plan)
 
   for (guint i = 0; i < self->failures->len; i++)
     violated |= 1U << ((const ElectorFailure *) self->failures->pdata[i])->criterion;
-  criteria = elector_criteria_format (violated != 0 ? violated : self->unexercised);
+  criteria =
+      elector_criteria_format (violated != 0 ? violated : self->unexercised & (ELECTOR_CRITERION_BIT (CUSTOM) - 1));
   /* Translators: here and below, “Tried” precedes a list like “120 systematic runs, 2,000 random walks” */
   if (self->outcome == ELECTOR_FUZZ_VIOLATED)
     return g_strdup_printf (_ ("Violated: %s. Tried: %s."), criteria, work);
@@ -114,7 +125,7 @@ elector_fuzz_result_append_missed (const ElectorFuzzResult *self, GString *text)
 char *
 elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const ElectorPlan *plan)
 {
-  g_autofree char *outcome = format_outcome (self, plan);
+  g_autofree char *outcome = elector_fuzz_result_format_outcome (self, plan);
   g_autofree char *unchecked =
       elector_protocol_format_unchecked (plan->config.protocol, elector_plan_list_unchecked (plan));
   gboolean is_costly =

@@ -76,9 +76,13 @@ gboolean elector_query_report_is_exhaustive (const ElectorQueryReport *self);
 
 /* These return translated text: "120 schedules, 2,000 timed runs and 60,000 random walks", and a sentence each. */
 char *elector_fuzz_result_format_work (const ElectorFuzzResult *self);
+char *elector_fuzz_result_format_outcome (const ElectorFuzzResult *self, const ElectorPlan *plan);
 char *elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const ElectorPlan *plan);
 void elector_fuzz_result_append_missed (const ElectorFuzzResult *self, GString *text);
 char *elector_query_report_format (const ElectorQueryReport *self);
+
+/* Adds the number of nodes to the reason why a simulated run fails. */
+char *elector_failure_format_reason (const char *reason, guint n_nodes);
 
 /* Returns the bounds of the model checker's searches, translated. */
 char *elector_fuzz_result_format_bounds (const ElectorFuzzResult *self);

@@ -1,5 +1,6 @@
 search_sources = files(
   'archive.c',
+  'conditions.c',
   'effort.c',
   'execution.c',
   'faults.c',
@@ -17,7 +18,12 @@ search_sources = files(
   'walk.c',
 )
 
-search_lib = static_library('elector-search', search_sources,
+search_resources = gnome.compile_resources('elector-conditions', 'conditions.gresource.xml',
+  c_name: 'elector_conditions',
+  source_dir: meson.project_source_root() / 'data',
+)
+
+search_lib = static_library('elector-search', search_sources, search_resources,
   dependencies: [checker_dep, pch['library']],
 )
 

@@ -28,6 +28,8 @@
 #define N_VARIANTS 6
 #define SCHEDULE_EFFORT 5000
 
+const char *const elector_schedule_ids[] = { "none", "single", "double", "random", NULL, "leader" };
+
 static void
 choose_criteria (ElectorPlan *self, guint32 properties)
 {

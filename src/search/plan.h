@@ -42,8 +42,12 @@ typedef enum
   ELECTOR_SCHEDULE_DOUBLE, /* A second fault comes during the election that follows the first. */
   ELECTOR_SCHEDULE_RANDOM, /* Long sequences of faults. */
   ELECTOR_SCHEDULE_LISTED, /* The faults that the plan lists. */
+  ELECTOR_SCHEDULE_LEADER, /* The leader of a settled cluster crashes, and stays down. */
   ELECTOR_N_SCHEDULES
 } ElectorSchedule;
+
+/* Listed faults have numbered keys and no word, so NULL ends those that an assignment may name. */
+extern const char *const elector_schedule_ids[ELECTOR_N_SCHEDULES];
 
 typedef enum
 {

@@ -156,6 +156,13 @@ run_leader_crash (Run *self)
 }
 
 static void
+run_leader_loss (Run *self)
+{
+  inject_numbered (self, 0);
+  run_boot (self);
+}
+
+static void
 run_each_fault (Run *self)
 {
   inject_numbered (self, self->index + 1);
@@ -416,6 +423,7 @@ static const Row rows[] = {
   { ELECTOR_SCHEDULE_RANDOM, run_passive_nodes, 32, SMALL_SIZE, can_cut_off_leader },
   { ELECTOR_SCHEDULE_RANDOM, run_repetitions, 128, SMALL_SIZE },
   { ELECTOR_SCHEDULE_DOUBLE, run_brief_return, 32, ALL_SIZES, isolates_faults },
+  { ELECTOR_SCHEDULE_LEADER, run_leader_loss, 2, ALL_SIZES },
 };
 
 /* How far a row has come. */

@@ -24,6 +24,17 @@ test('fuzz-reports', python,
   timeout: test_timeout,
 )
 
+find_bugs = executable('find-bugs', 'find-bugs.c', dependencies: [search_dep, pch['library']])
+
+test('find-bugs', python,
+  args: [files('test-find-bugs.py'), elector_cli, get_option('b_sanitize') == 'none' ? [] : 'Conditions.test_findings'],
+  depends: find_bugs,
+  env: run_env,
+  protocol: 'tap',
+  suite: ['search', 'ci', 'sanitized-ci'],
+  timeout: test_timeout,
+)
+
 rare_mistakes = [files('test-rare-mistakes.py'), elector_cli]
 
 test('rare-mistakes', python,

@@ -1,0 +1,20 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Usage: find-bugs.py FIND-BUGS
+
+Prints the CPU time of Find Bugs until its first finding and until its end, and the peak memory of its larger process.
+The targets are 3 s until a bug shows, and 20 s and 200 MB for a correct program."""
+
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+for program in sorted(Path(__file__).resolve().parents[1].glob("search/programs/*.py")):
+    with subprocess.Popen([sys.argv[1], program], stdout=subprocess.PIPE) as process:
+        report = json.load(process.stdout)
+        usage = os.wait4(process.pid, 0)[2]
+    first = f"{report['first_finding_us'] / 1e6:.1f} s" if report["findings"] else ""
+    print(f"{program.name:24}{first:>7}{report['cpu_us'] / 1e6:6.1f} s{usage.ru_maxrss * 1024 / 1e6:5.0f} MB",
+          flush=True)
