@@ -8,6 +8,7 @@
 #include "core/given.h"
 #include "core/node-ids.h"
 #include "protocols/registry.h"
+#include "script/script.h"
 
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
@@ -433,4 +434,42 @@ elector_verdicts_find_purpose (const ElectorQuestion *question, const ElectorPro
   elector_question_init_search (question, protocol, ELECTOR_RULE_NONE, &standard);
   return elector_verdicts_look_up (search, verdict) && elector_verdicts_look_up (&standard, &without)
          && elector_verdicts_differ (verdict, &without);
+}
+
+/* --- Cases that any search has found --- */
+
+/* Copies of a program have the same source. Returns NULL unless it is the user's. */
+static char *
+make_case_group (const ElectorProtocol *protocol, gboolean at_rest)
+{
+  g_autofree char *sum = NULL;
+
+  if (protocol->source == NULL || elector_script_is_shipped (protocol->script))
+    return NULL;
+  sum = g_compute_checksum_for_string (G_CHECKSUM_SHA256, protocol->source, -1);
+  return g_strdup_printf ("cases %s rest=%d", sum, at_rest != FALSE);
+}
+
+void
+elector_verdicts_note_case (const ElectorConfig *config, guint property, gboolean at_rest)
+{
+  for (int rest = 0; rest <= (at_rest != FALSE) && property < ELECTOR_N_PROPERTIES; rest++)
+    {
+      g_autofree char *group = make_case_group (config->protocol, rest);
+
+      if (group != NULL)
+        g_key_file_set_uint64 (get_store (), group, elector_property_to_id (property), config->n_nodes);
+    }
+}
+
+guint
+elector_verdicts_find_case (const ElectorSearch *search)
+{
+  g_autofree char *group = search->start == NULL ? make_case_group (search->config.protocol, search->at_rest) : NULL;
+  guint n_nodes = 0;
+
+  for (guint i = 0; group != NULL && n_nodes == 0 && i < ELECTOR_N_PROPERTIES; i++)
+    if ((search->properties >> i & 1) != 0)
+      n_nodes = (guint) g_key_file_get_uint64 (get_store (), group, elector_property_to_id (i), NULL);
+  return n_nodes;
 }

@@ -59,3 +59,9 @@ void elector_verdicts_write (ElectorExplorer *explorer, GKeyFile *store, Elector
 gboolean elector_verdicts_differ (const ElectorSearchVerdict *one, const ElectorSearchVerdict *other);
 gboolean elector_verdicts_find_purpose (const ElectorQuestion *question, const ElectorProtocol *protocol, int rule,
                                         ElectorSearch *search, ElectorSearchVerdict *verdict);
+
+/* Remembers that some search of a user's Python program has violated a property. Other criteria are ignored. */
+void elector_verdicts_note_case (const ElectorConfig *config, guint property, gboolean at_rest);
+
+/* Returns with how many nodes any search of the same program has found what this one asks; or 0. */
+guint elector_verdicts_find_case (const ElectorSearch *search);

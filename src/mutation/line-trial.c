@@ -7,6 +7,7 @@
 #include "mutation/statement.h"
 #include "mutation/trial-private.h"
 #include "run/elector-listing.h"
+#include "run/scenario-program.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -75,14 +76,8 @@ copy_scenario (ElectorMutation *self, ElectorScenario *scenario)
         self->set_parameters |= 1U << i;
     }
   elector_scenario_parts_copy (&parts, scenario);
-  parts.config.protocol = NULL;
+  elector_scenario_parts_use_copy (&parts, NULL);
   parts.config.rules = 0;
-  for (guint i = 0; i < parts.faults->len; i++)
-    {
-      ElectorFault *fault = &g_array_index (parts.faults, ElectorFault, i);
-
-      fault->word = g_intern_string (fault->word);
-    }
   if (parts.until == ELECTOR_NEVER)
     parts.until =
         DEFAULT_UNTIL

@@ -29,7 +29,7 @@ typedef struct
   char *text;       /* a translated sentence */
 } ElectorLineStep;
 
-/* Read-only. All texts are translated plain text, not markup. */
+/* Read-only, and kept with g_atomic_rc_box_acquire(). All texts are translated plain text, not markup. */
 typedef struct
 {
   ElectorLineResult result;
@@ -77,7 +77,7 @@ typedef void (*ElectorTrialProgress) (const char *text, double fraction, gpointe
 ElectorLineTrial *elector_mutation_try (const ElectorMutation *self, GCancellable *cancellable,
                                         ElectorTrialProgress progress, gpointer user_data, GError **error);
 
-/* Frees the mutant too. A caller that goes on using the scenario must first take over the script. */
+/* The last reference frees the mutant too. A caller that goes on using the scenario must first take over the script. */
 void elector_line_trial_free (ElectorLineTrial *self);
 ElectorScript *elector_line_trial_steal_script (ElectorLineTrial *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorLineTrial, elector_line_trial_free)

@@ -18,7 +18,7 @@ ElectorLineTrial *
 elector_line_trial_new (ElectorLineResult result, char *headline, char *sentence, char *note, ElectorScenario *scenario,
                         ElectorTime time)
 {
-  ElectorLineTrial *self = g_new0 (ElectorLineTrial, 1);
+  ElectorLineTrial *self = g_atomic_rc_box_new0 (ElectorLineTrial);
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, scenario);
@@ -115,9 +115,11 @@ elector_line_trial_steal_script (ElectorLineTrial *self)
   return g_steal_pointer (&self->script);
 }
 
-void
-elector_line_trial_free (ElectorLineTrial *self)
+static void
+clear_trial (gpointer data)
 {
+  ElectorLineTrial *self = data;
+
   g_free (self->source);
   g_free (self->headline);
   g_free (self->sentence);
@@ -125,5 +127,10 @@ elector_line_trial_free (ElectorLineTrial *self)
   g_array_unref (self->steps);
   g_object_unref (self->scenario);
   g_clear_pointer (&self->script, elector_script_free);
-  g_free (self);
+}
+
+void
+elector_line_trial_free (ElectorLineTrial *self)
+{
+  g_atomic_rc_box_release_full (self, clear_trial);
 }

@@ -250,6 +250,7 @@ elector_header_init (ElectorHeader *self, const ElectorState *state, const Elect
   gboolean is_monitored = state->config->start == 0;
   ElectorProperty incident = is_monitored ? find_incident (state) : ELECTOR_N_PROPERTIES;
   GString *status = g_string_new (NULL);
+  const char *afterword = "";
   guint failed = 0;
   guint n_failed = count_failed (state, &failed);
 
@@ -272,17 +273,20 @@ elector_header_init (ElectorHeader *self, const ElectorState *state, const Elect
   if (n_failed > 0)
     self->tone = ELECTOR_VERDICT_BROKEN_PROMISE;
 
-  /* Beside an incident there is no tick, so words have to say that the cluster works. */
-  if (outlook != NULL)
-    elector_outlook_append_sentence (status, self->tone == ELECTOR_VERDICT_HOLDS && incident != ELECTOR_N_PROPERTIES
-                                                 ? outlook->text
-                                                 : outlook->detail);
+  /* Beside an incident there is no tick, so words have to say that the cluster works. They follow the incident, which
+   * gives the banner its color. */
+  if (outlook != NULL && outlook->state == ELECTOR_OUTLOOK_WORKING && incident != ELECTOR_N_PROPERTIES)
+    afterword = self->tone == ELECTOR_VERDICT_HOLDS ? outlook->text : outlook->detail;
+  else if (outlook != NULL)
+    elector_outlook_append_sentence (status, outlook->detail);
   else if (!is_monitored && count_in_charge (state) > 1)
     self->tone = ELECTOR_VERDICT_BROKEN;
   else if (is_monitored && !awaits_outlook)
     add_present (self, status, state, incident);
   if (incident != ELECTOR_N_PROPERTIES)
     add_incident (self, status, state, incident);
+  if (*afterword != '\0')
+    elector_outlook_append_sentence (status, afterword);
   self->status = g_string_free (status, FALSE);
 }
 

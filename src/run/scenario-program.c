@@ -38,6 +38,18 @@ elector_config_carry_parameters (ElectorConfig *self, const ElectorConfig *old)
 }
 
 void
+elector_scenario_parts_use_copy (ElectorScenarioParts *self, const ElectorProtocol *protocol)
+{
+  self->config.protocol = protocol;
+  for (guint i = 0; i < self->faults->len; i++)
+    {
+      ElectorFault *fault = &g_array_index (self->faults, ElectorFault, i);
+
+      fault->word = g_intern_string (fault->word);
+    }
+}
+
+void
 elector_scenario_parts_adopt_protocol (ElectorScenarioParts *self, const ElectorProtocol *protocol)
 {
   const ElectorConfig old = self->config;

@@ -12,6 +12,9 @@
  * names. Options are turned off, and faults that mean nothing to the variant are left out. */
 void elector_scenario_parts_adopt_protocol (ElectorScenarioParts *self, const ElectorProtocol *protocol);
 
+/* Changes the algorithm to another copy of the same program. Nothing is then borrowed from the first. */
+void elector_scenario_parts_use_copy (ElectorScenarioParts *self, const ElectorProtocol *protocol);
+
 /* Gives another version of a program the parameters that were set for the old one. */
 void elector_config_carry_parameters (ElectorConfig *self, const ElectorConfig *old);
 

@@ -10,6 +10,7 @@
     <file preprocess="xml-stripblanks" alias="elector-algorithm-chooser.ui">code/elector-algorithm-chooser.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-code-view.ui">code/elector-code-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-output-view.ui">debug/elector-output-view.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-bugs-view.ui">code/elector-bugs-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-trial-view.ui">code/elector-trial-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-contestant.ui">showdown/elector-contestant.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-controls.ui">simulate/elector-controls.ui</file>

@@ -7,6 +7,7 @@ ui_sources = files(
   'code/code-status.c',
   'code/code-warnings.c',
   'code/elector-algorithm-chooser.c',
+  'code/elector-bugs-view.c',
   'code/elector-code-buffer.c',
   'code/elector-code-text.c',
   'code/elector-code-view.c',

@@ -385,6 +385,20 @@ focus_code_action (GtkWidget *widget, const char *name, GVariant *parameter)
       ELECTOR_SIMULATE_PAGE (elector_window_show_page (ELECTOR_WINDOW (widget), "simulate")), TRUE);
 }
 
+/* The parameter of "win.find-bugs-in" is the id of a program. */
+static void
+find_bugs_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorWindow *self = ELECTOR_WINDOW (widget);
+  const ElectorProtocol *running =
+      elector_simulation_get_state (elector_window_get_simulation (self))->config->protocol;
+
+  if (parameter != NULL && !g_str_equal (running->id, g_variant_get_string (parameter, NULL)))
+    choose_action (widget, name, parameter);
+  if (!elector_simulate_page_find_bugs (ELECTOR_SIMULATE_PAGE (elector_window_show_page (self, "simulate"))))
+    elector_window_tell (self, _ ("Find Bugs is for your own code in the editor. An assignment has its own checks."));
+}
+
 /* --- Closing --- */
 
 static void
@@ -521,6 +535,8 @@ elector_window_install_editor_actions (GtkWidgetClass *klass)
   g_signal_new ("source-saved", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
                 G_TYPE_BOOLEAN);
   gtk_widget_class_install_action (klass, "win.focus-code", NULL, focus_code_action);
+  gtk_widget_class_install_action (klass, "win.find-bugs", NULL, find_bugs_action);
+  gtk_widget_class_install_action (klass, "win.find-bugs-in", "s", find_bugs_action);
   gtk_widget_class_install_action (klass, "win.show-api", NULL, show_api_action);
   gtk_widget_class_install_action (klass, "win.choose-algorithm", "s", choose_action);
   gtk_widget_class_install_action (klass, "win.new-algorithm", NULL, new_action);

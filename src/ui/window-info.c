@@ -78,6 +78,7 @@ static const struct
   { NC_ ("shortcuts", "Undo typing"), "<Ctrl>z" },
   { NC_ ("shortcuts", "Redo typing"), "<Ctrl><Shift>z" },
   { NC_ ("shortcuts", "Save the algorithm as a Python file"), "<Ctrl>s" },
+  { NC_ ("shortcuts", "Find bugs"), "F7", "win.find-bugs" },
 
   { NC_ ("shortcuts", "General") },
   { NC_ ("shortcuts", "New run"), "<Ctrl>n", "win.new" },

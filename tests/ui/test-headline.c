@@ -320,7 +320,7 @@ test_incident (void)
 
   elector_headline_set_status (ELECTOR_HEADLINE (headline), ELECTOR_STATUS_REMEDIES);
   ui_fixture_wait_outlook (simulation, headline);
-  g_assert_true (g_pattern_match_simple ("The cluster works. Since 1.* s: * accepted writes lost.",
+  g_assert_true (g_pattern_match_simple ("Since 1.* s: * accepted writes lost. The cluster works.",
                                          gtk_label_get_label (get_part (headline, "words"))));
   g_assert_true (gtk_widget_has_css_class (headline, "broken"));
   g_assert_cmpstr (get_button_label (headline, "incident"), ==, "Show");

@@ -11,7 +11,8 @@
 void
 elector_code_view_update_room (ElectorCodeView *self)
 {
-  gboolean needs_room = self->draft != NULL || gtk_widget_get_visible (GTK_WIDGET (self->trial));
+  gboolean needs_room = self->draft != NULL || gtk_widget_get_visible (GTK_WIDGET (self->trial))
+                        || gtk_widget_get_visible (GTK_WIDGET (self->bugs));
 
   if (self->needs_room == needs_room)
     return;
@@ -35,6 +36,64 @@ static char *
 format_file_name (ElectorDraft *draft)
 {
   return g_strconcat (elector_draft_has_unsaved_changes (draft) ? "• " : "", elector_draft_get_name (draft), NULL);
+}
+
+/* Returns the user's own code that Find Bugs can search, and sets its file name; or returns NULL. */
+static const char *
+get_program (ElectorCodeView *self, const char **name)
+{
+  guint first = 0, last = 0;
+
+  if (self->editor == NULL || self->has_checks || elector_code_view_is_folded (self)
+      || elector_trial_view_get_shown (self->trial, &first, &last) != NULL)
+    return NULL;
+  if (self->draft != NULL)
+    {
+      *name = elector_draft_get_name (self->draft);
+      return elector_draft_get_text (self->draft);
+    }
+  if (self->protocol == NULL || self->protocol->source == NULL || elector_script_is_shipped (self->protocol->script))
+    return NULL;
+  *name = elector_script_get_file_name (self->protocol->script);
+  return self->protocol->source;
+}
+
+/* Returns FALSE if the code is not the user's. */
+gboolean
+elector_code_view_find_bugs (ElectorCodeView *self)
+{
+  const char *name = NULL;
+  const char *source = get_program (self, &name);
+  gboolean is_listing = self->draft != NULL && elector_draft_get_origin (self->draft, NULL) != NULL;
+
+  if (source == NULL)
+    return FALSE;
+  elector_trial_view_close (self->trial);
+  elector_code_view_select_line (self, -1);
+  elector_bugs_view_start (self->bugs, name, source, is_listing ? elector_draft_get_original (self->draft) : NULL,
+                           self->trial);
+  return TRUE;
+}
+
+/* The card outlasts a trial, whose run has another program. */
+static void
+update_bugs (ElectorCodeView *self, gboolean tries)
+{
+  const char *name = NULL;
+  const char *source = get_program (self, &name);
+
+  gtk_widget_set_visible (self->find_bugs, source != NULL);
+  if (!tries)
+    elector_bugs_view_set_program (self->bugs, name, source);
+}
+
+void
+elector_code_view_set_has_checks (ElectorCodeView *self, gboolean has_checks)
+{
+  if (self->has_checks == has_checks)
+    return;
+  self->has_checks = has_checks;
+  elector_code_view_update_bar (self);
 }
 
 /* The bar above the text, and whether the text can be edited. */
@@ -71,6 +130,7 @@ elector_code_view_update_bar (ElectorCodeView *self)
   elector_code_text_set_can_edit (elector_code_view_get_text (self), editable);
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "code.try-without",
                                  editable && elector_code_view_get_listing (self) != NULL);
+  update_bugs (self, tries);
   elector_code_view_update_hint (self);
   elector_code_view_update_room (self);
 }

@@ -232,13 +232,51 @@ try_without_cb (GtkWidget *widget, const char *action_name, GVariant *parameter)
   elector_trial_view_start (self->trial, (guint) line + 1);
 }
 
-/* The hint has a link that tests the user's changes. */
-static gboolean
-test_changes_cb (ElectorCodeView *self)
+static void
+select_and_reveal (ElectorCodeView *self, int line)
 {
-  if (self->draft != NULL && elector_editor_is_running_text (self->editor))
-    elector_trial_view_start_changes (self->trial, elector_draft_get_original (self->draft));
-  return TRUE;
+  elector_code_view_select_line (self, line);
+  if (line >= 0)
+    elector_code_text_reveal_line (elector_code_view_get_text (self), line);
+}
+
+/* Returns the line by which a node has just taken the lead, voted, or committed; or -1. A step reports these after
+ * all its lines, so it is the last line that has assigned the attribute. */
+static int
+find_deciding_line (ElectorCodeView *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  ElectorTrace *trace = elector_simulation_get_trace (simulation);
+  ElectorListing *listing = elector_code_view_get_listing (self);
+  const char *assignment = NULL;
+
+  for (guint i = elector_simulation_get_position (simulation); i-- > elector_trace_get_first (trace);)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+      int line = record->kind == ELECTOR_RECORD_STEP && listing != NULL && assignment != NULL
+                     ? elector_code_lights_find_line (listing, trace, i)
+                     : -1;
+      g_autofree char *code = line >= 0 ? elector_listing_dup_line (listing, line) : NULL;
+
+      if (elector_record_is_head (record) || record->time < elector_simulation_get_time (simulation))
+        break;
+      if (code != NULL && g_regex_match_simple (assignment, code, 0, 0))
+        return line;
+      if (record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER)
+        assignment = "\\.leader *=[^=]";
+      else if (assignment == NULL && (record->kind == ELECTOR_RECORD_VOTE || record->kind == ELECTOR_RECORD_COMMIT))
+        assignment = "\\.(voted_for|commit_index) *\\+?=[^=]";
+    }
+  return -1;
+}
+
+static void
+bug_shown_cb (ElectorCodeView *self)
+{
+  select_and_reveal (self, find_deciding_line (self));
+  self->follows = TRUE;
+  self->is_at_top = self->told = FALSE;
+  elector_view_queue_update (self);
 }
 
 static void
@@ -248,6 +286,8 @@ trial_cb (ElectorCodeView *self)
     return; /* The template is being built. */
   if (!gtk_widget_get_visible (GTK_WIDGET (self->trial)))
     rescue_focus (self, self->trial);
+  if (!gtk_widget_get_visible (GTK_WIDGET (self->bugs)))
+    rescue_focus (self, self->bugs);
   elector_code_view_show_pane (self, elector_code_buffer_get_selected (self->buffer) >= 0);
   elector_code_view_update_room (self);
 }
@@ -260,15 +300,7 @@ elector_code_view_install_line_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "line.previous", NULL, go_cb);
   gtk_widget_class_install_action (klass, "line.next", NULL, go_cb);
   gtk_widget_class_add_binding_action (klass, GDK_KEY_Escape, 0, "code.deselect", NULL);
-  ELECTOR_BIND_CALLBACKS (klass, pressed_cb, trial_cb, test_changes_cb);
-}
-
-static void
-select_and_reveal (ElectorCodeView *self, int line)
-{
-  elector_code_view_select_line (self, line);
-  if (line >= 0)
-    elector_code_text_reveal_line (elector_code_view_get_text (self), line);
+  ELECTOR_BIND_CALLBACKS (klass, pressed_cb, trial_cb, bug_shown_cb);
 }
 
 /* Selects the line of a labeled step, and shows it; NULL: no line. */

@@ -289,7 +289,6 @@ void
 elector_code_view_update_hint (ElectorCodeView *self)
 {
   const char *hint = _ ("Select any line to see what it does.");
-  gboolean has_link;
 
   if (self->hint == NULL)
     return; /* The template is being built. */
@@ -298,15 +297,11 @@ elector_code_view_update_hint (ElectorCodeView *self)
   else if (self->hides_error && elector_code_view_is_typing (self))
     hint = _ ("Press Escape to go to that line.");
   else if (self->editor != NULL && elector_editor_has_no_effect (self->editor))
-    hint = _ ("No effect in this run so far. <a href=\"test\">Search for a failure</a>");
+    hint = _ ("No effect in this run so far.");
   else if (elector_code_view_is_typing (self))
     hint = _ ("Press Escape to control the run with the keyboard.");
   else if (elector_code_view_can_edit (self) && !self->is_compact)
     hint = _ ("Click a line to explain it, or double-click to edit.");
   gtk_label_set_label (self->hint, hint);
-  /* The link is at the end, and must stay readable. */
-  has_link = strstr (hint, "<a ") != NULL;
   gtk_widget_set_tooltip_text (GTK_WIDGET (self->hint), self->is_compact ? gtk_label_get_text (self->hint) : NULL);
-  gtk_label_set_ellipsize (self->hint, has_link ? PANGO_ELLIPSIZE_START : PANGO_ELLIPSIZE_END);
-  (has_link ? gtk_widget_remove_css_class : gtk_widget_add_css_class) (GTK_WIDGET (self->hint), "dim-label");
 }

@@ -8,6 +8,7 @@
 #include "run/code-lights.h"
 #include "session/node-errors.h"
 #include "ui/widgets/helpers.h"
+#include "elector-bugs-view.h"
 #include "elector-code-buffer.h"
 #include "elector-code-text.h"
 #include "elector-code-view.h"
@@ -28,6 +29,8 @@ struct _ElectorCodeView
   GtkTextView *view;
   GtkLabel *notice; /* why the text does not run */
   ElectorTrialView *trial;
+  GtkWidget *find_bugs;
+  ElectorBugsView *bugs;
   GtkLabel *warning;
   GtkWidget *status_box;
   GtkBox *status_row;
@@ -65,6 +68,7 @@ struct _ElectorCodeView
   gboolean needs_room;
   gboolean hides_error; /* the card of a node's error is out of view, so the status reports it */
   gboolean is_simple;
+  gboolean has_checks; /* of an assignment, which take the place of Find Bugs */
   gboolean is_compact; /* the cards below the text are as low as they can be */
   gboolean hides_step; /* the line that runs is out of view, and the text stays where it is */
   int status_line;     /* that the status explains, from 0; or -1 */

@@ -277,11 +277,12 @@ elector_code_view_class_init (ElectorCodeViewClass *klass)
 
   g_signal_new ("needs-room-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE,
                 0);
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CODE_TEXT, ELECTOR_TYPE_TRIAL_VIEW);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_BUGS_VIEW, ELECTOR_TYPE_CODE_TEXT, ELECTOR_TYPE_TRIAL_VIEW);
   elector_view_class_set_template (widget_class, "/org/elector/Elector/elector-code-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorCodeView, name, status_box, python, scrolled, view, status_title,
                          status_code, status, pane, caption, heading, change, explanation, runs_box, last_run,
-                         languages, draft_tools, changes, notice, trial, hint, try_button, warning, status_row);
+                         languages, draft_tools, changes, notice, trial, hint, try_button, warning, status_row,
+                         find_bugs, bugs);
   ELECTOR_BIND_CALLBACKS (widget_class, language_changed_cb, typing_cb, focus_cb);
   elector_code_view_install_line_actions (widget_class);
 }

@@ -22,4 +22,6 @@ void elector_code_view_set_steps_slot (ElectorCodeView *self, AdwBin *slot);
 void elector_code_view_start_typing (ElectorCodeView *self);
 int elector_code_view_get_good_width (ElectorCodeView *self);
 gboolean elector_code_view_needs_room (ElectorCodeView *self);
+gboolean elector_code_view_find_bugs (ElectorCodeView *self);
+void elector_code_view_set_has_checks (ElectorCodeView *self, gboolean has_checks);
 void elector_code_view_set_simple (ElectorCodeView *self, gboolean simple);

@@ -2,7 +2,6 @@
 
 #include "elector-trial-view.h"
 
-#include "mutation/line-trial.h"
 #include "session/line-diff.h"
 #include "ui/widgets/elector-job-bar.h"
 #include "ui/widgets/elector-picture-strip.h"
@@ -258,19 +257,6 @@ make_stage_run (ElectorTrialView *self)
   return elector_scenario_new (&parts);
 }
 
-static void
-begin (ElectorTrialView *self, TrialJob *job, const char *title, const char *back)
-{
-  forget (self);
-  gtk_label_set_label (self->title, title);
-  gtk_button_set_label (GTK_BUTTON (self->back), back);
-  elector_label_tell (self->sentence, _ ("Searching for a failure that the original does not have."));
-  elector_label_tell (self->note, NULL);
-  gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
-  elector_job_bar_start (self->job_bar, run_job, job, trial_job_free);
-  update_buttons (self);
-}
-
 /* Tries the program on the stage without a line, counted from 1. */
 void
 elector_trial_view_start (ElectorTrialView *self, guint line)
@@ -280,19 +266,35 @@ elector_trial_view_start (ElectorTrialView *self, guint line)
   TrialJob *job = g_new0 (TrialJob, 1);
 
   job->mutation = elector_mutation_new_without_line (run, line, &job->error);
-  begin (self, job, title, _ ("Put the Line Back"));
+  forget (self);
+  gtk_label_set_label (self->title, title);
+  gtk_button_set_label (GTK_BUTTON (self->back), _ ("Put the Line Back"));
+  elector_label_tell (self->sentence, _ ("Searching for a failure that the original does not have."));
+  elector_label_tell (self->note, NULL);
+  gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
+  elector_job_bar_start (self->job_bar, run_job, job, trial_job_free);
+  update_buttons (self);
 }
 
-/* Compares the program on the stage with the text that the user started from. */
-void
-elector_trial_view_start_changes (ElectorTrialView *self, const char *original)
+/* Plans the comparison of the Python program on the stage with the text that the user started from. */
+ElectorMutation *
+elector_trial_view_plan_changes (ElectorTrialView *self, const char *original)
 {
   g_autoptr (ElectorScenario) run = make_stage_run (self);
-  TrialJob *job = g_new0 (TrialJob, 1);
 
-  job->mutation = elector_mutation_new_for_changes (run, original, &job->error);
-  begin (self, job, _ ("Testing your changes…"), _ ("Back to Editing"));
+  return elector_mutation_new_for_changes (run, original, NULL);
+}
+
+/* Puts the run that such a comparison has found on the stage. */
+void
+elector_trial_view_show_changes (ElectorTrialView *self, ElectorLineTrial *trial, const char *original)
+{
+  forget (self);
   self->original = g_strdup (original);
+  gtk_button_set_label (GTK_BUTTON (self->back), _ ("Back to Editing"));
+  gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
+  done_cb (self, &(TrialJob) { .trial = g_atomic_rc_box_acquire (trial) });
+  gtk_widget_activate_action (GTK_WIDGET (self), "trial.show", NULL);
 }
 
 /* While the program without the line is on the stage, returns the text with it, and which lines are left out, counted

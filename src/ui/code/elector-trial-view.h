@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "mutation/line-trial.h"
 #include "ui/widgets/elector-view.h"
 
 #include <adwaita.h>
@@ -14,7 +15,8 @@ G_DECLARE_FINAL_TYPE (ElectorTrialView, elector_trial_view, ELECTOR, TRIAL_VIEW,
 
 /* The view is visible from the start of a trial until it is closed. */
 void elector_trial_view_start (ElectorTrialView *self, guint line);
-void elector_trial_view_start_changes (ElectorTrialView *self, const char *original);
+ElectorMutation *elector_trial_view_plan_changes (ElectorTrialView *self, const char *original);
+void elector_trial_view_show_changes (ElectorTrialView *self, ElectorLineTrial *trial, const char *original);
 void elector_trial_view_close (ElectorTrialView *self);
 const char *elector_trial_view_get_shown (ElectorTrialView *self, guint *first_line, guint *last_line);
 

@@ -2,8 +2,11 @@
 
 #include "elector-fuzz-view.h"
 
+#include "checker/verdicts.h"
 #include "core/stores.h"
 #include "elector-lab-page.h"
+#include "elector-question-view.h"
+#include "run/scenario-program.h"
 #include "script/script.h"
 #include "search/guarantees.h"
 #include "ui/widgets/elector-job-bar.h"
@@ -69,13 +72,7 @@ carry_run (ElectorScenario *run, const ElectorProtocol *protocol)
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, run);
-  parts.config.protocol = protocol;
-  for (guint i = 0; i < parts.faults->len; i++)
-    {
-      ElectorFault *fault = &g_array_index (parts.faults, ElectorFault, i);
-
-      fault->word = g_intern_string (fault->word);
-    }
+  elector_scenario_parts_use_copy (&parts, protocol);
   return elector_scenario_new (&parts);
 }
 
@@ -174,6 +171,8 @@ show_result (ElectorFuzzView *self, FuzzJob *job)
       title = failure->status == ELECTOR_EXECUTION_VIOLATION ? _ ("Violated") : _ ("The algorithm fails");
       reason = failure->reason;
       self->run = take_run (job, failure);
+      elector_verdicts_note_case (elector_scenario_get_config (self->run), failure->criterion, FALSE);
+      g_signal_emit_by_name (gtk_widget_get_ancestor (GTK_WIDGET (self), ELECTOR_TYPE_QUESTION_VIEW), "searched");
     }
   else if (outcome == ELECTOR_FUZZ_NOTHING_FOUND)
     {

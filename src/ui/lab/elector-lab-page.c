@@ -255,12 +255,17 @@ update_answer (ElectorLabPage *self, GtkWidget *box, const ElectorQuestion *ques
   ElectorSearch search;
   ElectorSearchVerdict verdict;
   g_autofree char *bounds = NULL;
+  guint n_nodes;
 
   elector_verdicts_find_purpose (question, get_protocol (self), ELECTOR_RULE_NONE, &search, &verdict);
+  n_nodes = verdict.outcome != ELECTOR_OUTCOME_FOUND ? elector_verdicts_find_case (&search) : 0;
+  if (n_nodes > 0)
+    verdict = (ElectorSearchVerdict) { ELECTOR_OUTCOME_FOUND, .broken = question->property };
   gtk_label_set_label (GTK_LABEL (answer),
                        verdict.outcome != ELECTOR_OUTCOME_NONE ? elector_answer_get_word (&verdict) : "");
   elector_answer_show (answer, &search, &verdict);
-  bounds = elector_search_format_bounds (&search);
+  bounds = n_nodes > 0 ? g_strdup_printf (_("Another search has found this case, with %u nodes."), n_nodes)
+                       : elector_search_format_bounds (&search);
   gtk_widget_set_tooltip_text (box, bounds);
 }
 
@@ -387,6 +392,8 @@ map_cb (ElectorLabPage *self)
     elector_experiment_view_select (self->experiment, (guint) gtk_list_box_row_get_index (row));
   if (self->listed != get_protocol (self))
     algorithm_cb (self);
+  else
+    searched_cb (self); /* Find Bugs may have found a case. */
 }
 
 static void

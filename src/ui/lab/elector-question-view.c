@@ -5,6 +5,7 @@
 #include "base/text-template.h"
 #include "base/units.h"
 #include "core/given-text.h"
+#include "script/script.h"
 #include "ui/save.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
@@ -63,6 +64,8 @@ struct _ElectorQuestionView
   GtkWidget *watch;
   GtkWidget *more;
   GtkLabel *sentence;
+  GtkLabel *doubt;
+  GtkWidget *find_bugs;
   ElectorCounterexampleView *example;
   GtkWidget *rules;
   GtkLabel *method;
@@ -140,6 +143,32 @@ elector_question_view_open_run (ElectorQuestionView *self)
 
 /* --- The answer in words --- */
 
+static gboolean
+is_users (const ElectorProtocol *protocol)
+{
+  return protocol->script != NULL && !elector_script_is_shipped (protocol->script);
+}
+
+/* A No says little about the user's code, and another search may have found the case since. */
+static void
+show_doubt (ElectorQuestionView *self)
+{
+  const ElectorProtocol *protocol = self->search.config.protocol;
+  gboolean applies = protocol != NULL && is_users (protocol) && self->verdict.is_no;
+  guint n_nodes = applies ? elector_verdicts_find_case (&self->search) : 0;
+  g_autofree char *text = n_nodes > 0 ? g_strdup_printf (_("Another search has found this case, with %u nodes."), n_nodes)
+                                      : g_strdup_printf (_("A cluster of %u nodes cannot show every bug."),
+                                                         self->search.config.n_nodes);
+
+  elector_label_tell (self->doubt, applies ? text : NULL);
+  elector_css_class_set (self->doubt, "warning", n_nodes > 0);
+  gtk_widget_set_visible (self->find_bugs, applies && protocol->source != NULL);
+  if (!applies)
+    return;
+  gtk_actionable_set_action_target (GTK_ACTIONABLE (self->find_bugs), "s", protocol->id);
+  elector_answer_show (GTK_WIDGET (self->answer), &self->search, &self->verdict);
+}
+
 static void
 show_promise (ElectorQuestionView *self)
 {
@@ -156,6 +185,8 @@ show_promise (ElectorQuestionView *self)
     text = g_strdup (_(promise->text));
   else if (elector_search_promises (&self->search, property))
     text = g_strdup_printf (_("Yes. %s"), _(promise->text));
+  else if (is_users (self->search.config.protocol))
+    text = g_strdup_printf (_("That depends on your design. %s"), _(promise->text));
   else
     text = g_strdup_printf (_("No. %s"), _(promise->text));
   gtk_label_set_label (self->promise_title, found ? _("Is that a bug?") : _("What is guaranteed?"));
@@ -278,6 +309,7 @@ show_answer (ElectorQuestionView *self)
     elector_fuzz_view_withdraw (self->fuzz);
   else
     elector_fuzz_view_offer (self->fuzz, &self->search);
+  show_doubt (self);
   show_promise (self);
   show_bounds (self);
   show_details (self);
@@ -327,6 +359,8 @@ finished_cb (GObject *source, GAsyncResult *task, gpointer user_data)
   stop (self);
   gtk_widget_set_visible (self->waiting, FALSE);
   elector_verdicts_write (explorer, NULL, &verdict);
+  if (self->rule == QUESTION && is_found (&verdict))
+    elector_verdicts_note_case (&self->search.config, verdict.broken, self->search.at_rest);
   g_signal_emit_by_name (self, "searched");
   if (self->rule == QUESTION && (verdict.outcome != ELECTOR_OUTCOME_CANCELLED || !is_answered (self)))
     {
@@ -692,8 +726,8 @@ elector_question_view_class_init (ElectorQuestionViewClass *klass)
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-question-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorQuestionView, title, changes, nodes, crashes, assumption, waiting, tried,
                          outcome, answer, watch, more, sentence, example, rules, method, promise_title, promise, experts,
-                         fuzz, bounds, details, form, partition, faults);
-  ELECTOR_BIND_CALLBACKS (widget_class, blank_cb, expanded_cb, form_cb, step_cb);
+                         fuzz, bounds, details, form, partition, faults, doubt, find_bugs);
+  ELECTOR_BIND_CALLBACKS (widget_class, blank_cb, expanded_cb, form_cb, step_cb, show_doubt);
 }
 
 static void

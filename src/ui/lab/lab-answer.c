@@ -57,7 +57,8 @@ elector_answer_show (GtkWidget *widget, const ElectorSearch *search, const Elect
 
   elector_css_class_set (widget, "error", wrong || verdict->outcome == ELECTOR_OUTCOME_FAILED);
   elector_css_class_set (widget, "warning", found && !wrong);
-  elector_css_class_set (widget, "success", verdict->is_no && !verdict->vacant && !is_partial (search));
+  elector_css_class_set (widget, "success", verdict->is_no && !verdict->vacant && !is_partial (search)
+                                              && elector_verdicts_find_case (search) == 0);
 }
 
 /* Translated. */

@@ -154,6 +154,7 @@ update_turns (ElectorSidePanel *self)
   gtk_widget_set_visible (self->upper, !self->narrow || !log);
   gtk_widget_set_visible (self->lower,
                           self->narrow ? log : !self->is_slide && !elector_lesson_bar_narrates_alone (self->lesson_bar));
+  elector_code_view_set_has_checks (self->code, self->n_tabs > 0);
   /* The log shares spare room with the code. Its height never depends on its rows, so the code keeps its size. */
   gtk_widget_set_vexpand (self->lower, self->narrow || self->recorded || self->tabs_slot != NULL
                                          || (!lesson && !has_tabs && !elector_code_view_needs_room (self->code)));

@@ -1038,6 +1038,14 @@ elector_simulate_page_show_code (ElectorSimulatePage *self, gboolean starts_typi
     elector_code_view_start_typing (code);
 }
 
+/* Returns FALSE if the code is not the user's, or belongs to an assignment. */
+gboolean
+elector_simulate_page_find_bugs (ElectorSimulatePage *self)
+{
+  elector_simulate_page_show_code (self, FALSE);
+  return elector_code_view_find_bugs (elector_side_panel_get_code (self->panel));
+}
+
 void
 elector_simulate_page_show_line (ElectorSimulatePage *self, guint line)
 {

@@ -19,4 +19,5 @@ void elector_simulate_page_set_editor (ElectorSimulatePage *self, ElectorEditor 
 void elector_simulate_page_show_panel (ElectorSimulatePage *self);
 void elector_simulate_page_show_code (ElectorSimulatePage *self, gboolean starts_typing);
 void elector_simulate_page_show_line (ElectorSimulatePage *self, guint line);
+gboolean elector_simulate_page_find_bugs (ElectorSimulatePage *self);
 void elector_simulate_page_set_node (ElectorSimulatePage *self, ElectorNodeId node);

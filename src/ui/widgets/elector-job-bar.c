@@ -33,6 +33,7 @@ show_progress (gpointer owner, gpointer data, const char *text, double fraction)
     gtk_progress_bar_set_fraction (self->bar, fraction);
   else
     gtk_progress_bar_pulse (self->bar);
+  g_signal_emit_by_name (self, "progress");
 }
 
 /* The handler can still see whether the focus is here, and move it. */
@@ -102,6 +103,7 @@ elector_job_bar_class_init (ElectorJobBarClass *klass)
 
   done_signal = g_signal_new ("done", ELECTOR_TYPE_JOB_BAR, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
                               G_TYPE_POINTER);
+  g_signal_new ("progress", ELECTOR_TYPE_JOB_BAR, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   G_OBJECT_CLASS (klass)->dispose = elector_job_bar_dispose;
   gtk_widget_class_install_action (widget_class, "job.stop", NULL, stop_action);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-job-bar.ui");

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Runs one background job, and shows its progress beside a Stop button. It is visible only meanwhile. The signal "done"
- * passes the job's data when the function has returned, also after Stop. */
+ * passes the job's data when the function has returned, also after Stop. Until then, "progress" comes several times a
+ * second. */
 
 #pragma once
 

@@ -2,12 +2,14 @@
 
 /* Choosing and editing an algorithm in the window. */
 
+#include "checker/verdicts.h"
 #include "protocols/registry.h"
 #include "session/draft-folder.h"
 #include "ui/code/elector-algorithm-chooser.h"
 #include "ui/code/elector-code-buffer.h"
 #include "ui/code/elector-code-text.h"
 #include "ui/code/elector-code-view.h"
+#include "ui/code/elector-trial-view.h"
 #include "ui/showdown/elector-showdown-page.h"
 #include "ui/widgets/elector-job-bar.h"
 #include "ui/widgets/elector-picture-strip.h"
@@ -402,6 +404,62 @@ shows_change (gpointer data)
   return elector_code_text_shows_line (self->text, gtk_text_iter_get_line (&start));
 }
 
+static GtkWidget *
+find_bugs (Fixture *self)
+{
+  settle (self);
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (self->code, "find_bugs")));
+  ui_fixture_act (self->code, "win.find-bugs");
+  return ui_fixture_get_child (self->code, "bugs");
+}
+
+static gboolean
+says (GtkWidget *widget, const char *part)
+{
+  gboolean found = GTK_IS_LABEL (widget) && strstr (gtk_label_get_text (GTK_LABEL (widget)), part) != NULL;
+
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    found |= says (child, part);
+  return found && gtk_widget_get_visible (widget);
+}
+
+/* The run opens at the step that breaks the rule, the Lab learns of the case, and an edit makes the result old. */
+static void
+test_find_bugs (Fixture *self, gconstpointer data)
+{
+  g_autofree char *source =
+      elector_script_read_source (g_test_get_filename (G_TEST_DIST, "search/programs/vote_half.py", NULL), NULL);
+  ElectorSearch question = { .properties = ELECTOR_PROPERTY_BIT (TERM_LEADER) };
+  GtkWidget *card = NULL;
+
+  g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (self->code, "find_bugs")));
+  elector_window_open_draft (self->window, "half.py", source);
+  card = find_bugs (self);
+  question.config.protocol = get_protocol (self);
+  g_assert_cmpuint (elector_verdicts_find_case (&question), ==, 0);
+  ui_fixture_wait_until (has_answer, card);
+  g_assert_cmpuint (elector_verdicts_find_case (&question), ==, 4);
+  g_assert_true (says (card, "only 2 of 4") && says (card, "not tried") && !says (card, "original"));
+
+  gtk_widget_activate_action (card, "bugs.show", "u", 0);
+  settle (self);
+  g_assert_true (get_protocol (self) == question.config.protocol);
+  g_assert_cmpuint (elector_simulation_get_state (self->simulation)->config->n_nodes, ==, 4);
+  g_assert_cmpuint (elector_simulation_get_state (self->simulation)->n_leaders, ==, 1);
+  g_assert_cmpint (elector_code_buffer_get_selected (ELECTOR_CODE_BUFFER (self->buffer)), ==,
+                   select_text (self, "self.leader = self.id"));
+
+  type_over (self, ">= len", "> len");
+  settle (self);
+  g_assert_true (says (card, "Old result"));
+  question.config.protocol = get_protocol (self);
+  g_assert_cmpuint (elector_verdicts_find_case (&question), ==, 0);
+  gtk_widget_activate_action (card, "win.choose-algorithm", "s", "raft");
+  settle (self);
+  g_assert_false (gtk_widget_get_visible (card));
+}
+
 /* "Show It" shows all steps as pictures, and the code at the change. A picture opens its step on the stage. */
 static void
 test_show_changes (Fixture *self, gconstpointer data)
@@ -409,15 +467,17 @@ test_show_changes (Fixture *self, gconstpointer data)
   GtkWidget *trial = ui_fixture_get_child (self->code, "trial");
   GtkWidget *stage = ui_fixture_get_child (ui_fixture_get_child (self->window, "simulate"), "stage");
   ElectorPictureStrip *strip = ui_fixture_get_child (trial, "strip");
-  gboolean is_handled = FALSE;
+  g_autoptr (ElectorMutation) mutation = NULL;
+  g_autoptr (ElectorLineTrial) result = NULL;
+  g_autofree char *original = elector_editor_dup_text (self->editor);
   ElectorTime end = 0;
 
   type_over (self, "class Node:", "class Node:\n    # A comment is not the cause.");
   type_over (self, "def no_leader(self):", "def no_leader(self):\n        return  # mine");
   settle (self);
-  g_signal_emit_by_name (ui_fixture_get_child (self->code, "hint"), "activate-link", "test", &is_handled);
-  ui_fixture_wait_until (has_answer, trial);
-  ui_fixture_act (trial, "trial.show");
+  mutation = elector_trial_view_plan_changes (ELECTOR_TRIAL_VIEW (trial), original);
+  result = elector_mutation_try (mutation, NULL, NULL, NULL, NULL);
+  elector_trial_view_show_changes (ELECTOR_TRIAL_VIEW (trial), result, original);
   settle (self);
   ui_fixture_wait_until (shows_change, self);
   g_assert_nonnull (elector_picture_strip_get_picture (strip, 1));
@@ -437,41 +497,28 @@ test_show_changes (Fixture *self, gconstpointer data)
   g_assert_null (elector_picture_strip_get_picture (strip, 0));
 }
 
-/* Makes the program hang in a handler that the run on the stage does not call, and follows the hint's link. */
+/* Makes the program hang in a handler that the run on the stage does not call, and searches it. */
 static GtkWidget *
 search_hanging_program (Fixture *self)
 {
-  GtkWidget *trial = ui_fixture_get_child (self->code, "trial");
-  gboolean is_handled = FALSE;
-
   type_over (self, "def recover(self):", "def recover(self):\n        sum(range(10**15))");
-  settle (self);
-  g_assert_true (g_str_has_prefix (get_label (self->code, "hint"), "No effect"));
-  g_signal_emit_by_name (ui_fixture_get_child (self->code, "hint"), "activate-link", "test", &is_handled);
-  g_assert_false (has_answer (trial));
-  return trial;
+  return find_bugs (self);
 }
 
 /* The search has its own process, so the stage plays on, and its program does not fail. */
 static void
 test_search_hang (Fixture *self, gconstpointer data)
 {
-  GtkWidget *trial = search_hanging_program (self);
+  GtkWidget *card = search_hanging_program (self);
   const ElectorProtocol *mine = get_protocol (self);
 
-  for (guint i = 1; !has_answer (trial); i++)
+  for (guint i = 1; !has_answer (card); i++)
     {
       elector_simulation_seek_time (self->simulation, i * 10 * ELECTOR_MSEC);
       ui_fixture_wait_frame (self->code);
     }
   g_assert_null (elector_script_dup_failure (mine->script));
-  g_assert_cmpstr (get_label (trial, "title"), ==, "With your changes, the program stops with an error");
-  g_assert_nonnull (strstr (get_label (trial, "sentence"), "did not reply"));
-  ui_fixture_act (trial, "trial.show");
-  settle (self);
-  g_assert_nonnull (elector_run_get_error (elector_simulation_get_run (self->simulation)));
-  ui_fixture_act (trial, "trial.back");
-  settle (self);
+  g_assert_true (says (card, "did not reply") && says (card, "Compared with the original"));
   g_assert_true (get_protocol (self) == mine);
 }
 
@@ -487,16 +534,17 @@ test_search_stop (Fixture *self, gconstpointer data)
   g_assert_true (g_str_has_suffix (get_label (trial, "title"), "the outcome is undecided"));
 }
 
-/* An edit abandons a search, and so does closing the window, which tear_down() does during the second one. */
+/* A search outlasts an edit. Stop ends it, and so does closing the window, which tear_down() does during the second. */
 static void
 test_search_abandon (Fixture *self, gconstpointer data)
 {
-  GtkWidget *trial = search_hanging_program (self);
+  GtkWidget *card = search_hanging_program (self);
 
   type_over (self, "class Node:", "class Node:  # mine");
-  g_assert_true (has_answer (trial));
-  g_assert_false (gtk_widget_get_visible (trial));
-  settle (self);
+  g_assert_false (has_answer (card));
+  ui_fixture_act (ui_fixture_get_child (card, "job_bar"), "job.stop");
+  ui_fixture_wait_until (has_answer, card);
+  g_assert_true (says (card, "Old result") && says (card, "not tried") && shows (self, "# mine"));
   search_hanging_program (self);
 }
 
@@ -510,6 +558,7 @@ main (int argc, char **argv)
   g_setenv ("XDG_DATA_HOME", data, TRUE);
   ui_fixture_init (&argc, &argv);
   g_assert_cmpstr (g_get_user_data_dir (), ==, data);
+  g_test_add ("/editor-window/find-bugs", Fixture, NULL, set_up, test_find_bugs, tear_down);
   g_test_add ("/editor-window/first-screen", Fixture, NULL, set_up, test_first_screen, tear_down);
   g_test_add ("/editor-window/new-lock", Fixture, NULL, set_up, test_new_lock, tear_down);
   g_test_add ("/editor-window/keys", Fixture, NULL, set_up, test_keys, tear_down);

@@ -1,0 +1,479 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "elector-bugs-view.h"
+
+#include "checker/verdicts.h"
+#include "run/scenario-program.h"
+#include "search/conditions.h"
+#include "ui/widgets/elector-job-bar.h"
+#include "ui/widgets/helpers.h"
+#include "ui/widgets/speech.h"
+#include "ui/widgets/template.h"
+
+#include <glib/gi18n-lib.h>
+
+/* In place of the index of a finding. */
+#define COMPARISON G_MAXUINT32
+
+/* A reference-counted box, which the card shares with the thread. */
+typedef struct
+{
+  char *file_name;
+  char *source;
+  char *original;
+  ElectorBackgroundJob *background;
+
+  /* The card reads these once the thread has ended. */
+  ElectorScript *script;
+  ElectorMutation *mutation;
+  ElectorLineTrial *trial;
+  GError *error;
+
+  GMutex lock;
+  ElectorBugReport *report; /* the latest */
+  gboolean compares;
+} Job;
+
+typedef struct
+{
+  GtkWidget *widget;
+  GtkImage *icon;
+  GtkLabel *name;
+  GtkLabel *word;
+  GtkBox *findings;
+  ElectorBugStatus status;
+  GString *text; /* of its findings, for screen readers */
+} Row;
+
+struct _ElectorBugsView
+{
+  ElectorView parent_instance;
+
+  Job *job;                 /* or NULL */
+  ElectorBugReport *report; /* as it is shown */
+  ElectorTrialView *trial_view;
+  Row rows[ELECTOR_BUG_ROWS + 1];
+  gboolean is_old;
+
+  /* Template children */
+  GtkLabel *title;
+  GtkWidget *close;
+  GtkListBox *list;
+  GtkLabel *problem;
+  GtkWidget *details;
+  GtkLabel *notes;
+  ElectorJobBar *job_bar;
+};
+
+G_DEFINE_FINAL_TYPE (ElectorBugsView, elector_bugs_view, ELECTOR_TYPE_VIEW)
+
+/* --- The thread --- */
+
+static void
+clear_job (gpointer data)
+{
+  Job *self = data;
+
+  elector_bug_report_free (self->report);
+  g_clear_pointer (&self->trial, elector_line_trial_free);
+  g_clear_pointer (&self->mutation, elector_mutation_free);
+  g_clear_pointer (&self->script, elector_script_free);
+  g_clear_error (&self->error);
+  g_mutex_clear (&self->lock);
+  g_free (self->file_name);
+  g_free (self->source);
+  g_free (self->original);
+}
+
+static void
+release_job (gpointer job)
+{
+  g_atomic_rc_box_release_full (job, clear_job);
+}
+
+static void
+publish (const ElectorBugReport *report, double fraction, gpointer data)
+{
+  Job *self = data;
+
+  g_mutex_lock (&self->lock);
+  elector_bug_report_free (self->report);
+  self->report = elector_bug_report_copy (report);
+  g_mutex_unlock (&self->lock);
+  elector_background_job_report (_ ("Searching…"), fraction > 0 ? fraction : -1, self->background);
+}
+
+static void
+compare (Job *self, const ElectorProtocol *protocol, GCancellable *cancellable)
+{
+  g_autoptr (ElectorScenario) run =
+      elector_scenario_new_standard (protocol, ELECTOR_STANDARD_NODES, ELECTOR_STANDARD_SEED);
+
+  g_atomic_int_set (&self->compares, TRUE);
+  if (self->mutation == NULL)
+    self->mutation = elector_mutation_new_for_changes (run, self->original, NULL);
+  self->trial =
+      elector_mutation_try (self->mutation, cancellable, elector_background_job_report, self->background, &self->error);
+}
+
+static void
+run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *background)
+{
+  Job *self = data;
+  g_autoptr (ElectorBugReport) report = NULL;
+  g_auto (ElectorEffort) effort = { 0 };
+  gboolean goes_on = self->original != NULL;
+  ElectorPlan plan;
+
+  self->background = background;
+  self->script = elector_script_new_python (self->file_name, self->source, NULL, &self->error);
+  if (self->script == NULL)
+    return;
+  elector_plan_init_for_bugs (&plan, elector_script_get_protocol (self->script));
+  elector_effort_init (&effort, plan.config.protocol, 0, cancellable);
+  report = elector_find_bugs (&plan, &effort, publish, self);
+  publish (report, 1, self);
+  elector_script_sleep (self->script);
+  for (guint i = 0; i < ELECTOR_BUG_ROWS; i++)
+    goes_on &= report->rows[i].status != ELECTOR_BUGS_VIOLATED;
+  if (goes_on && !g_cancellable_is_cancelled (cancellable))
+    compare (self, plan.config.protocol, cancellable);
+}
+
+/* --- Rows --- */
+
+static const struct
+{
+  const char *icon;
+  const char *css_class;
+  const char *word;
+} looks[] = {
+  [ELECTOR_BUGS_NOT_TRIED] = { "list-remove-symbolic", "dim-label", N_ ("not tried") },
+  [ELECTOR_BUGS_RUNNING] = { "edit-find-symbolic", "dim-label", N_ ("searching…") },
+  [ELECTOR_BUGS_NOTHING_FOUND] = { "elector-holds-symbolic", "success", N_ ("nothing found") },
+  [ELECTOR_BUGS_SHARED] = { "dialog-information-symbolic", "dim-label", N_ ("like the original") },
+  [ELECTOR_BUGS_UNDECIDED] = { "dialog-question-symbolic", "dim-label", N_ ("undecided") },
+  [ELECTOR_BUGS_WARNING] = { "dialog-warning-symbolic", "warning", N_ ("warning") },
+  [ELECTOR_BUGS_VIOLATED] = { "dialog-error-symbolic", "error", N_ ("fails") },
+};
+
+static void
+add_row (ElectorBugsView *self, Row *row, const char *name)
+{
+  GtkGrid *grid = g_object_new (GTK_TYPE_GRID, "column-spacing", 8, NULL);
+
+  *row = (Row) { g_object_new (GTK_TYPE_LIST_BOX_ROW, "activatable", FALSE, "child", grid, NULL),
+                 g_object_new (GTK_TYPE_IMAGE, "accessible-role", GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL),
+                 GTK_LABEL (elector_label_new (name, NULL)),
+                 GTK_LABEL (gtk_label_new (NULL)),
+                 GTK_BOX (gtk_box_new (GTK_ORIENTATION_VERTICAL, 4)),
+                 .text = g_string_new (NULL) };
+  gtk_widget_set_hexpand (GTK_WIDGET (row->name), TRUE);
+  gtk_widget_add_css_class (GTK_WIDGET (row->word), "dim-label");
+  gtk_grid_attach (grid, GTK_WIDGET (row->icon), 0, 0, 1, 1);
+  gtk_grid_attach (grid, GTK_WIDGET (row->name), 1, 0, 1, 1);
+  gtk_grid_attach (grid, GTK_WIDGET (row->word), 2, 0, 1, 1);
+  gtk_grid_attach (grid, GTK_WIDGET (row->findings), 1, 1, 2, 1);
+  gtk_list_box_append (self->list, row->widget);
+}
+
+/* An old result has no colors. A new one is spoken. */
+static void
+set_status (ElectorBugsView *self, Row *row, ElectorBugStatus status)
+{
+  g_autofree char *label =
+      g_strdup_printf ("%s: %s. %s", gtk_label_get_text (row->name), _ (looks[status].word), row->text->str);
+
+  gtk_image_set_from_icon_name (row->icon, looks[status].icon);
+  gtk_widget_set_css_classes (GTK_WIDGET (row->icon),
+                              (const char *[]) { self->is_old ? "dim-label" : looks[status].css_class, NULL });
+  gtk_label_set_label (row->word, _ (looks[status].word));
+  elector_css_class_set (row->name, "heading", status >= ELECTOR_BUGS_WARNING);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (row->widget), GTK_ACCESSIBLE_PROPERTY_LABEL, label, -1);
+  if (status != row->status && status > ELECTOR_BUGS_RUNNING && !self->is_old)
+    elector_speech_say (self, label);
+  row->status = status;
+}
+
+/* remark may be NULL. */
+static void
+add_finding (Row *row, const char *text, const char *remark, gboolean has_run, guint32 index)
+{
+  g_autofree char *both = g_strjoin ("\n", text, remark, NULL);
+  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8);
+  GtkWidget *label = elector_label_new (both, NULL);
+  GtkWidget *button = gtk_button_new_with_label (_ ("Show It"));
+
+  g_object_set (label, "hexpand", TRUE, "max-width-chars", 1, NULL);
+  g_object_set (button, "valign", GTK_ALIGN_START, "visible", has_run, NULL);
+  gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "u", index);
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "bugs.show");
+  gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, text, -1);
+  gtk_box_append (GTK_BOX (box), label);
+  gtk_box_append (GTK_BOX (box), button);
+  gtk_box_append (row->findings, box);
+  elector_speech_append (row->text, both);
+}
+
+static void
+update_title (ElectorBugsView *self)
+{
+  ElectorBugStatus worst = ELECTOR_BUGS_NOT_TRIED;
+  const char *title = _ ("Nothing found. That is not a proof.");
+
+  for (guint i = 0; i < G_N_ELEMENTS (self->rows); i++)
+    worst = MAX (worst, self->rows[i].status);
+  if (self->is_old)
+    title = _ ("Old result, for the code before your edit");
+  else if (elector_job_bar_is_running (self->job_bar))
+    title = _ ("Trying conditions from mild to harsh…");
+  else if (worst >= ELECTOR_BUGS_WARNING)
+    title = worst == ELECTOR_BUGS_VIOLATED ? _ ("A run fails") : _ ("A run looks wrong");
+  else if (worst == ELECTOR_BUGS_UNDECIDED || worst == ELECTOR_BUGS_NOT_TRIED)
+    title = _ ("Undecided");
+  else if (worst == ELECTOR_BUGS_SHARED)
+    title = _ ("Nothing new found. That is not a proof.");
+  gtk_label_set_label (self->title, title);
+}
+
+static void
+progress_cb (ElectorBugsView *self)
+{
+  g_autoptr (ElectorBugReport) shown = self->report;
+
+  g_mutex_lock (&self->job->lock);
+  self->report = elector_bug_report_copy (self->job->report);
+  g_mutex_unlock (&self->job->lock);
+  for (guint i = shown->findings->len; i < self->report->findings->len; i++)
+    {
+      const ElectorBugFinding *finding = self->report->findings->pdata[i];
+      const ElectorFailure *failure = &finding->failure;
+
+      /* A program that hangs would hang the window. */
+      add_finding (&self->rows[finding->condition], finding->text, finding->remark,
+                   failure->status != ELECTOR_EXECUTION_BROKEN, i);
+      set_status (self, &self->rows[finding->condition], self->report->rows[finding->condition].status);
+      elector_verdicts_note_case (elector_scenario_get_config (failure->scenario), failure->criterion, FALSE);
+    }
+  for (guint i = 0; i < ELECTOR_BUG_ROWS; i++)
+    if (self->report->rows[i].status != self->rows[i].status)
+      {
+        if (self->report->rows[i].status == ELECTOR_BUGS_UNDECIDED)
+          add_finding (&self->rows[i], self->report->rows[i].work, NULL, FALSE, 0);
+        set_status (self, &self->rows[i], self->report->rows[i].status);
+      }
+  if (g_atomic_int_get (&self->job->compares) && self->rows[ELECTOR_BUG_ROWS].status == ELECTOR_BUGS_NOT_TRIED)
+    set_status (self, &self->rows[ELECTOR_BUG_ROWS], ELECTOR_BUGS_RUNNING);
+}
+
+static void
+show_comparison (ElectorBugsView *self, const ElectorLineTrial *trial)
+{
+  static const ElectorBugStatus statuses[] = {
+    [ELECTOR_LINE_RESULT_ERROR] = ELECTOR_BUGS_VIOLATED,
+    [ELECTOR_LINE_RESULT_COUNTEREXAMPLE] = ELECTOR_BUGS_VIOLATED,
+    [ELECTOR_LINE_RESULT_DIFFERENCE] = ELECTOR_BUGS_WARNING,
+    [ELECTOR_LINE_RESULT_UNDECIDED] = ELECTOR_BUGS_UNDECIDED,
+    [ELECTOR_LINE_RESULT_NOTHING_FOUND] = ELECTOR_BUGS_NOTHING_FOUND,
+  };
+  Row *row = &self->rows[ELECTOR_BUG_ROWS];
+
+  if (trial != NULL && trial->result != ELECTOR_LINE_RESULT_NOTHING_FOUND)
+    add_finding (row, trial->headline, trial->sentence, trial->result != ELECTOR_LINE_RESULT_UNDECIDED, COMPARISON);
+  set_status (self, row, trial != NULL ? statuses[trial->result] : ELECTOR_BUGS_UNDECIDED);
+}
+
+static void
+done_cb (ElectorBugsView *self, Job *job)
+{
+  g_autoptr (GString) notes = g_string_new (NULL);
+  const Row *worst = self->rows;
+
+  progress_cb (self);
+  if (job->compares)
+    show_comparison (self, job->trial);
+  for (guint i = 0; i < G_N_ELEMENTS (self->rows); i++)
+    {
+      worst = self->rows[i].status > worst->status ? &self->rows[i] : worst;
+      if (i < ELECTOR_BUG_ROWS && self->report->rows[i].work != NULL)
+        g_string_append_printf (notes, "%s: %s\n", self->report->rows[i].name, self->report->rows[i].work);
+    }
+  gtk_label_set_label (self->notes, g_string_append (notes, job->script != NULL ? self->report->notes : "")->str);
+  gtk_widget_set_visible (self->details, job->script != NULL);
+  elector_label_tell (self->problem, job->error != NULL ? job->error->message : NULL);
+  update_title (self);
+  if (elector_job_bar_has_focus (self->job_bar)
+      && !gtk_widget_child_focus (GTK_WIDGET (worst->findings), GTK_DIR_TAB_FORWARD))
+    gtk_widget_grab_focus (self->close);
+  elector_speech_say (self, job->error != NULL ? job->error->message : gtk_label_get_text (self->title));
+}
+
+/* --- Starting and ending --- */
+
+static const ElectorProtocol *
+find_running (ElectorBugsView *self)
+{
+  const ElectorProtocol *protocol = elector_simulation_get_state (elector_view_get_simulation (self))->config->protocol;
+
+  return g_strcmp0 (protocol->source, self->job->source) == 0 ? protocol : NULL;
+}
+
+static void
+forget (ElectorBugsView *self)
+{
+  if (self->job == NULL)
+    return;
+  elector_job_bar_abandon (self->job_bar);
+  for (guint i = 0; i < G_N_ELEMENTS (self->rows); i++)
+    {
+      gtk_list_box_remove (self->list, self->rows[i].widget);
+      g_string_free (self->rows[i].text, TRUE);
+    }
+  g_clear_pointer (&self->report, elector_bug_report_free);
+  g_clear_pointer (&self->job, release_job);
+}
+
+static void
+set_old (ElectorBugsView *self, gboolean is_old)
+{
+  self->is_old = is_old;
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "bugs.show", !is_old);
+  for (guint i = 0; i < G_N_ELEMENTS (self->rows); i++)
+    set_status (self, &self->rows[i], self->rows[i].status);
+  update_title (self);
+}
+
+void
+elector_bugs_view_start (ElectorBugsView *self, const char *file_name, const char *source, const char *original,
+                         ElectorTrialView *trial_view)
+{
+  forget (self);
+  self->trial_view = trial_view;
+  self->report = elector_bug_report_new ();
+  self->job = g_atomic_rc_box_new0 (Job);
+  *self->job =
+      (Job) { g_strdup (file_name), g_strdup (source), g_strdup (original), .report = elector_bug_report_new () };
+  g_mutex_init (&self->job->lock);
+  if (original != NULL && find_running (self) != NULL)
+    self->job->mutation = elector_trial_view_plan_changes (trial_view, original);
+  for (guint i = 0; i < G_N_ELEMENTS (self->rows); i++)
+    add_row (self, &self->rows[i],
+             i < ELECTOR_BUG_ROWS ? self->report->rows[i].name : _ ("Compared with the original"));
+  gtk_widget_set_visible (self->rows[ELECTOR_BUG_ROWS].widget, original != NULL);
+  gtk_widget_set_visible (self->details, FALSE);
+  elector_label_tell (self->problem, NULL);
+  gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
+  elector_job_bar_start (self->job_bar, run_job, g_atomic_rc_box_acquire (self->job), release_job);
+  set_old (self, FALSE);
+}
+
+void
+elector_bugs_view_set_program (ElectorBugsView *self, const char *file_name, const char *source)
+{
+  gboolean is_old = self->job != NULL && g_strcmp0 (source, self->job->source) != 0;
+
+  if (is_old && g_strcmp0 (file_name, self->job->file_name) != 0)
+    {
+      gtk_widget_set_visible (GTK_WIDGET (self), FALSE); /* first, so that the code view finds the focus here */
+      forget (self);
+    }
+  else if (self->job != NULL && is_old != self->is_old)
+    set_old (self, is_old);
+}
+
+static void
+close_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  elector_bugs_view_set_program (ELECTOR_BUGS_VIEW (widget), NULL, NULL);
+}
+
+/* --- Show It --- */
+
+/* The run gets the editor's own copy of the program, so each edit repeats it. It then outlasts the failure, and so its
+ * title claims none. */
+static ElectorBranches *
+make_run (ElectorBugsView *self, const ElectorBugFinding *finding)
+{
+  g_autoptr (ElectorScenario) scenario = NULL;
+  g_autoptr (ElectorRun) run = NULL;
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, finding->failure.scenario);
+  elector_scenario_parts_use_copy (&parts, find_running (self));
+  g_free (parts.title);
+  g_free (parts.description);
+  parts.title = g_strdup (_ ("Run from Find Bugs"));
+  parts.description = g_strdup (self->report->rows[finding->condition].name);
+  scenario = elector_scenario_new (&parts);
+  run = elector_run_new (scenario);
+  return elector_branches_new (run);
+}
+
+static void
+show_finding (ElectorBugsView *self, const ElectorBugFinding *finding)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  g_autoptr (ElectorBranches) branches = make_run (self, finding);
+
+  elector_simulation_set_playing (simulation, FALSE);
+  elector_simulation_replace (simulation, branches, finding->failure.time, TRUE);
+  for (guint i = 0; finding->account != NULL && i < finding->account->steps->len; i++)
+    {
+      const ElectorAccountStep *step = &g_array_index (finding->account->steps, ElectorAccountStep, i);
+      ElectorTrace *trace = elector_simulation_get_trace (simulation);
+
+      if (step->is_marked && step->position < elector_trace_get_length (trace))
+        elector_simulation_seek (simulation, elector_trace_find_event_end (trace, step->position));
+    }
+  g_signal_emit_by_name (self, "shown");
+  if (elector_speech_is_active ())
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.say-standing", NULL);
+}
+
+static void
+show_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorBugsView *self = ELECTOR_BUGS_VIEW (widget);
+  guint32 index = g_variant_get_uint32 (parameter);
+
+  if (self->job == NULL)
+    return;
+  if (index == COMPARISON && self->rows[ELECTOR_BUG_ROWS].status >= ELECTOR_BUGS_WARNING)
+    elector_trial_view_show_changes (self->trial_view, self->job->trial, self->job->original);
+  else if (find_running (self) == NULL)
+    gtk_widget_activate_action (widget, "win.tell", "s",
+                                _ ("The run cannot be shown, because this version of your code is not running"));
+  else if (index < self->report->findings->len)
+    show_finding (self, self->report->findings->pdata[index]);
+}
+
+/* --- The widget --- */
+
+static void
+elector_bugs_view_dispose (GObject *object)
+{
+  forget (ELECTOR_BUGS_VIEW (object));
+  G_OBJECT_CLASS (elector_bugs_view_parent_class)->dispose (object);
+}
+
+static void
+elector_bugs_view_class_init (ElectorBugsViewClass *klass)
+{
+  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
+
+  G_OBJECT_CLASS (klass)->dispose = elector_bugs_view_dispose;
+  g_signal_new ("shown", ELECTOR_TYPE_BUGS_VIEW, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+  gtk_widget_class_install_action (widget_class, "bugs.show", "u", show_action);
+  gtk_widget_class_install_action (widget_class, "bugs.close", NULL, close_action);
+  gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "bugs.close", NULL);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_JOB_BAR);
+  elector_view_class_set_template (klass, "/org/elector/Elector/elector-bugs-view.ui");
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorBugsView, title, close, list, problem, details, notes, job_bar);
+  ELECTOR_BIND_CALLBACKS (widget_class, done_cb, progress_cb);
+}
+
+static void
+elector_bugs_view_init (ElectorBugsView *self)
+{
+  gtk_widget_init_template (GTK_WIDGET (self));
+}
