@@ -212,15 +212,10 @@ class Captions(Case):
         self.assertIn('Nodes 1 and 2 share entry 2 but differ at entry 1.', texts)
 
     def test_last_steps(self):
-        for preset, faults, sentences in (
-                ('etcd', ['1s shutdown 1'], {'Node 1 tells node 3 to take over.'}),
-                ('kafka', ['1s kill 1 for 500ms'], {'Node 1 recovers and resigns from epoch 1, which it led.'}),
-                ('zookeeper', ['1s kill 3', '1.5s pause 1', '1.6s kill 1'],
-                 {'Node 3, the leader, is killed.', 'The connections of node 3 close.', 'Node 1 is killed.',
-                  'Nodes 1 and 2 lose their leader and vote for themselves, with zxid 0.',
-                  'Node 2 has too few connections left for a quorum, and steps down.'})):
-            texts = self.play(f'--preset={preset}', '--until=2s', *(f'--fault={fault}' for fault in faults))
-            self.assertLessEqual(sentences, set(texts))
+        self.assertIn('Node 1 tells node 3 to take over.',
+                      self.play('--preset=etcd', '-u', '2s', '-f', '1s shutdown 1'))
+        self.assertIn('Node 1 recovers and resigns from epoch 1, which it led.',
+                      self.play('--preset=kafka', '-u', '2s', '-f', '1s kill 1 for 500ms'))
 
     def test_snapshot(self):
         elections = [f'--fault={i}s campaign {1 + i % 2}' for i in range(1, 20)]

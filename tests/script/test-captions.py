@@ -143,6 +143,8 @@ class Captions(Case):
         # Random runs seldom deliver a vote of an old round, and never make a timer expire early.
         phrases = self.check_run(['-a', 'zookeeper', '-u', '2s', '-f', '10ms campaign 2', '-f', '20ms fire 1 resend',
                                   '-f', '1s fire 5 timeout', '-f', '1.2s fire 3 timeout'])
+        phrases += self.check_run(['--preset=zookeeper', '-u', '2s', '-f', '1s kill 3', '-f', '1.5s pause 1',
+                                   '-f', '1.6s kill 1'])
         for algorithm in PYTHON_ALGORITHMS:
             for seed in range(RUNS):
                 phrases += self.check_run(make_arguments(algorithm, None, seed))
