@@ -26,6 +26,7 @@ struct _ElectorSetupWindow
 
   ElectorSimulation *simulation;
   gboolean updating;                    /* the widgets follow the simulation, not the other way round */
+  gboolean is_form_refused;             /* and not edited since */
   const ElectorProtocol *rows_protocol; /* whose parameters and options are shown */
   GPtrArray *switches;                  /* of GtkSwitch, borrowed */
   GPtrArray *entries;                   /* of AdwEntryRow, borrowed: one for each parameter */
@@ -140,10 +141,12 @@ apply_settings (ElectorSetupWindow *self)
   if (!elector_scenario_parts_set_all (&parts, (const char *const *) changes, &culprit, &error))
     {
       elector_preset_form_refuse (self->form, elector_preset_form_get_changed (self->form, culprit), error);
+      self->is_form_refused = TRUE;
       return;
     }
   if (changes[0] != NULL)
     elector_tools_repeat_with (self->simulation, &parts);
+  elector_preset_form_set_values (self->form, NULL);
   scenario_cb (self);
   result = elector_scenario_describe_settings (elector_simulation_get_scenario (self->simulation));
   if (result != NULL)
@@ -153,6 +156,7 @@ apply_settings (ElectorSetupWindow *self)
 static void
 settings_changed_cb (ElectorSetupWindow *self, gboolean is_final)
 {
+  self->is_form_refused = FALSE;
   elector_css_class_set (self->apply, "suggested-action", elector_preset_form_get_changed (self->form, 0) != NULL);
   if (is_final)
     apply_settings (self);
@@ -492,14 +496,46 @@ active_cb (ElectorSetupWindow *self)
     list_algorithms (self);
 }
 
-static void
-show_text (AdwEntryRow *row, const char *text)
+/* Whether a row has text that was neither applied nor refused. Its data "value" is the scenario's. */
+static gboolean
+is_pending (gpointer row)
 {
+  return !gtk_widget_has_css_class (row, "error")
+         && g_strcmp0 (gtk_editable_get_text (row), g_object_get_data (row, "value")) != 0;
+}
+
+static void
+show_value (AdwEntryRow *row)
+{
+  const char *text = g_object_get_data (G_OBJECT (row), "value");
+
   if (g_strcmp0 (gtk_editable_get_text (GTK_EDITABLE (row)), text) == 0)
     return;
   adw_entry_row_set_show_apply_button (row, FALSE); /* there is nothing to apply */
   gtk_editable_set_text (GTK_EDITABLE (row), text);
   adw_entry_row_set_show_apply_button (row, TRUE);
+}
+
+/* The text may have been another spelling of the same value. */
+static void
+applied_cb (AdwEntryRow *row)
+{
+  if (is_pending (row))
+    show_value (row);
+}
+
+/* Pending text stays, unless the row's own value has changed. */
+static void
+show_text (AdwEntryRow *row, const char *text)
+{
+  const char *before = g_object_get_data (G_OBJECT (row), "value");
+
+  if (before == NULL)
+    g_signal_connect_after (row, "apply", G_CALLBACK (applied_cb), NULL);
+  else if (g_str_equal (before, text) && is_pending (row))
+    return;
+  g_object_set_data_full (G_OBJECT (row), "value", g_strdup (text), g_free);
+  show_value (row);
 }
 
 static void
@@ -530,7 +566,10 @@ show_preset (ElectorSetupWindow *self, ElectorScenario *scenario)
   adw_combo_row_set_selected (self->preset, preset != NULL ? index + 1 : 0);
   gtk_widget_set_visible (GTK_WIDGET (self->settings), preset != NULL);
   if (preset == NULL)
-    return;
+    {
+      elector_preset_form_set_values (self->form, NULL);
+      return;
+    }
   /* Translators: a system, like "etcd" */
   title = g_markup_printf_escaped (_("Settings of %s"), _(preset->title));
   adw_preferences_group_set_title (self->settings, title);
@@ -604,6 +643,37 @@ scenario_cb (ElectorSetupWindow *self)
 
 /* --- The widget --- */
 
+/* Closing applies what was typed. A refusal keeps the window open, but only once. */
+static gboolean
+close_request_cb (ElectorSetupWindow *self)
+{
+  const gpointer rows[] = { self->ids, self->logs, self->zxids, self->down, self->sites, self->seed };
+
+  if (!self->is_form_refused && elector_preset_form_get_changed (self->form, 0) != NULL)
+    {
+      apply_settings (self);
+      if (self->is_form_refused)
+        {
+          gtk_widget_grab_focus (elector_preset_form_get_changed (self->form, 0));
+          return GDK_EVENT_STOP;
+        }
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (rows) + self->entries->len; i++)
+    {
+      GtkWidget *row = i < G_N_ELEMENTS (rows) ? rows[i] : g_ptr_array_index (self->entries, i - G_N_ELEMENTS (rows));
+
+      if (!gtk_widget_get_visible (row) || !is_pending (row))
+        continue;
+      g_signal_emit_by_name (row, "apply");
+      if (gtk_widget_has_css_class (row, "error"))
+        {
+          gtk_widget_grab_focus (row);
+          return GDK_EVENT_STOP;
+        }
+    }
+  return GDK_EVENT_PROPAGATE;
+}
+
 static void
 elector_setup_window_dispose (GObject *object)
 {
@@ -628,7 +698,7 @@ elector_setup_window_class_init (ElectorSetupWindowClass *klass)
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupWindow, algorithm, nodes, ids, ids_error, seed, given, logs, zxids,
                          down, given_error, parameters, parameter_error, warning, features, bugs);
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupWindow, sites, sites_error, preset, settings, form, apply);
-  ELECTOR_BIND_CALLBACKS (widget_class, apply_settings, preset_selected_cb, settings_changed_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, apply_settings, close_request_cb, preset_selected_cb, settings_changed_cb);
   ELECTOR_BIND_CALLBACKS (widget_class, active_cb, algorithm_selected_cb, entry_changed_cb, given_applied_cb,
                           ids_applied_cb, nodes_changed_cb, seed_applied_cb, seed_changed_cb, sites_applied_cb);
 }

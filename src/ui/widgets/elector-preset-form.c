@@ -215,14 +215,28 @@ replace_fields (ElectorPresetForm *self, const ElectorSystemPreset *preset, gboo
 }
 
 static void
-fill_field (Field *field, const char *value)
+set_value (Field *field, const char *value)
 {
   if (GTK_IS_SWITCH (field->control))
     gtk_switch_set_active (GTK_SWITCH (field->control), g_str_equal (value, field->setting->words[TRUE][0]));
   else if (!g_str_equal (value, get_value (field)))
     gtk_editable_set_text (GTK_EDITABLE (field->control), value);
-  g_free (field->filled);
-  field->filled = g_strdup (value);
+}
+
+void
+elector_preset_form_get_values (ElectorPresetForm *self, GStrvBuilder *values)
+{
+  for (guint i = 0; i < self->n_fields; i++)
+    g_strv_builder_add (values, get_value (&self->fields[i]));
+}
+
+void
+elector_preset_form_set_values (ElectorPresetForm *self, const char *const *values)
+{
+  self->is_filling = TRUE;
+  for (guint i = 0; i < self->n_fields; i++)
+    set_value (&self->fields[i], values != NULL ? values[i] : self->fields[i].filled);
+  self->is_filling = FALSE;
 }
 
 void
@@ -240,7 +254,10 @@ elector_preset_form_fill (ElectorPresetForm *self, ElectorScenario *scenario, gb
                                    ? elector_scenario_format_setting (scenario, i)
                                    : elector_format_range (&elector_scenario_get_network (scenario)->delay);
 
-      fill_field (&self->fields[i], value);
+      if (g_strcmp0 (value, self->fields[i].filled) != 0)
+        set_value (&self->fields[i], value);
+      g_free (self->fields[i].filled);
+      self->fields[i].filled = g_steal_pointer (&value);
     }
   self->is_filling = FALSE;
 }

@@ -20,8 +20,13 @@ GtkStringList *elector_preset_form_list_presets (void);
 /* Adds a field of the caller's before the settings. */
 void elector_preset_form_add_field (ElectorPresetForm *self, const char *title, gpointer control);
 
-/* Fills in the settings of a scenario that has a preset, and its latency if with_latency is set. */
+/* Fills in the settings of a scenario that has a preset, and its latency if with_latency is set. What the user has
+ * typed stays, unless the preset or that setting has changed. */
 void elector_preset_form_fill (ElectorPresetForm *self, ElectorScenario *scenario, gboolean with_latency);
+
+/* The text of every field, as it was typed. Setting NULL returns to that scenario's. Neither emits "changed". */
+void elector_preset_form_get_values (ElectorPresetForm *self, GStrvBuilder *values);
+void elector_preset_form_set_values (ElectorPresetForm *self, const char *const *values);
 
 /* What differs from that scenario, for elector_scenario_parts_set_all(). */
 GStrv elector_preset_form_get_changes (ElectorPresetForm *self);
