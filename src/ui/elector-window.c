@@ -638,6 +638,8 @@ update_presented_page (ElectorWindow *self)
   if (self->hall.window == NULL)
     return;
   page = elector_window_get_page (self);
+  if (page == GTK_WIDGET (self->lab) && !elector_lab_page_can_present (self->lab))
+    page = NULL;
   elector_hall_set_page (&self->hall, GTK_IS_STACK (page) ? gtk_stack_get_visible_child (GTK_STACK (page)) : page,
                          get_player (self));
 }
@@ -833,6 +835,7 @@ elector_window_show_experiment (ElectorWindow *self, ElectorExperiment *experime
   elector_window_complain (self, NULL);
   adw_view_stack_set_visible_child_name (self->pages, "lab");
   elector_lab_page_open (self->lab, experiment);
+  update_presented_page (self);
   focus_page (self);
 }
 
@@ -1070,6 +1073,8 @@ hall_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorWindow *self = ELECTOR_WINDOW (widget);
 
+  if (!self->hall.on)
+    update_presented_page (self); /* The Lab may show another entry by now. */
   if (self->hall.page == NULL && !elector_lab_page_open_counterexample (self->lab))
     show_simulate (self);
   dismiss_offer (self);
@@ -1090,10 +1095,11 @@ present_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorWindow *self = ELECTOR_WINDOW (widget);
   gboolean is_exercise = GTK_IS_STACK (elector_window_get_page (self)) && self->hall.page != NULL;
+  gboolean is_forecast = gtk_widget_get_mapped (GTK_WIDGET (self->lab)) && elector_lab_page_can_present (self->lab);
 
   if (!self->hall.on && is_showdown (self))
     gtk_widget_activate_action (GTK_WIDGET (self->showdown_page), "showdown.show-first", NULL);
-  else if (!self->hall.on && !is_exercise && !elector_lab_page_open_counterexample (self->lab)
+  else if (!self->hall.on && !is_exercise && !is_forecast && !elector_lab_page_open_counterexample (self->lab)
            && !gtk_widget_get_visible (elector_simulate_page_get_lesson_bar (self->simulate)))
     elector_player_seek_time (get_player (self), -1);
   hall_action (widget, name, parameter);

@@ -22,6 +22,7 @@ ui_sources = files(
   'lab/elector-checker-form.c',
   'lab/elector-counterexample-view.c',
   'lab/elector-experiment-view.c',
+  'lab/elector-failure-table.c',
   'lab/elector-forecast-view.c',
   'lab/elector-fuzz-view.c',
   'lab/elector-lab-page.c',

@@ -12,6 +12,7 @@
 #include "ui/widgets/speech.h"
 
 #define N_RUNS 10
+#define MEMBERS "Members, or by site"
 #define TIMEOUT "election-timeout (ms)"
 #define HEARTBEAT "heartbeat-interval (ms)"
 
@@ -108,7 +109,7 @@ forecast_etcd (const char *setting)
 }
 
 static void
-test_figures (Lab *lab, gconstpointer unused)
+check_figures (Lab *lab)
 {
   type (lab, TIMEOUT, "5s");
   for (guint curve = 0; curve < 2; curve++)
@@ -116,7 +117,7 @@ test_figures (Lab *lab, gconstpointer unused)
       g_autoptr (ElectorForecast) expected = forecast_etcd (curve == 0 ? "election-timeout=5000" : NULL);
       GArray *dots = elector_plot_scene_get_curve (elector_plot_get_scene (lab->plot), curve)->dots;
 
-      for (ElectorForecastFigure figure = 0; figure < ELECTOR_FORECAST_N_FIGURES; figure++)
+      for (ElectorForecastFigure figure = ELECTOR_FORECAST_SURVIVED; figure <= ELECTOR_FORECAST_DEPOSED; figure++)
         {
           g_autofree char *text = elector_forecast_format_figure (expected, figure);
 
@@ -132,19 +133,97 @@ test_figures (Lab *lab, gconstpointer unused)
   g_assert_true (shows (lab->view, "A pause of 4 s deposed the leader in 0% of the runs. Defaults: 100%"));
 }
 
+static GtkWidget *
+find_row (Lab *lab, const char *text)
+{
+  GtkWidget *row = gtk_widget_get_first_child (ui_fixture_find (lab->view, GTK_TYPE_LIST_BOX));
+
+  while (row != NULL && !shows (row, text))
+    row = gtk_widget_get_next_sibling (row);
+  return row;
+}
+
 static void
-test_old_result (Lab *lab, gconstpointer unused)
+assert_outcome (Lab *lab, const char *failure, const char *outcome, const char *css_class)
+{
+  GtkWidget *label = ui_fixture_find_label (find_row (lab, failure), outcome);
+
+  g_assert_true (gtk_widget_has_css_class (gtk_widget_get_parent (label), css_class));
+}
+
+/* The table comes before the pauses, whose arrival leaves the focus in its row. */
+static void
+test_table (Lab *lab, gconstpointer unused)
+{
+  gtk_editable_set_text (get_field (lab->view, MEMBERS), "R&D: 1,2 | West: 3");
+  while (find_row (lab, "R&D") == NULL && !is_idle (lab->view))
+    g_main_context_iteration (NULL, TRUE);
+  g_assert_false (shows (lab->view, "survives a pause"));
+  gtk_widget_grab_focus (find_row (lab, "R&D"));
+  ui_fixture_wait_until (is_idle, lab->view);
+  g_assert_true (gtk_widget_is_focus (find_row (lab, "R&D")));
+  assert_outcome (lab, "follower", "Keeps working", "success");
+  assert_outcome (lab, "R&D", "Down", "error");
+  assert_outcome (lab, "West", "Recovers", "accent");
+  g_assert_true (shows (find_row (lab, "R&D"), "majority"));
+  g_assert_true (shows (find_row (lab, "West"), "30% of runs"));
+
+  for (guint i = 0; i < 2; i++)
+    {
+      ui_fixture_act (lab->window, "win.hall");
+      g_assert_true (gtk_widget_get_mapped (find_row (lab, "West")));
+      g_assert_cmpint (shows (lab->view, MEMBERS), ==, i == 1);
+    }
+
+  ElectorSimulation *simulation = ui_fixture_get_simulation (lab->window);
+
+  gtk_widget_activate (find_row (lab, "R&D"));
+  elector_simulation_seek_time (simulation, elector_simulation_get_time (simulation) + ELECTOR_SEC);
+  for (guint i = 0; i < 3; i++)
+    g_assert_cmpint (elector_simulation_get_state (simulation)->nodes[i].status.condition == ELECTOR_CONDITION_CRASHED,
+                     ==, i < 2);
+}
+
+static void
+check_stop (Lab *lab)
+{
+  gtk_editable_set_text (get_field (lab->view, MEMBERS), "51");
+  while (!shows (lab->view, "Simulating") && !is_idle (lab->view))
+    g_main_context_iteration (NULL, TRUE);
+  g_assert_true (shows (ui_fixture_get_child (lab->view, "warning"), "members"));
+  for (guint i = 0; i < 2; i++)
+    {
+      g_signal_emit_by_name (ui_fixture_get_child (lab->view, "stop_button"), "clicked");
+      g_assert_cmpint (is_idle (lab->view), ==, i == 0);
+      g_assert_true (shows (lab->view, "(old)"));
+    }
+}
+
+static void
+check_typed (Lab *lab)
+{
+  gtk_editable_set_text (get_field (lab->view, MEMBERS), "2+");
+  gtk_editable_set_text (get_field (lab->view, TIMEOUT), "5s");
+  show_preset (lab, "kafka");
+  gtk_editable_set_text (get_field (lab->view, MEMBERS), "7");
+  show_preset (lab, "etcd");
+  g_assert_cmpstr (gtk_editable_get_text (get_field (lab->view, MEMBERS)), ==, "2+");
+  g_assert_cmpstr (gtk_editable_get_text (get_field (lab->view, TIMEOUT)), ==, "5s");
+}
+
+static void
+check_old_result (Lab *lab)
 {
   static const char *const cases[][3] = { { TIMEOUT, "50", "1000" },
                                           { "Latency", "2ms..", "3ms" },
-                                          { "Members", "", "3" } };
+                                          { MEMBERS, "3+x", "3" } };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
       type (lab, cases[i][0], cases[i][1]);
       assert_refused (lab->view, cases[i][0], TRUE);
       g_assert_cmpint (shows (lab->view, "at least 5 times"), ==, i == 0);
-      g_assert_true (shows (lab->view, "s (old)"));
+      g_assert_true (shows (lab->view, "(old)"));
       g_assert_nonnull (elector_plot_get_scene (lab->plot));
       type (lab, cases[i][0], cases[i][2]);
       assert_refused (lab->view, cases[i][0], FALSE);
@@ -153,7 +232,7 @@ test_old_result (Lab *lab, gconstpointer unused)
 }
 
 static void
-test_open_dot (Lab *lab, gconstpointer unused)
+check_open_dot (Lab *lab)
 {
   ElectorSimulation *simulation = ui_fixture_get_simulation (lab->window);
   gboolean handled = FALSE;
@@ -187,7 +266,14 @@ test_all_presets (Lab *lab, gconstpointer unused)
 
       show_preset (lab, preset->id);
       g_assert_true (shows (lab->view, "with the default settings"));
-      g_assert_true (shows (lab->view, preset->limits[0]));
+      gtk_expander_set_expanded (GTK_EXPANDER (ui_fixture_find (lab->view, GTK_TYPE_EXPANDER)), TRUE);
+      for (guint k = 0; preset->limits[k] != NULL; k++)
+        g_assert_true (shows (lab->view, preset->limits[k]));
+      g_assert_cmpint (shows (lab->view, "survives a server outage"), ==, g_str_equal (preset->id, "kubernetes"));
+      if (g_str_equal (preset->id, "mongodb"))
+        g_assert_true (shows (find_row (lab, "leader’s host is lost"), "[1]"));
+      if (g_str_equal (preset->id, "kafka-partition"))
+        assert_outcome (lab, "controller is lost", "Keeps working", "warning");
       for (guint k = 0; k < preset->n_settings; k++)
         g_assert_true (shows (ui_fixture_get_child (lab->view, "form"), preset->settings[k].name));
     }
@@ -206,17 +292,34 @@ has_comparison (gpointer heard)
 }
 
 static void
-test_speech (Lab *lab, gconstpointer unused)
+check_speech (Lab *lab)
 {
   g_autoptr (GString) heard = g_string_new (NULL);
   g_autoptr (ElectorForecast) expected = forecast_etcd ("election-timeout=5000");
-  g_autofree char *median = elector_forecast_format_figure (expected, ELECTOR_FORECAST_MEDIAN);
+  g_autofree char *headline = elector_forecast_format_headline (expected);
 
   g_signal_connect_swapped (elector_speech_get (), "said", G_CALLBACK (said_cb), heard);
   type (lab, TIMEOUT, "5000");
   ui_fixture_wait_until (has_comparison, heard);
-  g_assert_nonnull (strstr (heard->str, median));
+  g_assert_nonnull (strstr (heard->str, headline));
   g_signal_handlers_disconnect_by_data (elector_speech_get (), heard);
+}
+
+/* These checks share a window and its cached forecasts, which cost more than they do. */
+static void
+test_pauses (Lab *lab, gconstpointer unused)
+{
+  check_speech (lab);
+  check_figures (lab);
+  check_open_dot (lab);
+}
+
+static void
+test_form (Lab *lab, gconstpointer unused)
+{
+  check_old_result (lab);
+  check_stop (lab);
+  check_typed (lab);
 }
 
 /* The longest pause that was tried did not depose every leader. */
@@ -286,18 +389,41 @@ test_setup_bundled (void)
   ui_fixture_close (GTK_WINDOW (setup));
 }
 
+/* Text that was not applied outlasts other changes. Closing applies it, or shows why it cannot. */
+static void
+test_setup_pending (void)
+{
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate ("[run]\nnodes=5\n", 0);
+  GtkWidget *setup = elector_setup_window_new (simulation);
+
+  g_object_add_weak_pointer (G_OBJECT (setup), (gpointer *) &setup);
+  gtk_window_present (GTK_WINDOW (setup));
+  adw_combo_row_set_selected (ui_fixture_get_child (setup, "preset"), 1);
+  gtk_editable_set_text (get_field (setup, TIMEOUT), "50");
+  gtk_editable_set_text (ui_fixture_get_child (setup, "seed"), "77");
+  gtk_spin_button_set_value (ui_fixture_get_child (setup, "nodes"), 5);
+  gtk_window_close (GTK_WINDOW (setup));
+  g_assert_true (shows (setup, "at least 5 times"));
+  gtk_editable_set_text (get_field (setup, TIMEOUT), "5000");
+  gtk_window_close (GTK_WINDOW (setup));
+  ui_fixture_iterate ();
+  g_assert_null (setup);
+  assert_timeout (simulation, 4900, 9900);
+  g_assert_cmpuint (elector_scenario_get_seed (elector_simulation_get_scenario (simulation)), ==, 77);
+}
+
 int
 main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
-  g_test_add ("/lab/figures", Lab, NULL, open_lab, test_figures, close_lab);
-  g_test_add ("/lab/old-result", Lab, NULL, open_lab, test_old_result, close_lab);
-  g_test_add ("/lab/open-dot", Lab, NULL, open_lab, test_open_dot, close_lab);
+  g_test_add ("/lab/table", Lab, NULL, open_lab, test_table, close_lab);
+  g_test_add ("/lab/pauses", Lab, NULL, open_lab, test_pauses, close_lab);
+  g_test_add ("/lab/form", Lab, NULL, open_lab, test_form, close_lab);
   g_test_add ("/lab/hidden", Lab, NULL, open_lab, test_hidden, close_lab);
   g_test_add ("/lab/all-presets", Lab, NULL, open_lab, test_all_presets, close_lab);
-  g_test_add ("/lab/speech", Lab, NULL, open_lab, test_speech, close_lab);
   g_test_add_func ("/lab/share", test_share);
   g_test_add_func ("/setup/preset", test_setup_preset);
   g_test_add_func ("/setup/bundled", test_setup_bundled);
+  g_test_add_func ("/setup/pending", test_setup_pending);
   return g_test_run ();
 }

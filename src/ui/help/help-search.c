@@ -342,8 +342,8 @@ add_algorithms (Catalog *catalog)
 static void
 add_preset (Catalog *catalog, const ElectorSystemPreset *preset)
 {
-  const char *text =
-      N_ ("Type your cluster’s settings to see its failover time, and which pauses its leader survives.");
+  const char *text = N_ (
+      "Type your cluster’s settings to see which failures it survives, such as a lost site, and its failover time.");
   ElectorHelpTopic topic = {
     .kind = ELECTOR_HELP_TOPIC_PRESET,
     .id = g_strdup (preset->id),

@@ -3,9 +3,11 @@
 #include "elector-forecast-view.h"
 
 #include "base/units.h"
+#include "elector-failure-table.h"
 #include "elector-lab-page.h"
 #include "elector-plot.h"
 #include "export/export.h"
+#include "lab-table.h"
 #include "scene/forecast-plot.h"
 #include "ui/save.h"
 #include "ui/widgets/elector-wrap.h"
@@ -15,30 +17,21 @@
 
 #include <glib/gi18n.h>
 
-static const struct
-{
-  ElectorForecastFigure figure;
-  const char *title;
-} cards[] = {
-  { ELECTOR_FORECAST_MEDIAN, N_ ("Median failover time if the leader’s host is lost") },
-  { ELECTOR_FORECAST_SURVIVED, N_ ("Longest pause that the leader survived in every run") },
-  { ELECTOR_FORECAST_DEPOSED, N_ ("Shortest pause that deposed the leader in every run") },
-};
-
 struct _ElectorForecastView
 {
   ElectorView parent_instance;
 
-  char *subject;
-  ElectorForecast *own;      /* or NULL */
-  ElectorForecast *defaults; /* or NULL */
+  ElectorForecast *parts[ELECTOR_N_FORECAST_PARTS];
   gboolean is_old;
-  GtkLabel *values[G_N_ELEMENTS (cards)];
-  GtkLabel *notes[G_N_ELEMENTS (cards)];
 
   /* Template children */
-  GtkWidget *figures;
-  GtkWidget *export;
+  GtkLabel *subject;
+  GtkLabel *headline;
+  ElectorFailureTable *table;
+  GtkBox *bounds;
+  GtkWidget *tools;
+  GtkWidget *expander;
+  GtkBox *details;
   ElectorPlot *plot;
   GtkEditable *pause;
   GtkLabel *share;
@@ -46,7 +39,7 @@ struct _ElectorForecastView
 
 G_DEFINE_FINAL_TYPE (ElectorForecastView, elector_forecast_view, ELECTOR_TYPE_VIEW)
 
-/* --- The figures --- */
+/* --- Text --- */
 
 /* Takes over the text. */
 static char *
@@ -54,59 +47,84 @@ mark_if_old (ElectorForecastView *self, char *text)
 {
   g_autofree char *plain = text;
 
-  /* Translators: a result that belongs to earlier settings, like "5.7 s" */
+  /* Translators: a result that belongs to earlier settings */
   return self->is_old ? g_strdup_printf (_ ("%s (old)"), plain) : g_steal_pointer (&plain);
 }
 
-static char *
-format_note (ElectorForecastView *self, ElectorForecastFigure figure)
-{
-  g_autofree char *p99 = elector_forecast_format_figure (self->own, ELECTOR_FORECAST_P99);
-  g_autofree char *other = NULL;
-  g_autofree char *other_p99 = NULL;
-
-  if (self->defaults == NULL)
-    return figure == ELECTOR_FORECAST_MEDIAN ? g_strdup_printf (_ ("99th percentile: %s"), p99) : NULL;
-  other = elector_forecast_format_figure (self->defaults, figure);
-  other_p99 = elector_forecast_format_figure (self->defaults, ELECTOR_FORECAST_P99);
-  if (figure == ELECTOR_FORECAST_MEDIAN)
-    return g_strdup_printf (_ ("99th percentile: %s\nDefaults: %s (99th: %s)"), p99, other, other_p99);
-  return g_strdup_printf (_ ("Defaults: %s"), other);
-}
-
+/* Takes over the text, which may be NULL. */
 static void
-show_card (ElectorForecastView *self, guint i)
+add_line (GtkBox *box, char *text, const char *css_class)
 {
-  g_autofree char *value = NULL;
-  g_autofree char *note = NULL;
-
-  if (self->own != NULL)
-    {
-      value = mark_if_old (self, elector_forecast_format_figure (self->own, cards[i].figure));
-      note = format_note (self, cards[i].figure);
-    }
-  gtk_label_set_label (self->values[i], value != NULL ? value : "…");
-  gtk_label_set_label (self->notes[i], note != NULL ? note : "");
-  elector_css_class_set (self->values[i], "accent", !self->is_old);
-  elector_css_class_set (self->values[i], "dim-label", self->is_old);
+  if (text != NULL)
+    gtk_box_append (box, elector_label_new (text, css_class));
+  g_free (text);
 }
 
 static char *
-describe_figures (ElectorForecastView *self)
+join_lines (GtkBox *box)
 {
   GString *text = g_string_new (NULL);
 
-  for (guint i = 0; i < G_N_ELEMENTS (cards); i++)
-    {
-      g_autofree char *figure =
-          g_strdup_printf (_ ("%s: %s"), _ (cards[i].title), gtk_label_get_text (self->values[i]));
-      g_auto (GStrv) notes = g_strsplit (gtk_label_get_text (self->notes[i]), "\n", -1);
+  for (GtkWidget *line = gtk_widget_get_first_child (GTK_WIDGET (box)); line != NULL;
+       line = gtk_widget_get_next_sibling (line))
+    g_string_append_printf (text, "%s\n", gtk_label_get_text (GTK_LABEL (line)));
+  return g_strchomp (g_string_free (text, FALSE));
+}
 
-      elector_speech_append (text, figure);
-      for (guint k = 0; notes[k] != NULL; k++)
-        elector_speech_append (text, notes[k]);
+static char *
+format_bounds (const ElectorForecast *forecast, gboolean of_server)
+{
+  g_autofree char *survived = elector_forecast_format_figure (forecast, of_server ? ELECTOR_FORECAST_SERVER_SURVIVED
+                                                                                  : ELECTOR_FORECAST_SURVIVED);
+  ElectorTime deposed = of_server ? forecast->server.deposed : forecast->pause.deposed;
+
+  if (deposed == ELECTOR_NEVER)
+    return g_strdup_printf (of_server ? _ ("The leader survives a server outage of %s, and may survive a longer one.")
+                                      : _ ("The leader survives a pause of %s, and may survive a longer one."),
+                            survived);
+  return g_strdup_printf (of_server ? _ ("The leader survives a server outage of %s, and never one of %g s.")
+                                    : _ ("The leader survives a pause of %s, and never one of %g s."),
+                          survived, (double) deposed / ELECTOR_SEC);
+}
+
+static void
+add_bounds (ElectorForecastView *self, const ElectorForecastSweep *sweep)
+{
+  const ElectorForecast *own = self->parts[ELECTOR_PART_PAUSES];
+  const ElectorForecast *defaults = self->parts[ELECTOR_PART_DEFAULT_PAUSES];
+  guint footnote = elector_failure_table_find_footnote (self->table, sweep->limit);
+
+  if (sweep->n_points == 0)
+    return;
+  add_line (self->bounds, mark_if_old (self, format_bounds (own, sweep == &own->server)), "title-4");
+  add_line (self->bounds,
+            footnote > 0 ? g_strdup_printf (_ ("The real bounds may be lower: see [%u]."), footnote)
+                         : g_strdup (sweep->limit),
+            NULL);
+  if (defaults != NULL)
+    {
+      g_autofree char *other = format_bounds (defaults, sweep == &own->server);
+
+      add_line (self->bounds, g_strdup_printf (_ ("Defaults: %s"), other), "dim-label");
     }
-  return g_string_free (text, FALSE);
+}
+
+static void
+add_details (ElectorForecastView *self, const ElectorForecast *own)
+{
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (own->scenario)->preset;
+
+  add_line (self->details, elector_forecast_format_method (own), NULL);
+  add_line (self->details, g_strdup_printf (_ ("Modeled system: %s."), _ (preset->summary)), NULL);
+  for (guint i = 0; i < preset->n_general_limits; i++)
+    add_line (self->details, g_strdup (_ (preset->limits[i])), NULL);
+  if (preset->ignored != NULL && preset->ignored[0] != NULL)
+    {
+      g_autofree char *names = g_strjoinv (", ", preset->ignored);
+
+      add_line (self->details, g_strdup_printf (_ ("Settings that the model ignores: %s."), names), NULL);
+    }
+  add_line (self->details, elector_failure_table_describe (self->table), NULL);
 }
 
 /* --- Pauses --- */
@@ -130,8 +148,9 @@ describe_pause (const ElectorForecast *forecast, ElectorTime pause)
 static char *
 compare_pause (ElectorForecastView *self, ElectorTime pause)
 {
-  g_autofree char *own = mark_if_old (self, describe_pause (self->own, pause));
-  g_autofree char *share = self->defaults != NULL ? elector_forecast_format_share (self->defaults, pause) : NULL;
+  g_autofree char *own = mark_if_old (self, describe_pause (self->parts[ELECTOR_PART_PAUSES], pause));
+  const ElectorForecast *defaults = self->parts[ELECTOR_PART_DEFAULT_PAUSES];
+  g_autofree char *share = defaults != NULL ? elector_forecast_format_share (defaults, pause) : NULL;
   g_autofree char *other = share != NULL ? g_strdup_printf (_ ("Defaults: %s"), share) : NULL;
 
   return g_strjoin (". ", own, other, NULL);
@@ -147,7 +166,7 @@ show_share (ElectorForecastView *self)
   g_autofree char *text = NULL;
   ElectorTime pause = 0;
 
-  if (*typed != '\0' && self->own != NULL
+  if (*typed != '\0' && self->parts[ELECTOR_PART_PAUSES] != NULL
       && ((g_ascii_isdigit (typed[strlen (typed) - 1]) && elector_parse_duration (seconds, &pause, NULL))
           || elector_parse_duration (typed, &pause, &error)))
     text = compare_pause (self, pause);
@@ -169,7 +188,7 @@ find_dot (ElectorForecastView *self, guint64 id, guint *index)
   guint curve = 0;
 
   elector_results_plot_split_id (id, &curve, index);
-  return curve == 0 ? self->own : self->defaults;
+  return curve == 0 ? self->parts[ELECTOR_PART_PAUSES] : self->parts[ELECTOR_PART_DEFAULT_PAUSES];
 }
 
 static char *
@@ -186,14 +205,20 @@ describe_dot_cb (const ElectorPlotPick *pick, guint64 id, gpointer user_data)
 }
 
 static void
+show_run (ElectorForecastView *self, ElectorScenario *run)
+{
+  g_signal_emit_by_name (gtk_widget_get_ancestor (GTK_WIDGET (self), ELECTOR_TYPE_LAB_PAGE), "show-run", run,
+                         elector_scenario_get_start (run), TRUE);
+}
+
+static void
 dot_activated_cb (ElectorForecastView *self, guint64 id)
 {
   guint index = 0;
   const ElectorForecast *forecast = find_dot (self, id, &index);
   g_autoptr (ElectorScenario) run = elector_forecast_make_example (forecast, &forecast->pause.points[index]);
 
-  g_signal_emit_by_name (gtk_widget_get_ancestor (GTK_WIDGET (self), ELECTOR_TYPE_LAB_PAGE), "show-run", run,
-                         elector_scenario_get_start (run), TRUE);
+  show_run (self, run);
 }
 
 /* --- Exports --- */
@@ -202,8 +227,10 @@ static void
 copy_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorForecastView *self = ELECTOR_FORECAST_VIEW (widget);
-  g_autofree char *figures = describe_figures (self);
-  g_autofree char *text = g_strdup_printf ("%s\n%s\n", self->subject, figures);
+  g_autofree char *bounds = join_lines (self->bounds);
+  g_autofree char *details = join_lines (self->details);
+  g_autofree char *text = g_strdup_printf ("%s\n%s\n%s\n%s\n", gtk_label_get_text (self->subject),
+                                           gtk_label_get_text (self->headline), bounds, details);
 
   gdk_clipboard_set_text (gtk_widget_get_clipboard (widget), text);
   gtk_widget_activate_action (widget, "win.tell", "s", _ ("Figures copied as text"));
@@ -213,15 +240,17 @@ static void
 export_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorForecastView *self = ELECTOR_FORECAST_VIEW (widget);
-  g_autofree char *file_name = g_strconcat (elector_scenario_get_preset (self->own->scenario)->preset->id, ".",
-                                            g_variant_get_string (parameter, NULL), NULL);
-  g_autoptr (ElectorPlotScene) scene = elector_forecast_plot_new (self->own, self->defaults);
+  g_autofree char *file_name =
+      g_strconcat (elector_scenario_get_preset (self->parts[ELECTOR_PART_PAUSES]->scenario)->preset->id, ".",
+                   g_variant_get_string (parameter, NULL), NULL);
+  g_autoptr (ElectorPlotScene) scene =
+      elector_forecast_plot_new (self->parts[ELECTOR_PART_PAUSES], self->parts[ELECTOR_PART_DEFAULT_PAUSES]);
   ElectorExportFormat format = ELECTOR_EXPORT_SVG;
   g_autoptr (GError) error = NULL;
   g_autoptr (GBytes) content = NULL;
 
   elector_export_find_format (file_name, &format);
-  content = elector_plot_print (scene, self->subject, format, &error);
+  content = elector_plot_print (scene, gtk_label_get_text (self->subject), format, &error);
   if (content != NULL)
     elector_save (widget, content, _ ("Export"), file_name, NULL);
   else
@@ -233,40 +262,65 @@ export_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static void
 update (ElectorForecastView *self)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (cards); i++)
-    show_card (self, i);
-  show_share (self);
-  elector_css_class_set (self->plot, "old", self->is_old);
-  gtk_widget_set_sensitive (self->export, self->own != NULL);
-  gtk_widget_action_set_enabled (GTK_WIDGET (self), "forecast.copy", self->own != NULL);
-  gtk_widget_action_set_enabled (GTK_WIDGET (self), "forecast.export", self->own != NULL);
-}
+  const ElectorForecast *own = self->parts[ELECTOR_PART_FAILURES];
+  const ElectorForecast *pauses = self->parts[ELECTOR_PART_PAUSES];
+  g_autofree char *subject = NULL;
+  g_autofree char *headline = NULL;
 
-static void
-clear_result (ElectorForecastView *self)
-{
-  g_clear_pointer (&self->subject, g_free);
-  g_clear_pointer (&self->own, elector_forecast_unref);
-  g_clear_pointer (&self->defaults, elector_forecast_unref);
+  gtk_widget_set_visible (GTK_WIDGET (self), own != NULL);
+  gtk_widget_set_visible (GTK_WIDGET (self->plot), pauses != NULL);
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "forecast.export", pauses != NULL);
+  elector_css_class_set (self, "old-forecast", self->is_old);
+  elector_children_remove (self->bounds);
+  elector_children_remove (self->details);
+  if (own == NULL)
+    return;
+  subject = elector_forecast_format_subject (own->scenario);
+  headline = elector_forecast_format_headline (own);
+  if (headline != NULL)
+    headline = mark_if_old (self, headline);
+  gtk_label_set_label (self->subject, subject);
+  elector_label_tell (self->headline, headline);
+  add_details (self, own);
+  show_share (self);
+  if (pauses == NULL)
+    return;
+  add_bounds (self, &pauses->server);
+  add_bounds (self, &pauses->pause);
 }
 
 void
-elector_forecast_view_show (ElectorForecastView *self, const char *subject, ElectorForecast *own,
-                            ElectorForecast *defaults)
+elector_forecast_view_show (ElectorForecastView *self, ElectorForecast *const parts[ELECTOR_N_FORECAST_PARTS])
 {
-  g_autofree char *figures = NULL;
+  const ElectorForecast *pauses = parts[ELECTOR_PART_PAUSES];
+  gboolean is_new[ELECTOR_N_FORECAST_PARTS];
+  g_autofree char *bounds = NULL;
 
-  clear_result (self);
-  self->subject = g_strdup (subject);
-  self->own = own != NULL ? g_atomic_rc_box_acquire (own) : NULL;
-  self->defaults = defaults != NULL ? g_atomic_rc_box_acquire (defaults) : NULL;
+  elector_failure_table_show (self->table, parts[ELECTOR_PART_FAILURES], parts[ELECTOR_PART_DEFAULT_FAILURES]);
+  for (guint i = 0; i < ELECTOR_N_FORECAST_PARTS; i++)
+    {
+      is_new[i] = parts[i] != NULL && (self->is_old || parts[i] != self->parts[i]);
+      g_clear_pointer (&self->parts[i], elector_forecast_unref);
+      self->parts[i] = parts[i] != NULL ? g_atomic_rc_box_acquire (parts[i]) : NULL;
+    }
   self->is_old = FALSE;
-  elector_plot_set_scene (self->plot, own != NULL ? elector_forecast_plot_new (own, defaults) : NULL, describe_dot_cb,
-                          self);
+  elector_plot_set_scene (
+      self->plot, pauses != NULL ? elector_forecast_plot_new (pauses, parts[ELECTOR_PART_DEFAULT_PAUSES]) : NULL,
+      describe_dot_cb, self);
   update (self);
-  figures = describe_figures (self);
-  if (own != NULL)
-    elector_speech_say (self, figures);
+  bounds = join_lines (self->bounds);
+  if (is_new[ELECTOR_PART_FAILURES])
+    elector_speech_say (self, gtk_label_get_text (self->headline));
+  if (is_new[ELECTOR_PART_PAUSES])
+    elector_speech_say (self, bounds);
+}
+
+void
+elector_forecast_view_set_presented (ElectorForecastView *self, gboolean is_presented)
+{
+  gtk_widget_set_visible (GTK_WIDGET (self->subject), is_presented);
+  gtk_widget_set_visible (self->tools, !is_presented);
+  gtk_widget_set_visible (self->expander, !is_presented);
 }
 
 gboolean
@@ -274,13 +328,14 @@ elector_forecast_view_mark_old (ElectorForecastView *self)
 {
   self->is_old = TRUE;
   update (self);
-  return self->own != NULL;
+  return self->parts[ELECTOR_PART_FAILURES] != NULL;
 }
 
 static void
 elector_forecast_view_finalize (GObject *object)
 {
-  clear_result (ELECTOR_FORECAST_VIEW (object));
+  for (guint i = 0; i < ELECTOR_N_FORECAST_PARTS; i++)
+    g_clear_pointer (&ELECTOR_FORECAST_VIEW (object)->parts[i], elector_forecast_unref);
   G_OBJECT_CLASS (elector_forecast_view_parent_class)->finalize (object);
 }
 
@@ -293,27 +348,16 @@ elector_forecast_view_class_init (ElectorForecastViewClass *klass)
   gtk_widget_class_install_action (widget_class, "forecast.copy", NULL, copy_action);
   gtk_widget_class_install_action (widget_class, "forecast.export", "s", export_action);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_c, GDK_CONTROL_MASK, "forecast.copy", NULL);
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_PLOT, ELECTOR_TYPE_WRAP);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_FAILURE_TABLE, ELECTOR_TYPE_PLOT, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-forecast-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorForecastView, figures, export, plot, pause, share);
-  ELECTOR_BIND_CALLBACKS (widget_class, dot_activated_cb, pause_cb);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorForecastView, subject, headline, table, bounds, tools, expander, details,
+                         plot, pause, share);
+  ELECTOR_BIND_CALLBACKS (widget_class, dot_activated_cb, elector_lab_reveal, pause_cb, show_run);
 }
 
 static void
 elector_forecast_view_init (ElectorForecastView *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
-  for (guint i = 0; i < G_N_ELEMENTS (cards); i++)
-    {
-      GtkWidget *card = gtk_box_new (GTK_ORIENTATION_VERTICAL, 2);
-
-      self->values[i] = GTK_LABEL (elector_label_new (NULL, "title-1"));
-      self->notes[i] = GTK_LABEL (elector_label_new (NULL, "dim-label"));
-      gtk_widget_add_css_class (card, "card");
-      gtk_box_append (GTK_BOX (card), elector_label_new (_ (cards[i].title), NULL));
-      gtk_box_append (GTK_BOX (card), GTK_WIDGET (self->values[i]));
-      gtk_box_append (GTK_BOX (card), GTK_WIDGET (self->notes[i]));
-      gtk_widget_set_parent (card, self->figures);
-    }
   update (self);
 }

@@ -3,6 +3,7 @@
 #include "elector-lab-page.h"
 
 #include "protocols/registry.h"
+#include "ui/widgets/elector-presentable.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 #include "elector-experiment-view.h"
@@ -38,7 +39,10 @@ struct _ElectorLabPage
   const ElectorProtocol *listed; /* whose questions are listed, or NULL */
 };
 
-G_DEFINE_FINAL_TYPE (ElectorLabPage, elector_lab_page, ELECTOR_TYPE_VIEW)
+static void presentable_init (ElectorPresentableInterface *iface);
+
+G_DEFINE_FINAL_TYPE_WITH_CODE (ElectorLabPage, elector_lab_page, ELECTOR_TYPE_VIEW,
+                               G_IMPLEMENT_INTERFACE (ELECTOR_TYPE_PRESENTABLE, presentable_init))
 
 static const ElectorProtocol *
 get_protocol (ElectorLabPage *self)
@@ -208,6 +212,57 @@ join_list (ElectorLabPage *self, GtkListBox *list)
   gtk_widget_add_controller (GTK_WIDGET (list), keys);
   g_signal_connect_object (list, "selected-rows-changed", G_CALLBACK (update_tab_stop), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (list, "keynav-failed", G_CALLBACK (keynav_failed_cb), self, G_CONNECT_SWAPPED);
+}
+
+/* --- Presentation mode --- */
+
+/* Only the forecast is presented in place. */
+gboolean
+elector_lab_page_can_present (ElectorLabPage *self)
+{
+  return gtk_stack_get_visible_child (self->views) == GTK_WIDGET (self->settings);
+}
+
+static void
+present (ElectorPresentable *page, ElectorPresentation presentation)
+{
+  ElectorLabPage *self = ELECTOR_LAB_PAGE (page);
+  gboolean is_on = presentation != ELECTOR_PRESENTATION_OFF;
+
+  if (gtk_widget_get_visible (self->list) != is_on)
+    return;
+  show_content (self);
+  gtk_widget_set_visible (self->list, !is_on);
+  elector_settings_view_set_presented (self->settings, is_on);
+  gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->scroller), 0);
+}
+
+static void
+scroll (ElectorPresentable *page, GtkScrollType type)
+{
+  gboolean handled;
+
+  g_signal_emit_by_name (ELECTOR_LAB_PAGE (page)->scroller, "scroll-child", type, FALSE, &handled);
+}
+
+static void
+show_next (ElectorPresentable *page)
+{
+  scroll (page, GTK_SCROLL_PAGE_FORWARD);
+}
+
+static void
+show_previous (ElectorPresentable *page)
+{
+  scroll (page, GTK_SCROLL_PAGE_BACKWARD);
+}
+
+static void
+presentable_init (ElectorPresentableInterface *iface)
+{
+  iface->present = present;
+  iface->next = show_next;
+  iface->previous = show_previous;
 }
 
 /* --- Actions --- */

@@ -14,13 +14,14 @@
 #include <glib/gi18n.h>
 
 #define DEBOUNCE_MS 400
-#define MEMBERS_MAX 50
 #define CACHE_MAX 64
 
 /* One forecast, or why there is none. A reference-counted box. */
 typedef struct
 {
   ElectorForecastPlan plan; /* owns its scenario */
+  char *key;
+  int n_done; /* runs; atomic */
   ElectorForecast *forecast;
   GError *error;
 } Result;
@@ -31,7 +32,8 @@ struct _ElectorSettingsView
 
   const ElectorSystemPreset *preset; /* NULL until the view is first needed */
   guint n_runs;
-  GHashTable *cache; /* of Result, by the text of its scenario */
+  GHashTable *cache; /* of Result, by its key */
+  GHashTable *typed; /* the values of the form, by preset */
   ElectorBackgroundJob *job;
   guint debounce;
 
@@ -42,7 +44,7 @@ struct _ElectorSettingsView
   GtkLabel *warning;
   GtkLabel *status;
   ElectorForecastView *forecast;
-  GtkBox *limits;
+  GtkWidget *stop_button;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorSettingsView, elector_settings_view, ELECTOR_TYPE_VIEW)
@@ -56,6 +58,7 @@ clear_result (gpointer data)
 {
   Result *result = data;
 
+  g_free (result->key);
   g_object_unref (result->plan.scenario);
   g_clear_pointer (&result->forecast, elector_forecast_unref);
   g_clear_error (&result->error);
@@ -76,23 +79,41 @@ run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *job)
 }
 
 static void
+count_run (guint n_done, gpointer result)
+{
+  g_atomic_int_set (&((Result *) result)->n_done, (int) n_done);
+}
+
+static void
+show_progress (gpointer owner, gpointer data, const char *text, double fraction)
+{
+  Result *result = data;
+  guint percent = 100 * (guint) g_atomic_int_get (&result->n_done) / result->plan.n_runs;
+  g_autofree char *status = g_strdup_printf (
+      result->plan.skips_pauses ? _ ("Simulating failures… %u%%") : _ ("Simulating pauses… %u%%"), percent);
+
+  gtk_label_set_label (ELECTOR_SETTINGS_VIEW (owner)->status, status);
+}
+
+static void
 job_done (gpointer owner, gpointer data)
 {
   ElectorSettingsView *self = owner;
   Result *result = data;
 
-  if (g_hash_table_size (self->cache) >= CACHE_MAX)
-    g_hash_table_remove_all (self->cache);
-  g_hash_table_insert (self->cache, elector_scenario_to_data (result->plan.scenario), g_atomic_rc_box_acquire (result));
+  g_hash_table_replace (self->cache, result->key, g_atomic_rc_box_acquire (result));
   update (self);
 }
 
 /* Returns the cached result. Otherwise it returns NULL, and starts a job that ends with another update(). */
 static const Result *
-request (ElectorSettingsView *self, ElectorScenario *scenario)
+request (ElectorSettingsView *self, ElectorScenario *scenario, gboolean of_pauses)
 {
-  static const ElectorBackgroundFuncs funcs = { run_job, NULL, job_done, release_result };
-  g_autofree char *key = elector_scenario_to_data (scenario);
+  static const ElectorBackgroundFuncs funcs = { run_job, show_progress, job_done, release_result };
+  g_autofree char *data = elector_scenario_to_data (scenario);
+  g_autofree char *subject =
+      elector_forecast_format_subject (scenario); /* Different settings can give the same model. */
+  g_autofree char *key = g_strdup_printf ("%d %s %s", of_pauses, subject, data);
   Result *result = g_hash_table_lookup (self->cache, key);
 
   if (result != NULL)
@@ -100,10 +121,13 @@ request (ElectorSettingsView *self, ElectorScenario *scenario)
   result = g_atomic_rc_box_new0 (Result);
   result->plan = (ElectorForecastPlan) { .scenario = g_object_ref (scenario),
                                          .n_runs = self->n_runs,
-                                         .n_jobs = g_get_num_processors () };
+                                         .n_jobs = g_get_num_processors (),
+                                         .skips_pauses = !of_pauses,
+                                         .skips_failures = of_pauses,
+                                         .progress = count_run,
+                                         .progress_data = result };
+  result->key = g_steal_pointer (&key);
   elector_background_job_start (&self->job, &funcs, result, self);
-  elector_forecast_view_mark_old (self->forecast);
-  gtk_label_set_label (self->status, _ ("Simulating…"));
   return NULL;
 }
 
@@ -116,14 +140,40 @@ stop (ElectorSettingsView *self)
 
 /* --- From the form to the result --- */
 
+/* action is the label of the button, or NULL. The button keeps its room, so that the table does not move. */
+static void
+show_status (ElectorSettingsView *self, const char *text, const char *action)
+{
+  if (action == NULL && gtk_widget_is_focus (self->stop_button))
+    gtk_widget_grab_focus (GTK_WIDGET (self->members));
+  gtk_label_set_label (self->status, text);
+  gtk_button_set_label (GTK_BUTTON (self->stop_button), action != NULL ? action : _ ("_Stop"));
+  elector_widget_set_shown (self->stop_button, action != NULL);
+}
+
 static void
 refuse (ElectorSettingsView *self, gpointer culprit, const GError *error)
 {
   gboolean has_result = elector_forecast_view_mark_old (self->forecast);
 
   elector_preset_form_refuse (self->form, culprit, error);
-  gtk_label_set_label (self->status, has_result ? _ ("Old result, for earlier settings") : _ ("No result"));
+  show_status (self, has_result ? _ ("Old result, for earlier settings") : _ ("No result"), NULL);
   elector_speech_say (self, gtk_label_get_text (self->status));
+}
+
+static void
+show_warnings (ElectorSettingsView *self, ElectorScenario *scenario)
+{
+  g_autofree char *slowness = elector_forecast_format_slowness (scenario);
+  g_autofree char *warning = elector_scenario_describe_fixed_timeout (scenario);
+  g_autoptr (GString) text = g_string_new (slowness);
+
+  if (warning == NULL)
+    warning = elector_config_format_lease_warning (elector_scenario_get_config (scenario));
+  elector_speech_append (text, warning);
+  if (text->len > 0 && !g_str_equal (text->str, gtk_label_get_text (self->warning)))
+    elector_speech_say (self, text->str);
+  elector_label_tell (self->warning, text->str);
 }
 
 /* Returns NULL after a refusal. */
@@ -132,77 +182,96 @@ read_form (ElectorSettingsView *self)
 {
   g_auto (GStrv) changes = elector_preset_form_get_changes (self->form);
   g_autoptr (GError) error = NULL;
-  g_autofree char *warning = NULL;
-  ElectorScenario *scenario = NULL;
   guint culprit = G_MAXUINT;
-  guint64 n_members = 0;
+  ElectorScenario *scenario = elector_scenario_new_cluster (self->preset, gtk_editable_get_text (self->members),
+                                                            (const char *const *) changes, &culprit, &error);
 
-  if (elector_parse_number (gtk_editable_get_text (self->members), 1, MEMBERS_MAX, &n_members, &error))
-    scenario =
-        elector_scenario_new_preset (self->preset, (guint) n_members, (const char *const *) changes, &culprit, &error);
   if (scenario == NULL)
     {
+      elector_label_tell (self->warning, NULL);
       refuse (self,
               culprit == G_MAXUINT ? GTK_WIDGET (self->members) : elector_preset_form_get_changed (self->form, culprit),
               error);
       return NULL;
     }
-  warning = elector_scenario_describe_fixed_timeout (scenario);
-  if (warning == NULL)
-    warning = elector_config_format_lease_warning (elector_scenario_get_config (scenario));
-  elector_label_tell (self->warning, warning);
+  show_warnings (self, scenario);
   elector_preset_form_accept (self->form, scenario);
   return scenario;
 }
 
-/* defaults is NULL if the settings are the defaults. */
 static void
-show_results (ElectorSettingsView *self, const Result *own, const Result *defaults)
+show_parts (ElectorSettingsView *self, ElectorForecast *const *parts, gboolean is_default)
 {
-  g_auto (GStrv) changes = elector_preset_form_get_changes (self->form);
-  g_autofree char *list = g_strjoinv (", ", changes);
-  /* Translators: a system like "etcd", a number, and a list of settings */
-  g_autofree char *subject =
-      g_strdup_printf (_ ("%s; members: %s; %s"), _ (self->preset->title), gtk_editable_get_text (self->members),
-                       *list != '\0' ? list : _ ("Defaults"));
   g_autofree char *runs = elector_format_count (self->n_runs);
-  g_autofree char *status =
-      g_strdup_printf (defaults == NULL          ? _ ("From %s simulated runs with the default settings")
-                       : defaults->error != NULL ? _ ("From %s simulated runs; the defaults give no result")
+  g_autofree char *status = g_strdup_printf (is_default ? _ ("From %s simulated runs with the default settings")
+                                             : parts[ELECTOR_PART_DEFAULT_FAILURES] == NULL
+                                                 ? _ ("From %s simulated runs; the defaults give no result")
                                                  : _ ("From %s simulated runs"),
-                       runs);
+                                             runs);
 
-  gtk_label_set_label (self->status, status);
-  elector_forecast_view_show (self->forecast, subject, own->forecast, defaults != NULL ? defaults->forecast : NULL);
+  if (parts[ELECTOR_PART_FAILURES] != NULL)
+    elector_forecast_view_show (self->forecast, parts);
+  else
+    elector_forecast_view_mark_old (self->forecast);
+  if (self->job != NULL)
+    show_status (self, _ ("Simulating…"), _ ("_Stop"));
+  else
+    show_status (self, status, NULL);
 }
 
+/* Shows the parts of the answer up to the first that is not cached, and starts to compute that one. */
 static void
 update (ElectorSettingsView *self)
 {
   g_autoptr (ElectorScenario) scenario = NULL;
-  g_autoptr (ElectorScenario) with_defaults = NULL;
-  const Result *own = NULL;
-  const Result *defaults = NULL;
+  g_autoptr (ElectorScenario) defaults = NULL;
+  ElectorForecast *parts[ELECTOR_N_FORECAST_PARTS] = { NULL };
 
   stop (self);
   scenario = read_form (self);
-  own = scenario != NULL ? request (self, scenario) : NULL;
-  if (own == NULL)
+  if (scenario == NULL)
     return;
-  if (own->error != NULL)
+  defaults = elector_scenario_new_with_defaults (scenario);
+  for (ElectorForecastPart part = 0; part < ELECTOR_N_FORECAST_PARTS; part++)
     {
-      refuse (self, NULL, own->error);
+      ElectorScenario *subject = part < ELECTOR_PART_DEFAULT_FAILURES ? scenario : defaults;
+      gboolean of_pauses = part == ELECTOR_PART_PAUSES || part == ELECTOR_PART_DEFAULT_PAUSES;
+      const Result *result = subject != NULL ? request (self, subject, of_pauses) : NULL;
+
+      if (result == NULL)
+        break;
+      if (result->error != NULL && part == ELECTOR_PART_FAILURES)
+        {
+          refuse (self, NULL, result->error);
+          return;
+        }
+      if (result->error != NULL && part == ELECTOR_PART_PAUSES)
+        elector_preset_form_refuse (self->form, NULL, result->error);
+      parts[part] = result->forecast;
+    }
+  show_parts (self, parts, defaults == NULL);
+}
+
+/* Stops, or continues with the part that was stopped. */
+static void
+stop_cb (ElectorSettingsView *self)
+{
+  if (!elector_settings_view_is_busy (self))
+    {
+      update (self);
       return;
     }
-  with_defaults = elector_scenario_new_with_defaults (scenario);
-  defaults = with_defaults != NULL ? request (self, with_defaults) : NULL;
-  if (self->job == NULL)
-    show_results (self, own, defaults);
+  stop (self);
+  show_status (self, _ ("Stopped before the answer was complete"), _ ("_Continue"));
 }
 
 static gboolean
-debounce_cb (gpointer self)
+debounce_cb (gpointer data)
 {
+  ElectorSettingsView *self = data;
+
+  if (g_hash_table_size (self->cache) >= CACHE_MAX)
+    g_hash_table_remove_all (self->cache);
   update (self);
   return G_SOURCE_REMOVE;
 }
@@ -223,26 +292,18 @@ members_cb (ElectorSettingsView *self)
 
 /* --- The system --- */
 
-static void
-show_limits (ElectorSettingsView *self)
+/* The members, and then the settings. */
+static GStrv
+read_values (ElectorSettingsView *self)
 {
-  const ElectorSystemPreset *preset = self->preset;
-  g_autofree char *summary = g_strdup_printf (_ ("Modeled system: %s."), _ (preset->summary));
+  g_autoptr (GStrvBuilder) values = g_strv_builder_new ();
 
-  elector_children_remove (self->limits);
-  gtk_box_append (self->limits, elector_label_new (summary, NULL));
-  for (guint i = 0; preset->limits != NULL && preset->limits[i] != NULL; i++)
-    gtk_box_append (self->limits, elector_label_new (_ (preset->limits[i]), NULL));
-  if (preset->ignored != NULL && preset->ignored[0] != NULL)
-    {
-      g_autofree char *names = g_strjoinv (", ", preset->ignored);
-      g_autofree char *text = g_strdup_printf (_ ("Settings that the model ignores: %s."), names);
-
-      gtk_box_append (self->limits, elector_label_new (text, NULL));
-    }
+  g_strv_builder_add (values, gtk_editable_get_text (self->members));
+  elector_preset_form_get_values (self->form, values);
+  return g_strv_builder_end (values);
 }
 
-/* Another system starts from its defaults, without the result of the previous one. */
+/* Each system keeps what was typed for it. A new one starts with its defaults, and the members of the previous one. */
 static void
 system_cb (ElectorSettingsView *self)
 {
@@ -254,11 +315,18 @@ system_cb (ElectorSettingsView *self)
     {
       g_autoptr (ElectorScenario) scenario =
           elector_scenario_new_preset (preset, ELECTOR_PRESET_MEMBERS, NULL, NULL, NULL);
+      const char *const *typed = g_hash_table_lookup (self->typed, preset);
 
+      if (self->preset != NULL)
+        g_hash_table_insert (self->typed, (gpointer) self->preset, read_values (self));
       self->preset = preset;
       elector_preset_form_fill (self->form, scenario, TRUE);
-      elector_forecast_view_show (self->forecast, NULL, NULL, NULL);
-      show_limits (self);
+      if (typed != NULL)
+        {
+          gtk_editable_set_text (self->members, typed[0]);
+          elector_preset_form_set_values (self->form, typed + 1);
+        }
+      elector_forecast_view_show (self->forecast, (ElectorForecast *[ELECTOR_N_FORECAST_PARTS]) { NULL });
     }
   changed_cb (self, TRUE);
 }
@@ -273,6 +341,13 @@ elector_settings_view_choose (ElectorSettingsView *self, const char *preset)
 }
 
 /* --- The widget --- */
+
+void
+elector_settings_view_set_presented (ElectorSettingsView *self, gboolean is_presented)
+{
+  gtk_widget_set_visible (GTK_WIDGET (self->form), !is_presented);
+  elector_forecast_view_set_presented (self->forecast, is_presented);
+}
 
 gboolean
 elector_settings_view_is_busy (ElectorSettingsView *self)
@@ -292,6 +367,7 @@ elector_settings_view_dispose (GObject *object)
   ElectorSettingsView *self = ELECTOR_SETTINGS_VIEW (object);
 
   stop (self);
+  g_clear_pointer (&self->typed, g_hash_table_unref);
   g_clear_pointer (&self->cache, g_hash_table_unref);
   G_OBJECT_CLASS (elector_settings_view_parent_class)->dispose (object);
 }
@@ -304,8 +380,9 @@ elector_settings_view_class_init (ElectorSettingsViewClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_settings_view_dispose;
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_FORECAST_VIEW, ELECTOR_TYPE_PRESET_FORM);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-settings-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorSettingsView, form, system, members, warning, status, forecast, limits);
-  ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, members_cb, stop, system_cb);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorSettingsView, form, system, members, warning, status, forecast,
+                         stop_button);
+  ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, members_cb, stop, stop_cb, system_cb);
 }
 
 static void
@@ -314,10 +391,12 @@ elector_settings_view_init (ElectorSettingsView *self)
   g_autoptr (GtkStringList) titles = elector_preset_form_list_presets ();
 
   self->n_runs = ELECTOR_FORECAST_RUNS;
-  self->cache = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, release_result);
+  self->cache = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, release_result);
+  self->typed = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify) g_strfreev);
   gtk_widget_init_template (GTK_WIDGET (self));
   gtk_drop_down_set_model (self->system, G_LIST_MODEL (titles));
   gtk_editable_set_text (self->members, G_STRINGIFY (ELECTOR_PRESET_MEMBERS));
   elector_preset_form_add_field (self->form, _ ("System"), self->system);
-  elector_preset_form_add_field (self->form, _ ("Members"), self->members);
+  elector_preset_form_add_field (self->form, _ ("Members, or by site"), self->members);
+  show_status (self, "", NULL);
 }

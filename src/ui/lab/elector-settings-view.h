@@ -13,6 +13,9 @@ G_DECLARE_FINAL_TYPE (ElectorSettingsView, elector_settings_view, ELECTOR, SETTI
 /* Chooses a preset by its id, and moves the focus there. */
 void elector_settings_view_choose (ElectorSettingsView *self, const char *preset);
 
+/* In presentation mode, only the answer is shown. */
+void elector_settings_view_set_presented (ElectorSettingsView *self, gboolean is_presented);
+
 /* Whether a result or a refusal is still to come. */
 gboolean elector_settings_view_is_busy (ElectorSettingsView *self);
 

@@ -151,6 +151,7 @@ static void
 test_presets (void)
 {
   assert_finds ("electionTimeoutMillis", 3, "preset mongodb");
+  assert_finds ("does my etcd cluster survive a lost site", 3, "preset etcd");
   assert_finds ("my zookeeper settings", 3, "preset zookeeper");
 }
 

@@ -314,10 +314,11 @@ type_timeout (ElectorWindow *window, const char *text)
 static void
 show_settings (ElectorWindow *window)
 {
-  elector_settings_view_set_runs (ELECTOR_SETTINGS_VIEW (find (window, ELECTOR_TYPE_SETTINGS_VIEW)), 100);
+  elector_settings_view_set_runs (ELECTOR_SETTINGS_VIEW (find (window, ELECTOR_TYPE_SETTINGS_VIEW)), 20);
   activate (window, "win.show-preset", "etcd");
   ui_fixture_wait_mapped (find (window, ELECTOR_TYPE_SETTINGS_VIEW));
-  type_timeout (window, "5000");
+  gtk_editable_set_text (ui_fixture_get_child (find (window, ELECTOR_TYPE_SETTINGS_VIEW), "members"), "3+2");
+  type_timeout (window, "2000");
 }
 
 static void
