@@ -211,7 +211,7 @@ N_("MongoDB: a replica set loses its primary")
 N_("The primary handles all writes. When it crashes, the secondaries wait ten seconds, and then one of "
    "them holds a dry-run election before the real one.")
 /* Translators: point of the scenario mongodb */
-N_("Node 5 is down. After 9.4 s without a primary, node 2 leads term 2.")
+N_("Node 5 is down. After 10.2 s without a primary, node 2 leads term 2.")
 /* Translators: title of the scenario no-fencing */
 N_("No fencing token")
 /* Translators: description of the scenario no-fencing */

@@ -199,7 +199,7 @@ class Experiments(Case):
                 ("--preset=etcd -n 5 -f '3s crash 1,2,3'", r'100.0  still down at the end in 20 of 20'),
                 ("--preset=etcd -n 5 -f '3s crash leader,follower,follower'", 'still down at the end in 20 of 20'),
                 ("raft --down 1,2,3 -f '3s crash 4'", 'still down at the end in 20 of 20'),
-                ("mongodb -f '3s pause leader for 1s'", r'because of: 5.8s crash 5 \(20/20\)\n'),
+                ("mongodb -f '3s pause leader for 1s'", r'because of: 5s crash 5 \(20/20\)\n'),
                 ("raft -f '3s write leader' -f '10s crash leader'", r'100.0 +[78]\d\d ms'),
                 ("raft -f '3s isolate leader' --measure downtime", r'20 +100.0 .*never followed'),
                 ("raft -f '3s cut leader-follower'", 'because of: 3s cut leader-follower'),

@@ -4,15 +4,14 @@
 
 #include "ui/widgets/background-job.h"
 #include "base/units.h"
-#include "experiments/results.h"
+#include "experiments/forecast.h"
 #include "lessons/elector-lesson.h"
 #include "run/elector-library.h"
+#include "run/scenario-preset.h"
 #include "ui/widgets/screen-pen.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n.h>
-
-#define N_RUNS 200
 
 /* The scale of all bars, and when the leader crashes on it. */
 #define SPAN (20 * ELECTOR_SEC)
@@ -24,7 +23,7 @@ struct _ElectorOutage
 
   const char *lesson_id;     /* interned, like the next one */
   const char *scenario_id;
-  ElectorScenario *scenario; /* NULL: its file is missing or invalid */
+  ElectorScenario *scenario; /* the product's preset; NULL if the bundled scenario is missing or invalid */
   gboolean has_begun;
   ElectorBackgroundJob *job;
   gint64 outage;           /* -1: not known yet */
@@ -39,46 +38,44 @@ struct _ElectorOutage
   GtkLabel *settings;
   GtkLinkButton *source;
   GtkWidget *buttons;
+  GtkActionable *forecast;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorOutage, elector_outage, ADW_TYPE_BIN)
 
 /* --- Measuring --- */
 
-/* The leader crashes once the first election, and any takeover that follows it, has settled. The moment is drawn from
- * a long interval, so that it falls anywhere between two heartbeats or renewals. */
-static ElectorExperiment *
-new_experiment (ElectorScenario *scenario)
+typedef struct
 {
-  const ElectorConfig *config = elector_scenario_get_config (scenario);
-  g_autoptr (ElectorScenario) quiet = elector_scenario_new_resized (scenario, config->n_nodes);
-  ElectorTime settled = elector_config_get_settle_time (config);
-  ElectorExperiment *experiment = elector_experiment_new ("scenario", elector_quantity_find ("elected"));
-  ElectorSweep sweep = { .scenario = quiet,
-                         .protocols = G_MAXUINT32,
-                         .crashes = TRUE,
-                         .crash = { settled, 2 * settled },
-                         .starter = ELECTOR_STARTER_TIMEOUT };
+  ElectorScenario *scenario;
+  ElectorTime median; /* or -1 */
+} Measurement;
 
-  elector_experiment_add_sweep (experiment, &sweep, NULL); /* cannot fail: nothing is swept */
-  experiment->n_runs = N_RUNS;
-  return experiment;
+static void
+free_measurement (gpointer measurement)
+{
+  g_object_unref (((Measurement *) measurement)->scenario);
+  g_free (measurement);
 }
 
 static void
-run_job (gpointer results, GCancellable *cancellable, ElectorBackgroundJob *job)
+run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *job)
 {
-  elector_results_run (results, 1, cancellable);
+  Measurement *measurement = data;
+  const ElectorForecastPlan plan = { .scenario = measurement->scenario, .n_runs = ELECTOR_FORECAST_RUNS, .n_jobs = 1,
+                                     .skips_pauses = TRUE, .skips_failures = TRUE };
+  g_autoptr (ElectorForecast) forecast = elector_forecast_new (&plan, cancellable, NULL);
+
+  measurement->median = forecast != NULL ? forecast->failover_p50 : -1;
 }
 
 static void
-show_outage (gpointer owner, gpointer results)
+show_outage (gpointer owner, gpointer measurement)
 {
   ElectorOutage *self = owner;
   g_autofree char *seconds = NULL, *text = NULL;
-  ElectorSummary summary;
 
-  self->outage = elector_results_summarize (results, 0, &summary) ? summary.p50 : -1;
+  self->outage = ((Measurement *) measurement)->median;
   if (self->outage < 0 || self->value == NULL)
     return;
   seconds = g_strdup_printf ("%.1f", (double) self->outage / ELECTOR_SEC);
@@ -91,14 +88,15 @@ show_outage (gpointer owner, gpointer results)
 void
 elector_outage_measure (ElectorOutage *self)
 {
-  static const ElectorBackgroundFuncs funcs = { run_job, NULL, show_outage, (GDestroyNotify) elector_results_unref };
-  g_autoptr (ElectorExperiment) experiment = NULL;
+  static const ElectorBackgroundFuncs funcs = { run_job, NULL, show_outage, free_measurement };
+  Measurement *measurement;
 
   if (self->has_begun || self->scenario == NULL)
     return;
   self->has_begun = TRUE;
-  experiment = new_experiment (self->scenario);
-  elector_background_job_start (&self->job, &funcs, elector_results_new (experiment, 1, 1, NULL), self);
+  measurement = g_new0 (Measurement, 1);
+  measurement->scenario = g_object_ref (self->scenario);
+  elector_background_job_start (&self->job, &funcs, measurement, self);
 }
 
 /* --- The bar --- */
@@ -154,7 +152,8 @@ elector_outage_class_init (ElectorOutageClass *klass)
 
   G_OBJECT_CLASS (klass)->dispose = elector_outage_dispose;
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-outage.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorOutage, name, caption, text, bar, value, method, settings, source, buttons);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorOutage, name, caption, text, bar, value, method, settings, source, buttons,
+                         forecast);
   ELECTOR_BIND_CALLBACKS (widget_class, open_lesson_cb);
 }
 
@@ -166,18 +165,15 @@ elector_outage_init (ElectorOutage *self)
   gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (self->bar), draw_cb, self, NULL);
 }
 
-/* Lists the parameters of the runs, one on each line. */
+/* Lists the product's settings, one on each line. */
 static char *
-format_settings (const ElectorConfig *config)
+format_settings (const ElectorSystemPreset *preset)
 {
   GString *settings = g_string_new (NULL);
 
-  for (guint i = 0; i < config->protocol->n_parameters; i++)
-    {
-      g_autofree char *range = elector_localize_decimals (elector_format_range (&config->parameters[i]));
-
-      g_string_append_printf (settings, "%s%s %s", i > 0 ? "\n" : "", config->protocol->parameters[i].id, range);
-    }
+  for (guint i = 0; i < preset->n_settings; i++)
+    g_string_append_printf (settings, "%s%s=%s", i > 0 ? "\n" : "", preset->settings[i].name,
+                            preset->settings[i].default_value);
   return g_string_free (settings, FALSE);
 }
 
@@ -189,26 +185,32 @@ elector_outage_new (const char *name, const char *caption, const char *scenario,
 {
   ElectorOutage *self = g_object_new (ELECTOR_TYPE_OUTAGE, NULL);
   g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorScenario) story = elector_library_load (scenario, &error);
+  const ElectorSystemPreset *preset = story != NULL ? elector_scenario_get_preset (story)->preset : NULL;
+  g_autofree char *runs = elector_format_count (ELECTOR_FORECAST_RUNS);
   g_autofree char *settings = NULL;
   g_autofree char *method = NULL;
+  guint n_members;
 
   self->lesson_id = g_intern_string (lesson);
   self->scenario_id = g_intern_string (scenario);
   gtk_label_set_label (self->name, name);
   gtk_label_set_label (self->caption, caption);
   gtk_label_set_label (self->text, text);
-  self->scenario = elector_library_load (scenario, &error);
-  if (self->scenario == NULL)
+  if (preset == NULL)
     {
       gtk_label_set_text (self->value, _("Not available"));
-      gtk_label_set_text (self->method, error->message);
+      gtk_label_set_text (self->method, error != NULL ? error->message : "");
       gtk_widget_set_visible (self->bar, FALSE);
       gtk_widget_set_visible (self->buttons, FALSE);
       return GTK_WIDGET (self);
     }
-  settings = format_settings (elector_scenario_get_config (self->scenario));
-  method = g_strdup_printf (_("The median of %u simulated runs with %u nodes."), N_RUNS,
-                            elector_scenario_get_config (self->scenario)->n_nodes);
+  n_members = elector_scenario_get_config (story)->n_nodes - preset->n_servers;
+  self->scenario = elector_scenario_new_preset (preset, n_members, NULL, NULL, NULL);
+  settings = format_settings (preset);
+  method = g_strdup_printf (_("The median of %s simulated runs with %u members."), runs, n_members);
+  gtk_actionable_set_action_target (self->forecast, "s", preset->id);
+  gtk_actionable_set_action_name (self->forecast, "win.show-preset");
   gtk_label_set_text (self->method, method);
   gtk_label_set_text (self->settings, settings);
   gtk_link_button_set_uri (self->source, source);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* A real system, and its median failover time in simulated runs. All bars have one scale. */
+/* A real system, and the median failover time in the forecast of its preset. All bars have one scale. */
 
 #pragma once
 
