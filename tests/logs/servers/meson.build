@@ -78,7 +78,7 @@ test('etcd-stalls', python,
   timeout: test_timeout,
 )
 
-# meson compile real-presets: compares the presets' predictions with real etcd, MongoDB and ZooKeeper.
+# meson compile real-presets: compares the presets' predictions with real etcd, MongoDB, ZooKeeper, Kafka and client-go.
 run_target('real-presets',
   command: ['/usr/bin/python3', '-B', files('presets.py'), elector_cli,
             '--output', meson.current_build_dir() / 'recordings'],
