@@ -2152,12 +2152,12 @@ N_("a node checks whether it could win before it starts a new term")
 N_("election-timeout must be at least 5 times heartbeat-interval")
 /* Translators: because of [refusal 2] in the preset etcd */
 N_("election-timeout must be at most 50000")
+/* Translators: because of [limit 1] in the preset etcd */
+N_("Processing takes no time in the model, so a real transfer of leadership takes longer.")
 /* Translators: title of [preset] in the preset kafka-partition */
 N_("Kafka partition")
 /* Translators: summary of [preset] in the preset kafka-partition */
 N_("the brokers of one Kafka 4 partition, and their controller")
-/* Translators: limits of [preset] in the preset kafka-partition */
-N_("Kafka checks sessions only periodically, which adds up to an eighth of broker.session.timeout.ms.")
 /* Translators: limits of [preset] in the preset kafka-partition */
 N_("No client writes, so these figures do not show what acks, min.insync.replicas or unclean elections "
    "do to your data.")
@@ -2179,6 +2179,9 @@ N_("how many replicas must have a write before it is acknowledged")
 N_("the controller appoints a broker that is out of sync if no other is available")
 /* Translators: because of [refusal 1] in the preset kafka-partition */
 N_("replica.fetch.wait.max.ms must not exceed replica.lag.time.max.ms")
+/* Translators: because of [limit 1] in the preset kafka-partition */
+N_("With acks=all, writes wait for any lost replica until its session expires. Kafka checks sessions "
+   "only periodically, which adds up to an eighth of broker.session.timeout.ms.")
 /* Translators: title of [preset] in the preset kafka */
 N_("Kafka controllers")
 /* Translators: summary of [preset] in the preset kafka */
@@ -2191,14 +2194,15 @@ N_("This is the active controller. For the leader of a partition, use the preset
 N_("how long a follower waits for its leader")
 /* Translators: summary of [setting controller.quorum.election.timeout.ms] in the preset kafka */
 N_("how long a candidate waits for votes")
+/* Translators: because of [limit 1] in the preset kafka */
+N_("Real controllers took 0.4 to 0.6 s on a busy host.")
 /* Translators: title of [preset] in the preset kubernetes */
 N_("Kubernetes")
 /* Translators: summary of [preset] in the preset kubernetes */
 N_("controllers that share a Kubernetes Lease through client-go")
 /* Translators: limits of [preset] in the preset kubernetes */
-N_("The renew deadline runs only during a renewal, and the API server always answers here. A leader that"
-   " cannot reach it gives up after that deadline. So may a real leader whose pause begins during a "
-   "renewal.")
+N_("The renew deadline runs only during a renewal. A real leader whose pause begins during one may give "
+   "up after that deadline.")
 /* Translators: summary of [setting leader-elect-lease-duration] in the preset kubernetes */
 N_("how long the lease must stay unchanged before another node may take it")
 /* Translators: summary of [setting leader-elect-renew-deadline] in the preset kubernetes */
@@ -2206,28 +2210,30 @@ N_("how long the leader tries to renew the lease before it steps down")
 /* Translators: summary of [setting leader-elect-retry-period] in the preset kubernetes */
 N_("the time between two renewals; the other nodes poll after 1 to 2.2 times that")
 /* Translators: summary of [setting ReleaseOnCancel] in the preset kubernetes */
-N_("a leader that misses its renew deadline keeps leading while it tries to release the lease")
+N_("a leader releases the lease when it stops; after a missed renew deadline, it leads while it tries to")
 /* Translators: because of [refusal 1] in the preset kubernetes */
 N_("the lease duration must exceed the renew deadline")
 /* Translators: because of [refusal 2] in the preset kubernetes */
 N_("the renew deadline must exceed 1.2 times the retry period")
+/* Translators: because of [limit 1] in the preset kubernetes */
+N_("If requests to the API server vanish instead of failing, a real holder gives up sooner: after 5 to 7"
+   " s with the defaults, not 8 to 10 s. Until it gives up, it counts as working here, although a "
+   "controller could do little.")
 /* Translators: summary of [preset] in the preset mongodb */
 N_("a MongoDB replica set with equal priorities, under writes")
-/* Translators: limits of [preset] in the preset mongodb */
-N_("Writes can resume later than the election. After a real primary froze, its successor accepted no "
-   "writes until about 11 s after the fault, probably because of heartbeatTimeoutSecs.")
 /* Translators: limits of [preset] in the preset mongodb */
 N_("A simulated client writes every 100 ms, so a longer heartbeatIntervalMillis changes nothing. Without"
    " writes, a real MongoDB survives more pauses than the model does.")
 /* Translators: summary of [setting electionTimeoutMillis] in the preset mongodb */
 N_("how long a secondary waits for its primary")
+/* Translators: because of [limit 1] in the preset mongodb */
+N_("This is the time until the election. After a silent loss of a real primary, majority writes resumed "
+   "after 12 to 23 s with the defaults, and after about 15 s with half the timeout: the winner waits for"
+   " heartbeatTimeoutSecs, and the other secondary for its oplog fetch.")
 /* Translators: title of [preset] in the preset zookeeper */
 N_("ZooKeeper")
 /* Translators: summary of [preset] in the preset zookeeper */
 N_("a ZooKeeper ensemble, with the defaults of its sample configuration")
-/* Translators: limits of [preset] in the preset zookeeper */
-N_("ZooKeeper notices a killed process at once, by its closed connections, and then elects in about half"
-   " a second. A crash in the model is a lost host.")
 /* Translators: limits of [preset] in the preset zookeeper */
 N_("Processing takes no time in the model. On a busy host, an election can take a few tenths of a second"
    " longer.")
@@ -2235,6 +2241,17 @@ N_("Processing takes no time in the model. On a busy host, an election can take 
 N_("the length of a tick; the leader pings twice in each")
 /* Translators: summary of [setting syncLimit] in the preset zookeeper */
 N_("how many ticks a follower waits for its leader")
+/* Translators: because of [limit 1] in the preset zookeeper */
+N_("Real servers took 0.5 to 0.8 s. On an overloaded host, 4 of 20 took 22 to 23 s: the follower gave up"
+   " connecting, and the winner waited for initLimit.")
+/* Translators: name of a condition of Find Bugs */
+N_("Without faults")
+/* Translators: name of a condition of Find Bugs */
+N_("The leader crashes")
+/* Translators: name of a condition of Find Bugs */
+N_("Nodes crash and restart")
+/* Translators: name of a condition of Find Bugs */
+N_("Partitions, pauses, and lost, late or duplicated messages")
 /* Translators: class of the listing bully_algorithm */
 N_("Every node runs this same program. The nodes differ only in their ids, and the highest live id "
    "should lead.")
@@ -3392,6 +3409,10 @@ N_("It carries on with that.")
 N_("Is this node the preferred successor?")
 /* Translators: succeed of the listing kraft_election */
 N_("The preferred successor does not wait at all.")
+/* Translators: if-no-preference of the listing kraft_election */
+N_("Has the leader ranked no successors? That is so after it has restarted.")
+/* Translators: no-preference of the listing kraft_election */
+N_("No follower backs off, so they may split the vote.")
 /* Translators: else-back-off of the listing kraft_election */
 N_("Another node should try first.")
 /* Translators: back-off of the listing kraft_election */
@@ -3475,6 +3496,11 @@ N_("There is no leader to fetch from yet.")
 N_("Runs when the node restarts after a crash.")
 /* Translators: recover of the listing kraft_election */
 N_("Epoch, vote and log are on disk, and so is the leader of that epoch.")
+/* Translators: if-led of the listing kraft_election */
+N_("Did this node lead that epoch?")
+/* Translators: start-resigned of the listing kraft_election */
+N_("Its followers need not wait for their fetch timeout. It has forgotten how much of the log they have,"
+   " and so ranks none of them.")
 /* Translators: if-no-stored-leader of the listing kraft_election */
 N_("Did the node know no leader, or was it the leader itself?")
 /* Translators: recover-waits of the listing kraft_election */
@@ -3697,6 +3723,9 @@ N_("It comes back with a new identity.")
 N_("Only the holder has a lease to release.")
 /* Translators: release of the listing lease_lock */
 N_("The next standby that polls can take the lease, instead of waiting for it to expire.")
+/* Translators: keep-lease of the listing lease_lock */
+N_("Without ReleaseOnCancel, client-go leaves the lease as it is. The standbys wait as long as after a "
+   "crash.")
 /* Translators: section-server of the listing lease_lock */
 N_("Only the API server runs these methods. Here it is a single node; in Kubernetes there can be "
    "several, backed by one etcd cluster.")
@@ -4328,6 +4357,20 @@ N_("Without the latest entries, the successor could be refused votes.")
 N_("Runs when the successor has not taken over in time.")
 /* Translators: transfer-failed of the listing raft_election */
 N_("The successor may be down. This node remains the leader, and takes writes again.")
+/* Translators: if-can-transfer of the listing raft_election */
+N_("Does this node lead, and is there another one to take over?")
+/* Translators: choose-successor of the listing raft_election */
+N_("The most up-to-date follower can get the most votes.")
+/* Translators: shut-down of the listing raft_election */
+N_("The cluster need not wait for an election timeout. A real leader first waits until its successor has"
+   " the whole log.")
+/* Translators: def-rank of the listing raft_election */
+N_("Tells how well a follower is suited to take over.")
+/* Translators: rank-by-log of the listing raft_election */
+N_("The follower that has confirmed the most entries ranks first. The id breaks ties.")
+/* Translators: rank-by-answer of the listing raft_election */
+N_("The follower that has confirmed the most entries ranks first. Among equals, one that has answered "
+   "recently is more likely to be up.")
 /* Translators: def-on-timeout-now of the listing raft_election */
 N_("Handles TimeoutNow: the leader wants this node to take over.")
 /* Translators: busy of the listing raft_election */
@@ -4336,6 +4379,11 @@ N_("Only a follower obeys.")
 N_("Has the request been overtaken by events?")
 /* Translators: late-timeout-now of the listing raft_election */
 N_("A later term has begun, or this node is no longer a follower.")
+/* Translators: if-behind of the listing raft_election */
+N_("Does a leader that has shut down send entries that this node lacks?")
+/* Translators: catch-up of the listing raft_election */
+N_("Without them, the node could be refused votes. This stands for a real leader’s wait until its "
+   "successor has caught up.")
 /* Translators: timeout-now of the listing raft_election */
 N_("The leader itself wants this election, so the node starts it at once, without waiting for a timeout "
    "or for pre-votes.")
@@ -4982,246 +5030,271 @@ N_("The node votes for itself, with its own epoch and zxid. Unlike in Raft, it m
 /* Translators: line-18 of the listing zookeeper */
 N_("Handles NOTIFICATION, the election’s only message. It carries the sender’s state, round and vote.")
 /* Translators: line-20 of the listing zookeeper */
-N_("Has this node already decided? Then no vote changes its mind, however good.")
+N_("A node that has restarted connects again with its first vote.")
 /* Translators: line-21 of the listing zookeeper */
+N_("Has this node already decided? Then no vote changes its mind, however good.")
+/* Translators: line-22 of the listing zookeeper */
 N_("Only a sender that is still looking needs an answer.")
-/* Translators: line-23 of the listing zookeeper */
+/* Translators: line-24 of the listing zookeeper */
 N_("The node tells the sender who was elected. That is how a node that recovers finds the leader without"
    " displacing it.")
-/* Translators: line-24 of the listing zookeeper */
-N_("This node is still looking. Has the sender already decided?")
 /* Translators: line-25 of the listing zookeeper */
-N_("The sender reports a result, not a proposal. This node checks whether enough nodes confirm it.")
+N_("This node is still looking. Has the sender already decided?")
 /* Translators: line-26 of the listing zookeeper */
+N_("The sender reports a result, not a proposal. This node checks whether enough nodes confirm it.")
+/* Translators: line-27 of the listing zookeeper */
 N_("Both nodes are looking. Is the sender in an older round?")
-/* Translators: line-28 of the listing zookeeper */
-N_("A vote from an old round does not count. The answer lets the sender catch up with this round.")
 /* Translators: line-29 of the listing zookeeper */
-N_("The vote belongs to this round or a newer one, so it has to be compared.")
+N_("A vote from an old round does not count. The answer lets the sender catch up with this round.")
 /* Translators: line-30 of the listing zookeeper */
+N_("The vote belongs to this round or a newer one, so it has to be compared.")
+/* Translators: line-31 of the listing zookeeper */
 N_("Is the sender in a newer round?")
-/* Translators: line-32 of the listing zookeeper */
-N_("The node joins the newer round. The votes of its old round no longer count.")
 /* Translators: line-33 of the listing zookeeper */
+N_("The node joins the newer round. The votes of its old round no longer count.")
+/* Translators: line-34 of the listing zookeeper */
 N_("The node compares the sender’s vote with its own epoch, zxid and id, and not with its vote from the "
    "old round.")
-/* Translators: line-34 of the listing zookeeper */
-N_("The better of the two becomes its first vote in this round.")
 /* Translators: line-35 of the listing zookeeper */
+N_("The better of the two becomes its first vote in this round.")
+/* Translators: line-36 of the listing zookeeper */
 N_("This comparison decides the election: the higher epoch wins, then the higher zxid, then the higher "
    "id. ZooKeeper calls it totalOrderPredicate.")
-/* Translators: line-37 of the listing zookeeper */
+/* Translators: line-38 of the listing zookeeper */
 N_("The node switches to the better vote and tells all others. The best vote thus spreads until a quorum"
    " shares it.")
-/* Translators: line-38 of the listing zookeeper */
-N_("Does the sender vote as this node now does? A worse vote is not counted.")
 /* Translators: line-39 of the listing zookeeper */
+N_("Does the sender vote as this node now does? A worse vote is not counted.")
+/* Translators: line-40 of the listing zookeeper */
 N_("The sender is one more supporter of this node’s choice.")
-/* Translators: line-41 of the listing zookeeper */
-N_("Casts a vote, which replaces the node’s previous one.")
 /* Translators: line-42 of the listing zookeeper */
-N_("A vote holds the epoch, zxid and id of the proposed leader, and not those of the voter.")
+N_("Casts a vote, which replaces the node’s previous one.")
 /* Translators: line-43 of the listing zookeeper */
-N_("Supporters of the previous vote do not count for this one.")
+N_("A vote holds the epoch, zxid and id of the proposed leader, and not those of the voter.")
 /* Translators: line-44 of the listing zookeeper */
-N_("The node is a candidate only while it votes for itself.")
+N_("Supporters of the previous vote do not count for this one.")
 /* Translators: line-45 of the listing zookeeper */
-N_("If the previous vote had a quorum, the node no longer acts on it.")
+N_("The node is a candidate only while it votes for itself.")
 /* Translators: line-46 of the listing zookeeper */
-N_("Every node keeps its own count, so all must hear of the change.")
+N_("If the previous vote had a quorum, the node no longer acts on it.")
 /* Translators: line-47 of the listing zookeeper */
+N_("Every node keeps its own count, so all must hear of the change.")
+/* Translators: line-48 of the listing zookeeper */
 N_("The node’s own vote counts toward the quorum.")
-/* Translators: line-49 of the listing zookeeper */
-N_("Counts a node that votes as this one does.")
 /* Translators: line-50 of the listing zookeeper */
-N_("The supporters form a set, so a repeated vote counts only once.")
+N_("Counts a node that votes as this one does.")
 /* Translators: line-51 of the listing zookeeper */
-N_("Do more than half of all nodes share this vote?")
+N_("The supporters form a set, so a repeated vote counts only once.")
 /* Translators: line-52 of the listing zookeeper */
+N_("Do more than half of all nodes share this vote?")
+/* Translators: line-53 of the listing zookeeper */
 N_("With a quorum, there is no need to ask for more votes.")
-/* Translators: line-54 of the listing zookeeper */
+/* Translators: line-55 of the listing zookeeper */
 N_("The node has a quorum, but a better vote may still be in flight. It waits briefly before it decides.")
-/* Translators: line-56 of the listing zookeeper */
-N_("Ends the election for this node. Each node decides by itself; no message announces the winner.")
 /* Translators: line-57 of the listing zookeeper */
-N_("A node that joins an elected leader may still be waiting to decide, and must not decide twice.")
+N_("Ends the election for this node. Each node decides by itself; no message announces the winner.")
 /* Translators: line-58 of the listing zookeeper */
+N_("A node that joins an elected leader may still be waiting to decide, and must not decide twice.")
+/* Translators: line-59 of the listing zookeeper */
 N_("The node stops repeating its vote.")
-/* Translators: line-60 of the listing zookeeper */
-N_("The node named in the final vote is the leader.")
 /* Translators: line-61 of the listing zookeeper */
+N_("The node named in the final vote is the leader.")
+/* Translators: line-62 of the listing zookeeper */
 N_("The choice must now prove itself: a follower expects heartbeats, and a leader expects a quorum to "
    "answer them.")
-/* Translators: line-62 of the listing zookeeper */
-N_("Did the quorum vote for this node?")
 /* Translators: line-63 of the listing zookeeper */
+N_("Did the quorum vote for this node?")
+/* Translators: line-64 of the listing zookeeper */
 N_("The node has won: none of its voters had a better epoch, zxid and id. A real leader must synchronize"
    " a quorum before it accepts writes.")
-/* Translators: line-64 of the listing zookeeper */
-N_("The leader begins to count the nodes that follow it, starting with itself.")
 /* Translators: line-65 of the listing zookeeper */
-N_("The leader does not know yet which writes each node has stored.")
+N_("The leader begins to count the nodes that follow it, starting with itself.")
 /* Translators: line-66 of the listing zookeeper */
-N_("Only writes after this zxid have a client that waits for this leader.")
+N_("The leader does not know yet which writes each node has stored.")
 /* Translators: line-67 of the listing zookeeper */
-N_("The first heartbeat goes out at once.")
+N_("Only writes after this zxid have a client that waits for this leader.")
 /* Translators: line-68 of the listing zookeeper */
+N_("The first heartbeat goes out at once.")
+/* Translators: line-69 of the listing zookeeper */
 N_("The quorum voted for another node.")
-/* Translators: line-70 of the listing zookeeper */
+/* Translators: line-71 of the listing zookeeper */
 N_("The node follows the winner, which may not have decided yet itself.")
-/* Translators: line-72 of the listing zookeeper */
-N_("Handles the vote of a node that is already following or leading.")
 /* Translators: line-73 of the listing zookeeper */
-N_("This is the round in which the sender decided, and the vote that won.")
+N_("Handles the vote of a node that is already following or leading.")
 /* Translators: line-74 of the listing zookeeper */
+N_("This is the round in which the sender decided, and the vote that won.")
+/* Translators: line-75 of the listing zookeeper */
 N_("The node remembers each sender’s leader, whatever the round. ZooKeeper keeps these reports in "
    "outofelection, and counts them only if their epochs match too.")
-/* Translators: line-75 of the listing zookeeper */
+/* Translators: line-76 of the listing zookeeper */
 N_("These nodes report the same leader as the sender does.")
-/* Translators: line-77 of the listing zookeeper */
+/* Translators: line-78 of the listing zookeeper */
 N_("The leader itself must be among them. Otherwise the node could keep joining a leader that has "
    "crashed.")
-/* Translators: line-78 of the listing zookeeper */
-N_("Did the sender decide on this node’s own vote, in the same round?")
 /* Translators: line-79 of the listing zookeeper */
-N_("Then the votes that this node has already counted support the same result.")
+N_("Did the sender decide on this node’s own vote, in the same round?")
 /* Translators: line-80 of the listing zookeeper */
-N_("If that vote names this node, it needs no report from the leader.")
+N_("Then the votes that this node has already counted support the same result.")
 /* Translators: line-81 of the listing zookeeper */
+N_("If that vote names this node, it needs no report from the leader.")
+/* Translators: line-82 of the listing zookeeper */
 N_("Joining takes both the leader’s own word and a quorum.")
-/* Translators: line-83 of the listing zookeeper */
+/* Translators: line-84 of the listing zookeeper */
 N_("The node accepts the result, even if its own vote was better. A working leader therefore stays in "
    "charge.")
-/* Translators: line-84 of the listing zookeeper */
+/* Translators: line-85 of the listing zookeeper */
 N_("The election is already over, so there is no better vote to wait for.")
-/* Translators: line-86 of the listing zookeeper */
+/* Translators: line-87 of the listing zookeeper */
 N_("Runs when the node has waited in vain for a quorum.")
-/* Translators: line-88 of the listing zookeeper */
+/* Translators: line-89 of the listing zookeeper */
 N_("The node has no quorum yet, and doubles its wait, up to a limit. A node that is cut off thus sends "
    "fewer and fewer messages.")
-/* Translators: line-90 of the listing zookeeper */
+/* Translators: line-91 of the listing zookeeper */
 N_("The node repeats its vote, because messages may have been lost, or nodes may have come back.")
-/* Translators: line-92 of the listing zookeeper */
-N_("Sends this node’s vote to all others, and waits for theirs.")
 /* Translators: line-93 of the listing zookeeper */
-N_("Each new vote costs n − 1 messages, so a round in which all nodes vote takes at least n(n − 1).")
+N_("Sends this node’s vote to all others, and waits for theirs.")
 /* Translators: line-94 of the listing zookeeper */
+N_("Each new vote costs n − 1 messages, so a round in which all nodes vote takes at least n(n − 1).")
+/* Translators: line-95 of the listing zookeeper */
 N_("If no quorum forms in time, the node sends its vote again.")
-/* Translators: line-97 of the listing zookeeper */
-N_("Tells some nodes how this one votes.")
 /* Translators: line-98 of the listing zookeeper */
-N_("These are either all other nodes, or the one that needs an answer.")
+N_("Tells some nodes how this one votes.")
 /* Translators: line-99 of the listing zookeeper */
+N_("These are either all other nodes, or the one that needs an answer.")
+/* Translators: line-100 of the listing zookeeper */
 N_("NOTIFICATION carries the vote and its round. The state tells the receiver whether that vote is a "
    "proposal or a result.")
-/* Translators: line-104 of the listing zookeeper */
-N_("Builds the vote with which this node proposes itself.")
 /* Translators: line-105 of the listing zookeeper */
+N_("Builds the vote with which this node proposes itself.")
+/* Translators: line-106 of the listing zookeeper */
 N_("The order sets the priority: epoch, then zxid, then id. The epoch numbers the leaders, and the zxid "
    "identifies the node’s last write.")
-/* Translators: line-108 of the listing zookeeper */
-N_("Checks whether these nodes are enough to elect or keep a leader.")
 /* Translators: line-109 of the listing zookeeper */
+N_("Checks whether these nodes are enough to elect or keep a leader.")
+/* Translators: line-110 of the listing zookeeper */
 N_("A quorum is more than half of all configured nodes, alive or not. Any two quorums overlap, so at "
    "most one side of a partition has one.")
-/* Translators: line-112 of the listing zookeeper */
+/* Translators: line-113 of the listing zookeeper */
 N_("After the election, ZooKeeper runs Zab to agree on an epoch and replicate writes. This model only "
    "copies the epoch and the zxid with each heartbeat.")
-/* Translators: line-115 of the listing zookeeper */
-N_("A node that starts knows no leader, even if it led before a crash.")
 /* Translators: line-116 of the listing zookeeper */
-N_("The round is not stored on disk. After a crash, the node learns the current one from the others.")
+N_("A node that starts knows no leader, even if it led before a crash.")
 /* Translators: line-117 of the listing zookeeper */
-N_("No node has reported a leader yet.")
+N_("The round is not stored on disk. After a crash, the node learns the current one from the others.")
 /* Translators: line-118 of the listing zookeeper */
-N_("This is how long the node waits for a quorum before it repeats its vote.")
+N_("No connection has closed yet.")
+/* Translators: line-119 of the listing zookeeper */
+N_("No node has reported a leader yet.")
 /* Translators: line-120 of the listing zookeeper */
+N_("This is how long the node waits for a quorum before it repeats its vote.")
+/* Translators: line-122 of the listing zookeeper */
 N_("Runs at boot, and when the node restarts after a crash. Only its epoch and zxid survive.")
-/* Translators: line-121 of the listing zookeeper */
+/* Translators: line-123 of the listing zookeeper */
 N_("A node always begins by voting. If there is a leader already, the answers will say so.")
-/* Translators: line-124 of the listing zookeeper */
-N_("Each write raises the zxid, so within an epoch the node with the highest has the newest data.")
-/* Translators: line-125 of the listing zookeeper */
-N_("The client gets no answer until a quorum has the write. A leader that is cut off thus accepts none.")
 /* Translators: line-126 of the listing zookeeper */
-N_("The leader’s own copy counts toward the quorum.")
+N_("Each write raises the zxid, so within an epoch the node with the highest has the newest data.")
 /* Translators: line-127 of the listing zookeeper */
-N_("The followers get the write at once, without waiting for the next heartbeat.")
+N_("The client gets no answer until a quorum has the write. A leader that is cut off thus accepts none.")
+/* Translators: line-128 of the listing zookeeper */
+N_("The leader’s own copy counts toward the quorum.")
 /* Translators: line-129 of the listing zookeeper */
-N_("Runs on the leader whenever a heartbeat is due.")
-/* Translators: line-130 of the listing zookeeper */
-N_("Has a quorum answered since the count last began?")
+N_("The followers get the write at once, without waiting for the next heartbeat.")
 /* Translators: line-131 of the listing zookeeper */
+N_("Runs on the leader whenever a heartbeat is due.")
+/* Translators: line-132 of the listing zookeeper */
+N_("Has a quorum answered since the count last began?")
+/* Translators: line-133 of the listing zookeeper */
 N_("With a quorum behind it, the leader establishes the next epoch. In later elections, nodes that have "
    "this epoch beat those that missed it.")
-/* Translators: line-132 of the listing zookeeper */
-N_("The count begins again, because the leader must keep its quorum.")
-/* Translators: line-133 of the listing zookeeper */
-N_("The quorum renews the leader’s timeout. A leader that is cut off does not get here, and steps down.")
 /* Translators: line-134 of the listing zookeeper */
+N_("The count begins again, because the leader must keep its quorum.")
+/* Translators: line-135 of the listing zookeeper */
+N_("The quorum renews the leader’s timeout. A leader that is cut off does not get here, and steps down.")
+/* Translators: line-136 of the listing zookeeper */
 N_("Each heartbeat also repeats the writes that a follower may have missed.")
-/* Translators: line-138 of the listing zookeeper */
-N_("Sends the leader’s data to all other nodes.")
-/* Translators: line-139 of the listing zookeeper */
-N_("These two numbers stand for the leader’s data.")
 /* Translators: line-140 of the listing zookeeper */
+N_("Sends the leader’s data to all other nodes.")
+/* Translators: line-141 of the listing zookeeper */
+N_("These two numbers stand for the leader’s data.")
+/* Translators: line-142 of the listing zookeeper */
 N_("HEARTBEAT shows that the leader is alive, and carries its epoch and zxid. A node that misses it may "
    "fall behind.")
-/* Translators: line-144 of the listing zookeeper */
+/* Translators: line-146 of the listing zookeeper */
 N_("Only the leader that this node has chosen counts. A heartbeat alone never wins a follower.")
-/* Translators: line-145 of the listing zookeeper */
+/* Translators: line-147 of the listing zookeeper */
 N_("The node takes the newer of its own data and the leader’s, so a late heartbeat cannot set it back. A"
    " real follower truncates entries that its leader lacks.")
-/* Translators: line-147 of the listing zookeeper */
+/* Translators: line-149 of the listing zookeeper */
 N_("The follower catches up with the leader. Both numbers survive a crash, and make up its vote in the "
    "next election.")
-/* Translators: line-148 of the listing zookeeper */
+/* Translators: line-150 of the listing zookeeper */
 N_("ACK tells the leader that this node still follows it, and has stored this zxid.")
-/* Translators: line-149 of the listing zookeeper */
-N_("The leader is alive, so the wait for a heartbeat starts again.")
 /* Translators: line-151 of the listing zookeeper */
-N_("Handles ACK: a follower has answered a heartbeat.")
-/* Translators: line-152 of the listing zookeeper */
-N_("An ACK that arrives after this node has stepped down means nothing.")
+N_("The leader is alive, so the wait for a heartbeat starts again.")
 /* Translators: line-153 of the listing zookeeper */
-N_("The sender counts toward the quorum that keeps this leader in charge.")
+N_("Handles ACK: a follower has answered a heartbeat.")
 /* Translators: line-154 of the listing zookeeper */
-N_("The answer may complete the quorum of a write.")
+N_("An ACK that arrives after this node has stepped down means nothing.")
+/* Translators: line-155 of the listing zookeeper */
+N_("The sender counts toward the quorum that keeps this leader in charge.")
 /* Translators: line-156 of the listing zookeeper */
-N_("Notes that a node has stored all writes up to a zxid, and accepts those that a quorum has.")
+N_("A node that answers is connected.")
 /* Translators: line-157 of the listing zookeeper */
-N_("An ACK that arrives late says nothing new.")
-/* Translators: line-158 of the listing zookeeper */
-N_("This is the last write that the node is known to have.")
+N_("The answer may complete the quorum of a write.")
 /* Translators: line-159 of the listing zookeeper */
-N_("One answer commits at most this many writes; later answers commit the rest.")
+N_("Notes that a node has stored all writes up to a zxid, and accepts those that a quorum has.")
 /* Translators: line-160 of the listing zookeeper */
-N_("These stand for the nodes that have the oldest waiting write.")
+N_("An ACK that arrives late says nothing new.")
+/* Translators: line-161 of the listing zookeeper */
+N_("This is the last write that the node is known to have.")
 /* Translators: line-162 of the listing zookeeper */
-N_("Is that write still short of a quorum?")
+N_("One answer commits at most this many writes; later answers commit the rest.")
 /* Translators: line-163 of the listing zookeeper */
-N_("Writes are committed in order, so all later ones wait too.")
-/* Translators: line-164 of the listing zookeeper */
-N_("A quorum has the write, so it is committed.")
+N_("These stand for the nodes that have the oldest waiting write.")
 /* Translators: line-165 of the listing zookeeper */
-N_("The client learns that its write has succeeded.")
+N_("Is that write still short of a quorum?")
+/* Translators: line-166 of the listing zookeeper */
+N_("Writes are committed in order, so all later ones wait too.")
 /* Translators: line-167 of the listing zookeeper */
-N_("Starts or restarts a follower’s wait for its leader, or a leader’s wait for a quorum.")
+N_("A quorum has the write, so it is committed.")
 /* Translators: line-168 of the listing zookeeper */
+N_("The client learns that its write has succeeded.")
+/* Translators: line-170 of the listing zookeeper */
+N_("Starts or restarts a follower’s wait for its leader, or a leader’s wait for a quorum.")
+/* Translators: line-171 of the listing zookeeper */
 N_("Unlike in Raft, this timeout need not be random. Nodes that start together do not split the vote, "
    "because they all switch to the best one.")
-/* Translators: line-171 of the listing zookeeper */
+/* Translators: line-174 of the listing zookeeper */
 N_("Runs when a follower has not heard from its leader, or a leader from a quorum, for a whole timeout.")
-/* Translators: line-173 of the listing zookeeper */
+/* Translators: line-176 of the listing zookeeper */
 N_("The node has lost contact with its leader or its quorum, and starts a new election. That succeeds "
    "only if a quorum agrees.")
+/* Translators: line-178 of the listing zookeeper */
+N_("Runs when the process is stopped or killed, but not when its host is lost.")
 /* Translators: line-179 of the listing zookeeper */
+N_("ZooKeeper sends no such message. CLOSE stands for the operating system closing the process’s TCP "
+   "connections.")
+/* Translators: line-181 of the listing zookeeper */
+N_("Handles CLOSE: the connection to the sender has closed.")
+/* Translators: line-182 of the listing zookeeper */
+N_("The sender counts as down until it is heard from again.")
+/* Translators: line-183 of the listing zookeeper */
+N_("These nodes may still be up.")
+/* Translators: line-184 of the listing zookeeper */
+N_("Was that the connection to this node’s leader?")
+/* Translators: line-186 of the listing zookeeper */
+N_("The follower starts LOOKING at once, without waiting for its timeout.")
+/* Translators: line-187 of the listing zookeeper */
+N_("Does this node lead, with too few nodes left for a quorum?")
+/* Translators: line-190 of the listing zookeeper */
+N_("The leader steps down. A real one notices this at its next check, within one tickTime.")
+/* Translators: line-196 of the listing zookeeper */
 N_("A node gives up on its leader or its quorum after this many seconds. ZooKeeper waits for syncLimit ×"
    " tickTime, or until the connection closes.")
-/* Translators: line-180 of the listing zookeeper */
+/* Translators: line-197 of the listing zookeeper */
 N_("A longer wait gives a slow node with newer data a chance, but delays every election. ZooKeeper’s "
    "finalizeWait is 200 ms.")
-/* Translators: line-181 of the listing zookeeper */
+/* Translators: line-198 of the listing zookeeper */
 N_("A node first repeats its vote after this many seconds. ZooKeeper calls it minNotificationInterval.")
-/* Translators: line-182 of the listing zookeeper */
+/* Translators: line-199 of the listing zookeeper */
 N_("The wait stops doubling at this many seconds. ZooKeeper calls it maxNotificationInterval.")

@@ -264,7 +264,7 @@ elector_forecast_format_method (const ElectorForecast *self)
   g_string_printf (text, _ ("Simulated runs: %s for each failure, which strikes at a random moment."), runs);
   if (servers.n == 1)
     take (text, " ",
-          g_strdup_printf (_ ("Node %u is the %s, and no member."),
+          g_strdup_printf (_ ("Node %u is the %s, not a member."),
                            elector_config_get_id (config, elector_node_set_get_first (&servers)),
                            name_server (config)));
   if (self->leaders.n < self->members.n)
