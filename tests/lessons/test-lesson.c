@@ -382,7 +382,7 @@ test_figure (void)
 static void
 test_failovers (void)
 {
-  static const double seconds[] = { 1.0, 16.5, 9.4, 8.7 };
+  static const double seconds[] = { 1.0, 16.5, 10.2, 8.7 };
   g_autoptr (ElectorLesson) lesson = elector_lesson_new_from_data (
     "[elector]\nversion=1\ntitle=T\n[lesson]\n[step 1]\ntext=A\n"
     "chart=etcd:A | kubernetes-lease:B | mongodb:C | mongodb-priority:D | etcd-healed:E\n[step 2]\ntext=B\n"
