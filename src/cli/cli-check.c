@@ -328,8 +328,7 @@ print_text (ElectorExplorer *explorer, gboolean with_coverage)
   elector_cli_print_line (progress.outcome == ELECTOR_OUTCOME_HOLDS   ? ELECTOR_CLI_GOOD
                           : progress.outcome == ELECTOR_OUTCOME_FOUND ? ELECTOR_CLI_BAD
                                                                       : ELECTOR_CLI_NOTABLE, "", verdict);
-  if (progress.outcome == ELECTOR_OUTCOME_HOLDS && search->config.protocol->script != NULL
-      && !elector_script_is_shipped (search->config.protocol->script))
+  if (progress.outcome == ELECTOR_OUTCOME_HOLDS && elector_protocol_is_users (search->config.protocol))
     {
       g_autofree char *hint = g_strdup_printf (_("A cluster of %u nodes cannot show every bug. “elector-cli fuzz” tries "
                                                  "3 to 5 nodes, and more faults."), search->config.n_nodes);

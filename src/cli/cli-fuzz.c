@@ -556,7 +556,7 @@ find_warnings (Job *self)
   g_auto (ElectorEffort) effort = { 0 };
   guint32 seen = 0;
 
-  if (self->only_shrinks || protocol->script == NULL || elector_script_is_shipped (protocol->script))
+  if (self->only_shrinks || !elector_protocol_is_users (protocol))
     return;
   elector_effort_init (&effort, protocol, MIN (self->cpu_limit, WARNING_TIME), self->cancellable);
   self->mild = elector_find_warnings (&self->plan, &effort);

@@ -160,6 +160,13 @@ gboolean elector_script_is_shipped (ElectorScript *self);
 char *elector_script_format_description (ElectorScript *self);
 char *elector_script_format_transcript (ElectorScript *self);
 
+/* Whether an algorithm is the user's own program. */
+static inline gboolean
+elector_protocol_is_users (const ElectorProtocol *protocol)
+{
+  return protocol->script != NULL && !elector_script_is_shipped (protocol->script);
+}
+
 /* These restore and register a script from a file, and start no command. If Python cannot run here, the source can
  * still be shown: description, which may be NULL, then stands in for the host's, and every step fails. */
 const ElectorProtocol *elector_script_restore_python (const char *file_name, const char *source,

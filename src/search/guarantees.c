@@ -79,7 +79,7 @@ list_missing_fields (const ElectorProtocol *protocol)
   const ElectorProtocol *base = NULL;
   guint32 missing = (FIELD (TERM) | FIELD (VOTE) | FIELD (LOG_LENGTH)) & ~protocol->fields;
 
-  if (protocol->script == NULL || elector_script_is_shipped (protocol->script))
+  if (!elector_protocol_is_users (protocol))
     return 0;
   base = elector_script_get_base (protocol->script);
   if (protocol->has_log && has_field (protocol, ELECTOR_FIELD_LOG_LENGTH)

@@ -124,9 +124,11 @@ void
 elector_code_view_show_pane (ElectorCodeView *self, gboolean shown)
 {
   gboolean tries = gtk_widget_get_visible (GTK_WIDGET (self->trial));
+  gboolean lacks_room = !self->is_compact && gtk_widget_get_visible (GTK_WIDGET (self->bugs));
 
   elector_code_view_set_part_visible (self, self->pane, shown && !tries);
-  gtk_widget_set_visible (self->status_box, !shown && !tries && !gtk_widget_get_visible (GTK_WIDGET (self->notice)));
+  gtk_widget_set_visible (self->status_box,
+                          !shown && !tries && !lacks_room && !gtk_widget_get_visible (GTK_WIDGET (self->notice)));
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "code.deselect", shown);
 }
 

@@ -175,19 +175,26 @@ add_row (ElectorBugsView *self, Row *row, const char *name)
   gtk_grid_attach (grid, GTK_WIDGET (row->word), 2, 0, 1, 1);
   gtk_grid_attach (grid, GTK_WIDGET (row->findings), 1, 1, 2, 1);
   gtk_list_box_append (self->list, row->widget);
+  gtk_list_box_row_set_selectable (GTK_LIST_BOX_ROW (row->widget), FALSE);
 }
 
-/* An old result has no colors. A new one is spoken. */
+/* An old result has no colors, and a new one is spoken. What a milder condition has shown is not looked for again, so
+ * the rows after it are not green. */
 static void
 set_status (ElectorBugsView *self, Row *row, ElectorBugStatus status)
 {
-  g_autofree char *label =
-      g_strdup_printf ("%s: %s. %s", gtk_label_get_text (row->name), _ (looks[status].word), row->text->str);
+  gboolean follows_finding = FALSE;
+  g_autofree char *label = NULL;
 
+  for (const Row *milder = self->rows; milder < row && status == ELECTOR_BUGS_NOTHING_FOUND; milder++)
+    follows_finding |= milder->status == ELECTOR_BUGS_WARNING || milder->status == ELECTOR_BUGS_SHARED;
   gtk_image_set_from_icon_name (row->icon, looks[status].icon);
-  gtk_widget_set_css_classes (GTK_WIDGET (row->icon),
-                              (const char *[]) { self->is_old ? "dim-label" : looks[status].css_class, NULL });
-  gtk_label_set_label (row->word, _ (looks[status].word));
+  gtk_widget_set_css_classes (
+      GTK_WIDGET (row->icon),
+      (const char *[]) { self->is_old || follows_finding ? "dim-label" : looks[status].css_class, NULL });
+  gtk_label_set_label (row->word, follows_finding ? _ ("nothing else") : _ (looks[status].word));
+  label =
+      g_strdup_printf ("%s: %s. %s", gtk_label_get_text (row->name), gtk_label_get_text (row->word), row->text->str);
   elector_css_class_set (row->name, "heading", status >= ELECTOR_BUGS_WARNING);
   gtk_accessible_update_property (GTK_ACCESSIBLE (row->widget), GTK_ACCESSIBLE_PROPERTY_LABEL, label, -1);
   if (status != row->status && status > ELECTOR_BUGS_RUNNING && !self->is_old)
@@ -204,7 +211,7 @@ add_finding (Row *row, const char *text, const char *remark, gboolean has_run, g
   GtkWidget *label = elector_label_new (both, NULL);
   GtkWidget *button = gtk_button_new_with_label (_ ("Show It"));
 
-  g_object_set (label, "hexpand", TRUE, "max-width-chars", 1, NULL);
+  g_object_set (label, "hexpand", TRUE, "max-width-chars", 60, NULL);
   g_object_set (button, "valign", GTK_ALIGN_START, "visible", has_run, NULL);
   gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "u", index);
   gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "bugs.show");

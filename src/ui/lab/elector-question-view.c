@@ -143,18 +143,12 @@ elector_question_view_open_run (ElectorQuestionView *self)
 
 /* --- The answer in words --- */
 
-static gboolean
-is_users (const ElectorProtocol *protocol)
-{
-  return protocol->script != NULL && !elector_script_is_shipped (protocol->script);
-}
-
 /* A No says little about the user's code, and another search may have found the case since. */
 static void
 show_doubt (ElectorQuestionView *self)
 {
   const ElectorProtocol *protocol = self->search.config.protocol;
-  gboolean applies = protocol != NULL && is_users (protocol) && self->verdict.is_no;
+  gboolean applies = protocol != NULL && elector_protocol_is_users (protocol) && self->verdict.is_no;
   guint n_nodes = applies ? elector_verdicts_find_case (&self->search) : 0;
   g_autofree char *text = n_nodes > 0 ? g_strdup_printf (_("Another search has found this case, with %u nodes."), n_nodes)
                                       : g_strdup_printf (_("A cluster of %u nodes cannot show every bug."),
@@ -163,10 +157,8 @@ show_doubt (ElectorQuestionView *self)
   elector_label_tell (self->doubt, applies ? text : NULL);
   elector_css_class_set (self->doubt, "warning", n_nodes > 0);
   gtk_widget_set_visible (self->find_bugs, applies && protocol->source != NULL);
-  if (!applies)
-    return;
-  gtk_actionable_set_action_target (GTK_ACTIONABLE (self->find_bugs), "s", protocol->id);
-  elector_answer_show (GTK_WIDGET (self->answer), &self->search, &self->verdict);
+  if (applies)
+    gtk_actionable_set_action_target (GTK_ACTIONABLE (self->find_bugs), "s", protocol->id);
 }
 
 static void
@@ -185,7 +177,7 @@ show_promise (ElectorQuestionView *self)
     text = g_strdup (_(promise->text));
   else if (elector_search_promises (&self->search, property))
     text = g_strdup_printf (_("Yes. %s"), _(promise->text));
-  else if (is_users (self->search.config.protocol))
+  else if (elector_protocol_is_users (self->search.config.protocol))
     text = g_strdup_printf (_("That depends on your design. %s"), _(promise->text));
   else
     text = g_strdup_printf (_("No. %s"), _(promise->text));

@@ -4,6 +4,7 @@
 
 #include "base/units.h"
 #include "core/judge-text.h"
+#include "script/script.h"
 #include "ui/widgets/helpers.h"
 
 #include <glib/gi18n.h>
@@ -47,7 +48,7 @@ append_properties (GString *text, const ElectorSearch *search, const ElectorSear
 }
 
 /* Gives widget the color of an answer. What was found is wrong if the algorithm promised that it does not happen, and
- * no changed rule gives the promise up. */
+ * no changed rule gives the promise up. A No for the user's code is not green, because the bounds may hide its bug. */
 void
 elector_answer_show (GtkWidget *widget, const ElectorSearch *search, const ElectorSearchVerdict *verdict)
 {
@@ -58,7 +59,7 @@ elector_answer_show (GtkWidget *widget, const ElectorSearch *search, const Elect
   elector_css_class_set (widget, "error", wrong || verdict->outcome == ELECTOR_OUTCOME_FAILED);
   elector_css_class_set (widget, "warning", found && !wrong);
   elector_css_class_set (widget, "success", verdict->is_no && !verdict->vacant && !is_partial (search)
-                                              && elector_verdicts_find_case (search) == 0);
+                                              && !elector_protocol_is_users (search->config.protocol));
 }
 
 /* Translated. */
