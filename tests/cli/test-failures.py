@@ -212,7 +212,8 @@ class Command(Failures):
             self.assertIn('election-timeout=2000, heartbeat-interval=200\n', self.text(f"etcd '--set={text}'"))
 
     def test_refused(self):
-        for line, words in (('etcd --sites=3,2', '3,2'), ('etcd --sites=3+0', '3+0'), ('etcd --sites=3+2 -n 3', 'sites'),
+        for line, words in (('etcd --sites=3,2', '3,2'), ('etcd --sites=3+0', '3+0'),
+                            ('etcd --sites=3+2 -n 3', 'sites'),
                             ('etcd --sites=East:3|West:2', 'leaves node 1 out'), ('etcd --sites=999+9', 'limit'),
                             ('mongodb --sites=2+arbiter', 'not modeled'), ('mongodb --arbiters=1', 'not modeled'),
                             ('zookeeper --set weight.1=2', 'not modeled'), ('consul', 'forecast raft'),

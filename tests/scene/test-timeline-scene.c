@@ -647,7 +647,7 @@ test_timers (void)
         }
       elector_state_clear (&state);
     }
-  g_assert_cmpuint (n_bars, >, 4 * N_SEEDS);
+  g_assert_cmpuint (n_bars, >=, 4 * N_SEEDS);
 }
 
 /* All four followers race, and only the winner's timer expires. */

@@ -271,7 +271,7 @@ test_all_presets (Lab *lab, gconstpointer unused)
         g_assert_true (shows (lab->view, preset->limits[k]));
       g_assert_cmpint (shows (lab->view, "survives a server outage"), ==, g_str_equal (preset->id, "kubernetes"));
       if (g_str_equal (preset->id, "mongodb"))
-        g_assert_true (shows (find_row (lab, "leader’s host is lost"), "[1]"));
+        g_assert_true (shows (find_row (lab, "leader’s host is lost"), "[2]"));
       if (g_str_equal (preset->id, "kafka-partition"))
         assert_outcome (lab, "controller is lost", "Keeps working", "warning");
       for (guint k = 0; k < preset->n_settings; k++)

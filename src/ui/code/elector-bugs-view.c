@@ -148,10 +148,10 @@ static const struct
   const char *css_class;
   const char *word;
 } looks[] = {
-  [ELECTOR_BUGS_NOT_TRIED] = { "list-remove-symbolic", "dim-label", N_ ("not tried") },
+  [ELECTOR_BUGS_NOT_TRIED] = { NULL, "dim-label", N_ ("not tried") },
   [ELECTOR_BUGS_RUNNING] = { "edit-find-symbolic", "dim-label", N_ ("searching…") },
   [ELECTOR_BUGS_NOTHING_FOUND] = { "elector-holds-symbolic", "success", N_ ("nothing found") },
-  [ELECTOR_BUGS_SHARED] = { "dialog-information-symbolic", "dim-label", N_ ("like the original") },
+  [ELECTOR_BUGS_SHARED] = { "elector-hint-symbolic", "dim-label", N_ ("like the original") },
   [ELECTOR_BUGS_UNDECIDED] = { "dialog-question-symbolic", "dim-label", N_ ("undecided") },
   [ELECTOR_BUGS_WARNING] = { "dialog-warning-symbolic", "warning", N_ ("warning") },
   [ELECTOR_BUGS_VIOLATED] = { "dialog-error-symbolic", "error", N_ ("fails") },

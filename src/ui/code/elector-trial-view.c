@@ -221,13 +221,22 @@ run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *backgro
 }
 
 static void
+tell (ElectorTrialView *self, const char *title, const char *sentence, const char *note)
+{
+  gtk_label_set_label (self->title, title);
+  elector_label_tell (self->sentence, sentence);
+  elector_label_tell (self->note, note);
+}
+
+static void
 done_cb (ElectorTrialView *self, TrialJob *job)
 {
   const ElectorLineTrial *trial = self->trial = g_steal_pointer (&job->trial);
 
-  gtk_label_set_label (self->title, trial != NULL ? trial->headline : _ ("The trial could not be run"));
-  elector_label_tell (self->sentence, trial != NULL ? trial->sentence : job->error->message);
-  elector_label_tell (self->note, trial != NULL ? trial->note : NULL);
+  if (trial != NULL)
+    tell (self, trial->headline, trial->sentence, trial->note);
+  else
+    tell (self, _ ("The trial could not be run"), job->error->message, NULL);
   elector_speech_say (self, gtk_label_get_label (self->title));
   elector_speech_say (self, gtk_label_get_label (self->sentence));
   update_buttons (self);
@@ -267,10 +276,8 @@ elector_trial_view_start (ElectorTrialView *self, guint line)
 
   job->mutation = elector_mutation_new_without_line (run, line, &job->error);
   forget (self);
-  gtk_label_set_label (self->title, title);
   gtk_button_set_label (GTK_BUTTON (self->back), _ ("Put the Line Back"));
-  elector_label_tell (self->sentence, _ ("Searching for a failure that the original does not have."));
-  elector_label_tell (self->note, NULL);
+  tell (self, title, _ ("Searching for a failure that the original does not have."), NULL);
   gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
   elector_job_bar_start (self->job_bar, run_job, job, trial_job_free);
   update_buttons (self);
@@ -293,7 +300,8 @@ elector_trial_view_show_changes (ElectorTrialView *self, ElectorLineTrial *trial
   self->original = g_strdup (original);
   gtk_button_set_label (GTK_BUTTON (self->back), _ ("Back to Editing"));
   gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
-  done_cb (self, &(TrialJob) { .trial = g_atomic_rc_box_acquire (trial) });
+  self->trial = g_atomic_rc_box_acquire (trial);
+  tell (self, trial->headline, trial->sentence, trial->note);
   gtk_widget_activate_action (GTK_WIDGET (self), "trial.show", NULL);
 }
 
