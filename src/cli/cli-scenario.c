@@ -83,7 +83,9 @@ split_settings (GStrv arguments)
 
   for (guint i = 0; arguments[i] != NULL; i++)
     {
-      g_autofree char *plain = g_utf8_make_valid (arguments[i], -1);
+      g_autofree char *valid = g_utf8_make_valid (arguments[i], -1);
+      g_auto (GStrv) between_comments = g_regex_split_simple ("(?<!\\S)#.*", valid, 0, 0);
+      g_autofree char *plain = g_strjoinv ("", between_comments);
       g_auto (GStrv) parts = g_regex_split_simple ("(?:^[\\s{-]*|[,;\\s]+(?:- )?)" SETTING_NAME, plain, 0, 0);
       gboolean is_list = g_strv_length (parts) > 2 && *parts[0] == '\0';
 

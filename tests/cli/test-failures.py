@@ -208,6 +208,7 @@ class Command(Failures):
     def test_pasted_settings(self):
         for text in ('election-timeout: 2000, heartbeat-interval: 200', 'election-timeout=2000,heartbeat-interval=0,2s',
                      '- --election-timeout=2000\n- --heartbeat-interval=200\n',
+                     '# timeouts\nelection-timeout: 2000  # was: 1000\nheartbeat-interval: 200\n# pre-vote: false\n',
                      '{"election-timeout": 2000, "heartbeat-interval": "200"}'):
             self.assertIn('election-timeout=2000, heartbeat-interval=200\n', self.text(f"etcd '--set={text}'"))
 
