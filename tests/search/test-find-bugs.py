@@ -73,6 +73,14 @@ class Conditions(Case):
         source = RING.read_text().replace("ELECTION", "PROBE").replace("on_election", "on_probe")
         self.assertEqual(find_bugs(self.write(source), 2)["rows"], ".!?-")
 
+    def test_late_finding_refutes_a_milder_row(self):
+        """The error needs no fault, but it is so rare that the runs of the first row miss it."""
+        program = self.write("import random\n" + BULLY.replace("def start(self):", """def start(self):
+        assert self.disk.booted or random.randrange(1000)
+        self.disk.booted = True"""))
+        self.assertEqual(find_bugs(program, 1)["rows"], ".?--")
+        self.assertEqual(find_bugs(program)["rows"], "X---")
+
     def test_broken_programs(self):
         line = BULLY.count("\n") + 3
         for statement, kind, words in (("1 / 0", "no-error", f"line {line}"),
