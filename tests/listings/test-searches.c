@@ -28,7 +28,8 @@ typedef struct
   guint n_nodes;
   ElectorAssumption assumption;
   ElectorProperty property;
-  guint max_term; /* 0: the default */
+  guint max_term;    /* 0: the default */
+  guint max_pending; /* 0: the default */
 } Query;
 
 typedef struct
@@ -55,6 +56,8 @@ search (const ElectorProtocol *protocol, guint32 rules, const Query *query)
   elector_search_set_assumption (&bounds, query->assumption);
   if (query->max_term > 0)
     bounds.max_term = query->max_term;
+  if (query->max_pending > 0)
+    bounds.max_pending = query->max_pending;
   bounds.n_threads = 1;
   bounds.max_memory = protocol->script != NULL ? PYTHON_MEMORY : C_MEMORY;
   explorer = elector_explorer_new (&bounds, NULL);
@@ -150,7 +153,7 @@ static const struct
   { "lease", NULL, { 3, ASYNC, ELECTOR_PROPERTY_AGREEMENT } },
   { "lease", NULL, { 3, SYNC, ELECTOR_PROPERTY_WRITES } },
   { "kraft", NULL, { 2, ASYNC, ELECTOR_PROPERTY_TERM_LEADER, 1 } },
-  { "kraft", NULL, { 3, SYNC, ELECTOR_PROPERTY_SINGLE_LEADER } },
+  { "kraft", NULL, { 3, SYNC, ELECTOR_PROPERTY_SINGLE_LEADER, .max_pending = 4 } },
   { "kraft", NULL, { 2, LOCKSTEP, ELECTOR_PROPERTY_SINGLE_LEADER, 1 } },
 };
 
