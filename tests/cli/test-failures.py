@@ -10,7 +10,7 @@ import tempfile
 from pathlib import Path
 
 import size
-from command import Case, call, main, nonempty, parse, parse_object, start
+from command import Case, call, main, nonempty, parse_object, start
 
 SECOND = 1_000_000
 LAYOUTS = [sizes for n in (1, 2, 3) for sizes in itertools.product(range(1, 8), repeat=n) if sum(sizes) <= 7]
@@ -73,7 +73,7 @@ class Failures(Case):
         return str(path)
 
     def assert_replays(self, row):
-        summary = parse(call('run', '--json', self.write('row.elector', row['scenario']))[1])[-1]
+        summary = parse_object(call('run', '--json', self.write('row.elector', row['scenario']))[1].splitlines()[-1])
         outages = summary['outages']
         state = {'down': 'stuck', 'split-brain': 'split'}.get(row['outcome'], 'working')
         self.assertEqual(summary['outlook']['state'], state, row)
@@ -87,7 +87,7 @@ class Arithmetic(Failures):
         generator = random.Random(1)
         for turn, product in enumerate(PRODUCTS):
             layouts = size.sample(size.sample(LAYOUTS, turn), turn)
-            for sizes in size.sample(layouts) if product == 'zookeeper' else layouts:  # Its Python is slow.
+            for sizes in layouts[::4] if product == 'zookeeper' else layouts:  # Its Python is slow.
                 n, minimum = sum(sizes), generator.randint(1, 4)
                 first = 2 if product in ('kubernetes', 'kafka-partition') else 1
                 nodes = iter(generator.sample(range(first, first + n), n))
