@@ -303,8 +303,8 @@ test_restored_write (void)
 
   elector_headline_set_status (ELECTOR_HEADLINE (headline), ELECTOR_STATUS_REMEDIES);
   ui_fixture_wait_outlook (simulation, headline);
-  g_assert_true (g_str_has_suffix (gtk_label_get_label (get_part (headline, "words")),
-                                   "1 accepted write lost. A later leader restored 1 write."));
+  g_assert_true (g_str_has_prefix (gtk_label_get_label (get_part (headline, "words")),
+                                   "At 24.104 s: 1 accepted write lost. A later leader restored 1 write."));
   ui_fixture_close (GTK_WINDOW (window));
 }
 
