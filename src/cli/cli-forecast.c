@@ -72,7 +72,7 @@ make_row (const ElectorCliForecast *self, guint i)
   json_object_set_new (row, "pause_survived_us", time_to_json (forecast->pause.survived));
   json_object_set_new (row, "pause_deposed_us", time_to_json (forecast->pause.deposed));
   json_object_set_new (row, "pause_step_us", time_to_json (forecast->pause.step));
-  json_object_set_new (row, "fault", self->fault != NULL ? elector_json_string (self->fault) : json_null ());
+  json_object_set_new (row, "fault", elector_json_string (self->fault));
   json_object_set_new (row, "fault_deposed",
                        self->fault != NULL ? json_integer (forecast->asked.n_deposed) : json_null ());
   json_object_set_new (row, "fault_interrupted",
@@ -80,12 +80,6 @@ make_row (const ElectorCliForecast *self, guint i)
   json_object_set_new (row, "server_survived_us", has_server ? time_to_json (forecast->server.survived) : json_null ());
   json_object_set_new (row, "server_deposed_us", has_server ? time_to_json (forecast->server.deposed) : json_null ());
   return row;
-}
-
-static json_t *
-text_to_json (const char *text)
-{
-  return text != NULL ? elector_json_string (text) : json_null ();
 }
 
 /* The further columns of "forecast", in their order. */
@@ -100,17 +94,16 @@ make_failure (const ElectorForecast *forecast, const ElectorForecastRow *row)
   json_object_set_new (object, "p99_us", time_to_json (row->p99));
   json_object_set_new (object, "count", row->count > 0 ? json_integer (row->count) : json_null ());
   json_object_set_new (object, "site",
-                       text_to_json (row->site > 0 ? elector_config_name_site (config, row->site) : NULL));
+                       elector_json_string (row->site > 0 ? elector_config_name_site (config, row->site) : NULL));
   json_object_set_new (object, "watched_us", row->watched > 0 ? json_integer (row->watched) : json_null ());
-  json_object_set_new (object, "reason", text_to_json (row->reason));
-  json_object_set_new (object, "limit", text_to_json (row->limit));
+  json_object_set_new (object, "reason", elector_json_string (row->reason));
+  json_object_set_new (object, "limit", elector_json_string (row->limit));
   return object;
 }
 
 static void
 add_failures (json_t *object, const ElectorForecast *forecast)
 {
-  g_autofree char *headline = elector_forecast_format_headline (forecast);
   json_t *failures = json_array ();
 
   for (const ElectorForecastRow *row = forecast->rows; row < forecast->rows + forecast->n_rows; row++)
@@ -124,7 +117,7 @@ add_failures (json_t *object, const ElectorForecast *forecast)
       json_object_set_new (failure, "scenario", elector_json_take_string (elector_scenario_to_data (row->example)));
       json_array_append_new (failures, failure);
     }
-  json_object_set_new (object, "headline", text_to_json (headline));
+  json_object_set_new (object, "headline", elector_json_take_string (elector_forecast_format_headline (forecast)));
   json_object_set_new (object, "method", elector_json_take_string (elector_forecast_format_method (forecast)));
   json_object_set_new (object, "failures", failures);
 }

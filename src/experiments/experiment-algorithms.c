@@ -9,12 +9,6 @@
 
 #include <glib/gi18n-lib.h>
 
-static gboolean
-is_own (const ElectorProtocol *protocol)
-{
-  return protocol->script != NULL && !elector_script_is_shipped (protocol->script);
-}
-
 static const ElectorProtocol *
 get_protocol (const ElectorExperiment *experiment, guint i)
 {
@@ -47,7 +41,7 @@ sweep_again (const ElectorExperiment *other, const ElectorProtocol *const *proto
   for (guint i = 0; i < n_protocols; i++)
     {
       sweep.protocols |= elector_registry_get_bit (protocols[i]);
-      if (is_own (protocols[i]) && n_own++ == 0)
+      if (elector_protocol_is_users (protocols[i]) && n_own++ == 0)
         elector_scenario_parts_adopt_protocol (&parts, protocols[i]);
     }
   sweep.scenario = scenario = elector_scenario_new (&parts);
