@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "platform/platform.h"
+#include "protocols/bully.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -127,4 +128,17 @@ elector_library_tag_to_text (const char *tag)
   guint i = elector_library_get_tag_place (tag);
 
   return i < G_N_ELEMENTS (tags) ? _(tags[i].text) : tag;
+}
+
+/* Returns the run that a user sees first. Its leader timeouts are far apart, so that usually one node notices a crash.
+ * With its seed, Raft does not elect the highest id, as if that decided there too. */
+ElectorScenario *
+elector_library_new_opening (void)
+{
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_init (&parts, &elector_bully, ELECTOR_STANDARD_NODES);
+  parts.config.parameters[BULLY_PARAMETER_LEADER_TIMEOUT] = (ElectorRange) { 500 * ELECTOR_MSEC, 2 * ELECTOR_SEC };
+  parts.seed = 7;
+  return elector_scenario_new (&parts);
 }

@@ -12,6 +12,7 @@ char **elector_library_list_folder (const char *folder, const char *ending);
 char **elector_library_list (void);
 GFile *elector_library_find (const char *id);
 ElectorScenario *elector_library_load (const char *id, GError **error);
+ElectorScenario *elector_library_new_opening (void);
 
 guint elector_library_get_tag_place (const char *tag);
 const char *elector_library_tag_to_text (const char *tag);

@@ -100,13 +100,6 @@ G_DEFINE_FINAL_TYPE (ElectorWindow, elector_window, ADW_TYPE_APPLICATION_WINDOW)
 
 /* --- What runs --- */
 
-static ElectorScenario *
-new_standard_scenario (void)
-{
-  return elector_scenario_new_standard (elector_registry_get_protocol (0), ELECTOR_STANDARD_NODES,
-                                        ELECTOR_STANDARD_SEED);
-}
-
 /* Says what went wrong; NULL: what did before does not any more. */
 void
 elector_window_complain (ElectorWindow *self, const GError *error)
@@ -335,7 +328,7 @@ undo_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static void
 new_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  g_autoptr (ElectorScenario) scenario = new_standard_scenario ();
+  g_autoptr (ElectorScenario) scenario = elector_library_new_opening ();
 
   run_or_complain (ELECTOR_WINDOW (widget), scenario, NULL);
 }
@@ -354,7 +347,7 @@ static void
 show_line_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorWindow *self = ELECTOR_WINDOW (widget);
-  g_autoptr (ElectorScenario) standard = new_standard_scenario ();
+  g_autoptr (ElectorScenario) standard = elector_library_new_opening ();
   g_autoptr (ElectorScenario) scenario = NULL;
   ElectorScenarioParts parts;
   const char *id;
@@ -1182,7 +1175,7 @@ static void
 elector_window_init (ElectorWindow *self)
 {
   static const char *const speeds[] = { "speed", "pace" };
-  g_autoptr (ElectorScenario) scenario = new_standard_scenario ();
+  g_autoptr (ElectorScenario) scenario = elector_library_new_opening ();
   g_autofree char *drafts = elector_draft_folder_get_default ();
 
   self->settings = elector_settings_get ();

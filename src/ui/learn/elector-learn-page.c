@@ -2,7 +2,6 @@
 
 #include "elector-learn-page.h"
 
-#include "protocols/bully.h"
 #include "run/elector-library.h"
 #include "ui/assignment/assignment-cards.h"
 #include "ui/help/elector-help-window.h"
@@ -277,9 +276,7 @@ moved_cb (ElectorLearnPage *self)
 static void
 make_cluster (ElectorLearnPage *self)
 {
-  g_autoptr (ElectorScenario) story = elector_library_load ("leader-crash", NULL);
-  g_autoptr (ElectorScenario) scenario = story != NULL ? elector_scenario_new_resized (story, 5)
-                                                       : elector_scenario_new_standard (&elector_bully, 5, 1);
+  g_autoptr (ElectorScenario) scenario = elector_library_new_opening ();
 
   self->simulation = elector_simulation_new (scenario);
   g_object_set (self->simulation, "pace", 1.0, NULL);
