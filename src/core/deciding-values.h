@@ -26,6 +26,7 @@ typedef struct
   char brief[40];       /* a shorter form of it, or empty */
   ElectorNodeId about;  /* the node that it proposes or announces, or 0 */
   ElectorNodeId origin; /* the node from which it is relayed hop by hop, or 0 */
+  const char *noun;     /* says what the text or the node is, like "vote for"; marked for translation */
 } ElectorMessageValues;
 
 /* Each function may be NULL. Those that fill in values get them zeroed, and leave out what they cannot read, because an
@@ -82,7 +83,7 @@ elector_config_read_message_values (const ElectorConfig *self, guint type, guint
   ElectorMessageValues values = { 0 };
 
   if (content != NULL && content->kind == ELECTOR_VALUE_NODE)
-    values.about = (ElectorNodeId) first;
+    values = (ElectorMessageValues) { .about = (ElectorNodeId) first, .noun = content->name };
   if (elector_protocol_has_message_values (self->protocol) && (self->protocol->quiet_messages >> type & 1) == 0)
     self->protocol->deciding_values->read_message (self, type, first, &values);
   return values;

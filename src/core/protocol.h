@@ -707,6 +707,11 @@ struct _ElectorProtocol
 
   /* Its last step only stands for its connections closing, which they also do when the process is killed. */
   gboolean kill_is_shutdown;
+
+  /* If a timer is set to what remains of a timeout, returns the whole timeout, and otherwise 0. May be NULL. */
+  ElectorTime (*get_whole_timeout) (const ElectorConfig *config, guint timer);
+
+  gboolean is_ring; /* Its messages travel between ring neighbors; see elector_protocol_is_ring(). */
 };
 
 static inline gboolean

@@ -94,8 +94,7 @@ static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS + 1] = {
     [ELECTOR_REFUSAL_NO_LEADER] = N_("Write {a} is rejected: node {node} knows no leader."),
     [ELECTOR_REFUSAL_NOT_ME] = N_("Write {a} is rejected: node {node} is not the leader."),
     [ELECTOR_REFUSAL_BUSY] = N_("Write {a} is rejected: node {node} is not accepting writes."),
-    [ELECTOR_REFUSAL_DEPOSED] = N_("Write {a} is rejected: node {node} lost leadership before the write was "
-                                   "committed."),
+    [ELECTOR_REFUSAL_DEPOSED] = N_("Write {a} is not confirmed: node {node} lost leadership before committing it."),
     [ELECTOR_REFUSAL_FENCED] = N_("Write {a} from node {node} is fenced off: its term {c} is older than term {b}."),
     [ELECTOR_N_REFUSALS] = N_("Write {a} from node {node} is fenced off: its token {c} is older than token {b}."),
   },

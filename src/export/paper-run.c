@@ -10,8 +10,8 @@
 #include "scene/log-paint.h"
 #include "scene/stage-paint.h"
 #include "scene/timeline-scene.h"
+#include "script/script.h"
 #include "session/description.h"
-#include "textbook/exercise.h"
 #include "trace/history.h"
 #include "trace/node-labels.h"
 #include "trace/quantity.h"
@@ -351,7 +351,7 @@ paint_row (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConf
     {
       const ElectorTimelineLabel *label = &g_array_index (labels, ElectorTimelineLabel, i);
 
-      seen->named |= (guint64) (label->kind == ELECTOR_TIMELINE_LABEL_MESSAGE) << label->type;
+      seen->named |= (guint64) label->names_type << label->type;
       seen->marks[ELECTOR_MARK_FAULT] |= label->text[0] == '\0';
       n_timeouts += label->kind == ELECTOR_TIMELINE_LABEL_TIMER;
     }
@@ -378,9 +378,9 @@ add_unlabeled (Legend *legend, const Unlabeled *seen, const ElectorProtocol *pro
 {
   const char *const words[ELECTOR_N_MARKS] = { [ELECTOR_MARK_MENDED] = N_("a violation ends"),
                                                [ELECTOR_MARK_FAULT] = N_("fault"),
-                                               [ELECTOR_MARK_BROKEN] = N_("allowed violation, and how long it lasts"),
-                                               [ELECTOR_MARK_BROKEN_PROMISE] = N_("violated guarantee, and for how long"),
-                                               [ELECTOR_MARK_LOST] = N_("lost") };
+                                               [ELECTOR_MARK_BROKEN] = N_("allowed violation"),
+                                               [ELECTOR_MARK_BROKEN_PROMISE] = N_("violated guarantee"),
+                                               [ELECTOR_MARK_LOST] = N_("lost message") };
 
   if (seen->has_wait)
     add_sign (legend, elector_timeline_get_wait_sign (), _("wait, with routine messages hidden"));
@@ -390,11 +390,8 @@ add_unlabeled (Legend *legend, const Unlabeled *seen, const ElectorProtocol *pro
     add_sign (legend, elector_timeline_get_timer_sign (FALSE), _("time left on a timer"));
   for (guint i = 0; i < protocol->messages.length; i++)
     if (((seen->drawn & ~seen->named) >> i & 1) != 0)
-      {
-        ElectorSign message = elector_sign_for_message (protocol, i, ELECTOR_ALL_FLAGS, MESSAGE_SIZE);
-
-        add_sign (legend, elector_timeline_get_arrow_sign (&message), elector_protocol_get_message_name (protocol, i));
-      }
+      add_sign (legend, elector_timeline_get_arrow_sign (protocol, i, ELECTOR_ALL_FLAGS),
+                elector_protocol_get_message_name (protocol, i));
   for (guint i = 0; i < ELECTOR_N_MARKS; i++)
     if (seen->marks[i])
       add_sign (legend, elector_sign_for_mark (i, MARK_SIZE), _(words[i]));

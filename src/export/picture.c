@@ -10,7 +10,7 @@
 #include "scene/resource-scene.h"
 #include "scene/stage-paint.h"
 #include "scene/timeout-chart.h"
-#include "textbook/exercise.h"
+#include "script/script.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

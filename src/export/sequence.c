@@ -153,7 +153,6 @@ static void
 append_step (Sequence *self, const ElectorStoryStep *step, ElectorTime since)
 {
   const ElectorRecord *record = elector_trace_get_record (self->trace, step->position);
-  g_autofree char *length = elector_timeline_format_timeout (step->timer_length);
 
   if (step->follows_wait && !self->all && step->time > since)
     {
@@ -165,9 +164,11 @@ append_step (Sequence *self, const ElectorStoryStep *step, ElectorTime since)
   if (step->kind == ELECTOR_STORY_TIMEOUT && self->config->start == 0)
     {
       g_autofree char *name = elector_story_format_timeout (self->config->protocol, record->detail);
+      ElectorTimerRun run = elector_story_get_timer (self->story, step);
+      ElectorTime timeout = elector_timer_run_get_timeout (&run, self->trace);
+      g_autofree char *length = elector_timeline_format_timeout (timeout);
 
-      append_note (self, record->node, ELECTOR_NO_NODE,
-                   g_strjoin (" · ", name, step->timer_length > 0 ? length : NULL, NULL));
+      append_note (self, record->node, ELECTOR_NO_NODE, g_strjoin (" · ", name, timeout > 0 ? length : NULL, NULL));
     }
 }
 

@@ -212,6 +212,12 @@ get_need (const ElectorConfig *config)
   return ELECTOR_NEED_CONTROLLER;
 }
 
+static ElectorTime
+get_whole_timeout (const ElectorConfig *config, guint timer)
+{
+  return timer == KAFKA_TIMER_SESSION ? config->parameters[timer].low : 0;
+}
+
 const ElectorProtocol elector_kafka_partition = {
   .id = "kafka-partition",
   .name = N_ ("Kafka partition"),
@@ -248,6 +254,7 @@ const ElectorProtocol elector_kafka_partition = {
   .quiet_messages = 1U << KAFKA_HEARTBEAT | 1U << KAFKA_FETCH | 1U << KAFKA_FETCH_REPLY,
   .timers = { timers, KAFKA_N_TIMERS },
   .timer_texts = timers,
+  .get_whole_timeout = get_whole_timeout,
   .quiet_timers = ((1U << KAFKA_N_TIMERS) - 1) & ~(1U << KAFKA_TIMER_SESSION),
   .parameters = parameters,
   .n_parameters = G_N_ELEMENTS (parameters),

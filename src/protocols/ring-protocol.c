@@ -198,6 +198,7 @@ const ElectorProtocol elector_ring = {
   .contents = contents,
   .timers = { timers, RING_N_TIMERS },
   .routine_timers = 1u << RING_TIMER_LEADER | 1u << RING_TIMER_HEARTBEAT,
+  .is_ring = TRUE,
   .quiet_timers = 1u << RING_TIMER_HEARTBEAT,
   .timer_texts = timer_texts,
   .parameters = parameters,

@@ -4,7 +4,7 @@
 
 #include "core/node-ids.h"
 #include "core/stores.h"
-#include "textbook/exercise.h"
+#include "script/script.h"
 #include "scene/stage-paint.h"
 
 #include <math.h>

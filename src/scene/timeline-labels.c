@@ -29,6 +29,9 @@
 /* With more gaps and overlaps than this, none has a label above it. */
 #define MAX_LABELED_REIGNS 16
 
+/* If the name of a message and its value have more characters, only the value is shown. */
+#define MAX_NAME_LENGTH 26
+
 /* Shorter arrows have their name beside them, because it would hide them. */
 #define SHORT_ARROW 75.0
 
@@ -39,6 +42,9 @@
 #define COST_WALL 14.0
 #define COST_MARK 2.0
 #define MAX_COST 36.0
+
+/* An arrow of which a label hides more is hard to follow. */
+#define MAX_HIDDEN_SHARE 0.45
 
 #define NOWHERE G_MAXDOUBLE
 
@@ -109,18 +115,18 @@ is_near (const ElectorBox *box, double x, double y, double reach)
   return overlap (box, &(ElectorBox) { x - reach, y - reach, 2 * reach, 2 * reach });
 }
 
-/* Lines never lead to the left. */
-static gboolean
-crosses (const ElectorSegment *line, const ElectorBox *box)
+/* Returns the share of a line that a box hides. Lines never lead to the left. */
+static double
+get_hidden_share (const ElectorSegment *line, const ElectorBox *box)
 {
-  double left = MAX (line->start.x, box->x - 1);
-  double right = MIN (line->end.x, box->x + box->width + 1);
-  double width = line->end.x - line->start.x;
-  double rise = line->end.y - line->start.y;
-  double first = width > 0 ? line->start.y + rise * (left - line->start.x) / width : line->start.y;
-  double last = width > 0 ? line->start.y + rise * (right - line->start.x) / width : line->end.y;
+  double run = MAX (line->end.x - line->start.x, 1e-6);
+  double rise = line->end.y != line->start.y ? line->end.y - line->start.y : 1e-6;
+  double top = (box->y - line->start.y) / rise;
+  double bottom = (box->y + box->height - line->start.y) / rise;
+  double first = MAX ((box->x - 1 - line->start.x) / run, MIN (top, bottom));
+  double last = MIN ((box->x + box->width + 1 - line->start.x) / run, MAX (top, bottom));
 
-  return left <= right && MAX (first, last) > box->y && MIN (first, last) < box->y + box->height;
+  return MIN (last, 1) - MAX (first, 0);
 }
 
 static gboolean
@@ -128,6 +134,19 @@ are_siblings (const ElectorTimelineArrow *one, const ElectorTimelineArrow *other
 {
   return one->broadcast == other->broadcast && one->type == other->type && one->name == other->name
          && g_str_equal (one->values[0], other->values[0]);
+}
+
+/* On an arrow of the same type with another value, a label would seem to give that arrow's value. */
+static double
+rate_crossing (const Placer *self, const ElectorTimelineArrow *arrow)
+{
+  if (arrow->faint)
+    return self->scene->by_event ? COST_FAINT : 0;
+  if (self->own == NULL || self->own->name != arrow->name)
+    return COST_ARROW;
+  if (!g_str_equal (self->own->values[0], arrow->values[0]))
+    return MAX_COST;
+  return are_siblings (arrow, self->own) ? COST_SIBLING : COST_ARROW;
 }
 
 static double
@@ -138,16 +157,18 @@ rate_arrows (const Placer *self, const ElectorBox *box)
   for (guint i = 0; i < self->scene->arrows->len; i++)
     {
       const ElectorTimelineArrow *arrow = get_arrow (self, i);
+      double share = 0;
 
       if (arrow->end > self->now || arrow->line.end.x < box->x - REACH
           || arrow->line.start.x > box->x + box->width + REACH)
         continue;
       if (!arrow->faint && is_near (box, arrow->line.end.x, arrow->line.end.y, REACH))
         return NOWHERE;
-      if (arrow != self->own && crosses (&arrow->line, box))
-        cost += arrow->faint                                           ? (self->scene->by_event ? COST_FAINT : 0)
-                : self->own != NULL && are_siblings (arrow, self->own) ? COST_SIBLING
-                                                                       : COST_ARROW;
+      share = get_hidden_share (&arrow->line, box);
+      if (!arrow->faint && share > MAX_HIDDEN_SHARE)
+        cost += COST_WALL;
+      if (arrow != self->own && share > 0)
+        cost += rate_crossing (self, arrow);
     }
   return cost;
 }
@@ -165,8 +186,11 @@ rate_faults (const Placer *self, const ElectorBox *box)
       const ElectorTimelineBarrier *part = &g_array_index (scene->barriers, ElectorTimelineBarrier, i);
       double right = self->grows && all[part->index].to > self->now ? G_MAXINT : part->right;
 
-      if (part->kind != ELECTOR_TIMELINE_TINT && all[part->index].from <= self->now
+      if (part->kind == ELECTOR_TIMELINE_WALL && all[part->index].from <= self->now
           && overlap (box, &(ElectorBox) { part->x, part->y - 2, right - part->x, 4 }))
+        cost += COST_WALL;
+      if (part->kind == ELECTOR_TIMELINE_CUT && all[part->index].from <= self->now
+          && is_near (box, self->grows ? part->x : part->tie_x, part->y, REACH))
         cost += COST_WALL;
     }
   for (guint i = 0; i < scene->marks->len; i++)
@@ -234,18 +258,28 @@ find_gap (const Placer *self, int row, double *high, double *low)
   return *high <= *low + 1e-6;
 }
 
-/* Offers the four spots around a point on a node's lane. Those above it are best, and of them that on one side. */
+/* Offers the spots around a point on a node's lane. Those next to the lane and above it are best, and of them that on
+ * one side. The others are for a point at an edge of the picture, or among arrows. */
 static void
 offer_around (Placer *self, double x, ElectorNodeId node, gboolean prefers_left)
 {
+  double width = self->label.box.width;
   int row = (int) elector_timeline_scene_get_row (self->scene, node);
   double high = 0;
   double low = 0;
 
   for (int below = FALSE; below <= TRUE; below++)
     for (int left = FALSE; left <= TRUE && find_gap (self, row - 1 + below, &high, &low); left++)
-      offer (self, left ? x - self->label.box.width - 1 : x + 1, below ? high : low,
-             below + 2 * (left != prefers_left));
+      {
+        double cost = below + 2 * (left != prefers_left);
+        double y = below ? high : low;
+
+        offer (self, left ? x - width - 1 : x + 1, y, cost);
+        offer (self, left ? x - width - REACH - 1 : x + REACH + 1, y, cost + 1.5);
+        offer (self, x - width * (left ? 0.7 : 0.3), y, cost + 5);
+        offer (self, left ? x - width - 1 : x + 1, CLAMP (y + (below ? 1 : -1) * self->label.box.height, high, low),
+               cost + 2 * COST_ARROW);
+      }
 }
 
 /* --- Labels --- */
@@ -327,7 +361,8 @@ label_mark (Placer *self, const ElectorTimelineMark *mark)
     g_array_append_val (self->labels, self->label);
 }
 
-/* The name stands on its line. It stays in view while the line does, unless that would make it move. */
+/* The name stands on a wall, or beside the tie of a cut. It stays in view while they last, unless that would make it
+ * move. */
 static void
 label_barrier (Placer *self, const ElectorTimelineBarrier *part)
 {
@@ -344,9 +379,11 @@ label_barrier (Placer *self, const ElectorTimelineBarrier *part)
   if (!begin (self, part->name, get_ink (self, TRUE, ELECTOR_COLOR_CUT), 3 * MAX_COST)
       || !find_gap (self, row, &high, &low))
     return;
+  if (!self->grows)
+    left = MAX (left, part->tie_x);
   for (guint i = 0; i < 24 && (i == 0 || self->grows || left + 16 * i + self->label.box.width < part->right); i++)
-    offer (self, left + REACH + 16 * i, CLAMP (part->y, high, low), 0.5 * i);
-  offer (self, left - 2 - self->label.box.width, CLAMP (part->y, high, low), 2 * COST_WALL);
+    offer (self, left + REACH + 16 * i, CLAMP (part->y, high, low), (part->kind == ELECTOR_TIMELINE_CUT ? 4 : 0.5) * i);
+  offer (self, left - REACH - self->label.box.width, CLAMP (part->y, high, low), 2 * COST_WALL);
   finish (self);
 }
 
@@ -356,9 +393,9 @@ label_write (Placer *self, const ElectorTimelineWrite *seen)
   g_autofree char *text = elector_story_format_write (&seen->write);
   gboolean fails = seen->write.kind == ELECTOR_STORY_WRITE_LOST || seen->write.kind == ELECTOR_STORY_WRITE_REJECTED;
 
-  if (!begin (self, text, get_ink (self, TRUE, fails ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND), MAX_COST))
+  if (!begin (self, text, get_ink (self, TRUE, fails ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND), 2 * MAX_COST))
     return;
-  offer_around (self, seen->x, seen->write.node, FALSE);
+  offer_around (self, seen->x, seen->write.node, seen->write.kind == ELECTOR_STORY_WRITE_SENT);
   finish (self);
 }
 
@@ -366,12 +403,12 @@ label_write (Placer *self, const ElectorTimelineWrite *seen)
 static void
 label_timeout (Placer *self, const ElectorTimelineTimer *dot)
 {
-  gboolean is_forced = dot->run.due == dot->run.start;
-  g_autofree char *length = elector_timeline_format_timeout (dot->run.due - dot->run.start);
+  gboolean is_bare = dot->length == 0;
+  g_autofree char *length = elector_timeline_format_timeout (dot->length);
   g_autofree char *named = elector_story_format_timeout (self->config->protocol, dot->run.timer);
   g_autofree char *full = g_strconcat (named, " · ", length, NULL);
   g_autofree char *brief = g_strconcat (_ ("timeout"), " · ", length, NULL);
-  const char *forms[] = { is_forced ? named : full, is_forced ? _ ("timeout") : brief, is_forced ? "" : length };
+  const char *forms[] = { is_bare ? named : full, is_bare ? _ ("timeout") : brief, is_bare ? "" : length };
   const double limits[] = { 2, 2 * COST_ARROW, MAX_COST };
 
   self->label.kind = ELECTOR_TIMELINE_LABEL_TIMER;
@@ -414,32 +451,35 @@ offer_along (Placer *self, const ElectorTimelineArrow *arrow, double cost)
         offer (self, x - width / 2, y, own + (is_short ? 5 : 0));
         offer (self, x - width * 0.85, y, own + (is_short ? 5.5 : 1));
         offer (self, x - width * 0.15, y, own + (is_short ? 5.5 : 1));
-        if (clearance > width / 3)
+        if (clearance > MAX (width / 3, 2.5 * self->label.box.height))
           continue;
         offer (self, x - clearance - width, y, own + 2.5);
         offer (self, x + clearance, y, own + (self->grows ? 4 : 2.5));
       }
 }
 
-/* A broadcast has one label, on the arrow that has the best spot. */
+/* A broadcast has one label, on the arrow that has the best spot. A value says what it is, so it can stand alone. */
 static void
 label_arrow (Placer *self, guint index)
 {
   const ElectorTimelineArrow *arrow = get_arrow (self, index);
-  ElectorSign sign = elector_sign_for_message (self->config->protocol, arrow->type, arrow->flags, 1);
+  ElectorSign sign = elector_timeline_get_arrow_sign (self->config->protocol, arrow->type, arrow->flags);
   gboolean has_value = arrow->values[0][0] != '\0';
-  g_autofree char *full = has_value ? g_strjoin (" ", arrow->name, arrow->values[0], NULL) : g_strdup (arrow->name);
-  g_autofree char *brief = arrow->values[1][0] != '\0' ? g_strjoin (" ", arrow->name, arrow->values[1], NULL) : NULL;
-  const char *forms[] = { full, brief != NULL ? brief : "", sign.hollow ? "" : arrow->values[brief != NULL],
-                          has_value ? arrow->name : "" };
+  g_autofree char *full = has_value ? g_strdup_printf ("%s (%s)", arrow->name, arrow->values[0]) : g_strdup ("");
+  const char *forms[] = { sign.hollow || (g_utf8_strlen (full, -1) <= MAX_NAME_LENGTH && !arrow->is_relayed) ? full
+                                                                                                             : "",
+                          sign.hollow ? "" : arrow->values[0], sign.hollow ? "" : arrow->values[1], arrow->name };
 
   self->label.kind = ELECTOR_TIMELINE_LABEL_MESSAGE;
   self->label.type = arrow->type;
   for (guint form = 0; form < G_N_ELEMENTS (forms) && !self->is_named[index]; form++)
     {
       if (!begin (self, forms[form], get_ink (self, TRUE, elector_color_for_line (sign.color)),
-                  has_value && form < 2 ? MAX_COST * 2 / 3 : MAX_COST))
+                  form == 0 && !sign.hollow                 ? COST_ARROW
+                  : form < 2 && arrow->values[1][0] != '\0' ? MAX_COST * 2 / 3
+                                                            : MAX_COST))
         continue;
+      self->label.names_type = g_str_has_prefix (forms[form], arrow->name);
       for (guint i = 0; i < self->scene->arrows->len; i++)
         if (are_siblings (get_arrow (self, i), arrow) && get_arrow (self, i)->end <= self->now)
           offer_along (self, get_arrow (self, i), get_arrow (self, i)->fate == ELECTOR_TIMELINE_ARRIVED ? 0 : 3);
@@ -458,14 +498,18 @@ label_violation (Placer *self, const ElectorTimelineMark *mark)
   double high = 0;
   double low = 0;
 
-  if (!begin (self, mark->names[1], get_ink (self, FALSE, elector_sign_for_mark (mark->kind, 1).color), COST_ARROW))
-    return;
-  for (int row = last; row >= last - 1 && find_gap (self, row, &high, &low); row--)
+  for (guint form = 0; form < G_N_ELEMENTS (mark->names); form++)
     {
-      offer (self, mark->x - REACH, low, 3 * (last - row));
-      offer (self, mark->x + REACH - self->label.box.width, low, 3 * (last - row) + 1);
+      if (!begin (self, mark->names[form], get_ink (self, FALSE, elector_sign_for_mark (mark->kind, 1).color),
+                  MAX_COST))
+        continue;
+      for (int row = last; row >= MAX (last - 2, -1); row--)
+        for (int i = 0; i < 4 && find_gap (self, row, &high, &low); i++)
+          offer (self, i % 2 == 0 ? mark->x - REACH : mark->x + REACH - self->label.box.width, i < 2 ? low : high,
+                 4 * (last - row) + i);
+      if (finish (self))
+        return;
     }
-  finish (self);
 }
 
 /* The length of a wait stands in the foot, and its hidden messages above that. */
@@ -553,7 +597,7 @@ list_things (const Placer *self)
   for (guint i = 0; i < scene->arrows->len && n_clear <= MAX_NAMED_ARROWS; i++)
     if (get_arrow (self, i)->name != NULL)
       add_thing (things, THING_ARROW, i, get_arrow (self, i)->end);
-  for (guint i = 0; i < scene->marks->len && scene->by_event; i++)
+  for (guint i = 0; i < scene->marks->len; i++)
     if (g_array_index (scene->marks, ElectorTimelineMark, i).kind >= ELECTOR_MARK_BROKEN)
       add_thing (things, THING_VIOLATION, i, g_array_index (scene->marks, ElectorTimelineMark, i).position);
   for (guint i = 0; i < scene->waits->len; i++)

@@ -58,7 +58,7 @@ meet_lane (const ElectorTimelineScene *self, const ElectorHistory *history, Elec
          + side * (is_wide ? elector_timeline_scene_get_band_height (self) / 2 : 1);
 }
 
-/* A message ends at the wall or the cut that stops it, just before a node that is down, and otherwise half way. */
+/* A message ends at the wall that stops it, just before a node that it cannot reach, and otherwise half way. */
 static double
 find_loss (const ElectorTimelineScene *self, ElectorTrace *trace, const ElectorTimelineArrow *arrow, int side)
 {
@@ -67,10 +67,12 @@ find_loss (const ElectorTimelineScene *self, ElectorTrace *trace, const ElectorT
   int row = (int) (elector_timeline_scene_get_row (self, sent->node) + elector_timeline_scene_get_row (self, sent->peer));
   double y;
 
-  if (reason == ELECTOR_DROP_CRASHED)
-    return elector_timeline_scene_get_y (self, sent->peer) - side * MIN (LOSS_DISTANCE, self->row_height / 3);
   if (reason == ELECTOR_DROP_CUT && elector_timeline_scene_find_barrier (self, sent, arrow->sent, arrow->end, &y))
     return y;
+  if (reason == ELECTOR_DROP_CRASHED || reason == ELECTOR_DROP_CUT)
+    return meet_lane (self, elector_trace_get_history (trace), sent->peer,
+                      elector_timeline_scene_place_record (self, trace, arrow->end), -side)
+           - side * MIN (LOSS_DISTANCE, self->row_height / 4);
   return elector_timeline_scene_get_gap_y (self, (row - (side < 0)) / 2);
 }
 
@@ -79,22 +81,28 @@ name_arrow (ElectorTimelineArrow *arrow, ElectorTrace *trace)
 {
   const ElectorConfig *config = elector_trace_get_config (trace);
   const ElectorRecord *sent = elector_trace_get_record (trace, arrow->sent);
+  const ElectorRecord *cause = elector_trace_get_record (trace, sent->cause);
   ElectorMessageValues values = elector_config_read_message_values (config, arrow->type, sent->c);
   const char *forms[] = { values.text, values.brief,
                           values.about != ELECTOR_NO_NODE ? elector_config_name_node (config, values.about) : "" };
   const ElectorValue *first = elector_protocol_get_content (config->protocol, arrow->type, 0);
   gboolean is_routine = (config->protocol->quiet_messages >> arrow->type & 1) != 0;
+  const char *noun = values.noun != NULL ? _(values.noun) : _("value");
   guint n = 0;
 
   arrow->name = elector_story_name_message (config->protocol, sent);
-  arrow->broadcast = sent->cause;
+  arrow->broadcast = is_routine && cause->kind == ELECTOR_RECORD_DELIVER && cause->peer == sent->peer
+                         && (config->protocol->quiet_messages >> cause->detail & 1) != 0
+                       ? elector_trace_get_record (trace, cause->cause)->cause
+                       : sent->cause;
+  arrow->is_relayed = cause->kind == ELECTOR_RECORD_DELIVER && cause->detail == sent->detail;
   /* A refusal may answer a routine message that is hidden. Its term then says why the receiver steps down. */
   if (is_routine && first != NULL && first->kind == ELECTOR_VALUE_TERM
       && elector_protocol_get_meaning (config->protocol, arrow->type, arrow->flags) == ELECTOR_MEANING_NO)
-    g_snprintf (arrow->values[n++], sizeof arrow->values[0], "(%s %u)", _(first->name), sent->c);
+    g_snprintf (arrow->values[n++], sizeof arrow->values[0], "%s %u", _(first->name), sent->c);
   for (gsize i = 0; i < G_N_ELEMENTS (forms) && n < G_N_ELEMENTS (arrow->values); i++)
-    if (*forms[i] != '\0' && strlen (forms[i]) < sizeof arrow->values[0])
-      g_strlcpy (arrow->values[n++], forms[i], sizeof arrow->values[0]);
+    if (*forms[i] != '\0' && strlen (noun) + 1 + strlen (forms[i]) < sizeof arrow->values[0])
+      g_snprintf (arrow->values[n++], sizeof arrow->values[0], "%s %s", noun, forms[i]);
 }
 
 /* end: the position of its DELIVER or DROP, or ELECTOR_NO_RECORD. */

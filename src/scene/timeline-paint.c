@@ -12,7 +12,7 @@
 #define SIGN_SIZE 13.0
 #define HANDLE_SIZE 11.0
 
-/* The lowest band with a letter on it, and the room that a word leaves free beside it. */
+/* The lowest band with a word on it, and the room that a word leaves free beside it. */
 #define LETTER_HEIGHT 9.0
 #define WORD_ROOM 8.0
 
@@ -86,13 +86,14 @@ fill_part (ElectorPen *pen, ElectorColor color, double alpha, const ElectorBox *
     elector_pen_fill (pen, color, alpha, left, top, right - left, bottom - top);
 }
 
-/* Shades a part of the picture: the waits, the sides that have no wall, and the times with several leaders. To scale,
- * there are no waits, and their shade is for the times without a leader. */
+/* Shades a part of the picture: the waits, the sides that have no wall, the lanes of cut links, and the times with
+ * several leaders. To scale, there are no waits, and their shade is for the times without a leader. */
 static void
 shade (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorBox *part)
 {
   static const ElectorColor sides[] = { ELECTOR_COLOR_FOLLOWER, ELECTOR_COLOR_FOCUS, ELECTOR_COLOR_TEAL, ELECTOR_COLOR_PINK };
   double top = scene->reigns_bottom + 1, bottom = scene->by_event ? scene->bottom : scene->height;
+  double halo = 0.75 * elector_timeline_scene_get_band_height (scene);
 
   for (guint i = 0; i < scene->waits->len; i++)
     {
@@ -116,6 +117,9 @@ shade (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorBox *par
       if (tint->kind == ELECTOR_TIMELINE_TINT)
         fill_part (pen, sides[tint->side % G_N_ELEMENTS (sides)], SIDE_ALPHA,
                    &(ElectorBox) { tint->x, tint->y + 1, tint->right - tint->x, scene->row_height - 2 }, part);
+      for (guint k = 0; k < G_N_ELEMENTS (tint->lanes) && tint->kind == ELECTOR_TIMELINE_CUT; k++)
+        fill_part (pen, ELECTOR_COLOR_CUT, SIDE_ALPHA,
+                   &(ElectorBox) { tint->x, tint->lanes[k] - halo, tint->right - tint->x, 2 * halo }, part);
     }
 }
 
@@ -191,16 +195,14 @@ format_with_term (const ElectorConfig *config, const char *subject, guint32 term
   return g_strdup_printf (elector_translate_format ("%s %u", format), subject, term);
 }
 
-/* Returns the longest text that fits, or NULL: the word with its term, the word, or its first letter. */
+/* Returns the longest text that fits, or NULL: the word with its term, or the word. */
 static char *
 choose_word (ElectorPen *pen, const ElectorConfig *config, const char *word, guint32 term, const ElectorInk *ink,
              double room, double *width)
 {
-  char letter[8] = { 0 };
   g_autofree char *full = term > 0 ? format_with_term (config, word, term) : NULL;
-  const char *forms[] = { full, word, letter };
+  const char *forms[] = { full, word };
 
-  g_unichar_to_utf8 (g_unichar_toupper (g_utf8_get_char (word)), letter);
   for (gsize i = full == NULL; i < G_N_ELEMENTS (forms); i++)
     if ((*width = elector_pen_measure (pen, forms[i], ink, NULL)) <= room)
       return g_strdup (forms[i]);
@@ -263,7 +265,7 @@ fill_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTime
 }
 
 /* The shape shows the state without its hue. A follower is a line, and a crashed node a dashed one that begins with a
- * cross. A pre-candidate's band has dashes, and a candidate's a frame. A leader's is solid and has a heavy base, and the
+ * bar. A pre-candidate's band has dashes, and a candidate's a frame. A leader's is solid and has a heavy base, and the
  * lane of a paused node runs through an empty frame. */
 static void
 paint_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTimelineBand *band)
@@ -282,7 +284,7 @@ paint_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTim
       else
         elector_pen_fill (pen, ELECTOR_COLOR_CUT, ELECTOR_LINE_ALPHA, line.x, line.y, line.width, line.height);
       if (box.height >= 2 * PATTERN_HEIGHT && box.x > scene->left)
-        paint_mark (pen, ELECTOR_MARK_LOST, box.x, middle);
+        elector_pen_fill (pen, ELECTOR_COLOR_CUT, 1, box.x - 1, box.y - 2, 4, box.height + 4);
       return;
     }
   if (is_line (band))
@@ -383,13 +385,13 @@ write_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorCon
   if (box.height < LETTER_HEIGHT || scene->nodes_per_row > 1 || end - x < 6
       || (band->state == ELECTOR_TIMELINE_FOLLOWER && (!band->is_store || continues)))
     return;
-  if (band->value[0] != '\0' && (width = elector_pen_measure (pen, band->value, &ink, NULL)) <= end - x)
+  if (band->value[0] != '\0' && (width = elector_pen_measure (pen, band->value, &ink, NULL)) <= end - x - 3)
     {
-      write_on_band (pen, scene, band, band->value, &ink, end - width, width);
+      write_on_band (pen, scene, band, band->value, &ink, end - width - 3, width); /* clear of a timeout's dot */
       end -= width + WORD_ROOM;
     }
   text = choose_word (pen, config, word, is_up && !is_line (band) ? band->term : 0, &ink, end - x, &width);
-  if (text != NULL && (!is_line (band) || g_str_equal (text, word)))
+  if (text != NULL)
     write_on_band (pen, scene, band, text, &ink, find_clear_x (scene, &box, x, end - width, width), width);
 }
 
@@ -409,7 +411,9 @@ format_leaders (const ElectorTimelineReign *reign, const ElectorConfig *config)
   g_autofree char *leader = NULL;
 
   if (reign->n_leaders == 0)
-    return g_strdup (elector_vocabulary_get_word (config, _("No leader")));
+    return g_strdup (elector_vocabulary_get_word (config, reign->gap == ELECTOR_GAP_PAUSED  ? _("Leader paused")
+                                                          : reign->gap == ELECTOR_GAP_MIXED ? _("No active leader")
+                                                                                            : _("No leader")));
   if (reign->n_leaders > 1)
     return elector_vocabulary_reword (config, g_strdup_printf (_("%u leaders"), reign->n_leaders));
   leader = elector_config_title_node (config, reign->leader);
@@ -454,7 +458,7 @@ write_reign (ElectorPen *pen, const ElectorConfig *config, const ElectorTimeline
                                                    : format_leaders (reign, config));
   for (guint i = 0; i < labels->len && width == 0; i++)
     width = elector_pen_write (pen, labels->pdata[i], &ink, reign->x + 5, middle, 0, room - WORD_ROOM);
-  if (reign->n_leaders == 1 && width == 0)
+  if (reign->n_leaders == 1 && width == 0 && reign->allows_bare_id)
     width = elector_pen_write (pen, elector_config_name_node (config, reign->leader), &ink, reign->x + 4, middle, 0,
                                room - 6);
   return width;
@@ -611,13 +615,14 @@ static void
 paint_marks (ElectorPen *pen, const ElectorTimelineScene *scene)
 {
   double bottom = scene->by_event ? scene->bottom : scene->height;
+  double guarantee_x = -G_MAXDOUBLE; /* No other sign may cover that of a violated guarantee. */
 
   for (guint i = 0; i < scene->breaks->len; i++)
     {
       const ElectorTimelineBreak *seen = &g_array_index (scene->breaks, ElectorTimelineBreak, i);
 
       elector_pen_fill (pen, seen->promise ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_WARNING, 0.9, seen->x,
-                        scene->by_event ? bottom : scene->marks_bottom - 2, seen->width, 1.5);
+                        (scene->by_event ? bottom : scene->marks_bottom - 2) - 2.5 * seen->track, seen->width, 1.5);
     }
   for (guint i = 0; i < scene->marks->len; i++)
     {
@@ -626,11 +631,13 @@ paint_marks (ElectorPen *pen, const ElectorTimelineScene *scene)
       gboolean is_fault = mark->kind == ELECTOR_MARK_FAULT;
       double x = elector_pen_snap (pen, mark->x), top = scene->marks_bottom - 2 * is_fault;
 
-      if (is_fault || !scene->by_event)
+      if ((is_fault || !scene->by_event) && !mark->has_span)
         elector_pen_fill (pen, sign.color, is_fault ? 0.55 : mark->kind >= ELECTOR_MARK_BROKEN ? 0.5 : 0.25,
                           x - (pen->snaps ? 0 : 0.5), top, 1, bottom - top);
-      if (!is_fault)
+      if (!is_fault && x != guarantee_x)
         pen->sign (pen, &sign, x, elector_timeline_scene_get_mark_y (scene, mark));
+      if (mark->kind == ELECTOR_MARK_BROKEN_PROMISE)
+        guarantee_x = x;
     }
 }
 
@@ -688,7 +695,23 @@ elector_timeline_get_wall_sign (void)
   return (ElectorSign) { .draw = draw_wall, .size = 18, .reach = 10 };
 }
 
-/* A wall is a dashed band, and a cut link a thin line with ticks at its ends. */
+/* A cut link is a broken line between two dots, which stand on its lanes. */
+static void
+paint_tie (ElectorPen *pen, const ElectorTimelineBarrier *cut, double half)
+{
+  double x = elector_pen_snap (pen, cut->tie_x);
+
+  for (guint i = 0; i < G_N_ELEMENTS (cut->lanes); i++)
+    {
+      double end = elector_pen_snap (pen, i == 0 ? cut->y - half : cut->y + half);
+
+      elector_pen_fill (pen, ELECTOR_COLOR_CUT, 1, x - 1, MIN (end, cut->lanes[i]), 2, fabs (end - cut->lanes[i]));
+      elector_pen_fill (pen, ELECTOR_COLOR_CUT, 1, x - half, end - 1, 2 * half, 2);
+      pen->box (pen, ELECTOR_COLOR_CUT, 1, x - half, cut->lanes[i] - half, 2 * half, 2 * half, half, FALSE);
+    }
+}
+
+/* A wall is a dashed band. */
 static void
 paint_barriers (ElectorPen *pen, const ElectorTimelineScene *scene)
 {
@@ -706,10 +729,7 @@ paint_barriers (ElectorPen *pen, const ElectorTimelineScene *scene)
           paint_dashes (pen, scene, ELECTOR_COLOR_CUT, &(ElectorBox) { part->x, y - 1, width, 2 }, WALL_PITCH - 4, WALL_PITCH);
         }
       else if (part->kind == ELECTOR_TIMELINE_CUT)
-        {
-          fill_part (pen, ELECTOR_COLOR_CUT, 1, &(ElectorBox) { part->x, y - half, 2, 2 * half }, &picture);
-          paint_dashes (pen, scene, ELECTOR_COLOR_CUT, &(ElectorBox) { part->x, y - 0.5, width, 1 }, WALL_PITCH - 4, WALL_PITCH);
-        }
+        paint_tie (pen, part, half);
     }
 }
 
@@ -775,11 +795,14 @@ draw_arrow (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palette)
   elector_sign_draw (&head, cr, palette);
 }
 
-/* The arrow of a message, for a legend. */
+/* The arrow of a message. It has no heart to tell a heartbeat from a refusal, so only a refusal is red. */
 ElectorSign
-elector_timeline_get_arrow_sign (const ElectorSign *message)
+elector_timeline_get_arrow_sign (const ElectorProtocol *protocol, guint type, guint flags)
 {
-  return (ElectorSign) { .draw = draw_arrow, .size = 18, .reach = 10, .color = message->color, .hollow = message->hollow };
+  ElectorSign message = elector_sign_for_message (protocol, type, flags, ELECTOR_TIMELINE_MESSAGE_SIZE);
+
+  return (ElectorSign) { .draw = draw_arrow, .size = 18, .reach = 10, .hollow = message.hollow,
+                         .color = message.color == ELECTOR_COLOR_HEARTBEAT ? ELECTOR_COLOR_SLATE : message.color };
 }
 
 static void
@@ -819,8 +842,7 @@ elector_timeline_paint_arrows (ElectorPen *pen, const ElectorTimelineScene *scen
     for (guint i = 0; i < n_arrows; i++)
       if (arrows[i].faint == faint)
         {
-          ElectorSign message =
-            elector_sign_for_message (protocol, arrows[i].type, arrows[i].flags, ELECTOR_TIMELINE_MESSAGE_SIZE);
+          ElectorSign message = elector_timeline_get_arrow_sign (protocol, arrows[i].type, arrows[i].flags);
 
           paint_arrow (pen, scene, &arrows[i], &message, strong);
         }

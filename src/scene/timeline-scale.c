@@ -44,6 +44,7 @@ init_periods (ElectorTimeScale *self, ElectorTrace *trace, ElectorTime end, doub
                                   .end = i + 1 < n ? MIN (reigns[i + 1].time, end) : end,
                                   .leader = reigns[i].leader,
                                   .n_leaders = reigns[i].n_in_charge,
+                                  .gap = reigns[i].gap,
                                   .has_old_leader = reigns[i].n_in_charge < reigns[i].n_leaders };
 
       period.length = get_duration (&period);

@@ -24,6 +24,7 @@ typedef struct
   ElectorNodeId leader; /* as in ElectorHistoryReign */
   guint n_leaders;      /* in charge */
   gboolean has_old_leader;
+  ElectorGap gap;
   guint first_fold; /* of a period: the index of its first fold */
   guint n_folds;
 } ElectorBarPeriod;

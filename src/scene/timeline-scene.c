@@ -690,6 +690,7 @@ add_reigns (ElectorTimelineScene *self, const ElectorHistoryReign *reigns, guint
       seen.leader = reign->n_in_charge == 1 ? reign->leader : ELECTOR_NO_NODE;
       seen.has_old_leader = reign->n_in_charge < reign->n_leaders;
       seen.term = reign->term;
+      seen.gap = reign->gap;
       if ((reign->n_in_charge != 1 || self->by_event) && reign + 1 < reigns + n_reigns && reign[1].time <= self->horizon)
         seen.duration = reign[1].time - reign->time;
       g_array_append_val (self->reigns, seen);
@@ -741,12 +742,18 @@ get_mark_kind (const ElectorRecord *record)
   return record->code == ELECTOR_VERDICT_BROKEN ? ELECTOR_MARK_BROKEN : ELECTOR_MARK_MENDED;
 }
 
-/* An arrow or a dot shows what was delivered or forced by hand. */
+/* These properties describe a state, so their violations last. The others are violated by one event, however long the
+ * monitor remembers it. */
+static const ElectorProperty lasting[] = { ELECTOR_PROPERTY_SINGLE_LEADER, ELECTOR_PROPERTY_AGREEMENT,
+                                           ELECTOR_PROPERTY_AVAILABILITY };
+
+/* An arrow or a dot shows what was delivered or forced by hand. A deposed leader is no violation that could end. */
 static gboolean
-is_shown_otherwise (const ElectorTimelineScene *self, const ElectorRecord *record)
+needs_no_mark (const ElectorTimelineScene *self, const ElectorRecord *record)
 {
   return record->kind == ELECTOR_RECORD_DELIVER || record->kind == ELECTOR_RECORD_HOLD
-         || (self->by_event && record->kind == ELECTOR_RECORD_FIRE);
+         || (self->by_event && record->kind == ELECTOR_RECORD_FIRE)
+         || (get_mark_kind (record) == ELECTOR_MARK_MENDED && record->detail == ELECTOR_PROPERTY_STABILITY);
 }
 
 static void
@@ -754,8 +761,7 @@ name_mark (const ElectorTimelineScene *self, ElectorTimelineMark *mark, ElectorT
 {
   const ElectorRecord *record = elector_trace_get_record (trace, mark->position);
   g_autofree char *name = elector_story_format_fault (self->story, trace, mark->position);
-  g_autofree char *time = elector_config_format_seconds (elector_trace_get_config (trace), record->time);
-  g_autofree char *timed = g_strconcat (name, " · ", time, NULL);
+  g_autofree char *timed = elector_timeline_add_time (name, elector_trace_get_config (trace), record->time);
 
   mark->has_span = record->kind == ELECTOR_RECORD_CUT && self->nodes_per_row == 1;
   if (strlen (timed) < sizeof mark->names[0] && self->by_event)
@@ -764,20 +770,46 @@ name_mark (const ElectorTimelineScene *self, ElectorTimelineMark *mark, ElectorT
     g_strlcpy (mark->names[1], name, sizeof mark->names[1]);
 }
 
+/* Returns when the violation ends that the verdict at a position reports, or ELECTOR_NEVER if that is far or unknown. */
+static ElectorTime
+find_violation_end (ElectorTrace *trace, guint position)
+{
+  guint n;
+  const guint32 *marks = elector_history_get_marks (elector_trace_get_history (trace), &n);
+  guint first = ELECTOR_BISECT (i, 0, n, marks[i] <= position);
+
+  for (guint i = first; i < MIN (n, first + MAX_NAMED_MARKS); i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, marks[i]);
+
+      if (get_mark_kind (record) == ELECTOR_MARK_MENDED && record->detail == elector_trace_get_record (trace, position)->detail)
+        return record->time;
+    }
+  return ELECTOR_NEVER;
+}
+
+/* Only an overlap of leaders gets a length: the other lasting violations are reported some time after they begin. */
 static void
-name_violation (ElectorTimelineMark *mark, ElectorTrace *trace)
+name_violation (const ElectorTimelineScene *self, ElectorTimelineMark *mark, ElectorTrace *trace)
 {
   const ElectorRecord *record = elector_trace_get_record (trace, mark->position);
   ElectorFinding finding = { record->time - record->c, record->time, (ElectorVerdict) record->code, record->node,
                              record->peer, record->a, record->b };
   g_autofree char *name =
     elector_finding_format_words (&finding, (ElectorProperty) record->detail, elector_trace_get_config (trace));
+  ElectorTime end = record->detail == ELECTOR_PROPERTY_SINGLE_LEADER && record->c == 0 && self->horizon != ELECTOR_NEVER
+                      ? find_violation_end (trace, mark->position) : ELECTOR_NEVER;
+  g_autofree char *length = end > record->time && end <= self->horizon && end != ELECTOR_NEVER ? elector_timeline_format_period (end - record->time) : NULL;
+  g_autofree char *timed = g_strjoin (" · ", name, length, NULL);
 
+  if (length != NULL && strlen (timed) < sizeof mark->names[0])
+    g_strlcpy (mark->names[0], timed, sizeof mark->names[0]);
   if (strlen (name) < sizeof mark->names[1])
     g_strlcpy (mark->names[1], name, sizeof mark->names[1]);
 }
 
-/* Of the verdicts in one place the worst is kept, and so is one of the faults if they are too many to name. */
+/* Of the verdicts in one place the worst is kept, and so is one of the faults if they are too many to name. By event,
+ * each violation keeps its name. */
 static void
 add_mark (ElectorTimelineScene *self, ElectorTimelineMark *mark, ElectorTrace *trace)
 {
@@ -786,15 +818,16 @@ add_mark (ElectorTimelineScene *self, ElectorTimelineMark *mark, ElectorTrace *t
 
   if (is_fault && marks->len < MAX_NAMED_MARKS)
     name_mark (self, mark, trace);
-  else if (mark->kind >= ELECTOR_MARK_BROKEN && self->by_event && marks->len < MAX_NAMED_MARKS)
-    name_violation (mark, trace);
+  else if (mark->kind >= ELECTOR_MARK_BROKEN && marks->len < MAX_NAMED_MARKS)
+    name_violation (self, mark, trace);
   for (guint i = marks->len; i > 0 && !(is_fault && marks->len < MAX_NAMED_MARKS); i--)
     {
       ElectorTimelineMark *last = &g_array_index (marks, ElectorTimelineMark, i - 1);
 
       if (mark->x - last->x >= MARK_DISTANCE)
         break;
-      if ((last->kind == ELECTOR_MARK_FAULT) != is_fault)
+      if ((last->kind == ELECTOR_MARK_FAULT) != is_fault
+          || (self->by_event && last->names[1][0] != '\0' && mark->names[1][0] != '\0'))
         continue;
       if (mark->kind > last->kind)
         *last = *mark;
@@ -803,11 +836,11 @@ add_mark (ElectorTimelineScene *self, ElectorTimelineMark *mark, ElectorTrace *t
   g_array_append_vals (marks, mark, 1);
 }
 
-/* Adds the time during which the worst verdict was this one. */
+/* Adds the time during which a lasting property had this verdict. */
 static void
-add_break (ElectorTimelineScene *self, ElectorVerdict verdict, gint64 from, gint64 to)
+add_break (ElectorTimelineScene *self, guint track, ElectorVerdict verdict, gint64 from, gint64 to)
 {
-  ElectorTimelineBreak seen = { .promise = verdict == ELECTOR_VERDICT_BROKEN_PROMISE };
+  ElectorTimelineBreak seen = { .promise = verdict == ELECTOR_VERDICT_BROKEN_PROMISE, .property = lasting[track], .track = track };
   double right;
 
   if (verdict < ELECTOR_VERDICT_BROKEN || to <= from)
@@ -819,16 +852,6 @@ add_break (ElectorTimelineScene *self, ElectorVerdict verdict, gint64 from, gint
     g_array_append_val (self->breaks, seen);
 }
 
-static ElectorVerdict
-get_worst (const ElectorVerdict *verdicts)
-{
-  ElectorVerdict worst = ELECTOR_VERDICT_HOLDS;
-
-  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
-    worst = MAX (worst, verdicts[i]);
-  return worst;
-}
-
 static void
 update_marks (ElectorTimelineScene *self, const ElectorHistory *history)
 {
@@ -836,31 +859,30 @@ update_marks (ElectorTimelineScene *self, const ElectorHistory *history)
   guint n, first;
   const guint32 *marks = elector_history_get_marks (history, &n);
   gint64 start = elector_timeline_scene_get_place (self, self->left - elector_timeline_scene_get_margin (self));
-  gint64 stop = elector_timeline_scene_get_place (self, self->width), since = 0;
-  ElectorVerdict verdicts[ELECTOR_N_PROPERTIES] = { ELECTOR_VERDICT_HOLDS };
+  gint64 stop = elector_timeline_scene_get_place (self, self->width), since[G_N_ELEMENTS (lasting)] = { 0 };
+  ElectorVerdict verdicts[G_N_ELEMENTS (lasting)] = { ELECTOR_VERDICT_HOLDS };
 
   first = ELECTOR_BISECT (i, 0, n, elector_timeline_scene_place_record (self, trace, marks[i]) < start);
   for (guint i = first > MAX_MARKS_BACK ? first - MAX_MARKS_BACK : 0; i < n; i++)
     {
       const ElectorRecord *record = elector_trace_get_record (trace, marks[i]);
       gint64 place = elector_timeline_scene_place_record (self, trace, marks[i]);
-      ElectorVerdict before = get_worst (verdicts);
 
       if (place > stop)
         break;
-      if (i >= first && !is_shown_otherwise (self, record) && elector_story_has_record (self->story, marks[i]))
+      if (i >= first && !needs_no_mark (self, record) && elector_story_has_record (self->story, marks[i]))
         add_mark (self, &(ElectorTimelineMark) { marks[i], get_mark_kind (record), elector_timeline_scene_get_x (self, place) },
                   trace);
-      if (record->kind != ELECTOR_RECORD_VERDICT)
-        continue;
-      verdicts[record->detail] = (ElectorVerdict) record->code;
-      if (get_worst (verdicts) != before)
-        {
-          add_break (self, before, since, place);
-          since = place;
-        }
+      for (guint k = 0; k < G_N_ELEMENTS (lasting) && record->kind == ELECTOR_RECORD_VERDICT; k++)
+        if (record->detail == lasting[k])
+          {
+            add_break (self, k, verdicts[k], since[k], place);
+            verdicts[k] = (ElectorVerdict) record->code;
+            since[k] = place;
+          }
     }
-  add_break (self, get_worst (verdicts), since, self->end);
+  for (guint k = 0; k < G_N_ELEMENTS (lasting); k++)
+    add_break (self, k, verdicts[k], since[k], self->end);
 }
 
 /* --- Ruler --- */

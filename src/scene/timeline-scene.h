@@ -80,6 +80,8 @@ typedef struct
   ElectorTime duration; /* written after who leads, where there is room; 0: it is not known yet */
   double label_width;   /* the room for its label; 0: all of its width */
   guint index;          /* in the history */
+  ElectorGap gap;
+  gboolean allows_bare_id; /* as a last resort, where no lane shows who leads */
 } ElectorTimelineReign;
 
 typedef enum
@@ -99,9 +101,10 @@ typedef struct
   gboolean faint; /* one of many */
   ElectorTimelineFate fate;
   ElectorSegment line; /* from the sender's lane or band to the receiver's, or to where it was lost */
-  guint32 broadcast;   /* the position of the event that sent it */
+  guint32 broadcast;   /* the position of the event that sent it; of a routine reply, that sent the request */
+  gboolean is_relayed; /* A message of the same type caused it. */
   const char *name;    /* borrowed from the algorithm; NULL if it is faint */
-  char values[2][40];  /* its deciding value, and a shorter form; each may be empty */
+  char values[2][64];  /* its deciding value, and a shorter form; each may be empty */
 } ElectorTimelineArrow;
 
 /* A timeout: to scale a bar under its node's lane, and by event a dot on it. */
@@ -116,6 +119,7 @@ typedef struct
   double free_left;  /* from where its label may lie before it */
   double free_right; /* where the next bar begins, or the picture ends */
   guint margin;      /* If it ends a lock's tenure: 1 + the index of the bar whose expiry frees the lock; or 0. */
+  ElectorTime length; /* for its label; 0: it has none */
 } ElectorTimelineTimer;
 
 typedef enum
@@ -143,7 +147,7 @@ typedef struct
   ElectorMark kind; /* from MENDED to BROKEN_PROMISE */
   double x;
   gboolean has_span; /* It cuts a link, whose span has the name. */
-  char names[2][96]; /* of a fault, and by event of a violation: with its time, and without; each may be empty */
+  char names[2][96]; /* with the time of a fault or the length of a violation, and without; each may be empty */
 } ElectorTimelineMark;
 
 /* What happens to a write, on its node's lane. */
@@ -166,7 +170,7 @@ typedef struct
 typedef enum
 {
   ELECTOR_TIMELINE_WALL, /* between two sides of a partition */
-  ELECTOR_TIMELINE_CUT,  /* between the lanes of a cut link */
+  ELECTOR_TIMELINE_CUT,  /* along both lanes of a cut link, and across from one to the other */
   ELECTOR_TIMELINE_TINT, /* behind one lane, if the sides of a partition are not adjacent */
 } ElectorTimelineBarrierKind;
 
@@ -177,16 +181,20 @@ typedef struct
   guint side;  /* of a tint */
   double x;    /* This and right may lie outside the picture. */
   double right;
-  double y;
+  double y;    /* of a cut: where its tie is broken */
+  double lanes[2]; /* of a cut: their y */
+  double tie_x;    /* of a cut: where a line joins them */
   char name[96]; /* empty if the name of its fault is in view, or another part has it */
 } ElectorTimelineBarrier;
 
-/* While something is broken. */
+/* While one property is violated. */
 typedef struct
 {
   double x;
   double width;
   gboolean promise;
+  ElectorProperty property;
+  guint track; /* Violations that overlap have different ones. */
 } ElectorTimelineBreak;
 
 typedef struct
@@ -226,7 +234,7 @@ typedef struct
   GArray *timers;  /* of ElectorTimelineTimer, by start; by event, by position */
   guint n_tracks;  /* that the timers need */
   GArray *marks;   /* of ElectorTimelineMark, by time */
-  GArray *breaks;  /* of ElectorTimelineBreak, by time */
+  GArray *breaks;  /* of ElectorTimelineBreak, by their ends */
   GArray *writes;  /* of ElectorTimelineWrite, by time */
   GArray *waits;   /* of ElectorTimelineWait, by time */
   GArray *barriers; /* of ElectorTimelineBarrier, by time */
@@ -304,6 +312,7 @@ char *elector_timeline_hit_format (const ElectorTimelineHit *self, const Elector
 char *elector_timeline_scene_describe (const ElectorTimelineScene *self, const ElectorHistory *history);
 char *elector_timeline_format_period (ElectorTime duration);
 char *elector_timeline_format_timeout (ElectorTime duration);
+char *elector_timeline_add_time (const char *name, const ElectorConfig *config, ElectorTime time);
 char *elector_timeline_format_wait (ElectorTime duration);
 char *elector_timeline_scene_format_tick (const ElectorTimelineScene *self, ElectorTime time);
 
@@ -333,6 +342,7 @@ typedef struct
   ElectorTimelineLabelKind kind;
   guint32 position; /* of the record that it names; ELECTOR_NO_RECORD if that is still going on, or there is none */
   guint type;       /* of a message */
+  gboolean names_type; /* and not only a value */
   ElectorBox box;
   ElectorInk ink;
   char text[128];
@@ -366,6 +376,6 @@ void elector_timeline_paint_dimension (ElectorPen *pen, ElectorColor color, doub
                                        gboolean has_left_head, gboolean has_right_head);
 ElectorSign elector_timeline_get_timer_sign (gboolean has_expired);
 ElectorSign elector_timeline_get_gap_sign (void);
-ElectorSign elector_timeline_get_arrow_sign (const ElectorSign *message);
+ElectorSign elector_timeline_get_arrow_sign (const ElectorProtocol *protocol, guint type, guint flags);
 ElectorSign elector_timeline_get_wait_sign (void);
 ElectorSign elector_timeline_get_wall_sign (void);

@@ -16,8 +16,8 @@
 /* Writes that are lost within this distance have one name. */
 #define LOSS_DISTANCE 110.0
 
-/* Cut links in one gap between lanes lie this far apart. */
-#define CUT_PITCH 5.0
+/* The ties of cut links lie at least this far apart. */
+#define CUT_PITCH 9.0
 
 static double
 get_record_x (const ElectorTimelineScene *self, ElectorTrace *trace, guint position)
@@ -101,27 +101,22 @@ add_partition (ElectorTimelineScene *self, const ElectorStoryBarrier *barrier, E
       }
 }
 
-/* A cut lies in the gap next to the lane of its peer, and beside the earlier cuts that still lie there when it begins.
- */
+/* The tie of a cut stays in view, beside those of earlier cuts. Its break is in the gap next to the peer's lane. */
 static void
 add_cut (ElectorTimelineScene *self, const ElectorStoryBarrier *barrier, ElectorTimelineBarrier *part)
 {
   int from = (int) elector_timeline_scene_get_row (self, barrier->node);
   int to = (int) elector_timeline_scene_get_row (self, barrier->peer);
-  double middle = elector_timeline_scene_get_gap_y (self, to > from ? to - 1 : to);
-  guint n_earlier = 0;
-  const ElectorStoryBarrier *all = elector_story_get_barriers (self->story, &n_earlier);
 
-  n_earlier = 0;
-  for (guint i = part->index; i > 0 && part->index - i < MAX_BARRIERS; i--)
-    if (all[i - 1].sides == NULL && all[i - 1].to > barrier->from)
-      {
-        int other = (int) elector_timeline_scene_get_row (self, all[i - 1].peer);
-
-        n_earlier += other - (other > (int) elector_timeline_scene_get_row (self, all[i - 1].node)) == to - (to > from);
-      }
   part->kind = ELECTOR_TIMELINE_CUT;
-  part->y = middle + (n_earlier % 3 == 2 ? -1 : (int) (n_earlier % 3)) * MIN (CUT_PITCH, self->row_height / 6);
+  part->y = elector_timeline_scene_get_gap_y (self, to > from ? to - 1 : to);
+  part->lanes[0] = elector_timeline_scene_get_row_y (self, (guint) MIN (from, to));
+  part->lanes[1] = elector_timeline_scene_get_row_y (self, (guint) MAX (from, to));
+  part->tie_x = MAX (part->x, self->left + CUT_PITCH / 3);
+  for (guint i = 0; i < self->barriers->len; i++)
+    if (get_barrier (self, i)->kind == ELECTOR_TIMELINE_CUT)
+      part->tie_x = MAX (part->tie_x, get_barrier (self, i)->tie_x + CUT_PITCH);
+  part->tie_x = MIN (part->tie_x, part->right);
   g_array_append_vals (self->barriers, part, 1);
 }
 
@@ -141,12 +136,19 @@ add_barriers (ElectorTimelineScene *self, ElectorTrace *trace)
                        ? elector_timeline_scene_place_record (self, trace, barriers[i].to)
                        : self->end;
       ElectorTimelineBarrier part = { .index = i, .right = elector_timeline_scene_get_x (self, end) };
+      const ElectorRecord *fault = elector_trace_get_record (trace, barriers[i].from);
       g_autofree char *name = NULL;
 
       if (end <= start)
         continue;
       part.x = get_record_x (self, trace, barriers[i].from);
       name = elector_story_format_barrier (&barriers[i], elector_trace_get_config (trace));
+      if (barriers[i].sides == NULL && self->by_event && margin == 0 && fault->kind == ELECTOR_RECORD_CUT)
+        {
+          g_autofree char *plain = name;
+
+          name = elector_timeline_add_time (plain, elector_trace_get_config (trace), fault->time);
+        }
       if ((barriers[i].sides == NULL || part.x < self->left - margin) && strlen (name) < sizeof part.name)
         g_strlcpy (part.name, name, sizeof part.name);
       if (barriers[i].sides != NULL)
@@ -156,7 +158,7 @@ add_barriers (ElectorTimelineScene *self, ElectorTrace *trace)
     }
 }
 
-/* Finds the first wall or cut in the way of a message, of those that stood between two positions. */
+/* Finds the first wall in the way of a message, of those that stood between two positions. */
 gboolean
 elector_timeline_scene_find_barrier (const ElectorTimelineScene *self, const ElectorRecord *sent, guint from, guint to,
                                      double *y)
@@ -171,13 +173,10 @@ elector_timeline_scene_find_barrier (const ElectorTimelineScene *self, const Ele
     {
       const ElectorTimelineBarrier *part = get_barrier (self, i);
       const ElectorStoryBarrier *barrier = &all[part->index];
-      gboolean separates = barrier->sides != NULL ? barrier->sides[sent->node - 1] != barrier->sides[sent->peer - 1]
-                                                  : (barrier->node == sent->node && barrier->peer == sent->peer)
-                                                        || (barrier->is_two_way && barrier->node == sent->peer
-                                                            && barrier->peer == sent->node);
 
-      if (part->kind != ELECTOR_TIMELINE_TINT && separates && barrier->from <= to && barrier->to >= from
-          && (part->y - start) * (part->y - stop) < 0 && (!found || fabs (part->y - start) < fabs (*y - start)))
+      if (part->kind == ELECTOR_TIMELINE_WALL && barrier->sides[sent->node - 1] != barrier->sides[sent->peer - 1]
+          && barrier->from <= to && barrier->to >= from && (part->y - start) * (part->y - stop) < 0
+          && (!found || fabs (part->y - start) < fabs (*y - start)))
         {
           *y = part->y;
           found = TRUE;
@@ -219,8 +218,9 @@ add_writes (ElectorTimelineScene *self, ElectorTrace *trace)
         break;
       seen.is_on_band = elector_timeline_scene_find_span (self, elector_trace_get_history (trace), seen.write.node,
                                                           place_write (self, trace, &writes[i]), NULL)
-                            ->role
-                        != ELECTOR_ROLE_FOLLOWER;
+                                ->role
+                            != ELECTOR_ROLE_FOLLOWER
+                        || seen.write.kind == ELECTOR_STORY_WRITE_UNCONFIRMED;
       if (last != NULL && last->write.kind == ELECTOR_STORY_WRITE_LOST && seen.write.kind == ELECTOR_STORY_WRITE_LOST
           && seen.x - last->x <= (self->by_event ? 0 : LOSS_DISTANCE * self->text_scale))
         last->write.count += seen.write.count;

@@ -134,13 +134,8 @@ add_dots (ElectorTimelineScene *self, ElectorTrace *trace)
     {
       const ElectorRecord *record = elector_trace_get_record (trace, steps[i].position);
       double x = elector_timeline_scene_get_x (self, steps[i].place);
-      ElectorTime due = steps[i].timer_start + steps[i].timer_length;
-      ElectorTimelineTimer dot = {
-        .run = { steps[i].timer_start, due, steps[i].time, record->node, record->detail, ELECTOR_TIMER_EXPIRED },
-        .position = steps[i].position,
-        .x = x,
-        .right = x,
-      };
+      ElectorTimelineTimer dot = { elector_story_get_timer (self->story, &steps[i]), steps[i].position, .x = x,
+                                   .right = x };
 
       if (steps[i].kind == ELECTOR_STORY_TIMEOUT && is_chosen (self, record->node)
           && (self->choice.timers == 0 || (self->choice.timers >> record->detail & 1) != 0))
@@ -148,17 +143,12 @@ add_dots (ElectorTimelineScene *self, ElectorTrace *trace)
     }
 }
 
-void
-elector_timeline_scene_update_timers (ElectorTimelineScene *self, ElectorTrace *trace)
+static void
+add_bars (ElectorTimelineScene *self, ElectorTrace *trace)
 {
   g_autoptr (GArray) runs = NULL;
   g_autofree guint *last = NULL;
 
-  self->n_tracks = 0;
-  if (self->by_event && !self->choice.hides_timers)
-    add_dots (self, trace);
-  if (!elector_timeline_scene_has_tracks (self))
-    return;
   runs = elector_timeouts_find (trace, self->start, elector_timeline_scene_get_time (self, self->width), self->horizon,
                                 self->choice.timers);
   last = g_new0 (guint, (gsize) self->n_nodes * MAX_TRACKS);
@@ -172,6 +162,25 @@ elector_timeline_scene_update_timers (ElectorTimelineScene *self, ElectorTrace *
   for (guint i = 0; i < self->timers->len && elector_protocol_is_lease (elector_trace_get_config (trace)->protocol);
        i++)
     find_margin (self, elector_trace_get_history (trace), get_timer (self, i));
+}
+
+/* A bar that is only the remainder of its timeout gets no length: one would contradict the ruler, and the other the
+ * setting. */
+void
+elector_timeline_scene_update_timers (ElectorTimelineScene *self, ElectorTrace *trace)
+{
+  self->n_tracks = 0;
+  if (self->by_event && !self->choice.hides_timers)
+    add_dots (self, trace);
+  if (elector_timeline_scene_has_tracks (self))
+    add_bars (self, trace);
+  for (guint i = 0; i < self->timers->len; i++)
+    {
+      ElectorTimelineTimer *timer = get_timer (self, i);
+      ElectorTime timeout = elector_timer_run_get_timeout (&timer->run, trace);
+
+      timer->length = self->by_event || timeout == timer->run.due - timer->run.start ? timeout : 0;
+    }
 }
 
 static double
@@ -370,10 +379,11 @@ label_bar (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConf
 {
   const ElectorInk ink = get_ink (pen, scene, bar->run.fate == ELECTOR_TIMER_EXPIRED);
   const char *name = elector_protocol_get_timer_name (config->protocol, bar->run.timer);
-  g_autofree char *duration = elector_timeline_format_timeout (bar->run.due - bar->run.start);
-  /* Translators: the name of a timer, like "election", and its duration */
-  g_autofree char *full = g_strdup_printf (_ ("%s timer · %s"), name, duration);
-  g_autofree char *brief = g_strconcat (name, " · ", duration, NULL);
+  g_autofree char *duration = bar->length > 0 ? elector_timeline_format_timeout (bar->length) : NULL;
+  /* Translators: the name of a timer, like "election" */
+  g_autofree char *named = g_strdup_printf (_ ("%s timer"), name);
+  g_autofree char *full = g_strjoin (" · ", named, duration, NULL);
+  g_autofree char *brief = g_strjoin (" · ", name, duration, NULL);
   const struct
   {
     const char *text;
@@ -389,7 +399,7 @@ label_bar (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConf
   gboolean matters =
       scene->choice.timers != 0 && (bar->run.fate == ELECTOR_TIMER_EXPIRED || bar->right - bar->x > 2 * LABEL_ROOM);
 
-  for (guint i = 0; i < G_N_ELEMENTS (forms); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (forms) && forms[i].text != NULL; i++)
     {
       double width = elector_pen_measure (pen, forms[i].text, &ink, NULL) + 2 * LABEL_PADDING;
       double x = place_label (scene, bar, width, forms[i].place, forms[i].may_hide && matters);

@@ -46,17 +46,34 @@ elector_timeline_format_wait (ElectorTime duration)
   return duration < ELECTOR_SEC ? elector_timeline_format_timeout (duration) : elector_timeline_format_period (duration);
 }
 
-static char *
-format_timer (const ElectorTimerRun *run, const ElectorConfig *config)
+/* "Node 5 crashes at 2.5 s". In all labels, a number after a middle dot is a length. */
+char *
+elector_timeline_add_time (const char *name, const ElectorConfig *config, ElectorTime time)
 {
+  g_autofree char *clock = config->start != 0 ? elector_config_format_seconds (config, time)
+                                              : g_strdup_printf (_("%.12g s"), (double) (time / ELECTOR_MSEC) / 1000);
+
+  /* Translators: a fault, like "Node 5 crashes", and its time */
+  return g_strdup_printf (C_("fault", "%s at %s"), name, clock);
+}
+
+static char *
+format_timer (const ElectorTimelineTimer *timer, const ElectorConfig *config)
+{
+  const ElectorTimerRun *run = &timer->run;
+  gboolean is_whole = timer->length > 0 && timer->length == run->due - run->start;
   const char *node = elector_config_name_node (config, run->node);
   const char *name = elector_protocol_get_timer_name (config->protocol, run->timer);
   g_autofree char *duration = elector_timeline_format_timeout (run->due - run->start);
   g_autofree char *start = elector_format_seconds (run->start), *end = elector_format_seconds (run->end);
   g_autofree char *due = elector_format_seconds (run->due);
 
-  if (run->fate == ELECTOR_TIMER_EXPIRED && run->due == run->start)
+  if (run->fate == ELECTOR_TIMER_EXPIRED && !is_whole)
     return g_strdup_printf (_("Node %s: the %s timer expires at %s"), node, name, end);
+  if (!is_whole)
+    return run->fate == ELECTOR_TIMER_CANCELED
+             ? g_strdup_printf (_("Node %s: the %s timer is reset or stopped at %s"), node, name, end)
+             : g_strdup_printf (_("Node %s: the %s timer is due at %s"), node, name, due);
   if (run->fate == ELECTOR_TIMER_EXPIRED)
     /* Translators: a node, the name of a timer, its duration, and two times; likewise in the next two */
     return g_strdup_printf (_("Node %s: the %s timer of %s starts at %s and expires at %s"), node, name, duration, start,
@@ -91,6 +108,9 @@ format_reign (const ElectorHistory *history, guint i)
   g_autofree char *from = elector_format_seconds (reigns[i].time), *to = elector_format_seconds (end);
   const char *name;
 
+  if (reigns[i].gap == ELECTOR_GAP_PAUSED)
+    return elector_vocabulary_reword (elector_trace_get_config (elector_history_get_trace (history)),
+                                      g_strdup_printf (_("The leader is paused from %s to %s"), from, to));
   if (reigns[i].n_in_charge == 0)
     return g_strdup_printf (_("Nobody is in charge from %s to %s"), from, to);
   if (reigns[i].n_in_charge > 1)
@@ -141,7 +161,7 @@ elector_timeline_hit_format (const ElectorTimelineHit *self, const ElectorTimeli
     case ELECTOR_TIMELINE_HIT_REIGN:
       return format_reign (history, g_array_index (scene->reigns, ElectorTimelineReign, self->index).index);
     case ELECTOR_TIMELINE_HIT_TIMER:
-      return format_timer (&g_array_index (scene->timers, ElectorTimelineTimer, self->index).run,
+      return format_timer (&g_array_index (scene->timers, ElectorTimelineTimer, self->index),
                            elector_trace_get_config (elector_history_get_trace (history)));
     case ELECTOR_TIMELINE_HIT_ROW:
       if (x < scene->left || place < 0 || place > scene->end || (scene->by_event && scene->story == NULL))
@@ -245,7 +265,7 @@ elector_timeline_scene_describe (const ElectorTimelineScene *self, const Elector
   for (guint i = 0; i < MIN (self->timers->len, MAX_DESCRIBED); i++)
     {
       const ElectorTimelineTimer *bar = &g_array_index (self->timers, ElectorTimelineTimer, i);
-      g_autofree char *timer = format_timer (&bar->run, config), *margin = NULL;
+      g_autofree char *timer = format_timer (bar, config), *margin = NULL;
 
       if (self->by_event && (bar->x < self->left || bar->x > self->width))
         continue;

@@ -379,6 +379,18 @@ elector_script_get_base (ElectorScript *self)
   return self->base.protocol;
 }
 
+/* A script runs on a ring if it is based on a ring algorithm, or its code, outside comments, uses a ring neighbor. */
+gboolean
+elector_protocol_is_ring (const ElectorProtocol *protocol)
+{
+  const ElectorProtocol *base = protocol->script != NULL ? protocol->script->base.protocol : NULL;
+  const char *source = protocol->source;
+
+  if (protocol->is_ring || (base != NULL && base->is_ring))
+    return TRUE;
+  return source != NULL && g_regex_match_simple ("^[^#\\n]*\\bself\\.(next|previous)\\b", source, G_REGEX_MULTILINE, 0);
+}
+
 gboolean
 elector_script_has_base_option (ElectorScript *self, const char *id)
 {

@@ -60,6 +60,7 @@ const char *elector_script_get_command (ElectorScript *self);
 
 /* The algorithm that BASED_ON names, or NULL. */
 const ElectorProtocol *elector_script_get_base (ElectorScript *self);
+gboolean elector_protocol_is_ring (const ElectorProtocol *protocol);
 
 /* Whether BASED_ON names an option of that algorithm, like "check-quorum". */
 gboolean elector_script_has_base_option (ElectorScript *self, const char *id);

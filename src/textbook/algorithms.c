@@ -15,7 +15,6 @@ static const ElectorTextbookAlgorithm algorithms[] = {
   },
   {
       .id = "ring",
-      .is_ring = TRUE,
       .convention = N_ ("This is Chang–Roberts (LCR): messages travel to the next id listed. A node replaces a lower "
                         "id with its own, or discards it if it already takes part. The announcement goes round once, "
                         "and every hop counts."),
@@ -27,7 +26,6 @@ static const ElectorTextbookAlgorithm algorithms[] = {
   },
   {
       .id = "ring-list",
-      .is_ring = TRUE,
       .convention = N_ ("Messages travel to the next id listed. Each initiator’s ELECTION and COORDINATOR go all the "
                         "way round, and every hop counts."),
       .find_formula = elector_count_formula_find_for_ring_list,
@@ -38,7 +36,6 @@ static const ElectorTextbookAlgorithm algorithms[] = {
   },
   {
       .id = "hirschberg-sinclair",
-      .is_ring = TRUE,
       .convention = N_ ("A probe wakes an idle node, both final probes go round, and the leader announces itself once. "
                         "Every hop counts."),
       .find_formula = elector_count_formula_find_for_hirschberg_sinclair,

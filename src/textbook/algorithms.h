@@ -18,7 +18,6 @@ typedef enum
 typedef struct
 {
   const char *id;
-  gboolean is_ring;
   const char *convention; /* marked for translation; it holds while no option is on */
   void (*find_formula) (ElectorCountFormula *formula, const ElectorSolution *solution);
 

@@ -565,19 +565,6 @@ elector_exercise_get_majority (const ElectorExercise *self)
   return self->config.n_nodes / 2 + 1;
 }
 
-/* A script runs on a ring if it is based on a ring algorithm, or its code, outside comments, uses a ring neighbor. */
-gboolean
-elector_protocol_is_ring (const ElectorProtocol *protocol)
-{
-  const char *source = protocol->source;
-
-  if (elector_textbook_algorithm_find (protocol)->is_ring
-      || (protocol->script != NULL
-          && elector_textbook_algorithm_find (elector_script_get_base (protocol->script))->is_ring))
-    return TRUE;
-  return source != NULL && g_regex_match_simple ("^[^#\\n]*\\bself\\.(next|previous)\\b", source, G_REGEX_MULTILINE, 0);
-}
-
 gboolean
 elector_exercise_is_ring (const ElectorExercise *self)
 {

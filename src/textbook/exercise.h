@@ -103,7 +103,6 @@ guint elector_exercise_count_live (const ElectorExercise *self);
 guint elector_exercise_count_initiators (const ElectorExercise *self);
 guint elector_exercise_count_detected (const ElectorExercise *self);
 gboolean elector_exercise_is_ring (const ElectorExercise *self);
-gboolean elector_protocol_is_ring (const ElectorProtocol *protocol);
 
 /* Whether the algorithm runs among the live nodes only, so that no message goes to a crashed one. */
 gboolean elector_exercise_omits_crashed (const ElectorExercise *self);

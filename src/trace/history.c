@@ -146,6 +146,8 @@ add_reign (ElectorHistory *self, const ElectorRecord *record)
         reign.term = self->nodes[id - 1].status.term;
         reign.n_in_charge++;
       }
+  if (reign.n_leaders == 0 && record->kind == ELECTOR_RECORD_PAUSE)
+    reign.gap = ELECTOR_GAP_PAUSED;
   if (last->leader != reign.leader || last->n_leaders != reign.n_leaders || last->n_in_charge != reign.n_in_charge
       || last->term != reign.term)
     g_array_append_val (self->reigns, reign);
@@ -174,6 +176,15 @@ note_accept (ElectorHistory *self, const ElectorRecord *record)
 }
 
 static void
+note_crash (ElectorHistory *self, const ElectorRecord *record)
+{
+  ElectorHistoryReign *last = &g_array_index (self->reigns, ElectorHistoryReign, self->reigns->len - 1);
+
+  if (last->gap == ELECTOR_GAP_PAUSED && last[-1].leader == record->node)
+    last->gap = ELECTOR_GAP_MIXED;
+}
+
+static void
 look_at (ElectorHistory *self, const ElectorRecord *record)
 {
   switch ((int) record->kind)
@@ -194,6 +205,9 @@ look_at (ElectorHistory *self, const ElectorRecord *record)
       return;
     case ELECTOR_RECORD_WRITE:
       self->last_write = record->a;
+      break;
+    case ELECTOR_RECORD_CRASH:
+      note_crash (self, record);
       break;
     case ELECTOR_RECORD_ACCEPT:
       note_accept (self, record);

@@ -23,6 +23,14 @@ typedef struct
   guint8 failed; /* The node is down because its program raised an error. */
 } ElectorHistorySpan;
 
+/* Why no node acts as leader. */
+typedef enum
+{
+  ELECTOR_GAP_NO_LEADER,
+  ELECTOR_GAP_PAUSED, /* The leader is paused throughout. */
+  ELECTOR_GAP_MIXED,  /* It is paused at first, and then crashes. */
+} ElectorGap;
+
 /* Who is up and acts as leader from a time on, until the next reign begins, which may be at once. */
 typedef struct
 {
@@ -32,6 +40,7 @@ typedef struct
   ElectorNodeId leader; /* the one that leads, or the first of those in charge; 0: nobody */
   guint16 n_leaders;
   guint16 n_in_charge; /* the same without old leaders that can commit nothing, as in the header */
+  guint8 gap;          /* ElectorGap, if n_leaders is 0 */
 } ElectorHistoryReign;
 
 /* A message that ended at another time than the network had meant it to. */

@@ -37,7 +37,7 @@ static const ElectorQuantity quantities[] = {
   { "breaks", N_("Violations"), NUMBER (breaks), BY_PROPERTY | COMPARED | WHOLE },
   { "writes-asked", N_("Writes"), NUMBER (writes_asked), WRITES },
   { "writes-accepted", N_("Writes accepted"), NUMBER (writes_accepted), WRITES | COMPARED, "accepted-writes" },
-  { "writes-refused", N_("Writes rejected"), NUMBER (writes_refused), WRITES },
+  { "writes-refused", N_("Writes not confirmed"), NUMBER (writes_refused), WRITES },
   { "writes-lost", N_("Writes lost"), NUMBER (writes_lost), WRITES | COMPARED, "lost-writes" },
   { "outage", N_("Outage time"), TIME (outage), WHOLE | ELECTOR_QUANTITY_OUTAGE },
 
@@ -213,7 +213,7 @@ elector_counts_format_detail (const ElectorCounts *self, const ElectorQuantity *
   GString *text;
 
   if (quantity->offset == G_STRUCT_OFFSET (ElectorCounts, writes_accepted))
-    return g_strdup_printf (_("of %u · %u rejected"), (guint) self->writes_asked, (guint) self->writes_refused);
+    return g_strdup_printf (_("of %u · %u unconfirmed"), (guint) self->writes_asked, (guint) self->writes_refused);
   if (n_parts == 0)
     return NULL;
   text = g_string_new (NULL);

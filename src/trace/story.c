@@ -3,7 +3,10 @@
 #include "trace/story.h"
 
 #include "base/units.h"
+#include "core/client.h"
+#include "core/node-ids.h"
 #include "core/safety.h"
+#include "script/script.h"
 
 #include <math.h>
 
@@ -41,10 +44,14 @@ G_STATIC_ASSERT (10 * TENTH == STEP);
 #define BAND_EDGE 0.27
 #define MAX_WIDENINGS 6
 
+/* The replication of a write is followed until so many later writes and outcomes have been noted. */
+#define MAX_FOLLOWED_WRITES 16
+
 typedef struct
 {
   ElectorStatus status;
   guint32 crowned; /* the position of the event that last made it the leader of a term, or 0 */
+  guint32 log_length;
   GArray *spans;
 } Node;
 
@@ -62,6 +69,7 @@ typedef struct
   gboolean sends;        /* a message that is shown */
   gboolean tells;        /* of a single write, or of who is in charge */
   gboolean loses;        /* a write */
+  gboolean replicates;   /* a single write, so all its messages are shown */
 } Effects;
 
 struct ElectorStory
@@ -75,7 +83,7 @@ struct ElectorStory
 
   guint16 *lanes;       /* of node i at [i - 1] */
   ElectorNodeId *order; /* by lane */
-  gboolean is_ordered;  /* by the first partition */
+  gboolean is_ordered;  /* for good: by the ring, or by the first partition */
 
   Node *nodes;
   Timer *timers; /* by node and timer */
@@ -119,6 +127,12 @@ static gboolean
 is_routine (const ElectorStory *self, const ElectorRecord *message)
 {
   return (self->config->protocol->quiet_messages >> message->detail & 1) != 0;
+}
+
+static gboolean
+is_single_write (const ElectorRecord *record)
+{
+  return record->kind == ELECTOR_RECORD_WRITE && (record->code & ELECTOR_RECORD_BY_HAND) != 0;
 }
 
 /* --- Partitions and cut links --- */
@@ -210,6 +224,13 @@ read_partition (ElectorStory *self, guint head, guint end)
   partition (self, head, groups);
 }
 
+static void
+set_lane (ElectorStory *self, ElectorNodeId node, guint lane)
+{
+  self->lanes[node - 1] = (guint16) lane;
+  self->order[lane] = node;
+}
+
 /* Orders the lanes by the partition that has just begun, if it is the first. */
 static gboolean
 order_lanes (ElectorStory *self)
@@ -221,11 +242,8 @@ order_lanes (ElectorStory *self)
     return FALSE;
   for (guint side = 0; side < last->n_sides; side++)
     for (guint i = 0; i < self->config->n_nodes; i++)
-      if (last->sides[i] == side)
-        {
-          self->lanes[i] = (guint16) lane;
-          self->order[lane++] = (ElectorNodeId) (i + 1);
-        }
+      if (last->sides[elector_config_get_ring_node (self->config, i) - 1] == side)
+        set_lane (self, elector_config_get_ring_node (self->config, i), lane++);
   self->is_ordered = TRUE;
   return TRUE;
 }
@@ -242,8 +260,8 @@ add_write (ElectorStory *self, guint position, ElectorStoryWriteKind kind, Elect
   if (last != NULL && last->position == position && last->kind == ELECTOR_STORY_WRITE_LOST && kind == last->kind)
     last->count++;
   else if (last != NULL && last->position == position && last->kind == ELECTOR_STORY_WRITE_SENT
-           && kind != ELECTOR_STORY_WRITE_LOST)
-    *last = write; /* It is answered at once. */
+           && last->number == number && kind != ELECTOR_STORY_WRITE_LOST)
+    last->kind = write.kind; /* It is answered at once. */
   else
     g_array_append_val (self->writes, write);
 }
@@ -254,7 +272,7 @@ read_send (ElectorStory *self, const ElectorRecord *record, guint position, Effe
   gboolean is_first = record->cause != 0 && record->cause == self->nodes[record->node - 1].crowned;
 
   self->delays[self->n_sent++ % N_RECENT_DELAYS] = record->b;
-  if (is_routine (self, record) && !is_first)
+  if (is_routine (self, record) && !is_first && !effects->replicates)
     return;
   effects->sends = TRUE;
   if (!self->has_steps)
@@ -287,11 +305,12 @@ static void
 read_outcome (ElectorStory *self, const ElectorRecord *record, guint head, Effects *effects)
 {
   gboolean is_accepted = record->kind == ELECTOR_RECORD_ACCEPT;
+  ElectorStoryWriteKind failure =
+      (guint8) record->code == ELECTOR_REFUSAL_DEPOSED ? ELECTOR_STORY_WRITE_UNCONFIRMED : ELECTOR_STORY_WRITE_REJECTED;
 
   if ((record->code & ELECTOR_RECORD_BY_HAND) != 0)
     {
-      add_write (self, head, is_accepted ? ELECTOR_STORY_WRITE_ACCEPTED : ELECTOR_STORY_WRITE_REJECTED, record->node,
-                 record->a);
+      add_write (self, head, is_accepted ? ELECTOR_STORY_WRITE_ACCEPTED : failure, record->node, record->a);
       effects->tells = TRUE;
     }
   if (is_accepted && record->b != 0 && !self->config->protocol->has_log)
@@ -328,6 +347,9 @@ read_record (ElectorStory *self, guint position, guint head, Effects *effects)
     case ELECTOR_RECORD_VOTE:
     case ELECTOR_RECORD_VALUE:
       effects->changes_view = TRUE;
+      break;
+    case ELECTOR_RECORD_LOG:
+      self->nodes[record->node - 1].log_length = record->a;
       break;
     case ELECTOR_RECORD_ACCEPT:
     case ELECTOR_RECORD_REFUSE:
@@ -551,6 +573,38 @@ changes_reign (ElectorStory *self, const ElectorHistory *history, guint head, gu
   return self->next_reign < n && reigns[self->next_reign].position < end;
 }
 
+/* An event replicates a write if it is that write, receives one of its messages, or appends its entry to a log. The
+ * last covers followers that fetch the entry, or get it with a later heartbeat. Call it before the event is read. */
+static gboolean
+follow_writes (ElectorStory *self, guint head, guint end)
+{
+  const ElectorRecord *record = get_record (self, head);
+  guint origin = record->kind == ELECTOR_RECORD_DELIVER ? get_record (self, record->cause)->cause : head;
+  ElectorRecord log = { 0 };
+
+  for (guint i = head; i < end; i++)
+    if (get_record (self, i)->kind == ELECTOR_RECORD_LOG)
+      log = *get_record (self, i);
+  for (guint i = self->writes->len; i > 0 && self->writes->len - i < MAX_FOLLOWED_WRITES; i--)
+    {
+      ElectorStoryWrite *write = &g_array_index (self->writes, ElectorStoryWrite, i - 1);
+
+      if (write->position == origin && is_single_write (get_record (self, origin)))
+        {
+          if (write->index == 0)
+            {
+              write->index = log.a;
+              write->term = log.c;
+            }
+          return TRUE;
+        }
+      if (origin != head && write->index > self->nodes[record->node - 1].log_length
+          && (log.a > write->index || (log.a == write->index && log.c == write->term)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Reads the records of an event, and returns the step that it would be. The kind is OTHER unless its cause is shown. */
 static ElectorStoryStep
 read_effects (ElectorStory *self, guint head, guint end, Effects *effects)
@@ -559,7 +613,7 @@ read_effects (ElectorStory *self, guint head, guint end, Effects *effects)
   ElectorStoryStep step = { .time = record->time, .position = head };
   gboolean is_message = record->kind == ELECTOR_RECORD_DELIVER || record->kind == ELECTOR_RECORD_DROP;
   gboolean is_timeout = record->kind == ELECTOR_RECORD_TIMER || record->kind == ELECTOR_RECORD_FIRE;
-  gboolean is_single = record->kind == ELECTOR_RECORD_WRITE && (record->code & ELECTOR_RECORD_BY_HAND) != 0;
+  gboolean is_single = is_single_write (record);
   gboolean is_dense = FALSE;
   gboolean is_shown = is_message && land (self, record, &is_dense);
   const Timer timer = is_timeout && record->detail < self->n_timers
@@ -568,19 +622,20 @@ read_effects (ElectorStory *self, guint head, guint end, Effects *effects)
 
   if (is_single)
     add_write (self, head, ELECTOR_STORY_WRITE_SENT, record->node, record->a);
+  effects->replicates = self->writes->len > 0 && follow_writes (self, head, end);
   if (record->kind == ELECTOR_RECORD_PARTITION)
     read_partition (self, head, end);
   for (guint i = head; i < end; i++)
     read_record (self, i, head, effects);
   if (self->safety.nodes != NULL)
     read_logs (self, head, end, effects);
-  if (is_message && (is_shown || effects->changes_role || effects->sends))
+  if (is_message && (is_shown || effects->changes_role || effects->sends || effects->replicates || effects->tells))
     {
       ElectorMeaning meaning =
           elector_protocol_get_meaning (self->config->protocol, record->detail, get_record (self, record->cause)->code);
 
       step.kind = ELECTOR_STORY_MESSAGE;
-      step.is_faded = is_dense && !effects->changes_role && !effects->changes_view && !effects->sends
+      step.is_faded = is_dense && !effects->changes_role && !effects->changes_view && !effects->sends && !effects->tells
                       && meaning != ELECTOR_MEANING_YES && meaning != ELECTOR_MEANING_NO;
     }
   else if (is_timeout && is_suspenseful (self, record, effects))
@@ -741,10 +796,8 @@ story_new (ElectorTrace *trace)
   self->lanes = g_new (guint16, self->config->n_nodes);
   self->order = g_new (ElectorNodeId, self->config->n_nodes);
   for (guint i = 0; i < self->config->n_nodes; i++)
-    {
-      self->lanes[i] = (guint16) i;
-      self->order[i] = (ElectorNodeId) (i + 1);
-    }
+    set_lane (self, elector_config_get_ring_node (self->config, i), i);
+  self->is_ordered = elector_protocol_is_ring (self->config->protocol);
   return self;
 }
 
@@ -869,6 +922,15 @@ get_next (const ElectorStory *self, guint index)
   if (self->is_held)
     next.place = last->place + get_wait_step (last);
   return next;
+}
+
+ElectorTimerRun
+elector_story_get_timer (const ElectorStory *self, const ElectorStoryStep *step)
+{
+  const ElectorRecord *record = get_record (self, step->position);
+  ElectorTime due = step->timer_start + step->timer_length;
+
+  return (ElectorTimerRun) { step->timer_start, due, step->time, record->node, record->detail, ELECTOR_TIMER_EXPIRED };
 }
 
 gboolean

@@ -6,8 +6,9 @@
  *
  * An event is a step if it is a fault, a single write, a timeout that has an effect, or the arrival or loss of a
  * message that is not routine. A send shares the step of its cause. A routine message is shown only if it changes a
- * role, a term or existing entries of a log, causes a message that is shown, was delivered by hand, or is the first one
- * of a new term's leader. Every change of a role, a term or a condition is therefore at a step.
+ * role, a term or existing entries of a log, causes a message that is shown, was delivered by hand, replicates a single
+ * write, or is the first one of a new term's leader. Every change of a role, a term or a condition is therefore at a
+ * step.
  *
  * A place is a distance along the axis, in millionths of the usual step. Each step is placed when it happens, by what
  * came before it, so no place changes as the run goes on. The exception is the first partition, which reorders the
@@ -71,6 +72,7 @@ typedef enum
 {
   ELECTOR_STORY_WRITE_SENT,
   ELECTOR_STORY_WRITE_ACCEPTED,
+  ELECTOR_STORY_WRITE_UNCONFIRMED, /* Its leader was deposed. A later one may still commit it. */
   ELECTOR_STORY_WRITE_REJECTED,
   ELECTOR_STORY_WRITE_LOST,
 } ElectorStoryWriteKind;
@@ -82,7 +84,9 @@ typedef struct
   guint32 number; /* of the first write */
   guint32 count;  /* Only lost writes come in groups. */
   ElectorNodeId node;
-  guint8 kind; /* ElectorStoryWriteKind */
+  guint8 kind;   /* ElectorStoryWriteKind */
+  guint32 index; /* of its entry in the leader's log, or 0 */
+  guint32 term;  /* of that entry */
 } ElectorStoryWrite;
 
 /* Returns the story up to the end of the trace, which owns it. What it returns is valid until this is called again.
@@ -92,7 +96,7 @@ const ElectorStory *elector_story_get (ElectorTrace *trace, gboolean with_steps)
 /* Whether a position still has its record. A trace that is too large forgets its oldest ones. */
 gboolean elector_story_has_record (const ElectorStory *self, guint position);
 
-/* Lanes count from 0. The sides of the first partition are adjacent. */
+/* Lanes count from 0, in ring order. Except on a ring, the sides of the first partition are adjacent. */
 guint elector_story_get_lane (const ElectorStory *self, ElectorNodeId node);
 ElectorNodeId elector_story_get_node (const ElectorStory *self, guint lane);
 
@@ -108,6 +112,9 @@ const guint32 *elector_story_get_flights (const ElectorStory *self, guint *n);
 /* Each returns the index of the last step that is not after a record or a place, or 0. */
 guint elector_story_find_step (const ElectorStory *self, guint position);
 guint elector_story_find_place (const ElectorStory *self, gint64 place);
+
+/* Returns the run of the timer whose expiry is a step. */
+ElectorTimerRun elector_story_get_timer (const ElectorStory *self, const ElectorStoryStep *step);
 
 /* Finds the wait after a step, if there is one. That after the last step lasts until the end of the trace. */
 gboolean elector_story_get_wait (const ElectorStory *self, guint index, ElectorStoryWait *wait);

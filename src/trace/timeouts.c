@@ -45,6 +45,27 @@ get_running (const Reader *self, guint node, guint timer)
   return &self->running[(node - 1) * self->n_timers + timer];
 }
 
+/* Returns the length of the timeout that a run ends, or 0 if that is unknown. A node that reads its clock may set a
+ * timer to only the remainder of a timeout. An algorithm in C declares the whole length then; a program cannot. */
+ElectorTime
+elector_timer_run_get_timeout (const ElectorTimerRun *self, ElectorTrace *trace)
+{
+  const ElectorConfig *config = elector_trace_get_config (trace);
+  const ElectorProtocol *protocol = config->protocol;
+  ElectorTime whole = protocol->get_whole_timeout != NULL ? protocol->get_whole_timeout (config, self->timer) : 0;
+
+  for (guint i = protocol->script != NULL ? elector_trace_find_time (trace, self->start) : 0;
+       i > 0 && elector_trace_get_record (trace, i - 1)->time == self->start; i--)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i - 1);
+
+      if (record->kind == ELECTOR_RECORD_STEP && record->node == self->node
+          && (record->detail & ELECTOR_STEP_READS_CLOCK) != 0)
+        return 0;
+    }
+  return whole > 0 && self->due > self->start ? whole : self->due - self->start;
+}
+
 /* --- Reading the records --- */
 
 static void

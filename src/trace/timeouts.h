@@ -24,6 +24,7 @@ typedef struct
   ElectorTimerFate fate;
 } ElectorTimerRun;
 
+ElectorTime elector_timer_run_get_timeout (const ElectorTimerRun *self, ElectorTrace *trace);
 GArray *elector_timeouts_find (ElectorTrace *trace, ElectorTime since, ElectorTime until, ElectorTime horizon,
                                guint64 timers);
 ElectorRange elector_timeouts_widen (ElectorTrace *trace, ElectorRange span);

@@ -87,7 +87,7 @@ static const Sentence sentences[] = {
   { { .kind = ELECTOR_RECORD_REFUSE, .node = 5, .a = 17, .code = ELECTOR_REFUSAL_BUSY },
     "Write 17 is rejected: node 5 is not accepting writes." },
   { { .kind = ELECTOR_RECORD_REFUSE, .node = 5, .a = 17, .code = ELECTOR_REFUSAL_DEPOSED | ELECTOR_RECORD_BY_HAND },
-    "Write 17 is rejected: node 5 lost leadership before the write was committed." },
+    "Write 17 is not confirmed: node 5 lost leadership before committing it." },
   { { .kind = ELECTOR_RECORD_REFUSE, .node = 5, .a = 17, .b = 4, .c = 3, .code = ELECTOR_REFUSAL_FENCED },
     "Write 17 from node 5 is fenced off: its term 3 is older than term 4." },
   { { .kind = ELECTOR_RECORD_DELIVER, .node = 1, .peer = 4, .detail = BULLY_OK }, "Node 1 receives OK from node 4." },

@@ -451,7 +451,7 @@ test_arrows (void)
     }
 }
 
-/* A message on a cut link ends at the cut; one to a node that is down reaches it. */
+/* A message on a cut link, or to a node that is down, ends just before its receiver. */
 static void
 test_lost (void)
 {
@@ -473,7 +473,7 @@ test_lost (void)
         n_whole++;
       else
         {
-          g_assert_cmpfloat (arrow->line.end.y, ==, g_array_index (scene.barriers, ElectorTimelineBarrier, 0).y);
+          g_assert_cmpfloat_with_epsilon (arrow->line.end.y, g_array_index (scene.barriers, ElectorTimelineBarrier, 0).lanes[0] + 9, 2);
           g_assert_true (arrow->line.end.y > to_2 && arrow->line.end.y < from_3);
           n_half++;
         }

@@ -2,6 +2,8 @@
 
 /* What the diagram tells, on both axes. The oracles read the records of the trace, and not the story. */
 
+#include "core/node-ids.h"
+#include "protocols/bully.h"
 #include "protocols/registry.h"
 #include "run-fixture.h"
 #include "run/elector-library.h"
@@ -257,6 +259,290 @@ check_growing (ElectorRun *run)
   return check_causes (&before, trace);
 }
 
+/* --- What the labels claim --- */
+
+static struct
+{
+  guint outcomes, unconfirmed, timeouts, spans, overlaps, faults, pauses;
+} n_checked;
+
+/* Reads "41 ms" or "2.3 s", and checks it against a duration to the precision that it is written with. */
+static void
+assert_length (const char *text, ElectorTime duration)
+{
+  char *unit = NULL;
+  double number = g_ascii_strtod (text, &unit);
+  double scale = g_str_equal (unit, " ms") ? ELECTOR_MSEC : ELECTOR_SEC;
+  const char *point = strchr (text, '.');
+  double precision = point != NULL ? pow (10, (double) (point + 1 - unit)) : scale == ELECTOR_SEC ? 0.01 : 1;
+
+  g_assert_cmpfloat_with_epsilon (number, (double) duration / scale, precision * 0.501);
+}
+
+/* A write that has entered a log may be committed later, so only one that has not is ever rejected. */
+static void
+check_write (const char *text, ElectorTrace *trace)
+{
+  char *outcome = NULL;
+  guint64 number = g_ascii_strtoull (text + strlen ("Write "), &outcome, 10);
+  guint write_message = elector_trace_get_config (trace)->protocol->write_message;
+  gboolean is_logged = FALSE, is_accepted = FALSE, is_refused = FALSE, is_its_event = FALSE, is_any_lost = FALSE;
+
+  for (guint i = 0; i < elector_trace_get_length (trace); i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+
+      if (elector_record_is_head (record))
+        is_its_event = (record->kind == ELECTOR_RECORD_WRITE && record->a == number)
+                       || (record->kind == ELECTOR_RECORD_DELIVER && write_message != 0
+                           && record->detail == write_message && record->c == number);
+      is_logged |= is_its_event && record->kind == ELECTOR_RECORD_LOG;
+      is_accepted |= record->kind == ELECTOR_RECORD_ACCEPT && record->a == number;
+      is_refused |= record->kind == ELECTOR_RECORD_REFUSE && record->a == number;
+      is_any_lost |= record->kind == ELECTOR_RECORD_VERDICT && record->detail == ELECTOR_PROPERTY_WRITES;
+    }
+  if (g_str_equal (outcome, " lost"))
+    g_assert_true (is_accepted && is_any_lost);
+  else if (*outcome != '\0')
+    g_assert_cmpstr (outcome, ==,
+                     is_accepted   ? " accepted"
+                     : !is_refused ? ""
+                     : is_logged   ? " not confirmed"
+                                   : " rejected");
+  n_checked.outcomes += *outcome != '\0';
+  n_checked.unconfirmed += g_str_equal (outcome, " not confirmed");
+}
+
+/* A timeout lasts from when it was set. A session of Kafka lasts its default, from the broker's last heartbeat. */
+static void
+check_timeout (const char *length, ElectorTrace *trace, guint position)
+{
+  const ElectorRecord *expiry = elector_trace_get_record (trace, position);
+  const ElectorRecord *set = NULL;
+  const char *name = elector_trace_get_config (trace)->protocol->timers.ids[expiry->detail];
+
+  do
+    set = elector_trace_get_record (trace, --position);
+  while (set->kind != ELECTOR_RECORD_SET_TIMER || set->node != expiry->node || set->detail != expiry->detail);
+  assert_length (length, g_ascii_strcasecmp (name, "session") == 0 ? 9 * ELECTOR_SEC : set->a);
+  g_assert_cmpint (expiry->time, >=, set->time + set->a);
+  n_checked.timeouts++;
+}
+
+/* Counts the nodes with the role of leader in some condition, after all that happens at a time. */
+static guint
+count_leaders (ElectorTrace *trace, ElectorTime time, ElectorCondition condition)
+{
+  ElectorStatus nodes[8] = { 0 };
+  guint n = 0;
+
+  for (guint i = 0; i < elector_trace_get_length (trace) && elector_trace_get_record (trace, i)->time <= time; i++)
+    elector_status_fold (&nodes[elector_trace_get_record (trace, i)->node], elector_trace_get_record (trace, i));
+  for (guint i = 1; i < G_N_ELEMENTS (nodes); i++)
+    n += nodes[i].role == ELECTOR_ROLE_LEADER && nodes[i].condition == condition;
+  return n;
+}
+
+static void
+check_overlap (const char *length, ElectorTrace *trace, guint position)
+{
+  ElectorTime start = elector_trace_get_record (trace, position)->time;
+
+  while (elector_trace_get_record (trace, position)->kind == ELECTOR_RECORD_STEP
+         || count_leaders (trace, elector_trace_get_record (trace, position)->time, ELECTOR_CONDITION_UP) > 1)
+    position++;
+  assert_length (length, elector_trace_get_record (trace, position)->time - start);
+  n_checked.overlaps++;
+}
+
+/* The line of a violation lies only where its own property is violated, and a pause only where a leader is paused. */
+static void
+check_spans (const Scene *scene, ElectorTrace *trace)
+{
+  for (guint i = 0; i < scene->breaks->len; i++)
+    {
+      const ElectorTimelineBreak *line = ITEM (scene->breaks, Break, i);
+      ElectorTime first = elector_timeline_scene_get_time (scene, line->x);
+      ElectorTime last = elector_timeline_scene_get_time (scene, line->x + line->width);
+
+      for (ElectorTime time = first + 1; time < last - 1 && line->width > 1; time += 97 * ELECTOR_MSEC)
+        {
+          ElectorState state = { 0 };
+          guint position = G_MAXUINT;
+
+          elector_trace_seek (trace, &state, &position, elector_trace_find_time (trace, time), time);
+          g_assert_cmpint (state.judge.findings[line->property].verdict, >=, ELECTOR_VERDICT_BROKEN);
+          if (line->property == ELECTOR_PROPERTY_SINGLE_LEADER)
+            g_assert_cmpuint (count_leaders (trace, time, ELECTOR_CONDITION_UP)
+                                  + count_leaders (trace, time, ELECTOR_CONDITION_PAUSED),
+                              >, 1);
+          elector_state_clear (&state);
+          n_checked.spans++;
+        }
+    }
+  for (guint i = 0; i < scene->reigns->len && !scene->by_event; i++)
+    {
+      const ElectorTimelineReign *gap = ITEM (scene->reigns, Reign, i);
+      g_autofree char *text = elector_timeline_reign_format (gap, elector_trace_get_config (trace));
+      ElectorTime end = elector_timeline_scene_get_time (scene, gap->x + gap->width - 2);
+
+      if (strstr (text, "paused") == NULL || gap->width < 4)
+        continue;
+      g_assert_cmpuint (count_leaders (trace, end, ELECTOR_CONDITION_PAUSED), >, 0);
+      n_checked.pauses++;
+    }
+}
+
+/* Draws a whole run, and checks each label against the trace. */
+static void
+check_claims (Scene *scene, ElectorTrace *trace, ElectorTimelineAxis axis)
+{
+  g_autoptr (GArray) labels = NULL;
+  guint n = 0;
+  const ElectorStoryStep *steps = elector_story_get_steps (elector_story_get (trace, TRUE), &n);
+
+  elector_timeline_scene_clear (scene);
+  elector_timeline_scene_init_for (
+      scene, trace, (ElectorRange) { 0, elector_trace_get_end (trace)->time },
+      &(ElectorTimelineChoice) { .axis = axis },
+      200 + ELECTOR_TIMELINE_STEP_WIDTH * (double) steps[n - 1].place / ELECTOR_STORY_STEP);
+  labels = paint (scene, trace);
+  check_spans (scene, trace);
+  for (guint i = 0; i < labels->len; i++)
+    {
+      const ElectorTimelineLabel *label = ITEM (labels, Label, i);
+      const char *dot = strstr (label->text, " · ");
+      const char *length = dot != NULL ? dot + strlen (" · ") : label->text;
+
+      if (label->position == ELECTOR_NO_RECORD)
+        continue;
+      if (g_str_has_prefix (label->text, "Write "))
+        check_write (label->text, trace);
+      else if (label->kind == ELECTOR_TIMELINE_LABEL_TIMER && g_ascii_isdigit (*length))
+        check_timeout (length, trace, label->position);
+      else if (strstr (label->text, "leaders at once · ") != NULL)
+        check_overlap (length, trace, label->position);
+      else if (label->kind == ELECTOR_TIMELINE_LABEL_FAULT && g_pattern_match_simple ("* at * s", label->text))
+        {
+          assert_length (g_strrstr (label->text, " at ") + 4,
+                         elector_trace_get_record (trace, label->position)->time / ELECTOR_MSEC * ELECTOR_MSEC);
+          n_checked.faults++;
+        }
+    }
+  /* Only the names of the lanes are bare ids, and no word is cut down to a letter. */
+  g_assert_cmpuint (count_texts ("?"), <=, scene->n_nodes);
+}
+
+static ElectorRun *
+draw (Scene *scene, const char *text, ElectorTimelineAxis axis)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
+  ElectorRun *run = elector_run_new (scenario);
+
+  elector_run_advance (run, elector_scenario_get_until (scenario));
+  check_claims (scene, elector_run_get_trace (run), axis);
+  return run;
+}
+
+/* Each fault closely follows a write, so that all outcomes occur. */
+static void
+test_claims (void)
+{
+  static const char *const ids[] = { "bully", "ring", "raft", "kraft", "lease", "kafka-partition" };
+  static const char *const faults[] = { "crash leader", "pause leader", "isolate leader", "crash follower",
+                                        "cut leader-follower" };
+
+  for (guint seed = 0; seed < G_N_ELEMENTS (ids) * MAX (elector_test_scale (60), 4); seed++)
+    {
+      g_autoptr (GRand) random = g_rand_new_with_seed (seed);
+      g_autoptr (GString) text = g_string_new (NULL);
+      g_autoptr (ElectorRun) run = NULL;
+      g_auto (Scene) scene = { 0 };
+      int unit = seed % G_N_ELEMENTS (ids) < 4 ? 2000 : 12000;
+
+      g_string_printf (text, "[run]\nalgorithm=%s\nnodes=%d\nseed=%u\nuntil=%dms\n[faults]\n",
+                       ids[seed % G_N_ELEMENTS (ids)], g_rand_int_range (random, 4, 6), seed + 1, 5 * unit);
+      for (int i = 1; i <= 3; i++)
+        {
+          g_string_append_printf (text, "%d=%dms write %s\n", 2 * i - 1, i * unit,
+                                  g_rand_boolean (random) ? "leader" : "3");
+          g_string_append_printf (text, "%d=%dms ", 2 * i, i * unit + g_rand_int_range (random, 1, 200));
+          g_string_append (text, faults[g_rand_int_range (random, 0, G_N_ELEMENTS (faults))]);
+          g_string_append_printf (text, " for %dms\n", g_rand_int_range (random, unit / 2, 2 * unit));
+        }
+      g_test_message ("%s", text->str);
+      run = draw (&scene, text->str, ELECTOR_TIMELINE_BY_EVENT);
+      check_claims (&scene, elector_run_get_trace (run), ELECTOR_TIMELINE_TO_SCALE);
+    }
+  g_test_message ("Checked: %u outcomes, %u timeouts, %u points of spans, %u overlaps, %u faults, %u pauses",
+                  n_checked.outcomes, n_checked.timeouts, n_checked.spans, n_checked.overlaps, n_checked.faults,
+                  n_checked.pauses);
+  g_assert_true (n_checked.unconfirmed > 0 && n_checked.timeouts > 0 && n_checked.spans > 0 && n_checked.overlaps > 0
+                 && n_checked.faults > 0 && n_checked.pauses > 0);
+}
+
+static void
+test_words (void)
+{
+  static const char raft[] =
+      "raft\nnodes=3\nuntil=5s\n[faults]\n1=2s write leader\n2=2.075s crash leader\n3=4s write leader\n";
+  static const char kafka[] =
+      "kafka-partition\nnodes=4\nuntil=14s\n[faults]\n1=1s write leader\n2=2s crash follower for 8s\n3=6s crash leader\n";
+  static const struct
+  {
+    const char *run;
+    const char *shown[4];
+    const char *absent;
+    ElectorTimelineAxis axis;
+  } cases[] = {
+    { raft,
+      { "Write 1 not confirmed", "Write 2 accepted", "Node 2 crashes at 2.075 s", "AppendEntriesReply" },
+      "*rejected" },
+    { "bully\nuntil=8s\n[faults]\n1=1s crash 5 for 2s\n",
+      { "Two leaders at once · 41 ms", "Node 5 crashes at 1 s" },
+      "*000 s" },
+    { kafka, { "session timeout · 9 s", "Metadata (leader 4)", "FetchResponse", "FetchRequest" }, "*4.0? s" },
+    { kafka, { "session timer" }, "*4.0? s", ELECTOR_TIMELINE_TO_SCALE },
+    { "lease\nseed=2\nuntil=9s\n[faults]\n1=2s pause leader for 4s\n", { "Holder paused · 4.0 s" }, "No holder · 4*" },
+    { "lease\nseed=2\nuntil=9s\n[faults]\n1=2s pause 4\n2=4s crash 4\n", { "No active holder" }, "Holder paused*" },
+    { "zookeeper\nnodes=3\nuntil=1s\n", { "vote for 3*" }, "NOTIFICATION ?*" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = g_strconcat ("[run]\nalgorithm=", cases[i].run, NULL);
+      g_auto (Scene) scene = { 0 };
+      ElectorRun *run = draw (&scene, text, cases[i].axis);
+
+      for (guint k = 0; k < G_N_ELEMENTS (cases[i].shown) && cases[i].shown[k] != NULL; k++)
+        if (count_texts (cases[i].shown[k]) == 0)
+          g_error ("“%s” is missing", cases[i].shown[k]);
+      g_assert_cmpuint (count_texts (cases[i].absent), ==, 0);
+      g_assert_cmpuint (scene.breaks->len, ==, count_texts ("Two leaders*"));
+      g_object_unref (run);
+    }
+}
+
+/* A ring keeps its order through a partition, and a cut link reaches across the lanes between its own. */
+static void
+test_lanes (void)
+{
+  static const guint ids[] = { 7, 3, 12, 5, 9 };
+  g_auto (Scene) scene = { 0 };
+  g_autoptr (ElectorRun) run = draw (
+      &scene,
+      "[run]\nalgorithm=ring\nnodes=5\nids=7,3,12,5,9\nuntil=3s\n[faults]\n1=1s cut 9-3\n2=2s partition 7,12|3,5,9\n",
+      ELECTOR_TIMELINE_BY_EVENT);
+  const ElectorConfig *config = elector_trace_get_config (elector_run_get_trace (run));
+
+  for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
+    g_assert_cmpuint (elector_config_get_id (config, elector_timeline_scene_get_node (&scene, i)), ==, ids[i]);
+  g_assert_cmpfloat (ITEM (scene.barriers, Barrier, 0)->lanes[0], ==, elector_timeline_scene_get_row_y (&scene, 1));
+  g_assert_cmpfloat (ITEM (scene.barriers, Barrier, 0)->lanes[1], ==, elector_timeline_scene_get_row_y (&scene, 4));
+}
+
+/* --- Finished pictures --- */
+
 static void
 check_pictures (ElectorTrace *trace)
 {
@@ -344,6 +630,43 @@ test_election (void)
   g_assert_cmpuint (count_texts ("ELECTION"), >=, 2); /* of three, one of which is only lost */
   g_assert_cmpuint (count_texts ("OK"), ==, 3);
   g_assert_cmpuint (count_texts ("HEARTBEAT"), ==, 0);
+}
+
+/* Whenever the user first clicks the leader, few nodes time out. */
+static void
+test_first_election (void)
+{
+  g_autoptr (ElectorScenario) opening = elector_library_new_opening ();
+  g_autoptr (ElectorRun) raft = NULL;
+  g_auto (Scene) scene = { 0 };
+  guint counts[5] = { 0 };
+  ElectorScenarioParts parts;
+
+  for (ElectorTime i = 0; i < 100; i++)
+    {
+      g_autoptr (ElectorRun) run = elector_run_new (opening);
+      ElectorTrace *trace = elector_run_get_trace (run);
+      ElectorTime click = ELECTOR_SEC + i * 293 * ELECTOR_MSEC;
+      ElectorFault fault;
+      guint n = 0;
+
+      run_fixture_do (&fault, "crash 5", 5);
+      elector_run_advance (run, click);
+      elector_run_intervene (run, &fault);
+      elector_run_advance (run, click + 3 * ELECTOR_SEC);
+      for (guint k = 0; k < elector_trace_get_length (trace); k++)
+        n += elector_trace_get_record (trace, k)->kind == ELECTOR_RECORD_TIMER
+             && elector_trace_get_record (trace, k)->detail == BULLY_TIMER_LEADER;
+      g_assert_cmpuint (n, <, G_N_ELEMENTS (counts));
+      counts[n]++;
+    }
+  g_test_message ("One node: %u, two: %u, more: %u", counts[1], counts[2], counts[3] + counts[4]);
+  g_assert_cmpuint (counts[1], >=, 40);
+  g_assert_cmpuint (counts[3] + counts[4], <=, 15);
+  elector_scenario_parts_copy (&parts, opening);
+  elector_scenario_parts_set_protocol (&parts, elector_registry_find_protocol ("raft"));
+  raft = play (elector_scenario_new (&parts), &scene);
+  g_assert_cmpuint (elector_trace_get_end (elector_run_get_trace (raft))->nodes[0].status.leader, ==, 3);
 }
 
 static void
@@ -444,7 +767,8 @@ test_one_instant (void)
   g_assert_cmpuint (scene.timers->len, ==, 1);
   g_assert_cmpuint (scene.marks->len > 0 ? ITEM (scene.marks, Mark, 0)->kind : 0, !=, ELECTOR_MARK_FAULT);
   g_assert_cmpuint (count_texts ("Vote"), ==, 1);
-  g_assert_cmpuint (count_texts ("C*"), ==, 1);
+  g_assert_cmpint (ITEM (scene.bands, Band, 1)->state, ==, ELECTOR_TIMELINE_CANDIDATE);
+  g_assert_cmpuint (count_texts ("C"), ==, 0);
   check_order (&scene);
 }
 
@@ -489,6 +813,10 @@ main (int argc, char **argv)
   g_test_add_func ("/timeline-story/refusals", test_refusals);
   g_test_add_func ("/timeline-story/walls", test_walls);
   g_test_add_func ("/timeline-story/writes", test_writes);
+  g_test_add_func ("/timeline-story/words", test_words);
+  g_test_add_func ("/timeline-story/lanes", test_lanes);
+  g_test_add_func ("/timeline-story/claims", test_claims);
+  g_test_add_func ("/timeline-story/first-election", test_first_election);
   g_test_add_func ("/timeline-story/fan", test_fan);
   g_test_add_func ("/timeline-story/one-instant", test_one_instant);
   g_test_add_func ("/timeline-story/forgotten", test_forgotten);

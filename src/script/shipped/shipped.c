@@ -52,6 +52,7 @@ apply_traits (ElectorScript *script, const ElectorShippedTraits *traits)
   protocol->highest = traits->formula;
   protocol->revision = traits->revision;
   protocol->is_endless = traits->is_endless;
+  protocol->is_ring = traits->is_ring;
   protocol->has_phases = traits->has_phases;
   protocol->kill_is_shutdown = traits->kill_is_shutdown;
   protocol->deciding_values = traits->deciding_values;

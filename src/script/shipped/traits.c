@@ -163,6 +163,7 @@ static const ElectorShippedTraits traits[] = {
       .get_delay_bound = get_ring_list_delay_bound,
       .get_settle_time = get_ring_settle_time,
       .get_need = get_ring_need,
+      .is_ring = TRUE,
   },
   {
       .id = "hirschberg-sinclair",
@@ -181,6 +182,7 @@ static const ElectorShippedTraits traits[] = {
       .get_delay_bound = get_hirschberg_sinclair_delay_bound,
       .get_settle_time = get_ring_settle_time,
       .get_need = get_ring_need,
+      .is_ring = TRUE,
   },
   {
       .id = "zookeeper",

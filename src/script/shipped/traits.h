@@ -34,6 +34,7 @@ typedef struct
   ElectorFormula formula;         /* for one initiator, whichever it is */
   guint revision;
   gboolean is_endless;
+  gboolean is_ring;
   gboolean has_phases;
   gboolean kill_is_shutdown;
   const ElectorDecidingValues *deciding_values;

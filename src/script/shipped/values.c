@@ -77,6 +77,7 @@ read_list_message (const ElectorConfig *config, guint type, guint32 first, Elect
   g_autofree char *brief = NULL;
 
   values->about = find_node (config, json_object_get (fields, "leader"));
+  values->noun = is_message (config, type, "ELECTION") ? N_ ("ids") : N_ ("leader");
   if (!is_message (config, type, "ELECTION"))
     return;
   for (gsize i = 0; i < json_array_size (ids); i++)
@@ -99,6 +100,7 @@ read_probe (const ElectorConfig *config, guint type, guint32 first, ElectorMessa
   g_autoptr (json_t) fields = elector_script_load_fields (config->protocol, type, first);
 
   values->about = find_node (config, json_object_get (fields, "origin"));
+  values->noun = N_ ("id");
   if (!is_message (config, type, "ELECTED"))
     values->origin = values->about;
 }
@@ -191,6 +193,8 @@ read_notification (const ElectorConfig *config, guint type, guint32 first, Elect
   Vote vote = read_vote (config, fields);
 
   values->about = vote.node;
+  /* Translators: the id of a node follows */
+  values->noun = N_ ("vote for");
   if (vote.node != ELECTOR_NO_NODE)
     SET_TEXT (values->text, "%s · zxid %" JSON_INTEGER_FORMAT, elector_config_name_node (config, vote.node), vote.zxid);
 }

@@ -125,7 +125,7 @@ get_reign (const ElectorBarPeriod *period)
 {
   return (ElectorTimelineReign) { .x = period->x, .width = period->width - (period->width > 2), .leader = period->leader,
                                   .n_leaders = period->n_leaders, .has_old_leader = period->has_old_leader,
-                                  .duration = period->end - period->begin };
+                                  .duration = period->end - period->begin, .gap = period->gap, .allows_bare_id = TRUE };
 }
 
 static char *

@@ -3,6 +3,7 @@
 #include "elector-exercise-form.h"
 
 #include "protocols/registry.h"
+#include "script/script.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
