@@ -338,6 +338,7 @@ typedef struct
   gboolean has_canceled_timer;
   gboolean has_bare_expiry;
   gboolean has_wait;
+  gboolean has_cut;
 } Unlabeled;
 
 static void
@@ -370,6 +371,8 @@ paint_row (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConf
       seen->has_canceled_timer = TRUE;
     else
       seen->has_bare_expiry |= !scene->by_event || n_timeouts < scene->timers->len;
+  for (guint i = 0; i < scene->barriers->len; i++)
+    seen->has_cut |= g_array_index (scene->barriers, ElectorTimelineBarrier, i).kind == ELECTOR_TIMELINE_CUT;
   seen->has_wait |= scene->waits->len > 0;
 }
 
@@ -383,7 +386,9 @@ add_unlabeled (Legend *legend, const Unlabeled *seen, const ElectorProtocol *pro
                                                [ELECTOR_MARK_LOST] = N_("lost message") };
 
   if (seen->has_wait)
-    add_sign (legend, elector_timeline_get_wait_sign (), _("wait, with routine messages hidden"));
+    add_sign (legend, elector_timeline_get_wait_sign (), _("wait (not to scale; routine messages are hidden)"));
+  if (seen->has_cut)
+    add_sign (legend, elector_timeline_get_cut_sign (), _("nodes of a cut link"));
   if (seen->has_bare_expiry)
     add_sign (legend, elector_timeline_get_timer_sign (TRUE), _("timer expires"));
   if (seen->has_canceled_timer)

@@ -53,9 +53,9 @@ typedef enum
   THING_MARK,
   THING_BARRIER,
   THING_WRITE,
+  THING_VIOLATION,
   THING_TIMEOUT,
   THING_ARROW,
-  THING_VIOLATION,
   THING_WAIT,
 } ThingKind;
 
@@ -144,7 +144,7 @@ rate_crossing (const Placer *self, const ElectorTimelineArrow *arrow)
     return self->scene->by_event ? COST_FAINT : 0;
   if (self->own == NULL || self->own->name != arrow->name)
     return COST_ARROW;
-  if (!g_str_equal (self->own->values[0], arrow->values[0]))
+  if (arrow->values[0][0] != '\0' && !g_str_equal (self->own->values[0], arrow->values[0]))
     return MAX_COST;
   return are_siblings (arrow, self->own) ? COST_SIBLING : COST_ARROW;
 }
@@ -338,7 +338,7 @@ label_mark (Placer *self, const ElectorTimelineMark *mark)
                form == 0 ? COST_MARK : MAX_COST))
       {
         offer (self, mark->x - REACH, y, 0);
-        if (form > 0)
+        if (form > 0 || mark->x + self->label.box.width > scene->width)
           {
             offer (self, mark->x + REACH + 2, y, 1);
             offer (self, mark->x + REACH - self->label.box.width, y, 1);
@@ -409,7 +409,7 @@ label_timeout (Placer *self, const ElectorTimelineTimer *dot)
   g_autofree char *full = g_strconcat (named, " · ", length, NULL);
   g_autofree char *brief = g_strconcat (_ ("timeout"), " · ", length, NULL);
   const char *forms[] = { is_bare ? named : full, is_bare ? _ ("timeout") : brief, is_bare ? "" : length };
-  const double limits[] = { 2, 2 * COST_ARROW, MAX_COST };
+  const double limits[] = { COST_ARROW + 4, 2 * COST_ARROW, MAX_COST };
 
   self->label.kind = ELECTOR_TIMELINE_LABEL_TIMER;
   for (guint i = 0; i < G_N_ELEMENTS (forms) && self->config->start == 0; i++)
@@ -590,6 +590,9 @@ list_things (const Placer *self)
             .from);
   for (guint i = 0; i < scene->writes->len; i++)
     add_thing (things, THING_WRITE, i, g_array_index (scene->writes, ElectorTimelineWrite, i).write.position);
+  for (guint i = 0; i < scene->marks->len; i++)
+    if (g_array_index (scene->marks, ElectorTimelineMark, i).kind >= ELECTOR_MARK_BROKEN)
+      add_thing (things, THING_VIOLATION, i, g_array_index (scene->marks, ElectorTimelineMark, i).position);
   for (guint i = 0; i < scene->timers->len && scene->by_event; i++)
     add_thing (things, THING_TIMEOUT, i, g_array_index (scene->timers, ElectorTimelineTimer, i).position);
   for (guint i = 0; i < scene->arrows->len; i++)
@@ -597,9 +600,6 @@ list_things (const Placer *self)
   for (guint i = 0; i < scene->arrows->len && n_clear <= MAX_NAMED_ARROWS; i++)
     if (get_arrow (self, i)->name != NULL)
       add_thing (things, THING_ARROW, i, get_arrow (self, i)->end);
-  for (guint i = 0; i < scene->marks->len; i++)
-    if (g_array_index (scene->marks, ElectorTimelineMark, i).kind >= ELECTOR_MARK_BROKEN)
-      add_thing (things, THING_VIOLATION, i, g_array_index (scene->marks, ElectorTimelineMark, i).position);
   for (guint i = 0; i < scene->waits->len; i++)
     add_thing (things, THING_WAIT, i, g_array_index (scene->waits, ElectorTimelineWait, i).position);
   if (self->grows)

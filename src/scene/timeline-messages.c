@@ -245,6 +245,8 @@ find_by_event (ElectorTimelineScene *self, const ElectorHistory *history)
       if (sent == 0 || sent >= sent_before || !elector_story_has_record (self->story, sent))
         continue;
       arrow = make_arrow (self, history, sent, steps[i].position);
+      if (steps[i].write != 0)
+        g_snprintf (arrow.values[0], sizeof arrow.values[0], _("write %u"), steps[i].write);
       arrow.faint = steps[i].is_faded || stop - first > ELECTOR_TIMELINE_MAX_ARROWS;
       if (stop - first > ELECTOR_TIMELINE_MAX_ARROWS) /* upright lines are drawn much faster */
         arrow.line.start.x = arrow.line.end.x;

@@ -665,7 +665,7 @@ static void
 draw_wait (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palette)
 {
   cairo_rectangle (cr, -self->size / 2, -self->size / 2, self->size, self->size);
-  elector_palette_set_source (palette, cr, ELECTOR_COLOR_FOREGROUND, 2 * WAIT_ALPHA);
+  elector_palette_set_source (palette, cr, self->color, 2 * WAIT_ALPHA);
   cairo_fill (cr);
 }
 
@@ -673,7 +673,14 @@ draw_wait (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palette)
 ElectorSign
 elector_timeline_get_wait_sign (void)
 {
-  return (ElectorSign) { .draw = draw_wait, .size = 14, .reach = 8 };
+  return (ElectorSign) { .draw = draw_wait, .size = 14, .reach = 8, .color = ELECTOR_COLOR_FOREGROUND };
+}
+
+/* Likewise the tint on the lanes of a cut link. */
+ElectorSign
+elector_timeline_get_cut_sign (void)
+{
+  return (ElectorSign) { .draw = draw_wait, .size = 14, .reach = 8, .color = ELECTOR_COLOR_CUT };
 }
 
 static void

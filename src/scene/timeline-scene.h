@@ -378,4 +378,5 @@ ElectorSign elector_timeline_get_timer_sign (gboolean has_expired);
 ElectorSign elector_timeline_get_gap_sign (void);
 ElectorSign elector_timeline_get_arrow_sign (const ElectorProtocol *protocol, guint type, guint flags);
 ElectorSign elector_timeline_get_wait_sign (void);
+ElectorSign elector_timeline_get_cut_sign (void);
 ElectorSign elector_timeline_get_wall_sign (void);

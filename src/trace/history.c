@@ -128,7 +128,7 @@ update_in_charge (ElectorHistory *self, Node *node, guint32 newest_term)
 static void
 add_reign (ElectorHistory *self, const ElectorRecord *record)
 {
-  const ElectorHistoryReign *last = &g_array_index (self->reigns, ElectorHistoryReign, self->reigns->len - 1);
+  ElectorHistoryReign *last = &g_array_index (self->reigns, ElectorHistoryReign, self->reigns->len - 1);
   ElectorHistoryReign reign = { .time = record->time, .position = self->position };
   const ElectorConfig *config = elector_trace_get_config (self->trace);
   guint32 newest_term = 0;
@@ -148,6 +148,9 @@ add_reign (ElectorHistory *self, const ElectorRecord *record)
       }
   if (reign.n_leaders == 0 && record->kind == ELECTOR_RECORD_PAUSE)
     reign.gap = ELECTOR_GAP_PAUSED;
+  if (last->gap == ELECTOR_GAP_PAUSED
+      && (record->node == last[-1].leader ? record->kind == ELECTOR_RECORD_CRASH : reign.n_leaders > 0))
+    last->gap = ELECTOR_GAP_MIXED;
   if (last->leader != reign.leader || last->n_leaders != reign.n_leaders || last->n_in_charge != reign.n_in_charge
       || last->term != reign.term)
     g_array_append_val (self->reigns, reign);
@@ -176,15 +179,6 @@ note_accept (ElectorHistory *self, const ElectorRecord *record)
 }
 
 static void
-note_crash (ElectorHistory *self, const ElectorRecord *record)
-{
-  ElectorHistoryReign *last = &g_array_index (self->reigns, ElectorHistoryReign, self->reigns->len - 1);
-
-  if (last->gap == ELECTOR_GAP_PAUSED && last[-1].leader == record->node)
-    last->gap = ELECTOR_GAP_MIXED;
-}
-
-static void
 look_at (ElectorHistory *self, const ElectorRecord *record)
 {
   switch ((int) record->kind)
@@ -206,9 +200,6 @@ look_at (ElectorHistory *self, const ElectorRecord *record)
     case ELECTOR_RECORD_WRITE:
       self->last_write = record->a;
       break;
-    case ELECTOR_RECORD_CRASH:
-      note_crash (self, record);
-      break;
     case ELECTOR_RECORD_ACCEPT:
       note_accept (self, record);
       break;
@@ -220,7 +211,7 @@ look_at (ElectorHistory *self, const ElectorRecord *record)
   if (record->node != ELECTOR_NO_NODE && record->node <= elector_trace_get_config (self->trace)->n_nodes)
     {
       Node *node = &self->nodes[record->node - 1];
-      gboolean led = elector_status_leads (&node->status);
+      gboolean led = node->status.role == ELECTOR_ROLE_LEADER;
 
       if (!elector_status_fold (&node->status, record))
         return;

@@ -27,8 +27,8 @@ typedef struct
 typedef enum
 {
   ELECTOR_GAP_NO_LEADER,
-  ELECTOR_GAP_PAUSED, /* The leader is paused throughout. */
-  ELECTOR_GAP_MIXED,  /* It is paused at first, and then crashes. */
+  ELECTOR_GAP_PAUSED, /* It lasts exactly as long as the leader is paused. */
+  ELECTOR_GAP_MIXED,  /* The paused leader crashes, or is replaced. */
 } ElectorGap;
 
 /* Who is up and acts as leader from a time on, until the next reign begins, which may be at once. */

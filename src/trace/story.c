@@ -552,14 +552,15 @@ land (ElectorStory *self, const ElectorRecord *end, gboolean *is_dense)
   return is_shown || !is_routine (self, end) || elector_record_is_fault (end);
 }
 
-/* A program declares no quiet timers, so there only its effects tell whether a timeout matters. */
+/* A timeout matters if it has an effect that is shown. A lease that expires has none until the next attempt. */
 static gboolean
 is_suspenseful (const ElectorStory *self, const ElectorRecord *timeout, const Effects *effects)
 {
   guint64 quiet = self->config->protocol->quiet_timers;
 
   return timeout->kind == ELECTOR_RECORD_FIRE || effects->changes_role || effects->sends
-         || (quiet != 0 ? (quiet >> timeout->detail & 1) == 0 : effects->changes_view);
+         || ((quiet >> timeout->detail & 1) == 0
+             && (effects->changes_view || (quiet != 0 && elector_protocol_is_lease (self->config->protocol))));
 }
 
 static gboolean
@@ -576,8 +577,9 @@ changes_reign (ElectorStory *self, const ElectorHistory *history, guint head, gu
 /* An event replicates a write if it is that write, receives one of its messages, or appends its entry to a log. The
  * last covers followers that fetch the entry, or get it with a later heartbeat. Call it before the event is read. */
 static gboolean
-follow_writes (ElectorStory *self, guint head, guint end)
+follow_writes (ElectorStory *self, ElectorStoryStep *step, guint end)
 {
+  guint head = step->position;
   const ElectorRecord *record = get_record (self, head);
   guint origin = record->kind == ELECTOR_RECORD_DELIVER ? get_record (self, record->cause)->cause : head;
   ElectorRecord log = { 0 };
@@ -588,18 +590,21 @@ follow_writes (ElectorStory *self, guint head, guint end)
   for (guint i = self->writes->len; i > 0 && self->writes->len - i < MAX_FOLLOWED_WRITES; i--)
     {
       ElectorStoryWrite *write = &g_array_index (self->writes, ElectorStoryWrite, i - 1);
+      gboolean is_its_own = write->position == origin && is_single_write (get_record (self, origin));
 
-      if (write->position == origin && is_single_write (get_record (self, origin)))
+      if (is_its_own && write->index == 0)
         {
-          if (write->index == 0)
-            {
-              write->index = log.a;
-              write->term = log.c;
-            }
+          write->index = log.a;
+          write->term = log.c;
+        }
+      if (origin != head && write->index > self->nodes[record->node - 1].log_length && log.a >= write->index
+          && (log.a > write->index || log.c == write->term))
+        {
+          /* Only in the same term is it certain that no other entry has taken the index. */
+          step->write = log.c == write->term ? write->number : 0;
           return TRUE;
         }
-      if (origin != head && write->index > self->nodes[record->node - 1].log_length
-          && (log.a > write->index || (log.a == write->index && log.c == write->term)))
+      if (is_its_own)
         return TRUE;
     }
   return FALSE;
@@ -622,7 +627,7 @@ read_effects (ElectorStory *self, guint head, guint end, Effects *effects)
 
   if (is_single)
     add_write (self, head, ELECTOR_STORY_WRITE_SENT, record->node, record->a);
-  effects->replicates = self->writes->len > 0 && follow_writes (self, head, end);
+  effects->replicates = self->writes->len > 0 && follow_writes (self, &step, end);
   if (record->kind == ELECTOR_RECORD_PARTITION)
     read_partition (self, head, end);
   for (guint i = head; i < end; i++)

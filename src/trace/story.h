@@ -41,6 +41,7 @@ typedef struct
   guint32 end;             /* after its last record */
   guint32 timer_length;    /* of a timeout, in microseconds; 0 if it was forced or is unknown */
   guint32 n_hidden;        /* the routine messages that have ended since the step before */
+  guint32 write;           /* the single write that its message adds to a log, or 0 */
   guint16 n_in_flight;     /* the shown messages that are in flight after it */
   guint8 kind;             /* ElectorStoryStepKind */
   guint8 follows_wait : 1; /* The time since the step before is longer than messages take. */

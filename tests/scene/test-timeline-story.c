@@ -501,10 +501,12 @@ test_words (void)
     { "bully\nuntil=8s\n[faults]\n1=1s crash 5 for 2s\n",
       { "Two leaders at once · 41 ms", "Node 5 crashes at 1 s" },
       "*000 s" },
-    { kafka, { "session timeout · 9 s", "Metadata (leader 4)", "FetchResponse", "FetchRequest" }, "*4.0? s" },
+    { kafka, { "session timeout · 9 s", "Metadata (leader 4)", "*write 1*", "FetchRequest" }, "*4.0? s" },
     { kafka, { "session timer" }, "*4.0? s", ELECTOR_TIMELINE_TO_SCALE },
     { "lease\nseed=2\nuntil=9s\n[faults]\n1=2s pause leader for 4s\n", { "Holder paused · 4.0 s" }, "No holder · 4*" },
     { "lease\nseed=2\nuntil=9s\n[faults]\n1=2s pause 4\n2=4s crash 4\n", { "No active holder" }, "Holder paused*" },
+    { "lease\nseed=2\nuntil=30s\n[faults]\n1=2s pause leader\n", { "No active holder · *" }, "Holder paused*" },
+    { "ring\nuntil=1s\n[rules]\nrepair-ring=true\n", { "id 5" }, "*timeout*" },
     { "zookeeper\nnodes=3\nuntil=1s\n", { "vote for 3*" }, "NOTIFICATION ?*" },
   };
 

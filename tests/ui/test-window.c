@@ -287,6 +287,8 @@ test_panel (void)
 
   elector_simulation_seek_time (simulation, ELECTOR_SEC);
   ui_fixture_do (simulation, "crash 5");
+  elector_simulation_seek_time (simulation, 5 * ELECTOR_SEC);
+  ui_fixture_do (simulation, "crash 4");
   elector_simulation_seek_time (simulation, 10 * ELECTOR_SEC);
   g_assert_cmpuint (elector_simulation_count_beats (simulation), >=, 10);
   for (guint i = 0; i < G_N_ELEMENTS (heights); i++)

@@ -346,6 +346,7 @@ add_times (AdwPreferencesGroup *group)
 {
   add_row (group, new_sign (elector_timeline_get_wait_sign ()), _("Wait, with routine messages hidden"), NULL);
   add_row (group, new_sign (elector_timeline_get_wall_sign ()), _("Partition"), NULL);
+  add_row (group, new_sign (elector_timeline_get_cut_sign ()), _("Nodes of a cut link"), NULL);
   add_row (group, new_sign (elector_timeline_get_timer_sign (TRUE)), _("Timer that expires"), NULL);
   add_row (group, new_sign (elector_timeline_get_timer_sign (FALSE)), _("Time that a timer had left"), NULL);
   add_row (group, new_sign (elector_timeline_get_gap_sign ()), _("Time with no leader, or with several"), NULL);
