@@ -3,6 +3,7 @@
 #include "session/elector-showdown.h"
 
 #include "core/node-ids.h"
+#include "core/stores.h"
 #include "protocols/registry.h"
 #include "run/equal-timers.h"
 #include "session/elector-simulation-private.h"
@@ -303,6 +304,18 @@ fit_script (ElectorShowdown *self, ElectorScenario *script)
   for (guint i = 0; i < self->contestants->len; i++)
     n_nodes = elector_protocol_clamp_size (get_protocol (self, i), n_nodes);
   return n_nodes == wanted ? g_object_ref (script) : elector_scenario_new_resized (script, n_nodes);
+}
+
+/* Whether other algorithms can play a scenario under its title. They cannot if it has servers, or is about a product:
+ * by its tag, its preset, or an algorithm or vocabulary that is named after one. */
+gboolean
+elector_showdown_can_play (ElectorScenario *script)
+{
+  const ElectorConfig *config = elector_scenario_get_config (script);
+
+  return elector_config_list_servers (config).n == 0 && g_strcmp0 (elector_scenario_get_tag (script), "systems") != 0
+         && elector_scenario_get_preset (script)->preset == NULL && elector_preset_find (config->protocol->id, NULL) == NULL
+         && elector_preset_find (elector_vocabulary_get_id (elector_config_get_vocabulary (config)), NULL) == NULL;
 }
 
 /* Starts another script from its beginning, paused. Undo brings back what was. */

@@ -23,6 +23,7 @@ G_DECLARE_FINAL_TYPE (ElectorShowdown, elector_showdown, ELECTOR, SHOWDOWN, GObj
  * Signal "contestants-changed" (): there are more or fewer of them. */
 ElectorShowdown *elector_showdown_new (ElectorScenario *script);
 
+gboolean elector_showdown_can_play (ElectorScenario *script);
 void elector_showdown_set_script (ElectorShowdown *self, ElectorScenario *script);
 void elector_showdown_set_period (ElectorShowdown *self, ElectorTime start, ElectorTime end);
 char *elector_showdown_format_caption (ElectorShowdown *self);

@@ -203,7 +203,7 @@ run_scenario (ElectorWindow *self, ElectorScenario *scenario, gboolean play)
 }
 
 /* Runs a scenario that was just read, or says why it could not be; then everything stays as it is. In front of a
- * showdown it becomes the script of that. */
+ * showdown it becomes the script of that, if other algorithms can play it. */
 static void
 run_or_complain (ElectorWindow *self, ElectorScenario *scenario, const GError *error)
 {
@@ -212,7 +212,7 @@ run_or_complain (ElectorWindow *self, ElectorScenario *scenario, const GError *e
       elector_window_complain (self, error);
       return;
     }
-  if (is_showdown (self))
+  if (is_showdown (self) && elector_showdown_can_play (scenario))
     {
       elector_window_complain (self, NULL);
       elector_showdown_set_script (self->showdown, scenario);

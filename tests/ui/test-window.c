@@ -141,6 +141,23 @@ test_double_reset (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* Bully and Raft do not play under the title of a product. */
+static void
+test_products (void)
+{
+  static const char *const ids[] = { "split-brain", "kubernetes-lease", "kafka", "kafka-unclean", "etcd", "zookeeper" };
+  ElectorWindow *window = ui_fixture_open_window ();
+
+  for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
+    {
+      elector_window_show_page (window, "showdown");
+      gtk_widget_activate_action (GTK_WIDGET (window), "win.show-scenario", "s", ids[i]);
+      g_assert_cmpstr (adw_view_stack_get_visible_child_name (ui_fixture_get_child (window, "pages")), ==,
+                       i == 0 ? "showdown" : "simulate");
+    }
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* The button of the scenarios keeps its name. Beside it stands which of them runs, and what it is about. */
 static void
 test_about (void)
@@ -1169,6 +1186,7 @@ main (int argc, char **argv)
   g_test_add_func ("/window/steps", test_steps);
   g_test_add_func ("/window/space", test_space);
   g_test_add_func ("/window/about", test_about);
+  g_test_add_func ("/window/products", test_products);
   g_test_add_func ("/window/diagram-height", test_diagram_height);
   g_test_add_func ("/window/layout", test_layout);
   g_test_add_func ("/window/panel", test_panel);
