@@ -143,8 +143,11 @@ find_writes (ElectorClaimEvidence *self, const Span *span)
       if (record->kind != ELECTOR_RECORD_ACCEPT)
         continue;
       keepers[record->a] = record->node;
+      if ((i >= span->begin && record->a >= first) || record->b != 0)
+        elector_node_set_add (&self->writers, record->node);
       if (record->b == 0)
         continue;
+      elector_node_set_add (&self->writers, record->peer);
       keepers[record->b] = ELECTOR_NO_NODE;
       self->counts[record->peer][ELECTOR_EVIDENCE_LOST]++;
       self->overwrote[record->node][record->peer]++;

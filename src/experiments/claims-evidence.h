@@ -35,6 +35,7 @@ typedef struct ElectorClaimEvidence
   GArray *messages;                                                          /* of ElectorEvidenceMessage */
   guint counts[ELECTOR_CLAIM_MAX_NODES + 1][ELECTOR_EVIDENCE_N_COUNTS];      /* by node */
   guint overwrote[ELECTOR_CLAIM_MAX_NODES + 1][ELECTOR_CLAIM_MAX_NODES + 1]; /* writes, by culprit and victim */
+  ElectorNodeSet writers; /* whose counted writes reached the resource */
 } ElectorClaimEvidence;
 
 /* state is that of the run at position. Returns NULL if the stage has no evidence to show. */

@@ -412,8 +412,8 @@ static const ElectorShowdownClaim claims[] = {
     .question = N_("Which algorithm loses writes in a partition?"), .quantity = "writes-lost",
     .score = { N_("Bully has lost {bully} write, Raft {raft}."), N_("Bully has lost {bully} writes, Raft {raft}.") },
     .unit = { N_("write lost"), N_("writes lost") },
-    .reason = N_("With bully, both sides accept writes, and one overwrites the other. With Raft, only the majority "
-                 "commits."),
+    .reason = N_("With bully, both sides overwrite each other in the shared resource. With Raft, only the "
+                 "majority commits."),
     .start = 2 * ELECTOR_SEC, .ending = ELECTOR_ENDING_WRITES, .evidence_since = 4 * ELECTOR_SEC,
     .n_nodes = 5, .seed = 1, .until = 8 * ELECTOR_SEC,
     .faults = { "2s writes 200ms", "4s partition 1,5|2,3,4", "7.5s writes off" } },

@@ -2,6 +2,8 @@
 
 #include "scene/evidence-paint.h"
 
+#include "scene/stage-paint.h"
+
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
@@ -20,6 +22,10 @@
 
 /* Further messages on one way share its last lane. */
 #define MAX_LANE 3
+
+/* The space around the text of the shared resource, and the distance between the places that are tried for it. */
+#define RESOURCE_PADDING 5.0
+#define RESOURCE_STEP 4
 
 ElectorStageLabelSize
 elector_claim_evidence_measure_label (const ElectorClaimEvidence *self, ElectorStageLabelSize usual)
@@ -72,26 +78,90 @@ paint_message (const ElectorEvidenceMessage *message, ElectorPen *pen, const Ele
   pen->sign (pen, &head, way.end.x, way.end.y);
 }
 
-/* Points from a node to the one whose writes it overwrote. Two opposite arrows share the word. */
-static void
-paint_overwriting (const ElectorClaimEvidence *self, ElectorPen *pen, const ElectorStageScene *scene,
-                   ElectorNodeId from, ElectorNodeId to)
+/* Returns the arrow from a node to the edge of a box. */
+static ElectorSegment
+get_write_arrow (const ElectorStageScene *scene, ElectorNodeId node, ElectorPoint middle, ElectorPoint size)
 {
-  const ElectorInk ink =
-      elector_pen_scale_ink (pen, &(ElectorInk) { 0, TRUE, ELECTOR_COLOR_CUT, 1 }, scene->label_scale);
-  guint back = self->overwrote[to][from];
-  ElectorSegment way = get_way (scene, from, to, back > 0 ? 6 : 0, 2);
-  ElectorSegment link = elector_stage_scene_get_link (scene, from, to);
-  ElectorPoint middle = elector_segment_get_point (&link, 0.5);
-  ElectorPoint size = elector_pen_measure_pill (pen, _ ("overwrote"), &ink);
+  ElectorSegment way = { elector_stage_scene_get_node (scene, node), middle };
+  double dx = fabs (middle.x - way.start.x), dy = fabs (middle.y - way.start.y);
 
-  /* From above, the head stops short of a crown. */
-  if (way.end.y > way.start.y)
-    way.end = elector_segment_get_point (&way, fmax (0.6, 1 - 0.55 * scene->node_radius / (way.end.y - way.start.y)));
-  elector_pen_arrow (pen, &(ElectorSign) { .color = ELECTOR_COLOR_CUT }, &way, 3, 1, TRUE);
-  if (back == 0 || from > to)
-    elector_pen_write_pill (pen, _ ("overwrote"), &ink, ELECTOR_COLOR_BACKGROUND,
-                            middle.x + copysign (size.x / 2 + 16, scene->center.x - middle.x), middle.y);
+  return (
+      ElectorSegment) { elector_segment_get_point (&way, scene->node_radius / fmax (hypot (dx, dy), 1)),
+                        elector_segment_get_point (&way, 1 - fmin (size.x / fmax (dx, 1), size.y / fmax (dy, 1)) / 2) };
+}
+
+/* Counts what is wrong with a place for the resource. It belongs to no side of a partition, so it lies between them,
+ * where no arrow has to cross. It covers nothing, and each arrow is long enough to be seen and passes no node. */
+static guint
+count_flaws (const ElectorClaimEvidence *self, const ElectorStageScene *scene, const ElectorState *state,
+             ElectorPoint middle, ElectorPoint size)
+{
+  const ElectorPoint disc = { 2 * scene->node_radius, 2 * scene->node_radius };
+  guint n = 0;
+
+  for (guint i = 0; i < scene->n_zones; i++)
+    if (elector_stage_zone_contains (&scene->zones[i], middle))
+      return G_MAXUINT;
+  for (ElectorNodeId node = 1; node <= scene->n_nodes; node++)
+    if (elector_node_set_has (&self->writers, node))
+      {
+        ElectorSegment way = get_write_arrow (scene, node, middle, size);
+
+        n += hypot (way.end.x - way.start.x, way.end.y - way.start.y) < scene->node_radius * 0.7;
+        for (ElectorNodeId other = 1; other <= scene->n_nodes; other++)
+          n += other != node && elector_segment_crosses (&way, elector_stage_scene_get_node (scene, other), disc);
+      }
+  return elector_stage_labels_is_free (scene, state, middle, size) ? n : n + scene->n_nodes;
+}
+
+/* Of the places with the fewest flaws, returns the one nearest to the center. */
+static ElectorPoint
+place_resource (const ElectorClaimEvidence *self, const ElectorStageScene *scene, const ElectorState *state,
+                ElectorPoint size)
+{
+  ElectorPoint best = scene->center;
+  double least = count_flaws (self, scene, state, best, size);
+
+  for (int y = (int) size.y / 2; y < scene->height - size.y / 2; y += RESOURCE_STEP)
+    for (int x = (int) size.x / 2; x < scene->width - size.x / 2; x += RESOURCE_STEP)
+      {
+        double cost = hypot (x - scene->center.x, y - scene->center.y) / (scene->width + scene->height);
+
+        cost += cost < least ? count_flaws (self, scene, state, (ElectorPoint) { x, y }, size) : 0;
+        best = cost < least ? (ElectorPoint) { x, y } : best;
+        least = fmin (least, cost);
+      }
+  return best;
+}
+
+/* Paints the shared resource, with an arrow from each node that wrote to it. It is red if a write was lost. */
+static void
+paint_resource (const ElectorClaimEvidence *self, ElectorPen *pen, const ElectorStageScene *scene,
+                const ElectorState *state)
+{
+  ElectorColor color = state->client.lost > 0 ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND;
+  const ElectorInk ink = elector_pen_scale_ink (pen, &(ElectorInk) { 0, TRUE, color, 1 }, scene->label_scale);
+  g_auto (GStrv) lines = g_strsplit (_ ("Shared resource"), " ", 2);
+  ElectorPoint size = { 0 }, middle;
+  double line = 0;
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    size.x = fmax (size.x, ceil (elector_pen_measure (pen, lines[i], &ink, &line)) + 2 * RESOURCE_PADDING);
+  size.y = g_strv_length (lines) * line + 2 * RESOURCE_PADDING;
+  middle = place_resource (self, scene, state, size);
+  for (ElectorNodeId node = 1; node <= scene->n_nodes; node++)
+    if (elector_node_set_has (&self->writers, node))
+      {
+        ElectorSegment way = get_write_arrow (scene, node, middle, size);
+
+        elector_pen_arrow (pen, &(ElectorSign) { .color = color }, &way, 3, 1, TRUE);
+      }
+  pen->push (pen, round (middle.x - size.x / 2), round (middle.y - size.y / 2), 0);
+  pen->box (pen, ELECTOR_COLOR_BACKGROUND, 1, 0, 0, size.x, size.y, 6, FALSE);
+  pen->box (pen, color, 1, 0, 0, size.x, size.y, 6, TRUE);
+  for (guint i = 0; lines[i] != NULL; i++)
+    elector_pen_write (pen, lines[i], &ink, size.x / 2, RESOURCE_PADDING + (i + 0.5) * line, 0.5, G_MAXDOUBLE);
+  pen->pop (pen);
 }
 
 /* Paints one run, election or write in a square. ELECTOR_EVIDENCE_N_COUNTS is a run that the node did not win. */
@@ -179,14 +249,13 @@ elector_claim_evidence_paint (const ElectorClaimEvidence *self, ElectorPen *pen,
 {
   for (guint i = 0; i < self->messages->len; i++)
     paint_message (&g_array_index (self->messages, ElectorEvidenceMessage, i), pen, scene, state->config->protocol);
+  if (self->ending == ELECTOR_ENDING_WRITES)
+    paint_resource (self, pen, scene, state);
   for (ElectorNodeId node = 1; node <= scene->n_nodes; node++)
     {
       ElectorPoint place = elector_stage_scene_get_node (scene, node);
       const ElectorStageLabel *label = elector_stage_scene_get_label (scene, &state->nodes[node - 1].status, node);
 
-      for (ElectorNodeId other = 1; other <= scene->n_nodes; other++)
-        if (self->overwrote[node][other] > 0 && other != node)
-          paint_overwriting (self, pen, scene, node, other);
       if (label == NULL)
         continue;
       pen->push (pen, round (place.x), round (place.y), 0);

@@ -5,9 +5,13 @@
 #include "core/node-text.h"
 #include "export/paper-run.h"
 #include "lessons/transcript.h"
+#include "protocols/registry.h"
+#include "run/equal-timers.h"
+#include "scene/evidence-paint.h"
 #include "scene/focus-paint.h"
 #include "scene/log-layout.h"
 #include "scene/resource-scene.h"
+#include "scene/stage-paint.h"
 
 #include <math.h>
 #include <string.h>
@@ -587,6 +591,61 @@ test_overwritten (void)
     }
 }
 
+/* In the Showdown's partition, each leader that commits has an arrow to the resource, which enters no other side. */
+static void
+check_shared_resource (const char *algorithm, guint n_writers, double width, double height)
+{
+  const ElectorShowdownClaim *claim = elector_showdown_claims_find ("partitions");
+  g_autoptr (ElectorScenario) script = elector_showdown_claim_write_script (claim);
+  g_autoptr (ElectorScenario) scenario =
+      elector_scenario_new_with_equal_timers (script, elector_registry_find_protocol (algorithm));
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  g_autoptr (ElectorClaimEvidence) evidence = NULL;
+  g_autoptr (Canvas) canvas = NULL;
+  ElectorLessonPicture end = { .scenario = scenario, .trace = elector_run_get_trace (run) };
+  ElectorStageScene scene;
+  guint n_arrows = 0;
+
+  elector_run_advance (run, claim->until);
+  end.state = *elector_trace_get_end (end.trace);
+  end.position = elector_trace_get_length (end.trace);
+  evidence = elector_claim_evidence_new (claim, run, &end.state, end.position);
+  canvas = canvas_new (&end);
+  g_array_set_size (canvas->things, 0);
+  elector_stage_scene_init_for (
+      &scene, end.state.config, width, height,
+      elector_claim_evidence_measure_label (evidence,
+                                            elector_stage_measure_label (&canvas->pen, end.state.config, TRUE, FALSE)));
+  elector_stage_zones_arrange (&scene, &end.state, &canvas->pen);
+  elector_claim_evidence_paint (evidence, &canvas->pen, &scene, &end.state);
+  for (guint i = 0; i < canvas->things->len; i++)
+    {
+      const Thing *thing = &g_array_index (canvas->things, Thing, i);
+
+      n_arrows += thing->kind == KIND_LINE;
+      for (guint k = 0; k < scene.n_zones && thing->kind == KIND_LINE; k++)
+        g_assert_true (elector_stage_zone_contains (&scene.zones[k], thing->line.start)
+                       || !elector_stage_zone_contains (&scene.zones[k], thing->line.end));
+      for (guint k = 0; k < scene.n_nodes && thing->kind == KIND_TEXT; k++)
+        g_assert_cmpfloat (get_distance (&thing->box, scene.nodes[k]), >, scene.node_radius);
+    }
+  g_assert_cmpuint (n_arrows, ==, n_writers);
+  g_assert_nonnull (strstr (canvas->words->str, "|Shared|resource|"));
+  elector_stage_scene_clear (&scene);
+}
+
+static void
+test_shared_resource (void)
+{
+  for (guint width = 320; width <= 920; width += 150)
+    for (guint height = 280; height <= 680; height += 200)
+      {
+        g_test_message ("%u×%u", width, height);
+        check_shared_resource ("bully", 2, width, height);
+        check_shared_resource ("raft", 1, width, height);
+      }
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -603,5 +662,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson-pictures/verdicts", test_verdicts);
   g_test_add_func ("/lesson-pictures/arrows", test_arrows);
   g_test_add_func ("/lesson-pictures/spoilers", test_spoilers);
+  g_test_add_func ("/lesson-pictures/shared-resource", test_shared_resource);
   return g_test_run ();
 }
