@@ -62,7 +62,7 @@
 static const ElectorFocus *
 get_focus (const ElectorLessonPicture *self)
 {
-  return self->focus.is_step || self->focus.beat != NULL ? &self->focus : NULL;
+  return self->focus.is_step || self->focus.beat != NULL || self->focus.names_term ? &self->focus : NULL;
 }
 
 static gboolean
@@ -345,7 +345,7 @@ elector_picture_has_pane (const ElectorLessonPicture *self, const ElectorPicture
 }
 
 /* A step asks for its chart or diagram, so that comes first. Logs are there for a whole lesson: they are in focus if
- * the step marks entries, or marks nothing among the nodes. */
+ * the step marks entries, or if its text is about them and it marks nothing among the nodes. */
 ElectorPane
 elector_picture_find_focus (const ElectorLessonPicture *self, const ElectorPictureLayout *layout)
 {
@@ -358,7 +358,8 @@ elector_picture_find_focus (const ElectorLessonPicture *self, const ElectorPictu
       return pane;
   if (layout->panes[ELECTOR_PANE_LOGS].height > 0
       && (focus->n_entries > 0
-          || (focus->nodes.n + focus->n_messages + focus->n_majorities == 0 && !focus->has_resource)))
+          || (focus->names_logs && focus->nodes.n + focus->n_messages + focus->n_majorities == 0
+              && !focus->has_resource)))
     return ELECTOR_PANE_LOGS;
   return focus->has_resource && layout->resource.y >= layout->panes[ELECTOR_PANE_NODES].height ? ELECTOR_PANE_DETAILS
                                                                                                : ELECTOR_PANE_NODES;
@@ -519,6 +520,8 @@ elector_picture_seek (ElectorLessonPicture *self, const ElectorBeat *beat, Elect
     elector_focus_set_beat (&self->focus, beat, self->trace, &self->state, self->position);
   /* The sentence stays after its messages have arrived, so its votes do too. */
   self->focus.shows_votes |= beat != NULL && elector_hand_out_is_about_votes (self->trace, beat);
+  if (beat != NULL)
+    elector_focus_add_topics (&self->focus, elector_beat_get_sentence (beat, self->state.config));
 }
 
 typedef struct

@@ -241,6 +241,7 @@ elector_lesson_read_hidden (const ElectorKeyReader *keys, const char *key, guint
 static void
 name_mentioned (ElectorFocus *focus, const char *text, const ElectorConfig *config)
 {
+  elector_focus_add_topics (focus, text);
   elector_focus_name_mentioned (focus, text, config);
   elector_focus_name_mentioned (focus, elector_lesson_translate (text), config);
 }

@@ -124,6 +124,7 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
   self->role = node->status.role;
   self->condition = node->status.condition;
   self->term = has_field (protocol, ELECTOR_FIELD_TERM) ? node->status.term : 0;
+  self->needs_term = self->term > 0 && focus != NULL && focus->names_term && elector_status_is_up (&node->status);
   self->old = leads && node->status.term < newest_term;
   self->role_text = self->old ? elector_vocabulary_get_word (state->config, _("Old leader"))
                               : elector_node_label_get_role (state->config, id, (ElectorRole) node->status.role);
@@ -379,7 +380,8 @@ paint_value (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
 }
 
 /* Writes what the node is; its decisive value; its term, a store's holder or its other value; and its ballot, its token
- * or its vote. A label that is too low leaves out the third of these first, and the value last. */
+ * or its vote. A label that is too low leaves out the third of these first, and the value last. A term that is needed
+ * then replaces the role, which the disc shows too; that of a leader also goes before its values. */
 static void
 paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label)
 {
@@ -387,8 +389,9 @@ paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
                        ? node->role_text
                        : elector_condition_to_text ((ElectorCondition) node->condition);
   g_autofree char *term = g_strdup_printf (elector_translate_format ("%u", node->term_text), node->term);
-  const char *other = node->values.lines[1][0] != '\0' ? node->values.lines[1] : node->holder;
-  gboolean has_value = node->values.lines[0][0] != '\0';
+  gboolean is_term_first = node->needs_term && node->role == ELECTOR_ROLE_LEADER;
+  const char *other = node->values.lines[1][0] != '\0' && !is_term_first ? node->values.lines[1] : node->holder;
+  gboolean has_value = node->values.lines[0][0] != '\0' && (has_lines (label, 2) || !is_term_first);
   gboolean has_role = !has_value || (has_lines (label, 2) && !node->values.is_beaten);
   guint n_first = has_role + has_value;
   gboolean has_ballot = node->n_voters > 0 && has_lines (label, n_first + ELECTOR_STAGE_BALLOT_LINES);
@@ -402,7 +405,7 @@ paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
   if (label->align == 0.5) /* Above or below its node, it keeps close to that. */
     y -= copysign (label->height - height, label->y) / 2;
   if (has_role)
-    write_line (pen, role, node->pale || has_value ? &weak : &strong, label, y);
+    write_line (pen, node->needs_term && !has_term ? term : role, node->pale || has_value ? &weak : &strong, label, y);
   if (has_value)
     paint_value (pen, node, label, y += has_role * label->line);
   if (has_term)
@@ -414,6 +417,17 @@ paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
     paint_token (pen, node, label, y + (1 + ballot) / 2 * label->line);
   else if (vote != NULL)
     write_line (pen, vote, &plain, label, y + label->line);
+}
+
+/* A node without a label has its term on its lower edge, clear of its number. */
+static void
+paint_term (ElectorPen *pen, const ElectorStageNode *node, double radius)
+{
+  const ElectorInk ink = { pen->min_text_size, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
+  g_autofree char *term = g_strdup_printf (elector_translate_format ("%u", node->term_text), node->term);
+
+  elector_pen_write_pill (pen, term, &ink, ELECTOR_COLOR_BACKGROUND, 0,
+                          (radius + elector_pen_measure_pill (pen, term, &ink).y) / 2);
 }
 
 /* Paints a node. x and y are its middle; label may be NULL. Of a small node only what can be read is painted. */
@@ -445,6 +459,8 @@ elector_stage_paint_node (ElectorPen *pen, const ElectorStageNode *node, const E
     paint_failure (pen, label);
   else if (label != NULL)
     paint_label (pen, node, label);
+  else if (node->needs_term && node->role != ELECTOR_ROLE_FOLLOWER && radius >= ELECTOR_STAGE_NUMBER_RADIUS)
+    paint_term (pen, node, radius);
   if (node->selected)
     paint_selection (pen, radius);
   pen->pop (pen);

@@ -22,6 +22,7 @@ typedef struct
   ElectorNodeId id;
   guint8 role;
   guint8 condition;
+  guint8 needs_term; /* see names_term in ElectorFocus */
   guint8 old;      /* it leads, but there is a leader of a newer term */
   guint8 failed;   /* its program raised an error */
   guint8 pale;     /* It is outside the focus. Its disc keeps the look of its role. */

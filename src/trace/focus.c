@@ -597,6 +597,29 @@ has_word (const char *list, const char *word)
   return FALSE;
 }
 
+static gboolean
+is_listed (const char *list, const char *word)
+{
+  return has_word (list, word) || has_word (g_dpgettext2 (GETTEXT_PACKAGE, "lesson text", list), word);
+}
+
+/* Notes whether a text, which may be NULL, is about the logs, and whether it names a term by its number. */
+void
+elector_focus_add_topics (ElectorFocus *self, const char *text)
+{
+  /* Translators: these two lists find what a lesson's text is about. Give every form of the words, in lower case and
+   * separated by spaces. */
+  const char *logs = NC_ ("lesson text", "log logs entry entries appends commit commits committed acknowledges");
+  const char *terms = NC_ ("lesson text", "term terms epoch epochs");
+  g_auto (GStrv) words = g_str_tokenize_and_fold (text != NULL ? text : "", NULL, NULL);
+
+  for (char **word = words; *word != NULL; word++)
+    {
+      self->names_logs |= is_listed (logs, *word);
+      self->names_term |= word[1] != NULL && g_ascii_isdigit (*word[1]) && is_listed (terms, *word);
+    }
+}
+
 static WordKind
 classify (const char *word)
 {
@@ -615,7 +638,7 @@ classify (const char *word)
   g_autofree char *lower = g_utf8_strdown (word, -1);
 
   for (WordKind kind = WORD_UNKNOWN + 1; kind < N_WORDS; kind++)
-    if (has_word (lists[kind], lower) || has_word (g_dpgettext2 (GETTEXT_PACKAGE, "lesson text", lists[kind]), lower))
+    if (is_listed (lists[kind], lower))
       return kind;
   return WORD_UNKNOWN;
 }

@@ -103,6 +103,10 @@ typedef struct
   ElectorFocusRefusal refusals[ELECTOR_FOCUS_MAX_ITEMS];
   ElectorFocusEntries added; /* what the winner has appended since the vote; all zeros if nothing */
 
+  /* What the text beside the picture is about. */
+  gboolean names_logs;
+  gboolean names_term; /* A label without room for both shows the term instead of the role. */
+
   gboolean is_step;
   ElectorNodeSet nodes; /* emphasized */
   ElectorNodeSet named; /* not faded */
@@ -130,6 +134,7 @@ typedef struct
 void elector_focus_emphasize (ElectorFocus *self, ElectorNodeId node);
 void elector_focus_name (ElectorFocus *self, ElectorNodeId node);
 void elector_focus_name_mentioned (ElectorFocus *self, const char *text, const ElectorConfig *config);
+void elector_focus_add_topics (ElectorFocus *self, const char *text);
 void elector_focus_follow_messages (ElectorFocus *self, ElectorTrace *trace, const ElectorState *state, guint since,
                                     guint position);
 void elector_focus_set_beat (ElectorFocus *self, const ElectorBeat *beat, ElectorTrace *trace,

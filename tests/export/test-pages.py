@@ -85,6 +85,24 @@ class Pages(Folder):
             self.assertEqual([item[:3] for item in decode_last_frame(step['runs'][0]['tracks'][1])
                               if not recording['shapes'][item[0]].startswith('<rect')], painted)
 
+    def test_slides_open_on_their_subject(self):
+        steps = self.export('lesson', str(Path(__file__).with_name('raft.lesson')))[1]['steps']
+        self.assertEqual([i for i, step in enumerate(steps, 1) for pane in step['runs'][0]['tracks'][1]['panes']
+                          if pane['isInFocus'] and pane['name'] == 'Logs'], [6, 7, 9, 14, 15, 17, 19])
+
+    def test_named_terms_are_shown(self):
+        """Both leaders show their terms, however little room the partition leaves."""
+        for nodes in (3, 4, 5, 6, 7, 9):
+            document, recording, _ = self.export_own(
+                f'[elector]\nversion=1\ntitle=T\n[run]\nalgorithm=raft\nnodes={nodes}\n[faults]\n1=0s campaign 3\n'
+                '2=300ms write 3\n3=500ms isolate 3\n4=600ms campaign 1\n'
+                '[lesson]\n[step 1]\ntext=Node 3 remains in old term 1.\nstart=1s\nuntil=after 1ms\n')
+            shapes = list_shapes(document, recording)
+            for track in recording['steps'][0]['runs'][0]['tracks']:
+                with self.subTest(nodes=nodes, width=track['width']):
+                    painted = ''.join(shapes[item[0]] for item in decode_last_frame(track))
+                    self.assertEqual(set(re.findall(r'data-text="term (\d)"', painted)), {'1', '2'})
+
     def test_speed(self):
         recording = self.export_own(HEAD + '[step 2]\ntext=B\nuntil=after 1s\nspeed=0.5\n')[1]
         self.assertAlmostEqual(recording['steps'][1]['runs'][0]['length'] / recording['rate'], 2, delta=0.05)
