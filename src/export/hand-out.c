@@ -2,6 +2,7 @@
 
 #include "base/units.h"
 #include "export/paper-run.h"
+#include "export/slides-private.h"
 #include "export/web-page.h"
 #include "trace/beats.h"
 #include "trace/log-comparisons.h"
@@ -113,7 +114,7 @@ elector_hand_out_init_chosen (ElectorHandOut *self, ElectorScenario *scenario, E
     if (chosen[i])
       {
         const ElectorBeat *beat = elector_beats_get (beats, i);
-        ElectorTime time = MIN (MAX (beat->last_time, (beat->time + beat->until) / 2), until);
+        ElectorTime time = MIN (MAX (beat->last_time, elector_slide_find_end (trace, beat, until, &(guint) { 0 })), until);
         guint position = G_MAXUINT;
 
         elector_trace_seek (trace, &self->states[self->n], &position, elector_trace_find_time (trace, time), time);

@@ -6,6 +6,7 @@
 
 /* Lists the key events of self->run, each with its caption and the time at which its slide ends. */
 void elector_slides_list_events (ElectorSlides *self);
+ElectorTime elector_slide_find_end (ElectorTrace *trace, const ElectorBeat *beat, ElectorTime limit, guint *overtaken);
 void elector_slides_choose_story (ElectorSlides *self);
 
 /* Returns the item of the key event whose message or timer has led to that of item, or 0. */

@@ -54,6 +54,27 @@ changes_leaders (ElectorTrace *trace, guint event)
   return FALSE;
 }
 
+/* Whether the event that begins at a position changes a deciding value of its node, if that is one of nodes. Such a
+ * value, like a vote of ZooKeeper, has no record. */
+static gboolean
+changes_values (ElectorTrace *trace, guint event, const ElectorNodeSet *nodes)
+{
+  const ElectorRecord *head = elector_trace_get_record (trace, event);
+  const ElectorDecidingValues *deciding = elector_trace_get_config (trace)->protocol->deciding_values;
+  ElectorLabelValues before, after;
+  ElectorState state = { 0 };
+  guint position = G_MAXUINT;
+
+  if (deciding == NULL || deciding->read_node == NULL || !elector_node_set_has (nodes, head->node))
+    return FALSE;
+  elector_trace_seek (trace, &state, &position, event, head->time);
+  before = elector_state_read_node_values (&state, head->node);
+  elector_trace_seek (trace, &state, &position, elector_trace_find_event_end (trace, event), head->time);
+  after = elector_state_read_node_values (&state, head->node);
+  elector_state_clear (&state);
+  return !g_str_equal (before.lines[0], after.lines[0]) || !g_str_equal (before.lines[1], after.lines[1]);
+}
+
 /* Whether the event that begins at a position is one of those that a key event reports. */
 static gboolean
 reports (ElectorTrace *trace, const ElectorBeat *beat, guint event)
@@ -72,17 +93,19 @@ reports (ElectorTrace *trace, const ElectorBeat *beat, guint event)
  * other event that would outdate its sentence: an action, a change of the leaders, or a change at a node that has acted
  * in it.
  *
- * A lesson cannot stop within an instant. If such a node changes its role or goes down in the instant of the key event
- * itself, *overtaken is the position of that event. */
-static ElectorTime
-find_end (ElectorTrace *trace, const ElectorBeat *beat, ElectorTime limit, guint *overtaken)
+ * A lesson cannot stop within an instant. If such a node changes its role or a deciding value, or goes down, in the
+ * instant of the key event itself, *overtaken is the position of that event. */
+ElectorTime
+elector_slide_find_end (ElectorTrace *trace, const ElectorBeat *beat, ElectorTime limit, guint *overtaken)
 {
   ElectorTime earliest = MAX (beat->time, 1); /* The events at 0 s play only once time passes. */
   ElectorTime end = MAX (earliest, MIN (MAX (beat->last_time, (beat->time + beat->until) / 2), limit));
   ElectorNodeSet actors = beat->records->len == 0 ? beat->nodes : (ElectorNodeSet) { 0 };
   guint last = elector_trace_find_time (trace, end);
 
-  for (guint i = beat->position < last ? elector_trace_find_event (trace, beat->position) : last; i < last;
+  if (beat->position < elector_trace_get_first (trace) || beat->position >= last)
+    return end;
+  for (guint i = elector_trace_find_event (trace, beat->position); i < last;
        i = elector_trace_find_event_end (trace, i))
     {
       const ElectorRecord *head = elector_trace_get_record (trace, i);
@@ -94,11 +117,12 @@ find_end (ElectorTrace *trace, const ElectorBeat *beat, ElectorTime limit, guint
         }
       else if (head->time <= earliest)
         {
-          if (*overtaken == 0 && i >= beat->position && event_has (trace, i, STATUS_KINDS, &actors))
+          if (*overtaken == 0 && i >= beat->position
+              && (event_has (trace, i, STATUS_KINDS, &actors) || changes_values (trace, i, &actors)))
             *overtaken = i;
         }
       else if (elector_slides_is_action (head) || changes_leaders (trace, i)
-               || event_has (trace, i, STATUS_KINDS | BELIEF_KINDS, &actors))
+               || event_has (trace, i, STATUS_KINDS | BELIEF_KINDS, &actors) || changes_values (trace, i, &actors))
         return head->time - 1;
     }
   return end;
@@ -139,7 +163,7 @@ elector_slides_list_events (ElectorSlides *self)
       guint overtaken = 0;
       ElectorBeat part;
 
-      end = find_end (trace, beat, end, &overtaken);
+      end = elector_slide_find_end (trace, beat, end, &overtaken);
       past = elector_beats_get_until (beats, first + i - 1, elector_trace_find_time (trace, end), &part);
       self->items[i] = (ElectorSlide) { beat, elector_beat_get_sentence (past, elector_trace_get_config (trace)), end };
       if (overtaken != 0)
