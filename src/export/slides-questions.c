@@ -11,6 +11,7 @@
 #include "core/stores.h"
 #include "export/slides-private.h"
 #include "outlook/trial.h"
+#include "textbook/exercise.h"
 #include "trace/quantity.h"
 
 #include <glib/gi18n-lib.h>
@@ -198,6 +199,76 @@ measure (const Span *self, const char *judge)
              : 0;
 }
 
+/* Whether the picture of the question gives the winner away: a server has named it, or another node has voted for its
+ * present candidacy. To propose a node is to vote for it, except on a ring, where messages are only relayed. */
+static gboolean
+shows_choice (const Span *self, guint winner)
+{
+  const ElectorProtocol *protocol = self->config->protocol;
+
+  for (guint node = 1; node <= self->config->n_nodes; node++)
+    if (elector_config_is_server (self->config, node) && self->before.nodes[node - 1].status.leader == winner)
+      return TRUE;
+  for (guint i = self->stretch.from; i > 0 && !elector_protocol_is_ring (protocol); i--)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->trace, i - 1);
+
+      if (record->node == winner && (record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_TERM))
+        break;
+      if (record->node == winner || record->kind != ELECTOR_RECORD_SEND)
+        continue;
+      if (elector_protocol_is_vote (protocol, record->detail)
+              ? record->peer == winner
+                    && elector_protocol_get_meaning (protocol, record->detail, (guint8) record->code)
+                           == ELECTOR_MEANING_YES
+              : elector_config_read_message_values (self->config, record->detail, record->c).about == winner)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether a node could win if it were the first to ask: it reaches a majority of the stores of a lock, or else a
+ * majority of nodes whose logs are not ahead of its own. */
+static gboolean
+could_win (const ElectorState *state, ElectorNodeId node)
+{
+  const ElectorNodeState *own = elector_state_get_node (state, node);
+  ElectorNodeSet stores = elector_config_list_servers (state->config);
+  guint n = 0;
+
+  for (ElectorNodeId voter = 1; voter <= state->config->n_nodes; voter++)
+    {
+      const ElectorNodeState *other = elector_state_get_node (state, voter);
+
+      n += elector_status_is_up (&other->status) && (stores.n == 0 || elector_node_set_has (&stores, voter))
+           && elector_network_is_open (&state->network, node, voter)
+           && (own->log_term != other->log_term ? own->log_term > other->log_term
+                                                : own->log_length >= other->log_length);
+    }
+  return elector_status_is_up (&own->status) && !leads (state, node) && !elector_node_set_has (&stores, node)
+         && 2 * n > (stores.n > 0 ? stores.n : state->config->n_nodes);
+}
+
+/* Votes and locks go to the node that asks first. Returns whether the winner has yet to ask, and another node
+ * could win too. The futures miss this race, because they keep the timers that are running. */
+static gboolean
+wins_by_timer (const Span *self, guint winner, guint win)
+{
+  const ElectorProtocol *protocol = self->config->protocol;
+  guint event = elector_trace_find_event (self->trace, self->slides->items[win].beat->position);
+  const ElectorRecord *head = NULL;
+
+  if ((protocol->fields >> ELECTOR_FIELD_VOTE & 1) == 0
+      && elector_protocol_get_selection (protocol) != ELECTOR_SELECTION_LOCK)
+    return FALSE;
+  while ((head = elector_trace_get_record (self->trace, event))->kind == ELECTOR_RECORD_DELIVER)
+    event = elector_trace_find_event (self->trace, head->cause);
+  for (ElectorNodeId node = 1; node <= self->config->n_nodes && event >= self->stretch.from; node++)
+    if (node != winner && could_win (&self->before, node))
+      return TRUE;
+  return FALSE;
+}
+
 /* --- Other futures --- */
 
 static guint32
@@ -317,15 +388,19 @@ ask_winner (const Span *self, guint answer, GString *because, GError **error)
                       _ ("Who will lead can be asked only if a node wins, and is then the only leader."));
       return NULL;
     }
-  for (guint node = 1; node <= self->config->n_nodes; node++)
-    if (elector_config_is_server (self->config, node) && self->before.nodes[node - 1].status.leader == answer)
-      {
-        elector_refuse (error, ELECTOR_ERROR_RANGE,
-                        _ ("The slide before this one shows which node is chosen. Uncheck it to ask who will lead."));
-        return NULL;
-      }
   if (!check_futures (self, END_WINS, ELECTOR_SLIDE_ASKS_WINNER, 0, answer, error))
     return NULL;
+  if (wins_by_timer (self, answer, win))
+    {
+      elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("Who will lead depends on which node times out first."));
+      return NULL;
+    }
+  if (shows_choice (self, answer))
+    {
+      elector_refuse (error, ELECTOR_ERROR_RANGE,
+                      _ ("The slide before this one shows which node is chosen. Uncheck it to ask who will lead."));
+      return NULL;
+    }
   if (cause > 0)
     append_caption (because, self, cause);
   append_caption (because, self, win);
@@ -335,9 +410,10 @@ ask_winner (const Span *self, guint answer, GString *because, GError **error)
 static char *
 ask_leaders (const Span *self, guint answer, GString *because, GError **error)
 {
-  if (find_win (self) == 0)
+  if (find_win (self) == 0 || self->before.n_leaders == 0)
     {
-      elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("No node wins on this slide."));
+      elector_refuse (error, ELECTOR_ERROR_RANGE,
+                      _ ("How many will lead can be asked only if one node leads, and another wins."));
       return NULL;
     }
   if (!check_end (self, error) || !check_futures (self, self->end, ELECTOR_SLIDE_ASKS_LEADERS, 0, answer, error))

@@ -96,7 +96,7 @@ void elector_slides_release_steps (ElectorSlides *self);
 /* A slide asks its question where the chosen one before it has ended. */
 ElectorTime elector_slides_get_previous_end (const ElectorSlides *self, guint item);
 
-/* Fails with the reason if a student could not work the answer out. */
+/* Fails with the reason if a student could not work the answer out, or would not have to. */
 gboolean elector_slides_make_prompt (ElectorSlides *self, guint item, ElectorSlideQuestion question,
                                      ElectorSlidePrompt *prompt, GError **error);
 

@@ -167,10 +167,11 @@ write_slides (void)
   guint asked = 0;
 
   intervene (simulation, 1500 * ELECTOR_MSEC, "writes 700ms");
-  intervene (simulation, 3 * ELECTOR_SEC, "partition 1|2|3");
-  intervene (simulation, 4 * ELECTOR_SEC, "heal");
+  intervene (simulation, 3 * ELECTOR_SEC, "isolate 2");
+  intervene (simulation, 5 * ELECTOR_SEC, "heal");
   slides = elector_slides_new (elector_simulation_get_run (simulation), 6 * ELECTOR_SEC, NULL);
   slides->items[0].text = g_strdup ("Three nodes start.\nWatch their timers. ");
+  slides->items[2].is_chosen = FALSE; /* The votes would give the first winner away. */
   for (guint i = 1; i < slides->n_items; i++)
     for (guint k = 1; k < ELECTOR_N_SLIDE_QUESTIONS && slides->items[i].is_chosen && slides->items[i].title == NULL;
          k++)

@@ -3,6 +3,7 @@
 /* Slides replay their run, and keep what was typed. */
 
 #include "base/units.h"
+#include "export/paper-run.h"
 #include "export/slides.h"
 #include "lessons/lesson-exercise.h"
 #include "protocols/registry.h"
@@ -397,6 +398,84 @@ test_questions (void)
   assert_prompt (slides, "leads term", ELECTOR_SLIDE_ASKS_WINNER, "The answer depends on random*");
 }
 
+/* Who will lead is asked neither of equal nodes nor after the votes, and how many lead not before any node does. */
+static void
+test_open_questions (void)
+{
+  static const char *const algorithms[] = { "raft", "kraft", "lease", "zookeeper" };
+
+  for (guint i = 0; i < 5 * G_N_ELEMENTS (algorithms); i++)
+    {
+      g_autofree char *text = g_strdup_printf ("[run]\nalgorithm=%s\nseed=%u\n", algorithms[i / 5], 3 + i % 5);
+      g_autoptr (ElectorSlides) slides = make (text, 10 * ELECTOR_SEC, NULL);
+      guint win = 1;
+
+      g_test_message ("%s", text);
+      while (!slides->items[win].beat->crowns)
+        slides->items[win++].is_chosen = TRUE;
+      g_assert_false (can_ask (slides, win, ELECTOR_SLIDE_ASKS_WINNER));
+      g_assert_false (can_ask (slides, win, ELECTOR_SLIDE_ASKS_LEADERS));
+      for (guint k = 1; k < win; k++)
+        slides->items[k].is_chosen = FALSE;
+      g_assert_cmpint (can_ask (slides, win, ELECTOR_SLIDE_ASKS_WINNER), ==, strstr (text, "zookeeper") != NULL);
+    }
+}
+
+/* No timer decides if there is one candidate already, or if only one log can win. */
+static void
+test_decided_races (void)
+{
+  g_autoptr (ElectorSlides) first = make ("[run]\nalgorithm=raft\nseed=7\n", 2 * ELECTOR_SEC, NULL);
+  g_autoptr (ElectorSlides) stale = make ("[run]\nalgorithm=raft\nnodes=3\n[faults]\n1=0s campaign 1\n2=1s crash 2\n"
+                                          "3=2s write 1\n4=3s crash 1\n5=3s recover 2\n",
+                                          8 * ELECTOR_SEC, NULL);
+
+  first->items[find_item (first, "vote for")].is_chosen = FALSE;
+  assert_prompt (first, "leads term", ELECTOR_SLIDE_ASKS_WINNER, "Which node*? node 3");
+  for (guint i = find_item (stale, "recovers") + 1; i < stale->n_items; i++)
+    stale->items[i].is_chosen = FALSE;
+  assert_prompt (stale, "node 3 leads term", ELECTOR_SLIDE_ASKS_WINNER, "Which node*? node 3");
+}
+
+/* A node that is said to switch its vote shows that vote, on a slide and in a handout. */
+static void
+test_switched_votes (void)
+{
+  guint n_checked = 0;
+
+  for (guint seed = 1; seed <= 12; seed++)
+    {
+      g_autofree char *text = g_strdup_printf ("[run]\nalgorithm=zookeeper\nnodes=4\nzxids=7,9,8,5\nseed=%u\n", seed);
+      g_autoptr (ElectorSlides) slides = make (text, ELECTOR_SEC, NULL);
+      ElectorTrace *trace = elector_run_get_trace (slides->run);
+      ElectorState state = { 0 };
+      guint position = G_MAXUINT;
+      ElectorHandOut handout;
+
+      g_assert_true (elector_hand_out_init_chosen (&handout, elector_run_get_scenario (slides->run), trace, 0,
+                                                   ELECTOR_SEC, G_MAXUINT, NULL, NULL));
+      for (guint i = 1; i < slides->n_items; i++)
+        {
+          const ElectorSlide *slide = &slides->items[i];
+          g_autofree char *vote = NULL;
+          ElectorNodeId node = ELECTOR_NO_NODE;
+
+          if (!g_pattern_match_simple ("Node ? switches *to node *", slide->caption))
+            continue;
+          node = elector_trace_get_record (trace, slide->beat->position)->node;
+          vote = g_strdup_printf ("votes for %c", strstr (slide->caption, "to node ")[strlen ("to node ")]);
+          elector_trace_seek (trace, &state, &position, elector_trace_find_time (trace, slide->time), slide->time);
+          g_assert_cmpstr (elector_state_read_node_values (&state, node).lines[1], ==, vote);
+          if (slide->beat->nodes.n == 1)
+            g_assert_cmpstr (elector_state_read_node_values (&handout.states[i - 1], node).lines[1], ==, vote);
+          n_checked++;
+        }
+      elector_hand_out_clear (&handout);
+      elector_state_clear (&state);
+    }
+  g_assert_cmpuint (n_checked, >, 10);
+}
+
 /* Rewording a question in the file keeps the choice of key events, and changing that choice keeps the wording. */
 static void
 test_wording (void)
@@ -508,6 +587,9 @@ main (int argc, char **argv)
   g_test_add_func ("/slides/story", test_story);
   g_test_add_func ("/slides/skips", test_skips);
   g_test_add_func ("/slides/questions", test_questions);
+  g_test_add_func ("/slides/open-questions", test_open_questions);
+  g_test_add_func ("/slides/decided-races", test_decided_races);
+  g_test_add_func ("/slides/switched-votes", test_switched_votes);
   g_test_add_func ("/slides/draft", test_draft);
   g_test_add_func ("/slides/program", test_program);
   g_test_add_func ("/slides/refusals", test_refusals);
