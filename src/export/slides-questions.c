@@ -11,7 +11,7 @@
 #include "core/stores.h"
 #include "export/slides-private.h"
 #include "outlook/trial.h"
-#include "textbook/exercise.h"
+#include "script/script.h"
 #include "trace/quantity.h"
 
 #include <glib/gi18n-lib.h>
