@@ -72,18 +72,18 @@
     </key>
     <key name="timeline-pane-height" type="i">
       <default>290</default>
-      <summary>Height of the timeline</summary>
-      <description>Height of the timeline below the stage, in pixels.</description>
+      <summary>Height of the diagram</summary>
+      <description>Height of the diagram below the stage, in pixels.</description>
     </key>
     <key name="show-timeline" type="b">
       <default>false</default>
-      <summary>Whether the timeline is shown</summary>
-      <description>If true, the timeline is shown below the stage.</description>
+      <summary>Whether the diagram is shown</summary>
+      <description>If true, the diagram is shown below the stage.</description>
     </key>
     <key name="show-messages" type="b">
       <default>true</default>
-      <summary>Whether the timeline shows messages</summary>
-      <description>If false, the timeline shows only the roles and the timeouts.</description>
+      <summary>Whether the diagram shows messages</summary>
+      <description>If false, the diagram shows only the roles and the timeouts.</description>
     </key>
     <key name="diagram-axis" type="s">
       <choices>
@@ -92,7 +92,7 @@
         <choice value="time"/>
       </choices>
       <default>"default"</default>
-      <summary>The axis of the timeline</summary>
+      <summary>The axis of the diagram</summary>
       <description>“events” gives each event a step, and “time” draws to scale. The default is by event, unless durations are the point.</description>
     </key>
     <key name="has-crashed-node" type="b">

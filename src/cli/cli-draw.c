@@ -52,16 +52,16 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
     { "events", 0, 0, G_OPTION_ARG_STRING, &self->events,
       N_("Strip, page and lesson: the key events to show, like 1,4-6 (the most decisive ones)"), N_("LIST") },
     { "timers", 0, 0, G_OPTION_ARG_STRING, &self->timers,
-      N_("Timeline: the timers to show, like lease,renewal, or none (the decisive ones)"), N_("LIST") },
-    { "no-messages", 0, 0, G_OPTION_ARG_NONE, &self->no_messages, N_("Timeline: hide the messages"), NULL },
+      N_("Diagram: the timers to show, like lease,renewal, or none (the decisive ones)"), N_("LIST") },
+    { "no-messages", 0, 0, G_OPTION_ARG_NONE, &self->no_messages, N_("Diagram: hide the messages"), NULL },
     { "axis", 0, 0, G_OPTION_ARG_STRING, &self->axis,
-      N_("Timeline: events gives each event a step, and time draws to scale (events, unless durations are the point)"),
+      N_("Diagram: events gives each event a step, and time draws to scale (events, unless durations are the point)"),
       N_("AXIS") },
     G_OPTION_ENTRY_NULL
   };
 
   return elector_cli_parse (argc, argv, entries, &self->scenario, NULL,
-                            _("Runs a scenario and draws it: the whole run as a timeline, or the stage at one time.\n"
+                            _("Runs a scenario and draws it: the whole run as a diagram, or the stage at one time.\n"
                               "SCENARIO is a file, or a name from “elector-cli list”."), error);
 }
 
@@ -176,7 +176,7 @@ static gboolean
 find_choice (const Options *options, ElectorExport *export, GError **error)
 {
   if (export->subject != ELECTOR_EXPORT_TIMELINE && (options->timers != NULL || options->no_messages || options->axis != NULL))
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("%s applies only to the timeline"),
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("%s applies only to the diagram (--what=timeline)"),
                            options->no_messages ? "--no-messages" : options->timers != NULL ? "--timers" : "--axis");
   if (options->axis != NULL && (export->choice.axis = elector_timeline_find_axis (options->axis)) == ELECTOR_TIMELINE_DEFAULT_AXIS)
     {

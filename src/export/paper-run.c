@@ -311,7 +311,7 @@ elector_paper_describe_lanes (const ElectorTimelineScene *scene, ElectorTrace *t
                                                 end->time, &first);
   g_autofree char *timeouts = elector_timeline_scene_describe (scene, elector_trace_get_history (trace));
   g_autofree char *standing = elector_describe_standing (end, NULL), *until = elector_format_seconds (end->time);
-  GString *text = g_string_new (_("A timeline with a lane for each node."));
+  GString *text = g_string_new (_("A space-time diagram with a lane for each node."));
 
   for (guint i = 0; i < MIN (n, MAX_DESCRIBED_EVENTS); i++)
     {

@@ -78,7 +78,7 @@ set_times (ElectorExportDialog *self, ElectorExport *export)
   guint stretch = adw_combo_row_get_selected (self->stretch);
   g_autofree char *axis = g_settings_get_string (elector_settings_get (), "diagram-axis");
 
-  export->span_hint = _("Zoom in on the timeline, and export its visible part.");
+  export->span_hint = _("Zoom in on the diagram, and export its visible part.");
   export->at = self->time;
   export->choice.hides_messages =
     self->seen_since < self->seen_until && !g_settings_get_boolean (elector_settings_get (), "show-messages");

@@ -390,11 +390,11 @@ test_accessible (void)
 
   gtk_test_accessible_assert_role (self->timeline, GTK_ACCESSIBLE_ROLE_SLIDER);
   gtk_test_accessible_assert_property (self->timeline, GTK_ACCESSIBLE_PROPERTY_LABEL,
-                                       "Timeline, 0.500 s: Node 5 is in charge");
+                                       "Diagram, 0.500 s: Node 5 is in charge");
   elector_simulation_seek_time (self->simulation, 900 * ELECTOR_MSEC);
   ui_fixture_wait_frame (self->timeline);
   gtk_test_accessible_assert_property (self->timeline, GTK_ACCESSIBLE_PROPERTY_LABEL,
-                                       "Timeline, 0.900 s: Nobody is in charge");
+                                       "Diagram, 0.900 s: Nobody is in charge");
   gtk_test_accessible_assert_property (self->timeline, GTK_ACCESSIBLE_PROPERTY_VALUE_NOW, 0.9);
   g_assert_true (gtk_widget_get_focusable (self->timeline));
 }

@@ -429,8 +429,8 @@ update_accessible (ElectorTimeline *self)
   g_autofree char *headline = elector_state_format_headline (elector_simulation_get_state (self->simulation));
   /* Translators: a time, and who is in charge then */
   g_autofree char *text = g_strdup_printf (_("%s: %s"), clock, headline);
-  /* Translators: the name of the timeline, then a time and who is in charge then */
-  g_autofree char *label = g_strdup_printf (_("Timeline, %s"), text);
+  /* Translators: the name of the diagram, then a time and who is in charge then */
+  g_autofree char *label = g_strdup_printf (_("Diagram, %s"), text);
 
   if (time == self->told_time)
     return;
