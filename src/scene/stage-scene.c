@@ -52,6 +52,14 @@
 /* Up to this many nodes, all labels are beside them. */
 #define MAX_BESIDE 5
 
+/* In a stage that is this many times as wide as high, a ring that would take less than this share of the width becomes
+ * flat, or two arcs. Those bulge by a share of their half height: flatter links would cross the labels. */
+#define LOW_STAGE_ASPECT 2.2
+#define MIN_WIDTH_SHARE (1.0 / 3)
+#define ARC_BULGE 0.55
+#define ARCS_ASPECT 3.5
+#define STRETCHED_ASPECT 5.0
+
 /* More rows than this do not look like a ring either. */
 #define MAX_ROWS 8
 
@@ -138,14 +146,13 @@ fit_ring (ElectorStageScene *self, double radius)
   double top = MAX (margin, 1.7 * radius + PANEL_SLACK), bottom = margin;
   double ring_x = MAX (0, self->width / 2 - margin), labeled = ring_x - self->label_size.x - 4, ring_y;
 
-  if (self->n_nodes > MAX_BESIDE && self->label_size.y > 0)
+  if (self->n_nodes > MAX_BESIDE && self->label_size.y > 0 && !self->has_arcs)
     {
       top += self->label_size.y + 4;
       bottom += self->label_size.y + 4;
     }
   ring_y = MAX (0, (self->height - top - bottom) / 2);
-  self->ring_x = MIN (MAX (labeled, MIN (ring_x, MIN_ASPECT * ring_y)),
-                      (self->is_flat ? FLAT_ASPECT : MAX_ASPECT) * ring_y);
+  self->ring_x = MIN (MAX (labeled, MIN (ring_x, MIN_ASPECT * ring_y)), self->max_aspect * ring_y);
   self->ring_y = MIN (ring_y, MAX_ASPECT * ring_x);
   self->center.x = self->width / 2;
   self->center.y = top + ring_y;
@@ -166,6 +173,8 @@ fits (ElectorStageScene *self, double radius, guint n_rows)
   double pitch = needed_distance (self, radius); /* between rows, and within one */
 
   fit_ring (self, radius);
+  if (self->has_arcs) /* A crown fits between two nodes of an arc. */
+    return 2 * self->ring_y >= (row_length (self->n_nodes, 2, 0) - 1) * 2.7 * radius;
   for (guint row = 0; row < n_rows; row++)
     {
       double a = self->ring_x - row * pitch, b = self->ring_y - row * pitch;
@@ -257,6 +266,21 @@ place_row (ElectorStageScene *self, guint row)
     }
 }
 
+/* Puts the nodes down the right arc and up the left one, at equal vertical distances, as their labels need them. */
+static void
+place_arcs (ElectorStageScene *self)
+{
+  const ElectorNodeId *node = self->order;
+
+  for (guint arc = 0; arc < 2; arc++)
+    for (guint i = 0, n = row_length (self->n_nodes, 2, arc); i < n; i++, node++)
+      {
+        double sign = arc == 0 ? 1 : -1, y = 2.0 * i / (n - 1) - 1, x = self->ring_x - ARC_BULGE * self->ring_y * y * y;
+
+        self->nodes[*node - 1] = (ElectorPoint) { self->center.x + sign * x, self->center.y + sign * y * self->ring_y };
+      }
+}
+
 /* Makes the ring smaller or larger, and places all on it. Returns whether the nodes are large enough for labels. */
 static gboolean
 squeeze (ElectorStageScene *self, double share)
@@ -264,8 +288,11 @@ squeeze (ElectorStageScene *self, double share)
   self->squeeze = share;
   self->node_radius = 0;
   choose_rows (self);
-  for (guint row = 0; row < self->n_rows; row++)
-    place_row (self, row);
+  if (self->has_arcs)
+    place_arcs (self);
+  else
+    for (guint row = 0; row < self->n_rows; row++)
+      place_row (self, row);
   return self->node_radius >= ELECTOR_STAGE_LABEL_RADIUS;
 }
 
@@ -297,6 +324,14 @@ label_all (ElectorStageScene *self)
   return self->n_nodes > 1 && make_room (self, self->max_radius, SQUEEZE_LAST_RESORT);
 }
 
+/* Whether the ring is a clump in a wide and low stage. */
+static gboolean
+wastes_width (const ElectorStageScene *self)
+{
+  return self->n_nodes > MAX_BESIDE && self->width >= LOW_STAGE_ASPECT * self->height
+         && 2 * self->ring_x < MIN_WIDTH_SHARE * self->width;
+}
+
 /* Lays out a ring that leaves no room for labels. */
 static void
 place_plainly (ElectorStageScene *self)
@@ -304,16 +339,42 @@ place_plainly (ElectorStageScene *self)
   self->label_size = (ElectorPoint) { 0 };
   if (self->n_nodes > 1)
     {
-      self->is_flat = FALSE;
+      self->max_aspect = MAX_ASPECT;
       squeeze (self, 1);
-      self->is_flat = self->n_nodes > ELECTOR_STAGE_MAX_LABELED_NODES
-                      && self->node_radius < LEGIBLE_LINE_SHARE * self->label_need.line;
-      if (self->is_flat)
-        squeeze (self, 1);
+      if (self->n_nodes <= ELECTOR_STAGE_MAX_LABELED_NODES ? wastes_width (self)
+                                                           : self->node_radius < LEGIBLE_LINE_SHARE * self->label_need.line)
+        {
+          self->max_aspect = FLAT_ASPECT;
+          squeeze (self, 1);
+        }
       return;
     }
   self->node_radius = self->max_radius;
   self->center = self->nodes[0] = (ElectorPoint) { self->width / 2, self->height / 2 };
+}
+
+static gboolean
+try_shape (ElectorStageScene *self, double max_radius, double max_aspect, gboolean has_arcs)
+{
+  self->max_radius = max_radius;
+  self->max_aspect = max_aspect;
+  self->has_arcs = has_arcs;
+  return label_all (self);
+}
+
+/* Labels above and below a ring leave it little of a low stage. Two arcs replace it then, unless their labels would lose
+ * the second line. If they have no room, the ring is stretched. */
+static gboolean
+choose_shape (ElectorStageScene *self)
+{
+  double radius = self->max_radius;
+  gboolean is_labeled = try_shape (self, radius, MAX_ASPECT, FALSE);
+  double height = is_labeled ? MIN (self->label_size.y / self->label_scale, 2 * self->label_need.line) : 0;
+
+  if (!wastes_width (self))
+    return is_labeled;
+  return (try_shape (self, radius, ARCS_ASPECT, TRUE) && self->label_size.y / self->label_scale > height - 1)
+         || try_shape (self, radius, STRETCHED_ASPECT, FALSE) || try_shape (self, radius, MAX_ASPECT, FALSE);
 }
 
 static void
@@ -321,7 +382,7 @@ add_labels (ElectorStageScene *self)
 {
   self->labels = g_new0 (ElectorStageLabel, self->n_nodes);
   self->max_label_scale = MAX (1, floor (10 * LINE_SHARE * self->node_radius / self->label_need.line) / 10);
-  self->labels_all = self->n_nodes <= ELECTOR_STAGE_MAX_LABELED_NODES && label_all (self);
+  self->labels_all = self->n_nodes <= ELECTOR_STAGE_MAX_LABELED_NODES && choose_shape (self);
   if (self->labels_all)
     return;
   place_plainly (self);
@@ -378,7 +439,7 @@ elector_stage_scene_place_ring (ElectorStageScene *self, ElectorNodeId *members,
                                 const ElectorSegment *room, double max_radius, double share)
 {
   ElectorStageScene ring = { .n_nodes = n_members, .nodes = self->nodes, .order = members, .max_radius = max_radius,
-                             .width = room->end.x - room->start.x + 2 * PANEL_SLACK,
+                             .max_aspect = MAX_ASPECT, .width = room->end.x - room->start.x + 2 * PANEL_SLACK,
                              .height = room->end.y - room->start.y + 2 * PANEL_SLACK,
                              .label_size = self->labels_all ? self->label_size : (ElectorPoint) { 0 } };
   double half = MIN (ring.width, ring.height) / 2, radius;

@@ -136,7 +136,8 @@ typedef struct
   ElectorStageLabel *labels; /* owned; node i at [i - 1]. NULL: there is no room for words */
   gboolean labels_all; /* each node has a label; otherwise those have one that lead */
   double squeeze;        /* of the ring; below 1 where labels need the room */
-  gboolean is_flat;      /* The ring is flatter than usual, so that many nodes are large enough. */
+  double max_aspect;     /* of the ring; larger than usual for the sake of many nodes or a low stage */
+  gboolean has_arcs;     /* The ring is pulled apart into a right and a left arc, with all labels beside them. */
   ElectorPoint center;   /* of the ring */
   double ring_x;         /* half axes of the outermost row; 0 for a single node */
   double ring_y;

@@ -813,8 +813,16 @@ shrink_to_fit (ElectorStageScene *scene, const ElectorState *state, ElectorPen *
   return FALSE;
 }
 
-/* Nodes that one cut can divide where they are shrink rather than move. If no form of the labels has room, only leaders
- * keep theirs. */
+/* Whether the labels have lost all lines but the first. */
+static gboolean
+has_only_roles (const ElectorStageScene *scene)
+{
+  return scene->label_need.height > scene->label_need.line
+         && scene->label_size.y <= scene->label_need.line * scene->label_scale;
+}
+
+/* Nodes that one cut can divide where they are shrink rather than move. Arcs have no height to spare, so their nodes move
+ * rather than lose their terms. If no form of the labels has room, only leaders keep theirs. */
 static void
 arrange_sides (ElectorStageScene *scene, const ElectorState *state, ElectorPen *pen)
 {
@@ -823,12 +831,14 @@ arrange_sides (ElectorStageScene *scene, const ElectorState *state, ElectorPen *
   elector_stage_zones_clear (scene);
   add_zones (scene, state);
   can_stay = scene->n_zones == 2 && are_neighbors (scene, 2);
-  if (shrink_to_fit (scene, state, pen, arrange_on_ring, can_stay ? G_MAXUINT : MAX_GATHERED_STEPS))
+  if (shrink_to_fit (scene, state, pen, arrange_on_ring, can_stay ? G_MAXUINT : MAX_GATHERED_STEPS)
+      && !(scene->has_arcs && has_only_roles (scene)))
     return;
   for (guint steps = 0, n = count_label_steps (scene); steps <= n && scene->labels_all; steps++)
     if (try_arrangement (scene, state, pen, arrange_in_panels, 0, steps))
       return;
-  if (scene->labels_all && !can_stay && shrink_to_fit (scene, state, pen, arrange_on_ring, G_MAXUINT))
+  if (scene->labels_all && (!can_stay || scene->has_arcs)
+      && shrink_to_fit (scene, state, pen, arrange_on_ring, G_MAXUINT))
     return;
   scene->labels_all = FALSE;
   try_arrangement (scene, state, pen, arrange_in_panels, 0, 0);

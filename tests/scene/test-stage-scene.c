@@ -492,6 +492,34 @@ test_labels_grow (void)
   g_assert_true (large.labels_all);
 }
 
+/* The nodes use the width of a low stage, and keep their labels and their distance. */
+static void
+test_low_stage (void)
+{
+  const ElectorStageLabelSize labels[] = { { 120, 85, 25, 0.75 }, { 120, 25, 25, 0.75 } };
+  g_auto (Scene) lowest = { 0 };
+
+  for (guint k = 0; k < G_N_ELEMENTS (labels); k++)
+    for (guint n = 6; n <= 8; n++)
+      for (guint height = 240; height <= 320; height += 20)
+        {
+          g_auto (Scene) scene = { 0 };
+          double width = 0;
+
+          elector_stage_scene_init (&scene, n, 970, height, labels[k]);
+          g_assert_true (scene.labels_all);
+          for (const ElectorPoint *p = scene.nodes; p < scene.nodes + n; p++)
+            for (const ElectorPoint *q = scene.nodes; q < p; q++)
+              {
+                width = fmax (width, fabs (p->x - q->x));
+                g_assert_cmpfloat (hypot (p->x - q->x, p->y - q->y), >, 2.4 * scene.node_radius);
+              }
+          g_assert_cmpfloat (width, >, 0.3 * scene.width);
+        }
+  elector_stage_scene_init (&lowest, 7, 620, 140, labels[0]);
+  g_assert_cmpfloat (2 * lowest.ring_x, >, 0.3 * lowest.width);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -501,6 +529,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/stage-scene/message-clears-nodes", test_message_clears_nodes);
   g_test_add_func ("/stage-scene/layout/order", test_layout_order);
   g_test_add_func ("/stage-scene/layout/sizes", test_layout_sizes);
+  g_test_add_func ("/stage-scene/layout/low", test_low_stage);
   g_test_add_func ("/stage-scene/labels", test_labels);
   g_test_add_func ("/stage-scene/labels/little-room", test_labels_in_little_room);
   g_test_add_func ("/stage-scene/labels/grow", test_labels_grow);

@@ -623,6 +623,22 @@ test_arrowheads (void)
     }
 }
 
+/* In a low stage, a partition does not cost the nodes their terms. */
+static void
+test_arcs_keep_terms (void)
+{
+  const ElectorStageLabelSize on_slide = { 120, 85, 25, 0.75, 120 };
+  g_auto (Stage) stage;
+
+  stage_init (&stage, "raft", 7, (ElectorPoint) { 970, 250 });
+  elector_stage_scene_clear (&stage.scene);
+  elector_stage_scene_init_for (&stage.scene, &stage.config, 970, 250, on_slide);
+  g_assert_true (stage.scene.has_arcs);
+  split (&stage, (const guint[]) { 1, 1, 2, 2, 2, 2, 2 });
+  check (&stage.scene);
+  g_assert_cmpfloat (stage.scene.label_size.y / stage.scene.label_scale, >, 2 * on_slide.line);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -654,6 +670,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/stage-zones/site-down", test_site_down);
   g_test_add_func ("/stage-zones/seeded-sites", test_seeded_sites);
   g_test_add_func ("/stage-zones/grounds", test_grounds);
+  g_test_add_func ("/stage-zones/arcs-keep-terms", test_arcs_keep_terms);
   status = g_test_run ();
   g_string_free (written, TRUE);
   elector_pen_clear (&pen);
