@@ -8,14 +8,6 @@
 
 #define KEY "elector-moves"
 
-/* page has the actions and contains controls; it has self until it is disposed. */
-void
-elector_moves_init (ElectorMoves *self, GtkWidget *page, ElectorControls *controls)
-{
-  *self = (ElectorMoves) { .page = page, .controls = controls };
-  g_object_set_data (G_OBJECT (page), KEY, self);
-}
-
 static void
 cancel (ElectorMoves *self)
 {
@@ -142,6 +134,22 @@ go_to_start_action (GtkWidget *widget, const char *name, GVariant *parameter)
   go_to_time (get_moves (widget), -1);
 }
 
+static ElectorSimulation *
+get_timekeeper (ElectorMoves *self)
+{
+  return ELECTOR_PLAYER_GET_IFACE (self->player)->get_timekeeper (self->player);
+}
+
+/* A run ends with its scenario, even if that has not been played yet, or later if it has gone on. */
+static ElectorTime
+get_end (ElectorMoves *self)
+{
+  ElectorTime until = elector_scenario_get_until (elector_simulation_get_scenario (get_timekeeper (self)));
+  ElectorTime recorded = elector_trace_get_end (elector_player_get_trace (self->player))->time;
+
+  return until != ELECTOR_NEVER ? MAX (until, recorded) : recorded;
+}
+
 static void
 go_to_end_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
@@ -151,7 +159,16 @@ go_to_end_action (GtkWidget *widget, const char *name, GVariant *parameter)
   if (self->player != NULL && self->end > 0)
     elector_player_seek_time (self->player, self->end);
   else if (self->player != NULL)
-    go_to_time (self, elector_trace_get_end (elector_player_get_trace (self->player))->time);
+    go_to_time (self, get_end (self));
+}
+
+static void
+heal_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorSimulation *simulation = get_moves (widget)->player != NULL ? get_timekeeper (get_moves (widget)) : NULL;
+
+  if (simulation != NULL && !elector_network_is_whole (&elector_simulation_get_state (simulation)->network))
+    elector_simulation_intervene (simulation, &(ElectorFault) { .kind = ELECTOR_FAULT_HEAL });
 }
 
 static void
@@ -177,7 +194,7 @@ arrow_cb (GtkWidget *widget, GVariant *args, gpointer user_data)
 
   g_variant_get (args, "(&si)", &action, &kind);
   if (focus != NULL
-      && ((kind < 0 && gtk_widget_get_ancestor (focus, ELECTOR_TYPE_STAGE) != NULL)
+      && ((g_str_has_prefix (action, "win.step") && gtk_widget_get_ancestor (focus, ELECTOR_TYPE_STAGE) != NULL)
           || gtk_widget_get_ancestor (focus, GTK_TYPE_POPOVER) != NULL))
     return FALSE;
   if (kind < 0)
@@ -185,8 +202,10 @@ arrow_cb (GtkWidget *widget, GVariant *args, gpointer user_data)
   return gtk_widget_activate_action (widget, action, "(uuu)", kind, 0, 0);
 }
 
+/* The keys work wherever the focus is in the window: it may be in the header bar, or on a slide nowhere. Only the arrow
+ * keys need it in the page, since they move it elsewhere. */
 static void
-add_keys (GtkWidgetClass *klass)
+add_keys (GtkWidget *page)
 {
   static const struct
   {
@@ -203,6 +222,7 @@ add_keys (GtkWidgetClass *klass)
     { GDK_KEY_Right, GDK_ALT_MASK, "moves.next", ELECTOR_LANDMARK_ARRIVAL },
     { GDK_KEY_Home, 0, "moves.go-to-start", -1 },
     { GDK_KEY_End, 0, "moves.go-to-end", -1 },
+    { GDK_KEY_H, GDK_SHIFT_MASK, "moves.heal", -1 },
     { GDK_KEY_Left, GDK_SHIFT_MASK, "moves.previous", ELECTOR_LANDMARK_ELECTION },
     { GDK_KEY_Right, GDK_SHIFT_MASK, "moves.next", ELECTOR_LANDMARK_ELECTION },
     { GDK_KEY_Left, GDK_CONTROL_MASK, "moves.previous", ELECTOR_LANDMARK_CHANGE },
@@ -210,10 +230,26 @@ add_keys (GtkWidgetClass *klass)
     { GDK_KEY_Left, GDK_CONTROL_MASK | GDK_SHIFT_MASK, "moves.previous", ELECTOR_LANDMARK_BREAK },
     { GDK_KEY_Right, GDK_CONTROL_MASK | GDK_SHIFT_MASK, "moves.next", ELECTOR_LANDMARK_BREAK },
   };
+  GtkEventController *in_page = gtk_shortcut_controller_new (), *in_window = gtk_shortcut_controller_new ();
 
+  gtk_shortcut_controller_set_scope (GTK_SHORTCUT_CONTROLLER (in_window), GTK_SHORTCUT_SCOPE_MANAGED);
   for (gsize i = 0; i < G_N_ELEMENTS (keys); i++)
-    gtk_widget_class_add_binding (klass, keys[i].key, keys[i].modifiers, arrow_cb, "(si)", keys[i].action,
-                                  keys[i].kind);
+    gtk_shortcut_controller_add_shortcut (
+      GTK_SHORTCUT_CONTROLLER (keys[i].key == GDK_KEY_Left || keys[i].key == GDK_KEY_Right ? in_page : in_window),
+      gtk_shortcut_new_with_arguments (gtk_keyval_trigger_new (keys[i].key, keys[i].modifiers),
+                                       gtk_callback_action_new (arrow_cb, NULL, NULL), "(si)", keys[i].action,
+                                       keys[i].kind));
+  gtk_widget_add_controller (page, in_page);
+  gtk_widget_add_controller (page, in_window);
+}
+
+/* page has the actions and contains controls; it has self until it is disposed. */
+void
+elector_moves_init (ElectorMoves *self, GtkWidget *page, ElectorControls *controls)
+{
+  *self = (ElectorMoves) { .page = page, .controls = controls };
+  g_object_set_data (G_OBJECT (page), KEY, self);
+  add_keys (page);
 }
 
 /* klass: of a page, which calls elector_moves_init() in its init(). */
@@ -225,8 +261,8 @@ elector_moves_install_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "moves.go-to-time", "x", go_to_time_action);
   gtk_widget_class_install_action (klass, "moves.go-to-start", NULL, go_to_start_action);
   gtk_widget_class_install_action (klass, "moves.go-to-end", NULL, go_to_end_action);
+  gtk_widget_class_install_action (klass, "moves.heal", NULL, heal_action);
   gtk_widget_class_install_action (klass, "moves.go", NULL, go_action);
   gtk_widget_class_install_action (klass, "moves.focus-play", NULL, focus_play_action);
   gtk_widget_class_add_binding_action (klass, GDK_KEY_g, GDK_CONTROL_MASK, "moves.go", NULL);
-  add_keys (klass);
 }

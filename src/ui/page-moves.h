@@ -5,8 +5,8 @@
  *
  * A page that has it has actions: "moves.next" and "moves.previous" (guint landmark, guint type, guint node),
  * "moves.go-to-time" (gint64), "moves.go-to-start", "moves.go-to-end", and "moves.go", which asks where to; and the
- * keys for them. "moves.focus-play" puts the focus on start and pause. The window's action "win.tell" (string) tells
- * what a person should know. */
+ * keys for them. "moves.focus-play" puts the focus on start and pause. "moves.heal" heals the network. The
+ * window's action "win.tell" (string) tells what a person should know. */
 
 #pragma once
 
@@ -22,7 +22,7 @@ typedef struct
   ElectorPlayer *player;     /* owned, or NULL */
   GtkWidget *page;           /* borrowed */
   ElectorControls *controls; /* borrowed */
-  ElectorTime end;           /* where "moves.go-to-end" goes; 0: to the end of what is recorded */
+  ElectorTime end;           /* where "moves.go-to-end" goes; 0: to the end of the run */
 
   /* The search that goes on */
   guint idle;

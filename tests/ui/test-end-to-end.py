@@ -226,6 +226,23 @@ class Keyboard(unittest.TestCase):
         hands.press('space')
         program.wait_for('Pause')
 
+    def test_heal_without_focus(self):
+        """Drawing a partition does not move the focus to the stage."""
+        self.hands.drag('Nodes', (0.02, 0.6), (0.98, 0.6))
+        self.program.wait_for_part('group B')
+        self.hands.press('shift+h')
+        stage = self.program.wait_for('Nodes')
+        self.program.wait(lambda: not any('group B' in node.name for node in walk(stage)))
+
+    def test_ends_from_node(self):
+        self.wait_for_start(False)
+        self.hands.click('Node 1, Follower')
+        self.program.wait_for('Node 1, Down')
+        self.hands.press('Home')
+        self.wait_for_start(True)
+        self.hands.press('End')
+        self.wait_for_start(False)
+
     def test_nodes(self):
         program, hands = self.program, self.hands
         hands.press('space')

@@ -147,6 +147,21 @@ test_ends (void)
   g_assert_cmpint (get_time (self), ==, 2 * ELECTOR_SEC);
 }
 
+/* The end of a scenario need not have been played. A run that has gone on ends later. */
+static void
+test_end_of_scenario (void)
+{
+  g_autoptr (Fixture) self = fixture_new ("[run]\nnodes=5\nuntil=3s\n");
+
+  ui_fixture_act (self->page, "moves.go-to-end");
+  ui_fixture_iterate ();
+  g_assert_cmpint (get_time (self), ==, 3 * ELECTOR_SEC);
+  elector_simulation_seek_time (self->simulation, 4 * ELECTOR_SEC);
+  ui_fixture_act (self->page, "moves.go-to-start");
+  ui_fixture_act (self->page, "moves.go-to-end");
+  g_assert_cmpint (get_time (self), ==, 4 * ELECTOR_SEC);
+}
+
 /* --- The popover --- */
 
 static gboolean
@@ -461,6 +476,7 @@ main (int argc, char **argv)
   g_test_add_func ("/moves/missing", test_missing);
   g_test_add_func ("/moves/interrupted", test_interrupted);
   g_test_add_func ("/moves/ends", test_ends);
+  g_test_add_func ("/moves/end-of-scenario", test_end_of_scenario);
   g_test_add_func ("/moves/go-to-time", test_go_to_time);
   g_test_add_func ("/moves/run-until", test_run_until);
   g_test_add_func ("/moves/hide", test_hide);
