@@ -300,6 +300,14 @@ elector_timeline_scene_fit_text (ElectorTimelineScene *self, const ElectorConfig
   return self->left != left || self->text_scale != scale;
 }
 
+/* Returns the height, at a text scale of 1, in which each row has room for its band and a line of text. */
+double
+elector_timeline_get_readable_height (guint n_nodes)
+{
+  return ELECTOR_TIMELINE_RULER_HEIGHT + ELECTOR_TIMELINE_MARKS_HEIGHT + ELECTOR_TIMELINE_REIGN_HEIGHT + GAP
+         + n_nodes * (BAND_HEIGHT_MAX + ELECTOR_TIMELINE_TEXT_SIZE) + FOOT_HEIGHT;
+}
+
 /* Sets the size, and divides it among the rows. */
 void
 elector_timeline_scene_set_size (ElectorTimelineScene *self, guint n_nodes, double width, double height)

@@ -265,6 +265,7 @@ guint elector_timeline_scene_init_wrapped (ElectorTimelineScene *rows, ElectorTr
                                            const ElectorTimelineChoice *choice, double min_width, double max_width);
 void elector_timeline_scene_clear (ElectorTimelineScene *self);
 gboolean elector_timeline_scene_fit_text (ElectorTimelineScene *self, const ElectorConfig *config, double text_scale);
+double elector_timeline_get_readable_height (guint n_nodes);
 void elector_timeline_scene_set_size (ElectorTimelineScene *self, guint n_nodes, double width, double height);
 
 gboolean elector_timeline_scene_choose_axis (ElectorTimelineScene *self, ElectorTrace *trace);

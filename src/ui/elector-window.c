@@ -68,6 +68,7 @@ struct _ElectorWindow
   AdwToast *offer_toast; /* weak */
   gboolean was_click;        /* the last input that a widget got was a click or a touch, not a key */
   gboolean is_focus_clicked; /* no key has moved the focus since the last click */
+  gboolean was_f8;           /* the last key was the one that focuses the handle of a paned */
 
   /* Template children */
   AdwToastOverlay *toasts;
@@ -296,6 +297,12 @@ toggle_panel_action (GtkWidget *widget, const char *name, GVariant *parameter)
   if (!gtk_widget_activate_action (page, "simulate.toggle-panel", NULL)
       && !gtk_widget_activate_action (page, "showdown.toggle-details", NULL))
     elector_speech_say (widget, _("This page has no side panel."));
+}
+
+static void
+maximize_diagram_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  gtk_widget_activate_action (elector_window_get_page (ELECTOR_WINDOW (widget)), "simulate.maximize-diagram", NULL);
 }
 
 static void
@@ -986,6 +993,7 @@ input_cb (ElectorWindow *self, GdkEvent *event)
     }
   if (type != GDK_KEY_PRESS)
     return GDK_EVENT_PROPAGATE;
+  self->was_f8 = gdk_key_event_get_keyval (event) == GDK_KEY_F8;
   is_plain = !is_in_popover && (gdk_event_get_modifier_state (event) & gtk_accelerator_get_default_mod_mask ()) == 0;
   if (is_plain
       && (handle_playback_key (self, gdk_key_event_get_keyval (event), focus)
@@ -995,10 +1003,18 @@ input_cb (ElectorWindow *self, GdkEvent *event)
   return GDK_EVENT_PROPAGATE;
 }
 
+/* When the focus widget is hidden, GTK focuses an ancestor. A paned would then take Home, End, Space and the arrow keys
+ * for its handle. */
 static void
 focus_cb (ElectorWindow *self)
 {
   self->is_focus_clicked &= self->was_click;
+  if (!GTK_IS_PANED (gtk_window_get_focus (GTK_WINDOW (self))) || self->was_f8)
+    return;
+  if (self->hall.on)
+    gtk_window_set_focus (GTK_WINDOW (self), NULL);
+  else
+    gtk_widget_activate_action (elector_window_get_page (self), "moves.focus-play", NULL);
 }
 
 static void
@@ -1106,6 +1122,7 @@ install_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "win.compare-branch", "u", compare_branch_action);
   gtk_widget_class_install_action (klass, "win.toggle-play", NULL, toggle_play_action);
   gtk_widget_class_install_action (klass, "win.toggle-side-panel", NULL, toggle_panel_action);
+  gtk_widget_class_install_action (klass, "win.maximize-diagram", NULL, maximize_diagram_action);
   gtk_widget_class_install_action (klass, "win.reset", NULL, reset_action);
   gtk_widget_class_install_action (klass, "win.step-forward", NULL, move_action);
   gtk_widget_class_install_action (klass, "win.step-back", NULL, move_action);

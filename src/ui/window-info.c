@@ -57,6 +57,7 @@ static const struct
 
   { NC_ ("shortcuts", "Diagram") },
   { NC_ ("shortcuts", "Show or hide the diagram"), "<Ctrl>d", "win.show-timeline" },
+  { NC_ ("shortcuts", "Give the diagram the whole page"), "<Ctrl><Shift>d", "win.maximize-diagram" },
   { NC_ ("shortcuts", "Zoom in, zoom out"), "plus minus" },
   { NC_ ("shortcuts", "Fit the whole run"), "0" },
   { NC_ ("shortcuts", "Draw by event, or to scale"), "a" },

@@ -205,8 +205,8 @@ test_stage (void)
   g_settings_set_boolean (elector_settings_get (), "has-crashed-node", TRUE);
   resize (window, WIDTH, 640);
   g_test_message ("the stage has %d pixels, with its text %d", gtk_widget_get_height (stage),
-                  gtk_widget_get_height (gtk_widget_get_parent (gtk_widget_get_parent (stage))));
-  g_assert_cmpint (gtk_widget_get_height (gtk_widget_get_parent (gtk_widget_get_parent (stage))), >=,
+                  gtk_widget_get_height (ui_fixture_get_child (get_page (window), "stage_area")));
+  g_assert_cmpint (gtk_widget_get_height (ui_fixture_get_child (get_page (window), "stage_area")), >=,
                    640 * 55 / 100);
   g_assert_cmpint (gtk_widget_get_height (legend), <, 40);
   g_settings_reset (elector_settings_get (), "has-crashed-node");

@@ -7,6 +7,7 @@
 #include "ui/learn/elector-lesson-bar.h"
 #include "ui/stage/elector-node-disc.h"
 #include "ui/stage/elector-stage.h"
+#include "ui/timeline/elector-timeline.h"
 #include "ui/widgets/helpers.h"
 
 /* No step needs more presses of Page Down: two for each value of a control, and one to leave it. */
@@ -553,6 +554,141 @@ test_no_tooltips (void)
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
+/* A paned that inherited the focus of the hidden controls would take Home and End. */
+static void
+test_no_focus_on_handle (void)
+{
+  Fixture self;
+
+  open_window (&self, 1024, 768);
+  ui_fixture_act (self.page, "moves.focus-play");
+  ui_fixture_act (self.window, "win.hall");
+  settle (&self);
+  g_assert_false (GTK_IS_PANED (gtk_root_get_focus (GTK_ROOT (self.window))));
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+/* Presents seven nodes on a projector, paused after an election. Returns the diagram. */
+static GtkWidget *
+present_diagram (Fixture *self)
+{
+  g_autoptr (ElectorSimulation) source =
+      ui_fixture_simulate ("[run]\nalgorithm=raft\nnodes=7\n[faults]\n1=2s crash leader\n2=4s crash leader\n", 0);
+
+  open_window (self, 1024, 768);
+  elector_window_show_page (ELECTOR_WINDOW (self->window), "simulate");
+  elector_simulation_set_scenario (self->simulation, elector_simulation_get_scenario (source));
+  elector_simulation_seek_time (self->simulation, 6 * ELECTOR_SEC);
+  ui_fixture_act (self->window, "win.hall");
+  g_settings_set_boolean (elector_settings_get (), "show-timeline", TRUE);
+  settle (self);
+  return ui_fixture_get_child (self->page, "timeline");
+}
+
+static void
+close_diagram (Fixture *self)
+{
+  g_settings_reset (elector_settings_get (), "show-timeline");
+  ui_fixture_close (GTK_WINDOW (self->window));
+}
+
+static gboolean
+shows (Fixture *self, const char *id)
+{
+  settle (self);
+  return gtk_widget_get_mapped (ui_fixture_get_child (self->page, id));
+}
+
+static void
+test_diagram_size (void)
+{
+  Fixture self;
+  GtkWidget *diagram = present_diagram (&self);
+  const ElectorTimelineScene *scene = elector_timeline_get_scene (ELECTOR_TIMELINE (diagram));
+  double stage_size =
+      elector_pen_get_font_size (elector_view_get_pen (ui_fixture_get_child (self.page, "stage"), NULL));
+  double height = scene->height;
+
+  g_assert_cmpfloat (scene->text_scale * ELECTOR_TIMELINE_TEXT_SIZE, >, 13);
+  ui_fixture_act (self.window, "win.maximize-diagram");
+  g_assert_false (shows (&self, "stage"));
+  g_assert_true (shows (&self, "headline"));
+  g_assert_cmpfloat (scene->height, >, 0.75 * 768);
+  g_assert_cmpfloat_with_epsilon (scene->text_scale * ELECTOR_TIMELINE_TEXT_SIZE, stage_size, 0.1);
+  ui_fixture_act (diagram, "timeline.maximize");
+  g_assert_true (shows (&self, "stage"));
+  g_assert_cmpfloat (scene->height, ==, height);
+  close_diagram (&self);
+}
+
+/* Whatever needs the stage or the side panel brings them back. The chosen height of the diagram stays. */
+static void
+test_diagram_restored (void)
+{
+  const char *actions[] = { "win.maximize-diagram", "win.show-timeline", "win.toggle-side-panel", NULL };
+  Fixture self;
+
+  present_diagram (&self);
+  press (&self, GDK_KEY_Escape);
+  for (guint i = 0; i < G_N_ELEMENTS (actions); i++)
+    {
+      ui_fixture_act (self.window, "win.maximize-diagram");
+      g_assert_true (shows (&self, "timeline") && !shows (&self, "stage") && !shows (&self, "panel"));
+      if (actions[i] != NULL)
+        ui_fixture_act (self.window, actions[i]);
+      else
+        show_step (&self, "split-brain-and-terms", 1);
+      g_assert_true (shows (&self, "stage") && shows (&self, "panel"));
+      g_assert_null (g_settings_get_user_value (elector_settings_get (), "timeline-pane-height"));
+    }
+  close_diagram (&self);
+}
+
+static void
+test_diagram_uncovered (void)
+{
+  Fixture self;
+  GtkWidget *diagram = present_diagram (&self);
+  graphene_rect_t box;
+
+  ELECTOR_PRESENTABLE_GET_IFACE (self.page)->present (ELECTOR_PRESENTABLE (self.page), ELECTOR_PRESENTATION_CONTROLS);
+  for (guint i = 0; i < 3; i++)
+    {
+      g_assert_true (shows (&self, "controls"));
+      g_assert_true (gtk_widget_compute_bounds (ui_fixture_get_child (self.page, "controls"), diagram, &box));
+      g_assert_true (box.origin.y + box.size.height <= 0 || box.origin.y >= (float) gtk_widget_get_height (diagram));
+      g_assert_cmpfloat (gtk_widget_get_height (ui_fixture_get_child (diagram, "tools")), <=,
+                         elector_timeline_get_scene (ELECTOR_TIMELINE (diagram))->ruler_bottom);
+      ui_fixture_act (self.window, "win.maximize-diagram");
+    }
+  close_diagram (&self);
+}
+
+/* On either axis, a diagram that has become wider shows more of the past. */
+static void
+test_diagram_filled (void)
+{
+  Fixture self;
+  GtkWidget *diagram = present_diagram (&self);
+  const ElectorTimelineScene *scene = elector_timeline_get_scene (ELECTOR_TIMELINE (diagram));
+
+  for (guint axis = 0; axis < 2; axis++)
+    {
+      press (&self, GDK_KEY_Escape);
+      settle (&self);
+      elector_simulation_seek_time (self.simulation, 0);
+      settle (&self);
+      elector_simulation_seek_time (self.simulation, 6 * ELECTOR_SEC);
+      settle (&self);
+      ui_fixture_act (self.window, "win.hall");
+      settle (&self);
+      g_assert_cmpint (scene->start, >, 0);
+      g_assert_cmpfloat (elector_timeline_scene_get_x (scene, scene->end), >=, 0.8 * scene->width);
+      ui_fixture_act (diagram, "timeline.to-scale");
+    }
+  close_diagram (&self);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -571,5 +707,10 @@ main (int argc, char *argv[])
   g_test_add_data_func ("/presentation/counterexample/f5", "win.present", test_counterexample);
   g_test_add_func ("/presentation/no-tooltips", test_no_tooltips);
   g_test_add_func ("/presentation/small", test_small);
+  g_test_add_func ("/presentation/no-focus-on-handle", test_no_focus_on_handle);
+  g_test_add_func ("/presentation/diagram/size", test_diagram_size);
+  g_test_add_func ("/presentation/diagram/restored", test_diagram_restored);
+  g_test_add_func ("/presentation/diagram/uncovered", test_diagram_uncovered);
+  g_test_add_func ("/presentation/diagram/filled", test_diagram_filled);
   return g_test_run ();
 }

@@ -55,6 +55,9 @@
 #define DIAGRAM_HEIGHT 220
 #define FEW_NODES 7
 
+/* The least share of a slide that the diagram of a run takes. */
+#define SLIDE_RUN_SHARE 0.44
+
 /* The line numbers get slightly wider when one is bold. That must not move the stage. */
 #define CODE_SLACK 2
 
@@ -80,6 +83,7 @@ struct _ElectorSimulatePage
   guint pause_at;   /* in presentation mode: the number of key events at which playback pauses, or 0 */
   ElectorFocus point_focus;
   gboolean hides_panel; /* the user's choice */
+  gboolean maximized;   /* the diagram replaces the stage and the side panel */
   ElectorMoves moves;
   ElectorLessonBar *lesson_bar; /* borrowed from the panel */
   ElectorEditor *editor;        /* weak */
@@ -260,6 +264,8 @@ get_wanted_size (ElectorSimulatePage *self, Pane *pane)
                 (int) (DIAGRAM_HEIGHT * elector_get_text_scale (GTK_WIDGET (self))));
   if (pane->paned == self->side_paned && self->hall)
     return (int) (get_extent (pane->paned) * SLIDE_SHARE);
+  if (pane->paned == self->timeline_paned && self->hall)
+    return MAX (size, (int) (get_extent (pane->paned) * SLIDE_RUN_SHARE));
   /* With large text, the names of the arrows need more room. Many nodes need it on the stage. */
   if (pane->paned == self->timeline_paned && chosen == NULL && has_few_nodes (self))
     return (int) (size * (3 + MAX (elector_get_text_scale (GTK_WIDGET (self)), 1)) / 4);
@@ -295,6 +301,8 @@ place_panes_cb (gpointer user_data)
         size = extent / 2;
       else if (pane->paned == self->side_paned && is_narrow (self))
         size = extent * 2 / 9; /* then the stage with its text has 60 % of a window of 360 × 640 */
+      else if (pane->paned == self->timeline_paned && self->maximized)
+        size = extent;
       if (pane->paned == self->side_paned)
         elector_lesson_bar_set_width (self->lesson_bar, is_narrow (self) ? 0 : size);
       pane->extent = 0;
@@ -306,6 +314,7 @@ place_panes_cb (gpointer user_data)
       != gtk_widget_get_visible (GTK_WIDGET (self->timeouts)))
     update_diagram (self);
   update_timeouts (self);
+  gtk_widget_queue_allocate (self->foot); /* Floating controls follow the diagram. */
   return G_SOURCE_REMOVE;
 }
 
@@ -327,7 +336,10 @@ position_cb (ElectorSimulatePage *self, GParamSpec *pspec, GtkPaned *paned)
   g_object_get (paned, "position", &position, "min-position", &low, "max-position", &high, NULL);
   if (paned == self->side_paned && self->lesson_bar != NULL && !is_narrow (self))
     elector_lesson_bar_set_width (self->lesson_bar, get_extent (paned) - position);
-  if (self->hall || position <= low || position >= high || !gtk_widget_get_visible (gtk_paned_get_end_child (paned)))
+  if (self->maximized && paned == self->timeline_paned && position > low)
+    queue_place_panes (self);
+  if (self->hall || self->maximized || position <= low || position >= high
+      || !gtk_widget_get_visible (gtk_paned_get_end_child (paned)))
     return;
   for (guint i = 0; i < G_N_ELEMENTS (self->panes) - (is_narrow (self) ? 1 : 0); i++)
     if (self->panes[i].paned == paned && self->panes_idle == 0 && self->panes[i].extent == get_extent (paned))
@@ -360,7 +372,7 @@ can_toggle_panel (ElectorSimulatePage *self)
 static void
 update_panel (ElectorSimulatePage *self)
 {
-  gboolean shown = can_toggle_panel (self) ? !self->hides_panel
+  gboolean shown = can_toggle_panel (self) ? !self->hides_panel && !self->maximized
                                            : elector_lesson_bar_get_lesson (self->lesson_bar) != NULL;
 
   if (shown != gtk_widget_get_visible (GTK_WIDGET (self->panel)))
@@ -377,7 +389,7 @@ static void
 update_layout (ElectorSimulatePage *self)
 {
   gboolean writing = has_draft (self) && elector_fold_get_level (self->fold) >= WRITING && !self->hall
-                     && !self->hides_panel
+                     && !self->hides_panel && !self->maximized
                      && !elector_speech_is_active () && elector_lesson_bar_get_lesson (self->lesson_bar) == NULL
                      && g_settings_get_boolean (elector_settings_get (), "use-writing-layout");
   gboolean has_column = writing && elector_fold_get_level (self->fold) == WIDE;
@@ -470,6 +482,33 @@ bind_diagram (ElectorSimulatePage *self)
   g_settings_bind (elector_settings_get (), "show-timeline", self->timeline, "visible", G_SETTINGS_BIND_DEFAULT);
   g_settings_bind (elector_settings_get (), "show-messages", self->timeline, "messages", G_SETTINGS_BIND_DEFAULT);
   g_settings_bind (elector_settings_get (), "diagram-axis", self->timeline, "axis", G_SETTINGS_BIND_DEFAULT);
+}
+
+static void
+maximized_cb (ElectorSimulatePage *self)
+{
+  g_object_get (self->timeline, "maximized", &self->maximized, NULL);
+  if (self->maximized && gtk_widget_get_focus_child (GTK_WIDGET (self->timeline)) == NULL)
+    gtk_widget_grab_focus (GTK_WIDGET (self->timeline));
+  queue_place_panes (self);
+  update_tools (self);
+}
+
+static void
+set_maximized (ElectorSimulatePage *self, gboolean maximized)
+{
+  if (maximized != self->maximized)
+    g_object_set (self->timeline, "maximized", maximized, NULL);
+}
+
+static void
+maximize_diagram_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (widget);
+
+  gtk_widget_set_visible (GTK_WIDGET (self->timeline), TRUE);
+  set_maximized (self, !self->maximized);
+  elector_speech_say (self, self->maximized ? _("The diagram has the whole page.") : _("The stage is shown."));
 }
 
 /* Shows the diagram of a lesson's step. The user's settings are left alone, and apply again after it. */
@@ -568,6 +607,8 @@ lesson_cb (ElectorSimulatePage *self, gboolean moved)
     elector_code_view_select_label (self->line, elector_lesson_bar_get_line (self->lesson_bar));
   if (!moved)
     return;
+  if (step != NULL) /* Its text refers to the stage. */
+    set_maximized (self, FALSE);
   queue_place_panes (self);
   if (step != NULL && step->line != NULL)
     g_settings_set_boolean (elector_settings_get (), "show-inspector", FALSE); /* the code is shown in its place */
@@ -705,7 +746,8 @@ toggle_panel_action (GtkWidget *widget, const char *name, GVariant *parameter)
   for (guint i = 0; i < G_N_ELEMENTS (parts) && focus != NULL; i++)
     if (gtk_widget_is_ancestor (focus, parts[i]))
       gtk_widget_activate_action (widget, "moves.focus-play", NULL);
-  self->hides_panel = !self->hides_panel;
+  self->hides_panel = !self->hides_panel && !self->maximized;
+  set_maximized (self, FALSE);
   update_tools (self);
   elector_speech_say (self, self->hides_panel ? _("The side panel is hidden. F9 shows it.")
                                               : _("The side panel is shown."));
@@ -761,16 +803,20 @@ note_click_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
 /* --- Presentation mode --- */
 
-/* The controls float above the foot, so that the nodes stay where they are. */
+/* The controls float, so that the nodes stay where they are: above the foot, or above the diagram, clear of its lanes. */
 static gboolean
 place_controls_cb (ElectorSimulatePage *self, GtkWidget *controls, GdkRectangle *place)
 {
+  graphene_rect_t above;
   int minimum;
 
   gtk_widget_measure (controls, GTK_ORIENTATION_HORIZONTAL, -1, &minimum, NULL, NULL, NULL);
   *place = (GdkRectangle) { .width = MAX (minimum, gtk_widget_get_width (self->foot)) };
   gtk_widget_measure (controls, GTK_ORIENTATION_VERTICAL, place->width, NULL, &place->height, NULL, NULL);
   place->y = -place->height;
+  if (gtk_widget_get_visible (GTK_WIDGET (self->timeline))
+      && gtk_widget_compute_bounds (gtk_paned_get_start_child (self->timeline_paned), self->foot, &above))
+    place->y += (int) (above.origin.y + above.size.height);
   return TRUE;
 }
 
@@ -956,6 +1002,7 @@ elector_simulate_page_class_init (ElectorSimulatePageClass *klass)
 
   gtk_widget_class_install_action (widget_class, "simulate.setup", NULL, setup_action);
   gtk_widget_class_install_action (widget_class, "simulate.toggle-panel", NULL, toggle_panel_action);
+  gtk_widget_class_install_action (widget_class, "simulate.maximize-diagram", NULL, maximize_diagram_action);
   gtk_widget_class_install_action (widget_class, "simulate.inspect", "u", inspect_action);
   gtk_widget_class_install_action (widget_class, "simulate.focus-node", "u", focus_node_action);
   gtk_widget_class_install_action (widget_class, "simulate.why", "(us)", why_action);
@@ -973,7 +1020,8 @@ elector_simulate_page_class_init (ElectorSimulatePageClass *klass)
                          troubles, legend, timeline, foot, progress, line, controls, panel, tabs_paned, stage_area,
                          tabs_slot, debug_slot, steps_slot, buttons_slot, controls_slot, controls_overlay, time_slot,
                          timeouts);
-  ELECTOR_BIND_CALLBACKS (widget_class, current_cb, level_cb, position_cb, queue_place_panes, place_controls_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, current_cb, level_cb, position_cb, queue_place_panes, place_controls_cb,
+                          maximized_cb);
 }
 
 static void
@@ -1022,6 +1070,7 @@ elector_simulate_page_set_editor (ElectorSimulatePage *self, ElectorEditor *edit
 void
 elector_simulate_page_show_panel (ElectorSimulatePage *self)
 {
+  set_maximized (self, FALSE);
   if (!self->hides_panel)
     return;
   self->hides_panel = FALSE;

@@ -21,6 +21,9 @@
 #define MIN_HEIGHT 84
 #define HEIGHT_FOR_TEXT 100 /* how much more text of twice the size needs; the pane clips what it has no room for */
 
+/* Text grows only while the diagram stays this wide, measured at a text scale of 1. */
+#define READABLE_WIDTH 440.0
+
 #define ZOOM_STEP 1.6
 #define WHEEL_ZOOM 1.25
 #define WHEEL_DISTANCE 60.0
@@ -67,6 +70,10 @@ struct _ElectorTimeline
   ElectorTime read_time; /* its end then */
   gboolean zoomed;    /* the user has chosen the scale */
   gboolean following; /* the cursor is kept in view while time runs on */
+  gboolean panned;    /* the user has put the view where it is */
+  gboolean maximized;
+  double min_text_scale; /* the pen's own */
+  guint tick_id;
 
   /* The diagram opens on the last election, and rests there until the next key event or until the user moves on. */
   gboolean opening; /* it was shown, and has not been drawn since */
@@ -93,7 +100,8 @@ enum
 {
   PROP_MESSAGES = 1,
   PROP_AXIS,
-  PROP_TO_SCALE
+  PROP_TO_SCALE,
+  PROP_MAXIMIZED
 };
 
 G_DEFINE_FINAL_TYPE (ElectorTimeline, elector_timeline, ELECTOR_TYPE_VIEW)
@@ -215,6 +223,7 @@ show_election (ElectorTimeline *self)
                                              : (election.low + election.high - span) / 2,
                                span);
   self->read_length = 0;
+  self->panned = FALSE;
   self->resting = TRUE;
   self->resting_beats = count_beats (self);
   self->resting_time = elector_simulation_get_time (self->simulation);
@@ -228,6 +237,28 @@ stop_resting (ElectorTimeline *self)
   self->resting = FALSE;
   self->read_length = 0;
   choose_scale (self);
+}
+
+/* The room that the view keeps for what comes next. */
+static gint64
+get_lookahead (const ElectorTimelineScene *scene)
+{
+  gint64 room = (gint64) ceil ((double) elector_timeline_scene_get_span (scene) * (1 - FOLLOW_PLACE));
+
+  return scene->by_event ? MIN (LOOKAHEAD, room) : room;
+}
+
+/* Leaves no more than that blank after the end of the run, while its past is cut off. */
+static void
+fill_view (ElectorTimeline *self)
+{
+  ElectorTimelineScene *scene = &self->scene;
+  gint64 start = MAX (scene->end + get_lookahead (scene) - elector_timeline_scene_get_span (scene), 0);
+
+  if (self->panned || self->span.high > self->span.low || (double) (scene->start - start) < scene->usec_per_pixel)
+    return;
+  scene->start = start;
+  self->read_length = 0;
 }
 
 /* Scrolls no more than it must, so that as much of the past stays in view as can. Returns whether it has. */
@@ -245,7 +276,7 @@ reveal_step (ElectorTimeline *self)
   cursor = place_cursor (self);
   steps = elector_story_get_steps (scene->story, &n);
   index = elector_story_find_place (scene->story, cursor);
-  ahead = MAX (steps[index].place + LOOKAHEAD, cursor);
+  ahead = MAX (steps[index].place + get_lookahead (scene), cursor);
   /* A click into the past must not move the view under the pointer. */
   has_moved = (is_at_end || elector_simulation_get_playing (self->simulation))
               && elector_timeline_scene_get_x (scene, ahead) > scene->width && elector_timeline_scene_reveal (scene, ahead, 1, 1);
@@ -269,7 +300,10 @@ reveal_cursor (ElectorTimeline *self)
     return;
   if (self->scene.by_event ? self->scene.story != NULL && reveal_step (self)
                            : elector_timeline_scene_reveal (&self->scene, time, FOLLOW_PLACE, playing ? FOLLOW_PLACE : KEEP_PLACE))
-    self->read_length = 0;
+    {
+      self->read_length = 0;
+      self->panned = FALSE;
+    }
 }
 
 /* Tells screen readers of the gaps and timeouts in view. */
@@ -303,6 +337,30 @@ show_span (ElectorTimeline *self, ElectorTrace *trace)
   elector_timeline_scene_show (scene, low, high - low);
 }
 
+/* Returns the pen. With the whole page, or on a slide, its text is as large as the stage's, as far as there is room. */
+static ElectorPen *
+prepare_pen (ElectorTimeline *self, guint n_nodes, int width, int height)
+{
+  ElectorPen *pen = elector_view_get_pen (self, NULL);
+  GtkWidget *window = GTK_WIDGET (gtk_widget_get_root (GTK_WIDGET (self)));
+  double room = MIN (width / READABLE_WIDTH, height / elector_timeline_get_readable_height (n_nodes));
+
+  if (pen->extents == NULL) /* It is new. */
+    self->min_text_scale = pen->text_scale;
+  if (pen->extents == NULL || g_hash_table_size (pen->extents) > MAX_EXTENTS)
+    {
+      g_clear_pointer (&pen->extents, g_hash_table_unref);
+      g_clear_pointer (&self->labels, g_array_unref); /* The pen may have another font. */
+      elector_pen_cache_extents (pen);
+    }
+  pen->text_scale = self->min_text_scale;
+  /* The diagram of a lesson's step has a size of its own. */
+  if (self->maximized
+      || (gtk_widget_has_css_class (window, "hall") && !gtk_widget_has_css_class (GTK_WIDGET (self), "in-focus")))
+    pen->text_scale = fmax (pen->text_scale, fmin (elector_pen_get_font_size (pen) / ELECTOR_TIMELINE_TEXT_SIZE, room));
+  return pen;
+}
+
 /* Reads what there is to see now. Returns FALSE if there is nothing. */
 static gboolean
 update_scene (ElectorTimeline *self)
@@ -317,12 +375,13 @@ update_scene (ElectorTimeline *self)
   n_nodes = elector_trace_get_config (trace)->n_nodes;
   elector_timeline_scene_read (&self->scene, trace);
   if (elector_timeline_scene_fit_text (&self->scene, elector_trace_get_config (trace),
-                                       elector_view_get_pen (self, NULL)->text_scale)
+                                       prepare_pen (self, n_nodes, width, height)->text_scale)
       || self->scene.n_nodes != n_nodes || self->scene.width != width || self->scene.height != height
       || (is_new && self->scene.by_event))
     {
       elector_timeline_scene_set_size (&self->scene, n_nodes, width, height);
       self->read_length = 0;
+      self->panned = FALSE;
       if (self->resting)
         show_election (self);
       else
@@ -335,6 +394,7 @@ update_scene (ElectorTimeline *self)
   if (self->opening)
     show_election (self);
   self->opening = FALSE;
+  fill_view (self);
   if (self->read_length != elector_trace_get_length (trace) || self->read_time != elector_trace_get_end (trace)->time)
     {
       if (self->span.high > self->span.low)
@@ -396,12 +456,6 @@ elector_timeline_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
       const ElectorConfig *config = elector_trace_get_config (trace);
 
       pen = elector_view_get_pen (self, snapshot);
-      if (pen->extents == NULL || g_hash_table_size (pen->extents) > MAX_EXTENTS)
-        {
-          g_clear_pointer (&pen->extents, g_hash_table_unref);
-          g_clear_pointer (&self->labels, g_array_unref); /* The pen may have another font. */
-          elector_pen_cache_extents (pen);
-        }
       if (self->labels == NULL)
         self->labels = elector_timeline_place_labels (pen, &self->scene, config);
       elector_timeline_paint_lanes (pen, &self->scene, config);
@@ -444,6 +498,26 @@ update_accessible (ElectorTimeline *self)
 
 /* --- Time --- */
 
+/* Without the stage, it is the diagram that advances the run in each frame. */
+static gboolean
+needs_tick (ElectorTimeline *self)
+{
+  return self->maximized && self->simulation != NULL && gtk_widget_get_mapped (GTK_WIDGET (self))
+         && elector_simulation_get_playing (self->simulation) && !elector_simulation_get_low_power (self->simulation);
+}
+
+static gboolean
+tick_cb (GtkWidget *widget, GdkFrameClock *clock, gpointer user_data)
+{
+  ElectorTimeline *self = ELECTOR_TIMELINE (widget);
+
+  if (needs_tick (self))
+    elector_simulation_tick (self->simulation);
+  else
+    self->tick_id = 0;
+  return self->tick_id != 0;
+}
+
 static void
 elector_timeline_update (ElectorView *view, ElectorSimulation *simulation)
 {
@@ -451,6 +525,8 @@ elector_timeline_update (ElectorView *view, ElectorSimulation *simulation)
 
   if (!elector_simulation_get_playing (simulation))
     update_accessible (self);
+  if (self->tick_id == 0 && needs_tick (self))
+    self->tick_id = gtk_widget_add_tick_callback (GTK_WIDGET (self), tick_cb, NULL, NULL);
   reveal_cursor (self);
   gtk_widget_queue_draw (GTK_WIDGET (self));
 }
@@ -476,6 +552,8 @@ visible_cb (ElectorTimeline *self)
 {
   stop_resting (self);
   self->opening = gtk_widget_get_visible (GTK_WIDGET (self));
+  if (self->maximized && !self->opening)
+    g_object_set (self, "maximized", FALSE, NULL);
 }
 
 /* Another axis has its own scale, and opens on the last election. */
@@ -537,6 +615,7 @@ view_changed (ElectorTimeline *self)
   if (self->simulation != NULL)
     x = get_cursor_x (self);
   self->following = x >= self->scene.left && x <= self->scene.width;
+  self->panned = TRUE;
   self->resting = FALSE;
   self->span = (ElectorRange) { 0 };
   self->read_length = 0;
@@ -789,6 +868,7 @@ install_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "timeline.page", "i", page_action);
   gtk_widget_class_install_property_action (klass, "timeline.messages", "messages");
   gtk_widget_class_install_property_action (klass, "timeline.to-scale", "to-scale");
+  gtk_widget_class_install_property_action (klass, "timeline.maximize", "maximized");
   gtk_widget_class_add_binding_action (klass, GDK_KEY_a, 0, "timeline.to-scale", NULL);
   gtk_widget_class_add_binding_action (klass, GDK_KEY_m, 0, "timeline.messages", NULL);
   gtk_widget_class_add_binding_action (klass, GDK_KEY_plus, 0, "timeline.zoom-in", NULL);
@@ -820,6 +900,8 @@ elector_timeline_get_property (GObject *object, guint id, GValue *value, GParamS
 
   if (id == PROP_AXIS)
     g_value_set_string (value, elector_timeline_axis_ids[scene->choice.axis]);
+  else if (id == PROP_MAXIMIZED)
+    g_value_set_boolean (value, ELECTOR_TIMELINE (object)->maximized);
   else
     g_value_set_boolean (value, id == PROP_MESSAGES ? !scene->choice.hides_messages : !scene->by_event);
 }
@@ -846,6 +928,8 @@ elector_timeline_set_property (GObject *object, guint id, const GValue *value, G
     self->scene.choice.hides_messages = !g_value_get_boolean (value);
   else if (id == PROP_AXIS)
     self->scene.choice.axis = elector_timeline_find_axis (g_value_get_string (value));
+  else if (id == PROP_MAXIMIZED)
+    self->maximized = g_value_get_boolean (value);
   else
     set_to_scale (self, g_value_get_boolean (value));
   update_axis (self);
@@ -887,6 +971,9 @@ elector_timeline_class_init (ElectorTimelineClass *klass)
   g_object_class_install_property (
     object_class, PROP_TO_SCALE,
     g_param_spec_boolean ("to-scale", NULL, NULL, TRUE, G_PARAM_READWRITE | G_PARAM_STATIC_STRINGS));
+  g_object_class_install_property (
+    object_class, PROP_MAXIMIZED,
+    g_param_spec_boolean ("maximized", NULL, NULL, FALSE, G_PARAM_READWRITE | G_PARAM_STATIC_STRINGS));
   install_actions (widget_class);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-timeline.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorTimeline, tools);

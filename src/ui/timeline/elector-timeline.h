@@ -16,6 +16,6 @@
 G_DECLARE_FINAL_TYPE (ElectorTimeline, elector_timeline, ELECTOR, TIMELINE, ElectorView)
 
 /* Actions: "timeline.zoom-in", "timeline.zoom-out", "timeline.fit", "timeline.page" (1, -1), "timeline.messages".
- * Property: "messages" (boolean: they are shown). */
+ * Properties: "messages" (boolean: they are shown), "maximized" (boolean: the user wants it to have the whole page). */
 const ElectorTimelineScene *elector_timeline_get_scene (ElectorTimeline *self);
 void elector_timeline_show_span (ElectorTimeline *self, const ElectorRange *span, const ElectorTimelineChoice *choice);
