@@ -363,7 +363,7 @@ try_shape (ElectorStageScene *self, double max_radius, double max_aspect, gboole
 }
 
 /* Labels above and below a ring leave it little of a low stage. Two arcs replace it then, unless their labels would lose
- * the second line. If they have no room, the ring is stretched. */
+ * the second line. If they have no room, or if messages pass only between neighbors, the ring is stretched. */
 static gboolean
 choose_shape (ElectorStageScene *self)
 {
@@ -373,7 +373,8 @@ choose_shape (ElectorStageScene *self)
 
   if (!wastes_width (self))
     return is_labeled;
-  return (try_shape (self, radius, ARCS_ASPECT, TRUE) && self->label_size.y / self->label_scale > height - 1)
+  return (!self->is_ring && try_shape (self, radius, ARCS_ASPECT, TRUE)
+          && self->label_size.y / self->label_scale > height - 1)
          || try_shape (self, radius, STRETCHED_ASPECT, FALSE) || try_shape (self, radius, MAX_ASPECT, FALSE);
 }
 

@@ -639,6 +639,17 @@ test_arcs_keep_terms (void)
   g_assert_cmpfloat (stage.scene.label_size.y / stage.scene.label_scale, >, 2 * on_slide.line);
 }
 
+/* The messages of a ring algorithm need room between all neighbors. */
+static void
+test_low_ring (void)
+{
+  g_auto (Stage) stage;
+
+  stage_init (&stage, "ring", 8, (ElectorPoint) { 970, 250 });
+  for (const ElectorPoint *p = stage.scene.nodes; p < stage.scene.nodes + 7; p++)
+    g_assert_cmpfloat (hypot (p[1].x - p->x, p[1].y - p->y), >, 120);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -670,6 +681,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/stage-zones/site-down", test_site_down);
   g_test_add_func ("/stage-zones/seeded-sites", test_seeded_sites);
   g_test_add_func ("/stage-zones/grounds", test_grounds);
+  g_test_add_func ("/stage-zones/low-ring", test_low_ring);
   g_test_add_func ("/stage-zones/arcs-keep-terms", test_arcs_keep_terms);
   status = g_test_run ();
   g_string_free (written, TRUE);
