@@ -779,7 +779,7 @@ paint_lost (ElectorPen *pen, const ElectorSign *message, const ElectorSegment *l
 {
   double length = hypot (line->end.x - line->start.x, line->end.y - line->start.y);
   double pitch = MAX (LOST_PITCH, length / MAX_DASHES);
-  ElectorSign cross = elector_sign_for_mark (ELECTOR_MARK_LOST, SIGN_SIZE - 2);
+  ElectorSign cross = elector_sign_for_mark (ELECTOR_MARK_LOST, MAX (SIGN_SIZE - 2, round (9 * pen->text_scale)));
 
   pen->push (pen, line->start.x, line->start.y, elector_segment_get_angle (line));
   for (double x = 0; x < length - 3; x += pitch)
@@ -817,6 +817,7 @@ paint_arrow (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTi
              const ElectorSign *message, gboolean strong)
 {
   ElectorSegment line = arrow->line;
+  double weight = MAX (pen->text_scale / 1.25, 1); /* for a projector */
   double alpha = scene->arrows->len > DENSE_ARROWS * scene->width && line.start.x != line.end.x ? DENSE_ALPHA : FAINT_ALPHA;
 
   if (!clip_line (scene, &line))
@@ -833,9 +834,9 @@ paint_arrow (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTi
       return;
     }
   if (arrow->fate == ELECTOR_TIMELINE_LOST)
-    paint_lost (pen, message, &line, strong ? 2.5 : 1.1);
+    paint_lost (pen, message, &line, (strong ? 2.5 : 1.1) * weight);
   else
-    elector_pen_arrow (pen, message, &line, strong ? 2.5 : 1.4, strong || scene->by_event ? 1 : ELECTOR_LINE_ALPHA,
+    elector_pen_arrow (pen, message, &line, (strong ? 2.5 : 1.4) * weight, strong || scene->by_event ? 1 : ELECTOR_LINE_ALPHA,
                        arrow->fate == ELECTOR_TIMELINE_ARRIVED);
 }
 
@@ -894,6 +895,20 @@ elector_timeline_paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene
   pen->unclip (pen);
 }
 
+/* Returns whether a label is whole in the view, since a part like "2 crashes" for node 12 would mislead. One that an
+ * edge cuts moves in if there is room, except that of a message, which would leave its arrow. */
+static gboolean
+fit_label (const ElectorTimelineScene *scene, const GArray *labels, ElectorTimelineLabelKind kind, ElectorBox *box)
+{
+  double shift = CLAMP (box->x, scene->left - 5, scene->width + 3 - box->width) - box->x;
+  ElectorBox gained = { shift > 0 ? box->x + box->width + 0.1 : box->x + shift - 0.1, box->y, fabs (shift), box->height };
+
+  box->x += shift;
+  return shift == 0
+         || (kind != ELECTOR_TIMELINE_LABEL_MESSAGE && fabs (shift) < box->width * (shift > 0 ? 0.5 : 0.9)
+             && !elector_timeline_labels_cover (labels, &gained));
+}
+
 void
 elector_timeline_paint_words (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
                               const GArray *labels)
@@ -907,9 +922,10 @@ elector_timeline_paint_words (ElectorPen *pen, const ElectorTimelineScene *scene
   for (guint i = 0; i < labels->len; i++)
     {
       const ElectorTimelineLabel *label = &g_array_index (labels, ElectorTimelineLabel, i);
-      const ElectorBox *box = &label->box;
+      ElectorBox place = label->box;
+      const ElectorBox *box = &place;
 
-      if (box->x + box->width < scene->left || box->x > scene->width)
+      if (!fit_label (scene, labels, label->kind, &place))
         continue;
       if (label->text[0] == '\0')
         paint_mark (pen, ELECTOR_MARK_FAULT, box->x + box->width / 2, box->y + box->height / 2);

@@ -632,6 +632,21 @@ test_election (void)
   g_assert_cmpuint (count_texts ("ELECTION"), >=, 2); /* of three, one of which is only lost */
   g_assert_cmpuint (count_texts ("OK"), ==, 3);
   g_assert_cmpuint (count_texts ("HEARTBEAT"), ==, 0);
+
+  /* No edge of the view cuts a name. */
+  elector_timeline_scene_set_size (&scene, 5, 400, HEIGHT);
+  for (scene.start = 0; scene.start < 20 * ELECTOR_STORY_STEP; scene.start += ELECTOR_STORY_STEP)
+    {
+      elector_timeline_scene_update (&scene, elector_trace_get_history (elector_run_get_trace (run)));
+      g_array_unref (paint (&scene, elector_run_get_trace (run)));
+      for (guint i = 0; i < canvas.texts->len; i++)
+        if (g_ascii_isalpha (*(char *) canvas.texts->pdata[i]))
+          {
+            const ElectorBox *box = &g_array_index (canvas.boxes, ElectorBox, i);
+
+            g_assert_true (box->x >= scene.left - 4 && box->x + box->width <= scene.width + 2);
+          }
+    }
 }
 
 /* Whenever the user first clicks the leader, few nodes time out. */
