@@ -93,6 +93,7 @@ elector_incident_format_next_step (const ElectorIncident *self)
 
       n_logs += elector_member_has_log (member);
       if (elector_member_is_voter_at (member, vacancy->detected)
+          && elector_member_find_absence (member, vacancy->detected) == NULL
           && (elector_member_has_log (member) || elector_cluster_lacks_log (cluster, i))
           && (member->is_filtered || !elector_member_covers (member, vacancy->horizon, vacancy->silent_since)))
         {
@@ -125,7 +126,8 @@ choose_fix (const ElectorIncident *self)
   if (!is_planned && finding->cause != ELECTOR_ROOT_CAUSE_REMOVAL && self->reason != NULL
       && error_fixes[self->reason->error] != NULL)
     return error_fixes[self->reason->error];
-  if (finding->cause == ELECTOR_ROOT_CAUSE_CRASH && (finding->candidates >> ELECTOR_ROOT_CAUSE_SHUTDOWN & 1) != 0)
+  if (finding->cause == ELECTOR_ROOT_CAUSE_CRASH && (finding->candidates >> ELECTOR_ROOT_CAUSE_SHUTDOWN & 1) != 0
+      && finding->contributing != ELECTOR_ROOT_CAUSE_QUORUM_LOSS)
     return N_ ("None if {leader} was stopped on purpose, which looks the same in these logs. Otherwise find out from "
                "the journal of its host why its process ended.");
   switch (finding->observation)
@@ -168,11 +170,39 @@ format_cause_fix (const ElectorIncident *self)
   return choose_fix (self) != NULL ? elector_incident_fill_in (self, _ (choose_fix (self))) : NULL;
 }
 
+/* Names the voters that an election lacks or lacked, or returns NULL. */
+static char *
+format_absent (const ElectorIncident *self)
+{
+  const ElectorQuorumLoss *outage = elector_vacancy_is_outage (self->vacancy) ? &self->vacancy->before->outage : NULL;
+  g_autoptr (GString) names = g_string_new (NULL);
+
+  if (outage == NULL || outage->n_needed == 0
+      || (self->finding.cause != ELECTOR_ROOT_CAUSE_QUORUM_LOSS
+          && self->finding.contributing != ELECTOR_ROOT_CAUSE_QUORUM_LOSS))
+    return NULL;
+  for (guint i = 0; i < outage->n_absent; i++)
+    g_string_append_printf (names, "%s%s",
+                            i == 0                                               ? ""
+                            : outage->n_needed == 1 && i + 1 == outage->n_absent ? _ (" or ")
+                                                                                 : ", ",
+                            get_name (self, outage->absent[i]));
+  if (outage->n_needed == 1)
+    /* Translators: members, like "n1 or n3" */
+    return g_strdup_printf (self->vacancy->after == NULL ? _ ("Bring back %s.") : _ ("A majority needed %s back."),
+                            names->str);
+  return g_strdup_printf (self->vacancy->after == NULL ? _ ("Bring back at least %u of these members: %s.")
+                                                       : _ ("A majority needed %u of these members back: %s."),
+                          outage->n_needed, names->str);
+}
+
 /* Returns the operational remedy, or NULL if none is needed or known. */
 char *
 elector_incident_format_fix (const ElectorIncident *self)
 {
-  g_autofree char *fix = format_cause_fix (self);
+  g_autofree char *absent = format_absent (self);
+  g_autofree char *remedy = format_cause_fix (self);
+  g_autofree char *fix = absent != NULL ? g_strjoin (" ", absent, remedy, NULL) : g_steal_pointer (&remedy);
   const char *failover = _ ("For a failover, first remove what blocked it.");
 
   if (self->blocked == NULL || elector_fact_has (self->blocked, ELECTOR_FACT_IS_HELD)

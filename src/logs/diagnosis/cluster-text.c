@@ -127,6 +127,8 @@ describe_only_incident (const ElectorIncident *incident)
                                                       : _ ("A member had no leader, and did not stand for election");
   if (elector_incident_is_only_lost_contact (incident))
     return _ ("Contact with the leader was lost, and Elector recognized no successor");
+  if (vacancy->before->outage.n_needed > 0 && vacancy->before->outage.to == G_MAXINT64)
+    return _ ("The leader was lost, and no majority is left to elect another");
   if (incident->blocked != NULL)
     return _ ("The leader was lost, and the failover was blocked");
   return _ ("The leader was lost, and Elector recognized no successor");
@@ -483,7 +485,7 @@ has_only_direct_successions (const ElectorClusterReport *self)
 
       if (before == NULL || after == NULL || after->is_inherited || incident->vacancy->is_broken)
         return FALSE;
-      if (before->term != 0 && after->term == before->term + 1)
+      if (after->is_continued || (before->term != 0 && after->term == before->term + 1))
         continue;
       if (cause != ELECTOR_ROOT_CAUSE_SHUTDOWN && cause != ELECTOR_ROOT_CAUSE_TRANSFER
           && cause != ELECTOR_ROOT_CAUSE_PRIORITY && incident->finding.observation != ELECTOR_OBSERVED_ENDED_OR_HUNG

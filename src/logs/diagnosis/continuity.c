@@ -4,9 +4,6 @@
 
 #include "logs/import/operations.h"
 
-/* Members without a leader say so at least once in so many timeouts. A longer gap may hide a whole tenure. */
-#define SIGN_GAP 4
-
 /* A free lock is taken within so many timeouts. */
 #define LOCK_GAP 1
 
@@ -40,7 +37,8 @@ has_complete_log (const ElectorMember *member, gint64 from, gint64 to)
 static gboolean
 has_consecutive_terms (const ElectorVacancy *self)
 {
-  return self->after != NULL && self->before->term != 0 && self->after->term == self->before->term + 1;
+  return self->after != NULL
+         && (self->after->is_continued || (self->before->term != 0 && self->after->term == self->before->term + 1));
 }
 
 /* --- From the loss to the election --- */
@@ -79,7 +77,7 @@ shows_outage (const ElectorFact *fact)
 static ElectorTime
 get_gap (const ElectorVacancy *self, const ElectorCluster *cluster)
 {
-  return (cluster->system->election == ELECTOR_ELECTION_LOCK ? LOCK_GAP : SIGN_GAP) * self->timers->timeout
+  return (cluster->system->election == ELECTOR_ELECTION_LOCK ? LOCK_GAP : ELECTOR_DOUBT_GAP) * self->timers->timeout
          + 2 * self->timers->heartbeat;
 }
 
@@ -108,8 +106,8 @@ is_follower_without_term (const ElectorFact *fact)
 }
 
 /* Whether followers always have a leader, because they give up that role as soon as they lose it. */
-static gboolean
-needs_leader_to_follow (const ElectorCluster *cluster)
+gboolean
+elector_cluster_needs_leader_to_follow (const ElectorCluster *cluster)
 {
   return cluster->system->election == ELECTOR_ELECTION_VOTE
          && elector_log_system_logs (cluster->system, ELECTOR_FACT_TIMEOUT, ELECTOR_FACT_IS_IMMEDIATE);
@@ -120,7 +118,7 @@ needs_leader_to_follow (const ElectorCluster *cluster)
 gboolean
 elector_doubt_is_immediate (const ElectorFact *doubt, const ElectorCluster *cluster)
 {
-  return (elector_fact_has (doubt, ELECTOR_FACT_IS_IMMEDIATE) || needs_leader_to_follow (cluster))
+  return (elector_fact_has (doubt, ELECTOR_FACT_IS_IMMEDIATE) || elector_cluster_needs_leader_to_follow (cluster))
          && doubt->error != ELECTOR_ERROR_KIND_TIMEOUT;
 }
 
@@ -128,7 +126,7 @@ elector_doubt_is_immediate (const ElectorFact *doubt, const ElectorCluster *clus
 gboolean
 elector_fact_follows_unnamed_leader (const ElectorFact *fact, const ElectorCluster *cluster)
 {
-  return is_follower_without_term (fact) && needs_leader_to_follow (cluster);
+  return is_follower_without_term (fact) && elector_cluster_needs_leader_to_follow (cluster);
 }
 
 /* Returns the first or the last such line in a period, or NULL. */
@@ -137,7 +135,7 @@ elector_cluster_find_unnamed_leader (const ElectorCluster *cluster, gint64 from,
 {
   g_autoptr (GPtrArray) facts = NULL;
 
-  if (!needs_leader_to_follow (cluster))
+  if (!elector_cluster_needs_leader_to_follow (cluster))
     return NULL;
   facts = collect (cluster, from, to, is_follower_without_term);
   return facts->len > 0 ? facts->pdata[wants_last ? facts->len - 1 : 0] : NULL;

@@ -16,6 +16,7 @@ gboolean elector_tenure_is_confirmed (const ElectorTenure *self, const ElectorCl
 const ElectorFact *elector_cluster_find_unnamed_leader (const ElectorCluster *cluster, gint64 from, gint64 to,
                                                         gboolean wants_last);
 gboolean elector_fact_follows_unnamed_leader (const ElectorFact *fact, const ElectorCluster *cluster);
+gboolean elector_cluster_needs_leader_to_follow (const ElectorCluster *cluster);
 gboolean elector_doubt_is_immediate (const ElectorFact *doubt, const ElectorCluster *cluster);
 gboolean elector_fact_is_direct_step_down (const ElectorFact *fact);
 gboolean elector_fact_shows_no_leader (const ElectorFact *fact);

@@ -54,7 +54,8 @@ is_unbroken (const ElectorVacancy *self, const ElectorCluster *cluster, gint64 l
   /* Without a line of the old leader, one member may have missed it too early. */
   if (cluster->system->election == ELECTOR_ELECTION_VOTE)
     return self->is_covered && !is_seen_only_in_isolation (self, cluster)
-           && (!self->is_estimated || self->end - last_sign <= ELECTION_TIME * timeout);
+           && (!self->is_estimated || elector_vacancy_is_outage (self)
+               || self->end - last_sign <= ELECTION_TIME * timeout);
 
   /* A member that waits takes the lock when it is free. One that was away does not know who had it meanwhile. */
   if (cluster->system->election == ELECTOR_ELECTION_LOCK && self->before != NULL
@@ -110,7 +111,8 @@ set (ElectorVacancy *self, const ElectorCluster *cluster, ElectorBound bound, El
 static gboolean
 may_be_longer (const ElectorVacancy *self, const ElectorCluster *cluster)
 {
-  gboolean is_silent = self->is_estimated && cluster->system->election == ELECTOR_ELECTION_VOTE;
+  gboolean is_silent = self->is_estimated && cluster->system->election == ELECTOR_ELECTION_VOTE
+                       && !(self->lacks_support && self->before->outage.n_needed > 0);
 
   for (guint i = 1; i <= cluster->members->len && is_silent; i++)
     is_silent =
@@ -163,6 +165,8 @@ elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
       else
         set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->end - self->detected);
     }
+  else if (self->after == NULL && elector_vacancy_is_outage (self))
+    set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->horizon - (is_start_known ? self->start : self->detected));
   else if (last_sign > self->detected
            && (cluster->system->election != ELECTOR_ELECTION_VOTE
                || (self->after == NULL && self->is_covered && would_show_election (cluster)

@@ -209,7 +209,7 @@ elector_incident_is_only_lost_contact (const ElectorIncident *self)
   const ElectorVacancy *vacancy = self->vacancy;
 
   return vacancy->before != NULL && vacancy->after == NULL && vacancy->before->step_down == NULL
-         && vacancy->signal == NULL && vacancy->absence == NULL
+         && vacancy->signal == NULL && vacancy->absence == NULL && vacancy->before->outage.line == NULL
          && (self->blocked == NULL || self->report->cluster->system->election == ELECTOR_ELECTION_VOTE);
 }
 

@@ -147,6 +147,8 @@ elector_incident_format_title (const ElectorIncident *self)
   if (before == NULL && after == NULL)
     g_string_append (text, elector_incident_shows_election (self) ? _ ("Election without a known winner")
                                                                   : _ ("No known leader"));
+  else if (before != NULL && after != NULL && vacancy->after->is_continued)
+    g_string_append_printf (text, _ ("%s lost its majority and regained it"), before);
   else if (before != NULL && after != NULL && vacancy->before->leader == vacancy->after->leader)
     g_string_append_printf (text, _ ("%s lost leadership and regained it"), before);
   else

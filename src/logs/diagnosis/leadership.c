@@ -3,6 +3,7 @@
 #include "logs/diagnosis/leadership.h"
 
 #include "logs/diagnosis/continuity.h"
+#include "logs/diagnosis/quorum.h"
 #include "trace/elector-trace.h"
 
 typedef struct
@@ -201,7 +202,9 @@ are_tenures_confirmed (const ElectorLeadership *self)
       if (end != NULL && end->start == ELECTOR_UNKNOWN_TIME)
         to = end->detected - 1;
       if (end != NULL
-          && (to <= from || (end->after != NULL && tenure->term != 0 && end->after->term == tenure->term + 1)))
+          && (to <= from
+              || (end->after != NULL
+                  && (end->after->is_continued || (tenure->term != 0 && end->after->term == tenure->term + 1)))))
         continue;
       if (!elector_tenure_is_confirmed (tenure, self->cluster, elector_timers_find (self->timers, from)->timeout, from,
                                         to))
@@ -230,6 +233,7 @@ elector_leadership_new (const ElectorCluster *cluster)
   g_ptr_array_sort (self->process_ends, compare_members);
   self->tenures = elector_tenures_find (cluster, self->timers);
   self->second_leaders = elector_second_leaders_extract (cluster, self->tenures);
+  elector_tenures_find_outages (self->tenures, cluster, self->timers);
   self->vacancies = elector_vacancies_find (cluster, self->tenures, self->second_leaders, self->timers);
   self->periods = g_array_new (FALSE, FALSE, sizeof (ElectorPeriod));
   build_periods (self);

@@ -42,7 +42,7 @@ add_leader (const ElectorClusterReport *self, GString *text)
       || (self->incidents->len > 0
           && elector_cluster_report_get_incident (self, self->incidents->len - 1)->vacancy->after == NULL))
     g_string_append (text, _ ("no leader is known"));
-  else if ((leadership->is_known_throughout || (last->elected != NULL && !member->is_filtered))
+  else if ((leadership->is_known_throughout || ((last->elected != NULL || last->is_continued) && !member->is_filtered))
            && (process == NULL || !process->may_have_ended))
     g_string_append_printf (text, _ ("%s leads"), member->name);
   else

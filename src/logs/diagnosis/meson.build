@@ -11,6 +11,7 @@ diagnosis_sources = files(
   'leadership.c',
   'member-text.c',
   'observations.c',
+  'quorum.c',
   'quote-text.c',
   'prelude.c',
   'reasons.c',

@@ -103,8 +103,9 @@ count_electors (const ElectorCase *loss)
 static guint
 count_minority (const ElectorCase *loss)
 {
-  return ((loss->cluster->n_voters > 0 ? elector_cluster_count_voters_at (loss->cluster, loss->vacancy->detected)
-                                       : MAX (count_electors (loss), 3))
+  return ((loss->cluster->n_voters > 0
+               ? MAX (count_electors (loss), elector_cluster_count_voters_at (loss->cluster, loss->vacancy->detected))
+               : MAX (count_electors (loss), 3))
           - 1)
          / 2;
 }
@@ -569,7 +570,7 @@ find_overdue_line (const ElectorCase *loss)
       || ends_by (loss, ELECTOR_FACT_START) || !elector_member_covers (loss->leader, vacancy->detected, 0))
     return NULL;
   /* One member that misses the leader may have a problem of its own. */
-  if (vacancy->n_doubters <= count_minority (loss)
+  if (vacancy->n_doubters <= count_minority (loss) && !vacancy->lacks_support
       && (vacancy->after == NULL || vacancy->horizon >= loss->step_down->time))
     return NULL;
   since = elector_fact_get_latest (vacancy->doubt)
@@ -764,6 +765,29 @@ observe_peers_down (const ElectorCase *loss, ElectorEvidence *evidence)
   evidence->precedes_loss = had_lost_majority (loss);
   return note (evidence, n_down > minority ? SEEN (PEERS_DOWN) : SEEN (PEERS_UNRESPONSIVE), 0,
                ends_by (loss, ELECTOR_FACT_ALONE) ? loss->step_down : vacancy->doubt, NULL);
+}
+
+/* No election could succeed, although the absent voters were not all down. */
+static ElectorObservation
+observe_outage (const ElectorCase *loss, ElectorEvidence *evidence)
+{
+  const ElectorQuorumLoss *outage = &loss->vacancy->before->outage;
+  guint n_down = 0;
+
+  elector_evidence_quote (evidence, outage->line);
+  for (guint i = 0; i < outage->n_absent; i++)
+    {
+      const ElectorMemberProcess *process =
+          elector_member_find_process (elector_cluster_get_member (loss->cluster, outage->absent[i]), outage->from);
+      gboolean is_down =
+          process != NULL && (process->down_from <= loss->vacancy->horizon || process->ready > outage->start);
+
+      blame (evidence, outage->absent[i], is_down && process->down_from <= outage->from ? process->end : NULL);
+      n_down += is_down;
+    }
+  return outage->n_needed > 0 && n_down <= count_minority (loss) && elector_vacancy_is_outage (loss->vacancy)
+             ? SEEN (PEERS_UNRESPONSIVE)
+             : NOTHING;
 }
 
 /* Whether too few electors can have run at a time, for lack of others than the old leader. Blames those. A member that
@@ -1039,13 +1063,16 @@ observe_timeout (const ElectorCase *loss, ElectorEvidence *evidence)
   return note (evidence, may_be_forced (loss) ? SEEN (NO_TAKEOVER) : SEEN (TIMED_OUT), 0, doubt, NULL);
 }
 
-/* No term was raised in vain: the successor has the very next one, or members ask before they raise theirs. */
+/* No term was raised in vain: the leader has kept its own, the successor has the very next one, or members ask before
+ * they raise theirs. */
 static ElectorObservation
 observe_terms (const ElectorCase *loss, ElectorEvidence *evidence)
 {
   const ElectorVacancy *vacancy = loss->vacancy;
   const ElectorFact *role = find_pre_vote (loss);
 
+  if (vacancy->after != NULL && vacancy->after->is_continued)
+    return note (evidence, SEEN (KEPT_ROLE), 0, vacancy->after->claim, NULL);
   if (vacancy->before != NULL && has_other_successor (loss) && vacancy->before->term != 0
       && vacancy->after->term == vacancy->before->term + 1)
     return note (evidence, SEEN (NEXT_TERM), 0, vacancy->after->claim, NULL);
@@ -1121,7 +1148,7 @@ observe_isolation (const ElectorCase *loss, ElectorEvidence *evidence)
 
   both = MAX (running->time, vacancy->doubt->time) + loss->slack;
   contact = elector_case_find_contact (loss, MIN (running->time, vacancy->doubt->time));
-  if (contact != NULL && contact->time <= both)
+  if (contact != NULL && contact->time <= both + (vacancy->before->outage.n_absent > 0 ? loss->timeout : 0))
     return NOTHING;
 
   /* Peers that miss the leader only after it has stepped down may just have woken up. Then it takes part in the next
@@ -1198,7 +1225,7 @@ observe_higher_term (const ElectorCase *loss, ElectorEvidence *evidence)
   guint32 term = ends_by (loss, ELECTOR_FACT_NEWER) ? find_deposing_term (loss, newer) : 0;
   guint n_missing;
 
-  if (term == 0 || vacancy->n_doubters > count_minority (loss))
+  if (term == 0 || vacancy->lacks_support || vacancy->n_doubters > count_minority (loss))
     return NOTHING;
 
   /* If its majority needed the candidate, the leader may have been the one that fell silent. */
@@ -1405,6 +1432,7 @@ static const struct
   { observe_watchdog, ELECTOR_ANY_ELECTION, TRUE },
   { observe_service, ELECTOR_BY_LOCK, TRUE },
   { observe_peers_down, ELECTOR_BY_VOTE | ELECTOR_BY_MONITOR, FALSE },
+  { observe_outage, ELECTOR_BY_VOTE, TRUE },
   { observe_wait, ELECTOR_BY_VOTE | ELECTOR_BY_MONITOR, FALSE },
   { observe_connections, ELECTOR_BY_VOTE, FALSE },
   { observe_obstacle, ELECTOR_BY_VOTE, FALSE },

@@ -59,7 +59,7 @@ count_reports (const ElectorMember *member, guint peer, gint64 from, gint64 to)
           || elector_fact_is (fact, ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (ROLE)) || elector_fact_is_grant (fact)
           || (fact->kind == ELECTOR_FACT_SILENT && fact->peer != peer))
         return -1;
-      n_reports += fact->kind == ELECTOR_FACT_SILENT;
+      n_reports += fact->peer == peer && elector_fact_reports_lost_contact (fact);
     }
   return n_reports;
 }

@@ -142,6 +142,8 @@ static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
        SEEN (HIGHER_TERM)),
   ROW (WAITED, "waited", NARROWS, 0, 0,
        N_ ("The election waited {measure} for a majority, because these members were down: {culprits}.")),
+  ROW (KEPT_ROLE, "kept-role", NARROWS, 0, ENDED | PLANNED | DISRUPTION,
+       N_ ("{leader} led again without an election.")),
 };
 
 /* A cause is considered in a system that elects in one of these ways, and that has a line of the given kind. */

@@ -304,6 +304,7 @@ precedes_current (const Finder *self, guint leader, const ElectorFact *fact)
   const ElectorTenure *current = self->current;
   const ElectorMember *member = elector_cluster_get_member (self->cluster, leader), *rival;
   const ElectorTimers *timers = elector_timers_find (self->timers, fact->time);
+  const ElectorFact *news = NULL;
 
   if (current == NULL || current->leader == leader || current->is_inherited)
     return FALSE;
@@ -314,6 +315,12 @@ precedes_current (const Finder *self, guint leader, const ElectorFact *fact)
     return FALSE;
   if (self->members[leader].view == current && fact > elector_member_get_fact (member, 0)
       && fact[-1].peer == current->leader && fact->time - fact[-1].time < ELECTOR_SEC)
+    return TRUE;
+
+  /* It steps down, and at once learns of the leader that the others have. */
+  news = elector_member_find_first (member, ELECTOR_FACT_BIT (LEADER), fact->time, fact->time + ELECTOR_SEC);
+  if (fact->kind == ELECTOR_FACT_ALONE && news != NULL && news->peer == current->leader && news->term == current->term
+      && self->members[leader].own == NULL && self->members[leader].view == NULL)
     return TRUE;
 
   /* The current holder's lock cannot have expired early enough for another one to miss its own deadline. */

@@ -10,6 +10,19 @@
 /* Lines that are further apart belong to separate runs of a cluster. */
 #define ELECTOR_RUN_GAP (7 * 24 * 3600 * ELECTOR_SEC)
 
+/* A period in which no leader can have had a majority; see quorum.h. */
+typedef struct
+{
+  const ElectorFact *line; /* that shows its beginning; NULL: there is no such period */
+  gboolean is_complaint;   /* In that line, a follower misses the leader. */
+  gint64 start;            /* one timeout before from, if that follower has waited for it */
+  gint64 from;             /* the time of the line */
+  gint64 to;               /* G_MAXINT64: beyond the last line */
+  guint n_needed;          /* how many of the absent voters an election needed */
+  guint n_absent;
+  guint16 absent[8];
+} ElectorQuorumLoss;
+
 typedef struct
 {
   guint leader;
@@ -27,6 +40,8 @@ typedef struct
   guint32 term_max;             /* an upper bound for an unknown term, or 0 */
   guint era;                    /* counts how often the terms have started over */
   gint64 rank;                  /* orders the tenures of an era */
+  gboolean is_continued;        /* it goes on with the one before it, after an outage without an election */
+  ElectorQuorumLoss outage;     /* in which it ends */
 } ElectorTenure;
 
 GPtrArray *elector_tenures_find (const ElectorCluster *cluster, GArray *timers);

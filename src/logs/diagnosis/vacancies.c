@@ -7,9 +7,6 @@
 #include "logs/diagnosis/prelude.h"
 #include "logs/import/operations.h"
 
-/* Signs of doubt that are more timeouts apart do not belong to the same loss of the leader. */
-#define DOUBT_GAP 4
-
 /* A process may take this long, plus a few timeouts, to stop after a signal. */
 #define SHUTDOWN_TIME (60 * ELECTOR_SEC)
 
@@ -40,6 +37,16 @@ ElectorTime
 elector_vacancy_get_patience (const ElectorVacancy *vacancy, const ElectorCluster *cluster)
 {
   return (ElectorTime) ((double) vacancy->timers->timeout * (2 * cluster->product->timeout_spread - 0.875));
+}
+
+/* Whether the voters' states show that no leader had a majority, from about when the loss was noticed to its end. */
+gboolean
+elector_vacancy_is_outage (const ElectorVacancy *self)
+{
+  const ElectorQuorumLoss *outage = self->before != NULL ? &self->before->outage : NULL;
+
+  return outage != NULL && outage->line != NULL && outage->from <= self->detected + 2 * self->timers->timeout
+         && outage->to >= self->horizon - (self->after != NULL ? 2 * self->timers->timeout : 0);
 }
 
 /* --- When the others missed the leader --- */
@@ -99,7 +106,7 @@ find_member_doubt (const ElectorMember *member, const ElectorVacancy *vacancy, g
   const ElectorFact *doubt = NULL;
   ElectorTime timeout = vacancy->timers->timeout;
   gint64 from = tenure->is_inherited && tenure->claim->kind != ELECTOR_FACT_TAKE_OVER
-                    ? tenure->start - DOUBT_GAP * timeout
+                    ? tenure->start - ELECTOR_DOUBT_GAP * timeout
                     : tenure->start;
   gboolean has_lost = FALSE;
 
@@ -121,7 +128,7 @@ find_member_doubt (const ElectorMember *member, const ElectorVacancy *vacancy, g
       else if (is_doubt (fact, tenure->leader, accepts_weak) && (fact->term == 0 || fact->term >= tenure->term))
         {
           /* Some systems do not log that a member hears its leader again. Then the doubts just stop. */
-          if (doubt == NULL || (!has_lost && fact->time - from > DOUBT_GAP * timeout)
+          if (doubt == NULL || (!has_lost && fact->time - from > ELECTOR_DOUBT_GAP * timeout)
               || (fact->kind == ELECTOR_FACT_TIMEOUT && fact->peer != 0 && doubt->peer == 0 && !has_lost))
             doubt = fact;
           has_lost = has_lost || fact->kind == ELECTOR_FACT_LOST;
@@ -198,6 +205,7 @@ choose_doubt (const Finder *self, ElectorVacancy *vacancy)
 {
   g_autoptr (GPtrArray) doubts = find_doubts (self, vacancy);
   const ElectorFact *step_down = get_timely_step_down (vacancy);
+  const ElectorQuorumLoss *outage = &vacancy->before->outage;
   guint first = 0;
 
   vacancy->doubt = NULL;
@@ -205,13 +213,24 @@ choose_doubt (const Finder *self, ElectorVacancy *vacancy)
   for (guint i = 0; i < doubts->len; i++)
     if (step_down == NULL || elector_fact_get_latest (doubts->pdata[i]) < step_down->time - 10 * ELECTOR_MSEC)
       vacancy->n_doubters++;
+  vacancy->lacks_support = vacancy->n_doubters >= count_majority (self, vacancy);
+
+  /* With other voters absent, fewer complaints suffice. The one that takes the majority away dates the loss. */
+  if (!vacancy->lacks_support && outage->is_complaint && outage->n_needed > 0
+      && outage->from < (step_down != NULL ? step_down->time - vacancy->timers->timeout / 4 : vacancy->horizon + 1))
+    {
+      vacancy->lacks_support = TRUE;
+      vacancy->doubt = outage->line;
+      return;
+    }
   while (first + 1 < doubts->len && is_premature (self, vacancy, doubts->pdata[first], doubts->pdata[first + 1]))
     first++;
 
   /* A leader that keeps its majority is not lost because one member misses it. */
-  while (step_down != NULL && vacancy->n_doubters < count_majority (self, vacancy) && first < doubts->len
+  while (step_down != NULL && !vacancy->lacks_support && first < doubts->len
          && ((const ElectorFact *) doubts->pdata[first])->time
-                < step_down->time - (step_down->kind == ELECTOR_FACT_NEWER ? 0 : DOUBT_GAP * vacancy->timers->timeout))
+                < step_down->time
+                      - (step_down->kind == ELECTOR_FACT_NEWER ? 0 : ELECTOR_DOUBT_GAP * vacancy->timers->timeout))
     first++;
   if (first < doubts->len)
     vacancy->doubt = doubts->pdata[first];
@@ -224,6 +243,7 @@ choose_doubt (const Finder *self, ElectorVacancy *vacancy)
     {
       vacancy->doubt = NULL;
       vacancy->n_doubters = 0;
+      vacancy->lacks_support = FALSE;
     }
 }
 
@@ -506,8 +526,7 @@ find_start (const Finder *self, ElectorVacancy *vacancy)
   estimate = estimate_silence (self, vacancy, &is_assumed);
 
   /* A leader that learns from the others that they have given up on it had stopped acting before. */
-  if (logged != NULL && logged->kind != ELECTOR_FACT_ALONE && vacancy->n_doubters >= count_majority (self, vacancy)
-      && takeover == NULL)
+  if (logged != NULL && logged->kind != ELECTOR_FACT_ALONE && vacancy->lacks_support && takeover == NULL)
     logged = NULL;
   if (logged == NULL && takeover != NULL && takeover->time <= vacancy->detected + ELECTOR_SEC)
     logged = takeover;
@@ -536,7 +555,7 @@ find_start (const Finder *self, ElectorVacancy *vacancy)
       && self->cluster->system->election == ELECTOR_ELECTION_VOTE)
     vacancy->may_start_earlier |= elector_member_is_starting (
         elector_cluster_get_member (self->cluster, vacancy->doubt->member), vacancy->doubt, ELECTOR_FACT_BIT (LEADER),
-        MAX (vacancy->doubt->time - DOUBT_GAP * vacancy->timers->timeout, vacancy->before->start));
+        MAX (vacancy->doubt->time - ELECTOR_DOUBT_GAP * vacancy->timers->timeout, vacancy->before->start));
 
   /* A monitor reports a leader as down only after it has been silent for the timeout. */
   if (self->cluster->system->election == ELECTOR_ELECTION_MONITOR && logged == NULL && vacancy->doubt != NULL
@@ -563,6 +582,29 @@ find_start (const Finder *self, ElectorVacancy *vacancy)
     }
   if (logged == NULL && vacancy->absence != NULL && vacancy->last_renewal == NULL)
     date_by_absence (self, vacancy);
+}
+
+/* A leader that resigns late, or never, was lost when its majority was. A running leader resigns by its
+ * deadline, and then its own line stays the start. */
+static void
+date_by_outage (const Finder *self, ElectorVacancy *vacancy)
+{
+  const ElectorQuorumLoss *outage = &vacancy->before->outage;
+  const ElectorTimers *timers = vacancy->timers;
+  gint64 start = outage->start;
+  gboolean has_waited = start < outage->from;
+
+  if (outage->line == NULL || outage->from > vacancy->horizon
+      || (vacancy->start != ELECTOR_UNKNOWN_TIME
+              ? vacancy->start <= start + MAX (timers->deadline, timers->timeout) * 5 / 4
+              : outage->n_needed == 0))
+    return;
+  vacancy->start = start;
+  vacancy->detected = MIN (vacancy->detected, outage->from);
+  vacancy->silent_since = MIN (vacancy->silent_since, start);
+  vacancy->is_estimated = TRUE;
+  vacancy->is_assumed = has_waited && !timers->is_logged;
+  vacancy->may_start_earlier = !has_waited;
 }
 
 /* --- Whether there is a vacancy --- */
@@ -599,48 +641,28 @@ confirms_leader (const ElectorMember *member, const ElectorVacancy *vacancy)
          && (last->term == 0 || last->term == vacancy->before->term);
 }
 
-/* Whether the other logs show that the last leader was well after one member began to miss it. */
+/* Whether a voter's log shows that the last leader was well after another member began to miss it: the voter names it,
+ * misses only that member, or goes on without a timeout. */
 static gboolean
-survives_doubt (const Finder *self, const ElectorVacancy *vacancy)
+vouches_for_leader (const Finder *self, const ElectorVacancy *vacancy, guint number)
 {
-  gint64 from = vacancy->doubt->time, to = from + ELECTOR_DOUBT_SPREAD * vacancy->timers->timeout;
-  guint n_content = 0;
+  const ElectorMember *member = elector_cluster_get_member (self->cluster, number);
+  ElectorTime timeout = vacancy->timers->timeout;
+  gint64 from = vacancy->doubt->time;
+  gboolean is_leader = number == vacancy->before->leader;
+  const ElectorFact *last = elector_member_find_last (member, ELECTOR_FACTS_ACTIVITY,
+                                                      is_leader ? from - timeout / 10 : from + timeout, G_MAXINT64);
 
-  if (vacancy->n_doubters >= count_majority (self, vacancy))
-    return FALSE;
-
-  /* A lock is free for all members, and monitors attempt a failover only if they agree. */
-  if (self->cluster->system->election != ELECTOR_ELECTION_VOTE
-      && elector_member_find_first (elector_cluster_get_member (self->cluster, vacancy->doubt->member),
-                                    ELECTOR_FACT_BIT (BLOCKED) | ELECTOR_FACT_BIT (NO_LEADER), from, G_MAXINT64)
-             != NULL)
-    return FALSE;
-  if (!knew_leader (elector_cluster_get_member (self->cluster, vacancy->doubt->member), vacancy))
-    return TRUE;
-  for (guint i = 1; i <= self->cluster->members->len; i++)
-    {
-      const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
-      const ElectorFact *last = elector_member_find_last (member, ELECTOR_FACTS_ACTIVITY, from, G_MAXINT64);
-
-      if (i == vacancy->doubt->member || !member->is_voter)
-        continue;
-      if (last != NULL && elector_fact_has (last, ELECTOR_FACT_IS_LOYAL)
-          && (i == vacancy->before->leader || last->time > from + vacancy->timers->timeout))
-        return TRUE;
-      if (self->cluster->system->election == ELECTOR_ELECTION_VOTE && confirms_leader (member, vacancy))
-        return TRUE;
-      if (elector_member_misses_only (
-              member, vacancy->doubt->member,
-              MAX (from - 2 * vacancy->timers->timeout,
-                   elector_fact_get_latest (vacancy->before->claim) + vacancy->timers->timeout / 4),
-              G_MAXINT64))
-        return TRUE;
-      if (elector_member_covers (member, from, to) && (i == vacancy->before->leader || knew_leader (member, vacancy))
-          && elector_member_find_first (member, ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (START), from, G_MAXINT64)
-                 == NULL)
-        n_content++;
-    }
-  return n_content > 0;
+  return (last != NULL && elector_fact_has (last, ELECTOR_FACT_IS_LOYAL | ELECTOR_FACT_IS_LEADER))
+         || (self->cluster->system->election == ELECTOR_ELECTION_VOTE && confirms_leader (member, vacancy))
+         || elector_member_misses_only (
+             member, vacancy->doubt->member,
+             MAX (from - 2 * timeout, elector_fact_get_latest (vacancy->before->claim) + timeout / 4), G_MAXINT64)
+         || (elector_member_covers (member, from, from + ELECTOR_DOUBT_SPREAD * timeout)
+             && (is_leader || knew_leader (member, vacancy))
+             && elector_member_find_first (member, ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (START), from,
+                                           G_MAXINT64)
+                    == NULL);
 }
 
 /* Whether the logs end with every member being stopped on purpose, which loses no leader. */
@@ -671,12 +693,32 @@ is_last_tenure_over (const Finder *self, const ElectorVacancy *vacancy)
 
   if (vacancy->signal != NULL)
     return !is_whole_cluster_shut_down (self);
-  if (tenure->step_down != NULL || vacancy->absence != NULL)
+  if (tenure->step_down != NULL || vacancy->absence != NULL || tenure->outage.line != NULL)
     return TRUE;
 
   /* A preferred member stands against a healthy leader. */
-  return vacancy->doubt != NULL && !elector_fact_has (vacancy->doubt, ELECTOR_FACT_IS_WANTED)
-         && !survives_doubt (self, vacancy);
+  if (vacancy->doubt == NULL || elector_fact_has (vacancy->doubt, ELECTOR_FACT_IS_WANTED))
+    return FALSE;
+
+  /* A lock is free for all members, and monitors attempt a failover only if they agree. */
+  if (vacancy->lacks_support
+      || (self->cluster->system->election != ELECTOR_ELECTION_VOTE
+          && elector_member_find_first (elector_cluster_get_member (self->cluster, vacancy->doubt->member),
+                                        ELECTOR_FACT_BIT (BLOCKED) | ELECTOR_FACT_BIT (NO_LEADER), vacancy->doubt->time,
+                                        G_MAXINT64)
+                 != NULL))
+    return TRUE;
+
+  /* A minority misses the leader. Unless a log shows it to be well, the report says that contact was lost. A member
+   * that never knew it still misses an earlier one. */
+  if (!elector_cluster_needs_leader_to_follow (self->cluster)
+      && !knew_leader (elector_cluster_get_member (self->cluster, vacancy->doubt->member), vacancy))
+    return FALSE;
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    if (i != vacancy->doubt->member && elector_cluster_get_member (self->cluster, i)->is_voter
+        && vouches_for_leader (self, vacancy, i))
+      return FALSE;
+  return TRUE;
 }
 
 /* Whether a monitor was told to watch another address, and no line shows that the old leader was lost. */
@@ -703,6 +745,8 @@ is_covered (const Finder *self, const ElectorVacancy *vacancy)
   gboolean names_leaders = FALSE;
 
   if (before != NULL && after != NULL && before->term != 0 && after->term == before->term + 1)
+    return TRUE;
+  if (elector_vacancy_is_outage (vacancy))
     return TRUE;
 
   /* Only its next start shows the loss, so anything may have happened while it was down. */
@@ -764,7 +808,8 @@ is_election_witnessed (const Finder *self, const ElectorVacancy *vacancy)
   if (vacancy->before != NULL && claim->member == vacancy->before->leader
       && claim->time - vacancy->silent_since > vacancy->timers->timeout)
     answer = NULL;
-  return vacancy->after->elected != NULL || self->cluster->system->election == ELECTOR_ELECTION_MONITOR
+  return vacancy->after->elected != NULL || vacancy->after->is_continued
+         || self->cluster->system->election == ELECTOR_ELECTION_MONITOR
          || (answer != NULL && !elector_fact_has (answer, ELECTOR_FACT_IS_LOYAL | ELECTOR_FACT_IS_PRE));
 }
 
@@ -819,7 +864,7 @@ examine_loss (const Finder *self, ElectorVacancy *vacancy)
 
   /* A leader that hands over was there, whatever one member thought before. */
   takeover = find_takeover (self, vacancy);
-  if (takeover != NULL && vacancy->doubt != NULL && vacancy->n_doubters < count_majority (self, vacancy)
+  if (takeover != NULL && vacancy->doubt != NULL && !vacancy->lacks_support
       && vacancy->doubt->time < takeover->time - ELECTOR_SEC)
     {
       vacancy->doubt = NULL;
@@ -833,6 +878,7 @@ examine_loss (const Finder *self, ElectorVacancy *vacancy)
       choose_doubt (self, vacancy);
     }
   find_start (self, vacancy);
+  date_by_outage (self, vacancy);
   vacancy->after = after;
   vacancy->horizon = horizon;
 }

@@ -12,6 +12,9 @@
 /* If one member misses the leader, a second one that cannot hear it either follows within so many timeouts. */
 #define ELECTOR_DOUBT_SPREAD 3
 
+/* Members without a leader say so at least once in so many timeouts. A longer gap may hide a whole tenure. */
+#define ELECTOR_DOUBT_GAP 4
+
 /* How a duration relates to the true one. */
 typedef enum
 {
@@ -47,14 +50,16 @@ typedef struct
   const ElectorFact *departure;    /* another member's line that the old leader has stopped in order, or NULL */
   const ElectorFact *last_renewal; /* of a lock that was free again before it could have expired, or NULL */
   const ElectorMemberProcess
-      *absence;        /* the process that led, if its peers saw it end before it stepped down; or NULL */
-  guint n_doubters;    /* how many members missed it before it stepped down */
-  gint64 detected;     /* when any member first noticed the loss */
-  gint64 silent_since; /* the latest time at which the fault can have begun */
-  gint64 horizon;      /* end, or else the last line */
-  gint64 known_until;  /* the lines up to this time are about this loss; the horizon unless it is broken */
+      *absence;           /* the process that led, if its peers saw it end before it stepped down; or NULL */
+  guint n_doubters;       /* how many members missed it before it stepped down */
+  gboolean lacks_support; /* those and the absent voters left it no majority */
+  gint64 detected;        /* when any member first noticed the loss */
+  gint64 silent_since;    /* the latest time at which the fault can have begun */
+  gint64 horizon;         /* end, or else the last line */
+  gint64 known_until;     /* the lines up to this time are about this loss; the horizon unless it is broken */
 } ElectorVacancy;
 
 GArray *elector_vacancies_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *seconds, GArray *timers);
 ElectorTime elector_vacancy_get_patience (const ElectorVacancy *vacancy, const ElectorCluster *cluster);
+gboolean elector_vacancy_is_outage (const ElectorVacancy *self);
 gboolean elector_fact_is_campaign (const ElectorFact *fact);

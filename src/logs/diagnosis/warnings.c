@@ -7,9 +7,6 @@
 #include "logs/import/operations.h"
 #include "trace/elector-trace.h"
 
-/* Reports of one outage follow each other within two timeouts and this time. */
-#define REPORT_INTERVAL (10 * ELECTOR_SEC)
-
 #define RECONNECT_TIME (5 * ELECTOR_SEC)
 
 /* So many restarts within this time are a loop. */
@@ -198,7 +195,7 @@ collect_lines (const ElectorLeadership *leadership)
 static ElectorTime
 get_interval (const ElectorLeadership *leadership, gint64 time)
 {
-  return 2 * elector_timers_find (leadership->timers, time)->timeout + REPORT_INTERVAL;
+  return 2 * elector_timers_find (leadership->timers, time)->timeout + ELECTOR_REPORT_INTERVAL;
 }
 
 /* --- Routine operations --- */
@@ -465,14 +462,18 @@ warn_of_absences (ElectorWarning **table, const ElectorLeadership *leadership, g
                           >= elector_member_find_process (member, G_MAXINT64)->first->time;
 }
 
-/* A voter that a peer has dropped, and that is not back, is at least unreachable. Later errors about it say more. */
+/* A voter that a peer has dropped, and that is not back, is at least unreachable. Later errors about it say more, and a
+ * timeout is a warning already. */
 static void
 warn_of_lost_contact (ElectorWarning **table, const ElectorLeadership *leadership, guint number)
 {
   const ElectorMember *member = elector_cluster_get_member (leadership->cluster, number);
   ElectorWarning **slot = &table[ELECTOR_WARNING_PEER_UNREACHABLE * leadership->cluster->members->len + number - 1];
 
-  if (member->lost_contact == NULL || !elector_member_is_voter_at (member, leadership->last)
+  if (member->lost_contact == NULL
+      || (member->lost_contact->kind == ELECTOR_FACT_SILENT
+          && !elector_fact_has (member->lost_contact, ELECTOR_FACT_IS_REFUSED))
+      || !elector_member_is_voter_at (member, leadership->last)
       || (*slot != NULL
           && ((const ElectorFact *) (*slot)->facts->pdata[(*slot)->facts->len - 1])->time > member->lost_contact->time))
     return;
@@ -545,7 +546,7 @@ is_missed_only_while_down (const ElectorMember *member, const ElectorWarning *un
       if (process == NULL
           || !(elector_member_is_stopping (member, time)
                || (process->end != NULL && time >= process->last_seen - RECONNECT_TIME && time <= process->down_to)
-               || (process->is_restart && time <= process->ready + REPORT_INTERVAL)))
+               || (process->is_restart && time <= process->ready + ELECTOR_REPORT_INTERVAL)))
         return FALSE;
     }
   return TRUE;

@@ -224,6 +224,14 @@ elector_fact_is_grant (const ElectorFact *self)
   return (self->flags & (ELECTOR_FACT_IS_YES | ELECTOR_FACT_IS_PRE)) == ELECTOR_FACT_IS_YES;
 }
 
+/* Whether the writer cannot reach its peer, or has dropped it. */
+static inline gboolean
+elector_fact_reports_lost_contact (const ElectorFact *self)
+{
+  return self->kind == ELECTOR_FACT_SILENT
+         || (self->kind == ELECTOR_FACT_DISCONNECTED && !elector_fact_has (self, ELECTOR_FACT_IS_TENTATIVE));
+}
+
 /* Returns the member that a line names as the previous leader, or 0. */
 static inline guint16
 elector_fact_get_previous_leader (const ElectorFact *self)

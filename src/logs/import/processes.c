@@ -330,11 +330,26 @@ find_absence (const ElectorCluster *self, const ElectorMember *member, ElectorMe
     process->exit = ELECTOR_PROCESS_END_UNKNOWN;
 }
 
-/* Returns the first line since a member's last sign of life in which a peer drops it, or is refused although
- * its start has long been silent; or NULL. That does not tell a dead member from one that is paused or cut off. */
-static const ElectorFact *
-find_lost_contact (const ElectorMember *member, const GPtrArray *mentions)
+/* Whether a report is among the last lines of the logs, and its writer is not itself reported as unreachable. */
+static gboolean
+is_current (const ElectorCluster *self, const ElectorFact *report, const GPtrArray *about_writer)
 {
+  ElectorTime interval = 2 * self->product->defaults[ELECTOR_SETTING_TIMEOUT] + ELECTOR_REPORT_INTERVAL;
+  const ElectorFact *other = about_writer->len > 0 ? about_writer->pdata[about_writer->len - 1] : NULL;
+
+  return !elector_member_covers (elector_cluster_get_member (self, report->member), report->time,
+                                 report->time + interval)
+         && (other == NULL || !elector_fact_reports_lost_contact (other) || other->time < report->time - interval);
+}
+
+/* Returns the first line since a member's last sign of life in which a peer drops it, is refused although its start has
+ * long been silent, or still cannot reach it; or NULL. That does not tell a dead member from one that is paused or cut
+ * off. */
+static const ElectorFact *
+find_lost_contact (const ElectorCluster *self, guint number, const GPtrArray *all_mentions)
+{
+  const ElectorMember *member = elector_cluster_get_member (self, number);
+  const GPtrArray *mentions = all_mentions->pdata[number - 1];
   const ElectorMemberProcess *process = elector_member_find_process (member, G_MAXINT64);
   const ElectorFact *first = NULL;
 
@@ -344,10 +359,11 @@ find_lost_contact (const ElectorMember *member, const GPtrArray *mentions)
 
       if (shows_life (line) || (process != NULL && line->time <= process->last_seen))
         break;
-      if (line->kind == ELECTOR_FACT_DISCONNECTED
-              ? !elector_fact_has (line, ELECTOR_FACT_IS_TENTATIVE)
-              : process != NULL && !member->is_filtered && line->peer != 0
-                    && elector_fact_has (line, ELECTOR_FACT_IS_REFUSED) && line->time > process->last_seen + RETRY_TIME)
+      if (line->kind == ELECTOR_FACT_DISCONNECTED ? !elector_fact_has (line, ELECTOR_FACT_IS_TENTATIVE)
+          : process == NULL || member->is_filtered || line->peer == 0 ? FALSE
+          : elector_fact_has (line, ELECTOR_FACT_IS_REFUSED)
+              ? line->time > process->last_seen + RETRY_TIME
+              : line->kind == ELECTOR_FACT_SILENT && is_current (self, line, all_mentions->pdata[line->member - 1]))
         first = line;
     }
   return first;
@@ -372,7 +388,7 @@ elector_cluster_find_processes (ElectorCluster *self)
           read_other_lines (member, get_process (member, k), next);
           find_absence (self, member, get_process (member, k), next, mentions->pdata[i - 1]);
         }
-      member->lost_contact = find_lost_contact (member, mentions->pdata[i - 1]);
+      member->lost_contact = find_lost_contact (self, i, mentions);
     }
 }
 

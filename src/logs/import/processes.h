@@ -13,6 +13,9 @@
 /* A process may log for so long before the line that marks its start. */
 #define ELECTOR_START_UP_TIME (60 * ELECTOR_SEC)
 
+/* Reports of one unreachable member follow each other within two timeouts and this time. */
+#define ELECTOR_REPORT_INTERVAL (10 * ELECTOR_SEC)
+
 typedef enum
 {
   ELECTOR_PROCESS_END_NONE, /* No line shows that the process has ended. */

@@ -273,7 +273,8 @@ class Membership(Routine):
 
     def test_timeouts_do_not_show_that_they_died(self):
         files = replace(load("etcd-two"), "connection refused|unexpected EOF", "i/o timeout")
-        self.assertRegex(self.text(files), "(?s)Cause: unknown.*end before that time: n1, n3")
+        self.assertRegex(self.text(files), "(?s)contact with n1, n3 is lost.*down or did not respond: n1, n3")
+        self.assertEqual(self.diagnose(files)["absences"], [])
 
 
 class Host(Routine):

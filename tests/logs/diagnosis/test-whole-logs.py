@@ -146,7 +146,7 @@ class Outages(DiagnosisTest):
 
     def test_the_only_peer_of_a_frozen_leader_is_not_disruptive(self):
         incident = self.diagnose(load("mongodb-frozen-alone"))["incidents"][1]
-        self.assertEqual((incident["cause"], "stall" in incident["candidates"]), ("unknown", True))
+        self.assertEqual(incident["cause"], "stall")
 
     def test_a_winner_without_followers_accepts_no_writes(self):
         self.assertGreater(self.diagnose(load("zookeeper-no-followers"))["incidents"][0]["write_downtime_ms"], 20000)
@@ -184,6 +184,52 @@ class Outages(DiagnosisTest):
         for logs in files, digits:
             self.assertIn("3 voting members", self.text(logs))
             self.assertEqual(self.diagnose(logs)["members"], ["n1", "n2", "n3"])
+
+
+class Quorum(DiagnosisTest):
+    def test_a_missing_majority_is_an_outage(self):
+        for name, start, seconds, bound, absent in (
+                ("zookeeper-frozen-leader", "00:05:26", 22.6, "at-least", "Bring back n1 or n3"),
+                ("zookeeper-no-majority", "23:47:21", 6.4, "at-least", "Bring back n1 or n3"),
+                ("zookeeper-duration", "00:17:20", 40.2, "at-least", "n1 or n2"),
+                ("mongodb-resumed", "00:17:08", 40, "about", "n1 or n2"),
+                ("kafka-resumed", "00:10:58", 30.6, "about", "n1 or n3"),
+                ("etcd-two-frozen", "12:36:18", 7, "about", "n2 or n3")):
+            with self.subTest(name):
+                answer = self.diagnose(load(name))
+                (incident,) = answer["incidents"]
+                self.assertEqual((incident["start"][11:19], incident["downtime_bound"]), (start, bound))
+                self.assertAlmostEqual(incident["downtime_ms"] / 1000, seconds, delta=1)
+                self.assertIn(absent, incident["advice"][0]["text"])
+                self.assertNotIn("failing-elections", " ".join(warnings(answer)))
+
+    def test_the_frozen_leader_is_blamed(self):
+        (incident,) = self.diagnose(load("kafka-resumed"))["incidents"]
+        self.assertEqual((incident["cause"], incident["culprits"]), ("stall", ["n3"]))
+
+    def test_a_leader_that_goes_on_has_not_crashed(self):
+        self.assertIn("crash", ruled_out(self.diagnose(load("mongodb-resumed"))["incidents"][0]))
+        self.assertIn("At the end, n1 leads", self.text(load("mongodb-resumed")))
+
+    def test_without_the_timeout_it_lasts_from_the_complaint(self):
+        (incident,) = self.diagnose(without(load("zookeeper-frozen-leader"), "syncLimit"))["incidents"]
+        self.assertEqual((round(incident["downtime_ms"] / 1000), incident["downtime_bound"]), (13, "at-least"))
+
+    def test_refusals_stand_for_the_log_of_a_dead_member(self):
+        files = load("mongodb-resumed")
+        del files["n2.log"]
+        self.assertAlmostEqual(self.diagnose(files)["incidents"][0]["downtime_ms"], 40000, delta=1000)
+
+    def test_one_follower_that_is_cut_off_is_no_outage(self):
+        for name in "etcd-isolated", "zookeeper-isolated", "mongodb-silent":
+            self.assertEqual(self.diagnose(load(name))["incidents"], [])
+            for file, text in load(name).items():
+                for incident in self.diagnose({file: text})["incidents"]:
+                    self.assertEqual((incident["cause"], incident["downtime_ms"]), ("unknown", None))
+
+    def test_contact_with_a_frozen_follower_is_lost(self):
+        self.assertIn("n1 leads; contact with n2 is lost", self.text(load("mongodb-silent")))
+        self.assertIn("contact with n3 is lost", self.text(load("etcd-two-frozen")))
 
 
 class Text(DiagnosisTest):

@@ -11,8 +11,10 @@ from math import inf
 from typing import NamedTuple
 
 import mistakes
+import truth
 from mistakes import TOLERANCE, clock, overlap, period
 from sequence_oracle import Absence, Oracle
+from sequences import QUORUM_CASES
 
 VERDICTS = ("right", "open", "false")
 PRECISION = 1.0  # Seconds by which the length of an outage may be off.
@@ -112,6 +114,28 @@ def length_of_outages(oracle: Oracle, answer: dict) -> Judgments:
                    f"omits {loss.leader} -> {loss.successor} at {clock(loss.start)}")
 
 
+def missing_majority(oracle: Oracle, answer: dict) -> Judgments:
+    """While half of the voters are down or frozen, there is an outage. Its length may be off by one timeout.
+
+    The cases of QUORUM_CASES leave the members time to notice each fault, so there a report may not leave that open.
+    """
+    first = min((action["start"] for action in oracle.recording["actions"]), default=oracle.last_line)
+    if oracle.system.monitors or (lacked := oracle.time_without_majority(first, oracle.last_line)) == 0:
+        return
+    reported = sum((incident["downtime_ms"] or 0) / 1000 for incident in answer["incidents"]
+                   for start, end in [period(oracle, incident)]
+                   if oracle.time_without_majority(start, min(end, oracle.last_line)) > 0)
+    # A leader that is told to stop still votes, so it can transfer leadership. The polls show for how long that lasts.
+    lacked -= sum(oracle.time_without_majority(tenure.start, min(tenure.end, oracle.last_line))
+                  for tenure in truth.tenures(oracle.recording["observations"])
+                  if oracle.time_without_majority(tenure.start - 0.001, tenure.start) > 0)
+    if reported >= lacked - oracle.system.timeout:
+        verdict = "right"
+    else:
+        verdict = "false" if oracle.recording.get("case") in QUORUM_CASES else "open"
+    yield verdict, f"no majority for {lacked:.1f} s, and {reported:.1f} s reported"
+
+
 def final_state(oracle: Oracle, answer: dict) -> Judgments:
     """The end is the last line of the logs. A leader may be named until its peers have had time to miss it."""
     cluster = next(cluster for cluster in answer["clusters"]
@@ -131,7 +155,7 @@ def final_state(oracle: Oracle, answer: dict) -> Judgments:
 
 
 ASPECTS = {"number of absences": number_of_absences, "times of absences": times_of_absences,
-           "length of outages": length_of_outages, "final state": final_state}
+           "length of outages": length_of_outages, "missing majority": missing_majority, "final state": final_state}
 ABSENCES = tuple(ASPECTS)[:2]
 
 

@@ -22,10 +22,11 @@ import recorder
 import scorer
 import sequence_oracle
 import thinning
-from sequences import CASES
+from sequences import CASES, QUORUM_CASES
 from systems import SYSTEMS
 
 RANDOM_SYSTEMS = ["etcd", "sentinel", "mongodb", "zookeeper", "patroni"]
+QUORUM_SYSTEMS = ["etcd", "mongodb", "zookeeper", "kafka"]
 CONFORMANCE_SYSTEMS = [name for name in SYSTEMS if name != "patroni-files"]
 
 
@@ -187,7 +188,8 @@ def record_conformance(options: argparse.Namespace) -> bool:
     return record_sequences(options, [(options.folder / system / case, system, seed, case)
                                       for seed, case in enumerate(CASES, options.seed)
                                       if case in (options.case or CASES)
-                                      for system in options.system or CONFORMANCE_SYSTEMS])
+                                      for system in options.system
+                                      or (QUORUM_SYSTEMS if case in QUORUM_CASES else CONFORMANCE_SYSTEMS)])
 
 
 def sequence_campaign(options):

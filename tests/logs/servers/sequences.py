@@ -33,6 +33,16 @@ CASES = {
     "kill-majority-restart": [("kill", "follower"), ("kill", "leader"), ("start", "follower")],
 }
 
+# These are for the systems whose members vote. A pause ends by itself, and "hang" is one that lasts to the end.
+QUORUM_CASES = {
+    **{f"{first}-follower-{second}-leader": [(first, "follower"), (second, "leader")]
+       for first in ("kill", "hang") for second in ("stop", "hang", "pause")},
+    "hang-follower": [("hang", "follower")],
+    "isolate-follower": [("isolate", "follower")],
+    "isolate-follower-heal": [("isolate", "follower"), ("heal", "follower")],
+}
+CASES |= QUORUM_CASES
+
 
 class Sequence:
     def __init__(self, cluster, observer, seed):
@@ -58,6 +68,9 @@ class Sequence:
         for timer in self._pauses.values():
             timer.join()
         time.sleep(self._cluster.durations[1] + self._cluster.timeout)
+        for action in self.actions:
+            if action["kind"] == "hang":
+                action.update(kind="pause", end=time.time())
 
     def _follow(self, steps: list[tuple[str, str]]) -> None:
         """Leaves enough time for a failover after each action."""
@@ -126,6 +139,13 @@ class Sequence:
                 for process in targets:
                     self._cluster.send(process, signal.SIGKILL)
                     self._cluster.processes[process].wait()
+            elif kind == "hang":
+                for process in targets:
+                    self._cluster.send(process, signal.SIGSTOP)
+            elif kind == "isolate":
+                self._cluster.network.isolate(targets[0])
+            elif kind == "heal":
+                self._cluster.network.heal()
             elif kind == "start":
                 for process in targets:
                     self._cluster.start(process)

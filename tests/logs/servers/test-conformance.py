@@ -9,7 +9,7 @@ import truth
 from planted import EPOCH, absence, incident, oracle
 from sequence_oracle import line_time
 
-NUMBER, TIMES, LENGTH, FINAL = conformance.ASPECTS
+NUMBER, TIMES, LENGTH, MAJORITY, FINAL = conformance.ASPECTS
 EXACT = "etcd\n  n3 was down from 08:00:20 to 08:00:40, for 20 s.\n"
 HEDGED = "etcd\n  n3 was down once, for at least 20 s.\n\nWarnings\n  n3 was reported unreachable at 08:00:20.\n"
 
@@ -56,6 +56,16 @@ class Scorer(unittest.TestCase):
                        [(time, "n3", "follower") for time in (1, 21, 41)])
         self.check(NUMBER, "right right", facts, absence("n3", 10, 20), absence("n3", 22, 40))
         self.check(NUMBER, "false right", facts, absence("n3", 10, 40))
+
+    def test_a_missing_majority_must_be_reported_with_its_length(self):
+        facts = oracle([(5, "kill", "n3"), (10, "pause", "n1")])
+        self.check(MAJORITY, "open", facts)
+        facts.recording["case"] = "kill-follower-pause-leader"
+        self.check(MAJORITY, "right", facts, outage(7.5, "about"))
+        self.check(MAJORITY, "false", facts, outage(6, "at-least"))
+        self.check(MAJORITY, "false", facts, outage(None, None))
+        self.check(MAJORITY, "false", facts)
+        self.check(MAJORITY, "", failover())
 
     def test_times(self):
         for expected, start, end in (("right", 11, 41), ("open", 44, 44), ("false", 2, 40), ("false", 10, 20),

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Finds the outages of a cluster whose members vote, whether or not its leader logs anything.
+ *
+ * A voter supports no leader while it is down, out of contact, or missing the leader. While the other voters are no
+ * majority, there is an outage. Each of the three states needs a line: a log that is absent or quiet shows none. */
+
+#pragma once
+
+#include "logs/diagnosis/tenures.h"
+
+/* Gives each tenure the outage in which it ends. A tenure that goes on after an outage is split there. */
+void elector_tenures_find_outages (GPtrArray *tenures, const ElectorCluster *cluster, GArray *timers);
