@@ -298,7 +298,7 @@ is_worse (const ElectorWarning *one, const ElectorWarning *other)
   return one->worst->duration > other->worst->duration;
 }
 
-/* Unless all are asked for, the worst of the warnings that differ only in their member stands for the others. */
+/* Unless all are asked for, only the worst of the warnings that differ in their member alone quotes a line. */
 static void
 write_warnings (Writer *self, const ElectorClusterReport *report)
 {
@@ -309,7 +309,6 @@ write_warnings (Writer *self, const ElectorClusterReport *report)
   for (guint first = 0, end; first < report->distinct_warnings->len; first = end)
     {
       const ElectorWarning *worst = warnings[first];
-      g_autoptr (GString) others = g_string_new (NULL);
 
       for (end = first + 1;
            !self->lists_all && end < report->distinct_warnings->len && warnings[end]->kind == worst->kind
@@ -317,12 +316,10 @@ write_warnings (Writer *self, const ElectorClusterReport *report)
            && warnings[end]->worst->error == worst->worst->error && warnings[end]->is_final == worst->is_final;
            end++)
         worst = is_worse (warnings[end], worst) ? warnings[end] : worst;
+      write_warning (self, report, worst);
       for (guint i = first; i < end; i++)
         if (warnings[i] != worst)
-          g_string_append_printf (others, ", %s",
-                                  elector_cluster_get_member (report->cluster, warnings[i]->member)->name);
-      write_warning (self, report, worst);
-      write_item (self, _ ("Also for:"), others->len > 0 ? others->str + 2 : NULL);
+          take_item (self, NULL, elector_cluster_report_format_warning (report, warnings[i]));
     }
 }
 

@@ -620,7 +620,7 @@ class Aftermath(DiagnosisTest):
         sync = "wal: sync duration of {}s, expected less than 1s"
         files = {f"{name}.log": etcd(*follows(1, node, A, 2), (9, sync.format(length)))
                  for name, node, length in (("b", B, 2), ("c", C, 3))}
-        self.assertRegex(self.text(files), r"Warnings\n  Disk syncs on c .*\n.*\n  Also for: b\n$")
+        self.assertRegex(self.text(files), r"Warnings\n  Disk syncs on c .*\n.*\n  Disk syncs on b .* at .*\n$")
         self.assertIn("Disk syncs on b", self.text(files, "--all"))
 
     @unittest.skipUnless(sys.platform == "linux", "needs a pseudo-terminal")
