@@ -384,6 +384,23 @@ list_absences (Printer *self)
 }
 
 static void
+list_second_leaders (Printer *self)
+{
+  for (guint i = 0; i < self->report->leadership->second_leaders->len; i++)
+    {
+      const ElectorSecondLeader *second =
+          &g_array_index (self->report->leadership->second_leaders, ElectorSecondLeader, i);
+      gboolean is_timed = elector_fact_is_timed (second->claim);
+      json_t *object = new_element (self);
+
+      json_object_set_new (object, "member", member_to_json (self, second->member));
+      json_object_set_new (object, "start", time_to_json (self, second->claim->time, is_timed));
+      json_object_set_new (object, "end", time_to_json (self, second->to, is_timed && second->to != G_MAXINT64));
+      print_element (self, object);
+    }
+}
+
+static void
 list_missing (Printer *self)
 {
   g_auto (GStrv) missing = elector_cluster_report_list_missing (self->report);
@@ -462,5 +479,6 @@ elector_cli_print_diagnosis_json (ElectorDiagnosis *diagnosis)
   print_list (&printer, "notes", list_notes, reports, 1);
   print_list (&printer, "left_out", list_unused_files, reports, 1);
   print_list (&printer, "absences", list_absences, reports, reports->len);
+  print_list (&printer, "second_leaders", list_second_leaders, reports, reports->len);
   elector_cli_write ("}\n");
 }

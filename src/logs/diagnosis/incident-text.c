@@ -353,6 +353,8 @@ elector_incident_format_blockage (const ElectorIncident *self, ElectorLogSet *lo
   if (self->blocked == NULL)
     return NULL;
   name = elector_cluster_get_member (get_cluster (self), self->blocked->member)->name;
+  if (elector_fact_has (self->blocked, ELECTOR_FACT_IS_ABSENT))
+    return g_strdup_printf (_ ("%s could not reach a majority of the monitors."), name);
   if (reason != NULL)
     /* Translators: a member, and what its log says */
     return g_strdup_printf (_ ("%s: %s"), name, reason);
@@ -367,9 +369,20 @@ elector_incident_format_rollback (const ElectorIncident *self, ElectorLogSet *lo
   g_autofree char *sentence = NULL;
   const char *name;
 
+  if (self->rollback == NULL && self->vacancy->before != NULL && self->vacancy->before->overlaps_next)
+    return elector_incident_fill_in (
+        self,
+        _ ("Possibly. {leader} remained a leader after it was replaced, and its successor lacks any writes that it accepted then."));
   if (self->rollback == NULL)
     return NULL;
   name = elector_cluster_get_member (get_cluster (self), self->rollback->member)->name;
+  if (elector_fact_has (self->rollback, ELECTOR_FACT_IS_EMPTY) && self->vacancy->after != NULL
+      && self->rollback->member == self->vacancy->after->leader)
+    return g_strdup_printf (
+        elector_fact_has (self->rollback, ELECTOR_FACT_IS_TENTATIVE)
+            ? _ ("%s came back empty and led again, so its replicas had to discard their data too.")
+            : _ ("Possibly. %s came back with an older snapshot and led again, so any later writes are lost."),
+        name);
   if (elector_fact_has (self->rollback, ELECTOR_FACT_IS_EMPTY))
     return g_strdup_printf (
         _ ("Possibly. The restarted leader resynchronized %s from offset 0, so data that the leader had not saved is lost."),

@@ -63,7 +63,7 @@ elector_cluster_report_format_final_state (const ElectorClusterReport *self)
     if (g_array_index (seconds, ElectorSecondLeader, i).to == G_MAXINT64)
       add_clause (text, "; ",
                   g_strdup_printf (_ ("%s acts as leader too"),
-                                   get_name (self, g_array_index (seconds, ElectorSecondLeader, i).claim->member)));
+                                   get_name (self, g_array_index (seconds, ElectorSecondLeader, i).member)));
   for (guint i = 1; i <= self->cluster->members->len; i++)
     {
       const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
@@ -124,22 +124,33 @@ format_absence (const ElectorClusterReport *self, const ElectorMemberProcess *pr
   return g_strdup_printf (is_late ? _ ("from %s for at least %s") : _ ("from %s for %s"), from, duration);
 }
 
-/* Returns the times of all absences, or NULL if there are too many or their lines have no timestamps. */
+/* Returns all absences in order, or NULL if there are too many or their lines have no timestamps. Consecutive ones
+ * with the same kind of exit share a clause. */
 static char *
 list_absences (const ElectorClusterReport *self, const ElectorMember *member)
 {
   g_autoptr (GString) text = g_string_new (NULL);
-  guint n = 0;
+  g_autoptr (GString) times = g_string_new (NULL);
 
-  for (guint i = 0; i < member->processes->len; i++)
+  for (guint i = 0, first = 0; i < member->processes->len; i++)
     {
       const ElectorMemberProcess *process = elector_member_get_process (member, i);
+      g_autofree char *exits = NULL;
 
       if (process->end == NULL)
-        continue;
-      if (++n > LISTED_ABSENCES || !elector_fact_is_timed (process->first))
+        break;
+      if (i == LISTED_ABSENCES || !elector_fact_is_timed (process->first))
         return NULL;
-      add_clause (text, _ (", and "), format_absence (self, process));
+      add_clause (times, _ (", and "), format_absence (self, process));
+      if (i + 1 < member->processes->len && process[1].exit == process->exit)
+        continue;
+      exits = format_exits (process->exit, i + 1 - first);
+      /* Translators: "was stopped once", and "from 10:00:00 for 8.1 s" */
+      add_clause (text, _ ("; then it "),
+                  g_strdup_printf (process->exit == ELECTOR_PROCESS_END_UNKNOWN ? _ ("%s: %s") : _ ("%s: down %s"),
+                                   exits, times->str));
+      g_string_truncate (times, 0);
+      first = i + 1;
     }
   return g_strdup (text->str);
 }
@@ -173,9 +184,7 @@ format_absences (const ElectorClusterReport *self, const ElectorMember *member)
   if (text->len == 0)
     return NULL;
   if (times != NULL)
-    /* Translators: a member, "was stopped once", and "from 10:00:00 for 8.1 s" */
-    return g_strdup_printf (counts[ELECTOR_PROCESS_END_UNKNOWN] > 0 ? _ ("%s %s: %s.") : _ ("%s %s: down %s."),
-                            member->name, text->str, times);
+    return g_strdup_printf ("%s %s.", member->name, times);
   duration = elector_format_elapsed (total);
   if (is_open)
     /* Translators: here and below, a member, "was stopped once", and perhaps a duration */
@@ -194,20 +203,28 @@ format_second_leader (const ElectorClusterReport *self, guint member)
 {
   const GArray *seconds = self->leadership->second_leaders;
   g_autofree char *duration = NULL;
+  gboolean may_be_shorter = FALSE;
   ElectorTime total = 0;
 
   for (guint i = 0; i < seconds->len; i++)
     {
       const ElectorSecondLeader *second = &g_array_index (seconds, ElectorSecondLeader, i);
 
-      if (second->claim->member == member && second->to == G_MAXINT64)
-        return g_strdup_printf (_ ("%s became a second leader, and no line shows that it was demoted."),
-                                get_name (self, member));
-      if (second->claim->member == member && elector_fact_is_timed (second->claim))
+      if (second->member == member && second->to == G_MAXINT64)
+        return g_strdup_printf (
+            _ ("%s became a second leader, and no line shows that it was demoted. Any writes that it accepts may be lost."),
+            get_name (self, member));
+      if (second->member == member && elector_fact_is_timed (second->claim))
         total += second->to - second->claim->time;
+      may_be_shorter |= second->member == member && second->may_be_shorter;
     }
   duration = elector_format_elapsed (total);
-  return total > 0 ? g_strdup_printf (_ ("%s was a second leader for %s."), get_name (self, member), duration) : NULL;
+  if (total <= 0)
+    return NULL;
+  return g_strdup_printf (
+      may_be_shorter ? _ ("%s was a second leader for at most %s. Any writes that it accepted then may be lost.")
+                     : _ ("%s was a second leader for %s. Any writes that it accepted then may be lost."),
+      get_name (self, member), duration);
 }
 
 char **

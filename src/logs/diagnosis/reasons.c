@@ -3,6 +3,7 @@
 #include "logs/diagnosis/reasons.h"
 
 #include "logs/diagnosis/case.h"
+#include "logs/import/monitor-actions.h"
 
 #include <stdlib.h>
 
@@ -12,6 +13,9 @@
 
 #define FAILURES \
   (ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (DIED) | ELECTOR_FACT_BIT (RENEWAL_FAILED) | ELECTOR_FACT_BIT (ERROR))
+
+/* A waiting replica connects to its restarted leader within this time. */
+#define RECONNECT_TIME (5 * ELECTOR_SEC)
 
 typedef struct
 {
@@ -222,22 +226,6 @@ find_refusal (Search *self)
     self->incident->blocked = NULL;
 }
 
-/* The old leader discards its last writes when it returns, which can be much later. If it restarts without its
- * history and leads again, its earlier replicas discard theirs. */
-static void
-consider_rollback (Search *self, const ElectorFact *line)
-{
-  const ElectorVacancy *vacancy = self->loss.vacancy;
-
-  if (elector_fact_has (line, ELECTOR_FACT_IS_EMPTY) && self->incident->rollback == NULL && vacancy->after != NULL
-      && vacancy->after->leader == self->loss.leader_number
-      && elector_member_find_process (elector_case_get_member (&self->loss, line->member), vacancy->detected) != NULL)
-    self->incident->rollback = line;
-  if (line->kind == ELECTOR_FACT_ROLLBACK && (self->loss.leader == NULL || line->member == self->loss.leader_number)
-      && rank (line) > rank (self->incident->rollback))
-    self->incident->rollback = line;
-}
-
 /* Returns the first or the last line of a member in a period that has one of these kinds and proves this, or NULL. */
 static const ElectorFact *
 find_proof (const ElectorMember *member, ElectorFactKinds kinds, ElectorLineProof proof, gint64 from, gint64 to,
@@ -255,6 +243,44 @@ find_proof (const ElectorMember *member, ElectorFactKinds kinds, ElectorLineProo
         found = fact;
     }
   return found;
+}
+
+/* Whether the leader's line that it lacks a replica's history is due to its restart. A tentative line is also logged
+ * with all data, so the whole log must show that none was loaded. Any other must be about a replica that was waiting,
+ * because one that joins later may have a history of its own. */
+static gboolean
+has_lost_data (const ElectorCase *loss, const ElectorFact *line)
+{
+  const ElectorMember *leader = elector_cluster_get_member (loss->cluster, line->member);
+  const ElectorMemberProcess *process = elector_member_find_process (leader, line->time);
+
+  if (process == NULL || process->primary == NULL || process->first->time < loss->vacancy->silent_since)
+    return FALSE;
+  if (!elector_fact_has (line, ELECTOR_FACT_IS_TENTATIVE))
+    return line->time - process->primary->time <= RECONNECT_TIME;
+  return !leader->is_filtered
+         && find_proof (leader, G_MAXUINT64, ELECTOR_LINE_PROOF_SAVED_DATA, process->first->time,
+                        process->primary->time, FALSE)
+                == NULL;
+}
+
+/* The old leader discards its last writes when it returns, which can be much later. If it restarts without its
+ * history and leads again, its earlier replicas discard theirs. */
+static void
+consider_rollback (Search *self, const ElectorFact *line)
+{
+  const ElectorVacancy *vacancy = self->loss.vacancy;
+
+  if (elector_fact_has (line, ELECTOR_FACT_IS_EMPTY) && self->incident->rollback == NULL && vacancy->after != NULL
+      && vacancy->after->leader == self->loss.leader_number
+      && (line->member == self->loss.leader_number
+              ? has_lost_data (&self->loss, line)
+              : elector_member_find_process (elector_case_get_member (&self->loss, line->member), vacancy->detected)
+                    != NULL))
+    self->incident->rollback = line;
+  if (line->kind == ELECTOR_FACT_ROLLBACK && (self->loss.leader == NULL || line->member == self->loss.leader_number)
+      && rank (line) > rank (self->incident->rollback))
+    self->incident->rollback = line;
 }
 
 /* Returns the line up to which the successor accepted no writes, or NULL. One that never gathers its followers steps
@@ -329,6 +355,8 @@ elector_incident_find_reasons (ElectorIncident *self)
   find_refusal (&search);
   if (self->reason == NULL && self->blocked != NULL && self->blocked->reason != 0)
     self->reason = self->blocked;
+  if (self->blocked == NULL && self->finding.cause != ELECTOR_ROOT_CAUSE_QUORUM_LOSS)
+    self->blocked = elector_cluster_find_monitor_loss (search.loss.cluster, vacancy->doubt);
 
   self->write_downtime = measure_write_downtime (&search);
   search.from = vacancy->detected;

@@ -4,6 +4,9 @@
 
 #include "trace/elector-trace.h"
 
+/* A running leader logs the loss of a replica within this time of its promotion. */
+#define PROMOTION_TIME (ELECTOR_SEC / 4)
+
 /* Returns when a line shows that a member which led at a time has stopped leading, or G_MAXINT64. */
 static gint64
 find_end (const ElectorMember *member, gint64 time, const ElectorFact *step_down)
@@ -27,7 +30,11 @@ is_watched (const ElectorCluster *cluster, const ElectorTenure *leader, gint64 t
       if (!member->is_observer)
         continue;
       last = elector_member_find_last (member, ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (LEADER), leader->start,
-                                       time);
+                                       time - 1);
+      /* An attempt that was not requested follows a timeout. */
+      if (last != NULL && elector_fact_has (last, ELECTOR_FACT_IS_ATTEMPT))
+        last = elector_member_find_last (member, ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (LEADER), leader->start,
+                                         last->time - 1);
       if (last != NULL && last->kind == ELECTOR_FACT_TIMEOUT)
         return FALSE;
       is_covered |= !member->is_filtered && elector_member_covers (member, time, time);
@@ -35,27 +42,91 @@ is_watched (const ElectorCluster *cluster, const ElectorTenure *leader, gint64 t
   return is_covered;
 }
 
+/* Returns the monitors' first line of these kinds in a period that names a member, as peer or as previous leader. */
+static const ElectorFact *
+find_report (const ElectorCluster *cluster, ElectorFactKinds kinds, guint member, gint64 from, gint64 to)
+{
+  const ElectorFact *first = NULL;
+
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMember *monitor = elector_cluster_get_member (cluster, i);
+
+      for (guint j = elector_member_seek (monitor, from); monitor->is_observer && j < monitor->facts->len; j++)
+        {
+          const ElectorFact *fact = elector_member_get_fact (monitor, j);
+
+          if (fact->time > (first != NULL ? first->time : to))
+            break;
+          if (elector_fact_is (fact, kinds)
+              && (fact->kind == ELECTOR_FACT_LEADER ? fact->previous : fact->peer) == member)
+            first = fact;
+        }
+    }
+  return first;
+}
+
 /* A winner is second if the leader had won that term, or if the monitors never adopt it. In both cases, the leader's
- * whole log must show no end before the winner's own. Fills in second if so. */
+ * whole log must show no end before the winner's own, unless the monitors go on to replace the leader with a third
+ * member. Fills in second if so. */
 static gboolean
 is_second (const ElectorCluster *cluster, const ElectorTenure *leader, const ElectorTenure *tenure,
            ElectorSecondLeader *second)
 {
   const ElectorMember *member = elector_cluster_get_member (cluster, leader->leader);
   gint64 end = find_end (member, leader->start, leader->step_down);
+  const ElectorFact *failover;
 
   if (tenure->elected == NULL || tenure->leader == leader->leader || tenure->is_new_run || member->is_filtered
       || !elector_member_has_log (member) || end <= tenure->start)
     return FALSE;
-  *second = (ElectorSecondLeader) { tenure->elected, tenure->rival, tenure->term,
+  *second = (ElectorSecondLeader) { tenure->leader,
+                                    tenure->elected,
+                                    tenure->rival,
+                                    tenure->term,
                                     find_end (elector_cluster_get_member (cluster, tenure->leader), tenure->start,
-                                              tenure->step_down) };
+                                              tenure->step_down),
+                                    FALSE };
   if (tenure->elected->term != 0 && tenure->term == leader->term && tenure->era == leader->era)
     second->rival = leader->elected;
   if (second->rival != NULL)
     return end == G_MAXINT64 || elector_member_runs_at (member, tenure->start);
-  return cluster->system->election == ELECTOR_ELECTION_MONITOR && !tenure->is_monitored && end >= second->to
-         && is_watched (cluster, leader, tenure->start);
+  if (cluster->system->election != ELECTOR_ELECTION_MONITOR || tenure->is_monitored
+      || !is_watched (cluster, leader, tenure->start))
+    return FALSE;
+  failover = find_report (cluster, ELECTOR_FACT_BIT (LEADER), leader->leader, tenure->start, second->to);
+  return end >= second->to || (failover != NULL && failover->peer != tenure->leader);
+}
+
+/* Monitors promote the successor first, and demote the old leader later. That is second in between if the process that
+ * led logs its demotion, or a monitor does. If no monitor had missed it, a whole log that reaches the promotion is
+ * enough, and the first report of its silence bounds the time. */
+static void
+add_replaced (const ElectorCluster *cluster, ElectorTenure *tenure, const ElectorTenure *next, GArray *seconds)
+{
+  const ElectorMember *member = elector_cluster_get_member (cluster, tenure->leader);
+  ElectorSecondLeader second = { .member = tenure->leader,
+                                 .claim = next->claim,
+                                 .to = find_end (member, tenure->start, tenure->step_down) };
+
+  if (next->leader == tenure->leader || next->is_inherited || next->is_configured || next->is_new_run
+      || second.to <= next->start)
+    return;
+  second.may_be_shorter = !is_watched (cluster, tenure, next->start);
+  if (member->is_filtered || tenure->step_down == NULL || tenure->step_down->kind != ELECTOR_FACT_ROLE)
+    {
+      const ElectorFact *end = find_report (cluster, ELECTOR_FACT_BIT (LED) | ELECTOR_FACT_BIT (SILENT), tenure->leader,
+                                            next->start, second.to);
+
+      if ((end == NULL || end->kind != ELECTOR_FACT_LED)
+          && (second.may_be_shorter || member->is_filtered
+              || !elector_member_runs_at (member, next->start - PROMOTION_TIME)))
+        return;
+      second.to = end != NULL ? end->time : second.to;
+      second.may_be_shorter |= end == NULL;
+    }
+  tenure->overlaps_next = TRUE;
+  g_array_append_val (seconds, second);
 }
 
 /* A process that restarts as a leader during another member's tenure is second until it takes another role. */
@@ -67,7 +138,7 @@ add_restarts (const ElectorMember *member, const GPtrArray *all, GArray *seconds
   for (guint i = 1; i < member->processes->len && !member->is_filtered; i++)
     {
       const ElectorMemberProcess *process = elector_member_get_process (member, i);
-      ElectorSecondLeader second = { .claim = process->primary };
+      ElectorSecondLeader second = { .member = process->first->member, .claim = process->primary };
       guint n = second.claim != NULL ? ELECTOR_BISECT (j, 0, all->len, tenures[j]->start <= second.claim->time) : 0;
 
       if (n == 0 || tenures[n - 1]->leader == second.claim->member)
@@ -111,5 +182,14 @@ elector_second_leaders_extract (const ElectorCluster *cluster, GPtrArray *tenure
   g_ptr_array_set_size (tenures, (gint) n_kept);
   for (guint i = 1; i <= cluster->members->len; i++)
     add_restarts (elector_cluster_get_member (cluster, i), tenures, seconds);
+  for (guint i = 1; i < tenures->len && cluster->system->election == ELECTOR_ELECTION_MONITOR; i++)
+    add_replaced (cluster, tenures->pdata[i - 1], tenures->pdata[i], seconds);
+  for (guint i = 0; i < seconds->len; i++)
+    {
+      ElectorSecondLeader *second = &g_array_index (seconds, ElectorSecondLeader, i);
+
+      second->may_be_shorter |=
+          find_report (cluster, ELECTOR_FACT_BIT (SILENT), second->member, second->claim->time, second->to) != NULL;
+    }
   return seconds;
 }

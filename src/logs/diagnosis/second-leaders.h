@@ -8,10 +8,12 @@
 
 typedef struct
 {
-  const ElectorFact *claim; /* its own line about leading */
+  guint member;
+  const ElectorFact *claim; /* from which on there are two: its own line about leading, or that about its successor */
   const ElectorFact *rival; /* another member's win of the same term, or NULL */
   guint32 term;
-  gint64 to; /* G_MAXINT64: no line shows that it stopped leading */
+  gint64 to;               /* G_MAXINT64: no line shows that it stopped leading */
+  gboolean may_be_shorter; /* it may have been frozen or dead for a part of that time */
 } ElectorSecondLeader;
 
 /* Takes the second leaders out of the tenures, and returns them as ElectorSecondLeader. */

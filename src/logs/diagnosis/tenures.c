@@ -5,6 +5,7 @@
 #include "logs/diagnosis/case.h"
 #include "logs/diagnosis/continuity.h"
 #include "logs/diagnosis/first-leader.h"
+#include "logs/import/monitor-actions.h"
 #include "logs/import/operations.h"
 
 /* How many later facts are searched for the term of a line that names none. */
@@ -669,7 +670,8 @@ read_fact (Finder *self, const ElectorFact *fact)
   if (elector_fact_has (fact, ELECTOR_FACT_IS_DONE) && names_other
       && (self->current == NULL || self->current->leader == fact->member))
     state->view = append_tenure (self, fact->peer, fact);
-  if (elector_fact_is (fact, ELECTOR_FACT_BIT (BLOCKED) | ELECTOR_FACT_BIT (NO_LEADER)))
+  if (elector_fact_is (fact, ELECTOR_FACT_BIT (BLOCKED) | ELECTOR_FACT_BIT (NO_LEADER))
+      || elector_cluster_find_monitor_loss (self->cluster, fact) != NULL)
     read_interruption (self, fact);
 
   if (fact->kind == ELECTOR_FACT_ROLE && !elector_fact_has (fact, ELECTOR_FACT_IS_LEADER))

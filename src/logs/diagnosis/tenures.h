@@ -37,6 +37,7 @@ typedef struct
   gboolean is_configured;       /* only a change of a monitor's configuration shows it, and no failover */
   gboolean is_monitored;        /* a monitor has named or missed its leader */
   gboolean is_new_run;          /* its cluster was started long after all earlier lines */
+  gboolean overlaps_next;       /* its leader remained as a second one beside its successor */
   guint32 term_max;             /* an upper bound for an unknown term, or 0 */
   guint era;                    /* counts how often the terms have started over */
   gint64 rank;                  /* orders the tenures of an era */

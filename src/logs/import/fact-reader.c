@@ -483,9 +483,10 @@ add_match (Reader *self, const Candidate *candidate, const GMatchInfo *info, con
   self->is_unread = elector_fact_has (&fact, ELECTOR_FACT_IS_UNREAD);
   add_own_term (self, open, &match, &fact);
 
-  if (!elector_fact_is (&fact, ELECTOR_FACTS_ACTIVITY))
+  if (!elector_fact_is (&fact, ELECTOR_FACTS_ACTIVITY)
+      && !elector_fact_has (&fact, ELECTOR_FACT_IS_PRIMARY | ELECTOR_FACT_IS_EMPTY))
     {
-      if (is_informative (open, &fact) || elector_fact_has (&fact, ELECTOR_FACT_IS_PRIMARY | ELECTOR_FACT_IS_EMPTY))
+      if (is_informative (open, &fact) || fact.proofs != 0)
         append_fact (self, open, &fact);
     }
   else if (!count_repetition (open->stream, &fact))
@@ -764,8 +765,8 @@ is_redundant (const Reader *self, const guint *found, guint n_found)
       const Candidate *candidate = &g_array_index (self->candidates, Candidate, found[i]);
       const ElectorPattern *pattern = candidate->pattern;
 
-      if (pattern == NULL || pattern->kind != ELECTOR_FACT_NONE || pattern->captures != 0 || pattern->product != NULL
-          || pattern->unsupported != NULL || open == NULL || !open->stream->is_specific
+      if (pattern == NULL || pattern->kind != ELECTOR_FACT_NONE || pattern->captures != 0 || pattern->proofs != 0
+          || pattern->product != NULL || pattern->unsupported != NULL || open == NULL || !open->stream->is_specific
           || open->stream->system != self->systems->pdata[candidate->system])
         return FALSE;
     }

@@ -84,7 +84,7 @@ typedef enum
   ELECTOR_FACT_IS_REPLY = 1 << 24,        /* the message answers one that only a leader sends */
   ELECTOR_FACT_IS_ABSENT = 1 << 25,       /* the error is also logged when another member is down */
   ELECTOR_FACT_IS_PRIMARY = 1 << 26,      /* the process has started as a leader, without an election */
-  ELECTOR_FACT_IS_EMPTY = 1 << 27,        /* the writer replaces its data with that of a leader without a history */
+  ELECTOR_FACT_IS_EMPTY = 1 << 27,        /* a replica must copy the data of a leader that lacks its history */
 
   /* No pattern sets the following. */
   ELECTOR_FACT_IS_FOREIGN = 1 << 28,  /* another program on the member's host may have written the line */
@@ -103,11 +103,12 @@ typedef enum
   ELECTOR_LINE_PROOF_PEER_ALIVE = 1 << 2,  /* the writer has just heard from peer */
   ELECTOR_LINE_PROOF_PEER_DOWN =
       1 << 3, /* a refusal has just happened, and is not an earlier one that a prober repeats */
-  ELECTOR_LINE_PROOF_NO_WRITES = 1 << 4, /* the leader rejects writes from now on */
-  ELECTOR_LINE_PROOF_WRITES = 1 << 5,    /* it accepts them from now on */
+  ELECTOR_LINE_PROOF_NO_WRITES = 1 << 4,  /* the leader rejects writes from now on */
+  ELECTOR_LINE_PROOF_WRITES = 1 << 5,     /* it accepts them from now on */
+  ELECTOR_LINE_PROOF_SAVED_DATA = 1 << 6, /* the process has loaded data from its disk */
 } ElectorLineProof;
 
-#define ELECTOR_N_PROOFS 6
+#define ELECTOR_N_PROOFS 7
 
 /* What went wrong according to a line. The later kinds explain more. */
 typedef enum
@@ -181,8 +182,8 @@ typedef struct
   guint16 group;     /* the identifier of the lock or the monitored group that the line names */
   guint kind : 6;    /* ElectorFactKind */
   guint stamp : 6;   /* ElectorStamp */
-  guint proofs : 6;  /* ElectorLineProof */
-  guint error : 6;   /* ElectorErrorKind */
+  guint proofs : 7;  /* ElectorLineProof */
+  guint error : 5;   /* ElectorErrorKind */
   guint pattern : 8; /* tells the patterns of a system apart, up to 255 of them; 0: none matched */
 } ElectorFact;
 

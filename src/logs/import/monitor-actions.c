@@ -5,6 +5,9 @@
 /* A requested attempt begins within this time. */
 #define REQUEST_TIME ELECTOR_SEC
 
+/* All running monitors report the same failure within this time. */
+#define REPORT_SPREAD (2 * ELECTOR_SEC)
+
 static ElectorFact *
 get_fact (ElectorMember *self, guint i)
 {
@@ -23,7 +26,7 @@ void
 elector_member_read_attempts (ElectorMember *self)
 {
   ElectorFact *request = NULL, *start = NULL;
-  guint down = 0;
+  guint down = 0, recovered = 0;
 
   for (guint i = 0; i < self->facts->len; i++)
     {
@@ -51,6 +54,9 @@ elector_member_read_attempts (ElectorMember *self)
               request->kind = ELECTOR_FACT_NONE;
               fact->flags |= ELECTOR_FACT_IS_ATTEMPT;
             }
+          /* The attempt has outlasted the failure. */
+          if (recovered != 0 && fact->peer == recovered && down == 0 && start == NULL && !self->is_filtered)
+            fact->flags |= ELECTOR_FACT_IS_ATTEMPT;
           if (is_attempt (fact, ELECTOR_FACT_BLOCKED) && fact->peer != down)
             fact->kind = ELECTOR_FACT_ERROR;
           else if (start != NULL)
@@ -70,6 +76,7 @@ elector_member_read_attempts (ElectorMember *self)
           if (start != NULL && fact->previous == start->peer)
             start->kind = ELECTOR_FACT_TIMEOUT;
           request = start = NULL;
+          recovered = fact->peer == down ? down : 0;
           down = 0;
         }
     }
@@ -90,7 +97,35 @@ drop_undone_promotion (ElectorMember *self, gint64 from, gint64 to)
     }
 }
 
-/* A replica that is promoted and demoted again within an aborted attempt has not replaced the healthy leader. */
+/* Whether another monitor begins a failover of its own after a request, and is the first to announce a new leader. */
+static gboolean
+is_overtaken (const ElectorCluster *self, const ElectorFact *request)
+{
+  const ElectorFact *first = NULL, *attempt;
+  gint64 to = G_MAXINT64;
+
+  for (guint i = 1; i <= self->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self, i);
+      const ElectorFact *result =
+          member->is_observer ? elector_member_find_first (member, ELECTOR_FACT_BIT (LEADER), request->time, to) : NULL;
+
+      if (result != NULL && result->previous != 0)
+        {
+          first = result;
+          to = result->time;
+        }
+    }
+  if (first == NULL || first->member == request->member
+      || !elector_member_covers (elector_cluster_get_member (self, first->member), request->time, to))
+    return FALSE;
+  attempt = elector_member_find_last (elector_cluster_get_member (self, first->member), ELECTOR_FACT_BIT (TIMEOUT),
+                                      request->time + REQUEST_TIME, to);
+  return attempt != NULL && is_attempt (attempt, ELECTOR_FACT_TIMEOUT);
+}
+
+/* A replica that is promoted and demoted again within an aborted attempt has not replaced the healthy leader. Nor has
+ * a request that was overtaken. */
 void
 elector_cluster_drop_undone_promotions (ElectorCluster *self)
 {
@@ -101,14 +136,51 @@ elector_cluster_drop_undone_promotions (ElectorCluster *self)
 
       for (guint j = 0; j < monitor->facts->len && monitor->is_observer; j++)
         {
-          const ElectorFact *fact = get_fact (monitor, j);
+          ElectorFact *fact = get_fact (monitor, j);
 
+          if (fact->kind == ELECTOR_FACT_HAND_OVER && is_overtaken (self, fact))
+            {
+              fact->kind = ELECTOR_FACT_NONE;
+              if (j + 1 < monitor->facts->len && is_attempt (fact + 1, ELECTOR_FACT_TIMEOUT))
+                fact[1].kind = ELECTOR_FACT_NONE;
+            }
           for (guint k = 1; k <= self->members->len && start != NULL && is_attempt (fact, ELECTOR_FACT_ERROR); k++)
             drop_undone_promotion (elector_cluster_get_member (self, k), start->time, fact->time);
           if (elector_fact_has (fact, ELECTOR_FACT_IS_ATTEMPT))
             start = fact->kind == ELECTOR_FACT_NONE ? fact : NULL;
         }
     }
+}
+
+/* If a monitor misses the leader while too few monitors run to replace it, returns its last report of an absent one;
+ * else NULL. A running monitor would have logged the same absence, or that of the writer if that is cut off. So those
+ * whose whole logs are silent from before the report until after the timeout are away. timeout may be any line or NULL.
+ */
+const ElectorFact *
+elector_cluster_find_monitor_loss (const ElectorCluster *self, const ElectorFact *timeout)
+{
+  const ElectorFact *report;
+  guint n_monitors = 0, n_away = 0;
+
+  if (self->system->election != ELECTOR_ELECTION_MONITOR || timeout == NULL || timeout->kind != ELECTOR_FACT_TIMEOUT
+      || elector_fact_has (timeout, ELECTOR_FACT_IS_ATTEMPT))
+    return NULL;
+  report = elector_member_find_last (elector_cluster_get_member (self, timeout->member),
+                                     ELECTOR_FACT_BIT (ERROR) | ELECTOR_FACT_BIT (START), G_MININT64,
+                                     timeout->time + REPORT_SPREAD);
+  if (report == NULL || !elector_fact_has (report, ELECTOR_FACT_IS_ABSENT))
+    return NULL;
+  for (guint i = 1; i <= self->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self, i);
+
+      n_monitors += member->is_observer;
+      n_away += member->is_observer && !member->is_filtered && elector_member_covers (member, report->time, G_MININT64)
+                && elector_member_find_sign_of_life (member, report->time - REPORT_SPREAD,
+                                                     MAX (report->time, timeout->time) + REPORT_SPREAD)
+                       == NULL;
+    }
+  return 2 * n_away > n_monitors ? report : NULL;
 }
 
 /* What a monitor's log shows about the address that it watches. */

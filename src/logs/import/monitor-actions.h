@@ -10,3 +10,4 @@
 void elector_cluster_drop_undone_promotions (ElectorCluster *self);
 void elector_member_read_attempts (ElectorMember *self);
 void elector_member_read_reconfigurations (ElectorMember *self, ElectorTime timeout);
+const ElectorFact *elector_cluster_find_monitor_loss (const ElectorCluster *self, const ElectorFact *timeout);

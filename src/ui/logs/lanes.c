@@ -101,8 +101,8 @@ add_second_leaders (ElectorLane *lanes, const ElectorLeadership *leadership)
     {
       const ElectorSecondLeader *second = &g_array_index (leadership->second_leaders, ElectorSecondLeader, i);
 
-      add (lanes[second->claim->member].tenures,
-           (ElectorTopic) { ELECTOR_TOPIC_SECOND_LEADER, second->claim->member, second->claim->time,
+      add (lanes[second->member].tenures,
+           (ElectorTopic) { ELECTOR_TOPIC_SECOND_LEADER, second->member, second->claim->time,
                             MIN (second->to, leadership->last), second, second->claim });
     }
 }

@@ -23,6 +23,7 @@ foreach name, tiers : {
   'recordings': ['quick', 'sanitized-release'],
   'routine': ['ci', 'sanitized-release'],
   'rules': ['ci', 'sanitized-release'],
+  'sentinel': ['quick', 'sanitized-release'],
   'whole-logs': ['quick', 'sanitized-release'],
 }
   test('diagnosis-' + name, python,

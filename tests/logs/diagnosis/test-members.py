@@ -25,7 +25,7 @@ ROWS = {
     "sentinel-aborted": ([], [], "n2 was a second leader for 10 s."),
     "sentinel-two-masters": ([["crash"]], ["member-stopped s2", "member-stopped s3"],
                              "n1 became a second leader, and no line shows that it was demoted."),
-    "sentinel-empty": ([["crash"]], [], "resynchronized n2 from offset 0"),
+    "sentinel-empty": ([["crash"]], [], "n1 came back empty"),
     "sentinel-monitor-killed": ([["shutdown"]], ["member-died n2", "member-stopped n1"], "+sdown sentinel"),
 }
 
@@ -117,7 +117,9 @@ class Members(DiagnosisTest):
         self.assertEqual(absences(self.diagnose({"n2.log": log})), [("n2", "crash", "05", None)])
 
     def test_a_resynchronization_with_a_history_loses_nothing(self):
-        files = {name: text.replace("ace1:0", "ace1:2013") for name, text in load("sentinel-empty").items()}
+        files = {name: text.replace("not accepted", "") for name, text in load("sentinel-empty").items()}
+        self.assertIn("resynchronized n2 from offset 0", self.text(files))
+        files = {name: text.replace("ace1:0", "ace1:2013") for name, text in files.items()}
         self.assertIsNone(self.diagnose(files)["incidents"][0]["lost_writes"])
 
     def test_restart_loop(self):

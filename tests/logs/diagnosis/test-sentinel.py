@@ -1,0 +1,87 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Lost writes, second leaders and blocked failovers in whole logs of Redis 8.8: test-sentinel.py ELECTOR_CLI
+
+Each folder of reports/sentinel-8 has a truth.txt with what was done to the servers.
+"""
+
+import lzma
+import unittest
+
+from harness import HERE, DiagnosisTest, changes, nonempty, read_recording
+
+
+def load(name, members="*"):
+    return {path.stem: lzma.decompress(path.read_bytes()).decode()
+            for path in nonempty(sorted((HERE / "reports/sentinel-8" / name).glob(f"{members}.log.xz")))}
+
+
+def second_leaders(answer):
+    return [(entry["member"], entry["start"][14:19], entry["end"][14:19]) for entry in answer["second_leaders"]]
+
+
+class Sentinel(DiagnosisTest):
+    def incident(self, name):
+        incident, = self.diagnose(load(name))["incidents"]
+        return incident
+
+    def test_master_comes_back_empty(self):
+        self.assertIn("Lost writes: n1 came back empty", self.text(load("empty")))
+        self.assertIn("Replication ID mismatch", self.text(load("empty"), "--all"))
+
+    def test_master_comes_back_with_an_older_snapshot(self):
+        self.assertIn("Possibly. n1 came back with an older snapshot", self.text(load("snapshot")))
+
+    def test_no_lost_writes_with_saved_data_or_after_an_ordinary_failover(self):
+        for name in "aof", "saved", "kill":
+            with self.subTest(name):
+                self.assertIsNone(self.incident(name)["lost_writes"])
+
+    def test_requested_failover_leaves_a_second_leader(self):
+        self.assertIn("n1 was a second leader for 11 s. Any writes that it accepted then may be lost.",
+                      self.text(load("failover")))
+        self.assertIn("n1 remained a leader", self.incident("failover")["lost_writes"])
+
+    def test_sentinels_alone_show_the_second_leader(self):
+        self.assertEqual(second_leaders(self.diagnose(load("failover", "s?"))), [("127.0.0.1:21101", "16:17", "16:28")])
+
+    def test_frozen_master_is_second_for_an_unknown_part_of_the_time(self):
+        self.assertIn("n1 was a second leader for at most 17 s.", self.text(load("freeze")))
+
+    def test_interrupted_failover_is_no_leader_change(self):
+        answer = self.diagnose(load("interrupted"))
+        self.assertEqual(changes(answer), [("n1", "n2", "transfer")])
+        self.assertLess(answer["incidents"][0]["downtime_ms"] or 0, 1000)
+        self.assertIn(("n3", "03:41", "04:25"), second_leaders(answer))
+
+    def test_abandoned_request_does_not_explain_a_later_crash(self):
+        self.assertEqual(changes(self.diagnose(load("abandoned"))), [("n1", "n3", "crash")])
+
+    def test_abort_after_the_master_is_back_is_no_second_loss(self):
+        self.assertEqual(changes(self.diagnose(load("split-vote"))), [("n1", "n1", "crash")])
+
+    def test_minority_of_sentinels_cannot_fail_over(self):
+        for name in "minority-kill", "minority-freeze":
+            with self.subTest(name):
+                self.assertEqual(self.incident(name)["failover_blocked"],
+                                 "s1 could not reach a majority of the monitors.")
+        self.assertIsNone(self.incident("freeze")["failover_blocked"])
+
+    def test_isolated_sentinel_is_no_outage(self):
+        files = load("minority-freeze")
+        report = next(line for line in files["s1.log"].splitlines(True) if "+sdown sentinel" in line)
+        for name in "s2.log", "s3.log":
+            files[name] += files[name].partition(":")[0] + report[report.index(":"):].replace("24045", "24044")
+        self.assertEqual(changes(self.diagnose(files)), [])
+        self.assertEqual(changes(self.diagnose(load("minority-freeze", "?1"))), [])
+
+    def test_each_kind_of_exit_precedes_its_own_times(self):
+        self.assertIn("n1 crashed once: down for an unknown time before 03:17:13; "
+                      "then it was stopped once: down from 03:18:05 for 12 s.", self.text(read_recording("sentinel")))
+
+    def test_each_warning_has_its_own_times(self):
+        self.assertIn("s1 reported a problem (1 line at 00:03:48).", self.text(load("interrupted")))
+
+
+if __name__ == "__main__":
+    unittest.main()
