@@ -3,6 +3,7 @@
 #include "logs/diagnosis/downtime.h"
 
 #include "logs/diagnosis/continuity.h"
+#include "logs/import/monitor-actions.h"
 
 /* An election follows the last sign that there is no leader within so many timeouts. */
 #define ELECTION_TIME 2
@@ -144,6 +145,22 @@ elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
 
   if (!self->is_timed || self->is_detached)
     return;
+
+  /* In a requested failover, the old leader goes on until after its successor is promoted. */
+  if (self->before != NULL && self->before->overlaps_next && self->doubt != NULL
+      && elector_fact_has (self->doubt, ELECTOR_FACT_IS_ATTEMPT))
+    return;
+
+  /* A monitor without a majority misses the leader once, and logs nothing more until the outage is over. */
+  if (!self->is_broken && (self->after == NULL || !self->after->is_inherited)
+      && elector_cluster_find_monitor_loss (cluster, self->doubt) != NULL)
+    {
+      gboolean is_measured = is_start_known && self->after != NULL;
+
+      self->downtime = self->horizon - (is_start_known ? self->start : self->detected);
+      self->downtime_bound = is_measured ? ELECTOR_BOUND_ABOUT : ELECTOR_BOUND_AT_LEAST;
+      return;
+    }
 
   /* Without the monitors' lines about this leader at that time, later ones may be about another outage. */
   if (cluster->system->election == ELECTOR_ELECTION_MONITOR

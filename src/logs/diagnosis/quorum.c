@@ -407,7 +407,7 @@ divide_tenure (const Finder *self, ElectorTenure *tenure, gint64 until, gboolean
   if (tenure->step_down != NULL && tenure->step_down->kind == ELECTOR_FACT_ALONE
       && elector_member_find_first (elector_cluster_get_member (self->cluster, tenure->leader),
                                     ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (LOST), tenure->step_down->time,
-                                    G_MAXINT64)
+                                    tenure->step_down->time + BACKOFF_MAX)
              == NULL)
     return;
   while ((recovery = find_outage (self, outage.to, until, &outage)) != NULL)

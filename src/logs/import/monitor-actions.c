@@ -163,7 +163,8 @@ elector_cluster_find_monitor_loss (const ElectorCluster *self, const ElectorFact
   guint n_monitors = 0, n_away = 0;
 
   if (self->system->election != ELECTOR_ELECTION_MONITOR || timeout == NULL || timeout->kind != ELECTOR_FACT_TIMEOUT
-      || elector_fact_has (timeout, ELECTOR_FACT_IS_ATTEMPT))
+      || elector_fact_has (timeout, ELECTOR_FACT_IS_ATTEMPT)
+      || (elector_cluster_get_member (self, timeout->member)->kinds & ELECTOR_FACT_BIT (ERROR)) == 0)
     return NULL;
   report = elector_member_find_last (elector_cluster_get_member (self, timeout->member),
                                      ELECTOR_FACT_BIT (ERROR) | ELECTOR_FACT_BIT (START), G_MININT64,

@@ -41,6 +41,7 @@ class Sentinel(DiagnosisTest):
         self.assertIn("n1 was a second leader for 11 s. Any writes that it accepted then may be lost.",
                       self.text(load("failover")))
         self.assertIn("n1 remained a leader", self.incident("failover")["lost_writes"])
+        self.assertIsNone(self.incident("failover")["downtime_ms"])
 
     def test_sentinels_alone_show_the_second_leader(self):
         self.assertEqual(second_leaders(self.diagnose(load("failover", "s?"))), [("127.0.0.1:21101", "16:17", "16:28")])
@@ -61,8 +62,9 @@ class Sentinel(DiagnosisTest):
         self.assertEqual(changes(self.diagnose(load("split-vote"))), [("n1", "n1", "crash")])
 
     def test_minority_of_sentinels_cannot_fail_over(self):
-        for name in "minority-kill", "minority-freeze":
+        for name, downtime in ("minority-kill", 20424), ("minority-freeze", 15699):
             with self.subTest(name):
+                self.assertEqual(self.incident(name)["downtime_ms"], downtime)
                 self.assertEqual(self.incident(name)["failover_blocked"],
                                  "s1 could not reach a majority of the monitors.")
         self.assertIsNone(self.incident("freeze")["failover_blocked"])

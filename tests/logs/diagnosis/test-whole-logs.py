@@ -238,7 +238,7 @@ class Text(DiagnosisTest):
                       self.text(load("mongodb-two-kills")))
 
     def test_one_dead_member_gets_one_warning(self):
-        for name, member, n_in_json in ("mongodb-frozen", "n2", 3), ("mongodb-two-kills", "n3", 2):
+        for name, member, n_in_json in ("mongodb-frozen", "n2", 2), ("mongodb-two-kills", "n3", 2):
             self.assertEqual(len(warnings(self.diagnose(load(name)))), n_in_json)
             (warning,) = re.findall(r"^  \S.*", self.text(load(name), "--all").partition("\nWarnings\n")[2], re.M)
             self.assertIn(f"process of {member} ended", warning)
