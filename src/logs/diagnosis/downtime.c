@@ -135,6 +135,13 @@ is_dated_by_random_timeout (const ElectorVacancy *self, const ElectorCluster *cl
          && range > MAX (ELECTOR_SEC, (self->end - self->start) / 4);
 }
 
+/* A timeout runs from the last heartbeat, so the leader may have worked until the next one was due. */
+static gint64
+get_latest_start (const ElectorVacancy *self)
+{
+  return self->start + (self->is_estimated ? CLAMP (self->detected - self->start, 0, self->timers->heartbeat) : 0);
+}
+
 /* Sets the downtime and its bound. All other fields must be final. */
 void
 elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
@@ -183,7 +190,8 @@ elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
         set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->end - self->detected);
     }
   else if (self->after == NULL && elector_vacancy_is_outage (self))
-    set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->horizon - (is_start_known ? self->start : self->detected));
+    set (self, cluster, ELECTOR_BOUND_AT_LEAST,
+         self->horizon - (is_start_known ? get_latest_start (self) : self->detected));
   else if (last_sign > self->detected
            && (cluster->system->election != ELECTOR_ELECTION_VOTE
                || (self->after == NULL && self->is_covered && would_show_election (cluster)

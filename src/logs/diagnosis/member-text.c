@@ -104,14 +104,30 @@ format_exits (ElectorProcessEnd exit, guint n)
                           times);
 }
 
-/* A refused connection shows only that the process had ended by then, at some time since its last line. */
+/* Whether a process may have ended well before the line that shows it. A refused connection gives only the latest time.
+ * So does a closed one if its only witness has been quiet since the last line of the process, and may have been frozen.
+ */
+static gboolean
+is_noticed_late (const ElectorCluster *cluster, const ElectorMemberProcess *process)
+{
+  if (process->down_from - process->last_seen <= ELECTOR_SEC)
+    return FALSE;
+  if (elector_fact_has (process->end, ELECTOR_FACT_IS_REFUSED))
+    return TRUE;
+  for (guint i = 1; i <= cluster->members->len; i++)
+    if (elector_member_find_sign_of_life (elector_cluster_get_member (cluster, i), process->last_seen + ELECTOR_SEC,
+                                          process->down_from + (i == process->end->member ? -ELECTOR_SEC : ELECTOR_SEC))
+        != NULL)
+      return FALSE;
+  return process->end->member != process->first->member;
+}
+
 static char *
 format_absence (const ElectorClusterReport *self, const ElectorMemberProcess *process)
 {
   g_autofree char *from = elector_cluster_report_format_time (self, process->down_from);
   g_autofree char *duration = NULL;
-  gboolean is_late =
-      elector_fact_has (process->end, ELECTOR_FACT_IS_REFUSED) && process->down_from - process->last_seen > ELECTOR_SEC;
+  gboolean is_late = is_noticed_late (self->cluster, process);
 
   /* Translators: here and below, a time of day and perhaps a duration; they follow "n1 crashed once: down" */
   if (process->down_to == G_MAXINT64)

@@ -93,8 +93,8 @@ find_down (const Finder *self, guint number)
   for (guint i = 0; i < member->processes->len; i++)
     {
       const ElectorMemberProcess *process = elector_member_get_process (member, i);
-      const ElectorMemberProcess *next = i + 1 < member->processes->len ? process + 1 : NULL;
-      gboolean restarts = next != NULL && next->first->time == process->down_to;
+      const ElectorMemberProcess *next = process + 1;
+      gboolean restarts = i + 1 < member->processes->len && next->first->time == process->down_to;
 
       if (process->down_from < process->down_to)
         *begin_interval (self, number, STATE_DOWN, process->end) =

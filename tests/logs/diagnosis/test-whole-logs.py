@@ -203,6 +203,11 @@ class Quorum(DiagnosisTest):
                 self.assertIn(absent, incident["advice"][0]["text"])
                 self.assertNotIn("failing-elections", " ".join(warnings(answer)))
 
+    def test_a_lower_bound_allows_for_the_last_heartbeat(self):
+        (incident,) = self.diagnose(load("mongodb-frozen-leader"))["incidents"]
+        self.assertEqual(incident["downtime_bound"], "at-least")
+        self.assertTrue(30000 <= incident["downtime_ms"] <= 32000)  # The leader was frozen for 32 s.
+
     def test_the_frozen_leader_is_blamed(self):
         (incident,) = self.diagnose(load("kafka-resumed"))["incidents"]
         self.assertEqual((incident["cause"], incident["culprits"]), ("stall", ["n3"]))
@@ -236,6 +241,10 @@ class Text(DiagnosisTest):
     def test_absences_have_their_times(self):
         self.assertIn("n3 crashed twice: down from 14:04:00 for at least 2.1 s, and from 14:04:22 for at least 2.9 s.",
                       self.text(load("mongodb-two-kills")))
+
+    def test_a_frozen_witness_dates_no_absence(self):
+        self.assertIn("n1 was down once: since 13:07:27.\n  n2 was down once: since 13:07:54 at the latest.",
+                      self.text(load("zookeeper-frozen-witness")))
 
     def test_one_dead_member_gets_one_warning(self):
         for name, member, n_in_json in ("mongodb-frozen", "n2", 2), ("mongodb-two-kills", "n3", 2):

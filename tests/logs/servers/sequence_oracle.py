@@ -173,6 +173,8 @@ class Oracle:
         """
         unsupported = self.time_without_majority(loss.start - 2 * self.system.timeout, loss.start, starting=True)
         end = loss.end if loss.successor else self.last_line
+        if loss.successor == loss.leader and self.time_without_majority(end, end + 0.001) > 0:
+            unsupported += self.time_without_majority(end, self.last_line)  # It has resumed without a majority.
         won = min([end] + [time for time in self._victories(loss.successor) if time > loss.start])
         shortest = max(0, won - loss.stopped) if successor == loss.successor else 0
         return shortest, max(0, end - loss.start) + unsupported
