@@ -804,7 +804,7 @@ class Draw(Case):
         self.assertEqual(len({self.draw(*self.RUN, '--format=svg', *choice, '-o', '-') for choice in choices}), 4)
         self.refuse('--timers: “nap” is not one of retry, lease, renewal, none', '--algorithm=lease', '--timers=nap',
                     '-o', 'a.svg')
-        self.refuse('--no-messages applies only to the diagram', '--no-messages', '-o', 'a.csv')
+        self.refuse('--no-messages applies only to the diagram (--what=timeline)', '--no-messages', '-o', 'a.csv')
 
     def test_axis(self):
         def draw(*arguments):
