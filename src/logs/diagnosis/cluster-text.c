@@ -485,7 +485,7 @@ has_only_direct_successions (const ElectorClusterReport *self)
 
       if (before == NULL || after == NULL || after->is_inherited || incident->vacancy->is_broken)
         return FALSE;
-      if (after->is_continued || (before->term != 0 && after->term == before->term + 1))
+      if (elector_tenure_directly_follows (after, before))
         continue;
       if (cause != ELECTOR_ROOT_CAUSE_SHUTDOWN && cause != ELECTOR_ROOT_CAUSE_TRANSFER
           && cause != ELECTOR_ROOT_CAUSE_PRIORITY && incident->finding.observation != ELECTOR_OBSERVED_ENDED_OR_HUNG

@@ -37,8 +37,7 @@ has_complete_log (const ElectorMember *member, gint64 from, gint64 to)
 static gboolean
 has_consecutive_terms (const ElectorVacancy *self)
 {
-  return self->after != NULL
-         && (self->after->is_continued || (self->before->term != 0 && self->after->term == self->before->term + 1));
+  return self->after != NULL && elector_tenure_directly_follows (self->after, self->before);
 }
 
 /* --- From the loss to the election --- */

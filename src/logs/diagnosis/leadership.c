@@ -201,10 +201,7 @@ are_tenures_confirmed (const ElectorLeadership *self)
         return FALSE;
       if (end != NULL && end->start == ELECTOR_UNKNOWN_TIME)
         to = end->detected - 1;
-      if (end != NULL
-          && (to <= from
-              || (end->after != NULL
-                  && (end->after->is_continued || (tenure->term != 0 && end->after->term == tenure->term + 1)))))
+      if (end != NULL && (to <= from || (end->after != NULL && elector_tenure_directly_follows (end->after, tenure))))
         continue;
       if (!elector_tenure_is_confirmed (tenure, self->cluster, elector_timers_find (self->timers, from)->timeout, from,
                                         to))

@@ -45,4 +45,11 @@ typedef struct
   ElectorQuorumLoss outage;     /* in which it ends */
 } ElectorTenure;
 
+/* Whether no other tenure can lie between an earlier one and this one. */
+static inline gboolean
+elector_tenure_directly_follows (const ElectorTenure *self, const ElectorTenure *before)
+{
+  return self->is_continued || (before->term != 0 && self->term == before->term + 1);
+}
+
 GPtrArray *elector_tenures_find (const ElectorCluster *cluster, GArray *timers);
