@@ -8,6 +8,9 @@
 /* An election follows the last sign that there is no leader within so many timeouts. */
 #define ELECTION_TIME 2
 
+/* Heartbeats in a timeout, if neither the log nor its format has their interval. Kafka has 4, and ZooKeeper 10. */
+#define MIN_HEARTBEATS 4
+
 /* Whether each log is complete, and shows that its writer changes roles. A filter by level can go unnoticed. */
 static gboolean
 would_show_election (const ElectorCluster *cluster)
@@ -125,21 +128,34 @@ may_be_longer (const ElectorVacancy *self, const ElectorCluster *cluster)
              && self->takeover == NULL);
 }
 
+/* Whether the start is one timeout before a member missed the leader, or took its lock. */
+static gboolean
+is_dated_by_timeout (const ElectorVacancy *self)
+{
+  return self->is_estimated
+         && self->start == (self->doubt != NULL ? self->doubt->time : self->horizon) - self->timers->timeout;
+}
+
 /* Whether only a random timeout dates the start, and its range is too wide for "about". */
 static gboolean
 is_dated_by_random_timeout (const ElectorVacancy *self, const ElectorCluster *cluster)
 {
   ElectorTime range = (ElectorTime) ((double) self->timers->timeout * (cluster->product->timeout_spread - 1));
 
-  return self->is_estimated && self->doubt != NULL && self->start == self->doubt->time - self->timers->timeout
-         && range > MAX (ELECTOR_SEC, (self->end - self->start) / 4);
+  return self->doubt != NULL && is_dated_by_timeout (self) && range > MAX (ELECTOR_SEC, (self->end - self->start) / 4);
 }
 
-/* A timeout runs from the last heartbeat, so the leader may have worked until the next one was due. */
+/* Returns where a lower bound begins. A timeout runs from the last heartbeat, so the leader may have worked until the
+ * next one was due. Only a monitor's timeout runs from the first ping without a reply. */
 static gint64
-get_latest_start (const ElectorVacancy *self)
+get_latest_start (const ElectorVacancy *self, const ElectorCluster *cluster)
 {
-  return self->start + (self->is_estimated ? CLAMP (self->detected - self->start, 0, self->timers->heartbeat) : 0);
+  ElectorTime heartbeat =
+      self->timers->heartbeat > 0 ? self->timers->heartbeat : self->timers->timeout / MIN_HEARTBEATS;
+
+  if (!is_dated_by_timeout (self) || cluster->system->election == ELECTOR_ELECTION_MONITOR)
+    return self->start;
+  return self->start + CLAMP (self->detected - self->start, 0, heartbeat);
 }
 
 /* Sets the downtime and its bound. All other fields must be final. */
@@ -183,7 +199,7 @@ elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
       if (self->last_renewal != NULL)
         set (self, cluster, ELECTOR_BOUND_AT_MOST, self->end - self->last_renewal->time);
       else if (is_start_known && (may_be_longer (self, cluster) || is_dated_by_random_timeout (self, cluster)))
-        set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->end - self->start);
+        set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->end - get_latest_start (self, cluster));
       else if (is_start_known)
         set (self, cluster, is_exact ? ELECTOR_BOUND_EXACT : ELECTOR_BOUND_ABOUT, self->end - self->start);
       else
@@ -191,13 +207,14 @@ elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
     }
   else if (self->after == NULL && elector_vacancy_is_outage (self))
     set (self, cluster, ELECTOR_BOUND_AT_LEAST,
-         self->horizon - (is_start_known ? get_latest_start (self) : self->detected));
+         self->horizon - (is_start_known ? get_latest_start (self, cluster) : self->detected));
   else if (last_sign > self->detected
            && (cluster->system->election != ELECTOR_ELECTION_VOTE
                || (self->after == NULL && self->is_covered && would_show_election (cluster)
                    && !is_contradicted (self, cluster, last_sign))))
     set (self, cluster, ELECTOR_BOUND_AT_LEAST,
          last_sign
-             - (is_start_known && is_missed && self->detected - self->start <= self->timers->timeout ? self->start
-                                                                                                     : self->detected));
+             - (is_start_known && is_missed && self->detected - self->start <= self->timers->timeout
+                    ? get_latest_start (self, cluster)
+                    : self->detected));
 }

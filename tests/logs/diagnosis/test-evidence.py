@@ -190,7 +190,7 @@ class Gaps(DiagnosisTest):
             files = {"a.log": etcd(*lines, *wins(1, A, 2)), "b.log": etcd(*follows(1, B, A, 2), *wins(20, B, 3))}
             return self.diagnose(files)["incidents"][0]["downtime_ms"]
         self.assertIsNone(downtime())
-        self.assertEqual(downtime((0, "embed: election = 3000ms")), 3002)
+        self.assertEqual(downtime((0, "embed: election = 3000ms")), 2902)  # The last heartbeat was good for 100 ms.
 
     def test_a_later_loss_is_not_that_of_an_earlier_leader(self):
         def incident(term):

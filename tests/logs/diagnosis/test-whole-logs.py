@@ -189,7 +189,7 @@ class Outages(DiagnosisTest):
 class Quorum(DiagnosisTest):
     def test_a_missing_majority_is_an_outage(self):
         for name, start, seconds, bound, absent in (
-                ("zookeeper-frozen-leader", "00:05:26", 22.6, "at-least", "Bring back n1 or n3"),
+                ("zookeeper-frozen-leader", "00:05:26", 20.3, "at-least", "Bring back n1 or n3"),
                 ("zookeeper-no-majority", "23:47:21", 6.4, "at-least", "Bring back n1 or n3"),
                 ("zookeeper-duration", "00:17:20", 40.2, "at-least", "n1 or n2"),
                 ("mongodb-resumed", "00:17:08", 40, "about", "n1 or n2"),
@@ -207,6 +207,15 @@ class Quorum(DiagnosisTest):
         (incident,) = self.diagnose(load("mongodb-frozen-leader"))["incidents"]
         self.assertEqual(incident["downtime_bound"], "at-least")
         self.assertTrue(30000 <= incident["downtime_ms"] <= 32000)  # The leader was frozen for 32 s.
+
+    def test_a_lower_bound_allows_for_a_heartbeat_that_is_not_logged(self):
+        for files, frozen in ((load("zookeeper-frozen-leader"), "00:05:26.234"),
+                              (until(load("kafka-resumed"), "00:11:20"), "00:10:58.730")):
+            last = max(re.findall(r"^\S+ (\d\d:\d\d:\d\d,\d+)", "\n".join(files.values()), re.M))
+            truth = datetime.strptime(last, "%H:%M:%S,%f") - datetime.strptime(frozen, "%H:%M:%S.%f")
+            (incident,) = self.diagnose(files)["incidents"]
+            self.assertEqual(incident["downtime_bound"], "at-least")
+            self.assertTrue(0.85 <= incident["downtime_ms"] / 1000 / truth.total_seconds() <= 1)
 
     def test_the_frozen_leader_is_blamed(self):
         (incident,) = self.diagnose(load("kafka-resumed"))["incidents"]
