@@ -186,7 +186,7 @@ format_absent (const ElectorIncident *self)
                             i == 0                                               ? ""
                             : outage->n_needed == 1 && i + 1 == outage->n_absent ? _ (" or ")
                                                                                  : ", ",
-                            get_name (self, outage->absent[i]));
+                            get_name (self, elector_quorum_loss_get_absent (outage, i)));
   if (outage->n_needed == 1)
     /* Translators: members, like "n1 or n3" */
     return g_strdup_printf (self->vacancy->after == NULL ? _ ("Bring back %s.") : _ ("A majority needed %s back."),

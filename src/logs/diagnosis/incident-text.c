@@ -66,10 +66,14 @@ append_placeholder (GString *text, const char *name, gconstpointer data)
   else if (evidence->n_culprits == 0)
     g_string_append (text, text->len == 0 ? _ ("A member") : _ ("a member"));
   else
-    for (guint i = 0; i < evidence->n_culprits; i++)
-      g_string_append_printf (g_string_append (text, i > 0 ? ", " : ""),
-                              (evidence->starting >> i & 1) != 0 ? _ ("%s (still starting)") : "%s",
-                              elector_cluster_get_member (get_cluster (self), evidence->culprits[i])->name);
+    {
+      for (guint i = 0; i < evidence->n_culprits; i++)
+        g_string_append_printf (g_string_append (text, i > 0 ? ", " : ""),
+                                (evidence->starting >> i & 1) != 0 ? _ ("%s (still starting)") : "%s",
+                                elector_cluster_get_member (get_cluster (self), evidence->culprits[i])->name);
+      if (evidence->omits_culprits)
+        g_string_append (text, ", …");
+    }
 }
 
 /* Replaces the placeholders in a translated sentence: {leader} is the old leader, {culprits} those whom the finding

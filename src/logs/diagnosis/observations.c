@@ -42,6 +42,8 @@ blame (ElectorEvidence *self, guint member, const ElectorFact *line)
 {
   if (member != 0 && self->n_culprits < G_N_ELEMENTS (self->culprits))
     self->culprits[self->n_culprits++] = (guint16) member;
+  else if (member != 0)
+    self->omits_culprits = TRUE;
   elector_evidence_quote (self, line);
 }
 
@@ -777,12 +779,13 @@ observe_outage (const ElectorCase *loss, ElectorEvidence *evidence)
   elector_evidence_quote (evidence, outage->line);
   for (guint i = 0; i < outage->n_absent; i++)
     {
+      guint member = elector_quorum_loss_get_absent (outage, i);
       const ElectorMemberProcess *process =
-          elector_member_find_process (elector_cluster_get_member (loss->cluster, outage->absent[i]), outage->from);
+          elector_member_find_process (elector_cluster_get_member (loss->cluster, member), outage->from);
       gboolean is_down =
           process != NULL && (process->down_from <= loss->vacancy->horizon || process->ready > outage->start);
 
-      blame (evidence, outage->absent[i], is_down && process->down_from <= outage->from ? process->end : NULL);
+      blame (evidence, member, is_down && process->down_from <= outage->from ? process->end : NULL);
       n_down += is_down;
     }
   return outage->n_needed > 0 && n_down <= count_minority (loss) && elector_vacancy_is_outage (loss->vacancy)

@@ -80,6 +80,7 @@ typedef struct
   ElectorTime fault_length; /* how long the fault lasted according to a line; 0: none measured it */
   gboolean precedes_loss;   /* a majority was missing while the leader still ran */
   guint starting;           /* bit i: culprit i was not down, but still starting */
+  gboolean omits_culprits;  /* there are more than fit */
   guint n_culprits;
   guint n_lines; /* 0 if the observation is that a line is absent */
   guint16 culprits[8];

@@ -367,14 +367,14 @@ list_absent (const Finder *self, ElectorQuorumLoss *outage, guint leader, gint64
 
       is_stuck |= own != NULL && elector_fact_has (own->last, ELECTOR_FACT_IS_UNRENEWED);
     }
-  for (guint i = 1; i <= self->cluster->members->len && outage->n_absent < G_N_ELEMENTS (outage->absent); i++)
+  for (guint i = 1; i <= self->cluster->members->len; i++)
     if (elector_member_is_voter_at (elector_cluster_get_member (self->cluster, i), time)
         && (find_interval (self, i, STATE_DOWN, time, time) != NULL
             || (find_interval (self, i, STATE_UNREACHABLE, time, outage->start - (outage->start == outage->from))
                 != NULL)
             || (find_interval (self, i, STATE_LEADERLESS, time, time) == NULL && is_quiet (self, i, outage->from, time)
                 && (i == leader ? outage->is_complaint : is_stuck && has_whole_log (self, i, outage->from)))))
-      outage->absent[outage->n_absent++] = (guint16) i;
+      elector_quorum_loss_add_absent (outage, i);
   outage->n_needed = outage->n_absent - MIN (outage->n_absent, count_dispensable (self, time));
 }
 

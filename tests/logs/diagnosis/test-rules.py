@@ -177,6 +177,25 @@ class Clocks(DiagnosisTest):
 
 
 class Advice(DiagnosisTest):
+    def test_all_absent_voters_of_a_large_cluster_count(self):
+        ids = [f"aaaa{number:012x}" for number in range(1, 22)]
+        voters = " ".join(str(int(node, 16)) for node in ids)
+        files = {}
+        for index, node in enumerate(ids):
+            lines = [(0, f"raft: {node} switched to configuration voters=({voters})"),
+                     *(votes(1, node, 2, A) if index else wins(1, A, 2, ids[1])), (5, ROUTINE)]
+            if index < 13:
+                lines.append((10 if index else 12, "pkg/osutil: received terminated signal, shutting down..."))
+            else:
+                lines += [(12, f"rafthttp: failed to dial {peer} on stream Message (connect: connection refused)")
+                          for peer in ids[:13]]
+                lines += [(time, f"raft: {node} is starting a new election at term 2") for time in range(13, 30, 2)]
+            files[f"n{index + 1}.log"] = log(*lines)
+        text = self.text(files)
+        # Eight are left, and a majority is eleven.
+        self.assertIn(f"Bring back at least 3 of these members: {', '.join(f'n{i}' for i in range(1, 14))}.", text)
+        self.assertIn("n8, n9, …", text)
+
     def timeout(self, files):
         setting, = settings(self.diagnose(files))
         return int(setting.removeprefix("--election-timeout="))
