@@ -152,7 +152,7 @@ print_row (const GPtrArray *lines, guint line, const ElectorForecastRow *row)
   g_autofree char *text = format_line (lines, line, 2);
   guint width = elector_cli_get_width ();
   gboolean is_beside = row->reason != NULL && *get_cell (lines, line, 2) == '\0'
-                       && (width == 0 || g_utf8_strlen (text, -1) + REASON_WIDTH_MIN <= width);
+                       && (width == 0 || (guint) g_utf8_strlen (text, -1) + REASON_WIDTH_MIN <= width);
 
   if (!is_beside)
     print_line (lines, line, 2);

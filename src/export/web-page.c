@@ -220,7 +220,7 @@ append_escaped (GString *html, const char *text, gsize start, gsize end)
       {
         g_autofree char *escaped = g_markup_escape_text (text + start, (gssize) (i - start));
 
-        g_string_append (g_string_append (html, escaped), i < end ? "<span class=\"kept\"> </span>" : "");
+        g_string_append_printf (html, "%s%s", escaped, i < end ? "<span class=\"kept\"> </span>" : "");
         start = i + 1;
       }
 }

@@ -11,10 +11,11 @@
 
 /* --- Sets and timers --- */
 
+/* ELECTOR_NO_NODE gives the empty set. With a branch for it, GCC 14 warns of an index of -1 in the callers. */
 static guint32
 only (guint node)
 {
-  return node != ELECTOR_NO_NODE ? 1U << (node - 1) : 0;
+  return (guint32) (((guint64) 1 << node) >> 1);
 }
 
 static gboolean

@@ -49,7 +49,7 @@ append_short_fields (GString *text, json_t *object)
 
   for (guint i = 0; i < json_object_size (object); i++)
     {
-      g_string_append (g_string_append (text, i > 0 ? ", " : ""), fields[i].name);
+      g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", fields[i].name);
       append_python_value (g_string_append_c (text, ' '), fields[i].value);
     }
 }

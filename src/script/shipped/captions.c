@@ -258,7 +258,7 @@ read_vote (json_t *object)
   for (guint i = 0; i < N_VOTE_PARTS; i++)
     vote.parts[i] = json_integer_value (json_array_get (elector_script_get_member (object, "vote"), i));
   vote.id = (guint) vote.parts[VOTE_ID];
-  g_snprintf (vote.zxid, sizeof vote.zxid, "%" JSON_INTEGER_FORMAT, vote.parts[VOTE_ZXID]);
+  g_snprintf (vote.zxid, sizeof vote.zxid, "%lld", vote.parts[VOTE_ZXID]);
   return vote;
 }
 

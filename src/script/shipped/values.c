@@ -60,8 +60,7 @@ elector_shipped_format_ids (const ElectorConfig *config, const json_t *ids, cons
       if (is_listed && node != ELECTOR_NO_NODE)
         g_string_append_printf (text, "%s%s", i > 0 ? separator : "", elector_config_name_node (config, node));
       else if (is_listed)
-        g_string_append_printf (text, "%s%" JSON_INTEGER_FORMAT, i > 0 ? separator : "",
-                                json_integer_value (json_array_get (ids, i)));
+        g_string_append_printf (text, "%s%lld", i > 0 ? separator : "", json_integer_value (json_array_get (ids, i)));
       else if (!g_str_has_suffix (text->str, "…"))
         g_string_append_printf (text, "%s…", separator);
     }
@@ -196,7 +195,7 @@ read_notification (const ElectorConfig *config, guint type, guint32 first, Elect
   /* Translators: the id of a node follows */
   values->noun = N_ ("vote for");
   if (vote.node != ELECTOR_NO_NODE)
-    SET_TEXT (values->text, "%s · zxid %" JSON_INTEGER_FORMAT, elector_config_name_node (config, vote.node), vote.zxid);
+    SET_TEXT (values->text, "%s · zxid %lld", elector_config_name_node (config, vote.node), vote.zxid);
 }
 
 static void
@@ -232,7 +231,7 @@ read_zxid (const ElectorState *state, ElectorNodeId id, ElectorLabelValues *valu
   if (stored == NULL && config->given != NULL) /* It has been down from the start. */
     zxid = (json_int_t) config->given->nodes[id - 1].zxid;
   values->is_behind = has_vote && (epoch != vote.epoch ? epoch < vote.epoch : zxid < vote.zxid);
-  SET_TEXT (values->lines[0], "zxid %" JSON_INTEGER_FORMAT "%s", zxid,
+  SET_TEXT (values->lines[0], "zxid %lld%s", zxid,
             /* Translators: follows "zxid 7" beside a node; keep it short */
             has_vote && epoch < vote.epoch ? _ (", old epoch") : "");
 }
