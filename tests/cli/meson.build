@@ -8,6 +8,18 @@ omitted = get_option('b_sanitize') == 'none' ? {} : {
   'presets': ['--except', 'Advice', 'Forecast.test_formula'],
 }
 
+# Together, the sweeps of a release could exceed the timeout on a busy machine.
+omitted += {'failures': ['--except', 'DownRows']}
+foreach product : ['etcd', 'kafka', 'kafka-partition', 'kubernetes', 'mongodb', 'zookeeper']
+  test('failures-' + product, python,
+    args: [files('test-failures.py'), elector_cli, 'DownRows.test_' + product.underscorify()],
+    env: cli_env,
+    protocol: 'tap',
+    suite: ['cli', 'ci', 'sanitized-release'],
+    timeout: test_timeout,
+  )
+endforeach
+
 foreach name, tiers : {
   'check': ['ci'],
   'completion': ['ci', 'sanitized-release'],

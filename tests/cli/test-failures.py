@@ -82,26 +82,46 @@ class Failures(Case):
             self.assertEqual(sum(outage['end_us'] - outage['start_us'] for outage in outages), row['p50_us'], row)
 
 
-class Arithmetic(Failures):
-    def test_down_rows(self):
-        generator = random.Random(1)
-        for turn, product in enumerate(PRODUCTS):
-            layouts = size.sample(size.sample(LAYOUTS, turn), turn)
-            for sizes in layouts[::4] if product == 'zookeeper' else layouts:  # Its Python is slow.
-                n, minimum = sum(sizes), generator.randint(1, 4)
-                first = 2 if product in ('kubernetes', 'kafka-partition') else 1
-                nodes = iter(generator.sample(range(first, first + n), n))
-                shuffled = ''.join(','.join(str(next(nodes)) for _ in range(each)) + '|' for each in sizes)
-                line = f'{product} --runs={n} --sites={generator.choice([shuffled, "+".join(map(str, sizes))])}'
-                line += f' --set min.insync.replicas={minimum}' * (product == 'kafka-partition')
-                with self.subTest(line):
-                    rows = self.answer(line)['failures']
-                    self.assertEqual({(row['id'], row.get('count', row.get('site'))): row['outcome'] == 'down'
-                                      for row in rows}, count_down_rows(product, sizes, minimum))
-                    self.assertLessEqual({row['outcome'] for row in rows}, {'unaffected', 'recovers', 'down'})
-                    for row in size.sample(rows, n):
-                        self.assert_replays(row)
+class DownRows(Failures):
+    def sweep(self, product):
+        turn = PRODUCTS.index(product)
+        generator = random.Random(turn)
+        layouts = size.sample(size.sample(LAYOUTS, turn), turn)
+        for sizes in layouts[::4] if product == 'zookeeper' else layouts:  # Its Python is slow.
+            n, minimum = sum(sizes), generator.randint(1, 4)
+            first = 2 if product in ('kubernetes', 'kafka-partition') else 1
+            nodes = iter(generator.sample(range(first, first + n), n))
+            shuffled = ''.join(','.join(str(next(nodes)) for _ in range(each)) + '|' for each in sizes)
+            line = f'{product} --runs={n} --sites={generator.choice([shuffled, "+".join(map(str, sizes))])}'
+            line += f' --set min.insync.replicas={minimum}' * (product == 'kafka-partition')
+            with self.subTest(line):
+                rows = self.answer(line)['failures']
+                self.assertEqual({(row['id'], row.get('count', row.get('site'))): row['outcome'] == 'down'
+                                  for row in rows}, count_down_rows(product, sizes, minimum))
+                self.assertLessEqual({row['outcome'] for row in rows}, {'unaffected', 'recovers', 'down'})
+                for row in size.sample(rows, n):
+                    self.assert_replays(row)
 
+    def test_etcd(self):
+        self.sweep('etcd')
+
+    def test_mongodb(self):
+        self.sweep('mongodb')
+
+    def test_zookeeper(self):
+        self.sweep('zookeeper')
+
+    def test_kafka(self):
+        self.sweep('kafka')
+
+    def test_kubernetes(self):
+        self.sweep('kubernetes')
+
+    def test_kafka_partition(self):
+        self.sweep('kafka-partition')
+
+
+class Arithmetic(Failures):
     def test_members_take_turns(self):
         for product in *PRODUCTS[:5], 'raft':
             rows = self.answer(f'{product} --sites=2+1+2 --runs=5')['failures']
