@@ -181,12 +181,16 @@ format_absent (const ElectorIncident *self)
       || (self->finding.cause != ELECTOR_ROOT_CAUSE_QUORUM_LOSS
           && self->finding.contributing != ELECTOR_ROOT_CAUSE_QUORUM_LOSS))
     return NULL;
-  for (guint i = 0; i < outage->n_absent; i++)
-    g_string_append_printf (names, "%s%s",
-                            i == 0                                               ? ""
-                            : outage->n_needed == 1 && i + 1 == outage->n_absent ? _ (" or ")
-                                                                                 : ", ",
-                            get_name (self, elector_quorum_loss_get_absent (outage, i)));
+  for (guint i = 0, member = 1; i < outage->absent.n; member++)
+    if (elector_node_set_has (&outage->absent, member))
+      {
+        g_string_append_printf (names, "%s%s",
+                                i == 0                                               ? ""
+                                : outage->n_needed == 1 && i + 1 == outage->absent.n ? _ (" or ")
+                                                                                     : ", ",
+                                get_name (self, member));
+        i++;
+      }
   if (outage->n_needed == 1)
     /* Translators: members, like "n1 or n3" */
     return g_strdup_printf (self->vacancy->after == NULL ? _ ("Bring back %s.") : _ ("A majority needed %s back."),

@@ -777,17 +777,17 @@ observe_outage (const ElectorCase *loss, ElectorEvidence *evidence)
   guint n_down = 0;
 
   elector_evidence_quote (evidence, outage->line);
-  for (guint i = 0; i < outage->n_absent; i++)
-    {
-      guint member = elector_quorum_loss_get_absent (outage, i);
-      const ElectorMemberProcess *process =
-          elector_member_find_process (elector_cluster_get_member (loss->cluster, member), outage->from);
-      gboolean is_down =
-          process != NULL && (process->down_from <= loss->vacancy->horizon || process->ready > outage->start);
+  for (guint member = 1; member <= loss->cluster->members->len; member++)
+    if (elector_node_set_has (&outage->absent, member))
+      {
+        const ElectorMemberProcess *process =
+            elector_member_find_process (elector_cluster_get_member (loss->cluster, member), outage->from);
+        gboolean is_down =
+            process != NULL && (process->down_from <= loss->vacancy->horizon || process->ready > outage->start);
 
-      blame (evidence, member, is_down && process->down_from <= outage->from ? process->end : NULL);
-      n_down += is_down;
-    }
+        blame (evidence, member, is_down && process->down_from <= outage->from ? process->end : NULL);
+        n_down += is_down;
+      }
   return outage->n_needed > 0 && n_down <= count_minority (loss) && elector_vacancy_is_outage (loss->vacancy)
              ? SEEN (PEERS_UNRESPONSIVE)
              : NOTHING;
@@ -1151,7 +1151,7 @@ observe_isolation (const ElectorCase *loss, ElectorEvidence *evidence)
 
   both = MAX (running->time, vacancy->doubt->time) + loss->slack;
   contact = elector_case_find_contact (loss, MIN (running->time, vacancy->doubt->time));
-  if (contact != NULL && contact->time <= both + (vacancy->before->outage.n_absent > 0 ? loss->timeout : 0))
+  if (contact != NULL && contact->time <= both + (vacancy->before->outage.absent.n > 0 ? loss->timeout : 0))
     return NOTHING;
 
   /* Peers that miss the leader only after it has stepped down may just have woken up. Then it takes part in the next

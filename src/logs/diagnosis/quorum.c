@@ -374,8 +374,8 @@ list_absent (const Finder *self, ElectorQuorumLoss *outage, guint leader, gint64
                 != NULL)
             || (find_interval (self, i, STATE_LEADERLESS, time, time) == NULL && is_quiet (self, i, outage->from, time)
                 && (i == leader ? outage->is_complaint : is_stuck && has_whole_log (self, i, outage->from)))))
-      elector_quorum_loss_add_absent (outage, i);
-  outage->n_needed = outage->n_absent - MIN (outage->n_absent, count_dispensable (self, time));
+      elector_node_set_add (&outage->absent, i);
+  outage->n_needed = outage->absent.n - MIN (outage->absent.n, count_dispensable (self, time));
 }
 
 /* Whether an outage in which the leader has not stepped down is certain. If the logs do not state the number of voters,

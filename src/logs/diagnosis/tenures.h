@@ -4,8 +4,8 @@
 
 #pragma once
 
+#include "core/node-set.h"
 #include "logs/diagnosis/timers.h"
-#include "logs/import/log-stream.h"
 #include "logs/import/processes.h"
 
 /* Lines that are further apart belong to separate runs of a cluster. */
@@ -20,26 +20,8 @@ typedef struct
   gint64 from;             /* the time of the line */
   gint64 to;               /* G_MAXINT64: beyond the last line */
   guint n_needed;          /* how many of the absent voters an election needed */
-  guint n_absent;
-  guint8 absent[ELECTOR_LOG_MAX_MEMBERS / 8 + 1]; /* one bit for each member */
+  ElectorNodeSet absent;
 } ElectorQuorumLoss;
-
-static inline void
-elector_quorum_loss_add_absent (ElectorQuorumLoss *self, guint member)
-{
-  self->absent[member / 8] |= (guint8) (1U << (member % 8));
-  self->n_absent++;
-}
-
-/* Returns the absent voter with an index below n_absent. */
-static inline guint
-elector_quorum_loss_get_absent (const ElectorQuorumLoss *self, guint index)
-{
-  for (guint member = 1; member <= ELECTOR_LOG_MAX_MEMBERS; member++)
-    if ((self->absent[member / 8] & (1U << (member % 8))) != 0 && index-- == 0)
-      return member;
-  g_return_val_if_reached (0);
-}
 
 typedef struct
 {
