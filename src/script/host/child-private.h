@@ -8,7 +8,7 @@
 #include "script/host/child.h"
 
 /* Times are in microseconds. A hang is measured in CPU time, so that a busy machine does not cause a timeout. The
- * wall-clock limit catches a program that waits for something. */
+ * wall-clock limit catches a program that waits for something, and grows with the CPU time that the reply uses. */
 typedef struct
 {
   gint64 first_cpu_time; /* for the first reply */

@@ -19,6 +19,10 @@
 /* A process that uses no more CPU time than this counts as idle; the threads of a runtime always use a little. */
 #define IDLE_CPU_TIME (10 * G_TIME_SPAN_MILLISECOND)
 
+/* The CPU time that a reply has used extends its wall-clock limit by this factor. So a program that a busy machine
+ * slows down by as much can still use all its CPU time. */
+#define SLOWDOWN_MAX 20
+
 /* So much of its standard error is quoted when a process exits, in characters. */
 #define LAST_WORDS_MAX 400
 
@@ -44,6 +48,7 @@ typedef struct
   gint64 last_tick;
   gint64 wall_time;
   gint64 cpu_time_at_start; /* -1 before the first check */
+  gint64 cpu_time;          /* the largest that was measured; a measurement can miss a process that exits */
   gint64 idle_time;
   gint64 cpu_time_before_idling;
   gint64 time_without_output;
@@ -156,6 +161,7 @@ check_time (ElectorChild *self, Wait *wait, GError **error)
   gint64 idle_limit = self->has_replied ? self->limits.idle_time : self->limits.first_idle_time;
   gint64 now = g_get_monotonic_time ();
   gint64 cpu_time = elector_process_get_cpu_time (self->process);
+  gboolean is_idle;
 
   /* A long gap means that Elector itself was stopped or starved, which is not the program's fault. */
   gint64 elapsed = MIN (now - wait->last_tick, 5 * CHECK_INTERVAL);
@@ -166,23 +172,23 @@ check_time (ElectorChild *self, Wait *wait, GError **error)
     wait->time_without_output += elapsed;
   if (wait->cpu_time_at_start < 0)
     wait->cpu_time_at_start = cpu_time;
+  wait->cpu_time = MAX (wait->cpu_time, cpu_time - wait->cpu_time_at_start);
   wait->idle_time += elapsed;
   if (cpu_time - wait->cpu_time_before_idling > IDLE_CPU_TIME)
     {
       wait->idle_time = 0;
       wait->cpu_time_before_idling = cpu_time;
     }
-  if (idle_limit > 0 && wait->idle_time > idle_limit)
-    wall_limit = idle_limit;
+  is_idle = idle_limit > 0 && wait->idle_time > idle_limit;
 
-  if (cpu_time - wait->cpu_time_at_start > cpu_limit)
+  if (wait->cpu_time > cpu_limit)
     g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_TIMEOUT,
                  _ ("The program did not reply within %g s of CPU time. Look for an endless loop."),
                  (double) cpu_limit / G_USEC_PER_SEC);
-  else if (wait->wall_time > wall_limit)
+  else if (is_idle || wait->wall_time > wall_limit + SLOWDOWN_MAX * wait->cpu_time)
     g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_TIMEOUT,
                  _ ("The program did not reply within %g s. It must end each reply with a line break, and flush it."),
-                 (double) wall_limit / G_USEC_PER_SEC);
+                 (double) (is_idle ? idle_limit : wall_limit) / G_USEC_PER_SEC);
   else if (wait->time_without_output > EXIT_GRACE)
     g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_EXITED,
                  _ ("The program closed its standard output before it replied."));

@@ -149,6 +149,20 @@ test_timeouts (void)
   elector_child_free (child);
 }
 
+/* Sleeping stands in for waiting for a processor. */
+static void
+test_cpu_time_extends_deadline (void)
+{
+  const char *script = "(ulimit -t 1; while :; do :; done); sleep 2; echo late; sleep 15; echo overdue";
+  ElectorChild *child = start_with_limits (script, G_TIME_SPAN_HOUR, 2 * G_TIME_SPAN_SECOND);
+
+  assert_reply (child, "", "late");
+
+  /* The extension is for one reply. The second would arrive within the extension of the first. */
+  elector_child_set_limits (child, &(ElectorChildLimits) { .first_cpu_time = G_TIME_SPAN_HOUR, .first_wall_time = 1 });
+  assert_failure (child, "", ELECTOR_SCRIPT_ERROR_TIMEOUT, "line break");
+}
+
 static void
 test_total_memory (void)
 {
@@ -328,6 +342,7 @@ main (int argc, char **argv)
   g_test_add_func ("/child/exit", test_exit);
   g_test_add_func ("/child/floods", test_floods);
   g_test_add_func ("/child/timeouts", test_timeouts);
+  g_test_add_func ("/child/cpu-time-extends-deadline", test_cpu_time_extends_deadline);
   g_test_add_func ("/child/total-memory", test_total_memory);
   g_test_add_func ("/child/descriptors", test_descriptors);
   g_test_add_func ("/child/descendants", test_descendants);
