@@ -184,10 +184,24 @@ class Go(Adapter, unittest.TestCase):
     kept_source = 'kept.go'
     kept_build = 'go build -o kept kept.go elector.go'
     kept_command = './kept'
-    example = 'go run bully.go elector.go'
+    example = './bully'
     old_build = 'go build -o bully bully.go elector.go'
     old_example = './bully'
     last_mistakes = 'An interface can hold only', 'Begin `unexported` with a capital.'
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.compile(cls.old_build, cls.folder)
+
+    def test_go_run_works_in_the_sandbox(self):
+        if not self.is_isolated:
+            self.skipTest('bubblewrap is unavailable')
+        # The build cache is empty there. The example's imports would take half of the CPU time for loading.
+        with open(os.path.join(self.folder, 'small.go'), 'w', encoding='utf-8') as stream:
+            stream.write('package main\nimport "syscall"\nfunc main() { syscall.Write(1, []byte("compiled\\n")) }\n')
+        with Child('isolated', 'go', 'run', 'small.go', cwd=self.folder) as child:
+            self.assertEqual(child.ask(), 'compiled')
 
 
 if __name__ == '__main__':
