@@ -18,6 +18,7 @@ TESTS = [
     ('skips-without-tap', 'exitcode', 'echo "ok 1 Case.test_c # SKIP no compiler"'),
     ('skips-all', 'exitcode', 'exit 77'),
     ('fails', 'exitcode', 'echo the reason >&2; exit 1'),
+    ('fails-early', 'tap', 'echo not ok 1 /a; echo "# the reason"; seq -f "# %g" 500; seq -f "ok %g" 2 50; echo 1..50'),
     ('is-killed', 'exitcode', 'kill -9 $$'),
     ('sleeps', 'exitcode', 'sleep 1.5'),
     ('has-a-busy-orphan', 'tap', 'p=$( (ulimit -t 1; while :; do :; done) >/dev/null & echo $!); '
@@ -55,6 +56,11 @@ class Summary(unittest.TestCase):
         status, lines = self.summarize('passes', 'fails')
         self.assertEqual((status, lines[1], lines[-1]), (1, 'test:   the reason', '1 passed, 1 failed'))
         self.assertEqual(self.summarize('is-killed')[0], 1)
+
+    def test_a_failed_case_is_shown_whatever_follows_it(self):
+        _, lines = self.summarize('fails-early')
+        self.assertEqual(lines[1:3], ['test:   not ok 1 /a', 'test:   # the reason'])
+        self.assertLess(len(lines), 50)
 
     def test_the_most_cpu_time_comes_first(self):
         _, lines = self.summarize('sleeps', 'has-a-busy-orphan', options=['--slowest=1'])
