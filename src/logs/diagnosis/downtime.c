@@ -8,7 +8,7 @@
 /* An election follows the last sign that there is no leader within so many timeouts. */
 #define ELECTION_TIME 2
 
-/* Heartbeats in a timeout, if neither the log nor its format has their interval. Kafka has 4, and ZooKeeper 10. */
+/* Heartbeats in a timeout, if neither the log nor its format has their interval. ZooKeeper has 10 by default. */
 #define MIN_HEARTBEATS 4
 
 /* Whether each log is complete, and shows that its writer changes roles. A filter by level can go unnoticed. */

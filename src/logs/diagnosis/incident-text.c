@@ -120,7 +120,7 @@ static char *
 format_downtime (const ElectorIncident *self)
 {
   const ElectorVacancy *vacancy = self->vacancy;
-  g_autofree char *length = elector_format_elapsed (vacancy->downtime);
+  g_autofree char *length = elector_format_elapsed_bound (vacancy->downtime, vacancy->downtime_bound);
 
   switch (vacancy->downtime_bound)
     {
@@ -167,7 +167,7 @@ elector_incident_format_title (const ElectorIncident *self)
     g_string_append_printf (text, ", %s", downtime);
   if (self->write_downtime >= vacancy->downtime + ELECTOR_SEC)
     {
-      g_autofree char *length = elector_format_elapsed (self->write_downtime);
+      g_autofree char *length = elector_format_elapsed_bound (self->write_downtime, ELECTOR_BOUND_AT_LEAST);
 
       g_string_append_printf (g_string_append (text, ", "), _ ("no writes for at least %s"), length);
     }

@@ -136,7 +136,8 @@ format_absence (const ElectorClusterReport *self, const ElectorMemberProcess *pr
     return g_strdup_printf (process->end->time > process->last_seen ? _ ("for an unknown time before %s")
                                                                     : _ ("from %s for an unknown time"),
                             from);
-  duration = elector_format_elapsed (process->down_to - process->down_from);
+  duration = elector_format_elapsed_bound (process->down_to - process->down_from,
+                                           is_late ? ELECTOR_BOUND_AT_LEAST : ELECTOR_BOUND_EXACT);
   return g_strdup_printf (is_late ? _ ("from %s for at least %s") : _ ("from %s for %s"), from, duration);
 }
 
@@ -178,7 +179,7 @@ format_absences (const ElectorClusterReport *self, const ElectorMember *member)
   g_autoptr (GString) text = g_string_new (NULL);
   g_autofree char *duration = NULL;
   guint counts[ELECTOR_N_PROCESS_ENDS] = { 0 };
-  gboolean is_open = FALSE;
+  gboolean is_open = FALSE, may_be_longer = FALSE;
   ElectorTime total = 0;
   guint n_measured = 0;
 
@@ -193,6 +194,7 @@ format_absences (const ElectorClusterReport *self, const ElectorMember *member)
         continue;
       total += process->down_to - process->down_from;
       n_measured++;
+      may_be_longer |= is_noticed_late (self->cluster, process);
     }
   for (ElectorProcessEnd exit = ELECTOR_PROCESS_END_SHUTDOWN; exit < ELECTOR_N_PROCESS_ENDS; exit++)
     if (counts[exit] > 0)
@@ -201,14 +203,14 @@ format_absences (const ElectorClusterReport *self, const ElectorMember *member)
     return NULL;
   if (times != NULL)
     return g_strdup_printf ("%s %s.", member->name, times);
-  duration = elector_format_elapsed (total);
+  may_be_longer |= n_measured + counts[ELECTOR_PROCESS_END_NONE] < member->processes->len;
+  duration = elector_format_elapsed_bound (total, may_be_longer ? ELECTOR_BOUND_AT_LEAST : ELECTOR_BOUND_EXACT);
   if (is_open)
     /* Translators: here and below, a member, "was stopped once", and perhaps a duration */
     return g_strdup_printf (_ ("%s %s, and no line shows its return."), member->name, text->str);
   if (n_measured == 0)
     return g_strdup_printf (_ ("%s %s, for an unknown time."), member->name, text->str);
-  return g_strdup_printf (n_measured + counts[ELECTOR_PROCESS_END_NONE] < member->processes->len
-                              ? _ ("%s %s, for at least %s.")
+  return g_strdup_printf (may_be_longer    ? _ ("%s %s, for at least %s.")
                           : n_measured > 1 ? _ ("%s %s, for %s in all.")
                                            : _ ("%s %s, for %s."),
                           member->name, text->str, duration);
@@ -234,7 +236,7 @@ format_second_leader (const ElectorClusterReport *self, guint member)
         total += second->to - second->claim->time;
       may_be_shorter |= second->member == member && second->may_be_shorter;
     }
-  duration = elector_format_elapsed (total);
+  duration = elector_format_elapsed_bound (total, may_be_shorter ? ELECTOR_BOUND_AT_MOST : ELECTOR_BOUND_EXACT);
   if (total <= 0)
     return NULL;
   return g_strdup_printf (

@@ -108,7 +108,7 @@ elector_format_elapsed (ElectorTime duration)
 {
   double seconds = (double) duration / ELECTOR_SEC;
 
-  if (duration < 95 * ELECTOR_MSEC)
+  if (duration < 100 * ELECTOR_MSEC)
     return g_strdup_printf (_ ("%.0f ms"), seconds * 1000);
   if (duration < 9950 * ELECTOR_MSEC)
     return g_strdup_printf (_ ("%.1f s"), seconds);
@@ -117,4 +117,21 @@ elector_format_elapsed (ElectorTime duration)
   if (duration < HOUR)
     return g_strdup_printf (_ ("%.1f min"), seconds / 60);
   return g_strdup_printf (_ ("%.1f h"), seconds / 3600);
+}
+
+/* Like elector_format_elapsed(), but rounds a lower bound down and an upper bound up, so that it remains true. */
+char *
+elector_format_elapsed_bound (ElectorTime duration, ElectorBound bound)
+{
+  ElectorTime last_digit = duration < 100 * ELECTOR_MSEC ? ELECTOR_MSEC
+                           : duration < 10 * ELECTOR_SEC ? ELECTOR_SEC / 10
+                           : duration < 2 * MINUTE       ? ELECTOR_SEC
+                           : duration < HOUR             ? MINUTE / 10
+                                                         : HOUR / 10;
+
+  if (bound == ELECTOR_BOUND_AT_MOST)
+    duration += last_digit - 1;
+  if (bound == ELECTOR_BOUND_AT_MOST || bound == ELECTOR_BOUND_AT_LEAST)
+    duration -= duration % last_digit;
+  return elector_format_elapsed (duration);
 }

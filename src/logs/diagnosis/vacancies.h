@@ -5,6 +5,7 @@
 #pragma once
 
 #include "logs/diagnosis/second-leaders.h"
+#include "logs/diagnosis/time-text.h"
 
 /* A time that the logs do not give. */
 #define ELECTOR_UNKNOWN_TIME G_MININT64
@@ -14,16 +15,6 @@
 
 /* Members without a leader say so at least once in so many timeouts. A longer gap may hide a whole tenure. */
 #define ELECTOR_DOUBT_GAP 4
-
-/* How a duration relates to the true one. */
-typedef enum
-{
-  ELECTOR_BOUND_UNKNOWN, /* no lines measure it, so it must not be printed */
-  ELECTOR_BOUND_EXACT,
-  ELECTOR_BOUND_ABOUT,
-  ELECTOR_BOUND_AT_LEAST,
-  ELECTOR_BOUND_AT_MOST,
-} ElectorBound;
 
 typedef struct
 {

@@ -192,6 +192,13 @@ class Gaps(DiagnosisTest):
         self.assertIsNone(downtime())
         self.assertEqual(downtime((0, "embed: election = 3000ms")), 2902)  # The last heartbeat was good for 100 ms.
 
+    def test_a_lower_bound_is_rounded_down(self):
+        for timeout, expected in ((195, "97 ms"), (3090, "2.9 s"), (10090, "9.9 s"), (13000, "12 s"),
+                                  (125000, "2.0 min")):
+            files = {"a.log": etcd((0, f"embed: election = {timeout}ms"), *wins(1, A, 2)),
+                     "b.log": etcd(*follows(1, B, A, 2), *wins(timeout / 100, B, 3))}
+            self.assertIn(f"no leader for at least {expected}", self.text(files))
+
     def test_a_later_loss_is_not_that_of_an_earlier_leader(self):
         def incident(term):
             files = {"b.log": mongo((1, "Member x:27017 is now in state PRIMARY"),

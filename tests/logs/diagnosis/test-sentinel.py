@@ -47,7 +47,7 @@ class Sentinel(DiagnosisTest):
         self.assertEqual(second_leaders(self.diagnose(load("failover", "s?"))), [("127.0.0.1:21101", "16:17", "16:28")])
 
     def test_frozen_master_is_second_for_an_unknown_part_of_the_time(self):
-        self.assertIn("n1 was a second leader for at most 17 s.", self.text(load("freeze")))
+        self.assertIn("n1 was a second leader for at most 18 s.", self.text(load("freeze")))
 
     def test_interrupted_failover_is_no_leader_change(self):
         answer = self.diagnose(load("interrupted"))

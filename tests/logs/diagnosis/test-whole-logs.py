@@ -217,6 +217,13 @@ class Quorum(DiagnosisTest):
             self.assertEqual(incident["downtime_bound"], "at-least")
             self.assertTrue(0.85 <= incident["downtime_ms"] / 1000 / truth.total_seconds() <= 1)
 
+    def test_kafka_fetches_at_the_same_interval_with_any_timeout(self):
+        def downtime(timeout):
+            files = {name: re.sub(r"(fetchTimeoutMs=|fetch\.timeout\.ms = )2000", rf"\g<1>{timeout}", text)
+                     for name, text in until(load("kafka-resumed"), "00:11:20").items()}
+            return self.diagnose(files)["incidents"][0]["downtime_ms"]
+        self.assertEqual(downtime(2000) - downtime(1800), 200)  # A much shorter one contradicts the timestamps.
+
     def test_the_frozen_leader_is_blamed(self):
         (incident,) = self.diagnose(load("kafka-resumed"))["incidents"]
         self.assertEqual((incident["cause"], incident["culprits"]), ("stall", ["n3"]))
@@ -247,8 +254,14 @@ class Quorum(DiagnosisTest):
 
 
 class Text(DiagnosisTest):
+    def test_a_sum_of_lower_bounds_is_a_lower_bound(self):
+        files = load("mongodb-two-kills")
+        for name, start in until(files, "14:03:55").items():
+            files[name] += files[name][len(start):].replace("T14:04", "T14:05").replace("T14:03", "T14:04")
+        self.assertRegex(self.text(files), r"n3 crashed 4 times, for at least ")
+
     def test_absences_have_their_times(self):
-        self.assertIn("n3 crashed twice: down from 14:04:00 for at least 2.1 s, and from 14:04:22 for at least 2.9 s.",
+        self.assertIn("n3 crashed twice: down from 14:04:00 for at least 2.0 s, and from 14:04:22 for at least 2.8 s.",
                       self.text(load("mongodb-two-kills")))
 
     def test_a_frozen_witness_dates_no_absence(self):
