@@ -81,6 +81,12 @@ class Program:
         return {'members': report['members'],
                 'incidents': [{name: incident[name] for name in names} for incident in report['incidents']]}
 
+    def list_slides(self, path):
+        """Returns the time of each slide, and the messages in its picture."""
+        steps = json.loads(self.output('lesson', '--format=json', path))['steps']
+        return [' '.join([str(step['time_us']), *sorted('{from}>{to}:{type}'.format(**message)
+                                                        for message in step['messages'])]) for step in steps]
+
     def merge(self, paths):
         """Returns the numbers that shards merge to, by the name of the setting."""
         rows = json.loads(self.output('merge', '--format=json', *paths))

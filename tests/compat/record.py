@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Records the fixtures of a release from its build, into releases/NAME. See docs/compatibility.md."""
+"""Records the fixtures of a release from its build, into releases/NAME. See README.md."""
 
 import argparse
 import json
@@ -51,6 +51,14 @@ DOWNLOADS = {
     'canvas/bob_LATE_102_2_mine.py': 'median-starter.py',
 }
 
+# What is run for each deck of slides, and the seconds between its faults: a restart, and then a shutdown.
+DECKS = {
+    'bully': ('-a bully -n 3', 4), 'ring': ('-a ring -n 3 --rule=repair-ring', 6), 'raft': ('-a raft -n 3', 4),
+    'lease': ('-a lease -n 3', 40), 'kraft': ('-a kraft -n 3', 8), 'kafka-partition': ('-a kafka-partition', 20),
+    'ring-list': ('-a ring-list -n 3', 6), 'hirschberg-sinclair': ('-a hirschberg-sinclair -n 3', 8),
+    'zookeeper': ('-a zookeeper -n 3', 6), 'etcd': ('--preset=etcd -n 5', 6),
+}
+
 HINTS = 'keys/rule-hints.assignment keys/votes-twice.py --effort=1%'
 DIAGNOSIS = '--format-file=keys/ledger.format logs/ledger'
 
@@ -82,6 +90,14 @@ def write_keys(program):
         shutil.copy(min(pathlib.Path(found).iterdir()), folder / 'fail-on.elector')
     assert contract.read_keys(folder / 'fail-on.elector').has_option('run', 'fail-on')
     program.output('run', 'keys/preset.elector', '-o', 'keys/saved-preset.elector')
+    program.output('run', '-a', 'raft', '-o', 'keys/calm.elector')
+
+
+def write_decks(program):
+    (program.folder / 'decks').mkdir()
+    for name, (line, gap) in DECKS.items():
+        program.output('draw', *line.split(), '-f', f'{gap}s crash leader for 1s', '-f', f'{2 * gap}s shutdown leader',
+                       f'--until={3 * gap}s', '-o', f'decks/{name}.lesson')
 
 
 def write_files(program, source, writer, commands):
@@ -105,6 +121,7 @@ def write_files(program, source, writer, commands):
     write_class(program)
     write_saved_grades(program)
     write_keys(program)
+    write_decks(program)
     program.output('draw', 'leader-crash', '--until=6s', '-o', 'slides/drawn.lesson')
     subprocess.run([writer.resolve()], cwd=folder, env={**os.environ, 'ELECTOR_DATADIR': program.data}, check=True)
     program.output('check', '-a', 'raft', '--rule=forgets-vote', '-o', 'runs/counterexample.elector')
@@ -241,6 +258,7 @@ def main():
             'points': record_points(program),
             'hints': {HINTS: program.list_hints(*HINTS.split())},
             'diagnoses': {DIAGNOSIS: program.diagnose(*DIAGNOSIS.split())},
+            'decks': {name: program.list_slides(f'decks/{name}.lesson') for name in DECKS},
             'shards': {name: program.merge(sorted(folder.glob(f'shards/{name}/*'))) for name, _, _ in SHARDS},
         }
     (destination / 'contract.json').write_text(format_json(recorded) + '\n', encoding='utf-8')
