@@ -101,11 +101,20 @@ new_element (const Printer *self)
 static void
 take_advice (json_t *advice, const char *kind, char *text, const ElectorWorkaround *workaround)
 {
-  if (text != NULL)
-    json_array_append_new (
-        advice, json_pack ("{s:s, s:o, s:o, s:o}", "kind", kind, "text", elector_json_take_string (text), "settings",
-                           elector_json_strings (workaround != NULL ? workaround->settings : NULL), "commands",
-                           elector_json_strings (workaround != NULL ? workaround->commands : NULL)));
+  /* The model counts a holder without its store as working, which is no measure of an outage. */
+  gboolean measures_after = workaround != NULL && workaround->fault != ELECTOR_MODEL_STORE_PAUSED;
+  json_t *object = NULL;
+
+  if (text == NULL)
+    return;
+  object = json_pack ("{s:s, s:o, s:o, s:o}", "kind", kind, "text", elector_json_take_string (text), "settings",
+                      elector_json_strings (workaround != NULL ? workaround->settings : NULL), "commands",
+                      elector_json_strings (workaround != NULL ? workaround->commands : NULL));
+  json_object_set_new (object, "outage_before_ms",
+                       workaround != NULL ? json_integer (workaround->before.outage / ELECTOR_MSEC) : json_null ());
+  json_object_set_new (object, "outage_after_ms",
+                       measures_after ? json_integer (workaround->after.outage / ELECTOR_MSEC) : json_null ());
+  json_array_append_new (advice, object);
 }
 
 static json_t *
@@ -248,6 +257,8 @@ list_incidents (Printer *self)
       json_object_set_new (object, "write_downtime_ms",
                            incident->write_downtime > 0 ? json_integer (incident->write_downtime / ELECTOR_MSEC)
                                                         : json_null ());
+      json_object_set_new (object, "reason_evidence",
+                           lines_to_json (self, &incident->reason, incident->reason != NULL));
       print_element (self, object);
     }
 }

@@ -193,7 +193,7 @@ elector_forecast_table_new (ElectorForecast *forecast, const ElectorForecastPlan
 
   *self = (ElectorForecastTable) { forecast, plan, config, find_calm (config) };
   forecast->rows = g_new (ElectorForecastRow, G_N_ELEMENTS (self->failures));
-  if (!plan->skips_failures && plan->fault != NULL)
+  if (plan->fault != NULL)
     add_asked (self);
   if (!plan->skips_failures)
     add_usual (self);

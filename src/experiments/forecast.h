@@ -15,8 +15,8 @@ typedef struct
   ElectorScenario *scenario; /* the healthy cluster; its seed is that of the first run */
   guint n_runs;
   guint n_jobs;
-  gboolean skips_pauses; /* leaves both sweeps empty */
-  gboolean skips_failures;
+  gboolean skips_pauses;     /* leaves both sweeps empty */
+  gboolean skips_failures;   /* leaves out all rows but that of fault, which is always the first */
   const ElectorFault *fault; /* one more to try, whose time is drawn; or NULL */
   guint n_further;           /* faults that follow it in memory, and strike with it */
   ElectorTime until;         /* for how long a fault without an end is watched; 0: until its outcome is known */

@@ -239,20 +239,58 @@ class Forecast(Presets):
 
 
 class Advice(Presets):
+    def assert_states(self, text, pattern, *times):
+        """The figures in a sentence are these times, to the last digit that they have."""
+        for figure, time in zip(re.search(pattern.replace('#', r'([\d.]+) s'), text).groups(), times, strict=True):
+            digit = 0.1 if '.' in figure else 1
+            self.assertAlmostEqual(time / SECOND, float(figure), delta=digit if 'at least' in pattern else digit / 2)
+
+    def check_workaround(self, advice):
+        text = advice['text']
+        rows = [row for line in advice['commands'] for row in self.forecast(line.split('experiment')[1])
+                if row['name'] != 'defaults']
+        before, after = (row['failures'][0]['p50_us'] or 0 for row in rows)
+        self.assertIn(f'against {rows[0]["n"] - rows[0]["fault_deposed"]} times', text)
+        self.assertEqual(rows[1]['fault_deposed'], 0)
+        self.assert_states(text, 'takes about #', rows[1]['failover_p50_us'])
+        self.assertEqual(advice['outage_before_ms'], before // 1000)
+        self.assertEqual(advice['outage_after_ms'], None if 'store outage' in text else after // 1000)
+        self.assertEqual('Set ' in text, after <= before)
+        if after > before:
+            self.assert_states(text, '^This fault would stop writes for # instead of #', after, before)
+        elif 'store outage' in text:
+            self.assert_states(text, 'can do little.*no leader for at least #', before)
+        else:
+            self.assertEqual(after, 0)
+            self.assert_states(text, 'does not stop writes; without the change, it does for #', before)
+        return after > before
+
     def check(self, arguments):
         text = call('diagnose', '--all', *arguments)[1].decode()
-        pattern = r'against (\d+) times.*takes about ([\d.]+) s.*\n  To repeat .*\n((?:    elector-cli .*\n)+)'
-        for kept, failover, lines in nonempty(re.findall(pattern, text)):
-            before, after = [row for line in lines.splitlines() for row in self.forecast(line.split('experiment')[1])
-                             if row['name'] != 'defaults']
-            self.assertEqual((before['n'] - before['fault_deposed'], after['fault_deposed']), (int(kept), 0))
-            self.assertAlmostEqual(after['failover_p50_us'] / SECOND, float(failover),
-                                   delta=0.05 if '.' in failover else 0.5)
+        incidents = parse_object(call('diagnose', '--json', *arguments)[1])['incidents']
+        workarounds = {advice['text']: advice for incident in incidents for advice in incident['advice']
+                       if advice['kind'] == 'workaround'}
+        for sentence, advice in workarounds.items():
+            with self.subTest(advice=sentence):
+                is_trade_off = self.check_workaround(advice)
+                self.assertIn(f'{"Trade-off" if is_trade_off else "Workaround"}: {sentence}', text)
+                if is_trade_off:
+                    self.assertNotIn(advice['settings'][0], text.partition('\n\n')[0])
         return text
 
     def test_commands_repeat_it(self):
-        for name in 'etcd', 'kubernetes':
-            self.assertIn(f'--preset={name}', self.check([RECORDINGS / name]))
+        folders = sorted(RECORDINGS.glob('*/')) if command.size.NAME == 'release' else []
+        for name in {'etcd', 'kubernetes', *(folder.name for folder in folders if folder.is_dir())}:
+            text = self.check([RECORDINGS / name])
+            if name in ('etcd', 'kubernetes'):
+                self.assertIn(f'--preset={name}', text)
+
+    def test_reason_follows_the_return_of_its_peer(self):
+        """n2 refused a connection at 03:04:37, was back at :40, and froze at :43."""
+        text = call('diagnose', '--all', RECORDINGS / 'etcd')[1].decode()
+        incidents = {part[:8]: part for part in text.split('\n\n')}
+        self.assertNotRegex(incidents['03:04:44'], 'Reason|03:04:37')
+        self.assertRegex(incidents['03:04:51'], r'Reason: n3, about n2: .* \(03:04:51, .*n3.log:90\)')
 
     def test_format_without_a_preset(self):
         path = self.write('').with_suffix('.format')

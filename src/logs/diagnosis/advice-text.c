@@ -231,9 +231,21 @@ format_simulated_fault (const ElectorWorkaround *workaround)
     }
 }
 
+static G_GNUC_PRINTF (2, 3) void append_sentence (GString *text, const char *format, ...);
+
+static void
+append_sentence (GString *text, const char *format, ...)
+{
+  va_list arguments;
+
+  va_start (arguments, format);
+  g_string_append_vprintf (g_string_append (text, text->len > 0 ? " " : ""), format, arguments);
+  va_end (arguments);
+}
+
 /* A cluster that does not fail over at all, as one with two voters, has no such cost. */
 static void
-append_cost (GString *text, ElectorTime failover_before, ElectorTime failover_after)
+append_failover (GString *text, ElectorTime failover_before, ElectorTime failover_after)
 {
   g_autofree char *before = NULL, *after = NULL;
 
@@ -241,54 +253,92 @@ append_cost (GString *text, ElectorTime failover_before, ElectorTime failover_af
     return;
   before = elector_format_elapsed (failover_before);
   after = elector_format_elapsed (failover_after);
-  g_string_append_c (text, ' ');
   if (failover_after * 4 <= failover_before * 5)
-    g_string_append_printf (text, _ ("Failover after a real crash then takes about %s, much as before."), after);
+    append_sentence (text, _ ("Failover after a real crash then takes about %s, much as before."), after);
   else
-    g_string_append_printf (text, _ ("Failover after a real crash then takes about %s instead of %s."), after, before);
+    append_sentence (text, _ ("Failover after a real crash then takes about %s instead of %s."), after, before);
 }
 
-/* Returns the recommended settings with their simulated benefit and cost, or NULL if there are none. */
+static char *
+format_outage (const ElectorModelResult *result)
+{
+  g_autofree char *length = elector_format_elapsed_bound (result->outage, result->may_be_longer ? ELECTOR_BOUND_AT_LEAST
+                                                                                                : ELECTOR_BOUND_ABOUT);
+
+  return result->may_be_longer ? g_strdup_printf (_ ("at least %s"), length) : g_steal_pointer (&length);
+}
+
+static void
+append_outage (GString *text, const ElectorWorkaround *workaround, const char *settings)
+{
+  g_autofree char *before = format_outage (&workaround->before), *after = format_outage (&workaround->after);
+
+  if (elector_workaround_is_trade_off (workaround))
+    /* Translators: two durations, and settings */
+    append_sentence (text, _ ("This fault would stop writes for %s instead of %s with %s."), after, before, settings);
+  else if (workaround->fault == ELECTOR_MODEL_STORE_PAUSED)
+    append_sentence (text,
+                     _ ("The leader then stays, but can do little until the store is back. Without the change, there "
+                        "is no leader for %s."),
+                     before);
+  else if (workaround->after.outage > 0)
+    append_sentence (text, _ ("This fault then stops writes for %s, against %s without the change."), after, before);
+  else
+    append_sentence (text, _ ("This fault then does not stop writes; without the change, it does for %s."), before);
+}
+
+static void
+append_survival (GString *text, const ElectorIncident *incident)
+{
+  const ElectorWorkaround *workaround = incident->workaround;
+  g_autofree char *current = elector_format_elapsed (incident->vacancy->timers->timeout);
+  g_autofree char *fault = format_simulated_fault (workaround);
+  guint n_runs = workaround->after.n_runs, n_kept = workaround->before.n_runs - workaround->before.n_lost;
+
+  if (workaround->assumes_defaults)
+    append_sentence (text,
+                     _ ("In %u simulated runs with %s, the leader survived every time, against %u times with a "
+                        "timeout of %s, which the logs do not confirm."),
+                     n_runs, fault, n_kept, current);
+  else
+    append_sentence (
+        text,
+        _ ("In %u simulated runs with %s, the leader survived every time, against %u times with the logged settings."),
+        n_runs, fault, n_kept);
+}
+
+/* Returns the settings with their simulated benefit and cost, or NULL if there are none. Only a recommendation tells
+ * the reader to set them; a trade-off begins with its cost. */
 char *
 elector_incident_format_workaround (const ElectorIncident *self)
 {
   const ElectorWorkaround *workaround = self->workaround;
-  g_autofree char *current = elector_format_elapsed (self->vacancy->timers->timeout);
-  g_autofree char *settings = NULL, *fault = NULL;
-  guint n_runs, n_kept;
+  const ElectorProduct *product = self->report->cluster->product;
+  gboolean is_trade_off = elector_incident_has_trade_off (self);
+  g_autofree char *settings = NULL;
   GString *text;
 
   if (workaround == NULL)
     return NULL;
   settings = g_strjoinv (" ", workaround->settings);
-  fault = format_simulated_fault (workaround);
-  n_runs = workaround->after.n_runs;
-  n_kept = workaround->before.n_runs - workaround->before.n_lost;
-
   text = g_string_new (NULL);
-  if (self->report->cluster->product->set_with != NULL)
+  if (!is_trade_off && product->set_with != NULL)
     /* Translators: settings, and the command that changes them */
-    g_string_append_printf (text, _ ("Set %s once for the whole cluster, with %s."), settings,
-                            self->report->cluster->product->set_with);
-  else
-    g_string_append_printf (text, _ ("Set %s on all members."), settings);
-  g_string_append_c (text, ' ');
-  if (workaround->assumes_defaults)
-    g_string_append_printf (text,
-                            _ ("In %u simulated runs with %s, the leader survived every time, against %u times with a "
-                               "timeout of %s, which the logs do not confirm."),
-                            n_runs, fault, n_kept, current);
-  else
-    g_string_append_printf (
-        text,
-        _ ("In %u simulated runs with %s, the leader survived every time, against %u times with the logged settings."),
-        n_runs, fault, n_kept);
-  append_cost (text, workaround->before.failover, workaround->after.failover);
+    append_sentence (text, _ ("Set %s once for the whole cluster, with %s."), settings, product->set_with);
+  else if (!is_trade_off)
+    append_sentence (text, _ ("Set %s on all members."), settings);
+  append_outage (text, workaround, settings);
+  append_failover (text, workaround->before.failover, workaround->after.failover);
+  if (is_trade_off)
+    append_sentence (text, _ ("In return, the leader would not change."));
+  append_survival (text, self);
   if (workaround->needs_version != NULL)
-    {
-      g_string_append_c (text, ' ');
-      g_string_append_printf (text, _ ("This needs %s %s or later."), self->report->cluster->product->name,
-                              workaround->needs_version);
-    }
+    append_sentence (text, _ ("This needs %s %s or later."), product->name, workaround->needs_version);
   return g_string_free (text, FALSE);
+}
+
+gboolean
+elector_incident_has_trade_off (const ElectorIncident *self)
+{
+  return self->workaround != NULL && elector_workaround_is_trade_off (self->workaround);
 }

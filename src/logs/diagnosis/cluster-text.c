@@ -402,7 +402,8 @@ format_longest_workaround (const ElectorClusterReport *self)
     {
       const ElectorWorkaround *workaround = elector_cluster_report_get_incident (self, i)->workaround;
 
-      if (workaround == NULL || workaround->fault == ELECTOR_MODEL_FOLLOWER_CUT_OFF)
+      if (workaround == NULL || workaround->fault == ELECTOR_MODEL_FOLLOWER_CUT_OFF
+          || elector_workaround_is_trade_off (workaround))
         continue;
       differ =
           differ

@@ -112,13 +112,14 @@ make_model (const ElectorCluster *cluster, const ElectorTimers *timers)
 }
 
 /* Simulates a fault of the given length with the seeds 1 to n_runs. Returns FALSE if the system has no model, if the
- * settings are beyond what the model can run, or on cancellation. */
+ * settings are beyond what the model can run, if the outage has no end, or on cancellation. */
 gboolean
 elector_fault_model_run (const ElectorCluster *cluster, const ElectorTimers *timers, ElectorModelFault fault,
                          ElectorTime length, guint n_runs, GCancellable *cancellable, ElectorModelResult *result)
 {
   g_autoptr (ElectorScenario) model = make_model (cluster, timers);
   g_autoptr (ElectorForecast) forecast = NULL;
+  const ElectorForecastRow *row = NULL;
   ElectorFault planned = { 0 };
   ElectorForecastPlan plan = {
     model, n_runs, .n_jobs = 1, .skips_pauses = TRUE, .skips_failures = TRUE, .fault = &planned
@@ -132,8 +133,17 @@ elector_fault_model_run (const ElectorCluster *cluster, const ElectorTimers *tim
   forecast = elector_forecast_new (&plan, cancellable, NULL);
   if (forecast == NULL)
     return FALSE;
-  *result = (ElectorModelResult) { n_runs, forecast->asked.n_deposed, forecast->failover_p50,
-                                   elector_forecast_make_example (forecast, &forecast->asked) };
+  row = &forecast->rows[0];
+  if (row->n_interrupted > 0 && row->p50 == ELECTOR_NEVER)
+    return FALSE;
+  *result = (ElectorModelResult) {
+    .n_runs = n_runs,
+    .n_lost = forecast->asked.n_deposed,
+    .failover = forecast->failover_p50,
+    .example = elector_forecast_make_example (forecast, &forecast->asked),
+    .outage = row->n_interrupted > 0 ? row->p50 : 0,
+    .may_be_longer = row->limit != NULL,
+  };
   return TRUE;
 }
 

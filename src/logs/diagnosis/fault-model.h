@@ -19,6 +19,8 @@ typedef struct
   guint n_lost;             /* runs in which the leader lost its role, or another node became leader */
   ElectorTime failover;     /* the median time from a crash of the leader to the next election, or ELECTOR_NEVER */
   ElectorScenario *example; /* a run with the fault, one that loses the leader if any does; owned, or NULL */
+  ElectorTime outage;       /* the median time without a working leader, of the runs that have any; or 0 */
+  gboolean may_be_longer;   /* The product's outage can exceed the model's. */
 } ElectorModelResult;
 
 gboolean elector_fault_model_run (const ElectorCluster *cluster, const ElectorTimers *timers, ElectorModelFault fault,

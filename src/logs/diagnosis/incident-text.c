@@ -347,6 +347,22 @@ elector_incident_format_reason (const ElectorIncident *self, ElectorLogSet *logs
   return elector_cluster_report_format_statement (self->report, logs, self->reason);
 }
 
+/* The same with the time and the place of its line, which need not be those of the incident's evidence. */
+char *
+elector_incident_cite_reason (const ElectorIncident *self, ElectorLogSet *logs)
+{
+  const ElectorFact *line = self->reason;
+  g_autofree char *reason = elector_incident_format_reason (self, logs);
+  g_autofree char *time = NULL;
+
+  if (reason == NULL)
+    return NULL;
+  if (!elector_fact_is_timed (line))
+    return g_strdup_printf ("%s (%s:%u)", reason, elector_log_set_get_file_name (logs, line), line->line);
+  time = elector_cluster_format_time (get_cluster (self), line->time, FALSE);
+  return g_strdup_printf ("%s (%s, %s:%u)", reason, time, elector_log_set_get_file_name (logs, line), line->line);
+}
+
 /* Returns why no member took over at once, or NULL. */
 char *
 elector_incident_format_blockage (const ElectorIncident *self, ElectorLogSet *logs)

@@ -16,6 +16,7 @@ char *elector_incident_format_exclusion (const ElectorIncident *self, const Elec
 char *elector_incident_format_contribution (const ElectorIncident *self);
 gboolean elector_incident_begins_with_contribution (const ElectorIncident *self);
 char *elector_incident_format_underlying (const ElectorIncident *self);
+char *elector_incident_cite_reason (const ElectorIncident *self, ElectorLogSet *logs);
 char *elector_incident_format_reason (const ElectorIncident *self, ElectorLogSet *logs);
 char *elector_incident_format_blockage (const ElectorIncident *self, ElectorLogSet *logs);
 char *elector_incident_format_rollback (const ElectorIncident *self, ElectorLogSet *logs);

@@ -79,6 +79,31 @@ is_untimely (const Search *self, const ElectorFact *death)
          != NULL;
 }
 
+/* An error about a peer belongs to an earlier fault if the peer was back before the loss: it has started again, or the
+ * member that logged the error has reached it again. */
+static gboolean
+predates_return (const Search *self, const ElectorFact *line)
+{
+  const ElectorVacancy *vacancy = self->loss.vacancy;
+  const ElectorMember *witness = elector_cluster_get_member (self->loss.cluster, line->member);
+  gint64 loss = vacancy->start != ELECTOR_UNKNOWN_TIME ? MIN (vacancy->start, vacancy->detected) : vacancy->detected;
+
+  if (line->peer == 0 || line->time >= loss)
+    return FALSE;
+  for (guint i = elector_member_seek (witness, line->time + 1); i < witness->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (witness, i);
+
+      if (fact->time >= loss)
+        break;
+      if (fact->kind == ELECTOR_FACT_REACHABLE && fact->peer == line->peer)
+        return TRUE;
+    }
+  return elector_member_find_first (elector_cluster_get_member (self->loss.cluster, line->peer),
+                                    ELECTOR_FACT_BIT (START), line->time + 1, loss - 1)
+         != NULL;
+}
+
 /* Whether an error bears on the incident. Logs are full of errors that do not, such as those of clients. */
 static gboolean
 is_relevant (const Search *self, const ElectorFact *line)
@@ -118,7 +143,8 @@ consider_reason (Search *self, const ElectorFact *line)
 {
   const ElectorFact *best = self->incident->reason;
 
-  if (line->reason != 0 && is_relevant (self, line) && (best == NULL || line->error > best->error))
+  if (line->reason != 0 && is_relevant (self, line) && (best == NULL || line->error > best->error)
+      && !predates_return (self, line))
     self->incident->reason = line;
 }
 
@@ -144,7 +170,7 @@ find_reason (Search *self)
 
       if ((line->reason != 0
            || (line->kind == ELECTOR_FACT_SLOW_DISK && finding->cause == ELECTOR_ROOT_CAUSE_QUORUM_LOSS))
-          && line->kind != ELECTOR_FACT_BLOCKED
+          && line->kind != ELECTOR_FACT_BLOCKED && !predates_return (self, line)
           && (line->kind != ELECTOR_FACT_SILENT || finding->cause != ELECTOR_ROOT_CAUSE_SHUTDOWN)
           && (incident->reason == NULL || line->error > incident->reason->error))
         incident->reason = line;

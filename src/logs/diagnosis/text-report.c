@@ -130,7 +130,8 @@ write_commands (Writer *self, char **commands)
 static void
 write_advice (Writer *self, const ElectorIncident *incident)
 {
-  const char *labels[] = { _ ("To find out:"), _ ("Fix:"), _ ("Workaround:") };
+  const char *labels[] = { _ ("To find out:"), _ ("Fix:"),
+                           elector_incident_has_trade_off (incident) ? _ ("Trade-off:") : _ ("Workaround:") };
   char *sentences[] = { elector_incident_format_next_step (incident), elector_incident_format_fix (incident),
                         elector_incident_format_workaround (incident) };
   g_autofree char *time = elector_incident_format_clock (incident);
@@ -196,7 +197,7 @@ write_incident (Writer *self, const ElectorIncident *incident)
   take_item (self, label, g_strjoin (" ", cause, underlying, NULL));
   if (!elector_incident_begins_with_contribution (incident))
     take_item (self, NULL, elector_incident_format_contribution (incident));
-  take_item (self, _ ("Reason:"), elector_incident_format_reason (incident, self->logs));
+  take_item (self, _ ("Reason:"), elector_incident_cite_reason (incident, self->logs));
   take_item (self, _ ("Failover blocked:"), elector_incident_format_blockage (incident, self->logs));
   take_item (self, _ ("Lost writes:"), elector_incident_format_rollback (incident, self->logs));
   for (guint i = 0; i < evidence->len && (i == 0 || self->lists_all); i++)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Finds settings that would have prevented an incident. A setting is recommended only if the simulation loses the
- * leader with the logged settings, and keeps it in every run with the new ones. */
+/* Finds settings that would have kept the leader. A setting is named only if the simulation loses the leader with
+ * the logged settings, and keeps it in every run with the new ones. */
 
 #pragma once
 
@@ -21,9 +21,17 @@ typedef struct
   gboolean assumes_defaults; /* the logs do not state the current settings */
   const char *needs_version; /* the logs do not show that the product is at least this version; or NULL */
   ElectorModelResult before; /* the fault with the current settings */
-  ElectorModelResult after;  /* and with the recommended ones */
+  ElectorModelResult after;  /* and with the new ones */
   GStrv commands;            /* that repeat both simulations */
 } ElectorWorkaround;
+
+/* Whether the settings lengthen the outage, so that they must not be recommended. A stalled leader that keeps its role
+ * accepts no write until the stall ends, whereas its successor would have. */
+static inline gboolean
+elector_workaround_is_trade_off (const ElectorWorkaround *self)
+{
+  return self->after.outage > self->before.outage;
+}
 
 /* Remembers what has been simulated for one cluster, and owns the results. */
 typedef struct _ElectorWorkarounds ElectorWorkarounds;

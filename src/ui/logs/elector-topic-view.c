@@ -100,7 +100,8 @@ add_workaround_buttons (ElectorTopicView *self, const ElectorWorkaround *workaro
   if (workaround->before.example != NULL)
     add_button (row, _ ("Watch Current Settings"), "logs.watch-example(false)");
   if (workaround->after.example != NULL)
-    add_button (row, _ ("Watch Workaround"), "logs.watch-example(true)");
+    add_button (row, elector_workaround_is_trade_off (workaround) ? _ ("Watch Trade-off") : _ ("Watch Workaround"),
+                "logs.watch-example(true)");
 }
 
 static void
@@ -108,7 +109,8 @@ add_advice (ElectorTopicView *self, const ElectorIncident *incident)
 {
   add_paragraph (self, _ ("To find out"), elector_incident_format_next_step (incident));
   add_paragraph (self, _ ("Fix"), elector_incident_format_fix (incident));
-  add_paragraph (self, _ ("Workaround"), elector_incident_format_workaround (incident));
+  add_paragraph (self, elector_incident_has_trade_off (incident) ? _ ("Trade-off") : _ ("Workaround"),
+                 elector_incident_format_workaround (incident));
   if (incident->workaround == NULL)
     return;
   add_workaround_buttons (self, incident->workaround);
@@ -199,7 +201,7 @@ add_incident (ElectorTopicView *self, const ElectorIncident *incident)
   if (!elector_incident_begins_with_contribution (incident))
     add_paragraph (self, NULL, elector_incident_format_contribution (incident));
   add_paragraph (self, NULL, elector_incident_format_underlying (incident));
-  add_paragraph (self, _ ("Reason"), elector_incident_format_reason (incident, self->logs));
+  add_paragraph (self, _ ("Reason"), elector_incident_cite_reason (incident, self->logs));
   add_paragraph (self, _ ("Failover blocked"), elector_incident_format_blockage (incident, self->logs));
   add_paragraph (self, _ ("Lost writes"), elector_incident_format_rollback (incident, self->logs));
   add_quotes (self, NULL, deciding);
