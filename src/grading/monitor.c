@@ -15,9 +15,10 @@
 
 typedef struct
 {
-  ElectorTime down_until;     /* When it last came back, ELECTOR_NEVER while it is down, or -1. */
-  ElectorTime minority_since; /* Since when it cannot reach a majority, or ELECTOR_NEVER. */
-  guint32 term;               /* Its highest term so far. */
+  ElectorTime down_until;      /* When it last came back, ELECTOR_NEVER while it is down, or -1. */
+  ElectorTime minority_since;  /* Since when it cannot reach a majority, or ELECTOR_NEVER. */
+  ElectorTime minority_before; /* The same before the last fault. */
+  guint32 term;                /* Its highest term so far. */
   gboolean leads;
 } MonitorNode;
 
@@ -27,6 +28,7 @@ typedef struct
   MonitorNode nodes[ELECTOR_PLAN_MAX_NODES + 1]; /* Indexed by node. */
 
   gboolean is_isolated;   /* Whether the last fault came after a full settling time. */
+  gboolean was_isolated;  /* The same for the first of the links that changed with it. */
   gboolean was_settled;   /* Whether that time had passed again at the last inspection. */
   ElectorNodeId agreed;   /* The leader that the nodes have settled on, if any. */
   gint64 n_messages;      /* Messages other than HEARTBEAT since the last fault. */
@@ -143,20 +145,37 @@ elector_requirement_monitor_get_ranked (gconstpointer check, const ElectorConfig
   return find_winner (check, config, nodes);
 }
 
+/* Whether the cut links amount to no partition: the nodes do not form groups that are each fully connected, in both
+ * directions, and have no link to another. Requirements that need a majority make no demand of such a network. */
 static gboolean
-are_together (const ElectorWorld *world, guint node, guint other)
+is_partially_connected (const ElectorNetwork *network)
 {
-  return world->network.groups[node - 1] == world->network.groups[other - 1];
+  guint32 reached[ELECTOR_PLAN_MAX_NODES + 1] = { 0 };
+
+  if (network->n_cuts == 0)
+    return FALSE;
+  for (guint from = 1; from <= network->n_nodes; from++)
+    for (guint to = 1; to <= network->n_nodes; to++)
+      reached[from] |= (guint32) elector_network_is_open (network, (ElectorNodeId) from, (ElectorNodeId) to) << to;
+  for (guint from = 1; from <= network->n_nodes; from++)
+    for (guint to = 1; to <= network->n_nodes; to++)
+      if ((reached[from] >> to & 1) != 0 && reached[to] != reached[from])
+        return TRUE;
+  return FALSE;
 }
 
 /* Whether the live nodes on a node's side of a partition are a majority. The node itself always counts. */
 static gboolean
 has_majority (const ElectorWorld *world, guint node)
 {
-  guint count = 0;
+  const ElectorNetwork *network = &world->network;
+  gboolean ignores_cuts = is_partially_connected (network);
+  guint count = 1;
 
   for (guint other = 1; other <= world->config.n_nodes; other++)
-    count += other == node || (is_live (world, other) && are_together (world, node, other));
+    if (other != node && is_live (world, other))
+      count += ignores_cuts ? network->groups[node - 1] == network->groups[other - 1]
+                            : elector_network_is_open (network, (ElectorNodeId) node, (ElectorNodeId) other);
   return 2 * count > world->config.n_nodes;
 }
 
@@ -280,23 +299,35 @@ fold (gpointer data, const ElectorExecution *execution, const ElectorRecord *rec
     }
 }
 
+static gboolean
+changes_link (const ElectorFault *fault)
+{
+  return fault->kind == ELECTOR_FAULT_CUT || fault->kind == ELECTOR_FAULT_RESTORE;
+}
+
+/* Links that change in one instant count as one fault, like the partition that they may add up to. */
 static void
 note_fault (gpointer data, const ElectorExecution *execution, const ElectorFault *fault)
 {
   Monitor *self = data;
   const ElectorWorld *world = &execution->world;
   ElectorNodeSet majority = { 0 };
+  gboolean continues = changes_link (fault) && changes_link (&execution->fault) && fault->time == execution->fault.time;
 
-  self->is_isolated = fault->time >= elector_execution_get_deadline (execution);
+  if (!continues)
+    self->was_isolated = fault->time >= elector_execution_get_deadline (execution);
+  self->is_isolated = self->was_isolated && !(continues && is_partially_connected (&world->network));
   self->is_dirty = TRUE;
   self->agreed = ELECTOR_NO_NODE;
   if (fault->kind != ELECTOR_FAULT_RECOVER && fault->kind != ELECTOR_FAULT_CAMPAIGN)
     restart_budgets (self, world->time);
   for (guint node = 1; node <= world->config.n_nodes; node++)
     {
-      ElectorTime *since = &self->nodes[node].minority_since;
+      MonitorNode *known = &self->nodes[node];
 
-      *since = has_majority (world, node) ? ELECTOR_NEVER : MIN (*since, world->time);
+      if (!continues)
+        known->minority_before = known->minority_since;
+      known->minority_since = has_majority (world, node) ? ELECTOR_NEVER : MIN (known->minority_before, world->time);
       if (is_live (world, node) && has_majority (world, node))
         elector_node_set_add (&majority, node);
     }
@@ -444,7 +475,7 @@ inspect_majority (Monitor *self, ElectorExecution *execution)
   guint leader = ELECTOR_NO_NODE;
   guint32 majority = 0;
 
-  if (world->network.n_cuts > 0)
+  if (is_partially_connected (&world->network))
     return;
   for (guint node = 1; node <= world->config.n_nodes; node++)
     if (is_live (world, node) && has_majority (world, node))
@@ -596,7 +627,7 @@ inspect_progress (Monitor *self, ElectorExecution *execution)
   g_autofree char *clause = NULL;
 
   /* The shrinker may take the client away. */
-  if (self->progress.majority.n == 0 || world->network.n_cuts > 0 || world->client.interval == 0)
+  if (self->progress.majority.n == 0 || is_partially_connected (&world->network) || world->client.interval == 0)
     return;
   execution->exercised |= BIT (PROGRESS) << ELECTOR_CRITERION_CUSTOM;
 

@@ -24,6 +24,7 @@ foreach name, tiers : {
   'check': ['ci'],
   'completion': ['ci', 'sanitized-release'],
   'consent': ['quick', 'sanitized-release'],
+  'cuts': ['ci'],
   'failures': ['ci', 'sanitized-release'],
   'guesses': ['ci'],
   'input': ['ci', 'sanitized-ci'],

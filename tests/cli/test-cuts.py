@@ -1,0 +1,62 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A partition, and the cut links that add up to it, get the same grade."""
+
+import itertools
+import random
+import sys
+import tempfile
+from pathlib import Path
+
+import command
+from command import Case, call, main, parse_object
+
+PROGRAMS = [Path(command.HERE, 'inputs/selfish.py'),
+            *(Path(command.DATA, f'assignments/{name}-reference.py') for name in ('bully', 'raft', 'raft-log'))]
+REQUIREMENTS = ['agreed-leader', 'availability', 'stability', 'no-minority-election', 'progress',
+                'terms-never-decrease\nmax-messages=2']
+
+
+def draw_faults(rng, n):
+    """Returns a partition into two or three groups, and its cuts, some of them one direction at a time."""
+    nodes = rng.sample(range(1, n + 1), n)
+    ends = [0, *sorted(rng.sample(range(1, n), rng.randint(1, 2))), n]
+    groups = [nodes[start:end] for start, end in zip(ends, ends[1:])]
+    cuts = [cut for pair in itertools.combinations(groups, 2) for a, b in itertools.product(*pair)
+            for cut in rng.choice([[f'cut {a}-{b}'], [f'cut {a}>{b}', f'cut {b}>{a}']])]
+    rng.shuffle(cuts)
+    return ['partition ' + '|'.join(','.join(map(str, group)) for group in groups)], cuts
+
+
+class Cuts(Case):
+    def grade(self, n, faults):
+        """Returns whether each program meets each requirement."""
+        lines = ''.join(f'{i}=6s {fault}\n' for i, fault in enumerate(faults, 1))
+        checks = ''.join(f'[check {i}]\nname=Check {i}\nrequire={name}\nnodes={n}\nwithin=5s\n{lines}'
+                         for i, name in enumerate(REQUIREMENTS, 1))
+        with tempfile.NamedTemporaryFile('w', suffix='.assignment') as file:
+            print(f'[elector]\nversion=1\ntitle=Cuts\n[assignment]\ntask=Elect.\n{checks}', file=file, flush=True)
+            status, output, errors = call('grade', '--json', '--effort=1%', file.name, *PROGRAMS)
+        self.assertIn(status, (0, 1), errors)
+        return {(Path(row['submission']).stem, name): check['outcome'] for row in parse_object(output)
+                for name, check in zip(REQUIREMENTS, row['checks'])}
+
+    def test_same_grade(self):
+        failed = set()
+        for seed in range(40 if command.size.NAME == 'release' else 6):
+            n = 3 + seed % 3
+            partition, cuts = draw_faults(random.Random(seed), n)
+            with self.subTest(partition=partition, cuts=cuts):
+                expected = self.grade(n, partition)
+                self.assertEqual(self.grade(n, cuts), expected)
+                failed |= {name for (_, name), outcome in expected.items() if outcome == 'failed'}
+        self.assertGreaterEqual(failed, {'agreed-leader', 'no-minority-election', REQUIREMENTS[-1]})
+
+    def test_other_cuts_are_exempt(self):
+        for cuts in ['cut 3>1', 'cut 3>2'], ['cut 1-3']:
+            grades = self.grade(3, cuts)
+            self.assertNotEqual(grades['selfish', 'agreed-leader'], 'failed')
+            self.assertEqual(grades['bully-reference', 'no-minority-election'], 'passed')
+
+
+if __name__ == '__main__':
+    sys.exit(main())
