@@ -75,6 +75,10 @@ class Node:                                           #: class
         self.try_commit()                             #: commit-first
 
     def announce(self):                               #: def-announce
+        if not self.leads():                          #: if-resigned
+            self.broadcast("EndQuorumEpoch", rank=0,  #: announce-end
+                           epoch=self.disk.term)      #: announce-end
+            return                                    #: return-resigned
         for peer in self.peers:                       #: announce
             if peer not in self.fetching:             #: if-not-fetching
                 self.tell(peer, "BeginQuorumEpoch")   #: send-begin
@@ -264,13 +268,12 @@ class Node:                                           #: class
 
     def recover(self):                                #: def-recover
         leader = self.disk.leader                     #: recover
-        if leader == self.id:                         #: if-led
-            self.broadcast("EndQuorumEpoch", rank=0,  #: start-resigned
-                           epoch=self.disk.term)      #: start-resigned
         if leader in (None, self.id):                 #: if-no-stored-leader
             self.wait_for_leader()                    #: recover-waits
         else:                                         #: else-stored-leader
             self.follow(leader)                       #: rejoin
+        if leader == self.id:                         #: if-led
+            self.after(0, self.announce)              #: start-resigned
 
     def start_election(self):                         #: def-start-election
         if self.leads():                              #: if-leader

@@ -96,7 +96,7 @@ class Node:                                           #: class
     # The API server                                  #: section-server
 
     def on_get(self, sender):                         #: def-on-get
-        self.reply(sender, granted=False)             #: show
+        self.reply(sender, granted=None)              #: show
 
     def on_acquire(self, sender, version):            #: def-on-acquire
         self.update(sender, version, sender)          #: update-acquire

@@ -72,12 +72,14 @@ class Node:                                           #: class
         self.votes.add(sender)                        #: count-vote
         if self.is_majority(len(self.votes)):         #: if-majority
             self.become_leader()                      #: majority
+            #+transfer-on-shutdown self.rank(sender)  #: rank-voter
 
     def become_leader(self):                          #: def-become-leader
         self.leader, self.candidate = self.id, False  #: become-leader
         self.cancel(self.election_timeout)            #: leader-stops-timer
         self.disk.log.append(self.disk.term)          #: append-noop
         self.votes = set()                            #: votes-done
+        #+transfer-on-shutdown self.best = None  #: first-best
         self.match_index = dict.fromkeys(             #: first-match
             self.peers, 0)                            #: first-match
         #+log-repair self.next_index = dict.fromkeys(  #: first-next
@@ -266,6 +268,7 @@ class Node:                                           #: class
             pass  # A rejection proves no match.      #: rejected
             #+counts-rejections self.record_match(sender, length)  # bug  #: count-rejection
             #+log-repair self.back_up(sender, length)  #: call-back-up
+        #+transfer-on-shutdown self.rank(sender)  #: call-rank
 
     #+log-repair def back_up(self, peer, length):     #: def-back-up
         #+log-repair prev = max(length, self.match_index[peer])  #: lower-previous
@@ -337,16 +340,16 @@ class Node:                                           #: class
         self.successor = None                         #: transfer-failed
 
     #+transfer-on-shutdown def shutdown(self):        #: def-shutdown
-        #+transfer-on-shutdown if self.leader == self.id and self.peers:  #: if-can-transfer
-            #+transfer-on-shutdown best = max(self.peers, key=self.rank)  #: choose-successor
-            #+transfer-on-shutdown self.send(best, "TimeoutNow",  #: shut-down
+        #+transfer-on-shutdown if (self.leader == self.id and  #: if-can-transfer
+                #+transfer-on-shutdown self.best is not None):  #: if-can-transfer
+            #+transfer-on-shutdown self.send(self.best, "TimeoutNow",  #: shut-down
                       #+transfer-on-shutdown log=self.disk.log,  #: shut-down -log-repair
                       #+transfer-on-shutdown term=self.disk.term)  #: shut-down
 
     #+transfer-on-shutdown def rank(self, peer):      #: def-rank
-        #+transfer-on-shutdown return self.match_index[peer], peer  #: rank-by-log -check-quorum
-        #+transfer-on-shutdown&check-quorum return (self.match_index[peer],  #: rank-by-answer
-                #+transfer-on-shutdown&check-quorum peer in self.active, peer)  #: rank-by-answer
+        #+transfer-on-shutdown match = self.match_index  #: rank-by-log
+        #+transfer-on-shutdown if match[peer] >= match.get(self.best, 0):  #: rank-by-log
+            #+transfer-on-shutdown self.best = peer  #: rank-by-answer
 
     def on_timeout_now(self, sender, term):           #: def-on-timeout-now -transfer-on-shutdown
     #+transfer-on-shutdown def on_timeout_now(self, sender, term, log=()):  #: def-on-timeout-now
@@ -376,6 +379,7 @@ class Node:                                           #: class
         self.candidate, self.votes = False, set()     #: first-state
         self.commit_index, self.successor = 0, None   #: first-leader-state
         self.match_index = {}                         #: no-match
+        #+transfer-on-shutdown self.best = None  #: no-best
         #+log-repair self.next_index = {}             #: no-next
         #+pre-vote|leader-stickiness self.lease = False  #: first-lease
         #+majority-of-live-nodes self.live = set()    #: first-live

@@ -340,6 +340,9 @@ elector_search_get_node_config (const ElectorSearch *self, ElectorConfig *config
   ElectorTime unit = elector_config_get_delay_bound (&self->config);
 
   *config = self->config;
+  for (guint i = 0; i < config->protocol->n_rules; i++)
+    if (config->protocol->rules[i].is_for_shutdown)
+      config->rules &= ~(1u << i);
   if (elector_protocol_takes_seed (config->protocol))
     config->rules |= 1u << ELECTOR_SCRIPT_RULE_SAME_SEED;
   if (elector_protocol_is_stateful (config->protocol))
@@ -527,7 +530,7 @@ const ElectorAssumptionWords elector_assumptions[ELECTOR_N_ASSUMPTIONS] = {
   [ELECTOR_ASSUMPTION_ASYNCHRONOUS] = { "async", N_("asynchronous"),
     N_("Messages may be delayed arbitrarily or lost, so any timer may fire at any time.") },
   [ELECTOR_ASSUMPTION_SYNCHRONOUS] = { "sync", N_("synchronous"),
-    N_("Every message and its reply arrive before any timer fires, so votes never split.") },
+    N_("Every message and its reply arrive before any timer fires. Timers fire in any order.") },
   [ELECTOR_ASSUMPTION_LOCKSTEP] = { "lockstep", N_("in lockstep"),
     N_("Every message takes one unit of time, the longest delay that the algorithm tolerates. Timers have their "
        "configured durations.") },

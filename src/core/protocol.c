@@ -326,7 +326,7 @@ elector_protocol_get_meaning (const ElectorProtocol *self, guint type, guint fla
                         || (meaning == ELECTOR_MEANING_OTHER && self->script != NULL);
 
   if (can_refuse && self->consent != 0 && (flags & self->consent) == 0)
-    return ELECTOR_MEANING_NO;
+    return (flags & self->read_flag) != 0 ? ELECTOR_MEANING_OTHER : ELECTOR_MEANING_NO;
   return meaning;
 }
 

@@ -432,6 +432,7 @@ typedef struct
   guint32 implies;        /* bit i: it works as if rule i were on too */
   const char *title;      /* its textbook name, like "Pre-vote"; marked for translation. NULL: the summary is shown */
   ElectorRuleKind kind;
+  gboolean is_for_shutdown; /* It changes no run without a shutdown, so the model checker saves the states it adds. */
 } ElectorRule;
 
 /* Whether an option takes something away from the algorithm, rather than adding to it. */
@@ -712,6 +713,9 @@ struct _ElectorProtocol
   ElectorTime (*get_whole_timeout) (const ElectorConfig *config, guint timer);
 
   gboolean is_ring; /* Its messages travel between ring neighbors; see elector_protocol_is_ring(). */
+
+  guint shutdown_revision; /* a revision that changed only what a leader does when it is shut down; or 0 */
+  guint8 read_flag;        /* A reply with this flag answers a read, so the lack of consent is no refusal. */
 };
 
 static inline gboolean

@@ -121,7 +121,8 @@ add_messages (Legend *self, const ElectorProtocol *protocol, const guint8 *meani
       for (guint meaning = 0; meaning < ELECTOR_N_MEANINGS; meaning++)
         if ((meanings[i] >> meaning & 1) != 0)
           signs[n++] = meaning == ELECTOR_MEANING_OTHER
-                         ? elector_sign_for_message (protocol, i, ELECTOR_ALL_FLAGS, MESSAGE_SIZE)
+                         ? elector_sign_for_message (protocol, i, protocol->read_flag != 0 ? protocol->read_flag : ELECTOR_ALL_FLAGS,
+                                                     MESSAGE_SIZE)
                          : elector_sign_for_meaning ((ElectorMeaning) meaning, MESSAGE_SIZE);
       if (n > 0)
         add_signs (self, signs, n, elector_protocol_get_message_name (protocol, i));

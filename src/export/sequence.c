@@ -107,9 +107,11 @@ append_participants (Sequence *self)
 }
 
 static void
-append_message (Sequence *self, Arrow arrow, const ElectorRecord *sent)
+append_message (Sequence *self, Arrow arrow, guint position)
 {
-  g_autofree char *word = elector_story_format_message (self->config, sent, &sent->c, 1), *line = NULL;
+  const ElectorRecord *sent = elector_trace_get_record (self->trace, position);
+  const guint32 values[] = { sent->c, elector_story_get_read_value (self->trace, position) };
+  g_autofree char *word = elector_story_format_message (self->config, sent, values, values[1] != 0 ? 2 : 1), *line = NULL;
 
   g_string_append_printf (self->text, "%sn%u%sn%u", self->language->indent, elector_config_get_id (self->config, sent->node),
                           self->language->arrows[arrow], elector_config_get_id (self->config, sent->peer));
@@ -180,8 +182,7 @@ append_record (Sequence *self, guint position, const ElectorStoryStep *step)
   if (record->kind == ELECTOR_RECORD_DELIVER || record->kind == ELECTOR_RECORD_DROP)
     {
       if (self->all || (step->position == position && step->kind == ELECTOR_STORY_MESSAGE))
-        append_message (self, record->kind == ELECTOR_RECORD_DELIVER ? ARROW_ARRIVED : ARROW_LOST,
-                        elector_trace_get_record (self->trace, record->cause));
+        append_message (self, record->kind == ELECTOR_RECORD_DELIVER ? ARROW_ARRIVED : ARROW_LOST, record->cause);
     }
   else if (record->kind == ELECTOR_RECORD_ROLE)
     append_note (self, record->node, ELECTOR_NO_NODE, add_time (record, elector_record_format (record, self->config)));
@@ -225,7 +226,7 @@ append_flying (Sequence *self, guint stop)
       if ((record->kind == ELECTOR_RECORD_SEND || record->kind == ELECTOR_RECORD_DUPLICATE)
           && (self->all || (self->config->protocol->quiet_messages >> record->detail & 1) == 0)
           && elector_history_find_end (history, i) >= stop)
-        append_message (self, ARROW_FLYING, record);
+        append_message (self, ARROW_FLYING, i);
     }
 }
 

@@ -454,6 +454,13 @@ receive_timeout (KraftState *self, const ElectorInput *input, ElectorEffects *ef
     {
       fetch (self, input, effects);
     }
+  else if (input->timer == KRAFT_TIMER_BEGIN && self->role != ELECTOR_ROLE_LEADER)
+    {
+      STEP (ANNOUNCE_END, self->epoch, 0, 0);
+      for (guint id = 1; id <= input->config->n_nodes; id++)
+        if (id != input->node)
+          send (self, input, effects, KRAFT_END, 0, id);
+    }
   else if (input->timer == KRAFT_TIMER_BEGIN)
     {
       announce (self, input, effects);
@@ -494,10 +501,10 @@ recover (KraftState *self, const ElectorInput *input, ElectorEffects *effects)
   STEP (RECOVER, self->epoch, self->log_length, 0);
   if (self->led)
     {
+      /* Sending is a step of its own, in the same instant. A synchronous search delivers the messages from before the
+       * crash first, instead of interleaving them with the campaigns of all followers. */
       STEP (START_RESIGNED, self->epoch, 0, 0);
-      for (guint id = 1; id <= input->config->n_nodes; id++)
-        if (id != input->node)
-          send (self, input, effects, KRAFT_END, 0, id);
+      elector_effects_set_timer (effects, KRAFT_TIMER_BEGIN, 0);
     }
   if (self->stored_leader == ELECTOR_NO_NODE)
     {

@@ -60,7 +60,7 @@ typedef enum
   KRAFT_TIMER_ELECTION, /* how long it waits for a leader, or for votes */
   KRAFT_TIMER_FETCH,    /* follower: until it gives its leader up */
   KRAFT_TIMER_NEXT,     /* follower: until it fetches again */
-  KRAFT_TIMER_BEGIN,    /* leader: until it looks who does not fetch */
+  KRAFT_TIMER_BEGIN,    /* leader: until it looks who does not fetch; after a restart: until it ends its epoch */
   KRAFT_TIMER_QUORUM,   /* leader: until it resigns */
   KRAFT_N_TIMERS
 } KraftTimer;
@@ -115,7 +115,8 @@ typedef enum
   STEP (BOOT, "boot", N_("starts and knows no leader"), .quiet = TRUE) \
   STEP (RECOVER, "recover", N_("recovers in epoch {a} with its vote and its log (length {b})")) \
   STEP (START_RESIGNED, "start-resigned", N_("led epoch {a} before it restarted and resigns from it")) \
-  STEP (NO_PREFERENCE, "no-preference", N_("learns that node {a} has resigned without naming a successor"))
+  STEP (NO_PREFERENCE, "no-preference", N_("learns that node {a} has resigned without naming a successor")) \
+  STEP (ANNOUNCE_END, "announce-end", N_("tells the other nodes that epoch {a} has ended"))
 
 typedef enum
 {

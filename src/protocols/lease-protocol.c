@@ -139,6 +139,7 @@ const ElectorProtocol elector_lease = {
   .contents = contents,
   .meanings = meanings,
   .consent = LEASE_FLAG_GRANTED,
+  .read_flag = LEASE_FLAG_READ,
   .quiet_messages = 1u << LEASE_GET | 1u << LEASE_RENEW | 1u << LEASE_RECORD,
   .timers = { timers, LEASE_N_TIMERS },
   .timer_texts = timers,

@@ -43,6 +43,7 @@ serve (LeaseState *self, const ElectorInput *input, ElectorEffects *effects)
   if (input->message.type == LEASE_GET)
     {
       STEP (SHOW, record.to, self->version, 0);
+      record.flags = LEASE_FLAG_READ;
     }
   else if (version != self->version && self->holder != record.to && self->holder != ELECTOR_NO_NODE)
     {

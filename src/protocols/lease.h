@@ -46,6 +46,7 @@ typedef enum
 typedef enum
 {
   LEASE_FLAG_GRANTED = 1 << 0, /* the record says what the node has asked for */
+  LEASE_FLAG_READ = 1 << 1,    /* it answers a GET */
 } LeaseFlag;
 
 /* Each has a parameter of the same number. */

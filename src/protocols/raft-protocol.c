@@ -149,7 +149,7 @@ static const ElectorRule rules[RAFT_N_RULES] = {
     N_("a leader that is shut down tells its most up-to-date follower to take over"),
     N_("A leader that is shut down just stops."),
     N_("Adds: a planned restart does not cost an election timeout"),
-    .title = N_("Leadership transfer on shutdown"), .kind = ELECTOR_RULE_KIND_FEATURE },
+    .title = N_("Leadership transfer on shutdown"), .kind = ELECTOR_RULE_KIND_FEATURE, .is_for_shutdown = TRUE },
 };
 
 /* A heartbeat has to come before the shortest timeout runs out, and a question and its answer have to fit into what
@@ -443,7 +443,8 @@ const ElectorProtocol elector_raft = {
       N_("Raft always guarantees that two logs with the same term at an index are equal up to that index."),
       BREAKS_TERMS },
   },
-  .revision = 1,
+  .revision = 2,
+  .shutdown_revision = 2,
   .listing = "raft_election.py",
   /* One clean round: a request to each other node, and replies of all but the dead one; the first heartbeat, and as
    * many replies to it until the last survivor has heard of it. */

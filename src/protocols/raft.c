@@ -144,6 +144,18 @@ static void
 forget_answers (RaftState *self, const ElectorInput *input)
 {
   memset (self->peers, 0, input->config->n_nodes * sizeof *self->peers);
+  self->best = ELECTOR_NO_NODE;
+}
+
+/* A matchIndex never decreases, so only the follower that has just answered can displace the best one. */
+static void
+rank_sender (RaftState *self, const ElectorInput *input)
+{
+  ElectorNodeId from = input->message.from;
+
+  if (elector_input_has_rule (input, RAFT_RULE_TRANSFER_ON_SHUTDOWN)
+      && (self->best == ELECTOR_NO_NODE || self->peers[from - 1].match >= self->peers[self->best - 1].match))
+    self->best = from;
 }
 
 /* How many nodes a note in RaftPeer is about, which lies at offset there. */
@@ -491,6 +503,7 @@ receive_vote_reply (RaftState *self, const ElectorInput *input, ElectorEffects *
     return;
   STEP (MAJORITY, n_granted, input->config->n_nodes, self->term);
   become_leader (self, input, effects);
+  rank_sender (self, input);
 }
 
 /* --- Following --- */
@@ -730,6 +743,7 @@ receive_append_reply (RaftState *self, const ElectorInput *input, ElectorEffects
   if ((message->flags & RAFT_FLAG_GRANTED) != 0)
     {
       record_match (self, input, effects);
+      rank_sender (self, input);
       return;
     }
   STEP (REJECTED, message->from, 0, 0);
@@ -740,6 +754,7 @@ receive_append_reply (RaftState *self, const ElectorInput *input, ElectorEffects
     }
   if (repairs_log (input))
     back_up (self, input, effects);
+  rank_sender (self, input);
 }
 
 static void
@@ -782,29 +797,18 @@ transfer (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
   replicate (self, input, effects, input->target);
 }
 
-/* The successor is the follower with the highest matchIndex. Among equals, one that has answered since the last quorum
- * check comes first, because the others may be down; then the highest id.
+/* The successor is the follower with the highest matchIndex. Among equals, it is the one that answered most recently,
+ * because the others may be down.
  *
  * A real leader waits until its successor has the whole log, which a last step cannot do. So without log-repair, this
  * TimeoutNow stands for the log too. Otherwise a successor would lose whenever it overtakes an AppendEntries. */
 static void
 shut_down (const RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 {
-  ElectorNodeId successor = ELECTOR_NO_NODE;
-  guint64 best = 0;
+  ElectorNodeId successor = self->best;
 
-  if (self->role != ELECTOR_ROLE_LEADER || input->config->n_nodes == 1)
+  if (self->role != ELECTOR_ROLE_LEADER || successor == ELECTOR_NO_NODE)
     return;
-  for (guint id = 1; id <= input->config->n_nodes; id++)
-    {
-      guint64 rank = 2 * (guint64) self->peers[id - 1].match + self->peers[id - 1].active;
-
-      if (id != input->node && rank >= best)
-        {
-          best = rank;
-          successor = (ElectorNodeId) id;
-        }
-    }
   STEP (SHUT_DOWN, successor, 0, 0);
   elector_effects_send (effects, &(ElectorMessage) { .type = RAFT_TIMEOUT_NOW,
                                                      .from = input->node,
@@ -987,6 +991,7 @@ elector_raft_rename (gpointer state, guint n_nodes, const ElectorNodeId *names)
   RaftState *self = state;
   RaftPeer peers[ELECTOR_MAX_NODES];
 
+  self->best = names[self->best];
   self->vote = names[self->vote];
   self->leader = names[self->leader];
   self->successor = names[self->successor];

@@ -218,6 +218,9 @@ typedef struct
   ElectorNodeId successor; /* leader: to whom it is handing over, or 0 */
   guint32 first;  /* leader: where its own entries begin */
   guint32 commit; /* commitIndex; without log-repair, only a leader has one */
+  /* transfer-on-shutdown, leader: of the followers with the highest matchIndex, the one that answered last; or 0 */
+  ElectorNodeId best;
+  guint16 padding;
   RaftPeer peers[];
 } RaftState;
 

@@ -295,12 +295,15 @@ elector_sign_for_message (const ElectorProtocol *protocol, guint type, guint fla
   static const ElectorColor colors[] = { ELECTOR_COLOR_CANDIDATE, ELECTOR_COLOR_FOLLOWER, ELECTOR_COLOR_HEARTBEAT };
   static const Dot dots[G_N_ELEMENTS (colors)] = { DOT_DIAMOND, DOT_HOLLOW_DIAMOND, DOT_BAR };
   ElectorMeaning meaning = elector_protocol_get_meaning (protocol, type, flags);
+  gboolean is_read = flags != ELECTOR_ALL_FLAGS && (flags & protocol->read_flag) != 0;
+  ElectorColor color = is_read ? elector_sign_for_meaning (ELECTOR_MEANING_YES, size).color
+                               : colors[type % G_N_ELEMENTS (colors)];
 
   if (meaning != ELECTOR_MEANING_OTHER)
     return elector_sign_for_meaning (meaning, size);
   return (ElectorSign) { .draw = draw_message, .size = size, .reach = size * 0.64 + 2, .shape = SHAPE_DIAMOND,
                          .letter = { protocol->messages.ids[type][0] },
-                         .color = colors[type % G_N_ELEMENTS (colors)], .dot = dots[type % G_N_ELEMENTS (dots)] };
+                         .color = color, .dot = dots[type % G_N_ELEMENTS (dots)] };
 }
 
 /* Puts a number in the place of what else is on it. */

@@ -5,6 +5,7 @@
 #include "scene/timeline-scene.h"
 
 #include "base/rng.h"
+#include "core/node-text.h"
 #include "core/deciding-values.h"
 
 #include <glib/gi18n-lib.h>
@@ -86,6 +87,8 @@ name_arrow (ElectorTimelineArrow *arrow, ElectorTrace *trace)
   const char *forms[] = { values.text, values.brief,
                           values.about != ELECTOR_NO_NODE ? elector_config_name_node (config, values.about) : "" };
   const ElectorValue *first = elector_protocol_get_content (config->protocol, arrow->type, 0);
+  const ElectorValue *second = elector_protocol_get_content (config->protocol, arrow->type, 1);
+  guint32 read = elector_story_get_read_value (trace, arrow->sent);
   gboolean is_routine = (config->protocol->quiet_messages >> arrow->type & 1) != 0;
   const char *noun = values.noun != NULL ? _(values.noun) : _("value");
   guint n = 0;
@@ -96,6 +99,9 @@ name_arrow (ElectorTimelineArrow *arrow, ElectorTrace *trace)
                        ? elector_trace_get_record (trace, cause->cause)->cause
                        : sent->cause;
   arrow->is_relayed = cause->kind == ELECTOR_RECORD_DELIVER && cause->detail == sent->detail;
+  if (read != 0 && second != NULL)
+    g_snprintf (arrow->values[n++], sizeof arrow->values[0], "%s %u", _(second->name),
+                elector_config_show_value (config, second, read));
   /* A refusal may answer a routine message that is hidden. Its term then says why the receiver steps down. */
   if (is_routine && first != NULL && first->kind == ELECTOR_VALUE_TERM
       && elector_protocol_get_meaning (config->protocol, arrow->type, arrow->flags) == ELECTOR_MEANING_NO)

@@ -21,6 +21,17 @@ elector_story_name_message (const ElectorProtocol *protocol, const ElectorRecord
   return elector_protocol_get_message_name (protocol, sent->detail);
 }
 
+guint32
+elector_story_get_read_value (ElectorTrace *trace, guint sent)
+{
+  const ElectorRecord *next = elector_trace_get_record (trace, MIN (sent + 1, elector_trace_get_length (trace) - 1));
+  guint flags = elector_trace_get_record (trace, sent)->code;
+
+  return (flags & elector_trace_get_config (trace)->protocol->read_flag) != 0 && next->kind == ELECTOR_RECORD_CONTENT
+             ? next->b
+             : 0;
+}
+
 char *
 elector_story_format_message (const ElectorConfig *config, const ElectorRecord *sent, const guint32 *values,
                               guint n_values)

@@ -130,7 +130,10 @@ ElectorTime elector_story_get_time (const ElectorStory *self, gint64 place);
 /* The name of a message, from its SEND. A reply that says no is "Refused", whatever its type is called. */
 const char *elector_story_name_message (const ElectorProtocol *protocol, const ElectorRecord *sent);
 
-/* Likewise with its values, like "Refused (term 2)". */
+/* Returns the second value of a reply to a read, which is what was read, like the holder of a lease; otherwise 0. */
+guint32 elector_story_get_read_value (ElectorTrace *trace, guint sent);
+
+/* The name of a message with its values, like "Refused (term 2)". */
 char *elector_story_format_message (const ElectorConfig *config, const ElectorRecord *sent, const guint32 *values,
                                     guint n_values);
 

@@ -292,6 +292,10 @@ add_messages (AdwPreferencesGroup *group, const ElectorConfig *config)
     if (elector_protocol_get_meaning (protocol, type, ELECTOR_ALL_FLAGS) == ELECTOR_MEANING_OTHER)
       add_row (group, new_sign (elector_sign_for_message (protocol, type, ELECTOR_ALL_FLAGS, MESSAGE_SIZE)),
                elector_protocol_get_message_name (protocol, type), NULL);
+    else if (protocol->read_flag != 0
+             && elector_protocol_get_meaning (protocol, type, protocol->read_flag) == ELECTOR_MEANING_OTHER)
+      add_row (group, new_sign (elector_sign_for_message (protocol, type, protocol->read_flag, MESSAGE_SIZE)),
+               _("Reply to a read"), elector_protocol_get_message_name (protocol, type));
 }
 
 /* Only a leader that sends entries and gets acknowledgments has a nextIndex; otherwise the followers fetch. */
