@@ -11,6 +11,7 @@
 #include "core/node-text.h"
 #include "outlook/header.h"
 #include "outlook/outlook.h"
+#include "outlook/replicas.h"
 #include "script/lock.h"
 #include "search/guarantees.h"
 #include "trace/warning.h"
@@ -755,6 +756,9 @@ print_quantity (const ElectorCliPrinter *self, const ElectorQuantity *quantity, 
   gint64 value = elector_counts_get (counts, quantity);
   g_autofree char *duration = elector_format_measured (value);
 
+  /* A program that reports no candidates may still hold elections. */
+  if (value == 0 && end->config->protocol->script != NULL && g_str_equal (quantity->id, "elections"))
+    return;
   g_print ("%s:", get_quantity_name (self, quantity));
   if ((quantity->flags & ELECTOR_QUANTITY_BY_TYPE) == 0 && quantity->unit == ELECTOR_UNIT_TIME)
     g_print (" %s", duration);
@@ -915,6 +919,20 @@ print_failovers (const GArray *times)
     g_print ("%s: %s\n", _("Failover time"), text->str);
 }
 
+/* Whether a leader takes writes, which then wait for an in-sync replica that does not fetch. */
+static gboolean
+delays_writes (const ElectorWorld *world)
+{
+  ElectorTopology topology;
+
+  ELECTOR_TOPOLOGY_INIT (&topology, &world->config, world);
+  for (guint node = 1; node <= world->config.n_nodes && elector_config_has_controller (&world->config); node++)
+    if (elector_replica_leads (&topology, node) && !elector_replica_refuses (&topology, node)
+        && !elector_replica_is_outdated (&topology, node) && elector_replicas_list_missing (&topology, node).n > 0)
+      return TRUE;
+  return FALSE;
+}
+
 /* An outage that is still open is always shown. */
 static void
 print_outages (const ElectorCliPrinter *self)
@@ -935,7 +953,9 @@ print_outages (const ElectorCliPrinter *self)
   if (n_ended > FAILOVERS_SHOWN)
     g_string_append_printf (text, _(", and %u more"), n_ended - FAILOVERS_SHOWN);
   if (n_ended < self->outages->len)
-    g_string_append_printf (g_string_append (text, n_ended > 0 ? "; " : ""), _("still down at the end, since %s"), since);
+    g_string_append_printf (g_string_append (text, n_ended > 0 ? "; " : ""),
+                            delays_writes (elector_run_get_world (self->run)) ? _("the next write would wait, since %s")
+                                                                              : _("still down at the end, since %s"), since);
   print_escaped (_("Outages:"), " ",
                  text->len > 0 ? text->str : self->watch.has_worked ? C_("outages", "none") : _("no leader was ever elected"));
   if (caveat != NULL)

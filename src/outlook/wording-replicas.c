@@ -127,6 +127,16 @@ say_successor (Writer *self)
 
 /* --- A cluster that works --- */
 
+gboolean
+elector_findings_delay_writes (const ElectorFindings *self)
+{
+  const ElectorTopology *now = &self->measurement->topology;
+  guint leader = elector_node_set_get_first (&self->outlook->writers);
+
+  return elector_replicas_list_missing (now, leader).n > 0
+         && !elector_topology_read_replicas (now, leader).accepts_alone;
+}
+
 /* A follower that is connected with the leader but does not fetch may have restarted. */
 static gboolean
 say_waiting_writes (Writer *self, guint leader)
@@ -138,11 +148,11 @@ say_waiting_writes (Writer *self, guint leader)
   guint n_unheard = 0;
   guint n_lagging = 0;
 
-  if (list == NULL || elector_topology_read_replicas (self->now, leader).accepts_alone)
+  if (list == NULL || !elector_findings_delay_writes (self->findings))
     return FALSE;
   SAY (self,
-       g_dngettext (GETTEXT_PACKAGE, "Writes wait until node %s leaves the ISR.",
-                    "Writes wait until nodes %s leave the ISR.", missing.n),
+       g_dngettext (GETTEXT_PACKAGE, "The next write would wait until node %s leaves the ISR.",
+                    "The next write would wait until nodes %s leave the ISR.", missing.n),
        list);
   for (guint node = 1; node <= self->config->n_nodes; node++)
     if (elector_node_set_has (&missing, node) && !elector_replica_is_heard (self->now, node))
@@ -207,13 +217,13 @@ static void
 say_working (Writer *self)
 {
   guint leader = elector_node_set_get_first (&self->outlook->writers);
+  gboolean waits = say_waiting_writes (self, leader);
 
-  if (!elector_need_is_met (self->settled))
+  if (!waits && !elector_need_is_met (self->settled))
     SAY (self, _ ("The cluster works, but cannot replace its leader."));
-  else if (self->outlook->is_impaired)
+  else if (!waits && self->outlook->is_impaired)
     SAY (self, _ ("The cluster works, but is at risk."));
-  if (!say_waiting_writes (self, leader) && !say_old_leader (self, leader) && elector_need_is_met (self->settled)
-      && !say_cut_off (self, leader))
+  if (!waits && !say_old_leader (self, leader) && elector_need_is_met (self->settled) && !say_cut_off (self, leader))
     say_cut_off (self, ELECTOR_CONTROLLER);
   if (self->findings->is_takeover)
     say_successor (self);

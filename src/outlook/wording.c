@@ -762,13 +762,15 @@ say_too_slow (Writer *self)
        delay, trip, wait);
 }
 
-/* The nodes go round in circles. */
+/* The nodes go round in circles. A program without terms can hold elections that show in nothing that it reports. */
 static void
 say_repetition (Writer *self)
 {
+  const ElectorProtocol *protocol = self->config->protocol;
+  gboolean shows_elections = protocol->script == NULL || (protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0;
   gboolean is_explained = say_powerless_leader (self);
 
-  if (is_explained && self->measurement->active.n == 0)
+  if (is_explained && self->measurement->active.n == 0 && shows_elections)
     say (self, _ ("Its heartbeats prevent an election."));
   else if (is_explained)
     say (self, _ ("The other nodes cannot replace it."));
@@ -776,6 +778,8 @@ say_repetition (Writer *self)
     say (self, _ ("In the end, no leader will get a write accepted."));
   else if (count_leaders (self) > 0)
     say (self, _ ("No leader gets a write accepted."));
+  else if (!shows_elections)
+    say_by_kind (self, _ ("No node becomes the leader."), _ ("No node acquires the lease."));
   else if (self->measurement->active.n == 0)
     say_by_kind (self, _ ("No node starts another election."), _ ("No node acquires the lease."));
   else if (say_split_votes (self))
@@ -992,7 +996,8 @@ say_replicas (Writer *self)
   const ElectorOutlook *outlook = self->outlook;
   g_autofree char *sentences = elector_findings_describe_replicas (self->findings);
 
-  if (outlook->state == ELECTOR_OUTLOOK_WORKING && !outlook->is_impaired)
+  if (outlook->state == ELECTOR_OUTLOOK_WORKING && !outlook->is_impaired
+      && !elector_findings_delay_writes (self->findings))
     say_either (self, _ ("The cluster works."), "");
   else if (outlook->destination == ELECTOR_OUTLOOK_SPLIT)
     say_split (self);

@@ -29,3 +29,6 @@ char *elector_findings_describe_replicas (const ElectorFindings *self);
 
 /* Appends a sentence, which may be empty, with a space if text precedes it. */
 void elector_outlook_append_sentence (GString *text, const char *sentence);
+
+/* Whether a write to the present leader waits for an in-sync replica that does not fetch. */
+gboolean elector_findings_delay_writes (const ElectorFindings *self);

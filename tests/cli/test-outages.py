@@ -252,5 +252,22 @@ class Experiments(Case):
         self.assertIn('--rule pre-vote', report)
 
 
+class Wording(Case):
+    def test_waiting_write_is_one_statement(self):
+        text = call('run', '--preset=kafka-partition', '-f', '10s cut leader-follower', '-u', '60s')[1].decode()
+        self.assertNotRegex(text, 'still down|cluster works')
+        self.assertIn('Outages: the next write would wait, since 0:10.000', text)
+        self.assertIn('Outlook: The next write would wait until node 3 leaves the ISR.', text)
+
+    def test_unreported_elections_are_not_denied(self):
+        with tempfile.NamedTemporaryFile('w', suffix='.py') as program:
+            print('class Node:\n    def start(self):\n        self.broadcast("ELECTION")\n'
+                  '        self.after(0.5, self.start)\n    def on_election(self, sender):\n        pass',
+                  file=program, flush=True)
+            text = call('run', program.name, '-n', '3')[1].decode()
+        self.assertNotIn('Elections started', text)
+        self.assertIn('Outlook: No node becomes the leader.', text)
+
+
 if __name__ == '__main__':
     sys.exit(main())

@@ -82,7 +82,7 @@ class Replicas(Case):
         self.check((30, '3s partition 2|1,3,4', ACKS_ONE), 'split', 'nodes 2 and 3', ['heal'], ['--no-rule=acks-one'])
 
     def test_cuts(self):
-        self.check((60, '3s cut 2-3'), 'working', 'Writes wait until node 3 .* 30s')
+        self.check((60, '3s cut 2-3'), 'working', '^The next write would wait until node 3 .* 30s')
         self.check((60, '3s cut 2-3; 4s write 2'), 'working', r'works\. Node 3 is cut off from node 2')
         self.check((5, '3s cut 2-3; 3s cut 2-4', MINIMUM), 'stuck', 'will refuse writes', ['heal'])
         self.check((30, '3s cut 1>3; 4s crash 2'), 'working', 'Node 3 is cut off from the controller', ['heal'])

@@ -601,7 +601,7 @@ is_true_of_replicas (const char *sentence, const Future *future)
     return names (parts[1], future->winners, FALSE) && fabs (read_msec (parts + 1) - future->first_win / 1000.0) < 100;
   if (SAYS ("^Node (\\d+) is the preferred"))
     return NUMBER (1) == 2 && (names (parts[1], future->winners, FALSE) || self->stalling != 0);
-  if (SAYS ("^Writes wait until nodes? " LIST " leave"))
+  if (SAYS ("^The next write would wait until nodes? " LIST " leave"))
     return leader == 0 ? is_random : names (parts[1], nodes[leader - 1].values[0] << 1 & ~future->writers[0], FALSE);
   if (SAYS ("^(A session expires after|The leader drops .* for) ([\\d.]+) ?(m?s)"))
     return read_msec (parts + 1) * ELECTOR_MSEC
