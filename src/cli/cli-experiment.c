@@ -804,10 +804,19 @@ load_part (const char *name, GError **error)
   return elector_shard_read (g_mapped_file_get_contents (file), g_mapped_file_get_length (file), name, error);
 }
 
-/* Releases may simulate or measure differently. */
+/* Releases may simulate or measure differently. A shard stores no resolved options, so the labels are this release's. */
 static void
 warn_of_mixed_releases (ElectorResults *const *shards, char **names, guint n_shards)
 {
+  const char *version = strchr (shards[0]->producer, ' ');
+
+  if (g_strcmp0 (version, " " ELECTOR_VERSION) != 0)
+    {
+      g_autofree char *release = elector_escape_terminal (version != NULL ? version + 1 : "0.1.0");
+
+      g_printerr (_("elector-cli: warning: Elector %s wrote %s; the output has the version, options and defaults of %s, "
+                    "which its runs may not have had\n"), release, names[0], ELECTOR_VERSION);
+    }
   for (guint i = 1; i < n_shards; i++)
     if (shards[i]->producer != shards[0]->producer)
       {

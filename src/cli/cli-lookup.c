@@ -11,12 +11,16 @@
 #define SLIP_LENGTH_MIN 3
 
 /* Each name, and the words that mean exactly the same. Unlike the glossary, this has no related terms. */
-static const char *const synonyms[][5] = {
+static const char *const synonyms[][7] = {
   { "algorithm", "algo", "protocol" },
+  { "check", "verify", "model-check" },
   { "delay", "latency" },
-  { "diagnose", "analyze", "analyse" },
+  { "diagnose", "analyze", "analyse", "logs", "explain", "why" },
+  { "draw", "export", "diagram" },
+  { "experiment", "compare", "measure", "sweep" },
   { "fail-on", "assert" },
   { "follower", "secondary", "standby", "slave" },
+  { "forecast", "predict" },
   { "initiators", "starter" },
   { "isolate", "disconnect" },
   { "kubernetes", "k8s", "client-go" },
@@ -31,6 +35,7 @@ static const char *const synonyms[][5] = {
   { "preset", "system" },
   { "run", "simulate" },
   { "runs", "trials" },
+  { "shrink", "minimize" },
   { "sites", "zones", "data-centers", "dc" },
   { "zookeeper", "zk" },
 };
@@ -115,7 +120,7 @@ get_remoteness (const ElectorCliName *name, const char *word)
   g_auto (GStrv) parts = g_strsplit_set (word, "-_.[] ", -1);
   int remoteness = (int) MIN (elector_spelling_get_distance (name->name, word), G_MAXINT16);
 
-  if (remoteness <= 1)
+  if (remoteness <= 1 || is_synonym (name->name, word))
     return G_MININT16;
   for (guint i = 0; parts[i] != NULL; i++)
     if (strlen (parts[i]) >= SLIP_LENGTH_MIN)

@@ -133,8 +133,10 @@ gather_options (const GOptionEntry *const *tables, const ElectorCliCommand *comm
 }
 
 static const char *
-find_format_of_file (const char *path, const ElectorCliCommand *command)
+find_format_of_file (const char *name, const ElectorCliCommand *command)
 {
+  g_autofree char *path = g_ascii_strdown (name, -1);
+
   if (g_str_has_suffix (path, ".csv") && command->has_csv)
     return "csv";
   if (g_str_has_suffix (path, ".md") && g_str_equal (command->name, "diagnose"))
@@ -235,6 +237,50 @@ apply_shared (const Shared *shared, const GOptionEntry *options, const ElectorCl
   return shared->output == NULL || elector_cli_redirect (output, error);
 }
 
+/* Whether each letter after the hyphen is a short option. */
+static gboolean
+is_group (const GOptionEntry *options, const char *word)
+{
+  while (*++word != '\0')
+    if (elector_cli_words_find_option (options, (const char[]) { '-', *word, '\0' }) == NULL)
+      return FALSE;
+  return TRUE;
+}
+
+/* Splits words like "-n5" in two, as getopt() does and GOptionContext does not. The new words last as long as the
+ * program. */
+static void
+detach_values (const GOptionEntry *options, int *argc, char ***argv)
+{
+  GPtrArray *words = g_ptr_array_new_null_terminated (1, NULL, TRUE);
+  gboolean is_value = FALSE;
+  gboolean has_ended = FALSE;
+
+  for (int i = 0; i < *argc; i++)
+    {
+      char *word = (*argv)[i];
+      gboolean is_attached = word[0] == '-' && g_ascii_isalpha (word[1]) && word[2] != '\0' && word[2] != '=';
+      g_autofree char *name = g_strndup (word, is_attached ? 2 : strlen (word));
+      g_autofree char *long_form = g_strconcat ("-", word, NULL);
+      const GOptionEntry *option = is_value || has_ended ? NULL : elector_cli_words_find_option (options, name);
+      gboolean takes_value = option != NULL && option->arg != G_OPTION_ARG_NONE;
+
+      /* "-output" lacks a hyphen, and does not name the file "utput". In "-ns 5 2", the values follow. */
+      if (is_attached && takes_value && elector_cli_words_find_option (options, long_form) == NULL
+          && !is_group (options, word))
+        {
+          g_ptr_array_add (words, (gpointer) g_intern_string (name));
+          word += 2;
+        }
+      g_ptr_array_add (words, word);
+      has_ended |= !is_value && g_str_equal (name, "--");
+      is_value = takes_value && !is_attached && strchr (word, '=') == NULL;
+    }
+  *argc = (int) words->len;
+  *argv = (char **) g_ptr_array_free (words, FALSE);
+  earlier_values = g_slist_prepend (earlier_values, *argv);
+}
+
 /* For words that were refused. GOptionContext also takes "-?" and "--help-all" for --help. */
 static gboolean
 asks_for_help (char **words)
@@ -262,6 +308,9 @@ elector_cli_words_parse (const GOptionEntry *const *tables, const char *operands
       elector_cli_complete_options (options, words);
       return FALSE;
     }
+  detach_values (options, argc, argv);
+  g_strfreev (words);
+  words = g_strdupv (*argv);
   g_option_context_set_help_enabled (context, FALSE);
   g_option_context_add_main_entries (context, options, GETTEXT_PACKAGE);
   is_valid = check_typography (words, error) && g_option_context_parse (context, argc, argv, error);

@@ -33,6 +33,9 @@ GUESSES = [
      "experiment kubernetes -f 'pause apiserver for 12s' --runs 2"),
     ('experiment --system etcd --trials 2', 'experiment --preset etcd --runs 2'),
     ('simulate raft --size 7', 'run raft --nodes 7'),
+    ('compare bully raft --runs 2', 'experiment --algorithm bully,raft --runs 2'),
+    ('verify bully', 'check bully'),
+    ('logs logs', 'diagnose logs'),
     ('analyze logs', 'diagnose logs'),
     ("run raft -f '2s partition 1,2 3,4,5' --assert any", "run raft -f '2s partition 1,2|3,4,5' --fail-on any"),
     ('experiment bully raft --runs 2', 'experiment --algorithm bully,raft --runs 2'),
@@ -94,6 +97,20 @@ class Corrections(FolderCase):
                 self.assertEqual(shlex.split(suggested), ['elector-cli', *shlex.split(meant)])
                 self.assert_accepted(suggested)
         self.assertTrue((self.folder / ODD_NAME).exists())
+
+    def test_attached_values(self):
+        self.assertEqual(self.output('run', '-araft', '-n3', '-u2s', '-f1s crash 1', '--json'),
+                         self.output('run', '-a', 'raft', '-n', '3', '-u', '2s', '-f', '1s crash 1', '--json'))
+        self.assertEqual(self.output('run', '-ns', '3', '2'), self.output('run', '-n', '3', '-s', '2'))
+        self.output('list', '-o', '-n5')
+        self.assertTrue((self.folder / '-n5').exists())
+        self.assertEqual(call('list', '-output', cwd=self.folder)[0], 2)
+
+    def test_extension_in_upper_case(self):
+        for extension in 'CSV', 'Json':
+            self.output('experiment', 'raft', '--runs=2', f'-of.{extension}')
+            self.assertEqual((self.folder / f'f.{extension}').read_bytes().decode(),
+                             self.output('experiment', 'raft', '--runs=2', f'--{extension.lower()}'))
 
     def test_choices_without_a_correction(self):
         for typed, choice in NO_GUESSES:
