@@ -62,6 +62,13 @@ static const struct
                                       N_("two logs share an entry but differ before it") },
 };
 
+/* Returns the untranslated end of the title of a counterexample. */
+const char *
+elector_counterexample_get_violation (ElectorProperty property)
+{
+  return texts[property].finding;
+}
+
 static char *
 format_claim (const ElectorSearch *search, ElectorProperty property)
 {
@@ -224,6 +231,8 @@ elector_explorer_format_verdict (ElectorExplorer *self)
   if (progress.outcome == ELECTOR_OUTCOME_NONE || progress.outcome == ELECTOR_OUTCOME_FOUND
       || progress.outcome == ELECTOR_OUTCOME_FAILED)
     return g_string_free (text, FALSE);
+  if (!elector_explorer_get_finding (self)->elected)
+    g_string_prepend (g_string_prepend_c (text, ' '), _("No leader was ever elected in this search."));
   if (elector_explorer_get_finding (self)->merged_ticks)
     g_string_append_printf (text, " %s", _("Silent ticks were merged: runs in which something else happens to a node "
                                            "between them were not searched."));
@@ -295,7 +304,31 @@ elector_explorer_list_never_run (ElectorExplorer *self)
   return labels;
 }
 
-/* Says how far the verdict can be trusted, translated. */
+/* Says how states were compared and merged, translated. */
+char *
+elector_explorer_format_method (ElectorExplorer *self)
+{
+  const ElectorSearch *search = elector_explorer_get_search (self);
+  GString *text = g_string_new (NULL);
+  ElectorSearchProgress progress;
+
+  elector_explorer_get_progress (self, &progress);
+  if (search->exact)
+    g_string_append (text, _("Full states were compared, so there were no collisions."));
+  else
+    g_string_append_printf (text, _("States were compared by 64-bit fingerprints; the probability that one was missed "
+                                    "is below %.0e."),
+                            round_up (get_doubt (search, progress.n_states)));
+  if (!elector_search_lists_messages (search))
+    g_string_append_printf (text, " %s",
+                            _("Node states that behave identically are merged (bisimulation), and steps that no other "
+                              "node can observe are deferred (partial-order reduction)."));
+  if (elector_search_has_symmetry (search))
+    g_string_append_printf (text, " %s", _("States that differ only in node ids are merged (symmetry reduction)."));
+  return g_string_free (text, FALSE);
+}
+
+/* Says what the verdict assumes and leaves out, translated. The text may be empty. */
 char *
 elector_explorer_format_doubt (ElectorExplorer *self)
 {
@@ -306,17 +339,11 @@ elector_explorer_format_doubt (ElectorExplorer *self)
 
   elector_explorer_get_progress (self, &progress);
   full = elector_format_count (progress.n_full);
-  if (search->exact)
-    g_string_append (text, _("Full states were compared, so there were no collisions."));
-  else
-    g_string_append_printf (text, _("States were compared by 64-bit fingerprints; the probability that one was missed "
-                                    "is below %.0e."),
-                            round_up (get_doubt (search, progress.n_states)));
+  if (search->assumption != ELECTOR_ASSUMPTION_LOCKSTEP)
+    g_string_append (text, _("Timers fire in any order, whatever their durations; only a search in lockstep keeps those."));
   if (!elector_search_lists_messages (search))
-    g_string_append_printf (text, " %s",
-                            _("Any number of messages may be in flight; each may arrive at any time, never, or more "
-                              "than once. Node states that behave identically are merged (bisimulation), and steps "
-                              "that no other node can observe are deferred (partial-order reduction)."));
+    g_string_append_printf (text, " %s", _("Any number of messages may be in flight; each may arrive at any time, never, "
+                                           "or more than once."));
   if (search->falls_back && search->max_writes > 0)
     g_string_append_printf (text, " %s", _("This search needs a bound on messages: a node has too many states, or "
                                            "accepts writes that bypass its log. Each message may still arrive at any "
@@ -326,11 +353,7 @@ elector_explorer_format_doubt (ElectorExplorer *self)
                                            "message may still arrive at any time, never, or more than once."));
   if (search->start != NULL && search->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS)
     g_string_append_printf (text, " %s", _("From here on, messages arrive in time, even if those of the run did not."));
-  if (elector_search_has_symmetry (search))
-    g_string_append_printf (text, " %s", _("States that differ only in node ids are merged (symmetry reduction)."));
-  if (!elector_explorer_get_finding (self)->elected)
-    g_string_append_printf (text, " %s", _("No leader was ever elected in this search."));
-  else if (elector_search_is_vacuous (search, elector_explorer_get_finding (self)))
+  if (elector_explorer_get_finding (self)->elected && elector_search_is_vacuous (search, elector_explorer_get_finding (self)))
     g_string_append_printf (text, " %s", _("No entry was ever committed in this search."));
   if (search->config.protocol->has_log && search->max_writes == 0)
     g_string_append_printf (text, " %s", _("There are no client writes in this search."));
@@ -349,7 +372,7 @@ elector_explorer_format_doubt (ElectorExplorer *self)
   else if (progress.n_full > 0)
     g_string_append_printf (text, _(" In %s transitions the network was full and dropped the messages that were "
                                     "sent."), full);
-  return g_string_free (text, FALSE);
+  return g_strchug (g_string_free (text, FALSE));
 }
 
 /* Names the steps of the algorithm that the search never reached, translated. */

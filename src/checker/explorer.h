@@ -227,7 +227,9 @@ const ElectorSearchFinding *elector_explorer_get_finding (ElectorExplorer *self)
 ElectorScenario *elector_explorer_make_scenario (ElectorExplorer *self);
 gboolean elector_counterexample_confirm (const ElectorSearch *search, ElectorSearchFinding *finding);
 ElectorTime elector_counterexample_get_last_step (ElectorScenario *scenario);
+const char *elector_counterexample_get_violation (ElectorProperty property);
 char *elector_explorer_format_verdict (ElectorExplorer *self);
+char *elector_explorer_format_method (ElectorExplorer *self);
 char *elector_explorer_format_doubt (ElectorExplorer *self);
 char *elector_explorer_format_coverage (ElectorExplorer *self);
 GPtrArray *elector_explorer_list_never_run (ElectorExplorer *self);

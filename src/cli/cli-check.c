@@ -74,6 +74,7 @@ typedef struct
   char *output;
   char **properties;
   gboolean coverage;
+  gboolean verbose;
   int threads;
   int memory; /* in MiB */
   int given[G_N_ELEMENTS (traits)];
@@ -102,6 +103,7 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
       N_("ASSUMPTION") },
     { "coverage", 0, 0, G_OPTION_ARG_NONE, &self->coverage, N_("List the steps of the algorithm that never ran"),
       NULL },
+    { "verbose", 0, 0, G_OPTION_ARG_NONE, &self->verbose, N_("Also say how states were compared and merged"), NULL },
     { "threads", 0, 0, G_OPTION_ARG_INT, &self->threads, N_("Cores to use (all)"), N_("N") },
     { "memory", 0, 0, G_OPTION_ARG_INT, &self->memory, N_("Memory limit in MiB (2048)"), N_("N") },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &self->output, N_("Write a counterexample as a scenario"), N_("FILE") },
@@ -311,7 +313,7 @@ print_steps (ElectorExplorer *explorer)
 }
 
 static void
-print_text (ElectorExplorer *explorer, gboolean with_coverage)
+print_text (ElectorExplorer *explorer, const Options *options)
 {
   const ElectorSearch *search = elector_explorer_get_search (explorer);
   g_autofree char *limits = elector_search_format_bounds (search);
@@ -319,13 +321,14 @@ print_text (ElectorExplorer *explorer, gboolean with_coverage)
   g_autofree char *verdict = elector_explorer_format_verdict (explorer);
   g_autofree char *doubt = elector_explorer_format_doubt (explorer);
   g_autofree char *coverage = elector_explorer_format_coverage (explorer), *numbers = NULL;
-  g_autofree char *method = g_strconcat (_("Method:"), " ", NULL);
+  g_autofree char *label = g_strconcat (_("Method:"), " ", NULL), *method = elector_explorer_format_method (explorer);
+  gboolean has_leader = elector_explorer_get_finding (explorer)->elected;
   ElectorSearchProgress progress;
 
   elector_explorer_get_progress (explorer, &progress);
   numbers = elector_search_format_progress (&progress);
   elector_cli_print_line (ELECTOR_CLI_PLAIN, "", heading);
-  elector_cli_print_line (progress.outcome == ELECTOR_OUTCOME_HOLDS   ? ELECTOR_CLI_GOOD
+  elector_cli_print_line (progress.outcome == ELECTOR_OUTCOME_HOLDS && has_leader ? ELECTOR_CLI_GOOD
                           : progress.outcome == ELECTOR_OUTCOME_FOUND ? ELECTOR_CLI_BAD
                                                                       : ELECTOR_CLI_NOTABLE, "", verdict);
   if (progress.outcome == ELECTOR_OUTCOME_HOLDS && elector_protocol_is_users (search->config.protocol))
@@ -337,8 +340,11 @@ print_text (ElectorExplorer *explorer, gboolean with_coverage)
     }
   print_steps (explorer);
   g_print ("\n");
-  elector_cli_print_line (ELECTOR_CLI_PLAIN, method, doubt);
-  if (with_coverage)
+  if (*doubt != '\0')
+    elector_cli_print_line (ELECTOR_CLI_PLAIN, "", doubt);
+  if (options->verbose)
+    elector_cli_print_line (ELECTOR_CLI_PLAIN, label, method);
+  if (options->coverage)
     g_print ("%s\n", coverage);
   g_print ("%s", numbers);
 }
@@ -500,7 +506,7 @@ search_and_print (const ElectorSearch *search, const Options *options, GError **
   if (format == ELECTOR_CLI_JSON)
     print_json (explorer);
   else
-    print_text (explorer, options->coverage);
+    print_text (explorer, options);
   scenario = elector_explorer_make_scenario (explorer);
   if (scenario != NULL && options->output != NULL)
     {

@@ -345,7 +345,21 @@ class Check(Case):
                           'Found in 7 steps: two nodes act as leader at once.'])
         self.assertTrue(lines[9].startswith('   7  Node 3 recovers'), lines[9])
         self.assertEqual(lines[10:12], ['   ✗  Two leaders at once: nodes 2 and 3.', ''])
-        self.assertTrue(lines[12].startswith('Method: '), lines[12])
+        self.assertTrue(lines[12].startswith('Timers fire in any order'), lines[12])
+
+    def test_method_needs_verbose(self):
+        brief, verbose = (call('check', 'raft', '-n', '2', *flags)[1].decode() for flags in ([], ['--verbose']))
+        self.assertNotIn('fingerprints', brief)
+        self.assertIn('Any number of messages may be in flight', brief)
+        self.assertIn('Method: States were compared by 64-bit fingerprints', verbose)
+        self.assertNotIn(b'any order', call('check', 'bully', '-n', '2', '--assume=lockstep')[1])
+
+    def test_no_leader_comes_first(self):
+        with tempfile.NamedTemporaryFile('w', suffix='.py') as program:
+            print('class Node:\n    def start(self):\n        pass', file=program, flush=True)
+            status, output, _ = call('check', program.name)
+        self.assertEqual(status, 0)
+        self.assertRegex(output.decode().splitlines()[1], '^No leader was ever elected')
 
     def test_limit(self):
         result = self.find('--algorithm=raft', '--nodes=5', '--pending=8', '--memory=16', status=3)
