@@ -11,6 +11,7 @@
 #include "cli/cli-words.h"
 #include "export/export.h"
 #include "export/lesson-export.h"
+#include "export/slides.h"
 #include "export/web-page.h"
 #include "outlook/header.h"
 #include "run/elector-library.h"
@@ -277,7 +278,8 @@ load_lesson (const char *name, GError **error)
   g_auto (GStrv) ids = elector_library_list_files ("lessons", ".lesson");
   g_autofree char *choices = g_strjoinv (", ", ids);
   g_autoptr (GFile) file = NULL;
-  g_autofree char *data = NULL;
+  g_autofree char *data = NULL, *notice = NULL;
+  ElectorLesson *lesson = NULL;
   gsize length = 0;
 
   if (name == NULL)
@@ -294,7 +296,11 @@ load_lesson (const char *name, GError **error)
     }
   file = g_file_new_for_path (name);
   data = elector_scenario_load_text (file, &length, error);
-  return data != NULL ? elector_lesson_new_from_data (data, (gssize) length, name, error) : NULL;
+  lesson = data != NULL ? elector_lesson_new_from_data (data, (gssize) length, name, error) : NULL;
+  notice = lesson != NULL && !elector_cli_is_rehearsal () ? elector_slides_format_notice (lesson, data) : NULL;
+  if (notice != NULL)
+    g_printerr ("elector-cli: %s\n", notice);
+  return lesson;
 }
 
 static gboolean

@@ -17,6 +17,7 @@
 #include "run/scenario-program.h"
 #include "script/consent.h"
 #include "script/script.h"
+#include "search/fuzzer.h"
 
 #include <glib/gi18n.h>
 #include <string.h>
@@ -302,7 +303,7 @@ static gboolean
 begin_parts (const ElectorCliScenario *options, ElectorScenarioParts *parts, ElectorRun **run, GError **error)
 {
   g_autoptr (ElectorBranches) branches = NULL;
-  const char *notice = NULL;
+  g_autofree char *notice = NULL;
   ElectorRun *chosen;
 
   if (names_preset (options))
@@ -318,7 +319,7 @@ begin_parts (const ElectorCliScenario *options, ElectorScenarioParts *parts, Ele
   chosen = branches != NULL ? choose_branch (options, branches, error) : NULL;
   if (chosen == NULL || !check_changes (options, chosen, error))
     return FALSE;
-  notice = elector_branches_get_notice (branches);
+  notice = elector_found_run_format_notice (branches);
   if (notice != NULL)
     g_printerr ("elector-cli: %s\n", notice);
   elector_scenario_parts_copy (parts, elector_run_get_scenario (chosen));

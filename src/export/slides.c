@@ -152,6 +152,7 @@ format_scenario (ElectorScenario *scenario, const char *title)
   g_autofree char *text = NULL;
 
   elector_scenario_write (scenario, keys, TRUE);
+  elector_scenario_write_revision (scenario, keys);
   g_key_file_set_integer (keys, "elector", "version", ELECTOR_SCENARIO_VERSION);
   g_key_file_set_string (keys, "elector", "title", title);
   text = g_key_file_to_data (keys, NULL, NULL);
@@ -604,17 +605,28 @@ adopt_steps (ElectorSlides *self, ElectorLesson *lesson, const char *found)
     forget_default_wording (self, i);
 }
 
+/* steps begins with END_MARK. Fails if it has a line that slides never have, or a step without a key event. */
+static gboolean
+list_marked_events (ElectorSlides *self, ElectorLesson *lesson, char *steps)
+{
+  g_autofree char *line = g_strndup (steps, strcspn (steps, "\r\n"));
+  g_autofree char *found = strip_wording (steps);
+  ElectorTime end = 0;
+
+  for (guint i = 0; steps != NULL && i < lesson->steps->len; i++)
+    steps = find_mark (steps, EVENT_MARK);
+  return steps != NULL && found != NULL && elector_parse_duration (line + strlen (END_MARK), &end, NULL)
+         && list_events (self, lesson->scenario, end, NULL);
+}
+
 static gboolean
 read_events (ElectorSlides *self, ElectorLesson *lesson, ElectorKeyReader *reader)
 {
-  char *steps = find_mark (self->kept, END_MARK), *mark = steps;
-  g_autofree char *line = steps != NULL ? g_strndup (steps, strcspn (steps, "\r\n")) : NULL;
-  g_autofree char *found = steps != NULL ? strip_wording (steps) : NULL;
-  ElectorTime end = 0;
+  char *mark = find_mark (self->kept, END_MARK);
+  g_autofree char *found = mark != NULL ? strip_wording (mark) : NULL;
   guint next = 0;
 
-  if (found == NULL || !elector_parse_duration (line + strlen (END_MARK), &end, NULL)
-      || !list_events (self, lesson->scenario, end, NULL))
+  if (mark == NULL || !list_marked_events (self, lesson, mark))
     return FALSE;
   for (guint i = 0; i < lesson->steps->len; i++)
     {
@@ -699,6 +711,71 @@ elector_slides_is_stale (const ElectorSlides *self)
   g_autoptr (GBytes) now = load (self->file, NULL);
 
   return now != NULL ? !g_bytes_equal (now, self->loaded) : g_file_query_exists (self->file, NULL);
+}
+
+/* --- Slides of an earlier model --- */
+
+static gboolean
+differs_only_in_numbers (const char *one, const char *other)
+{
+  for (;; one++, other++)
+    {
+      one += strspn (one, "0123456789");
+      other += strspn (other, "0123456789");
+      if (*one != *other || *one == '\0')
+        return *one == *other;
+    }
+}
+
+/* A slide is true if its text is the caption of a key event that it plays. It is false if that caption now names
+ * another node or term. Any other text is the author's, or of another language or release: then the slide must still
+ * play the key event that its comment names. */
+static gboolean
+shows_its_event (const ElectorSlides *self, const ElectorLessonStep *step, guint64 item, ElectorRange span)
+{
+  gboolean is_played = item == 0;
+  gboolean is_contradicted = FALSE;
+
+  for (guint i = 1; i < self->n_items; i++)
+    if (self->items[i].beat->time <= span.high && self->items[i].time >= span.low)
+      {
+        if (g_str_equal (self->items[i].caption, step->text))
+          return TRUE;
+        is_played |= i == item;
+        is_contradicted |= differs_only_in_numbers (self->items[i].caption, step->text);
+      }
+  return is_played && !is_contradicted;
+}
+
+char *
+elector_slides_format_notice (ElectorLesson *lesson, const char *text)
+{
+  g_autoptr (ElectorSlides) self = g_new0 (ElectorSlides, 1);
+  g_autoptr (ElectorTranscript) transcript = NULL;
+  char *mark = NULL;
+  ElectorRange span = { 0 };
+  gboolean holds = FALSE;
+
+  self->kept = g_strdup (text);
+  mark = find_mark (self->kept, END_MARK);
+  if (mark == NULL || !elector_scenario_has_other_revision (lesson->scenario))
+    return NULL;
+  transcript = elector_transcript_new (lesson);
+  holds = !elector_transcript_has_problem (transcript);
+
+  /* Steps that were added by hand may change the run, so its key events say nothing about them. */
+  if (!list_marked_events (self, lesson, mark))
+    mark = NULL;
+  for (guint i = 0; holds && i < transcript->steps->len && mark != NULL; i++)
+    {
+      const ElectorTranscriptStep *step = &g_array_index (transcript->steps, ElectorTranscriptStep, i);
+
+      mark = find_mark (mark, EVENT_MARK);
+      span = (ElectorRange) { MAX (span.high, step->step->start), step->end.state.time };
+      holds = mark == NULL
+              || shows_its_event (self, step->step, g_ascii_strtoull (mark + strlen (EVENT_MARK), NULL, 10), span);
+    }
+  return holds ? NULL : elector_scenario_format_correction (lesson->scenario);
 }
 
 /* --- Drafts --- */

@@ -48,7 +48,7 @@ refuse_group (const ElectorKeyReader *self, const char *protocol, GError **error
 static gboolean
 check_groups (ElectorKeyReader *self, const char *const *own, const char *const *beyond, GError **error)
 {
-  const char *const known[] = { "elector", "run", "network", "rules", "faults", ELECTOR_PROGRAM_GROUP, NULL };
+  const char *const known[] = { "elector", "run", "network", "rules", "faults", "model", ELECTOR_PROGRAM_GROUP, NULL };
   g_auto (GStrv) groups = g_key_file_get_groups (self->keys, NULL);
 
   for (guint i = 0; groups[i] != NULL; i++)
@@ -395,6 +395,22 @@ read_faults (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error
   return TRUE;
 }
 
+/* A program that is called "model" has its parameters in this group. */
+static gboolean
+read_revision (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
+{
+  const char *const known[] = { "revision", NULL };
+  guint64 revision = 0;
+
+  if (!elector_key_reader_enter (self, "model") || elector_spelling_is_same_name (parts->config.protocol->id, "model"))
+    return TRUE;
+  if (!elector_key_reader_check_keys (self, known, error)
+      || !elector_key_reader_get_number (self, "revision", 0, G_MAXUINT32, &revision, error))
+    return FALSE;
+  parts->revision = (guint) revision;
+  return TRUE;
+}
+
 /* Reads the scenario of a file that may be of a newer version than that of scenarios, and may have other groups: those
  * in beyond, as above, are left to the caller. Returns NULL with ELECTOR_ERROR set when it is bad. */
 ElectorScenario *
@@ -404,7 +420,7 @@ elector_scenario_read (ElectorKeyReader *reader, guint newest, const char *const
 
   if (check_header (reader, newest, error) && read_run (reader, &parts, error)
       && read_all_parameters (reader, beyond, &parts, error)
-      && read_rules (reader, &parts, error) && read_faults (reader, &parts, error)
+      && read_rules (reader, &parts, error) && read_faults (reader, &parts, error) && read_revision (reader, &parts, error)
       && elector_key_reader_enter (reader, "elector") && elector_scenario_read_point (reader, &parts, error))
     {
       parts.title = g_key_file_get_locale_string (reader->keys, "elector", "title", NULL, NULL);
@@ -605,11 +621,32 @@ elector_scenario_to_data (ElectorScenario *self)
   return g_key_file_to_data (keys, NULL, NULL);
 }
 
-/* Writes a scenario file, whole or not at all. The message of an error names the file. */
+/* Records the present revision of the model, for a file that makes claims about its run. */
+void
+elector_scenario_write_revision (ElectorScenario *self, GKeyFile *keys)
+{
+  guint revision = elector_scenario_get_config (self)->protocol->revision;
+
+  if (revision > 0)
+    g_key_file_set_uint64 (keys, "model", "revision", revision);
+}
+
+/* Like elector_scenario_to_data(), for a run that a search has found. */
+char *
+elector_scenario_format_found (ElectorScenario *self)
+{
+  g_autoptr (GKeyFile) keys = g_key_file_new ();
+
+  elector_scenario_write (self, keys, FALSE);
+  elector_scenario_write_revision (self, keys);
+  return g_key_file_to_data (keys, NULL, NULL);
+}
+
+/* Writes the file of a found run, whole or not at all. The message of an error names the file. */
 gboolean
 elector_scenario_save (ElectorScenario *self, GFile *file, GError **error)
 {
-  g_autofree char *data = elector_scenario_to_data (self);
+  g_autofree char *data = elector_scenario_format_found (self);
 
   return elector_run_file_save (file, data, error);
 }

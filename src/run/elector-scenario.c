@@ -568,6 +568,37 @@ elector_scenario_get_until (ElectorScenario *self)
   return self->parts.until;
 }
 
+guint
+elector_scenario_get_revision (ElectorScenario *self)
+{
+  return self->parts.revision;
+}
+
+/* Whether its file may have been written before the last correction of the model. */
+gboolean
+elector_scenario_has_other_revision (ElectorScenario *self)
+{
+  return self->parts.revision != self->parts.config.protocol->revision;
+}
+
+/* Whether the one correction since its file was written concerns only the shutdown of a leader. */
+gboolean
+elector_scenario_differs_only_at_shutdown (ElectorScenario *self)
+{
+  const ElectorProtocol *protocol = self->parts.config.protocol;
+
+  return self->parts.revision + 1 == protocol->revision && protocol->revision == protocol->shutdown_revision;
+}
+
+/* Returns the notice for a file that a correction has changed. */
+char *
+elector_scenario_format_correction (ElectorScenario *self)
+{
+  /* Translators: %s is the name of an algorithm */
+  return g_strdup_printf (_("The %s model was corrected: faults keep their times, but the run may differ"),
+                          _(self->parts.config.protocol->name));
+}
+
 guint32
 elector_scenario_get_fail_on (ElectorScenario *self)
 {

@@ -39,6 +39,7 @@ typedef struct
   const char *file;  /* interned, or NULL: where the faults with a line are from */
   ElectorNodeId leader; /* the node that the faults take for the leader, or 0; they follow it to another size or seed */
   ElectorPresetUse use; /* see run/scenario-preset.h; files store only the parameters that it has resolved */
+  guint revision;       /* of the model, as its file records it; otherwise 0 */
 } ElectorScenarioParts;
 
 /* The versions of the formats. A run is a scenario and branches of what was done to it. */
@@ -79,6 +80,12 @@ ElectorScenario *elector_scenario_new_from_data (const char *data, gssize length
 
 void elector_scenario_write (ElectorScenario *self, GKeyFile *keys, gboolean is_run);
 char *elector_scenario_to_data (ElectorScenario *self);
+void elector_scenario_write_revision (ElectorScenario *self, GKeyFile *keys);
+char *elector_scenario_format_found (ElectorScenario *self);
+guint elector_scenario_get_revision (ElectorScenario *self);
+gboolean elector_scenario_has_other_revision (ElectorScenario *self);
+gboolean elector_scenario_differs_only_at_shutdown (ElectorScenario *self);
+char *elector_scenario_format_correction (ElectorScenario *self);
 gboolean elector_scenario_save (ElectorScenario *self, GFile *file, GError **error);
 ElectorScenario *elector_scenario_read (ElectorKeyReader *reader, guint newest, const char *const *beyond,
                                         GError **error);

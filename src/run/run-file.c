@@ -19,8 +19,8 @@
 /* The latest time in a run. Durations end earlier, but a run can go on. */
 #define TIME_MAX (1000 * ELECTOR_MAX_DURATION)
 
-/* Holds the revision of the protocol that a run was saved with. Runs without it have revision 0. */
-#define MODEL_GROUP "model"
+/* For how long the migration of a run looks for a shutdown that waits for a role. */
+#define ROLE_WAIT (300 * ELECTOR_SEC)
 
 /* --- Reading --- */
 
@@ -205,23 +205,66 @@ read_branch (gpointer reader, GError **error)
   return TRUE;
 }
 
-/* Finds out whether the file is a saved run of another revision of its protocol. */
-static gboolean
-read_revision (Reader *self, gboolean *differs, GError **error)
+/* Returns a time by which all shutdowns of a run have happened, or -1 if it has none. One that names a role may wait
+ * for a node to have it. */
+static ElectorTime
+find_last_shutdown (ElectorScenario *scenario, const ElectorIntervention *last)
 {
-  const char *const known[] = { "revision", NULL };
-  guint64 version = 0, revision = 0;
+  guint n_faults = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+  ElectorTime time = -1;
+
+  for (guint i = 0; i < n_faults; i++)
+    if (faults[i].kind == ELECTOR_FAULT_SHUTDOWN)
+      time = MAX (time, faults[i].time + (faults[i].roles != 0 ? ROLE_WAIT : 0));
+  for (; last != NULL; last = last->before)
+    if (last->fault.kind == ELECTOR_FAULT_SHUTDOWN)
+      time = MAX (time, last->fault.time);
+  return time;
+}
+
+/* Whether a node sends a message as it shuts down. */
+static gboolean
+sends_at_shutdown (ElectorScenario *scenario, ElectorIntervention *last)
+{
+  ElectorTime until = find_last_shutdown (scenario, last);
+  g_autoptr (ElectorRun) run = NULL;
+  ElectorTrace *trace = NULL;
+  gboolean is_stopping = FALSE;
+  guint position = 0;
+
+  if (until < 0 || !elector_config_handles_shutdown (elector_scenario_get_config (scenario)))
+    return FALSE;
+  run = elector_run_new_planned (scenario, last);
+  trace = elector_run_get_trace (run);
+  while (elector_run_step (run, until))
+    for (; position < elector_trace_get_length (trace); position++)
+      {
+        guint kind = elector_trace_get_record (trace, position)->kind;
+
+        if (is_stopping && kind == ELECTOR_RECORD_SEND)
+          return TRUE;
+        is_stopping = kind == ELECTOR_RECORD_SHUTDOWN || (is_stopping && kind != ELECTOR_RECORD_CRASH);
+      }
+  return FALSE;
+}
+
+/* Whether the file is a saved run that a correction of its model may have changed. */
+static gboolean
+is_outdated (Reader *self)
+{
+  guint64 version = 0;
 
   elector_key_reader_enter (&self->keys, "elector");
-  if (!elector_key_reader_get_number (&self->keys, "version", 0, G_MAXUINT32, &version, error))
+  if (!elector_key_reader_get_number (&self->keys, "version", 0, G_MAXUINT32, &version, NULL)
+      || version != ELECTOR_RUN_VERSION || !elector_scenario_has_other_revision (self->scenario))
     return FALSE;
-  elector_key_reader_enter (&self->keys, MODEL_GROUP);
-  if (!elector_key_reader_check_keys (&self->keys, known, error)
-      || !elector_key_reader_get_number (&self->keys, "revision", 0, G_MAXUINT32, &revision, error))
-    return FALSE;
-  *differs = version == ELECTOR_RUN_VERSION
-             && revision != elector_scenario_get_config (self->scenario)->protocol->revision;
-  return TRUE;
+  if (!elector_scenario_differs_only_at_shutdown (self->scenario))
+    return TRUE;
+  for (guint i = 0; i < self->branches->len; i++)
+    if (sends_at_shutdown (self->scenario, elector_branch_get_last (self->branches->pdata[i])))
+      return TRUE;
+  return FALSE;
 }
 
 /* Drops the event counts, which describe the run of another revision. Interventions and cursors keep their times and
@@ -245,21 +288,19 @@ static void
 set_notice (const Reader *self, ElectorBranches *branches, gboolean is_migrated)
 {
   g_autoptr (GString) text = g_string_new (NULL);
+  g_autofree char *correction = elector_scenario_format_correction (self->scenario);
 
   if (g_key_file_has_group (self->keys.keys, ELECTOR_PROGRAM_GROUP) && elector_scenario_get_preset (self->scenario)->is_complete)
     g_string_append (text, _("The file’s program is unused, because the file also names a preset"));
   if (is_migrated)
-    g_string_append_printf (g_string_append (text, text->len > 0 ? ". " : ""),
-                            /* Translators: %s is the name of an algorithm */
-                            _("The %s model was corrected: faults keep their times, but the run may differ"),
-                            _(elector_scenario_get_config (self->scenario)->protocol->name));
+    g_string_append (g_string_append (text, text->len > 0 ? ". " : ""), correction);
   elector_branches_set_notice (branches, text->len > 0 ? text->str : NULL);
 }
 
 static ElectorBranches *
 parse (const char *data, gssize length, const char *name, const ElectorProtocol *algorithm, GError **error)
 {
-  const char *const beyond[] = { ELECTOR_BRANCH_GROUP_PREFIX, MODEL_GROUP, NULL };
+  const char *const beyond[] = { ELECTOR_BRANCH_GROUP_PREFIX, NULL };
   Reader self = { .keys.algorithm = algorithm, .current = -1 };
   ElectorBranches *branches = NULL;
   gboolean is_migrated = FALSE;
@@ -267,11 +308,12 @@ parse (const char *data, gssize length, const char *name, const ElectorProtocol 
   self.branches = g_ptr_array_new_with_free_func (g_object_unref);
   if (elector_key_reader_init (&self.keys, data, length, name, error))
     self.scenario = elector_scenario_read (&self.keys, ELECTOR_RUN_VERSION, beyond, error);
-  if (self.scenario != NULL && read_revision (&self, &is_migrated, error)
+  if (self.scenario != NULL
       && elector_key_reader_read_numbered (&self.keys, ELECTOR_BRANCH_GROUP_PREFIX, read_branch, &self, error))
     {
       if (self.branches->len == 0)
         add_branch (&self, _("Original"), (ElectorPlace) { 0 });
+      is_migrated = is_outdated (&self);
       if (is_migrated)
         place_by_time (self.branches);
       branches = elector_branches_new_of (self.branches, (guint) MAX (self.current, 0));
@@ -285,7 +327,7 @@ parse (const char *data, gssize length, const char *name, const ElectorProtocol 
 }
 
 /* Reads a run, or a scenario. name is what complaints call the file: "FILE:LINE: what is wrong". length may be -1 for
- * text that ends with a zero. Costs as much as the text is long: nothing is run yet. Returns NULL with ELECTOR_ERROR
+ * text that ends with a zero. Nothing is run yet, except to migrate a shutdown. Returns NULL with ELECTOR_ERROR
  * set when the text is bad. */
 ElectorBranches *
 elector_run_file_parse (const char *data, gssize length, const char *name, GError **error)
@@ -392,7 +434,6 @@ elector_run_file_format (ElectorBranches *branches)
   g_autoptr (GKeyFile) keys = g_key_file_new ();
   ElectorRun *run = elector_branch_get_run (elector_branches_get_current (branches));
   ElectorScenario *scenario = elector_run_get_scenario (run);
-  guint revision = elector_scenario_get_config (scenario)->protocol->revision;
   const ElectorSystemPreset *preset = elector_scenario_get_preset (scenario)->preset;
   g_autofree char *head = NULL;
   GString *text;
@@ -400,8 +441,7 @@ elector_run_file_format (ElectorBranches *branches)
   elector_scenario_write (scenario, keys, TRUE);
   if (preset != NULL)
     g_key_file_set_string (keys, "run", "product", preset->id);
-  if (revision > 0)
-    g_key_file_set_uint64 (keys, MODEL_GROUP, "revision", revision);
+  elector_scenario_write_revision (scenario, keys);
   head = g_key_file_to_data (keys, NULL, NULL);
   text = g_string_new (head);
   for (guint i = 0; i < elector_branches_get_n (branches); i++)

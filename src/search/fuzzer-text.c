@@ -13,6 +13,7 @@
 #include "search/repetition.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 const char *
 elector_fuzz_outcome_to_id (ElectorFuzzOutcome outcome)
@@ -325,4 +326,53 @@ elector_failure_explain (const ElectorFailure *self, gboolean is_raft)
   if (self->status == ELECTOR_EXECUTION_BROKEN || self->status == ELECTOR_EXECUTION_FLOOD)
     return NULL;
   return elector_scenario_explain (self->scenario, self->criterion, self->time, is_raft);
+}
+
+/* --- Found runs of an earlier model --- */
+
+/* Returns the property that a search has named in a run's title, in English or in the present language; or
+ * ELECTOR_N_PROPERTIES. */
+static guint
+find_named_property (const char *title)
+{
+  for (guint i = 0; title != NULL && i < ELECTOR_N_PROPERTIES; i++)
+    {
+      const char *violation = elector_counterexample_get_violation ((ElectorProperty) i);
+      g_autofree char *english = g_strconcat ("Violation of ", elector_criterion_to_id (i), NULL);
+      g_autofree char *translated = g_strdup_printf (_ ("Violation of %s"), elector_criterion_to_id (i));
+      const char *colon = strstr (title, ": ");
+
+      if (g_str_equal (title, english) || g_str_equal (title, translated)
+          || (colon != NULL && (ELECTOR_SAFETY_PROPERTIES >> i & 1) != 0
+              && (g_str_equal (colon + 2, violation) || g_str_equal (colon + 2, _ (violation)))))
+        return i;
+    }
+  return ELECTOR_N_PROPERTIES;
+}
+
+static gboolean
+violates (ElectorScenario *scenario, guint property)
+{
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+
+  elector_run_advance (run, elector_scenario_get_until (scenario));
+  return elector_trace_get_end (elector_run_get_trace (run))->judge.worst[property].verdict >= ELECTOR_VERDICT_BROKEN;
+}
+
+/* A found run says in its title what it shows. If that cannot be checked, a recorded revision decides alone. */
+char *
+elector_found_run_format_notice (ElectorBranches *branches)
+{
+  ElectorScenario *scenario = elector_run_get_scenario (elector_branch_get_run (elector_branches_get (branches, 0)));
+  guint property = find_named_property (elector_scenario_get_title (scenario));
+  guint revision = elector_scenario_get_revision (scenario);
+  gboolean is_outdated = FALSE;
+
+  if (elector_branches_get_notice (branches) != NULL || !elector_scenario_has_other_revision (scenario))
+    return g_strdup (elector_branches_get_notice (branches));
+  if (property < ELECTOR_N_PROPERTIES && elector_scenario_get_until (scenario) != ELECTOR_NEVER)
+    is_outdated = !violates (scenario, property);
+  else
+    is_outdated = revision != 0 && !elector_scenario_differs_only_at_shutdown (scenario);
+  return is_outdated ? elector_scenario_format_correction (scenario) : NULL;
 }

@@ -7,6 +7,7 @@
 
 #pragma once
 
+#include "run/elector-branches.h"
 #include "search/execution.h"
 
 typedef enum
@@ -89,3 +90,7 @@ char *elector_fuzz_result_format_bounds (const ElectorFuzzResult *self);
 
 /* Returns "term-leader, term-vote" for criteria below ELECTOR_CRITERION_CUSTOM. */
 char *elector_criteria_format (guint32 criteria);
+
+/* Returns the notice of a file that was just read, or NULL: its own, or that a run which a search found with an earlier
+ * model no longer shows its violation. */
+char *elector_found_run_format_notice (ElectorBranches *branches);

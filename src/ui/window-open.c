@@ -3,6 +3,7 @@
 #include "window-open.h"
 
 #include "run/run-file.h"
+#include "search/fuzzer.h"
 #include "ui/assignment/window-assignment.h"
 #include "ui/learn/elector-lesson-bar.h"
 #include "compat.h"
@@ -22,7 +23,7 @@
 void
 elector_files_show_run (ElectorFiles *self, ElectorBranches *branches, GFile *file)
 {
-  const char *notice = elector_branches_get_notice (branches);
+  g_autofree char *notice = elector_found_run_format_notice (branches);
 
   elector_window_show_run (self->window, branches, file);
   if (notice != NULL)
@@ -60,11 +61,15 @@ lesson_saved_cb (gpointer window)
 
 /* file may be NULL. */
 static void
-show_lesson (ElectorFiles *self, ElectorLesson *lesson, GFile *file)
+show_lesson (ElectorFiles *self, ElectorLesson *lesson, const char *text, GFile *file)
 {
+  g_autofree char *notice = elector_slides_format_notice (lesson, text);
+
   g_set_weak_pointer (&self->lesson, file != NULL ? lesson : NULL);
   elector_window_show_lesson (self->window, lesson);
   elector_file_watch_set (&self->lesson_watch, file, lesson_saved_cb, self->window);
+  if (notice != NULL)
+    adw_toast_set_timeout (elector_window_tell (self->window, notice), NOTICE_SECONDS);
 }
 
 /* Shows the run, the experiment or the lesson that a text is, or says what is wrong with it. file may be NULL; name is
@@ -89,7 +94,7 @@ open_data (ElectorFiles *self, const char *data, gssize length, const char *name
   if (experiment != NULL)
     elector_window_show_experiment (self->window, experiment);
   else if (lesson != NULL)
-    show_lesson (self, lesson, file);
+    show_lesson (self, lesson, data, file);
   else if (branches != NULL)
     elector_files_show_run (self, branches, file);
   else if (file != NULL)

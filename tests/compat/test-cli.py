@@ -32,6 +32,9 @@ SLOW_COMMANDS = {'check', 'draw', 'experiment', 'fuzz', 'grade', 'lesson', 'shri
 # Recorded statuses that were wrong. This hand-in cuts its link before any node leads, so no leader is lost.
 CORRECTED_STATUSES = {'grade --format=json nobody-leads runs/hand-in.elector': 1}
 
+# The decks that a corrected model has changed. Raft now transfers leadership to the follower that answered last.
+CORRECTED_DECKS = {('b3c08633', 'etcd')}
+
 
 def get_latest(section, key):
     return [recorded[section][key] for recorded in RELEASES.values() if key in recorded[section]][-1]
@@ -159,6 +162,17 @@ class Sample(Case):
             for line, expected in recorded['runs'].items():
                 with self.subTest(release=name, line=line):
                     self.assertEqual(program.play(*shlex.split(line)), expected)
+
+    def test_decks(self):
+        """Slides of a restart and a shutdown show what they did, or else say that they do not."""
+        for name, program, deck, expected in self.list_recorded('decks'):
+            with self.subTest(release=name, deck=deck):
+                path, is_corrected = f'decks/{deck}.lesson', (name, deck) in CORRECTED_DECKS
+                slides, result = program.list_slides(path), program.call('lesson', '--format=json', path)
+                self.assertEqual(len(slides), len(expected))
+                self.assertEqual(slides != expected, is_corrected)
+                self.assertEqual('model was corrected' in result.stderr, is_corrected)
+                self.assertTrue(is_corrected or result.returncode == 0)
 
     def test_programs(self):
         """The programs use the whole Python API and pipe protocol, and their runs have no randomness."""

@@ -90,6 +90,14 @@ assert_run_opens_whole (GFile *file, ElectorTime until)
   scenario = elector_run_get_scenario (elector_branch_get_run (elector_branches_get (branches, 0)));
   is_corrected = g_key_file_get_uint64 (keys, "model", "revision", NULL)
                  != elector_scenario_get_config (scenario)->protocol->revision;
+  /* None of these runs transfers leadership at a shutdown. */
+  if (elector_scenario_differs_only_at_shutdown (scenario))
+    {
+      is_corrected = FALSE;
+      g_key_file_remove_group (keys, "model", NULL);
+      g_free (original);
+      original = g_key_file_to_data (keys, NULL, NULL);
+    }
   notice = elector_branches_get_notice (branches);
   g_assert_cmpint (notice != NULL, ==, is_corrected);
   if (is_corrected)

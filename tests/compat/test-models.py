@@ -1,13 +1,27 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks the corrected lease and KRaft models, and the graceful shutdown: test-models.py ELECTOR_CLI"""
+"""Checks the corrected models, the files from before them, and their proofs: test-models.py ELECTOR_CLI"""
 
+import json
 import pathlib
+import re
+import tempfile
 
 import command
+import size
 
 RUNS = pathlib.Path(__file__).resolve().parent / 'inputs/runs'
 FAULTS = {'crash', 'recover', 'pause', 'resume'}
+NOTICE = b'model was corrected'
+
+# The outcome of "check --assume=sync" within 96 MiB, and the length of the counterexample. The dear searches run only
+# for a release.
+VERDICTS = {
+    'bully': ('found', 7), 'bully --at-rest': ('holds', 0), 'ring': ('holds', 0), 'ring-list': ('found', 6),
+    'raft': ('holds', 0), 'lease': ('found', 12), 'kraft -p single-leader': ('found', 20),
+    '--preset=etcd': ('holds', 0), 'zookeeper -n 2 --crashes=0': ('holds', 0),
+}
+DEAR_VERDICTS = {'kraft': ('holds', 0), 'hirschberg-sinclair': ('found', 42), 'zookeeper': ('stopped', 0)}
 
 
 def list_faults(records):
@@ -69,6 +83,81 @@ class Models(command.Case):
 
     def test_kraft_help_names_its_version(self):
         self.assertIn('the controllers of Kafka 4', ' '.join(command.call('list')[1].decode().split()))
+
+    def test_synchronous_verdicts(self):
+        for line, expected in (VERDICTS | DEAR_VERDICTS if size.NAME == 'release' else VERDICTS).items():
+            with self.subTest(line=line):
+                result = json.loads(command.call('check', *line.split(), '--assume=sync', '--memory=96', '--json')[1])
+                self.assertEqual((result['outcome'], len(result['steps'])), expected)
+        algorithms = {algorithm['id'] for algorithm in json.loads(command.call('list', '--json')[1])['algorithms']}
+        self.assertEqual(algorithms - set(VERDICTS | DEAR_VERDICTS), {'kafka-partition'})
+        self.assert_refused('check', 'kafka-partition', '--assume=sync', words=['clock'])
+
+    def test_leadership_is_transferred_to_a_live_follower(self):
+        for stopped in range(2, 6):
+            records, summary = self.run_json('--preset=etcd', '-n', '5', '--set=election-timeout=5000', '-u', '9.1s',
+                                             '-f', f'5s shutdown {stopped}', '-f', '9s shutdown leader')
+            self.assertEqual(list_faults(records), [(5, 'crash', stopped), (9, 'crash', 1)])
+            self.assertEqual(len(summary['leaders']), 1)
+
+    def test_read_of_a_lease_is_not_refused(self):
+        text = command.call('draw', 'lease', '-n', '3', '--since=1s', '-u', '9s', '--all', '--format=mermaid')[1]
+        self.assertNotIn(b'Refused', text)
+        self.assertRegex(text, rb'n1->>n3: LEASE .*holder 2')
+        self.assertIn(b'Refused', command.call('draw', 'lease', '-n', '3', '-u', '1s', '--all', '--format=mermaid')[1])
+
+
+class OldFiles(command.Case):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+
+    def has_notice(self, word, text):
+        (self.folder / 'old.file').write_text(text, encoding='utf-8')
+        status, _, errors = command.call(word, self.folder / 'old.file')
+        self.assertIn(status, (0, 1), errors)
+        return NOTICE in errors
+
+    def save(self, name, *arguments):
+        """Returns the file that a command writes, as a release would have that recorded no revision."""
+        command.call(*arguments, '-o', self.folder / name)
+        text, count = re.subn(r'\[model]\nrevision=\d+\n', '', (self.folder / name).read_text(encoding='utf-8'))
+        self.assertEqual(count, 1)
+        return text
+
+    def test_changed_slides_are_exported_whole(self):
+        page = self.folder / 'old.html'
+        _, output, errors = command.call('lesson', RUNS / 'old-kraft.lesson', '--json', '-o', page)
+        self.assertIn(NOTICE, errors)
+        self.assertEqual(len(json.loads(output)['steps']), 17)
+        self.assertIn('leads epoch 6', re.sub('<[^>]*>', '', page.read_text(encoding='utf-8')))
+
+    def test_only_false_slides_get_the_notice(self):
+        text = self.save('new.lesson', 'draw', 'kraft', '-n', '3', '-f', '5s crash leader', '-u', '12s')
+        self.assertFalse(self.has_notice('lesson', text))
+        self.assertFalse(self.has_notice('lesson', re.sub('(?m)^text=.*', 'text=Look here.', text)))
+        self.assertTrue(self.has_notice('lesson', text.replace('leads epoch 1', 'leads epoch 7')))
+
+    def test_only_a_lost_violation_gets_the_notice(self):
+        self.assertIn(NOTICE, command.call('run', RUNS / 'old-zookeeper-writes.elector')[2])
+        for line in 'check raft --rule=forgets-vote', 'shrink double-vote -p term-vote':
+            text = self.save('new.elector', *line.split())
+            self.assertFalse(self.has_notice('run', text))
+            self.assertTrue(self.has_notice('run', text.replace('forgets-vote=true', '')))
+
+    def test_only_a_transfer_gets_the_notice(self):
+        text = (RUNS / 'etcd-transfer.elector').read_text(encoding='utf-8')
+        self.assertTrue(self.has_notice('run', text))
+        self.assertTrue(self.has_notice('run', re.sub('.*5s shutdown.*', '', text) + '1=5s shutdown 1\n'))
+        for old, new in ('5s shutdown .*', '5s shutdown 2'), ('5s shutdown', '5s crash'), ('transfer-on.*', ''):
+            self.assertFalse(self.has_notice('run', re.sub(old, new, text)), new)
+
+    def test_shards_of_another_release_get_a_warning(self):
+        old = RUNS.parents[1] / 'releases/1ba7a934/shards/heartbeat/1'
+        self.assertIn(b'Elector 1.8.0 wrote', command.call('merge', '--csv', old)[2])
+        command.call('experiment', 'heartbeat', '--runs=1', '--shard=1/1', '-o', self.folder / 'new.json')
+        self.assertEqual(command.call('merge', '--csv', self.folder / 'new.json')[2], b'')
 
 
 if __name__ == '__main__':

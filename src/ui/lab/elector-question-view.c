@@ -208,7 +208,7 @@ format_failure (ElectorQuestionView *self)
 static void
 show_details (ElectorQuestionView *self)
 {
-  g_autofree char *doubt = NULL, *numbers = NULL, *coverage = NULL, *text = NULL;
+  g_autofree char *doubt = NULL, *method = NULL, *numbers = NULL, *coverage = NULL, *text = NULL;
   ElectorSearchProgress progress;
 
   gtk_label_set_label (self->details, "");
@@ -218,7 +218,8 @@ show_details (ElectorQuestionView *self)
   doubt = elector_explorer_format_doubt (self->done);
   numbers = elector_search_format_progress (&progress);
   coverage = elector_explorer_format_coverage (self->done);
-  text = g_strconcat (numbers, doubt, "\n", coverage, NULL);
+  method = elector_explorer_format_method (self->done);
+  text = g_strconcat (numbers, method, " ", doubt, "\n", coverage, NULL);
   gtk_label_set_label (self->details, text);
 }
 
@@ -227,7 +228,7 @@ save_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorQuestionView *self = ELECTOR_QUESTION_VIEW (widget);
   g_autoptr (ElectorScenario) run = elector_verdicts_load_run (&self->answered, gtk_label_get_label (self->title));
-  g_autofree char *text = elector_scenario_to_data (run);
+  g_autofree char *text = elector_scenario_format_found (run);
   g_autofree char *file_name = g_strdup_printf ("%s-%s", self->search.config.protocol->id,
                                                 elector_property_to_id (self->verdict.broken));
 
