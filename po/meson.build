@@ -1,2 +1,4 @@
 i18n = import('i18n')
-catalogs += i18n.gettext('elector', preset: 'glib')[0]
+
+# Line numbers would change most entries of a catalog with each update.
+catalogs += i18n.gettext('elector', preset: 'glib', args: '--add-location=file')[0]

@@ -3499,6 +3499,12 @@ N_("Epoch, vote and log are on disk, and so is the leader of that epoch.")
 /* Translators: if-led of the listing kraft_election */
 N_("Did this node lead that epoch?")
 /* Translators: start-resigned of the listing kraft_election */
+N_("It starts as a leader that has resigned, and says so in its next step.")
+/* Translators: if-resigned of the listing kraft_election */
+N_("Has this node just restarted in an epoch that it led?")
+/* Translators: return-resigned of the listing kraft_election */
+N_("A node that has resigned does not announce itself as the leader.")
+/* Translators: announce-end of the listing kraft_election */
 N_("Its followers need not wait for their fetch timeout. It has forgotten how much of the log they have,"
    " and so ranks none of them.")
 /* Translators: if-no-stored-leader of the listing kraft_election */
@@ -3732,7 +3738,7 @@ N_("Only the API server runs these methods. Here it is a single node; in Kuberne
 /* Translators: def-on-get of the listing lease_lock */
 N_("Handles GET: a controller wants to see the lease.")
 /* Translators: show of the listing lease_lock */
-N_("Reading the lease does not change it.")
+N_("Reading the lease does not change it, so nothing is granted or refused.")
 /* Translators: def-on-acquire of the listing lease_lock */
 N_("Handles ACQUIRE: a controller wants the lease.")
 /* Translators: update-acquire of the listing lease_lock */
@@ -4359,18 +4365,24 @@ N_("Runs when the successor has not taken over in time.")
 N_("The successor may be down. This node remains the leader, and takes writes again.")
 /* Translators: if-can-transfer of the listing raft_election */
 N_("Does this node lead, and is there another one to take over?")
-/* Translators: choose-successor of the listing raft_election */
-N_("The most up-to-date follower can get the most votes.")
 /* Translators: shut-down of the listing raft_election */
 N_("The cluster need not wait for an election timeout. A real leader first waits until its successor has"
    " the whole log.")
 /* Translators: def-rank of the listing raft_election */
-N_("Tells how well a follower is suited to take over.")
+N_("Keeps track of the follower that is best suited to take over.")
 /* Translators: rank-by-log of the listing raft_election */
-N_("The follower that has confirmed the most entries ranks first. The id breaks ties.")
+N_("Has this follower confirmed as many entries as the best one? The most up-to-date follower can get "
+   "the most votes.")
 /* Translators: rank-by-answer of the listing raft_election */
-N_("The follower that has confirmed the most entries ranks first. Among equals, one that has answered "
-   "recently is more likely to be up.")
+N_("Among equals, the one that answered most recently is the most likely to be up.")
+/* Translators: rank-voter of the listing raft_election */
+N_("Until a follower confirms an entry, the last voter is the best successor.")
+/* Translators: call-rank of the listing raft_election */
+N_("The follower is evidently up, so it may be the best successor.")
+/* Translators: first-best of the listing raft_election */
+N_("No follower has answered this leader yet.")
+/* Translators: no-best of the listing raft_election */
+N_("Only a leader chooses a successor.")
 /* Translators: def-on-timeout-now of the listing raft_election */
 N_("Handles TimeoutNow: the leader wants this node to take over.")
 /* Translators: busy of the listing raft_election */

@@ -11,3 +11,9 @@ test('tutorial', python,
   suite: ['docs', 'ci'],
   timeout: test_timeout,
 )
+
+test('translations', python,
+  args: [files('test-translations.py'), meson.project_source_root()],
+  suite: ['docs', 'ci'],
+  timeout: test_timeout,
+)
