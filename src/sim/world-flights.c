@@ -131,14 +131,14 @@ drop (ElectorWorld *self, const ElectorFlight *flight, guint32 slot, ElectorDrop
 }
 
 /* A record of a message has room for the first of its values; what else it says has one of its own. Heartbeats, which
- * are most of what is sent, do without, unless they have extra values. */
+ * are most of what is sent, do without, unless they have extra values or answer a read. */
 static void
 tell_content (ElectorWorld *self, const ElectorMessage *message, guint32 slot, guint32 sent)
 {
   const ElectorProtocol *protocol = self->config.protocol;
   gboolean has_extra = (message->extra[0] | message->extra[1] | message->extra[2]) != 0;
 
-  if (has_extra
+  if (has_extra || (message->flags & protocol->read_flag) != 0
       || ((protocol->quiet_messages >> message->type & 1) == 0
           && (elector_protocol_get_content (protocol, message->type, 1) != NULL
               || (protocol->script != NULL && message->values[ELECTOR_FIELDS_VALUE] != message->values[0]))))

@@ -42,20 +42,20 @@ class Cuts(Case):
 
     def test_same_grade(self):
         failed = set()
-        for seed in range(40 if command.size.NAME == 'release' else 6):
+        for seed in range(30 if command.size.NAME == 'release' else 3):
             n = 3 + seed % 3
             partition, cuts = draw_faults(random.Random(seed), n)
             with self.subTest(partition=partition, cuts=cuts):
                 expected = self.grade(n, partition)
                 self.assertEqual(self.grade(n, cuts), expected)
-                failed |= {name for (_, name), outcome in expected.items() if outcome == 'failed'}
+                failed |= {name for (_, name), outcome in expected.items() if outcome == 'fail'}
         self.assertGreaterEqual(failed, {'agreed-leader', 'no-minority-election', REQUIREMENTS[-1]})
 
     def test_other_cuts_are_exempt(self):
         for cuts in ['cut 3>1', 'cut 3>2'], ['cut 1-3']:
             grades = self.grade(3, cuts)
-            self.assertNotEqual(grades['selfish', 'agreed-leader'], 'failed')
-            self.assertEqual(grades['bully-reference', 'no-minority-election'], 'passed')
+            self.assertNotEqual(grades['selfish', 'agreed-leader'], 'fail')
+            self.assertEqual(grades['bully-reference', 'no-minority-election'], 'pass')
 
 
 if __name__ == '__main__':

@@ -19,7 +19,7 @@ NOTICE = b'model was corrected'
 VERDICTS = {
     'bully': ('found', 7), 'bully --at-rest': ('holds', 0), 'ring': ('holds', 0), 'ring-list': ('found', 6),
     'raft': ('holds', 0), 'lease': ('found', 12), 'kraft -p single-leader': ('found', 20),
-    '--preset=etcd': ('holds', 0), 'zookeeper -n 2 --crashes=0': ('holds', 0),
+    '--preset=etcd': ('holds', 0), 'zookeeper --crashes=0 --max-timeouts=1': ('holds', 0),
 }
 DEAR_VERDICTS = {'kraft': ('holds', 0), 'hirschberg-sinclair': ('found', 42), 'zookeeper': ('stopped', 0)}
 

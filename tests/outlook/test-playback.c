@@ -333,7 +333,7 @@ test_isr_shrinks (void)
   g_autoptr (ElectorSimulation) simulation =
       simulate ("[run]\nalgorithm=kafka-partition\n[faults]\n1=3s crash 3\n", 4 * ELECTOR_SEC);
 
-  g_assert_nonnull (strstr (wait_for_outlook (simulation)->text, "Writes wait"));
+  g_assert_nonnull (strstr (wait_for_outlook (simulation)->text, "next write would wait"));
   elector_simulation_seek_time (simulation, 12 * ELECTOR_SEC);
   while (wait_for_outlook (simulation)->expires <= 12 * ELECTOR_SEC)
     g_main_context_iteration (NULL, TRUE);

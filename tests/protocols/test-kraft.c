@@ -163,7 +163,8 @@ test_lead (void)
   assert_reasons (self, "Node 3 has had fetches from too few nodes and resigns from epoch 5.");
   tell (self, message (KRAFT_VOTE, 2, 5, 9, 5, 0), "already-voted VOTE-REPLY:5>2");
   elector_protocol_forget (&elector_kraft, self->state, N);
-  tell (self, recover, "recover start-resigned END-EPOCH:5>1 END-EPOCH:5>2 +election");
+  tell (self, recover, "recover start-resigned +announce +election");
+  tell (self, timeout (KRAFT_TIMER_BEGIN), "announce-end END-EPOCH:5>1 END-EPOCH:5>2");
   tell (self, message (KRAFT_VOTE, 2, 5, 9, 5, 0), "already-voted VOTE-REPLY:5>2");
 
   /* Without a successor, it ends the epoch itself. */

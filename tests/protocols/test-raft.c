@@ -472,7 +472,7 @@ test_transfer (void)
         "successor 0\n");
 }
 
-/* The longest log decides, then a recent answer, then the id. */
+/* The longest log decides, then the most recent answer. */
 static void
 test_transfer_on_shutdown (void)
 {
@@ -481,10 +481,12 @@ test_transfer_on_shutdown (void)
 
   tell (self, shut_down, "");
   become_leader (self);
-  tell (self, shut_down, "Node 3 tells node 5 to take over before it stops.\nTIMEOUT-NOW>5 5 length 7\n");
-  get_state (self)->peers[1].active = TRUE;
+  tell (self, shut_down, "Node 3 tells node 4 to take over before it stops.\nTIMEOUT-NOW>4 5 length 7\n");
+  tell (self, message (RAFT_APPEND_REPLY, 5, 5, 5, 3, RAFT_FLAG_GRANTED), "Node 3 learns that node 5 has 5 of 7 entries.\n");
+  tell (self, message (RAFT_APPEND_REPLY, 2, 5, 5, 3, RAFT_FLAG_GRANTED), "Node 3 learns that node 2 has 5 of 7 entries.\n");
   tell (self, shut_down, "Node 3 tells node 2 to take over before it stops.\nTIMEOUT-NOW>2 5 length 7\n");
-  get_state (self)->peers[0].match = 1;
+  tell (self, message (RAFT_APPEND_REPLY, 1, 5, 6, 3, RAFT_FLAG_GRANTED), "Node 3 learns that node 1 has 6 of 7 entries.\n");
+  tell (self, message (RAFT_APPEND_REPLY, 4, 5, 5, 3, RAFT_FLAG_GRANTED), "Node 3 learns that node 4 has 5 of 7 entries.\n");
   tell (self, shut_down, "Node 3 tells node 1 to take over before it stops.\nTIMEOUT-NOW>1 5 length 7\n");
 }
 
