@@ -332,6 +332,9 @@ elector_incident_format_workaround (const ElectorIncident *self)
   if (is_trade_off)
     append_sentence (text, _ ("In return, the leader would not change."));
   append_survival (text, self);
+  if (is_trade_off && product->set_with != NULL)
+    /* Translators: a command */
+    append_sentence (text, _ ("The setting applies to the whole cluster, and is changed with %s."), product->set_with);
   if (workaround->needs_version != NULL)
     append_sentence (text, _ ("This needs %s %s or later."), product->name, workaround->needs_version);
   return g_string_free (text, FALSE);

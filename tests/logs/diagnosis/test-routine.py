@@ -290,7 +290,7 @@ class Host(Routine):
 
     def test_oomd(self):
         files = load("host-oomd")
-        self.assertRegex(self.text(files), r"(?s)Reason: e1: [^\n]*process\(es\) in this unit\n.*Give e1 more memory")
+        self.assertRegex(self.text(files), r"(?s)Reason: e1: [^\n]*process\(es\) in this unit \(.*Give e1 more memory")
         for unit, advice in ("etcd", "Give e1 more memory"), ("backup", "Find out why"):
             line = f"systemd-oomd[70]: Killed /system.slice/{unit}.service due to memory pressure for /system.slice"
             self.assertIn(advice, self.text(replace(files, r"systemd\[1\].*oomd.*", line)))

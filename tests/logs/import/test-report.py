@@ -68,7 +68,7 @@ class Report(DiagnosisTest):
         text, answer = self.both(a=leads(0, "a", 5) + death, b=leads(11.5, "b", 6))
         self.assertEqual(answer["incidents"][0]["reason"], "a: write /data/wal: no space left on device")
         self.assertEqual(answer["incidents"][0]["evidence"][0]["text"], death.strip())
-        self.assertIn("  Reason: a: write /data/wal: no space left on device\n"
+        self.assertIn("  Reason: a: write /data/wal: no space left on device (10:00:10, a.log:2)\n"
                       "    a.log:2  10:00:10.000 toyd dies node=a\n"
                       "  Fix: Free disk space on a,", text)
         self.assertEqual(text.count("no space left"), 1)
@@ -109,7 +109,7 @@ class Report(DiagnosisTest):
     def test_how_the_setting_is_changed(self):
         text, _ = self.both(a=leads(0, "a", 5) + record(12, "toyd syncs", node="a", took="3s"),
                             b=record(10.2, "toyd misses", node="b", peer="a") + leads(10.5, "b", 6))
-        self.assertRegex(text, r"Set patience: \d+ once for the whole cluster, with toyctl reconfigure\.")
+        self.assertRegex(text, r"Trade-off: .* with patience: \d+\..* whole cluster, and is changed with toyctl reconfigure\.")
         self.assertNotIn("on all members", text)
 
     def test_a_line_that_is_not_understood(self):
