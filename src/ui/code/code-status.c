@@ -231,14 +231,15 @@ scroll_to_trial_line (ElectorCodeView *self)
   elector_code_text_reveal_line (elector_code_view_get_text (self), line);
 }
 
-static gboolean
-idle_cb (gpointer user_data)
+/* The highlighted line and its explanation change in the frame in which the stage does. Only scrolling may be corrected
+ * later, once GTK has measured the lines. */
+void
+elector_code_view_follow_run (ElectorView *view, ElectorSimulation *simulation)
 {
-  ElectorCodeView *self = user_data;
-  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  ElectorCodeView *self = ELECTOR_CODE_VIEW (view);
   guint step = elector_simulation_get_step (simulation);
 
-  self->idle = 0;
+  elector_code_view_update_runs (self, simulation);
   self->told &= self->step == step;
   self->step = step;
   if (elector_code_view_get_listing (self) != NULL)
@@ -248,11 +249,6 @@ idle_cb (gpointer user_data)
   update_top (self, simulation);
   elector_code_view_update_error (self, simulation);
   elector_code_view_update_hint (self);
-  if (!gtk_widget_get_child_visible (self->scrolled))
-    {
-      gtk_widget_set_child_visible (self->scrolled, TRUE);
-      gtk_widget_queue_draw (gtk_widget_get_parent (self->scrolled));
-    }
   /* Before the lights: text that has not changed since it was measured is scrolled at once, any other when it is
    * painted, which is too late for the scrollbar. */
   if (self->trial_line > 0)
@@ -269,20 +265,6 @@ idle_cb (gpointer user_data)
   elector_code_view_keep_explained (self);
   if (elector_code_buffer_set_lights (self->buffer, self->lights))
     gtk_widget_queue_draw (GTK_WIDGET (self->nodes));
-  return G_SOURCE_REMOVE;
-}
-
-/* The lights are shown when the text has been measured. GTK does that with another text after the frames, but at a
- * higher priority than this; one that was there before need not wait until frames leave time. */
-void
-elector_code_view_follow_run (ElectorView *view, ElectorSimulation *simulation)
-{
-  ElectorCodeView *self = ELECTOR_CODE_VIEW (view);
-  gboolean is_measured = gtk_widget_get_child_visible (self->scrolled);
-
-  elector_code_view_update_runs (self, simulation);
-  if (self->idle == 0)
-    self->idle = g_idle_add_full (is_measured ? G_PRIORITY_HIGH_IDLE : G_PRIORITY_DEFAULT_IDLE, idle_cb, self, NULL);
 }
 
 void

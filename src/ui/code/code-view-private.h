@@ -76,7 +76,6 @@ struct _ElectorCodeView
   guint speech_timer;
   gboolean is_loading; /* the view itself is changing the text */
   gboolean is_at_top;  /* the run has not given a reason yet to scroll away from line 1 */
-  guint idle;          /* until the lights are shown */
   guint step;          /* the position of the step that is told, or 0 */
   gboolean told;       /* it has been scrolled to, and explained */
   guint trial_line;    /* to scroll to once the text is measured, counted from 1; or 0 */

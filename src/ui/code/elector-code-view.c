@@ -40,14 +40,10 @@ focus_cb (ElectorCodeView *self)
     elector_child_prepare_python ();
 }
 
-/* Text is measured when the main loop is idle or, if a frame comes first, while it is painted, and then the scrollbar
- * complains. So another text is hidden until the next update, before which it is measured; a change of the indents
- * makes sure that it is. */
 static void
 load_text (ElectorCodeView *self, const char *text, gboolean is_python)
 {
   elector_code_buffer_set_char_width (self->buffer, elector_code_text_measure_char (elector_code_view_get_text (self)));
-  gtk_widget_set_child_visible (self->scrolled, FALSE);
   elector_code_buffer_load (self->buffer, text, is_python);
   gtk_adjustment_set_value (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view)), 0);
   elector_code_text_set_typing (elector_code_view_get_text (self), FALSE);
@@ -75,8 +71,6 @@ put_text (ElectorCodeView *self, const char *text, ElectorDraft *draft, gboolean
     return;
   elector_code_text_set_error (elector_code_view_get_text (self), -1, NULL, NULL);
   self->is_loading = TRUE;
-  if (is_version && draft != self->draft)
-    gtk_widget_set_child_visible (self->scrolled, FALSE); /* until it is measured; see load_text() */
   if (is_version)
     elector_code_buffer_patch (self->buffer, text, draft == self->draft);
   else
@@ -218,7 +212,6 @@ elector_code_view_changed (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorCodeView *self = ELECTOR_CODE_VIEW (view);
 
-  g_clear_handle_id (&self->idle, g_source_remove);
   self->step = 0;
   self->told = FALSE;
   elector_code_runs_clear (&self->runs);
@@ -240,10 +233,12 @@ page_size_cb (ElectorCodeView *self)
     elector_view_queue_update (self);
 }
 
+/* The text could not scroll while it was unmapped. */
 static void
-unmap_cb (ElectorCodeView *self)
+map_cb (ElectorCodeView *self)
 {
-  g_clear_handle_id (&self->idle, g_source_remove);
+  self->told = FALSE;
+  elector_view_queue_update (self);
 }
 
 static void
@@ -300,7 +295,7 @@ create_buffer (ElectorCodeView *self)
 static void
 elector_code_view_init (ElectorCodeView *self)
 {
-  g_signal_connect (self, "unmap", G_CALLBACK (unmap_cb), NULL);
+  g_signal_connect (self, "map", G_CALLBACK (map_cb), NULL);
   self->follows = TRUE;
   self->status_line = -1;
   elector_code_runs_clear (&self->runs);
@@ -358,7 +353,6 @@ elector_code_view_set_steps_slot (ElectorCodeView *self, AdwBin *slot)
 void
 elector_code_view_start_typing (ElectorCodeView *self)
 {
-  gtk_widget_set_child_visible (self->scrolled, TRUE);
   elector_code_text_set_typing (elector_code_view_get_text (self), TRUE);
   gtk_widget_grab_focus (GTK_WIDGET (self->view));
 }

@@ -35,6 +35,8 @@ elector_view_map (GtkWidget *widget)
   GTK_WIDGET_CLASS (elector_view_parent_class)->map (widget);
   /* After the tick callbacks, one of which moves the simulation: what moves in a frame is shown in that frame. */
   priv->clock = g_object_ref (gtk_widget_get_frame_clock (widget));
+  if (priv->due)
+    gdk_frame_clock_request_phase (priv->clock, GDK_FRAME_CLOCK_PHASE_UPDATE);
   g_signal_connect_data (priv->clock, "update", G_CALLBACK (frame_cb), widget, NULL,
                          G_CONNECT_SWAPPED | G_CONNECT_AFTER);
 }
