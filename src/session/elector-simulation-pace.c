@@ -232,6 +232,19 @@ follow_brief_pace (ElectorSimulation *self, double seconds)
   return self->told_time;
 }
 
+/* The faults of a lesson are not the user's. */
+static ElectorPace *
+make_table (ElectorSimulation *self)
+{
+  ElectorIntervention *action = self->is_disposable ? NULL : elector_run_get_last (self->run);
+  guint n = elector_intervention_count (action);
+  g_autofree ElectorTime *times = g_new (ElectorTime, n);
+
+  for (guint i = n; action != NULL; action = action->before)
+    times[--i] = action->fault.time;
+  return elector_pace_new_with_actions (elector_simulation_get_beats (self), elector_run_get_time (self->ahead), TRUE, times, n);
+}
+
 /* Finds where the cursor has to be when one has watched for some seconds more. Of several that are told together, the
  * slowest decides; where two stand still, the first is read first. Returns whether there is anything new to be seen. */
 gboolean
@@ -252,8 +265,7 @@ elector_simulation_follow_pace (ElectorSimulation *self, double seconds, Elector
     {
       look_ahead (group[i]);
       if (group[i]->table == NULL)
-        group[i]->table = elector_pace_new (elector_simulation_get_beats (group[i]),
-                                            elector_run_get_time (group[i]->ahead), TRUE);
+        group[i]->table = make_table (group[i]);
       playing[i] = get_played (group[i]) + (*time > self->state.time ? seconds * self->pace : 0);
       *time = MIN (*time, elector_pace_get_run_time (group[i]->table, playing[i]));
     }

@@ -55,6 +55,7 @@ struct _ElectorSimulation
   guint n_stirring;   /* how many key events had begun then */
   guint timer;
   guint idle;          /* pending if the main loop has not been idle since the last tick */
+  gboolean is_unseen;  /* Ticks do nothing, because no frame has shown the run yet. */
   gint64 yields_until; /* the real time up to which ticks wait for that, or 0 */
   ElectorClock clock;
   gpointer clock_data;

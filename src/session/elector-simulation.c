@@ -556,6 +556,8 @@ idle_cb (gpointer user_data)
 void
 elector_simulation_tick (ElectorSimulation *self)
 {
+  if (self->is_unseen)
+    return;
   if (self->idle != 0)
     {
       gint64 now = self->clock (self->clock_data);
@@ -569,6 +571,14 @@ elector_simulation_tick (ElectorSimulation *self)
   elector_simulation_update (self);
   if (self->playing && self->idle == 0)
     self->idle = g_idle_add_once (idle_cb, self);
+}
+
+/* While a run is unseen, real time does not move it. */
+void
+elector_simulation_set_unseen (ElectorSimulation *self, gboolean is_unseen)
+{
+  self->is_unseen = is_unseen;
+  rebase (self);
 }
 
 static gboolean

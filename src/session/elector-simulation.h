@@ -75,6 +75,7 @@ guint elector_simulation_get_step (ElectorSimulation *self);
 ElectorTime elector_simulation_get_time (ElectorSimulation *self);
 gboolean elector_simulation_is_at_end (ElectorSimulation *self);
 
+void elector_simulation_set_unseen (ElectorSimulation *self, gboolean is_unseen);
 void elector_simulation_seek (ElectorSimulation *self, guint position);
 void elector_simulation_seek_time (ElectorSimulation *self, ElectorTime time);
 

@@ -159,6 +159,14 @@ is_last_news (const ElectorBeats *beats, guint index, ElectorTime end)
 ElectorPace *
 elector_pace_new (const ElectorBeats *beats, ElectorTime end, gboolean live)
 {
+  return elector_pace_new_with_actions (beats, end, live, NULL, 0);
+}
+
+/* actions are the times at which the user has acted, in order. What follows one is its effect, and no repetition. */
+ElectorPace *
+elector_pace_new_with_actions (const ElectorBeats *beats, ElectorTime end, gboolean live, const ElectorTime *actions,
+                               guint n_actions)
+{
   ElectorTrace *trace = elector_beats_get_trace (beats);
   const ElectorConfig *config = elector_trace_get_config (trace);
   ElectorPace *self = g_new0 (ElectorPace, 1);
@@ -173,11 +181,13 @@ elector_pace_new (const ElectorBeats *beats, ElectorTime end, gboolean live)
       const ElectorBeat *beat = elector_beats_get (beats, i);
       ElectorTime next = i + 1 < n_beats ? MIN (end, elector_beats_get (beats, i + 1)->time) : end;
       double reading = elector_pace_get_reading_time (elector_beat_get_sentence (beat, config));
-      double share = get_share (told, beat);
-      double before = elector_pace_get_length (self), missing;
+      double before = elector_pace_get_length (self), share, missing;
       guint still = self->stretches->len;
       Flight flight;
 
+      for (; n_actions > 0 && *actions <= beat->time; n_actions--, actions++)
+        g_hash_table_remove_all (told);
+      share = get_share (told, beat);
       for (guint j = flights->len; j > 0; j--)
         if (g_array_index (flights, Flight, j - 1).end <= beat->time)
           g_array_remove_index_fast (flights, j - 1);

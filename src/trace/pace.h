@@ -30,6 +30,8 @@ typedef struct
   gboolean ends_election;
 } ElectorHighlight;
 
+ElectorPace *elector_pace_new_with_actions (const ElectorBeats *beats, ElectorTime end, gboolean live,
+                                            const ElectorTime *actions, guint n_actions);
 ElectorPace *elector_pace_new (const ElectorBeats *beats, ElectorTime end, gboolean live);
 ElectorPace *elector_pace_new_brief (GArray *highlights, ElectorTime begin, ElectorTime end);
 void elector_pace_free (ElectorPace *self);

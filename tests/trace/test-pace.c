@@ -231,12 +231,36 @@ test_calm (void)
     assert_calm (elector_registry_find_protocol ("ring"), "repair-ring=true", faults[j]);
 }
 
+/* The third election is a repetition only if the user has not caused it. */
+static void
+test_actions (void)
+{
+  g_autoptr (ElectorScenario) scenario
+    = run_fixture_make ("[faults]\n1=2s crash 5 for 2s\n2=6s crash 5 for 2s\n3=10s crash 5\n");
+  const ElectorTime action = 10 * ELECTOR_SEC, end = 12 * ELECTOR_SEC;
+  double first, repeated, caused;
+  guint third;
+  Told told;
+
+  told_init (&told, scenario, end);
+  third = elector_beats_find (told.beats, G_MAXUINT, action);
+  get_length (&told, elector_beats_find (told.beats, G_MAXUINT, 2 * ELECTOR_SEC), &first);
+  get_length (&told, third, &repeated);
+  elector_pace_free (told.pace);
+  told.pace = elector_pace_new_with_actions (told.beats, end, FALSE, &action, 1);
+  get_length (&told, third, &caused);
+  g_assert_cmpfloat (repeated, <, first / 2);
+  g_assert_cmpfloat_with_epsilon (caused, first, 0.1);
+  told_clear (&told);
+}
+
 int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   elector_shipped_register ();
   g_test_add_func ("/pace/scenarios", test_scenarios);
+  g_test_add_func ("/pace/actions", test_actions);
   g_test_add_func ("/pace/calm", test_calm);
   g_test_add_func ("/pace/waits", test_waits);
   g_test_add_data_func ("/pace/random/bully", "bully", test_random);
