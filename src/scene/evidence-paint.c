@@ -3,6 +3,7 @@
 #include "scene/evidence-paint.h"
 
 #include "scene/stage-paint.h"
+#include "scene/write-strip.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -13,9 +14,6 @@
 #define LABEL_HEIGHT 3.4
 #define MAX_PITCH 1.2
 #define MAX_CROWN_PITCH 2.0
-
-/* A smaller write has no tick or cross. */
-#define MIN_SIGNED_SIZE 9.0
 
 /* The share of its radius that a node keeps among all arrows of an election. */
 #define SHRUNK_RADIUS 0.7
@@ -169,7 +167,6 @@ static void
 paint_mark (const ElectorClaimEvidence *self, ElectorPen *pen, guint count, double x, double y, double pitch)
 {
   double size = pitch - fmax (1, round (pitch * 0.12));
-  const ElectorInk ink = { size * 0.85, TRUE, ELECTOR_COLOR_ON_MESSAGE, 1 };
   ElectorSign crown = elector_sign_for_mark (ELECTOR_MARK_CROWN, size);
   gboolean is_lost = count == ELECTOR_EVIDENCE_LOST;
 
@@ -180,13 +177,9 @@ paint_mark (const ElectorClaimEvidence *self, ElectorPen *pen, guint count, doub
   else if (count == ELECTOR_EVIDENCE_N_COUNTS)
     pen->box (pen, ELECTOR_COLOR_FOREGROUND, 0.1, x, y, size, size, size / 5, FALSE);
   else if (count == ELECTOR_EVIDENCE_PENDING)
-    pen->box (pen, ELECTOR_COLOR_DIM, 1, x, y, size, size, size / 5, TRUE);
+    elector_write_paint_square (pen, ELECTOR_WRITE_WAITING, x, y, size);
   else
-    {
-      pen->box (pen, is_lost ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_ANSWER, 1, x, y, size, size, size / 5, FALSE);
-      if (size >= MIN_SIGNED_SIZE)
-        elector_pen_write (pen, is_lost ? "×" : "✓", &ink, x + size / 2, y + size / 2, 0.5, G_MAXDOUBLE);
-    }
+    elector_write_paint_square (pen, is_lost ? ELECTOR_WRITE_LOST : ELECTOR_WRITE_ACCEPTED, x, y, size);
 }
 
 static guint

@@ -71,7 +71,8 @@ outline_box (ElectorPen *pen, ElectorColor color, ElectorBox box, double corner,
 typedef struct
 {
   double size;
-  const char *prefix; /* of a term; empty where the cells are narrow */
+  const char *prefix;     /* of a term; empty where the cells are narrow */
+  gboolean prefers_write; /* to the term, where only one of them has room */
 } Digits;
 
 /* Writes the term, and the number of the write below or beside it if there is room. */
@@ -98,6 +99,12 @@ write_entry (ElectorPen *pen, const ElectorLogGridEntry *entry, const ElectorBox
   double x = box->x + box->width / 2;
   double y = box->y + box->height / 2;
 
+  if (!has_write && entry->write != 0 && digits.prefers_write && (box->width - 2) / write_width >= SMALLEST_TEXT)
+    {
+      ink.size = fmin (ink.size, (box->width - 2) / write_width);
+      elector_pen_write (pen, write, &ink, x, y, 0.5, G_MAXDOUBLE);
+      return;
+    }
   if (has_write && is_below)
     {
       elector_pen_write (pen, write, &small, x, y + ink.size * 0.5, 0.5, G_MAXDOUBLE);
@@ -166,7 +173,7 @@ paint_overwritten (ElectorPen *pen, const ElectorLogGridEntry *entry, ElectorBox
   pen->box (pen, entry->is_lost ? color : ELECTOR_COLOR_OUTLINE, 1, box.x, box.y, box.width, box.height,
             get_corner (&box), TRUE);
   strike_out (pen, &box, color);
-  write_entry (pen, entry, &box, ELECTOR_COLOR_FOREGROUND, (Digits) { digits.size * 0.85, digits.prefix });
+  write_entry (pen, entry, &box, ELECTOR_COLOR_FOREGROUND, (Digits) { digits.size * 0.85, digits.prefix, TRUE });
 }
 
 /* The place of a missing write has a broken border. write is its number, or 0 for a sample. */

@@ -40,6 +40,7 @@ scene_sources = files(
   'timeline-timers.c',
   'timeline-words.c',
   'timeout-chart.c',
+  'write-strip.c',
 )
 
 scene_lib = static_library('elector-scene', scene_sources,

@@ -5,6 +5,7 @@
 #include "base/text-template.h"
 #include "core/lease.h"
 #include "core/node-ids.h"
+#include "scene/write-strip.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -515,7 +516,8 @@ paint_band (const ElectorResourceScene *self, ElectorPen *pen, const ElectorStat
     paint_cell (&g_array_index (cells, Cell, i), pen, left, top, widths[i]);
 }
 
-/* Reads and paints the resource of a state, which is that of the trace at position. focus may be NULL. */
+/* Reads and paints the resource of a state, which is that of the trace at position, or else the strip of its writes.
+ * focus may be NULL. */
 void
 elector_resource_paint (ElectorPen *pen, ElectorTrace *trace, guint position, const ElectorState *state,
                         const ElectorFocus *focus, double y, double width)
@@ -525,6 +527,11 @@ elector_resource_paint (ElectorPen *pen, ElectorTrace *trace, guint position, co
   const double height = elector_resource_get_height (pen, state->config, focus);
   ElectorResourceScene resource;
 
+  if (elector_write_strip_applies (state, focus))
+    {
+      elector_write_strip_paint (pen, trace, position, state, (ElectorBox) { 0, y, width, height });
+      return;
+    }
   pen->text_scale = get_text_scale (pen, state->config, focus);
   if (is_subject (focus))
     {

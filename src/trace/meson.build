@@ -29,6 +29,7 @@ trace_sources = files(
   'story.c',
   'timeouts.c',
   'warning.c',
+  'write-fates.c',
 )
 
 trace_lib = static_library('elector-trace', trace_sources,

@@ -150,12 +150,16 @@ elector_story_format_write (const ElectorStoryWrite *write)
   switch ((ElectorStoryWriteKind) write->kind)
     {
     case ELECTOR_STORY_WRITE_SENT:
-      /* Translators: the number of a client's write; likewise in the next four */
+      /* Translators: the number of a client's write; likewise in the next six */
       return g_strdup_printf (_ ("Write %u"), write->number);
     case ELECTOR_STORY_WRITE_ACCEPTED:
       return g_strdup_printf (_ ("Write %u accepted"), write->number);
     case ELECTOR_STORY_WRITE_UNCONFIRMED:
       return g_strdup_printf (_ ("Write %u not confirmed"), write->number);
+    case ELECTOR_STORY_WRITE_COMMITTED:
+      return g_strdup_printf (_ ("Write %u committed after all"), write->number);
+    case ELECTOR_STORY_WRITE_DISCARDED:
+      return g_strdup_printf (_ ("Write %u discarded"), write->number);
     case ELECTOR_STORY_WRITE_REJECTED:
       return g_strdup_printf (_ ("Write %u rejected"), write->number);
     case ELECTOR_STORY_WRITE_LOST:

@@ -2,6 +2,8 @@
 
 #include "trace/story.h"
 
+#include "trace/write-fates.h"
+
 #include "base/units.h"
 #include "core/client.h"
 #include "core/node-ids.h"
@@ -262,6 +264,9 @@ add_write (ElectorStory *self, guint position, ElectorStoryWriteKind kind, Elect
   else if (last != NULL && last->position == position && last->kind == ELECTOR_STORY_WRITE_SENT
            && last->number == number && kind != ELECTOR_STORY_WRITE_LOST)
     last->kind = write.kind; /* It is answered at once. */
+  else if (last != NULL && last->position == position && last->number == number
+           && last->kind == ELECTOR_STORY_WRITE_UNCONFIRMED)
+    *last = write;
   else
     g_array_append_val (self->writes, write);
 }
@@ -395,6 +400,25 @@ read_logs (ElectorStory *self, guint head, guint end, Effects *effects)
           add_write (self, head, ELECTOR_STORY_WRITE_LOST, node, write->number);
           effects->loses = TRUE;
         }
+    }
+}
+
+/* No record tells the client what becomes of a write after its leader was deposed. */
+static void
+read_fates (ElectorStory *self, guint head, Effects *effects)
+{
+  guint n = 0;
+  const ElectorWriteChange *changes = elector_trace_get_write_changes (self->trace, head, &n);
+
+  for (guint i = 0; i < n; i++)
+    {
+      gboolean is_committed = changes[i].fate == ELECTOR_WRITE_COMMITTED;
+
+      if (!changes[i].is_single || (!is_committed && changes[i].fate != ELECTOR_WRITE_DISCARDED))
+        continue;
+      add_write (self, head, is_committed ? ELECTOR_STORY_WRITE_COMMITTED : ELECTOR_STORY_WRITE_DISCARDED,
+                 MAX (get_record (self, head)->node, 1), changes[i].number);
+      effects->tells = TRUE;
     }
 }
 
@@ -634,6 +658,8 @@ read_effects (ElectorStory *self, guint head, guint end, Effects *effects)
     read_record (self, i, head, effects);
   if (self->safety.nodes != NULL)
     read_logs (self, head, end, effects);
+  if (self->safety.nodes != NULL && self->writes->len > 0)
+    read_fates (self, head, effects);
   if (is_message && (is_shown || effects->changes_role || effects->sends || effects->replicates || effects->tells))
     {
       ElectorMeaning meaning =

@@ -74,6 +74,8 @@ typedef enum
   ELECTOR_STORY_WRITE_SENT,
   ELECTOR_STORY_WRITE_ACCEPTED,
   ELECTOR_STORY_WRITE_UNCONFIRMED, /* Its leader was deposed. A later one may still commit it. */
+  ELECTOR_STORY_WRITE_COMMITTED,   /* without a confirmation */
+  ELECTOR_STORY_WRITE_DISCARDED,
   ELECTOR_STORY_WRITE_REJECTED,
   ELECTOR_STORY_WRITE_LOST,
 } ElectorStoryWriteKind;

@@ -9,6 +9,7 @@ foreach name : [
   'pace',
   'trace',
   'warning',
+  'write-fates',
 ]
   test(name,
     executable('test-' + name, 'test-@0@.c'.format(name),
