@@ -12,6 +12,13 @@
 
 #include <glib/gi18n.h>
 
+/* Debounce delay for the preview. */
+#define PREVIEW_MSEC 100
+
+/* The dialog scrolls rather than outgrow its parent, less this much for its header bar. */
+#define HEADER_HEIGHT 80
+#define MIN_HEIGHT 300
+
 /* What a picture or a text is about. */
 typedef enum
 {
@@ -36,6 +43,7 @@ struct _ElectorExportDialog
   gboolean has_stills; /* The last export was a page past its limits. */
   ElectorAnimation *animation; /* while it is being made */
   guint animation_source;
+  guint preview_source;
 
   /* Template children */
   AdwComboRow *subject;
@@ -47,6 +55,10 @@ struct _ElectorExportDialog
   ElectorEventList *events;
   AdwActionRow *all_row;
   GtkSwitch *all;
+  GtkScrolledWindow *scrolled;
+  GtkWidget *preview_box;
+  GtkPicture *preview;
+  GtkLabel *problem;
 };
 
 ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorExportDialog, elector_export_dialog, ADW_TYPE_WINDOW)
@@ -97,6 +109,44 @@ shows_events (ElectorExportDialog *self)
   return get_subject (self) == ELECTOR_EXPORT_STRIP || get_subject (self) == ELECTOR_EXPORT_PAGE;
 }
 
+/* --- The preview --- */
+
+static void
+preview_cb (gpointer user_data)
+{
+  ElectorExportDialog *self = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GBytes) png = elector_export_dialog_make_as (GTK_WIDGET (self), ELECTOR_EXPORT_PNG, &error);
+  g_autoptr (GdkTexture) texture = png != NULL ? gdk_texture_new_from_bytes (png, &error) : NULL;
+
+  self->preview_source = 0;
+  gtk_picture_set_paintable (self->preview, (GdkPaintable *) texture);
+  elector_label_tell (self->problem, error != NULL ? error->message : NULL);
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "export.copy", texture != NULL);
+}
+
+static void
+queue_preview (ElectorExportDialog *self, gboolean is_valid)
+{
+  gboolean is_picture = elector_export_has_format (get_subject (self), ELECTOR_EXPORT_PNG);
+
+  g_clear_handle_id (&self->preview_source, g_source_remove);
+  gtk_picture_set_paintable (self->preview, NULL);
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "export.copy", FALSE);
+  gtk_widget_set_visible (self->preview_box, is_picture);
+  if (is_picture && is_valid)
+    self->preview_source = g_timeout_add_once (PREVIEW_MSEC, preview_cb, self);
+}
+
+static void
+copy_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  GdkPaintable *picture = gtk_picture_get_paintable (ELECTOR_EXPORT_DIALOG (widget)->preview);
+
+  gdk_clipboard_set_texture (gtk_widget_get_clipboard (widget), GDK_TEXTURE (picture));
+  elector_save_conclude_dialog (GTK_WINDOW (widget), _("Picture copied"), NULL, FALSE);
+}
+
 /* --- What can be had --- */
 
 static void
@@ -104,12 +154,13 @@ count_events (ElectorExportDialog *self)
 {
   g_autoptr (GArray) numbers = elector_event_list_get_checked (self->events);
   gboolean too_many = numbers->len > ELECTOR_HAND_OUT_PAGE_MAX;
+  gboolean is_valid = !shows_events (self) || (numbers->len > 0 && !too_many);
   g_autofree char *text = too_many ? g_strdup_printf (_("Choose at most %d"), ELECTOR_HAND_OUT_PAGE_MAX)
                                    : g_strdup_printf (_("%u of %u key events"), numbers->len, self->n_events);
 
   adw_expander_row_set_subtitle (self->events_row, text);
-  gtk_widget_action_set_enabled (GTK_WIDGET (self), "export.choose-file",
-                                 !shows_events (self) || (numbers->len > 0 && !too_many));
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "export.choose-file", is_valid);
+  queue_preview (self, is_valid);
 }
 
 static void
@@ -284,6 +335,7 @@ static void
 elector_export_dialog_unrealize (GtkWidget *widget)
 {
   drop_animation (ELECTOR_EXPORT_DIALOG (widget));
+  g_clear_handle_id (&ELECTOR_EXPORT_DIALOG (widget)->preview_source, g_source_remove);
   GTK_WIDGET_CLASS (elector_export_dialog_parent_class)->unrealize (widget);
 }
 
@@ -293,6 +345,7 @@ elector_export_dialog_dispose (GObject *object)
   ElectorExportDialog *self = ELECTOR_EXPORT_DIALOG (object);
 
   gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_EXPORT_DIALOG);
+  g_clear_handle_id (&self->preview_source, g_source_remove);
   g_clear_object (&self->run);
   g_clear_object (&self->trace);
   g_clear_pointer (&self->shot, elector_showdown_shot_free);
@@ -307,22 +360,28 @@ elector_export_dialog_class_init (ElectorExportDialogClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_export_dialog_dispose;
   widget_class->unrealize = elector_export_dialog_unrealize;
   gtk_widget_class_install_action (widget_class, "export.choose-file", NULL, choose_file_action);
+  gtk_widget_class_install_action (widget_class, "export.copy", NULL, copy_action);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "window.close", NULL);
   g_type_ensure (ELECTOR_TYPE_EVENT_LIST);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-export-dialog.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorExportDialog, subject, showdown_subjects, format, stretch, sheet,
-                         events_row, events, all_row, all);
+                         events_row, events, all_row, all, scrolled, preview_box, preview, problem);
   ELECTOR_BIND_CALLBACKS (widget_class, subject_cb, format_cb, reset, count_events);
 }
 
 static void
 present (ElectorExportDialog *self)
 {
+  GtkWidget *parent = GTK_WIDGET (gtk_window_get_transient_for (GTK_WINDOW (self)));
+
+  gtk_scrolled_window_set_max_content_height (self->scrolled, MAX (gtk_widget_get_height (parent) - HEADER_HEIGHT, MIN_HEIGHT));
   if (self->seen_since >= self->seen_until)
     gtk_string_list_remove (GTK_STRING_LIST (adw_combo_row_get_model (self->stretch)), STRETCH_SEEN);
   /* A simulation is computed ahead of the cursor, and the user has not seen that part. */
   if (self->time > 0 && (self->run == NULL || !elector_run_is_recorded (self->run)))
     adw_combo_row_set_selected (self->stretch, STRETCH_CURSOR);
+  if (self->seen_since < self->seen_until)
+    adw_combo_row_set_selected (self->stretch, STRETCH_SEEN);
   if (self->shot != NULL)
     adw_combo_row_set_model (self->subject, G_LIST_MODEL (self->showdown_subjects));
   subject_cb (self);
@@ -334,7 +393,8 @@ present (ElectorExportDialog *self)
 /* Opens the window over parent's. since and until: what a timeline shows of the run; equal if there is none.
  * Borrowed. */
 ElectorExportDialog *
-elector_export_dialog_present (GtkWindow *parent, ElectorSimulation *simulation, ElectorTime since, ElectorTime until)
+elector_export_dialog_present (GtkWindow *parent, ElectorSimulation *simulation, ElectorExportSubject subject,
+                               ElectorTime since, ElectorTime until)
 {
   ElectorExportDialog *self = g_object_new (ELECTOR_TYPE_EXPORT_DIALOG, "transient-for", parent, NULL);
 
@@ -344,6 +404,7 @@ elector_export_dialog_present (GtkWindow *parent, ElectorSimulation *simulation,
   self->end = elector_trace_get_end (self->trace)->time;
   self->seen_since = MAX (since, 0);
   self->seen_until = MIN (until, self->end);
+  adw_combo_row_set_selected (self->subject, subject);
   present (self);
   return self;
 }

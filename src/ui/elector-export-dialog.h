@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "scene/paper.h"
+#include "export/export.h"
 #include "session/elector-showdown.h"
 
 #include <adwaita.h>
@@ -13,8 +13,8 @@
 #define ELECTOR_TYPE_EXPORT_DIALOG (elector_export_dialog_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorExportDialog, elector_export_dialog, ELECTOR, EXPORT_DIALOG, AdwWindow)
 
-ElectorExportDialog *elector_export_dialog_present (GtkWindow *parent, ElectorSimulation *simulation, ElectorTime since,
-                                                    ElectorTime until);
+ElectorExportDialog *elector_export_dialog_present (GtkWindow *parent, ElectorSimulation *simulation,
+                                                    ElectorExportSubject subject, ElectorTime since, ElectorTime until);
 ElectorExportDialog *elector_export_dialog_present_showdown (GtkWindow *parent, ElectorShowdown *showdown);
 GBytes *elector_export_dialog_make (ElectorExportDialog *self, GError **error);
 GBytes *elector_export_dialog_make_as (GtkWidget *widget, ElectorExportFormat format, GError **error);

@@ -480,7 +480,8 @@ export_action (GtkWidget *widget, const char *name, GVariant *parameter)
   else if (elector_lesson_bar_get_lesson (bar) != NULL && g_str_equal (name, "win.export"))
     elector_lesson_export_dialog_present (GTK_WINDOW (self), elector_lesson_bar_get_lesson (bar));
   else
-    elector_export_dialog_present (GTK_WINDOW (self), self->simulation, since, until);
+    elector_export_dialog_present (GTK_WINDOW (self), self->simulation, elector_simulate_page_get_subject (self->simulate),
+                                   since, until);
 }
 
 static void
@@ -1245,13 +1246,29 @@ elector_window_init (ElectorWindow *self)
   page_cb (self);
 }
 
-/* A window in which the standard system is playing. */
+static void
+painted_cb (ElectorSimulation *simulation, GdkFrameClock *clock)
+{
+  g_signal_handlers_disconnect_by_func (clock, painted_cb, simulation);
+  elector_simulation_set_unseen (simulation, FALSE);
+}
+
+static void
+await_paint (ElectorWindow *self)
+{
+  g_signal_connect_object (gtk_widget_get_frame_clock (GTK_WIDGET (self)), "after-paint", G_CALLBACK (painted_cb),
+                           self->simulation, G_CONNECT_SWAPPED);
+}
+
+/* A window in which the standard system plays, once all panes are painted. */
 ElectorWindow *
 elector_window_new (GtkApplication *application)
 {
   ElectorWindow *self = g_object_new (ELECTOR_TYPE_WINDOW, "application", application, NULL);
 
   focus_page (self);
+  elector_simulation_set_unseen (self->simulation, TRUE);
+  g_signal_connect (self, "map", G_CALLBACK (await_paint), NULL);
   elector_simulation_set_playing (self->simulation, TRUE);
   elector_files_offer_lost (&self->files);
   return self;

@@ -113,7 +113,21 @@ key_cb (ElectorHall *self, guint key, guint code, GdkModifierType state)
 static void
 present (ElectorHall *self, ElectorPresentation presentation)
 {
-  ELECTOR_PRESENTABLE_GET_IFACE (self->page)->present (self->page, presentation);
+  ElectorPresentableInterface *page = ELECTOR_PRESENTABLE_GET_IFACE (self->page);
+
+  page->present (self->page, presentation);
+  gtk_widget_set_visible (self->leave, presentation == ELECTOR_PRESENTATION_CONTROLS && !page->has_leave_button);
+}
+
+/* Whether the pointer rests on a button, or a menu is open. */
+static gboolean
+is_in_use (ElectorHall *self)
+{
+  GtkWidget *pointed = gtk_widget_pick (self->window, self->x, self->y, GTK_PICK_DEFAULT);
+  GtkWidget *focus = gtk_root_get_focus (GTK_ROOT (self->window));
+
+  return (pointed != NULL && gtk_widget_get_ancestor (pointed, GTK_TYPE_BUTTON) != NULL)
+         || (focus != NULL && gtk_widget_get_mapped (focus) && gtk_widget_get_ancestor (focus, GTK_TYPE_POPOVER) != NULL);
 }
 
 static void
@@ -121,8 +135,9 @@ hide_cb (gpointer user_data)
 {
   ElectorHall *self = user_data;
 
-  self->hide = 0;
-  present (self, ELECTOR_PRESENTATION_SLIDE);
+  self->hide = is_in_use (self) ? g_timeout_add_once (SHOW_MSEC, hide_cb, self) : 0;
+  if (self->hide == 0)
+    present (self, ELECTOR_PRESENTATION_SLIDE);
 }
 
 static void
@@ -227,6 +242,10 @@ elector_hall_init (ElectorHall *self, GtkWidget *window, GtkWidget *header)
 
   *self = (ElectorHall) { .window = window, .header = header, .sizes = gtk_css_provider_new () };
   self->shield = add_shield (window);
+  self->leave = elector_presentable_new_leave_button ();
+  g_object_set (self->leave, "halign", GTK_ALIGN_END, "valign", GTK_ALIGN_START, "visible", FALSE, NULL);
+  gtk_widget_add_css_class (self->leave, "opaque");
+  gtk_overlay_add_overlay (GTK_OVERLAY (gtk_widget_get_parent (self->shield)), self->leave);
   gtk_style_context_add_provider_for_display (gtk_widget_get_display (window), GTK_STYLE_PROVIDER (self->sizes),
                                               GTK_STYLE_PROVIDER_PRIORITY_APPLICATION + 1);
   gtk_event_controller_set_propagation_phase (keys, GTK_PHASE_CAPTURE);

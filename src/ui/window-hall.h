@@ -23,6 +23,7 @@ typedef struct
   gboolean on;
   gboolean follows_course; /* Page Down has led from the last lesson to the current page */
   gboolean resumes; /* it played when the picture was blanked */
+  GtkWidget *leave; /* the button for pages that have none */
 } ElectorHall;
 
 /* The content of the window must be a GtkOverlay. */

@@ -45,6 +45,7 @@ foreach name, tiers : {
   'slides-dialog': ['quick', 'sanitized-ci'],
   'stage': ['quick'],
   'stage-tools': ['quick'],
+  'steady-stage': ['ci'],
   'timeline': ['quick'],
   'window': ['quick'],
 }

@@ -30,7 +30,7 @@ fixture_new (void)
   self->simulation = ui_fixture_simulate (SYSTEM, 3 * ELECTOR_SEC);
   elector_simulation_seek_time (self->simulation, ELECTOR_SEC);
   self->window = ui_fixture_show (gtk_label_new (""), 300, 300);
-  self->dialog = elector_export_dialog_present (GTK_WINDOW (self->window), self->simulation, 0, 700 * ELECTOR_MSEC);
+  self->dialog = elector_export_dialog_present (GTK_WINDOW (self->window), self->simulation, ELECTOR_EXPORT_STAGE, 0, 700 * ELECTOR_MSEC);
   ui_fixture_wait_mapped (GTK_WIDGET (self->dialog));
   return self;
 }
@@ -201,7 +201,7 @@ test_recipe (void)
 
   gtk_window_destroy (GTK_WINDOW (self->dialog));
   ui_fixture_do (self->simulation, "campaign 1");
-  self->dialog = elector_export_dialog_present (GTK_WINDOW (self->window), self->simulation, 0, 0);
+  self->dialog = elector_export_dialog_present (GTK_WINDOW (self->window), self->simulation, ELECTOR_EXPORT_STAGE, 0, 0);
   ui_fixture_wait_mapped (GTK_WIDGET (self->dialog));
   choose (self, "subject", ELECTOR_EXPORT_LOG);
   choose (self, "format", 1);

@@ -411,7 +411,7 @@ test_dialogs (void)
 {
   ElectorWindow *window = open_window ("simulate");
   ElectorSimulation *simulation = ui_fixture_get_simulation (window);
-  assert_dialog_fits (GTK_WIDGET (elector_export_dialog_present (GTK_WINDOW (window), simulation, 0, ELECTOR_SEC)));
+  assert_dialog_fits (GTK_WIDGET (elector_export_dialog_present (GTK_WINDOW (window), simulation, ELECTOR_EXPORT_STAGE, 0, ELECTOR_SEC)));
   assert_dialog_fits (GTK_WIDGET (elector_link_dialog_present (GTK_WIDGET (window), simulation, 1)));
   g_assert_true (gtk_widget_activate_action (get_page (window), "simulate.setup", NULL));
   assert_dialog_fits (find_window (ELECTOR_TYPE_SETUP_WINDOW));

@@ -15,11 +15,11 @@ elector_quote_format_place (ElectorLogSet *logs, const ElectorFact *fact)
   return elector_escape_terminal (place);
 }
 
-/* Returns the line with visible control characters, cut after max_length characters. */
+/* Returns the line as in the report, with visible control characters, cut after max_length characters. */
 char *
 elector_quote_format_line (ElectorLogSet *logs, const ElectorFact *fact, guint max_length)
 {
-  g_autofree char *line = elector_log_set_quote (logs, fact);
+  g_autofree char *line = elector_quote_shorten (logs, fact, TRUE);
   g_autofree char *escaped = elector_escape_terminal (line);
 
   if ((gsize) g_utf8_strlen (escaped, -1) <= max_length)

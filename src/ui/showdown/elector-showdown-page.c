@@ -279,7 +279,9 @@ update_score (ElectorShowdownPage *self)
   if (has_result (self) || counts[0] + counts[1] > 0)
     score = elector_showdown_claim_format_score (claim, counts[0], counts[1]);
   gtk_label_set_label (self->about, score != NULL ? score : _(claim->question));
-  if (has_result (self))
+  /* The reason is about the claim's own run, and the user's faults can make it false. */
+  if (has_result (self)
+      && elector_run_get_last (elector_simulation_get_run (elector_showdown_get_timekeeper (self->showdown))) == NULL)
     caption = g_strdup (_(claim->reason));
   else if (has_run (self) && get_time (self) > claim->start)
     caption = elector_showdown_format_caption (self->showdown);

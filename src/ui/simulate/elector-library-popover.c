@@ -12,6 +12,15 @@
 #include <glib/gi18n.h>
 #include <string.h>
 
+#define LIST_WIDTH 480
+#define PICTURE_WIDTH 420
+#define PICTURE_HEIGHT 220
+#define MIN_LIST_HEIGHT 260
+
+/* What the window needs besides the list and the picture: its header bar, the rows above the list, and margins. */
+#define FRAME_WIDTH 60
+#define FRAME_HEIGHT 230
+
 struct _ElectorLibraryPopover
 {
   GtkPopover parent_instance;
@@ -23,6 +32,9 @@ struct _ElectorLibraryPopover
   GtkSearchEntry *search;
   GtkListBox *list;
   ElectorVignette *picture;
+  GtkWidget *clamp;
+  GtkOrientable *panes;
+  GtkScrolledWindow *scrolled;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorLibraryPopover, elector_library_popover, GTK_TYPE_POPOVER)
@@ -198,6 +210,24 @@ motion_cb (ElectorLibraryPopover *self, double x, double y)
   picture_cb (self, gtk_list_box_get_row_at_y (self->list, (int) y));
 }
 
+/* The picture is beside the list where there is room, and the list gets the height of the window. */
+static void
+elector_library_popover_show (GtkWidget *widget)
+{
+  ElectorLibraryPopover *self = ELECTOR_LIBRARY_POPOVER (widget);
+  GtkWidget *window = GTK_WIDGET (gtk_widget_get_root (widget));
+  gboolean is_wide = gtk_widget_get_width (window) >= LIST_WIDTH + PICTURE_WIDTH + FRAME_WIDTH;
+  int width = LIST_WIDTH + (is_wide ? PICTURE_WIDTH : 0);
+  int height = gtk_widget_get_height (window) - (int) (FRAME_HEIGHT * elector_get_text_scale (window));
+
+  gtk_orientable_set_orientation (self->panes, is_wide ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL);
+  g_object_set (self->clamp, "maximum-size", width, "tightening-threshold", width, NULL);
+  gtk_widget_set_size_request (GTK_WIDGET (self->picture), is_wide ? PICTURE_WIDTH : -1, PICTURE_HEIGHT);
+  gtk_widget_set_size_request (GTK_WIDGET (self->scrolled), is_wide ? LIST_WIDTH : -1, -1);
+  gtk_scrolled_window_set_max_content_height (self->scrolled, MAX (height - (is_wide ? 0 : PICTURE_HEIGHT), MIN_LIST_HEIGHT));
+  GTK_WIDGET_CLASS (elector_library_popover_parent_class)->show (widget);
+}
+
 static void
 show_cb (ElectorLibraryPopover *self)
 {
@@ -272,9 +302,10 @@ elector_library_popover_class_init (ElectorLibraryPopoverClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->finalize = elector_library_popover_finalize;
+  widget_class->show = elector_library_popover_show;
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_VIGNETTE);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-library-popover.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorLibraryPopover, search, list, picture);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorLibraryPopover, search, list, picture, clamp, panes, scrolled);
   ELECTOR_BIND_CALLBACKS (widget_class, activated_cb, closed_cb, first_cb, gtk_popover_popdown, key_cb, motion_cb,
                           picture_cb, search_cb, show_cb, stop_cb);
 }

@@ -92,6 +92,7 @@ struct _ElectorSimulatePage
   const ElectorLessonStep *diagram_step; /* whose diagram is shown, or NULL; only to be compared */
   Pane panes[3];                /* the outer one last */
   guint panes_idle;             /* gives them their sizes once they know how much there is */
+  gint64 placed_frame;          /* the last frame in whose layout they were placed */
 
   /* Template children */
   ElectorFold *fold;
@@ -112,7 +113,10 @@ struct _ElectorSimulatePage
   GtkWidget *foot;
   GtkWidget *time_slot;
   AdwBin *controls_slot;
-  AdwBin *controls_overlay; /* where the controls are in presentation mode */
+  GtkWidget *controls_overlay; /* the bar of presentation mode */
+  AdwBin *bar_slot;            /* where the controls are in it */
+  GtkWidget *bar_time;
+  GtkWidget *bar_troubles;
   GtkProgressBar *progress; /* through a lesson, in presentation mode */
   ElectorCodeView *line;    /* folded: the line of code that F9 shows in presentation mode */
   ElectorControls *controls;
@@ -327,6 +331,25 @@ queue_place_panes (ElectorSimulatePage *self)
     self->panes_idle = g_idle_add_full (G_PRIORITY_HIGH_IDLE, place_panes_cb, self, NULL);
 }
 
+/* Places the panes before the frame is painted. GDK repeats a layout only a few times, so this happens once a frame. */
+static void
+layout_cb (ElectorSimulatePage *self, GdkFrameClock *clock)
+{
+  if (self->panes_idle == 0 || self->placed_frame == gdk_frame_clock_get_frame_counter (clock))
+    return;
+  self->placed_frame = gdk_frame_clock_get_frame_counter (clock);
+  g_source_remove (self->panes_idle);
+  place_panes_cb (self);
+}
+
+static void
+realize_cb (GtkWidget *widget)
+{
+  ELECTOR_SIMULATE_PAGE (widget)->placed_frame = -1;
+  g_signal_connect_object (gtk_widget_get_frame_clock (widget), "layout", G_CALLBACK (layout_cb), widget,
+                           G_CONNECT_SWAPPED | G_CONNECT_AFTER);
+}
+
 /* Keeps a size when somebody has moved the handle. A layout that needs room moves it, too: to an end of its way. */
 static void
 position_cb (ElectorSimulatePage *self, GParamSpec *pspec, GtkPaned *paned)
@@ -426,6 +449,14 @@ update_foot (ElectorSimulatePage *self)
     gtk_progress_bar_set_fraction (self->progress, (player->step + 1.0) / player->lesson->steps->len);
 }
 
+/* A bar that can write must not cover the writes. It covers the time bar instead, and so has one of its own. */
+static void
+update_bar_time (ElectorSimulatePage *self)
+{
+  gtk_widget_set_visible (self->bar_time, gtk_widget_get_visible (self->bar_troubles)
+                                            && !gtk_widget_get_visible (GTK_WIDGET (self->timeline)));
+}
+
 /* Whoever has crashed a node, or opened a scenario, finds the rest. In a lesson nobody makes other trouble than it asks
  * for. */
 static void
@@ -460,6 +491,9 @@ update_tools (ElectorSimulatePage *self)
                                               ? ELECTOR_NARRATION_NEVER : ELECTOR_NARRATION_ALWAYS);
   elector_stage_set_task (self->stage, task, node);
   gtk_widget_set_visible (self->troubles, !lesson && !is_small && !self->hall && !recorded);
+  gtk_widget_set_visible (self->bar_troubles, !lesson && !recorded);
+  update_bar_time (self);
+  gtk_widget_set_visible (GTK_WIDGET (self->bar_slot), !elector_lesson_bar_is_quiet (self->lesson_bar));
   elector_label_tell (self->title, self->hall && !lesson && simulation != NULL
                                      ? elector_scenario_get_title (elector_simulation_get_scenario (simulation))
                                      : NULL);
@@ -812,8 +846,10 @@ place_controls_cb (ElectorSimulatePage *self, GtkWidget *controls, GdkRectangle 
 
   gtk_widget_measure (controls, GTK_ORIENTATION_HORIZONTAL, -1, &minimum, NULL, NULL, NULL);
   *place = (GdkRectangle) { .width = MAX (minimum, gtk_widget_get_width (self->foot)) };
+  if (!gtk_widget_get_visible (GTK_WIDGET (self->bar_slot)))
+    *place = (GdkRectangle) { .x = place->width - minimum, .width = minimum };
   gtk_widget_measure (controls, GTK_ORIENTATION_VERTICAL, place->width, NULL, &place->height, NULL, NULL);
-  place->y = -place->height;
+  place->y = (gtk_widget_get_visible (self->bar_time) ? gtk_widget_get_height (self->foot) : 0) - place->height;
   if (gtk_widget_get_visible (GTK_WIDGET (self->timeline))
       && gtk_widget_compute_bounds (gtk_paned_get_start_child (self->timeline_paned), self->foot, &above))
     place->y += (int) (above.origin.y + above.size.height);
@@ -830,14 +866,12 @@ present (ElectorPresentable *page, ElectorPresentation presentation)
   self->hall = hall;
   /* A resting pointer would emphasize a link. */
   gtk_widget_set_can_target (GTK_WIDGET (self->stage), presentation != ELECTOR_PRESENTATION_SLIDE);
-  gtk_widget_set_visible (GTK_WIDGET (self->controls_overlay),
-                          presentation == ELECTOR_PRESENTATION_CONTROLS
-                            && !elector_lesson_bar_is_quiet (self->lesson_bar));
+  gtk_widget_set_visible (self->controls_overlay, presentation == ELECTOR_PRESENTATION_CONTROLS);
   if (changes)
     {
       self->pause_at = 0;
-      adw_bin_set_child (hall ? self->controls_slot : self->controls_overlay, NULL);
-      adw_bin_set_child (hall ? self->controls_overlay : self->controls_slot, controls);
+      adw_bin_set_child (hall ? self->controls_slot : self->bar_slot, NULL);
+      adw_bin_set_child (hall ? self->bar_slot : self->controls_slot, controls);
       show_line (self, FALSE);
       level_cb (self);
     }
@@ -950,6 +984,7 @@ presentable_init (ElectorPresentableInterface *iface)
   iface->previous = show_previous;
   iface->jump = jump;
   iface->is_at_end = is_at_end;
+  iface->has_leave_button = TRUE;
 }
 
 /* --- The class --- */
@@ -1019,9 +1054,9 @@ elector_simulate_page_class_init (ElectorSimulatePageClass *klass)
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSimulatePage, fold, title, headline, side_paned, timeline_paned, stage,
                          troubles, legend, timeline, foot, progress, line, controls, panel, tabs_paned, stage_area,
                          tabs_slot, debug_slot, steps_slot, buttons_slot, controls_slot, controls_overlay, time_slot,
-                         timeouts);
+                         timeouts, bar_slot, bar_time, bar_troubles);
   ELECTOR_BIND_CALLBACKS (widget_class, current_cb, level_cb, position_cb, queue_place_panes, place_controls_cb,
-                          maximized_cb);
+                          maximized_cb, update_bar_time);
 }
 
 static void
@@ -1029,6 +1064,10 @@ elector_simulate_page_init (ElectorSimulatePage *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
   watch_input (self);
+  g_signal_connect (self, "realize", G_CALLBACK (realize_cb), NULL);
+  elector_stage_extend_to (self->stage, self->stage_area);
+  elector_troubles_set_brief (ELECTOR_TROUBLES (self->bar_troubles));
+  gtk_box_append (GTK_BOX (self->controls_overlay), elector_presentable_new_leave_button ());
   elector_moves_init (&self->moves, GTK_WIDGET (self), self->controls);
   elector_code_view_set_folded (self->line, TRUE);
   elector_code_view_set_steps_slot (elector_side_panel_get_code (self->panel), self->steps_slot);
@@ -1114,6 +1153,13 @@ GtkWidget *
 elector_simulate_page_get_lesson_bar (ElectorSimulatePage *self)
 {
   return GTK_WIDGET (self->lesson_bar);
+}
+
+/* Returns the main picture on the screen. */
+ElectorExportSubject
+elector_simulate_page_get_subject (ElectorSimulatePage *self)
+{
+  return self->maximized ? ELECTOR_EXPORT_TIMELINE : ELECTOR_EXPORT_STAGE;
 }
 
 /* What the timeline shows; both 0 if it is hidden. */

@@ -4,6 +4,7 @@
 
 #pragma once
 
+#include "export/export.h"
 #include "lessons/elector-lesson.h"
 #include "session/elector-editor.h"
 #include "ui/widgets/elector-view.h"
@@ -21,3 +22,4 @@ void elector_simulate_page_show_code (ElectorSimulatePage *self, gboolean starts
 void elector_simulate_page_show_line (ElectorSimulatePage *self, guint line);
 gboolean elector_simulate_page_find_bugs (ElectorSimulatePage *self);
 void elector_simulate_page_set_node (ElectorSimulatePage *self, ElectorNodeId node);
+ElectorExportSubject elector_simulate_page_get_subject (ElectorSimulatePage *self);

@@ -23,11 +23,15 @@ struct _ElectorTroubles
 
   guint timer; /* until what was changed is applied */
   double quarters; /* the value of stalls that stands for the present ones */
+  ElectorNodeId targets[2]; /* the leaders that the two buttons name, or zeros */
 
   /* Template children */
   GtkWidget *split; /* Partition, or Heal */
   GtkStack *faces;
   GtkWidget *write;
+  GtkWidget *write_other;
+  GtkMenuButton *write_menu;
+  GtkWidget *quality_label;
   GtkMenuButton *client;
   ElectorClientBox *client_box;
   GtkMenuButton *quality;
@@ -91,9 +95,74 @@ set_heals (ElectorTroubles *self, gboolean heals)
 }
 
 static void
-write_cb (ElectorTroubles *self)
+write_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  elector_tools_write (elector_view_get_simulation (self));
+  ElectorSimulation *simulation = elector_view_get_simulation (widget);
+  ElectorFault fault = { .kind = ELECTOR_FAULT_WRITE, .node = (ElectorNodeId) g_variant_get_uint32 (parameter) };
+
+  if (fault.node <= elector_simulation_get_state (simulation)->config->n_nodes)
+    elector_simulation_intervene (simulation, &fault);
+}
+
+static void
+write_cb (ElectorTroubles *self, GtkWidget *button)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  ElectorNodeId node = self->targets[button == self->write_other];
+
+  if (node != ELECTOR_NO_NODE || elector_state_find_leaders (elector_simulation_get_state (simulation), &node, 1) > 0)
+    gtk_widget_activate_action (GTK_WIDGET (self), "troubles.write", "u", (guint) node);
+  else
+    elector_tools_write (simulation);
+}
+
+static char *
+format_write (const ElectorState *state, guint node)
+{
+  /* Translators: a button that sends a write to the node with this id; keep it short */
+  return node != ELECTOR_NO_NODE ? g_strdup_printf (_("Write to %u"), elector_config_get_id (state->config, node))
+                                 : g_strdup (_("Write"));
+}
+
+static void
+fill_write_menu (GtkMenuButton *button, gpointer self)
+{
+  const ElectorState *state = elector_simulation_get_state (elector_view_get_simulation (self));
+  g_autoptr (GMenu) menu = g_menu_new ();
+
+  for (guint node = 1; node <= state->config->n_nodes; node++)
+    if (elector_status_leads (&state->nodes[node - 1].status))
+      {
+        g_autofree char *label = format_write (state, node);
+        g_autofree char *action = g_strdup_printf ("troubles.write(uint32 %u)", node);
+
+        g_menu_append (menu, label, action);
+      }
+  gtk_menu_button_set_menu_model (button, G_MENU_MODEL (menu));
+}
+
+/* Two leaders have a button each, and more have a menu. The second button takes the room of the label "Delay and Loss",
+ * because a longer row could wrap, and so move the nodes. */
+static void
+update_writes (ElectorTroubles *self, const ElectorState *state)
+{
+  GtkWidget *buttons[] = { self->write, self->write_other };
+
+  self->targets[0] = self->targets[1] = ELECTOR_NO_NODE;
+  if (state->n_leaders == 2)
+    elector_state_find_leaders (state, self->targets, 2);
+  for (guint i = 0; i < G_N_ELEMENTS (buttons); i++)
+    {
+      g_autofree char *label = format_write (state, self->targets[i]);
+
+      if (g_strcmp0 (label, gtk_button_get_label (GTK_BUTTON (buttons[i]))) != 0)
+        gtk_button_set_label (GTK_BUTTON (buttons[i]), label);
+    }
+  gtk_widget_set_visible (self->write, state->n_leaders <= 2);
+  gtk_widget_set_visible (self->write_other, state->n_leaders == 2);
+  gtk_widget_set_visible (GTK_WIDGET (self->write_menu), state->n_leaders > 2);
+  gtk_widget_set_visible (self->quality_label,
+                          state->n_leaders != 2 || gtk_widget_get_ancestor (GTK_WIDGET (self), GTK_TYPE_POPOVER) != NULL);
 }
 
 /* --- Slow and lost messages, and stalls --- */
@@ -214,6 +283,7 @@ elector_troubles_update (ElectorView *view, ElectorSimulation *simulation)
   gboolean whole = elector_network_is_whole (network);
   gboolean has_stalls = update_stalls (self, state);
 
+  update_writes (self, state);
   gtk_widget_set_visible (self->split, !whole || network->n_nodes > 1);
   if (gtk_widget_has_css_class (self->split, "lasts") == whole)
     set_heals (self, !whole);
@@ -244,7 +314,8 @@ elector_troubles_class_init (ElectorTroublesClass *klass)
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLIENT_BOX, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-troubles.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, faces, write, client, client_box, quality, slowness,
-                         loss, stalls, slowness_value, loss_value, stalls_value);
+                         loss, stalls, slowness_value, loss_value, stalls_value, write_other, write_menu, quality_label);
+  gtk_widget_class_install_action (widget_class, "troubles.write", "u", write_action);
   ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, split_cb, write_cb);
 }
 
@@ -253,5 +324,14 @@ elector_troubles_init (ElectorTroubles *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
   set_heals (self, FALSE);
+  gtk_menu_button_set_create_popup_func (self->write_menu, fill_write_menu, self, NULL);
   gtk_range_set_range (self->stalls, 0, ELECTOR_TOOLS_MAX_QUARTERS);
+}
+
+/* Leaves only the partition and single writes. */
+void
+elector_troubles_set_brief (ElectorTroubles *self)
+{
+  gtk_widget_set_visible (GTK_WIDGET (self->client), FALSE);
+  gtk_widget_set_visible (GTK_WIDGET (self->quality), FALSE);
 }

@@ -8,3 +8,5 @@
 
 #define ELECTOR_TYPE_TROUBLES (elector_troubles_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorTroubles, elector_troubles, ELECTOR, TROUBLES, ElectorView)
+
+void elector_troubles_set_brief (ElectorTroubles *self);

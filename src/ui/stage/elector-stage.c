@@ -82,8 +82,8 @@ struct _ElectorStage
   ElectorStagePointer pointer;
   GtkWidget *grid;       /* an ElectorLogGridView after the node views, or NULL; a narrow stage may hide it */
   GtkWidget *grid_button; /* requests the grid on a narrow stage; NULL unless the user has that choice */
-  gboolean has_short_logs; /* Nothing had been written when the run last stood still. */
-  gconstpointer grid_scenario; /* for which that was decided; only to be compared */
+  gboolean has_short_logs; /* The scenario plans no writes, and its logs did not differ when it was opened. */
+  ElectorScenario *grid_scenario; /* for which that was decided; weak */
   gboolean needs_grid;   /* A stage that is one of several shows logs only on request. */
 };
 
@@ -542,6 +542,13 @@ elector_stage_describe (ElectorStage *self, gboolean in_full)
   if (elector_simulation_is_at_point (self->simulation))
     elector_speech_append (text, elector_scenario_get_point_text (elector_simulation_get_scenario (self->simulation)));
   elector_speech_append (text, words);
+  if (in_full && !shows_step (self) && state->client.asked > 0 && elector_write_strip_applies (state, NULL))
+    {
+      g_autofree char *writes = elector_write_strip_describe (elector_simulation_get_trace (self->simulation),
+                                                              elector_simulation_get_position (self->simulation), state);
+
+      elector_speech_append (text, writes);
+    }
   if (self->narration == ELECTOR_NARRATION_NEVER)
     return g_string_free (text, FALSE);
   if (beat != NULL && !in_full)
@@ -605,16 +612,11 @@ update_grid (ElectorStage *self)
   gboolean has_choice = is_free_play (self) && elector_protocol_shows_log (state->config->protocol);
   gboolean wanted = elector_focus_shows_logs (self->step_focus, state, has_choice || has_logs (self));
 
-  /* The grid gets wider only while the run stands still, so that no node moves while it plays. */
-  if (!elector_simulation_get_playing (self->simulation)
-      || self->grid_scenario != elector_simulation_get_scenario (self->simulation))
+  /* The grid keeps its width throughout a run, so that no node moves. */
+  if (g_set_weak_pointer (&self->grid_scenario, elector_simulation_get_scenario (self->simulation)))
     {
-      gboolean is_short = has_choice && !has_logs (self);
-
-      if (is_short != self->has_short_logs)
-        gtk_widget_queue_allocate (GTK_WIDGET (self));
-      self->has_short_logs = is_short;
-      self->grid_scenario = elector_simulation_get_scenario (self->simulation);
+      self->has_short_logs = !has_logs (self);
+      gtk_widget_queue_allocate (GTK_WIDGET (self));
     }
   if (!wanted)
     g_clear_pointer (&self->grid, gtk_widget_unparent);
@@ -739,21 +741,23 @@ allocate_view (ElectorStage *self, guint i)
                                                                             (float) round (place.y - size / 2.0))));
 }
 
-/* Puts the button at the end of the resource's band, if the stage is narrow. Returns whether the grid is shown. */
+/* Puts the button at the end of the resource's band, if the stage is narrow, or if the run is from a forecast or an
+ * experiment, whose subject is the election. Returns whether the grid is shown. */
 static gboolean
 allocate_grid_button (ElectorStage *self, int width, int height)
 {
   ElectorPen *pen = elector_view_get_pen (self, NULL);
-  gboolean is_wide = width >= GRID_WIDTH * elector_pen_get_font_size (pen);
+  const char *tag = elector_scenario_get_tag (elector_simulation_get_scenario (self->simulation));
+  gboolean is_shown = width >= GRID_WIDTH * elector_pen_get_font_size (pen) && g_strcmp0 (tag, "experiment") != 0;
   int band = get_resource_height (self, pen);
   GtkRequisition size;
 
-  gtk_widget_set_child_visible (self->grid_button, !is_wide);
+  gtk_widget_set_child_visible (self->grid_button, !is_shown);
   gtk_widget_get_preferred_size (self->grid_button, NULL, &size);
   gtk_widget_size_allocate (self->grid_button,
                             &(GtkAllocation) { width - size.width, height - (band + size.height) / 2, size.width,
                                                size.height }, -1);
-  return is_wide || gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (self->grid_button));
+  return is_shown || gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (self->grid_button));
 }
 
 /* Gives the grid its part of an area, and leaves the rest to the nodes. */
@@ -761,7 +765,7 @@ static void
 allocate_grid (ElectorStage *self, guint n_nodes, int *width, int *height)
 {
   ElectorPoint rest = { *width, *height };
-  ElectorBox area = elector_log_layout_split_stage (n_nodes, self->step_focus, self->has_short_logs,
+  ElectorBox area = elector_log_layout_split_stage (n_nodes, self->step_focus, self->has_short_logs && is_free_play (self),
                                                     elector_pen_get_font_size (elector_view_get_pen (self, NULL)),
                                                     &rest);
 
@@ -884,6 +888,46 @@ paint_invitation (ElectorStage *self, ElectorPen *pen, const ElectorState *state
   elector_stage_callout_paint (pen, &self->scene, state, id, text, question);
 }
 
+/* Returns the band of the resource or the writes, which has no height while it is empty. */
+static ElectorBox
+get_band (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
+{
+  gboolean has_button = self->grid_button != NULL && gtk_widget_get_child_visible (self->grid_button);
+  int height = get_resource_height (self, pen);
+
+  return (ElectorBox) { 0, gtk_widget_get_height (GTK_WIDGET (self)) - height,
+                        gtk_widget_get_width (GTK_WIDGET (self))
+                          - (has_button ? gtk_widget_get_allocated_width (self->grid_button) : 0),
+                        elector_focus_shows_resource (self->step_focus, state) ? height : 0 };
+}
+
+/* Finds the write that the strip shows at a place. */
+gboolean
+elector_stage_find_write (ElectorStage *self, double x, double y, ElectorWriteChange *write)
+{
+  const ElectorState *state = elector_simulation_get_state (self->simulation);
+  ElectorPen *pen = elector_view_get_pen (self, NULL);
+  ElectorBox band = get_band (self, pen, state);
+  double text_scale = pen->text_scale;
+  g_autoptr (GArray) cells = NULL;
+
+  if (y < band.y || y >= band.y + band.height || !elector_write_strip_applies (state, self->step_focus))
+    return FALSE;
+  pen->text_scale = elector_screen_pen_get_slide_scale (pen, GTK_WIDGET (self));
+  cells = elector_write_strip_lay_out (pen, elector_simulation_get_trace (self->simulation),
+                                       elector_simulation_get_position (self->simulation), state, band);
+  pen->text_scale = text_scale;
+  for (guint i = 0; i < cells->len; i++)
+    {
+      const ElectorWriteCell *cell = &g_array_index (cells, ElectorWriteCell, i);
+
+      *write = cell->write;
+      if (x >= cell->box.x && x < cell->box.x + cell->box.width)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* The figure of a lesson is below the nodes, and the resource below that. */
 static void
 paint_bands (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
@@ -891,17 +935,15 @@ paint_bands (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
   double width = gtk_widget_get_width (GTK_WIDGET (self)), bottom = gtk_widget_get_height (GTK_WIDGET (self));
   double figure_height = elector_focus_get_figure_height (self->step_focus, bottom);
   double text_scale = pen->text_scale;
-  gboolean has_button = self->grid_button != NULL && gtk_widget_get_child_visible (self->grid_button);
+  ElectorBox band = get_band (self, pen, state);
 
-  bottom -= get_resource_height (self, pen);
   pen->text_scale = elector_screen_pen_get_slide_scale (pen, GTK_WIDGET (self));
-  if (get_resource_height (self, pen) > 0 && elector_focus_shows_resource (self->step_focus, state))
+  if (band.height > 0)
     elector_resource_paint (pen, elector_simulation_get_trace (self->simulation),
-                            elector_simulation_get_position (self->simulation), state, self->step_focus, bottom,
-                            width - (has_button ? gtk_widget_get_allocated_width (self->grid_button) : 0));
+                            elector_simulation_get_position (self->simulation), state, self->step_focus, band.y, band.width);
   pen->text_scale = text_scale;
   if (figure_height > 0)
-    elector_focus_paint_figure (self->step_focus, pen, bottom - figure_height, width, figure_height);
+    elector_focus_paint_figure (self->step_focus, pen, band.y - figure_height, width, figure_height);
 }
 
 static void
@@ -1091,6 +1133,7 @@ elector_stage_changed (ElectorView *view, ElectorSimulation *simulation)
   remove_views (self, 0, self->views->len);
   g_clear_pointer (&self->grid, gtk_widget_unparent);
   g_clear_pointer (&self->grid_button, gtk_widget_unparent);
+  g_clear_weak_pointer (&self->grid_scenario);
   if (nodes != NULL)
     items_changed_cb (self, 0, 0, g_list_model_get_n_items (nodes), nodes);
   elector_stage_pointer_set_simulation (&self->pointer, simulation);
@@ -1255,4 +1298,11 @@ const ElectorStageScene *
 elector_stage_get_scene (ElectorStage *self)
 {
   return &self->scene;
+}
+
+/* Lets the line of a partition also begin on the background of an ancestor, which looks like the stage. */
+void
+elector_stage_extend_to (ElectorStage *self, GtkWidget *ancestor)
+{
+  elector_stage_pointer_add_drag (&self->pointer, ancestor);
 }

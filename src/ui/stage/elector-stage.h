@@ -16,6 +16,7 @@
 
 #pragma once
 
+#include "scene/write-strip.h"
 #include "scene/stage-scene.h"
 #include "trace/focus.h"
 #include "ui/widgets/elector-view.h"
@@ -45,3 +46,5 @@ void elector_stage_set_first (ElectorStage *self, ElectorStage *first);
 void elector_stage_set_needs_grid (ElectorStage *self, gboolean needs_grid);
 guint elector_stage_get_current (ElectorStage *self);
 const ElectorStageScene *elector_stage_get_scene (ElectorStage *self);
+void elector_stage_extend_to (ElectorStage *self, GtkWidget *ancestor);
+gboolean elector_stage_find_write (ElectorStage *self, double x, double y, ElectorWriteChange *write);

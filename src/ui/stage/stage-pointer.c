@@ -5,6 +5,8 @@
 #include "core/node-text.h"
 #include "scene/stage-paint.h"
 #include "session/fault-tools.h"
+#include "elector-node-disc.h"
+#include "elector-stage.h"
 #include "stage-menu.h"
 
 #include <glib/gi18n-lib.h>
@@ -31,6 +33,40 @@ static gboolean
 is_empty (ElectorStagePointer *self, double x, double y)
 {
   return gtk_widget_pick (self->stage, x, y, GTK_PICK_DEFAULT) == self->stage;
+}
+
+/* Whether a line can begin at a place in the stage or an ancestor. The stage has a gesture of its own. */
+static gboolean
+is_background (ElectorStagePointer *self, GtkWidget *widget, double x, double y)
+{
+  for (GtkWidget *part = gtk_widget_pick (widget, x, y, GTK_PICK_DEFAULT); part != widget; part = gtk_widget_get_parent (part))
+    if (part == NULL || part == self->stage || ELECTOR_IS_NODE_DISC (part) || GTK_IS_BUTTON (part))
+      return FALSE;
+  return gtk_widget_get_mapped (self->stage);
+}
+
+/* --- Writes --- */
+
+static gboolean
+find_write (ElectorStagePointer *self, double x, double y, ElectorWriteChange *write)
+{
+  return is_ready (self) && elector_stage_find_write (ELECTOR_STAGE (self->stage), x, y, write);
+}
+
+static char *
+format_write_tooltip (ElectorStagePointer *self, const ElectorWriteChange *write)
+{
+  g_autofree char *text = elector_write_change_format (write, elector_simulation_get_state (self->simulation)->config);
+
+  return g_strdup_printf (_("%s. Click to go to that event."), text);
+}
+
+static void
+go_to_write (ElectorStagePointer *self, const ElectorWriteChange *write)
+{
+  elector_simulation_set_playing (self->simulation, FALSE);
+  elector_simulation_seek (self->simulation,
+                           elector_trace_find_event_end (elector_simulation_get_trace (self->simulation), write->position));
 }
 
 /* --- Links --- */
@@ -88,10 +124,14 @@ set_hover (ElectorStagePointer *self, const ElectorLink *link, guint slot)
 static void
 motion_cb (ElectorStagePointer *self, double x, double y)
 {
+  ElectorWriteChange write;
   ElectorLink link;
 
-  if (!self->pressed && self->menu == NULL)
-    set_hover (self, find_link (self, x, y, &link) ? &link : NULL, find_message (self, x, y));
+  if (self->pressed || self->menu != NULL)
+    return;
+  set_hover (self, find_link (self, x, y, &link) ? &link : NULL, find_message (self, x, y));
+  if (!self->hovers && self->slot == G_MAXUINT)
+    gtk_widget_set_cursor_from_name (self->stage, find_write (self, x, y, &write) ? "pointer" : NULL);
 }
 
 static void
@@ -143,6 +183,7 @@ static gboolean
 tooltip_cb (ElectorStagePointer *self, int x, int y, gboolean keyboard, GtkTooltip *tooltip)
 {
   g_autofree char *text = NULL;
+  ElectorWriteChange write;
   ElectorLink link;
   guint slot;
 
@@ -153,6 +194,8 @@ tooltip_cb (ElectorStagePointer *self, int x, int y, gboolean keyboard, GtkToolt
     text = format_message_tooltip (self, slot);
   else if (find_link (self, x, y, &link))
     text = format_tooltip (self, &link);
+  else if (find_write (self, x, y, &write))
+    text = format_write_tooltip (self, &write);
   else if (find_site (self, x, y, TRUE) != ELECTOR_NO_SITE)
     text = g_strdup_printf (_("%s. Click to crash, recover or isolate this site."),
                             elector_config_name_site (elector_simulation_get_state (self->simulation)->config,
@@ -189,6 +232,7 @@ click (ElectorStagePointer *self, double x, double y)
 {
   const ElectorState *state = elector_simulation_get_state (self->simulation);
   guint slot = self->pressed_slot;
+  ElectorWriteChange write;
   ElectorLink link;
 
   if (slot < state->n_flights && state->flights[slot].from != ELECTOR_NO_NODE
@@ -196,6 +240,8 @@ click (ElectorStagePointer *self, double x, double y)
     popup_for_message (self, slot, x, y);
   else if (find_site (self, x, y, TRUE) != ELECTOR_NO_SITE)
     elector_stage_menu_popup_for_site (self->stage, self->simulation, find_site (self, x, y, TRUE), x, y);
+  else if (find_write (self, x, y, &write))
+    go_to_write (self, &write);
   else if (!find_link (self, x, y, &link))
     gtk_widget_activate_action (self->stage, "stage.deselect", NULL);
   else if (!elector_tools_toggle_link (self->simulation, link.from, link.to))
@@ -286,13 +332,18 @@ divide (ElectorStagePointer *self, guint16 **sides)
 static void
 drag_begin_cb (ElectorStagePointer *self, double x, double y, GtkGesture *gesture)
 {
-  self->carried = is_ready (self) ? find_split_node (self, x, y) : ELECTOR_NO_NODE;
+  GtkWidget *widget = gtk_event_controller_get_widget (GTK_EVENT_CONTROLLER (gesture));
+  ElectorNodeId carried = widget == self->stage && is_ready (self) ? find_split_node (self, x, y) : ELECTOR_NO_NODE;
+
   if (!elector_stage_menu_is_outside (GTK_EVENT_CONTROLLER (gesture)) || !is_ready (self)
-      || (self->carried == ELECTOR_NO_NODE && !is_empty (self, x, y)))
+      || (carried == ELECTOR_NO_NODE && !is_background (self, widget, x, y)))
     {
       gtk_gesture_set_state (gesture, GTK_EVENT_SEQUENCE_DENIED);
       return;
     }
+  gtk_widget_translate_coordinates (widget, self->stage, x, y, &x, &y);
+  self->gesture = gesture;
+  self->carried = carried;
   self->pressed = TRUE;
   self->pressed_slot = find_message (self, x, y);
   self->pressed_time = elector_simulation_get_time (self->simulation);
@@ -302,7 +353,7 @@ drag_begin_cb (ElectorStagePointer *self, double x, double y, GtkGesture *gestur
 static void
 drag_update_cb (ElectorStagePointer *self, double dx, double dy, GtkGesture *gesture)
 {
-  if (!self->pressed)
+  if (!self->pressed || gesture != self->gesture)
     return;
   self->line.end = (ElectorPoint) { self->line.start.x + dx, self->line.start.y + dy };
   if (!self->draws && hypot (dx, dy) < DRAG_DISTANCE)
@@ -320,7 +371,7 @@ drag_end_cb (ElectorStagePointer *self, double dx, double dy, GtkGesture *gestur
   gboolean pressed = self->pressed, draws = self->draws;
   guint n_left;
 
-  if (!pressed || !is_ready (self))
+  if (!pressed || gesture != self->gesture || !is_ready (self))
     return;
   self->line.end = (ElectorPoint) { self->line.start.x + dx, self->line.start.y + dy };
   n_left = divide (self, &sides);
@@ -478,12 +529,32 @@ add_escape (ElectorStagePointer *self)
   add (self, shortcuts);
 }
 
+static void
+drag_cancel_cb (ElectorStagePointer *self, GdkEventSequence *sequence, GtkGesture *gesture)
+{
+  if (gesture == self->gesture)
+    elector_stage_pointer_reset (self);
+}
+
+/* widget is the stage, or an ancestor that it never leaves. */
+void
+elector_stage_pointer_add_drag (ElectorStagePointer *self, GtkWidget *widget)
+{
+  GtkGesture *drag = gtk_gesture_drag_new ();
+
+  g_signal_connect_swapped (drag, "drag-begin", G_CALLBACK (drag_begin_cb), self);
+  g_signal_connect_swapped (drag, "drag-update", G_CALLBACK (drag_update_cb), self);
+  g_signal_connect_swapped (drag, "drag-end", G_CALLBACK (drag_end_cb), self);
+  g_signal_connect_swapped (drag, "cancel", G_CALLBACK (drag_cancel_cb), self);
+  gtk_widget_add_controller (widget, GTK_EVENT_CONTROLLER (drag));
+}
+
 /* self and scene live as long as stage does. */
 void
 elector_stage_pointer_init (ElectorStagePointer *self, GtkWidget *stage, const ElectorStageScene *scene)
 {
   GtkEventController *motion = gtk_event_controller_motion_new ();
-  GtkGesture *drag = gtk_gesture_drag_new (), *secondary = gtk_gesture_click_new ();
+  GtkGesture *secondary = gtk_gesture_click_new ();
   GtkGesture *long_press = gtk_gesture_long_press_new ();
 
   *self = (ElectorStagePointer) { .stage = stage, .scene = scene, .slot = G_MAXUINT, .pressed_slot = G_MAXUINT };
@@ -491,11 +562,7 @@ elector_stage_pointer_init (ElectorStagePointer *self, GtkWidget *stage, const E
   g_signal_connect_swapped (motion, "leave", G_CALLBACK (leave_cb), self);
   add (self, motion);
 
-  g_signal_connect_swapped (drag, "drag-begin", G_CALLBACK (drag_begin_cb), self);
-  g_signal_connect_swapped (drag, "drag-update", G_CALLBACK (drag_update_cb), self);
-  g_signal_connect_swapped (drag, "drag-end", G_CALLBACK (drag_end_cb), self);
-  g_signal_connect_swapped (drag, "cancel", G_CALLBACK (elector_stage_pointer_reset), self);
-  add (self, drag);
+  elector_stage_pointer_add_drag (self, stage);
 
   gtk_gesture_single_set_button (GTK_GESTURE_SINGLE (secondary), GDK_BUTTON_SECONDARY);
   g_signal_connect_swapped (secondary, "released", G_CALLBACK (secondary_cb), self);

@@ -27,6 +27,7 @@ typedef struct
   ElectorNodeId carried; /* it was pressed on this node of a split network; or 0 */
   gboolean draws;   /* a line, from where it was pressed; or carries that node */
   ElectorSegment line;
+  GtkGesture *gesture; /* of the last press; only to be compared */
 } ElectorStagePointer;
 
 void elector_stage_pointer_init (ElectorStagePointer *self, GtkWidget *stage, const ElectorStageScene *scene);
@@ -35,3 +36,4 @@ void elector_stage_pointer_reset (ElectorStagePointer *self);
 
 void elector_stage_pointer_snapshot_ground (ElectorStagePointer *self, ElectorPen *pen);
 void elector_stage_pointer_snapshot_line (ElectorStagePointer *self, ElectorPen *pen);
+void elector_stage_pointer_add_drag (ElectorStagePointer *self, GtkWidget *widget);

@@ -37,4 +37,9 @@ struct _ElectorPresentableInterface
   /* Whether previous() has nothing to go back to. If the course has led to this page, its last slide is then shown.
    * May be NULL. */
   gboolean (*is_at_start) (ElectorPresentable *self);
+
+  /* Its controls include the button below. Otherwise the window shows one in its corner. */
+  gboolean has_leave_button;
 };
+
+GtkWidget *elector_presentable_new_leave_button (void);

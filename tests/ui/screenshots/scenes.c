@@ -2,6 +2,7 @@
 
 #include "scenes.h"
 
+#include "run-fixture.h"
 #include "ui/assignment/window-assignment.h"
 #include "ui/code/elector-code-text.h"
 #include "ui/lab/elector-lab-page.h"
@@ -58,6 +59,17 @@ show_simulate (ElectorWindow *window)
   while (elector_simulation_get_state (simulation)->nodes[3].status.role != ELECTOR_ROLE_LEADER)
     pause_at (simulation, elector_simulation_get_time (simulation) + ELECTOR_MSEC);
   pause_at (simulation, elector_simulation_get_time (simulation) + 25 * ELECTOR_MSEC);
+}
+
+static void
+show_write (ElectorWindow *window)
+{
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+  g_autoptr (ElectorScenario) scenario = run_fixture_make ("[run]\nalgorithm=raft\n[faults]\n1=2s partition 1,5|2,3,4\n"
+                                                           "2=5s write leader\n3=5.5s write 5\n4=6s heal\n");
+
+  elector_simulation_set_scenario (simulation, scenario);
+  pause_at (simulation, 6300 * ELECTOR_MSEC);
 }
 
 static gboolean
@@ -387,6 +399,7 @@ show_help (ElectorWindow *window)
 
 const Scene scenes[] = {
   { "simulate", show_simulate, TRUE },
+  { "write", show_write, TRUE },
   { "learn", show_learn, TRUE },
   { "exercise", show_exercise, TRUE },
   { "lesson", show_lesson, TRUE },

@@ -1,0 +1,300 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* All panes show one moment, the nodes stay in place, and a write can be followed, presented and exported. */
+
+#include "run-fixture.h"
+#include "ui-fixture.h"
+#include "run/code-lights.h"
+#include "ui/code/code-view-private.h"
+#include "ui/elector-export-dialog.h"
+#include "ui/showdown/elector-showdown-page.h"
+#include "ui/simulate/elector-side-panel.h"
+#include "ui/stage/elector-log-grid-view.h"
+#include "ui/stage/elector-node-disc.h"
+#include "ui/stage/elector-stage.h"
+#include "ui/widgets/elector-presentable.h"
+#include "ui/widgets/helpers.h"
+
+typedef struct
+{
+  GtkWidget *window;
+  GtkWidget *page;
+  GtkWidget *stage;
+  ElectorSimulation *simulation;
+  gint64 now;
+  guint n_frames;
+  guint n_compared;
+} Fixture;
+
+static gint64
+clock_cb (gpointer self)
+{
+  return ((Fixture *) self)->now;
+}
+
+static void
+set_up (Fixture *self, gconstpointer data)
+{
+  g_settings_set_int (elector_settings_get (), "window-width", 1280);
+  g_settings_set_int (elector_settings_get (), "window-height", 768);
+  self->window = GTK_WIDGET (elector_window_new (NULL));
+  self->simulation = ui_fixture_get_simulation (ELECTOR_WINDOW (self->window));
+  self->page = ui_fixture_get_child (self->window, "simulate");
+  self->stage = ui_fixture_get_child (self->page, "stage");
+  gtk_widget_activate_action (self->window, "win.discard-lost", NULL);
+  elector_simulation_set_clock (self->simulation, clock_cb, self);
+  gtk_window_present (GTK_WINDOW (self->window));
+}
+
+static void
+tear_down (Fixture *self, gconstpointer data)
+{
+  ui_fixture_close (GTK_WINDOW (self->window));
+}
+
+/* --- One moment --- */
+
+static void
+painted_cb (Fixture *self)
+{
+  ElectorCodeView *code = elector_side_panel_get_code (ui_fixture_get_child (self->page, "panel"));
+  ElectorTrace *trace = elector_simulation_get_trace (self->simulation);
+  guint step = elector_simulation_get_step (self->simulation);
+
+  if (self->n_frames == 0)
+    g_assert_cmpint (elector_simulation_get_time (self->simulation), ==, 0);
+  g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (code->view)));
+  g_assert_cmpint (gtk_widget_get_width (GTK_WIDGET (code)), >, 350);
+  if (step > 0 && self->n_frames >= 5)
+    {
+      int line = elector_code_lights_find_line (elector_code_view_get_listing (code), trace, step);
+      g_autofree char *title =
+          g_strdup_printf ("Line %d · run by node %u", line + 1, elector_trace_get_record (trace, step)->node);
+
+      g_assert_cmpstr (gtk_label_get_text (code->status_title), ==, title);
+      g_assert_nonnull (elector_code_lights_find (code->lights, (guint) line));
+      self->n_compared++;
+    }
+  if (++self->n_frames % 30 == 5)
+    elector_simulation_toggle_crash (self->simulation, 5);
+  self->now += 500 * ELECTOR_MSEC;
+}
+
+static gboolean
+has_played (gpointer self)
+{
+  return ((Fixture *) self)->n_frames >= 120;
+}
+
+static void
+test_one_moment (Fixture *self, gconstpointer data)
+{
+  GdkFrameClock *clock = gtk_widget_get_frame_clock (self->window);
+
+  self->now = 5 * ELECTOR_SEC; /* The window takes long to appear. */
+  g_signal_connect_swapped (clock, "after-paint", G_CALLBACK (painted_cb), self);
+  ui_fixture_wait_until (has_played, self);
+  g_signal_handlers_disconnect_by_data (clock, self);
+  g_assert_cmpuint (self->n_compared, >, 20);
+}
+
+/* --- Writes --- */
+
+static void
+pass (Fixture *self, guint seconds)
+{
+  ElectorTime time = elector_simulation_get_time (self->simulation) + seconds * ELECTOR_SEC;
+
+  elector_run_advance (elector_simulation_get_run (self->simulation), time);
+  if (seconds > 0)
+    elector_simulation_seek_time (self->simulation, time);
+  for (guint i = 0; i < 3; i++)
+    ui_fixture_wait_frame (self->window);
+}
+
+static void
+show (Fixture *self, const char *text)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
+
+  elector_simulation_set_scenario (self->simulation, scenario);
+  pass (self, 3);
+}
+
+static void
+press (Fixture *self, const char *id, guint seconds)
+{
+  GtkWidget *button = ui_fixture_get_child (ui_fixture_get_child (self->page, "troubles"), id);
+
+  g_assert_true (gtk_widget_get_mapped (button));
+  g_signal_emit_by_name (button, "clicked");
+  pass (self, seconds);
+}
+
+static void
+drag (GtkWidget *widget, double x, double y, double dx, double dy)
+{
+  gpointer gesture = ui_fixture_find_controller (widget, GTK_TYPE_GESTURE_DRAG);
+
+  g_signal_emit_by_name (gesture, "drag-begin", x, y);
+  g_signal_emit_by_name (gesture, "drag-update", dx, dy);
+  g_signal_emit_by_name (gesture, "drag-end", dx, dy);
+}
+
+static void
+test_discarded_write (Fixture *self, gconstpointer data)
+{
+  g_autofree char *text = NULL;
+  graphene_rect_t before, after;
+  ElectorWriteChange write;
+  GtkWidget *node = NULL;
+  int y = 0;
+
+  show (self, "[run]\nalgorithm=raft\n");
+  press (self, "split", 0);
+  node = ui_fixture_find (self->stage, ELECTOR_TYPE_NODE_DISC);
+  g_assert_true (gtk_widget_compute_bounds (node, self->window, &before));
+  pass (self, 5);
+  g_assert_nonnull (ui_fixture_find_label (self->page, "Write to 5"));
+  press (self, "write", 1);
+  press (self, "write_other", 1);
+  elector_simulation_set_playing (self->simulation, FALSE);
+  pass (self, 0);
+  g_assert_true (gtk_widget_compute_bounds (node, self->window, &after));
+  g_assert_true (graphene_rect_equal (&before, &after));
+
+  press (self, "split", 2);
+  text = elector_stage_describe (ELECTOR_STAGE (self->stage), TRUE);
+  g_assert_nonnull (strstr (text, ": accepted; w2 to node 5: discarded, never confirmed."));
+  y = gtk_widget_get_height (self->stage) - 20;
+  g_assert_true (elector_stage_find_write (ELECTOR_STAGE (self->stage), 300, y, &write));
+  g_assert_cmpint (write.fate, ==, ELECTOR_WRITE_DISCARDED);
+  drag (self->stage, 300, y, 0, 0);
+  g_assert_cmpint (elector_simulation_get_time (self->simulation), ==,
+                   elector_trace_get_record (elector_simulation_get_trace (self->simulation), write.position)->time);
+}
+
+static void
+test_write_targets (Fixture *self, gconstpointer data)
+{
+  GtkWidget *troubles = ui_fixture_get_child (self->page, "troubles");
+
+  show (self, "[run]\nalgorithm=bully\n");
+  press (self, "write", 0);
+  g_assert_cmpuint (elector_run_get_last (elector_simulation_get_run (self->simulation))->fault.node, ==, 5);
+  press (self, "split", 3);
+  press (self, "write", 1);
+  press (self, "write_other", 1);
+  g_assert_cmpuint (elector_simulation_get_state (self->simulation)->client.lost, ==, 1);
+  ui_fixture_do (self->simulation, "partition 1,5|2|3,4");
+  pass (self, 3);
+  g_assert_false (gtk_widget_get_mapped (ui_fixture_get_child (troubles, "write")));
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (troubles, "write_menu")));
+}
+
+static void
+test_line_from_the_header (Fixture *self, gconstpointer data)
+{
+  show (self, "[run]\nalgorithm=bully\n");
+  drag (ui_fixture_get_child (self->page, "stage_area"), 310, 60, 190, 460);
+  g_assert_true (elector_simulation_get_network (self->simulation)->partitioned);
+}
+
+static void
+test_forecast_hides_logs (Fixture *self, gconstpointer data)
+{
+  show (self, "tag=experiment\n[run]\npreset=mongodb\n");
+  g_assert_false (gtk_widget_get_mapped (ui_fixture_find (self->stage, ELECTOR_TYPE_LOG_GRID_VIEW)));
+  show (self, "[run]\npreset=mongodb\n");
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_find (self->stage, ELECTOR_TYPE_LOG_GRID_VIEW)));
+}
+
+static void
+test_showdown_caption (Fixture *self, gconstpointer data)
+{
+  GtkWidget *page = NULL;
+  ElectorShowdown *showdown = NULL;
+
+  gtk_widget_activate_action (self->window, "win.show-page", "s", "showdown");
+  page = ui_fixture_find (self->window, ELECTOR_TYPE_SHOWDOWN_PAGE);
+  showdown = elector_showdown_page_get_showdown (ELECTOR_SHOWDOWN_PAGE (page));
+  for (int has_fault = FALSE; has_fault <= TRUE; has_fault++)
+    {
+      gtk_widget_activate_action (page, "showdown.show-claim", "s", "ping-pong");
+      for (ElectorNodeId node = 1; node <= 3 && has_fault; node++)
+        elector_simulation_toggle_crash (elector_showdown_get_contestant (showdown, 0), node);
+      elector_player_set_playing (ELECTOR_PLAYER (showdown), FALSE);
+      while (elector_simulation_get_time (elector_showdown_get_contestant (showdown, 0)) < 13 * ELECTOR_SEC)
+        elector_player_seek_time (ELECTOR_PLAYER (showdown), 13 * ELECTOR_SEC);
+      pass (self, 0);
+      g_assert_cmpint (strstr (gtk_label_get_text (ui_fixture_get_child (page, "reason")), "it follows the new leader")
+                           == NULL,
+                       ==, has_fault);
+    }
+}
+
+/* --- Presenting and exporting --- */
+
+static void
+test_presentation_bar (Fixture *self, gconstpointer data)
+{
+  GtkWidget *leave = gtk_widget_get_last_child (ui_fixture_get_child (self->page, "controls_overlay"));
+
+  show (self, "[run]\nalgorithm=raft\n");
+  for (int is_lesson = FALSE; is_lesson <= TRUE; is_lesson++)
+    {
+      if (is_lesson)
+        gtk_widget_activate_action (self->window, "win.show-lesson-step", "(su)", "raft-election", 1);
+      ui_fixture_act (self->window, "win.hall");
+      ELECTOR_PRESENTABLE_GET_IFACE (self->page)
+          ->present (ELECTOR_PRESENTABLE (self->page), ELECTOR_PRESENTATION_CONTROLS);
+      g_assert_cmpint (gtk_widget_is_visible (ui_fixture_get_child (self->page, "bar_troubles")), ==, !is_lesson);
+      g_assert_true (gtk_widget_is_visible (leave));
+      g_signal_emit_by_name (leave, "clicked");
+      g_assert_false (gtk_widget_has_css_class (self->window, "hall"));
+    }
+}
+
+static gboolean
+has_picture (gpointer picture)
+{
+  return gtk_picture_get_paintable (picture) != NULL;
+}
+
+static void
+test_export (Fixture *self, gconstpointer data)
+{
+  g_autoptr (GList) windows = NULL;
+  GtkWidget *dialog = NULL;
+
+  show (self, "[run]\nalgorithm=raft\n");
+  ui_fixture_act (self->page, "simulate.maximize-diagram");
+  pass (self, 1);
+  ui_fixture_act (self->window, "win.export");
+  windows = gtk_window_list_toplevels ();
+  for (GList *item = windows; item != NULL; item = item->next)
+    dialog = ELECTOR_IS_EXPORT_DIALOG (item->data) ? item->data : dialog;
+  g_assert_cmpuint (adw_combo_row_get_selected (ui_fixture_get_child (dialog, "subject")), ==, ELECTOR_EXPORT_TIMELINE);
+  g_assert_cmpstr (
+      gtk_string_object_get_string (adw_combo_row_get_selected_item (ui_fixture_get_child (dialog, "stretch"))), ==,
+      "The Visible Part");
+  ui_fixture_wait_until (has_picture, ui_fixture_get_child (dialog, "preview"));
+  ui_fixture_act (dialog, "export.copy");
+  g_assert_true (gdk_content_formats_contain_mime_type (
+      gdk_clipboard_get_formats (gtk_widget_get_clipboard (self->window)), "image/png"));
+}
+
+int
+main (int argc, char *argv[])
+{
+  ui_fixture_init (&argc, &argv);
+  g_test_add ("/steady-stage/one-moment", Fixture, NULL, set_up, test_one_moment, tear_down);
+  g_test_add ("/steady-stage/discarded-write", Fixture, NULL, set_up, test_discarded_write, tear_down);
+  g_test_add ("/steady-stage/write-targets", Fixture, NULL, set_up, test_write_targets, tear_down);
+  g_test_add ("/steady-stage/line-from-the-header", Fixture, NULL, set_up, test_line_from_the_header, tear_down);
+  g_test_add ("/steady-stage/forecast-hides-logs", Fixture, NULL, set_up, test_forecast_hides_logs, tear_down);
+  g_test_add ("/steady-stage/presentation-bar", Fixture, NULL, set_up, test_presentation_bar, tear_down);
+  g_test_add ("/steady-stage/export", Fixture, NULL, set_up, test_export, tear_down);
+  g_test_add ("/steady-stage/showdown-caption", Fixture, NULL, set_up, test_showdown_caption, tear_down);
+  return g_test_run ();
+}
