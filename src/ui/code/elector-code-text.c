@@ -436,8 +436,11 @@ gboolean
 elector_code_text_shows_whole_line (ElectorCodeText *self, int line)
 {
   double value = gtk_adjustment_get_value (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self)));
+  int y = 0, height = 0;
 
-  return ABS (find_position (self, line, value) - value) < 1;
+  /* GTK places the lines that it has not measured yet right after the last one that it has. */
+  measure_line (self, line, &y, &height);
+  return height > 0 && self->height > 0 && ABS (find_position (self, line, value) - value) < 1;
 }
 
 /* Whether any part of a line, counted from 0, is in view. */
