@@ -156,6 +156,9 @@ elector_script_encode_fields (ElectorScript *self, const ElectorConfig *config, 
     return;
   if (self->inference.is_active ? elector_script_is_inferred_rejection (self, message->type, object) : says_no (object))
     message->flags = 0;
+  else if (!self->inference.is_active && self->protocol.read_flag != 0
+           && json_is_null (json_object_get (object, "granted")))
+    message->flags = self->protocol.read_flag;
   if (content == NULL)
     message->values[0] = message->values[ELECTOR_FIELDS_VALUE];
   else if (content->kind == ELECTOR_VALUE_NODE)

@@ -19,6 +19,7 @@
 #define DELAY_BOUND_MIN (70 * ELECTOR_MSEC)
 
 #define FLAG_GRANTED 1
+#define FLAG_READ 2
 
 static const ElectorValue term_content = { "term", N_ ("term"), ELECTOR_VALUE_TERM };
 static const ElectorValue votes_value = { "votes", N_ ("Votes"), ELECTOR_VALUE_NUMBER };
@@ -306,6 +307,8 @@ describe_message (ElectorScript *self, guint type)
   self->message_names[type] = twin >= 0 && base->message_names != NULL ? base->message_names[twin] : NULL;
   if (twin >= 0 && base->meanings != NULL)
     self->meanings[type] = base->meanings[twin];
+  if (twin >= 0 && base->read_flag != 0)
+    self->protocol.read_flag = FLAG_READ;
   elector_description_get_meaning (&self->description, name, &self->meanings[type]);
 
   /* Where names do not count, a message has no content either, because that is found by the name of a field. */

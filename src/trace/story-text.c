@@ -25,11 +25,11 @@ guint32
 elector_story_get_read_value (ElectorTrace *trace, guint sent)
 {
   const ElectorRecord *next = elector_trace_get_record (trace, MIN (sent + 1, elector_trace_get_length (trace) - 1));
-  guint flags = elector_trace_get_record (trace, sent)->code;
+  const ElectorProtocol *protocol = elector_trace_get_config (trace)->protocol;
+  gboolean is_read = (elector_trace_get_record (trace, sent)->code & protocol->read_flag) != 0;
 
-  return (flags & elector_trace_get_config (trace)->protocol->read_flag) != 0 && next->kind == ELECTOR_RECORD_CONTENT
-             ? next->b
-             : 0;
+  /* A script's message has fields in the place of values. */
+  return is_read && protocol->script == NULL && next->kind == ELECTOR_RECORD_CONTENT ? next->b : 0;
 }
 
 char *
