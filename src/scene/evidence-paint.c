@@ -177,9 +177,10 @@ paint_mark (const ElectorClaimEvidence *self, ElectorPen *pen, guint count, doub
   else if (count == ELECTOR_EVIDENCE_N_COUNTS)
     pen->box (pen, ELECTOR_COLOR_FOREGROUND, 0.1, x, y, size, size, size / 5, FALSE);
   else if (count == ELECTOR_EVIDENCE_PENDING)
-    elector_write_paint_square (pen, ELECTOR_WRITE_WAITING, x, y, size);
+    elector_write_paint_square (pen, ELECTOR_WRITE_WAITING, (ElectorBox) { x, y, size, size });
   else
-    elector_write_paint_square (pen, is_lost ? ELECTOR_WRITE_LOST : ELECTOR_WRITE_ACCEPTED, x, y, size);
+    elector_write_paint_square (pen, is_lost ? ELECTOR_WRITE_LOST : ELECTOR_WRITE_ACCEPTED,
+                                (ElectorBox) { x, y, size, size });
 }
 
 static guint

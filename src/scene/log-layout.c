@@ -442,6 +442,7 @@ elector_log_layout_init (ElectorLogLayout *self, const ElectorLogGrid *grid, Ele
   self->height = height;
   self->text_size = choose_text_size (grid->rows->len, font_size, width, height);
   self->is_plain = grid->is_plain;
+  self->has_focus = grid->focus != NULL;
   self->knows_commits = grid->logs != NULL;
   self->subtitle = elector_log_grid_get_word (grid, _ ("each entry shows its term"));
   if (grid->logs != NULL && grid->logs->is_unknown)

@@ -59,6 +59,7 @@ typedef struct
   double line_pitch;
   gboolean has_title;
   gboolean is_plain;
+  gboolean has_focus;
   guint n_key_lines;     /* that have room below the table */
   const char *subtitle;  /* interned, like the next one */
   const char *term_text; /* a format with the number of a term */

@@ -72,7 +72,7 @@ typedef struct
 {
   double size;
   const char *prefix;     /* of a term; empty where the cells are narrow */
-  gboolean prefers_write; /* to the term, where only one of them has room */
+  gboolean prefers_write; /* An overwritten entry with room for one label names its write. Lessons discuss terms. */
 } Digits;
 
 /* Writes the term, and the number of the write below or beside it if there is room. */
@@ -147,6 +147,7 @@ paint_entry (ElectorPen *pen, const ElectorLogGridEntry *entry, ElectorBox box, 
   ElectorColor color = get_color (entry);
   double corner = get_corner (&box);
 
+  digits.prefers_write = FALSE;
   if (entry->is_committed || entry->is_lost)
     {
       elector_pen_fill_edged (pen, color, box.x, box.y, box.width, box.height, corner);
@@ -173,7 +174,8 @@ paint_overwritten (ElectorPen *pen, const ElectorLogGridEntry *entry, ElectorBox
   pen->box (pen, entry->is_lost ? color : ELECTOR_COLOR_OUTLINE, 1, box.x, box.y, box.width, box.height,
             get_corner (&box), TRUE);
   strike_out (pen, &box, color);
-  write_entry (pen, entry, &box, ELECTOR_COLOR_FOREGROUND, (Digits) { digits.size * 0.85, digits.prefix, TRUE });
+  write_entry (pen, entry, &box, ELECTOR_COLOR_FOREGROUND,
+               (Digits) { digits.size * 0.85, digits.prefix, digits.prefers_write });
 }
 
 /* The place of a missing write has a broken border. write is its number, or 0 for a sample. */
@@ -412,7 +414,7 @@ static void
 paint_line (const ElectorLogLayout *self, ElectorPen *pen, guint line)
 {
   const ElectorInk dots = { self->digit_size * 0.8, FALSE, ELECTOR_COLOR_DIM, 1 };
-  const Digits digits = { self->digit_size, get_prefix (self) };
+  const Digits digits = { self->digit_size, get_prefix (self), !self->has_focus };
 
   paint_head (self, pen, line);
   paint_focus (self, pen, line);

@@ -31,7 +31,7 @@ elector_write_strip_applies (const ElectorState *state, const ElectorFocus *focu
 }
 
 void
-elector_write_paint_square (ElectorPen *pen, ElectorWriteFate fate, double x, double y, double size)
+elector_write_paint_square (ElectorPen *pen, ElectorWriteFate fate, ElectorBox box)
 {
   /* Only an acknowledged write is filled. */
   static const struct
@@ -48,12 +48,13 @@ elector_write_paint_square (ElectorPen *pen, ElectorWriteFate fate, double x, do
     [ELECTOR_WRITE_FAILED] = { "–", ELECTOR_COLOR_DIM },
     [ELECTOR_WRITE_LOST] = { "×", ELECTOR_COLOR_CUT, TRUE },
   };
+  double size = fmin (box.width, box.height);
   const ElectorInk ink = { size * 0.85, TRUE,
                            looks[fate].is_filled ? ELECTOR_COLOR_ON_MESSAGE : ELECTOR_COLOR_FOREGROUND, 1 };
 
-  pen->box (pen, looks[fate].color, 1, x, y, size, size, size / 5, !looks[fate].is_filled);
+  pen->box (pen, looks[fate].color, 1, box.x, box.y, box.width, box.height, size / 5, !looks[fate].is_filled);
   if (looks[fate].sign != NULL && size >= MIN_SIGNED_SIZE)
-    elector_pen_write (pen, looks[fate].sign, &ink, x + size / 2, y + size / 2, 0.5, G_MAXDOUBLE);
+    elector_pen_write (pen, looks[fate].sign, &ink, box.x + box.width / 2, box.y + box.height / 2, 0.5, G_MAXDOUBLE);
 }
 
 /* --- In words --- */
@@ -213,8 +214,9 @@ paint_cell (const ElectorWriteCell *self, ElectorPen *pen, const ElectorConfig *
   double size = get_square_size (pen), middle = box->y + box->height / 2;
   g_autofree char *name = self->write.is_single ? format_name (&self->write, config) : NULL;
 
-  elector_write_paint_square (pen, self->write.fate, box->x + (name != NULL ? PADDING : 0), round (middle - size / 2),
-                              size);
+  elector_write_paint_square (
+      pen, self->write.fate,
+      (ElectorBox) { box->x + (name != NULL ? PADDING : 0), round (middle - size / 2), size, size });
   if (name == NULL)
     return;
   pen->box (pen, is_lost ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND, is_lost ? 1 : 0.25, box->x, box->y,

@@ -30,5 +30,5 @@ char *elector_write_strip_describe (ElectorTrace *trace, guint position, const E
 /* Returns a text like "w2 to node 3: discarded, never confirmed". */
 char *elector_write_change_format (const ElectorWriteChange *self, const ElectorConfig *config);
 
-/* x and y are its upper left corner. */
-void elector_write_paint_square (ElectorPen *pen, ElectorWriteFate fate, double x, double y, double size);
+/* A box that is too narrow gets no sign. */
+void elector_write_paint_square (ElectorPen *pen, ElectorWriteFate fate, ElectorBox box);

@@ -68,7 +68,6 @@ draw_writes_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpoint
   guint n = MIN (MIN (client->asked, ELECTOR_STATE_N_WRITES), (guint) (width / MARK_PITCH_MIN));
   double pitch = floor (MIN (height * MARK_PITCH, (double) width / MAX (n, 1))), size = floor (pitch * 0.85);
   gboolean has_crosses = size >= MARK_CROSSED * height;
-  const ElectorInk ink = { MIN (0.55 * height, 1.2 * size), TRUE, ELECTOR_COLOR_ON_MESSAGE, 1 };
   ElectorPen pen;
 
   elector_drawing_begin (&pen, GTK_WIDGET (area), cairo_reference (cr));
@@ -76,12 +75,10 @@ draw_writes_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpoint
     {
       const ElectorStateWrite *write = find_write (client, client->asked - n + i + 1);
       gboolean lost = write != NULL && write->lost;
-      ElectorColor color = write == NULL ? ELECTOR_COLOR_OUTLINE : lost ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_ANSWER;
+      ElectorWriteFate fate = write == NULL ? ELECTOR_WRITE_WAITING : lost ? ELECTOR_WRITE_LOST : ELECTOR_WRITE_ACCEPTED;
       double x = i * pitch, top = has_crosses || lost ? 0 : round (MARK_INSET * height);
 
-      pen.box (&pen, color, 1, x, top, size, height - 2 * top, MIN (3, size / 3), write == NULL);
-      if (lost && has_crosses)
-        elector_pen_write (&pen, "×", &ink, x + size / 2, height / 2.0, 0.5, height);
+      elector_write_paint_square (&pen, fate, (ElectorBox) { x, top, size, height - 2 * top });
     }
   elector_drawing_end (&pen);
 }

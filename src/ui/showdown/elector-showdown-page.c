@@ -68,6 +68,7 @@ struct _ElectorShowdownPage
   ElectorShowdownDetails *details;
   ElectorControls *controls;
   GtkToggleButton *details_button;
+  GtkWidget *leave;
   GtkWidget *third_box;
   GtkToggleButton *third;
   GtkLabel *third_name;
@@ -558,6 +559,7 @@ present (ElectorPresentable *page, ElectorPresentation presentation)
 
   self->is_presented = presentation != ELECTOR_PRESENTATION_OFF;
   elector_widget_set_shown (self->controls, presentation != ELECTOR_PRESENTATION_SLIDE);
+  gtk_widget_set_visible (self->leave, self->is_presented);
   /* A resting pointer would emphasize a link. */
   gtk_widget_set_can_target (GTK_WIDGET (self->contestants), presentation != ELECTOR_PRESENTATION_SLIDE);
   if (begins)
@@ -628,6 +630,7 @@ static void
 presentable_init (ElectorPresentableInterface *iface)
 {
   iface->present = present;
+  iface->has_leave_button = TRUE;
   iface->next = show_next;
   iface->previous = show_previous;
   iface->is_at_start = is_at_start;
@@ -681,6 +684,9 @@ elector_showdown_page_init (ElectorShowdownPage *self)
   elector_text_slot_reserve (self->reason_slot, self->reason, _(first->reason));
   g_object_bind_property (self->details_button, "active", self->details_scroller, "visible", G_BINDING_DEFAULT);
   elector_controls_set_are_several (self->controls, GTK_WIDGET (self->details_button), self->third_box);
+  self->leave = elector_presentable_new_leave_button ();
+  gtk_widget_set_visible (self->leave, FALSE);
+  gtk_box_append (GTK_BOX (gtk_widget_get_parent (GTK_WIDGET (self->details_button))), self->leave);
   elector_moves_init (&self->moves, GTK_WIDGET (self), self->controls);
   elector_moves_set_player (&self->moves, ELECTOR_PLAYER (self->showdown));
   elector_view_set_simulation (self->controls, timekeeper);
