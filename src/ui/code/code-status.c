@@ -253,8 +253,9 @@ elector_code_view_follow_run (ElectorView *view, ElectorSimulation *simulation)
    * painted, which is too late for the scrollbar. */
   if (self->trial_line > 0)
     scroll_to_trial_line (self);
-  /* A line that had to stay out of view is revealed as soon as the text may scroll, even if the step is the same. */
-  if (!self->told || self->hides_step)
+  /* A line that had to stay out of view is revealed as soon as the text may scroll, even if the step is the same.
+   * Only a new step ends a selection. */
+  if (!self->told || (self->hides_step && elector_code_buffer_get_selected (self->buffer) < 0))
     elector_code_view_scroll_to_line (self);
   if (!self->told || self->hides_step != is_step_hidden (self))
     {

@@ -233,11 +233,11 @@ page_size_cb (ElectorCodeView *self)
     elector_view_queue_update (self);
 }
 
-/* The text could not scroll while it was unmapped. */
+/* The text could not scroll while it was unmapped. A selected line stays in view. */
 static void
 map_cb (ElectorCodeView *self)
 {
-  self->told = FALSE;
+  self->told &= elector_code_buffer_get_selected (self->buffer) >= 0;
   elector_view_queue_update (self);
 }
 
