@@ -930,7 +930,7 @@ test_steady_controls (void)
     {
       ElectorWindow *window;
       ElectorSimulation *simulation;
-      g_autofree char *first = NULL, *faulty = NULL, *branched = NULL;
+      g_autofree char *first = NULL, *faulty = NULL, *split = NULL, *branched = NULL;
 
       g_settings_reset (elector_settings_get (), "has-crashed-node");
       g_settings_set_int (elector_settings_get (), "window-width", widths[i]);
@@ -943,7 +943,7 @@ test_steady_controls (void)
       first = list_places (window);
 
       g_assert_true (gtk_widget_activate (find_node (window, 5)));
-      ui_fixture_do (simulation, "partition 1,2|3,4,5");
+      ui_fixture_do (simulation, "partition 1,2,3,4|5");
       ui_fixture_do (simulation, "writes 200ms");
       elector_simulation_seek_time (simulation, 3 * ELECTOR_SEC);
       faulty = list_places (window);
@@ -955,6 +955,13 @@ test_steady_controls (void)
       branched = list_places (window);
       g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (ui_fixture_get_child (window, "branch_button"), "button")));
       g_assert_cmpstr (branched, ==, first);
+
+      /* A second leader changes the fault buttons, but moves nothing else. */
+      ui_fixture_do (simulation, "partition 1,2|3,4,5");
+      elector_simulation_seek_time (simulation, 5 * ELECTOR_SEC);
+      g_assert_cmpuint (elector_simulation_get_state (simulation)->n_leaders, ==, 2);
+      split = list_places (window);
+      g_assert_cmpstr (strstr (split, "; 4: "), ==, strstr (first, "; 4: "));
       ui_fixture_close (GTK_WINDOW (window));
     }
   g_settings_reset (elector_settings_get (), "has-crashed-node");

@@ -24,6 +24,7 @@ struct _ElectorTroubles
   guint timer; /* until what was changed is applied */
   double quarters; /* the value of stalls that stands for the present ones */
   ElectorNodeId targets[2]; /* the leaders that the two buttons name, or zeros */
+  gboolean is_cramped; /* The row has wrapped since there are two leaders. */
 
   /* Template children */
   GtkWidget *split; /* Partition, or Heal */
@@ -142,14 +143,19 @@ fill_write_menu (GtkMenuButton *button, gpointer self)
 }
 
 /* Two leaders have a button each, and more have a menu. The second button takes the room of the label "Delay and Loss",
- * because a longer row could wrap, and so move the nodes. */
+ * because a longer row could wrap, and so move the nodes. For the same reason, a row that has wrapped has the menu. */
 static void
 update_writes (ElectorTroubles *self, const ElectorState *state)
 {
   GtkWidget *buttons[] = { self->write, self->write_other };
+  gboolean is_in_menu = gtk_widget_get_ancestor (GTK_WIDGET (self), GTK_TYPE_POPOVER) != NULL;
+  gboolean has_wrapped = gtk_widget_get_height (GTK_WIDGET (self)) > 2 * gtk_widget_get_allocated_height (self->split);
+  gboolean has_pair = FALSE;
 
+  self->is_cramped = state->n_leaders == 2 && !is_in_menu && (self->is_cramped || has_wrapped);
+  has_pair = state->n_leaders == 2 && !self->is_cramped;
   self->targets[0] = self->targets[1] = ELECTOR_NO_NODE;
-  if (state->n_leaders == 2)
+  if (has_pair)
     elector_state_find_leaders (state, self->targets, 2);
   for (guint i = 0; i < G_N_ELEMENTS (buttons); i++)
     {
@@ -158,11 +164,10 @@ update_writes (ElectorTroubles *self, const ElectorState *state)
       if (g_strcmp0 (label, gtk_button_get_label (GTK_BUTTON (buttons[i]))) != 0)
         gtk_button_set_label (GTK_BUTTON (buttons[i]), label);
     }
-  gtk_widget_set_visible (self->write, state->n_leaders <= 2);
-  gtk_widget_set_visible (self->write_other, state->n_leaders == 2);
-  gtk_widget_set_visible (GTK_WIDGET (self->write_menu), state->n_leaders > 2);
-  gtk_widget_set_visible (self->quality_label,
-                          state->n_leaders != 2 || gtk_widget_get_ancestor (GTK_WIDGET (self), GTK_TYPE_POPOVER) != NULL);
+  gtk_widget_set_visible (self->write, state->n_leaders < 2 || has_pair);
+  gtk_widget_set_visible (self->write_other, has_pair);
+  gtk_widget_set_visible (GTK_WIDGET (self->write_menu), state->n_leaders >= 2 && !has_pair);
+  gtk_widget_set_visible (self->quality_label, !has_pair || is_in_menu);
 }
 
 /* --- Slow and lost messages, and stalls --- */
