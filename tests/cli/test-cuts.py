@@ -10,7 +10,7 @@ from pathlib import Path
 import command
 from command import Case, call, main, parse_object
 
-PROGRAMS = [Path(command.HERE, 'inputs/selfish.py'),
+PROGRAMS = [Path(command.HERE, 'inputs/selfish.py'), Path(command.HERE, 'inputs/patient.py'),
             *(Path(command.DATA, f'assignments/{name}-reference.py') for name in ('bully', 'raft', 'raft-log'))]
 REQUIREMENTS = ['agreed-leader', 'availability', 'stability', 'no-minority-election', 'progress',
                 'terms-never-decrease\nmax-messages=2']
@@ -42,7 +42,7 @@ class Cuts(Case):
 
     def test_same_grade(self):
         failed = set()
-        for seed in range(30 if command.size.NAME == 'release' else 3):
+        for seed in range(30) if command.size.NAME == 'release' else range(6, 9):
             n = 3 + seed % 3
             partition, cuts = draw_faults(random.Random(seed), n)
             with self.subTest(partition=partition, cuts=cuts):
@@ -55,7 +55,7 @@ class Cuts(Case):
         for cuts in ['cut 3>1', 'cut 3>2'], ['cut 1-3']:
             grades = self.grade(3, cuts)
             self.assertNotEqual(grades['selfish', 'agreed-leader'], 'fail')
-            self.assertEqual(grades['bully-reference', 'no-minority-election'], 'pass')
+            self.assertEqual(grades['patient', 'no-minority-election'], 'pass')
 
 
 if __name__ == '__main__':

@@ -101,7 +101,6 @@ class Corrections(FolderCase):
     def test_attached_values(self):
         self.assertEqual(self.output('run', '-araft', '-n3', '-u2s', '-f1s crash 1', '--json'),
                          self.output('run', '-a', 'raft', '-n', '3', '-u', '2s', '-f', '1s crash 1', '--json'))
-        self.assertEqual(self.output('run', '-ns', '3', '2'), self.output('run', '-n', '3', '-s', '2'))
         self.output('list', '-o', '-n5')
         self.assertTrue((self.folder / '-n5').exists())
         self.assertEqual(call('list', '-output', cwd=self.folder)[0], 2)

@@ -186,7 +186,7 @@ class Keyboard(unittest.TestCase):
     def setUp(self):
         self.program = Program()
         self.addCleanup(self.program.end)
-        self.program.wait_for('Node 5 is in charge')
+        self.program.wait_for_part('All nodes follow node 5')  # At time 0, a click on a node would start the run.
         self.hands = Hands(self.program)
 
     def wait_for_page(self, name):

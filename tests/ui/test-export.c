@@ -165,7 +165,7 @@ test_offers (void)
   g_assert_true (is_offered (self, "all_row"));
 }
 
-/* All, up to the cursor (the default), what the timeline shows; and as it was when the window was opened. */
+/* All, up to the cursor, what the timeline shows (the default); and as it was when the window was opened. */
 static void
 test_times (void)
 {
@@ -173,7 +173,7 @@ test_times (void)
   g_autofree char *all = NULL, *cursor = NULL, *seen = NULL, *later = NULL;
 
   choose (self, "subject", ELECTOR_EXPORT_LOG);
-  g_assert_cmpuint (adw_combo_row_get_selected (ui_fixture_get_child (self->dialog, "stretch")), ==, 1);
+  g_assert_cmpuint (adw_combo_row_get_selected (ui_fixture_get_child (self->dialog, "stretch")), ==, 2);
   choose (self, "stretch", 0);
   all = save (self);
   choose (self, "stretch", 1);

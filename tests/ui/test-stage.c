@@ -460,7 +460,7 @@ test_log_grid (void)
   g_assert_false (gtk_widget_get_mapped (ui_fixture_find (self->stage, GTK_TYPE_TOGGLE_BUTTON)));
   get_center (self, 2, &before.x, &before.y);
 
-  /* The first write widens the grid, but not while the run plays. */
+  /* The first write moves no node, neither while the run plays nor when it pauses. */
   elector_simulation_set_playing (self->simulation, TRUE);
   g_assert_true (run_fixture_intervene (self->simulation, "write 1"));
   ui_fixture_wait_frame (self->stage);
@@ -471,7 +471,7 @@ test_log_grid (void)
   assert_move (self, GTK_DIR_TAB_BACKWARD, GTK_ACCESSIBLE_ROLE_ROW_HEADER,
                "Node 1 (Leader): entries 1 to 2 of term 1; committed up to index 2.");
   g_assert_true (gtk_widget_compute_bounds (GTK_WIDGET (grid), self->stage, &area));
-  g_assert_cmpfloat (area.size.width, >, WIDTH / 3);
+  g_assert_true (is_at (self, 2, before));
   g_assert_cmpfloat (area.origin.x + area.size.width, ==, gtk_widget_get_width (self->stage));
   for (guint id = 1; id <= 3; id++)
     {

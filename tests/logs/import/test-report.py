@@ -109,7 +109,8 @@ class Report(DiagnosisTest):
     def test_how_the_setting_is_changed(self):
         text, _ = self.both(a=leads(0, "a", 5) + record(12, "toyd syncs", node="a", took="3s"),
                             b=record(10.2, "toyd misses", node="b", peer="a") + leads(10.5, "b", 6))
-        self.assertRegex(text, r"Trade-off: .* with patience: \d+\..* whole cluster, and is changed with toyctl reconfigure\.")
+        self.assertRegex(text, r"Trade-off: .* with patience: \d+\..* whole cluster, "
+                               r"and is changed with toyctl reconfigure\.")
         self.assertNotIn("on all members", text)
 
     def test_a_line_that_is_not_understood(self):

@@ -294,7 +294,7 @@ test_room (Fixture *self, gconstpointer data)
   ui_fixture_act (self->window, "win.show-inspector");
 }
 
-/* Logs without a write are narrow, and get wider only while the run stands still. The diagram replaces the time bar. */
+/* Logs without a write are narrow, and keep their width throughout the run. The diagram replaces the time bar. */
 static void
 test_logs_and_diagram (Fixture *self, gconstpointer data)
 {
@@ -317,7 +317,7 @@ test_logs_and_diagram (Fixture *self, gconstpointer data)
     ui_fixture_wait_frame (stage);
   g_assert_cmpint (gtk_widget_get_width (grid), ==, width);
   settle (self);
-  g_assert_cmpint (gtk_widget_get_width (grid), >, width);
+  g_assert_cmpint (gtk_widget_get_width (grid), ==, width);
 
   g_assert_true (gtk_widget_get_mapped (time_bar));
   ui_fixture_act (self->window, "win.show-timeline");
