@@ -15,9 +15,6 @@
 #define LINE_HEIGHT 14.0
 #define SQUARE_SIZE 16.0
 
-/* A smaller square has no sign. */
-#define MIN_SIGNED_SIZE 9.0
-
 /* Beside a steady client, the named writes after the first take at most this share of the room. */
 #define NAMED_SHARE 0.6
 
@@ -53,7 +50,7 @@ elector_write_paint_square (ElectorPen *pen, ElectorWriteFate fate, ElectorBox b
                            looks[fate].is_filled ? ELECTOR_COLOR_ON_MESSAGE : ELECTOR_COLOR_FOREGROUND, 1 };
 
   pen->box (pen, looks[fate].color, 1, box.x, box.y, box.width, box.height, size / 5, !looks[fate].is_filled);
-  if (looks[fate].sign != NULL && size >= MIN_SIGNED_SIZE)
+  if (looks[fate].sign != NULL && size >= ELECTOR_WRITE_MIN_SIGNED_SIZE)
     elector_pen_write (pen, looks[fate].sign, &ink, box.x + box.width / 2, box.y + box.height / 2, 0.5, G_MAXDOUBLE);
 }
 

@@ -30,5 +30,7 @@ char *elector_write_strip_describe (ElectorTrace *trace, guint position, const E
 /* Returns a text like "w2 to node 3: discarded, never confirmed". */
 char *elector_write_change_format (const ElectorWriteChange *self, const ElectorConfig *config);
 
-/* A box that is too narrow gets no sign. */
+/* A smaller square has no sign. */
+#define ELECTOR_WRITE_MIN_SIGNED_SIZE 9.0
+
 void elector_write_paint_square (ElectorPen *pen, ElectorWriteFate fate, ElectorBox box);

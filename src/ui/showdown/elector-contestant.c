@@ -67,7 +67,7 @@ draw_writes_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpoint
   const ElectorStateClient *client = &elector_simulation_get_state (elector_view_get_simulation (user_data))->client;
   guint n = MIN (MIN (client->asked, ELECTOR_STATE_N_WRITES), (guint) (width / MARK_PITCH_MIN));
   double pitch = floor (MIN (height * MARK_PITCH, (double) width / MAX (n, 1))), size = floor (pitch * 0.85);
-  gboolean has_crosses = size >= MARK_CROSSED * height;
+  gboolean has_crosses = size >= fmax (MARK_CROSSED * height, ELECTOR_WRITE_MIN_SIGNED_SIZE);
   ElectorPen pen;
 
   elector_drawing_begin (&pen, GTK_WIDGET (area), cairo_reference (cr));
