@@ -265,7 +265,7 @@ detach_values (const GOptionEntry *options, int *argc, char ***argv)
       const GOptionEntry *option = is_value || has_ended ? NULL : elector_cli_words_find_option (options, name);
       gboolean takes_value = option != NULL && option->arg != G_OPTION_ARG_NONE;
 
-      /* "-output" lacks a hyphen, and does not name the file "utput". In "-ns 5 2", the values follow. */
+      /* "-output" lacks a hyphen, and does not name the file "utput". A group of options stays whole. */
       if (is_attached && takes_value && elector_cli_words_find_option (options, long_form) == NULL
           && !is_group (options, word))
         {
