@@ -408,6 +408,8 @@ typedef struct
   guint32 only_with;   /* bit i: it has an effect only while option i is on; 0: always */
   ElectorTimeout timeout;
   gboolean is_count; /* with is_number: only whole numbers from the minimum on */
+  const char *title; /* in Setup, like "Election timeout"; marked for translation. NULL: it is made from the id */
+  gboolean is_heartbeat; /* the interval of the signs of life; the id "heartbeat" implies it */
 } ElectorParameter;
 
 /* Never returns ELECTOR_TIMEOUT_UNSTATED. */

@@ -143,3 +143,21 @@ gboolean elector_experiment_needs_trace (const ElectorQuantity *quantity);
 gboolean elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *trial, GArray *notes,
                               GCancellable *cancellable);
 ElectorScenario *elector_setting_write_scenario (const ElectorSetting *self, guint64 seed);
+
+/* What runs without a crash have shown after their first election. Zero it. */
+typedef struct
+{
+  guint n_runs;
+  guint n_unagreed; /* runs whose nodes did not agree on a leader in time; nothing else is counted in them */
+  guint n_events;
+  gboolean reports_elections; /* The start of some election was seen, perhaps only of the first. */
+  ElectorTime time;
+  gint64 elections;
+  gint64 changes; /* Another node became a leader. */
+  gint64 messages;
+  guint first_run;        /* one with an election or a change */
+  ElectorTime first_time; /* of the first in that run, or 0 */
+} ElectorCalmRuns;
+
+void elector_calm_runs_add (ElectorCalmRuns *self, ElectorScenario *scenario, ElectorTime span, guint max_events,
+                            GCancellable *cancellable, GError **error);

@@ -195,7 +195,9 @@ elector_forecast_table_new (ElectorForecast *forecast, const ElectorForecastPlan
   forecast->rows = g_new (ElectorForecastRow, G_N_ELEMENTS (self->failures));
   if (plan->fault != NULL)
     add_asked (self);
-  if (!plan->skips_failures)
+  if (plan->only_crash)
+    add_row (self, (ElectorForecastRow) { ELECTOR_LOSS_LEADER }, "crash leader");
+  else if (!plan->skips_failures)
     add_usual (self);
   return self;
 }
@@ -276,10 +278,14 @@ take_sample (const ElectorForecastTable *self, const Failure *failure, ElectorFo
              ElectorForecastBranch *branch)
 {
   Sample sample = { .has_effect = (guint8) elector_forecast_branch_init (branch, &run->healthy, faults) };
+  gboolean has_stalls = self->plan->only_crash && run->healthy.world.stallers != NULL;
 
   run->n_events = 0;
   play (self, failure, branch);
-  sample.outage = branch->watch.n_working > 0 ? branch->outage : ELECTOR_NEVER;
+  /* If the healthy cluster stalls, later outages are due to that, and the run must not end in the middle of one. */
+  if (has_stalls && branch->watch.n_working != 1)
+    play (self, &(Failure) { .span.high = self->forecast->limit, .recurs = TRUE }, branch);
+  sample.outage = branch->watch.n_working == 0 ? ELECTOR_NEVER : has_stalls ? branch->first_outage : branch->outage;
   sample.overlap = branch->overlap;
   sample.has_failed = (guint8) branch->has_failed;
   if (run->error != NULL)
@@ -372,6 +378,8 @@ count_outages (const ElectorForecastTable *self, ElectorForecastRow *row, const 
   for (guint i = 0; i < self->forecast->n_runs; i++)
     {
       has_failed |= samples[i].has_failed;
+      row->n_unrecovered += samples[i].outage == ELECTOR_NEVER;
+      row->n_split += samples[i].overlap > 0 || samples[i].outcome == ELECTOR_FORECAST_SPLIT_BRAIN;
       if (samples[i].outage > 0)
         outages[row->n_interrupted++] = samples[i].outage;
     }

@@ -44,6 +44,8 @@ look (ElectorForecastBranch *self)
     return;
   if (n_working != 1)
     *(n_working == 0 ? &self->outage : &self->overlap) += self->world.time - self->changed;
+  if (self->first_outage == 0)
+    self->first_outage = self->outage;
   self->changed = self->world.time;
 }
 
@@ -77,6 +79,9 @@ check_progress (ElectorForecastRun *self)
       && self->n_events > EVENTS_MAX * scale * scale)
     elector_refuse (&self->error, ELECTOR_ERROR_RANGE,
                     _ ("one run takes more than a million events: use fewer nodes, or fewer heartbeats per timeout"));
+  if (self->error == NULL && self->max_events > 0 && self->n_all_events > self->max_events)
+    g_set_error_literal (&self->error, G_IO_ERROR, G_IO_ERROR_TIMED_OUT,
+                         _ ("These settings cause too many events to measure."));
 }
 
 gboolean
@@ -93,6 +98,7 @@ elector_forecast_branch_step (ElectorForecastBranch *self, ElectorTime until)
       run->error = self->world.error != NULL ? g_error_copy (self->world.error) : NULL;
       return FALSE;
     }
+  run->n_all_events++;
   if (self->watch.is_dirty)
     look (self);
   return TRUE;
@@ -201,7 +207,7 @@ elector_forecast_run_init (ElectorForecastRun *self, const ElectorForecast *fore
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
   ElectorTime time = 0;
 
-  *self = (ElectorForecastRun) { scenario, cancellable, .healthy.run = self };
+  *self = (ElectorForecastRun) { scenario, cancellable, .healthy.run = self, .max_events = forecast->max_events };
   elector_world_init (&healthy->world, config, elector_scenario_get_network (scenario),
                       elector_scenario_get_seed (scenario), NULL, NULL);
   healthy->world.is_strict = TRUE;

@@ -18,10 +18,11 @@ typedef struct
   gboolean is_deposed; /* the run's leader */
   gboolean has_failed; /* likewise; see trace/outages.h */
   gboolean has_failed_over;
-  guint n_quiet;       /* the leader's messages since a node last changed its role, term or leader */
-  ElectorTime changed; /* when the number of working leaders last did */
-  ElectorTime outage;  /* the total time without a working leader until then */
-  ElectorTime overlap; /* and with several */
+  guint n_quiet;            /* the leader's messages since a node last changed its role, term or leader */
+  ElectorTime changed;      /* when the number of working leaders last did */
+  ElectorTime outage;       /* the total time without a working leader until then */
+  ElectorTime overlap;      /* and with several */
+  ElectorTime first_outage; /* its length once it has ended, or 0 */
 } ElectorForecastBranch;
 
 struct ElectorForecastRun
@@ -32,6 +33,8 @@ struct ElectorForecastRun
   ElectorNodeId leader; /* when the faults strike; 0 after an error */
   ElectorRng rng;
   guint64 n_events; /* of all branches, since it was last reset */
+  guint64 n_all_events;
+  guint max_events; /* the limit for those, or 0 */
   GError *error;    /* Once it is set, no branch takes a step. */
 };
 

@@ -21,9 +21,6 @@
 #define STEPS_PER_TIMEOUT 50
 #define PAUSES_MAX 500
 
-/* An example must fit into a scenario, which lasts at most an hour. */
-#define TIMEOUT_MAX (600 * ELECTOR_SEC)
-
 /* After a fault, the leader is watched for so many timeouts, or until it has had so many quiet rounds of messages. */
 #define AFTERMATH 3
 #define QUIET_ROUNDS 2
@@ -39,6 +36,7 @@ typedef struct
   ElectorTime *failovers; /* by run */
   GMutex lock;            /* of the result, and of what follows */
   guint n_done;
+  guint64 n_events;
   gboolean has_effect; /* the asked fault, in some run */
   guint failed;        /* the first run with an error, or G_MAXUINT; atomic */
   GError *error;
@@ -143,7 +141,7 @@ make_run (gpointer data, guint worker, guint index)
   elector_forecast_run_init (&run, result, index, job->cancellable);
   if (run.error == NULL)
     {
-      job->failovers[index] = try_crash (&run, result->limit);
+      job->failovers[index] = job->plan->only_crash ? ELECTOR_NEVER : try_crash (&run, result->limit);
       is_deposed = job->plan->fault != NULL && try_fault (&run, job->plan, &has_effect);
       elector_forecast_table_try (job->table, &run, index);
       for (guint k = 0; k < G_N_ELEMENTS (sweeps) && sweeps[k]->n_points > 0; k++)
@@ -163,8 +161,10 @@ make_run (gpointer data, guint worker, guint index)
       job->error = g_steal_pointer (&run.error);
       g_atomic_int_set (&job->failed, index);
     }
+  job->n_events += run.n_all_events;
+  job->n_done++;
   if (job->plan->progress != NULL)
-    job->plan->progress (++job->n_done, job->plan->progress_data);
+    job->plan->progress (job->n_done, job->plan->progress_data);
   g_mutex_unlock (&job->lock);
   elector_forecast_run_clear (&run);
 }
@@ -243,6 +243,7 @@ prepare (const ElectorForecastPlan *plan)
 
   self->scenario = g_object_ref (plan->scenario);
   self->n_runs = plan->n_runs;
+  self->max_events = plan->max_events;
   self->limit = elector_experiment_get_limit (config);
   self->caveat = elector_outage_get_caveat (elector_scenario_get_network (plan->scenario), plan->fault, n_faults);
   for (guint node = 1; node <= config->n_nodes; node++)
@@ -294,13 +295,18 @@ elector_forecast_new (const ElectorForecastPlan *plan, GCancellable *cancellable
   g_autoptr (ElectorForecastTable) table = elector_forecast_table_new (self, plan);
   Job job = { plan, cancellable, self, table, failovers, .failed = G_MAXUINT };
 
-  if (get_timeout (plan->scenario) > TIMEOUT_MAX)
+  if (get_timeout (plan->scenario) > ELECTOR_FORECAST_TIMEOUT_MAX)
     {
       elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("the timeout exceeds the limit of 10 minutes"));
       return NULL;
     }
   g_mutex_init (&job.lock);
-  elector_share_out (elector_memory_limit_threads (MAX (plan->n_jobs, 1), THREAD_MEMORY), make_run, &job, plan->n_runs);
+  if (plan->max_events == 0)
+    elector_share_out (elector_memory_limit_threads (MAX (plan->n_jobs, 1), THREAD_MEMORY), make_run, &job,
+                       plan->n_runs);
+  while (job.n_done < plan->n_runs && job.n_events < plan->max_events && job.error == NULL)
+    make_run (&job, 0, job.n_done);
+  self->n_runs = job.n_done;
   g_mutex_clear (&job.lock);
   if (job.error == NULL && plan->fault != NULL && !job.has_effect)
     elector_refuse (&job.error, ELECTOR_ERROR_RANGE, _ ("the fault has no effect on this cluster"));

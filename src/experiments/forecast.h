@@ -10,6 +10,9 @@
 
 #define ELECTOR_FORECAST_RUNS 1000
 
+/* An example must fit into a scenario, which lasts at most an hour. */
+#define ELECTOR_FORECAST_TIMEOUT_MAX (600 * ELECTOR_SEC)
+
 typedef struct
 {
   ElectorScenario *scenario; /* the healthy cluster; its seed is that of the first run */
@@ -22,6 +25,9 @@ typedef struct
   ElectorTime until;         /* for how long a fault without an end is watched; 0: until its outcome is known */
   void (*progress) (guint n_done, gpointer data); /* or NULL; called after each run, by one thread at a time */
   gpointer progress_data;
+  gboolean only_crash; /* leaves out all rows but ELECTOR_LOSS_LEADER, and the failover */
+  guint max_events;    /* unless 0: one thread works, and begins no run after so many events; a run that needs more
+                        * is G_IO_ERROR_TIMED_OUT */
 } ElectorForecastPlan;
 
 /* What one fault did in all runs. A leader is deposed if it loses its role, or if another node takes its place. */
@@ -76,6 +82,8 @@ typedef struct
 
   ElectorForecastOutcome outcome; /* of the worst run */
   guint n_interrupted;            /* runs with an outage */
+  guint n_unrecovered;            /* runs that end without a working leader */
+  guint n_split;                  /* runs in which two leaders work at once */
   ElectorTime p50;                /* of their total outage; ELECTOR_NEVER if there is none, or if it had no end */
   ElectorTime p99;
   ElectorTime watched;      /* for how long every run was watched; 0 if each ended with its outcome */
@@ -89,6 +97,7 @@ typedef struct
 {
   ElectorScenario *scenario;
   guint n_runs;
+  guint max_events;       /* of the plan */
   ElectorNodeSet members; /* the nodes that can lead, and begin up */
   ElectorNodeSet leaders; /* those that led when a fault struck */
 

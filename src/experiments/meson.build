@@ -16,6 +16,7 @@ experiments_sources = files(
   'shard-json.c',
   'shard-variant.c',
   'shards.c',
+  'trade-off.c',
   'trial.c',
 )
 

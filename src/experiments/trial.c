@@ -40,6 +40,9 @@ typedef struct
   GArray *notes;                /* borrowed, or NULL */
   gboolean news;                /* a node is not what it was */
   guint n_events;
+  guint max_events;    /* or 0 */
+  ElectorNodeId last_leader; /* before there was none */
+  guint n_changes;     /* elections won by a node that was not the only leader before */
   ElectorCounts counts; /* what only a trace tells is not in it */
   ElectorCounts before; /* what had been counted when counting began */
 } Trial;
@@ -61,7 +64,12 @@ note_status (Trial *self, const ElectorRecord *record)
   else if (before > 0 && self->n_leaders == 0)
     self->leaderless_since = record->time;
   if (record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER)
-    self->counts.leader_changes++;
+    {
+      self->counts.leader_changes++;
+      self->n_changes += record->node != self->last_leader || before > 0;
+    }
+  if (before > 0 && self->n_leaders == 0)
+    self->last_leader = record->node;
   elector_outage_watch_fold (&self->watch, record);
 }
 
@@ -205,7 +213,13 @@ look (Trial *self)
     self->led = self->watch.leader;
 }
 
-/* Like elector_world_step(). Returns FALSE, too, when it was canceled. */
+static gboolean
+is_stopped (const Trial *self)
+{
+  return g_cancellable_is_cancelled (self->cancellable) || (self->max_events > 0 && self->n_events >= self->max_events);
+}
+
+/* Like elector_world_step(). Returns FALSE, too, when it was canceled or has had its events. */
 static gboolean
 step (Trial *self, ElectorTime until)
 {
@@ -213,7 +227,7 @@ step (Trial *self, ElectorTime until)
     return FALSE;
   if (G_UNLIKELY (self->watch.is_dirty))
     look (self);
-  return ++self->n_events % EVENTS_BETWEEN_LOOKS != 0 || !g_cancellable_is_cancelled (self->cancellable);
+  return ++self->n_events % EVENTS_BETWEEN_LOOKS != 0 || !is_stopped (self);
 }
 
 /* Lets everything happen up to and including until. */
@@ -571,4 +585,65 @@ elector_setting_write_scenario (const ElectorSetting *self, guint64 seed)
   parts.description = g_strdup (_(self->quantity->name));
   parts.until = trial.end + EPILOGUE;
   return elector_scenario_new (&parts);
+}
+
+/* --- Runs without a crash --- */
+
+static void
+count_calm (Trial *self, ElectorTime span, ElectorCalmRuns *runs)
+{
+  ElectorTime start = self->world.time;
+  ElectorTime first = 0;
+
+  runs->reports_elections |= self->counts.elections > 0;
+  self->counts = (ElectorCounts) { 0 };
+  self->n_changes = 0;
+  while (step (self, start + span))
+    if (first == 0 && self->counts.elections + self->n_changes > 0)
+      first = self->world.time;
+  /* The latest one is the least likely to be a sequel of the first election. */
+  if (first > runs->first_time)
+    {
+      runs->first_time = first;
+      runs->first_run = runs->n_runs;
+    }
+  runs->time += is_stopped (self) ? self->world.time - start : span;
+  runs->elections += self->counts.elections;
+  runs->changes += self->n_changes;
+  for (guint i = 0; i < ELECTOR_MAX_MESSAGE_TYPES; i++)
+    runs->messages += self->counts.messages[i];
+}
+
+/* Adds the run with the next seed. It counts for span, or until all runs together have had max_events. Counting begins
+ * one timeout after the first agreement, when the messages of that election have arrived. Errors: G_IO_ERROR_CANCELLED,
+ * and that of a failed step. */
+void
+elector_calm_runs_add (ElectorCalmRuns *self, ElectorScenario *scenario, ElectorTime span, guint max_events,
+                       GCancellable *cancellable, GError **error)
+{
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  g_autofree ElectorStatus *nodes = g_new0 (ElectorStatus, config->n_nodes + 1);
+  Trial state = { .cancellable = cancellable, .nodes = nodes, .n_events = self->n_events, .max_events = max_events };
+  guint n_faults;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+
+  elector_world_init (&state.world, config, elector_scenario_get_network (scenario),
+                      elector_scenario_get_seed (scenario) + self->n_runs, count_record, &state);
+  state.world.is_strict = TRUE;
+  elector_world_schedule (&state.world, faults, n_faults);
+  elector_world_boot (&state.world);
+  if (run_until (&state, find_agreed, elector_experiment_get_limit (config)) == ELECTOR_NO_NODE)
+    self->n_unagreed += !is_stopped (&state);
+  else
+    {
+      run_to (&state, state.world.time + elector_config_get_leader_timeout (config));
+      if (!is_stopped (&state))
+        count_calm (&state, span, self);
+    }
+  self->reports_elections |= state.counts.elections > 0;
+  self->n_events = state.n_events;
+  self->n_runs++;
+  if (!g_cancellable_set_error_if_cancelled (cancellable, error) && state.world.error != NULL)
+    g_propagate_error (error, g_steal_pointer (&state.world.error));
+  elector_world_clear (&state.world);
 }

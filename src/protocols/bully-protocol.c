@@ -21,14 +21,18 @@ static const char *const timer_texts[BULLY_N_TIMERS] = {
  * heartbeats before it is suspected. */
 static const ElectorParameter parameters[BULLY_N_PARAMETERS] = {
   [BULLY_PARAMETER_HEARTBEAT] = { "heartbeat", N_("how often the leader sends a heartbeat"),
-                                  { 200 * ELECTOR_MSEC, 200 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE },
+                                  { 200 * ELECTOR_MSEC, 200 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE,
+                                  .title = N_("Heartbeat") },
   [BULLY_PARAMETER_LEADER_TIMEOUT] = { "leader-timeout",
                                        N_("how long a follower waits for a heartbeat; drawn at random after each one"),
-                                       { 500 * ELECTOR_MSEC, 700 * ELECTOR_MSEC }, ELECTOR_MSEC, TRUE },
+                                       { 500 * ELECTOR_MSEC, 700 * ELECTOR_MSEC }, ELECTOR_MSEC, TRUE,
+                                       .title = N_("Leader timeout") },
   [BULLY_PARAMETER_ANSWER_TIMEOUT] = { "answer-timeout", N_("how long a candidate waits for an OK"),
-                                       { 150 * ELECTOR_MSEC, 150 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE },
+                                       { 150 * ELECTOR_MSEC, 150 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE,
+                                       .title = N_("Answer timeout") },
   [BULLY_PARAMETER_VICTORY_TIMEOUT] = { "victory-timeout", N_("how long it waits for a VICTORY after an OK"),
-                                        { 400 * ELECTOR_MSEC, 400 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE },
+                                        { 400 * ELECTOR_MSEC, 400 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE,
+                                        .title = N_("Victory timeout") },
 };
 
 static const ElectorRule rules[BULLY_N_RULES] = {

@@ -53,19 +53,22 @@ static const char *const timers[KAFKA_N_TIMERS] = {
 /* The defaults of Kafka. */
 static const ElectorParameter parameters[] = {
   [KAFKA_TIMER_HEARTBEAT] = { "heartbeat", N_ ("how often a broker sends a heartbeat to the controller"),
-                              FIXED (2 * ELECTOR_SEC) },
+                              FIXED (2 * ELECTOR_SEC), .title = N_ ("Heartbeat") },
   [KAFKA_TIMER_SESSION] = { "session-timeout",
                             N_ ("how long the controller waits for a heartbeat before it fences the broker"),
-                            FIXED (9 * ELECTOR_SEC), .timeout = ELECTOR_TIMEOUT_LEADER },
-  [KAFKA_TIMER_FETCH] = { "fetch-wait", N_ ("the time between two fetches"), FIXED (500 * ELECTOR_MSEC) },
+                            FIXED (9 * ELECTOR_SEC), .timeout = ELECTOR_TIMEOUT_LEADER,
+                            .title = N_ ("Session timeout") },
+  [KAFKA_TIMER_FETCH] = { "fetch-wait", N_ ("the time between two fetches"), FIXED (500 * ELECTOR_MSEC),
+                          .title = N_ ("Fetch interval") },
   [KAFKA_TIMER_LAG] = { "replica-lag-time", N_ ("how long a follower may lag before it leaves the ISR"),
-                        FIXED (30 * ELECTOR_SEC), .timeout = ELECTOR_TIMEOUT_OTHER },
+                        FIXED (30 * ELECTOR_SEC), .timeout = ELECTOR_TIMEOUT_OTHER, .title = N_ ("Maximum lag") },
   [KAFKA_TIMER_REBALANCE] = { "rebalance-interval",
                               N_ ("how often the controller tries to make the first replica the leader"),
-                              FIXED (300 * ELECTOR_SEC) },
+                              FIXED (300 * ELECTOR_SEC), .title = N_ ("Rebalance interval") },
   [KAFKA_PARAMETER_MIN_ISR] = { "min-insync-replicas", N_ ("how many replicas must be in sync for a write to commit"),
                                 .standard = { ELECTOR_PER_MILLION, ELECTOR_PER_MILLION },
-                                .minimum = ELECTOR_PER_MILLION, .is_number = TRUE, .is_count = TRUE },
+                                .minimum = ELECTOR_PER_MILLION, .is_number = TRUE, .is_count = TRUE,
+                                .title = N_ ("Minimum ISR") },
 };
 
 static const ElectorRule rules[KAFKA_N_RULES] = {

@@ -46,12 +46,15 @@ static const ElectorParameter parameters[KRAFT_N_PARAMETERS] = {
   [KRAFT_PARAMETER_ELECTION_TIMEOUT] = { "election-timeout",
                                          N_("how long a node waits for votes or a first leader; drawn at random each "
                                             "time"),
-                                         { ELECTOR_SEC, 2 * ELECTOR_SEC }, ELECTOR_MSEC, TRUE },
+                                         { ELECTOR_SEC, 2 * ELECTOR_SEC }, ELECTOR_MSEC, TRUE,
+                                         .title = N_("Election timeout") },
   [KRAFT_PARAMETER_FETCH_TIMEOUT] = { "fetch-timeout", N_("how long a follower waits for its leader to answer a fetch"),
                                       { 2 * ELECTOR_SEC, 2 * ELECTOR_SEC }, ELECTOR_MSEC,
-                                      .timeout = ELECTOR_TIMEOUT_LEADER },
+                                      .timeout = ELECTOR_TIMEOUT_LEADER,
+                                      .title = N_("Fetch timeout") },
   [KRAFT_PARAMETER_FETCH_WAIT] = { "fetch-wait", N_("the time between two fetches"),
-                                   { 500 * ELECTOR_MSEC, 500 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE },
+                                   { 500 * ELECTOR_MSEC, 500 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE,
+                                   .title = N_("Fetch interval"), .is_heartbeat = TRUE },
 };
 
 static const ElectorStep steps[KRAFT_N_STEPS] = { ELECTOR_KRAFT_STEPS (ELECTOR_STEP) };

@@ -35,12 +35,15 @@ static const char *const timers[LEASE_N_TIMERS] = {
 static const ElectorParameter parameters[LEASE_N_TIMERS] = {
   [LEASE_TIMER_RETRY] = { "retry-period",
                           N_("how often a node polls the lease; the leader renews it at the shortest interval"),
-                          { 2 * ELECTOR_SEC, 4400 * ELECTOR_MSEC }, ELECTOR_MSEC, TRUE },
+                          { 2 * ELECTOR_SEC, 4400 * ELECTOR_MSEC }, ELECTOR_MSEC, TRUE,
+                          .title = N_("Retry period"), .is_heartbeat = TRUE },
   [LEASE_TIMER_LEASE] = { "lease-duration", N_("how long the lease must stay unchanged before another node may take "
                                                "it"),
-                          { 15 * ELECTOR_SEC, 15 * ELECTOR_SEC }, ELECTOR_MSEC, .timeout = ELECTOR_TIMEOUT_LEADER },
+                          { 15 * ELECTOR_SEC, 15 * ELECTOR_SEC }, ELECTOR_MSEC, .timeout = ELECTOR_TIMEOUT_LEADER,
+                          .title = N_("Lease duration") },
   [LEASE_TIMER_RENEW] = { "renew-deadline", N_("how long the leader tries to renew the lease before it steps down"),
-                          { 10 * ELECTOR_SEC, 10 * ELECTOR_SEC }, ELECTOR_MSEC, .timeout = ELECTOR_TIMEOUT_LEADER },
+                          { 10 * ELECTOR_SEC, 10 * ELECTOR_SEC }, ELECTOR_MSEC, .timeout = ELECTOR_TIMEOUT_LEADER,
+                          .title = N_("Renew deadline") },
 };
 
 static const ElectorRule rules[LEASE_N_RULES] = {

@@ -61,12 +61,14 @@ static const char *const timers[RAFT_N_TIMERS] = {
  * section 9.3: 10 to 20 times the latency). */
 static const ElectorParameter parameters[RAFT_N_PARAMETERS] = {
   [RAFT_PARAMETER_HEARTBEAT] = { "heartbeat", N_("how often the leader sends AppendEntries"),
-                                 { 100 * ELECTOR_MSEC, 100 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE },
+                                 { 100 * ELECTOR_MSEC, 100 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE,
+                                 .title = N_("Heartbeat") },
   [RAFT_PARAMETER_ELECTION_TIMEOUT] = { "election-timeout",
                                         N_("how long a node waits for a leader or for votes; drawn at random each "
                                            "time"),
                                         { 600 * ELECTOR_MSEC, 1200 * ELECTOR_MSEC }, ELECTOR_MSEC, TRUE,
-                                        .timeout = ELECTOR_TIMEOUT_LEADER },
+                                        .timeout = ELECTOR_TIMEOUT_LEADER,
+                                        .title = N_("Election timeout") },
 };
 
 static const ElectorRule rules[RAFT_N_RULES] = {

@@ -40,17 +40,21 @@ static const char *const timer_texts[RING_N_TIMERS] = {
  * an election goes round at most three times. */
 static const ElectorParameter parameters[RING_N_PARAMETERS] = {
   [RING_PARAMETER_HEARTBEAT] = { "heartbeat", N_("how often the leader sends a heartbeat around the ring"),
-                                 { 200 * ELECTOR_MSEC, 200 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE },
+                                 { 200 * ELECTOR_MSEC, 200 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE,
+                                 .title = N_("Heartbeat") },
   [RING_PARAMETER_LEADER_TIMEOUT] = {
     "leader-timeout", N_("how long a node waits for a heartbeat, multiplied by the number of nodes; drawn at random "
                          "after each one"),
-    { 300 * ELECTOR_MSEC, 400 * ELECTOR_MSEC }, ELECTOR_MSEC, TRUE },
+    { 300 * ELECTOR_MSEC, 400 * ELECTOR_MSEC }, ELECTOR_MSEC, TRUE,
+    .title = N_("Timeout per node") },
   [RING_PARAMETER_ELECTION_TIMEOUT] = {
     "election-timeout", N_("how long an election may take before it is restarted, multiplied by the number of nodes"),
-    { 400 * ELECTOR_MSEC, 400 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE },
+    { 400 * ELECTOR_MSEC, 400 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE,
+    .title = N_("Election time per node") },
   [RING_PARAMETER_ACK_TIMEOUT] = {
     "ack-timeout", N_("repair-ring: how long a node waits for an ACK, once or twice, before it skips its successor"),
-    { 150 * ELECTOR_MSEC, 150 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE, .only_with = 1u << RING_RULE_REPAIR },
+    { 150 * ELECTOR_MSEC, 150 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE, .only_with = 1u << RING_RULE_REPAIR,
+    .title = N_("ACK timeout") },
 };
 
 static const ElectorRule rules[RING_N_RULES] = {

@@ -440,6 +440,14 @@ is_due (ElectorRun *self, const ElectorIntervention *planned)
   return self->world.n_events >= planned->n_events && !would_happen (self, planned->fault.time - 1);
 }
 
+static ElectorNodeId
+find_leader (ElectorRun *self, const ElectorFault *fault)
+{
+  if (fault->node - 1u < self->world.config.n_nodes && elector_status_leads (&self->world.nodes[fault->node - 1].status))
+    return fault->node;
+  return elector_world_find_roles (&self->world).leader;
+}
+
 /* Returns whether it changed anything. */
 static gboolean
 do_planned (ElectorRun *self, ElectorIntervention *planned)
@@ -451,6 +459,8 @@ do_planned (ElectorRun *self, ElectorIntervention *planned)
   if (planned->n_events != ELECTOR_ALL_EVENTS && planned->n_events != self->world.n_events)
     planned->unfit = TRUE;
   planned->n_events = self->world.n_events;
+  if (planned->leader == ELECTOR_NO_NODE)
+    planned->leader = find_leader (self, &planned->fault);
   self->n_done++;
   happened = elector_world_apply (&self->world, &planned->fault);
   planned->unfit |= !happened;
@@ -506,6 +516,7 @@ elector_run_intervene (ElectorRun *self, const ElectorFault *fault)
 {
   ElectorIntervention *last = self->last;
   ElectorFault now = *fault;
+  ElectorNodeId leader;
   guint64 n_events;
 
   ensure (self);
@@ -513,6 +524,7 @@ elector_run_intervene (ElectorRun *self, const ElectorFault *fault)
     return FALSE;
   n_events = self->world.n_events;
   settle (self);
+  leader = find_leader (self, fault);
   if (!elector_fault_bind (&now, &self->world.config, elector_world_find_roles (&self->world))
       || !elector_world_apply (&self->world, &now))
     return FALSE;
@@ -520,6 +532,7 @@ elector_run_intervene (ElectorRun *self, const ElectorFault *fault)
   if (now.groups != NULL)
     now.groups = elector_intern (now.groups, self->world.config.n_nodes * sizeof *now.groups);
   self->last = elector_intervention_new (elector_intervention_find (last, self->n_done), &now, n_events);
+  self->last->leader = leader;
   elector_intervention_unref (last);
   g_ptr_array_set_size (self->interventions, (int) self->n_done++);
   g_ptr_array_add (self->interventions, self->last);

@@ -24,6 +24,7 @@ struct _ElectorIntervention
   ElectorFault fault; /* with its time */
   guint64 n_events;   /* after how many events, or ELECTOR_ALL_EVENTS as long as it has not happened */
   gboolean unfit;     /* it could not happen as it was planned */
+  ElectorNodeId leader; /* just before it, or 0; of several, the one that it strikes. Files do not store it. */
 
   ElectorIntervention *before; /* owned, or NULL */
   ElectorIntervention *jump;   /* one further back, so that any is found in few steps; or NULL */

@@ -1,4 +1,5 @@
 run_sources = files(
+  'actions.c',
   'code-lights.c',
   'elector-branch.c',
   'elector-branches.c',
@@ -21,6 +22,7 @@ run_sources = files(
   'scenario-program.c',
   'scenario-sites.c',
   'source-notes.c',
+  'tunable.c',
 )
 
 # The two texts of every algorithm: what people read, and what runs.

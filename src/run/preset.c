@@ -356,6 +356,30 @@ elector_preset_setting_format (const ElectorPresetSetting *self, double value)
   return g_strconcat (number, self->shows_unit ? self->unit : NULL, NULL);
 }
 
+/* A switch that is not a Boolean is titled with what it turns on, like "acks=1". */
+char *
+elector_preset_setting_format_title (const ElectorPresetSetting *self)
+{
+  if (self->rule != NULL && !g_str_equal (self->words[TRUE][0], "true"))
+    return g_strconcat (self->name, "=", self->words[TRUE][0], NULL);
+  if (self->unit != NULL && !self->shows_unit && !g_str_has_suffix (self->name, ".ms"))
+    return g_strdup_printf ("%s (%s)", self->name, self->unit);
+  return g_strdup (self->name);
+}
+
+/* Gives a typed value the product's spelling, because a bundled scenario reads "election-timeout=5s" as the model's own
+ * fixed timeout. Anything else is passed on: it is a range, or will be refused. self may be NULL. */
+char *
+elector_preset_setting_respell (const ElectorPresetSetting *self, const char *text)
+{
+  g_autofree char *typed = g_strstrip (g_strdup (text));
+  double value = 0;
+
+  if (self != NULL && self->rule == NULL && elector_preset_setting_parse (self, typed, &value, NULL))
+    return elector_preset_setting_format (self, value);
+  return g_steal_pointer (&typed);
+}
+
 /* --- Formulas --- */
 
 /* Adds the settings that the formula reads to *used. */

@@ -76,6 +76,8 @@ int elector_preset_find_ignored (const ElectorSystemPreset *self, const char *na
 gboolean elector_preset_setting_parse (const ElectorPresetSetting *self, const char *text, double *value,
                                        GError **error);
 char *elector_preset_setting_format (const ElectorPresetSetting *self, double value);
+char *elector_preset_setting_format_title (const ElectorPresetSetting *self);
+char *elector_preset_setting_respell (const ElectorPresetSetting *self, const char *text);
 
 gboolean elector_preset_check (const ElectorSystemPreset *self, const double *values, guint32 changed, guint32 unknown,
                                guint32 *blamed, GError **error);

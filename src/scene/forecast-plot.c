@@ -3,6 +3,7 @@
 #include "scene/forecast-plot.h"
 
 #include <glib/gi18n-lib.h>
+#include <math.h>
 
 #define DOTS_MAX 16 /* between the two bounds */
 
@@ -76,5 +77,64 @@ elector_forecast_plot_new (const ElectorForecast *own, const ElectorForecast *de
       curve->is_name_left = own->pause.deposed < defaults->pause.deposed;
       add_curve (scene, defaults, _ ("Defaults"), 0.65)->is_name_left = !curve->is_name_left;
     }
+  return scene;
+}
+
+/* A shade reaches halfway to the neighbors of its point. It is full from 1,000 elections a minute on. */
+static void
+add_trade_off (ElectorPlotScene *scene, ElectorPlotCurve *curve, const GPtrArray *points, guint i)
+{
+  const ElectorTradeOff *point = points->pdata[i];
+  const ElectorTradeOff *before = points->pdata[i > 0 ? i - 1 : i];
+  const ElectorTradeOff *after = points->pdata[i + 1 < points->len ? i + 1 : i];
+  double rate = elector_trade_off_get_rate (point);
+  ElectorPlotDot dot = { MAX ((double) point->timeout, 1), (double) point->failover, (guint64) point->timeout };
+  ElectorPlotVertex vertex = { dot.x, dot.y, .follows_gap = before->failover == ELECTOR_NEVER };
+  ElectorPlotShade shade = { sqrt (dot.x * MAX ((double) before->timeout, 1)), sqrt (dot.x * (double) after->timeout),
+                             rate > 0 ? CLAMP (0.4 + log10 (rate) / 5, 0.2, 1) : 0 };
+
+  g_array_append_val (scene->shades, shade);
+  if (point->failover == ELECTOR_NEVER)
+    return;
+  g_array_append_val (curve->vertices, vertex);
+  g_array_append_val (curve->dots, dot);
+  if (point->has_two_leaders)
+    g_array_append_val (curve->marks, dot);
+}
+
+ElectorPlotScene *
+elector_trade_off_plot_new (const GPtrArray *points, ElectorScenario *scenario, const ElectorTradeOff *present)
+{
+  g_auto (ElectorFigureText) elections = elector_trade_off_describe (points->pdata[0], ELECTOR_FIGURE_ELECTIONS);
+  g_autoptr (GPtrArray) all = g_ptr_array_new ();
+  g_autofree char *title = NULL;
+  ElectorPlotScene *scene = NULL;
+  ElectorPlotCurve *curve = NULL;
+  ElectorTunable timeout;
+  int n_below = 0;
+
+  if (!elector_tunables_find_timeout (scenario, &timeout))
+    return NULL;
+  for (guint i = 0; i < points->len; i++)
+    {
+      ElectorTradeOff *point = points->pdata[i];
+
+      n_below += present != NULL && point->timeout < present->timeout;
+      if (present == NULL || point->timeout != present->timeout)
+        g_ptr_array_add (all, point);
+    }
+  if (present != NULL)
+    g_ptr_array_insert (all, n_below, (gpointer) present);
+  title = timeout.setting != NULL ? g_strdup (timeout.setting->name) : elector_tunable_format_title (&timeout);
+  scene = elector_plot_scene_new (title, ELECTOR_PLOT_DURATION, _ ("failover"), ELECTOR_PLOT_DURATION);
+  scene->shades = g_array_new (FALSE, FALSE, sizeof (ElectorPlotShade));
+  scene->shade_name = elections.title;
+  scene->mark_name = _ ("two leaders");
+  scene->present.x = MAX ((double) elector_tunable_get (&timeout, scenario).low, 1);
+  scene->present.y = present != NULL && present->failover != ELECTOR_NEVER ? (double) present->failover : -1;
+  curve = elector_plot_scene_add_curve (scene, scene->y.title);
+  curve->shows_dots = TRUE;
+  for (guint i = 0; i < all->len; i++)
+    add_trade_off (scene, curve, all, i);
   return scene;
 }

@@ -9,6 +9,7 @@
 #define DOT_RADIUS 2.0
 #define SPARSE_DOT_RADIUS 4.0
 #define BAND_ALPHA 0.15
+#define SHADE_ALPHA 0.35
 #define GRID_ALPHA 0.15
 #define MARK_SIZE 17.0
 #define PICK_RADIUS 5.0
@@ -69,7 +70,7 @@ get_legend_width (const ElectorPlotScene *scene, ElectorPen *pen)
 void
 elector_plot_place (ElectorPlotScene *scene, ElectorPen *pen, double width, double height, gboolean has_legend)
 {
-  has_legend = has_legend && !scene->is_sparse && scene->y.unit != ELECTOR_PLOT_ROW;
+  has_legend = has_legend && !scene->is_sparse && scene->y.unit != ELECTOR_PLOT_ROW && scene->shades == NULL;
   elector_plot_scene_place (scene, width, height, has_legend ? get_legend_width (scene, pen) : NAME_GAP,
                             elector_pen_measure (pen, "0", &ink, NULL), get_line_height (pen));
 }
@@ -154,6 +155,8 @@ paint_line (const ElectorPlotScene *scene, ElectorPen *pen, guint i)
       const ElectorPlotVertex *vertex = &g_array_index (curve->vertices, ElectorPlotVertex, k);
       double x = elector_plot_scene_get_x (scene, vertex->x), y = elector_plot_scene_get_y (scene, vertex->y);
 
+      if (vertex->follows_gap)
+        cairo_new_sub_path (cr);
       if (curve->is_steps)
         cairo_line_to (cr, x, before);
       cairo_line_to (cr, x, y);
@@ -284,10 +287,59 @@ paint_name_inside (const ElectorPlotScene *scene, ElectorPen *pen, guint i)
                      G_MAXDOUBLE);
 }
 
+/* Each entry of the legend stands only if the plot has such a thing. */
+static void
+paint_shades (const ElectorPlotScene *scene, ElectorPen *pen)
+{
+  double line = get_line_height (pen), right = scene->left + scene->width + NAME_GAP, y = GAP / 2 + line / 2;
+  ElectorSign cross = elector_sign_for_mark (ELECTOR_MARK_LOST, MARK_SIZE);
+  gboolean is_shaded = FALSE;
+
+  for (guint i = 0; i < scene->shades->len; i++)
+    {
+      const ElectorPlotShade *shade = &g_array_index (scene->shades, ElectorPlotShade, i);
+      double from = elector_pen_snap (pen, elector_plot_scene_get_x (scene, shade->from));
+
+      is_shaded |= shade->strength > 0;
+      elector_pen_fill (pen, ELECTOR_COLOR_CUT, SHADE_ALPHA * shade->strength, from, scene->top,
+                        elector_pen_snap (pen, elector_plot_scene_get_x (scene, shade->to)) - from, scene->height);
+    }
+  if (is_shaded)
+    {
+      write_text (pen, scene->shade_name, right, y, 1);
+      right -= elector_pen_measure (pen, scene->shade_name, &ink, NULL) + line;
+      elector_pen_fill (pen, ELECTOR_COLOR_CUT, SHADE_ALPHA, right, y - line / 3, line * 2 / 3, line * 2 / 3);
+    }
+  if (elector_plot_scene_get_curve (scene, 0)->marks->len == 0)
+    return;
+  cross.color = get_color (0);
+  write_text (pen, scene->mark_name, right - GAP, y, 1);
+  pen->sign (pen, &cross, right - GAP - elector_pen_measure (pen, scene->mark_name, &ink, NULL) - MARK_SIZE / 2, y);
+}
+
+static void
+paint_present (const ElectorPlotScene *scene, ElectorPen *pen)
+{
+  double x = elector_pen_snap (pen, elector_plot_scene_get_x (scene, scene->present.x));
+
+  if (elector_plot_scene_get_curve (scene, 0)->dots->len == 0)
+    elector_pen_write (pen, _("No recovery measured"), &ink, scene->left + scene->width - GAP, scene->top + scene->height / 2, 1,
+                       scene->width);
+  elector_pen_fill (pen, ELECTOR_COLOR_FOREGROUND, 1, x, scene->top, 1, scene->height);
+  if (scene->present.y < 0)
+    return;
+  cairo_new_sub_path (pen->cr);
+  cairo_arc (pen->cr, x + 0.5, elector_plot_scene_get_y (scene, scene->present.y), SPARSE_DOT_RADIUS, 0, 2 * G_PI);
+  elector_palette_set_source (&pen->palette, pen->cr, ELECTOR_COLOR_FOREGROUND, 1);
+  cairo_fill (pen->cr);
+}
+
 /* Paints a plot that has been placed. */
 void
 elector_plot_paint (const ElectorPlotScene *scene, ElectorPen *pen, gboolean has_legend)
 {
+  if (scene->shades != NULL)
+    paint_shades (scene, pen);
   paint_axes (scene, pen);
   for (guint i = 0; i < scene->curves->len; i++)
     if (elector_plot_scene_get_curve (scene, i)->has_band)
@@ -303,7 +355,9 @@ elector_plot_paint (const ElectorPlotScene *scene, ElectorPen *pen, gboolean has
     paint_marks (scene, pen, i);
   for (guint i = 0; scene->is_sparse && i < scene->curves->len; i++)
     paint_name_inside (scene, pen, i);
-  if (has_legend && !scene->is_sparse && scene->y.unit != ELECTOR_PLOT_ROW)
+  if (scene->shades != NULL)
+    paint_present (scene, pen);
+  else if (has_legend && !scene->is_sparse && scene->y.unit != ELECTOR_PLOT_ROW)
     paint_names (scene, pen);
 }
 

@@ -12,6 +12,10 @@
 /* On a logarithmic axis of counts, 0 stands where this value would. */
 #define ZERO_PLACE 0.4
 
+/* A plot with shades is small: its ticks are closer, and its y axis is logarithmic sooner. */
+#define SHADED_DIGITS 6.0
+#define SHADED_LOG_FACTOR 5.0
+
 #define GAP 8.0
 #define AREA_MIN 20.0
 
@@ -60,6 +64,7 @@ elector_plot_scene_free (ElectorPlotScene *self)
   g_array_unref (self->x.ticks);
   g_array_unref (self->y.ticks);
   g_ptr_array_unref (self->curves);
+  g_clear_pointer (&self->shades, g_array_unref);
   g_free (self);
 }
 
@@ -161,6 +166,7 @@ scale_log (ElectorPlotAxis *self, guint n_max)
 {
   gboolean all;
 
+  self->is_log = TRUE;
   self->low = round_down (self->low);
   self->high = round_up (self->high);
   all = 3 * log10 (self->high / self->low) <= n_max;
@@ -236,6 +242,21 @@ scale_rows (ElectorPlotScene *self)
     add_tick (&self->y, i);
 }
 
+static void
+scale_to_shades (ElectorPlotScene *self, guint n_max)
+{
+  ElectorPlotAxis *axis = &self->x;
+  double low = MIN (g_array_index (self->shades, ElectorPlotShade, 0).from, self->present.x);
+  double high = MAX (g_array_index (self->shades, ElectorPlotShade, self->shades->len - 1).to, self->present.x);
+
+  g_array_set_size (axis->ticks, 0);
+  axis->low = round_up (low);
+  axis->high = round_down (high);
+  scale_log (axis, n_max);
+  axis->low = low;
+  axis->high = MAX (high, low * 2);
+}
+
 static double
 get_label_width (const ElectorPlotScene *self, double digit_width)
 {
@@ -260,17 +281,23 @@ elector_plot_scene_place (ElectorPlotScene *self, double width, double height, d
   self->x.high = self->y.high = -G_MAXDOUBLE;
   for (guint i = 0; i < self->curves->len; i++)
     include_curve (self, elector_plot_scene_get_curve (self, i));
+  g_array_set_size (self->y.ticks, 0);
   self->top = line_height + 2 * GAP;
   self->height = height - self->top - (self->y.unit == ELECTOR_PLOT_ROW ? 1 : 2) * line_height - 3 * GAP;
-  self->height = MAX (self->height, AREA_MIN);
+  self->height = MAX (self->height + (self->shades != NULL ? 2 * GAP : 0), AREA_MIN);
   if (self->y.unit == ELECTOR_PLOT_ROW)
     scale_rows (self);
-  else
+  else if (self->shades != NULL && self->y.low > 0 && self->y.high > SHADED_LOG_FACTOR * self->y.low)
+    scale_log (&self->y, (guint) (self->height / line_height));
+  else if (self->shades == NULL || self->y.low <= self->y.high)
     scale_axis (&self->y, (guint) (self->height / (LINES_BETWEEN_TICKS * line_height)),
                 self->y.unit == ELECTOR_PLOT_NUMBER && self->curves->len > 1);
-  self->left = get_label_width (self, digit_width) + 2 * GAP;
+  self->left = MAX (get_label_width (self, digit_width), self->shades != NULL ? 5 * digit_width : 0) + 2 * GAP;
   self->width = MAX (width - self->left - legend_width - 2 * GAP, AREA_MIN);
-  scale_axis (&self->x, (guint) (self->width / (DIGITS_BETWEEN_TICKS * digit_width)), FALSE);
+  if (self->shades != NULL)
+    scale_to_shades (self, (guint) (self->width / (SHADED_DIGITS * digit_width)));
+  else
+    scale_axis (&self->x, (guint) (self->width / (DIGITS_BETWEEN_TICKS * digit_width)), FALSE);
 }
 
 static double
@@ -363,6 +390,9 @@ elector_plot_unit_format (ElectorPlotUnit self, double value)
     {
     case ELECTOR_PLOT_TIME:
       return g_strdup_printf ("%.10g", round (value / 100) / 10);
+    case ELECTOR_PLOT_DURATION:
+      return value >= ELECTOR_SEC / 10.0 || value == 0 ? g_strdup_printf ("%g s", value / ELECTOR_SEC)
+                                                       : g_strdup_printf ("%g ms", value / ELECTOR_MSEC);
     case ELECTOR_PLOT_SHARE:
       return g_strdup_printf (_("%g%%"), round (value * 1000) / 10);
     case ELECTOR_PLOT_PER_MILLION:

@@ -16,6 +16,7 @@ typedef enum
 {
   ELECTOR_PLOT_NUMBER,
   ELECTOR_PLOT_TIME,       /* microseconds; shown as milliseconds */
+  ELECTOR_PLOT_DURATION, /* microseconds; shown with a unit */
   ELECTOR_PLOT_SHARE,      /* 0 .. 1; shown in percent, and the axis shows all of it */
   ELECTOR_PLOT_PER_MILLION, /* shown in percent */
   ELECTOR_PLOT_ROW /* of y: each curve has a row, the first at the top, and its name beside it; there is no legend */
@@ -38,7 +39,16 @@ typedef struct
   double y;
   double low; /* of the band */
   double high;
+  gboolean follows_gap; /* No line leads to it. */
 } ElectorPlotVertex;
+
+/* A range of x that is tinted as a warning. */
+typedef struct
+{
+  double from;
+  double to;
+  double strength; /* 0 .. 1 */
+} ElectorPlotShade;
 
 /* A dot that stands for something of the caller's, which the id names. */
 typedef struct
@@ -68,6 +78,12 @@ typedef struct
   GPtrArray *curves; /* of ElectorPlotCurve */
   gboolean needs_legend; /* even in little room */
   gboolean is_sparse;    /* few curves and dots: the dots are large, and names stand inside the axes */
+
+  /* A plot with shades has one curve. Its x axis is logarithmic and ends with them, and its top line is a legend. */
+  GArray *shades;         /* of ElectorPlotShade, by x; owned, or NULL */
+  const char *shade_name; /* static, like the next */
+  const char *mark_name;
+  ElectorPlotDot present; /* gets a vertical line, and a large dot unless y is negative */
 
   /* The area inside the axes, once it has been placed. */
   double left;

@@ -32,6 +32,9 @@ struct _ElectorEditor
    * parameter then does not lose the interventions and settings that name it. */
   ElectorRerun *inputs;
 
+  GArray *left_actions; /* see elector_editor_get_left_actions() */
+  guint n_left_nodes;
+
   guint replay_timer;
   GCancellable *job; /* or NULL */
   gboolean is_loading_command;

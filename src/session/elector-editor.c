@@ -102,10 +102,14 @@ restart (ElectorEditor *self, const ElectorProtocol *protocol)
 {
   g_autoptr (ElectorScenario) before = dup_start_scenario (self), scenario = NULL;
   gboolean has_work = elector_branches_have_work (elector_simulation_get_branches (self->simulation));
+  const ElectorConfig *old = elector_scenario_get_config (before);
+  gboolean fits = elector_protocol_clamp_size (protocol, old->n_nodes) == old->n_nodes;
+  g_autoptr (GArray) actions =
+      fits && suits_other_algorithms (self) ? elector_simulation_copy_actions (self->simulation) : NULL;
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, before);
-  elector_tools_switch_protocol (&parts, protocol, FALSE);
+  elector_tools_switch_protocol (&parts, protocol);
   if (self->is_opening)
     parts.config.rules = self->required_rules;
   g_clear_pointer (&parts.title, g_free);
@@ -115,8 +119,26 @@ restart (ElectorEditor *self, const ElectorProtocol *protocol)
   g_clear_pointer (&self->inputs, elector_rerun_unref);
   elector_simulation_set_scenario (self->simulation, scenario);
   elector_simulation_set_playing (self->simulation, TRUE);
+  self->left_actions = actions != NULL && actions->len > 0 ? g_steal_pointer (&actions) : NULL;
+  self->n_left_nodes = old->n_nodes;
   if (has_work)
     g_signal_emit_by_name (self, "restarted");
+  if (!fits)
+    g_signal_emit_by_name (self, "notice", _ ("This algorithm needs another number of nodes"));
+  else if (get_config (self)->given != old->given)
+    g_signal_emit_by_name (self, "notice",
+                           elector_config_has_given (old, ELECTOR_GIVEN_LOGS)
+                               ? _ ("This algorithm starts without the logs")
+                               : _ ("This algorithm starts without the zxids"));
+}
+
+/* Returns what the user had done, to so many nodes, when the algorithm on the stage was started; or NULL if there is
+ * nothing that it can repeat. Borrowed. */
+GArray *
+elector_editor_get_left_actions (ElectorEditor *self, guint *n_nodes)
+{
+  *n_nodes = self->n_left_nodes;
+  return self->left_actions;
 }
 
 static ElectorRerun *
@@ -415,6 +437,7 @@ scenario_cb (ElectorEditor *self)
   const ElectorConfig *config = get_config (self);
   ElectorDraftVersion *version = g_hash_table_lookup (self->versions, config->protocol);
 
+  g_clear_pointer (&self->left_actions, g_array_unref);
   if (config->protocol == self->running && config->rules == self->rules)
     {
       /* A draft that has never run is not part of the new scenario. */
@@ -568,6 +591,7 @@ elector_editor_finalize (GObject *object)
   elector_editor_leave_draft (self);
   retire (self, running);
   g_clear_pointer (&self->inputs, elector_rerun_unref);
+  g_clear_pointer (&self->left_actions, g_array_unref);
   g_clear_object (&self->reverted);
   g_clear_object (&self->removed);
   g_hash_table_unref (self->versions);

@@ -64,6 +64,7 @@ typedef struct
 
 GPtrArray *elector_editor_list_protocols (ElectorEditor *self);
 GArray *elector_editor_list_drafts (ElectorEditor *self);
+GArray *elector_editor_get_left_actions (ElectorEditor *self, guint *n_nodes);
 void elector_editor_choose (ElectorEditor *self, const ElectorProtocol *protocol);
 gboolean elector_editor_open (ElectorEditor *self, const char *key, GError **error);
 gboolean elector_editor_open_file (ElectorEditor *self, GFile *file, GError **error);

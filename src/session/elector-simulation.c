@@ -3,6 +3,7 @@
 #include "session/elector-simulation-private.h"
 
 #include "run/scenario-point.h"
+#include "run/actions.h"
 #include "session/elector-node.h"
 
 /* The timer wakes for the next event, but not more often than this. Smooth motion is the business of whoever draws. */
@@ -429,31 +430,23 @@ elector_simulation_set_scenario (ElectorSimulation *self, ElectorScenario *scena
   start (self, elector_run_new (scenario), self->branches != NULL && has_begun (self));
 }
 
-/* Does to another scenario what was done to this one up to the cursor, and shows what comes of the last of it, paused.
- * Undo brings back what was. Faults name nodes, so none is repeated in a cluster of another size. */
-void
-elector_simulation_repeat_in (ElectorSimulation *self, ElectorScenario *scenario)
+/* Returns what the user has done up to the cursor; see run/actions.h. */
+GArray *
+elector_simulation_copy_actions (ElectorSimulation *self)
 {
-  const ElectorProtocol *protocol = elector_scenario_get_config (scenario)->protocol;
-  gboolean has_same_size = elector_scenario_get_config (scenario)->n_nodes
-                           == elector_scenario_get_config (elector_run_get_scenario (self->run))->n_nodes;
-  g_autoptr (ElectorRun) run = elector_run_new (scenario);
-  g_autoptr (GPtrArray) done = NULL;
-  const ElectorPlace *cursor;
-
   elector_simulation_update (self);
-  cursor = elector_branch_get_cursor (elector_branches_get_current (self->branches));
-  done = elector_intervention_list (elector_intervention_find_before (elector_run_get_last (self->run), cursor));
-  for (guint i = 0; i < done->len; i++)
-    {
-      const ElectorFault *fault = &((const ElectorIntervention *) done->pdata[i])->fault;
+  return elector_actions_copy (self->run, elector_branch_get_cursor (elector_branches_get_current (self->branches)));
+}
 
-      if (!has_same_size || !elector_fault_is_known_to (fault, protocol))
-        continue;
-      elector_run_advance (run, fault->time);
-      elector_run_intervene (run, fault);
-    }
-  start (self, g_steal_pointer (&run), has_begun (self));
+/* Shows a run with other settings, which it takes over, where that has got to, paused. Undo brings back what was. If it
+ * repeats all that the user has done, no work counts as replaced. */
+void
+elector_simulation_show_variant (ElectorSimulation *self, ElectorRun *run)
+{
+  self->is_disposable |= elector_branches_get_n (self->branches) == 1
+                         && elector_intervention_count (elector_run_get_last (run))
+                                == elector_intervention_count (elector_run_get_last (self->run));
+  start (self, run, TRUE);
 }
 
 /* Back to the start, paused. Undo brings back what was; what was done until now stays a branch. Resetting a run in which

@@ -34,7 +34,8 @@ ElectorSimulation *elector_simulation_new_manual (ElectorScenario *scenario);
 void elector_simulation_pass_time (ElectorSimulation *self, gint64 microseconds);
 
 void elector_simulation_set_scenario (ElectorSimulation *self, ElectorScenario *scenario);
-void elector_simulation_repeat_in (ElectorSimulation *self, ElectorScenario *scenario);
+GArray *elector_simulation_copy_actions (ElectorSimulation *self);
+void elector_simulation_show_variant (ElectorSimulation *self, ElectorRun *run);
 void elector_simulation_show_run (ElectorSimulation *self, ElectorRun *run);
 void elector_simulation_return_to (ElectorSimulation *self, ElectorBranch *place);
 ElectorScenario *elector_simulation_get_scenario (ElectorSimulation *self);

@@ -3,6 +3,7 @@
 #include "fault-tools.h"
 
 #include "core/sites.h"
+#include "run/actions.h"
 #include "sim/world.h"
 
 gboolean
@@ -154,12 +155,12 @@ elector_tools_name_message (const ElectorState *state, guint slot, ElectorFault 
 }
 
 /* Changes the algorithm, and the number of nodes to the nearest that it can run with, which drops the faults. A default
- * cluster takes the new default size, unless the scenario or the caller (needs_nodes) refers to its nodes. */
+ * cluster takes the new default size, unless the scenario refers to its nodes. */
 void
-elector_tools_switch_protocol (ElectorScenarioParts *parts, const ElectorProtocol *protocol, gboolean needs_nodes)
+elector_tools_switch_protocol (ElectorScenarioParts *parts, const ElectorProtocol *protocol)
 {
   const ElectorConfig *config = &parts->config;
-  gboolean is_default = !needs_nodes && parts->faults->len == 0 && config->ids == NULL && config->given == NULL
+  gboolean is_default = parts->faults->len == 0 && config->ids == NULL && config->given == NULL
                         && elector_config_get_sites (config) == NULL
                         && config->n_nodes == elector_protocol_get_default_size (config->protocol, ELECTOR_STANDARD_NODES);
   guint n_nodes = is_default ? elector_protocol_get_default_size (protocol, ELECTOR_STANDARD_NODES)
@@ -191,25 +192,31 @@ elector_tools_is_lesson (ElectorScenario *scenario)
   return g_object_get_data (G_OBJECT (scenario), LESSON_KEY) != NULL;
 }
 
-/* Repeats the interventions in the scenario that parts describe, and takes parts over. The title and the description
- * were about another system, and are dropped. A lesson's run is not repeated with another algorithm. */
-void
-elector_tools_repeat_with (ElectorSimulation *simulation, ElectorScenarioParts *parts)
+/* Makes a scenario of parts, which are those of before with other settings. The title and the description were about
+ * another system, and are dropped. */
+ElectorScenario *
+elector_tools_make_variant (ElectorScenario *before, ElectorScenarioParts *parts)
 {
-  ElectorScenario *before = elector_simulation_get_scenario (simulation);
-  gboolean leaves_lesson = elector_tools_is_lesson (before)
-                           && parts->config.protocol != elector_scenario_get_config (before)->protocol;
-  g_autoptr (ElectorScenario) scenario = NULL;
-  gboolean playing = elector_simulation_get_playing (simulation);
+  ElectorScenario *scenario;
 
   g_clear_pointer (&parts->title, g_free);
   g_clear_pointer (&parts->description, g_free);
   g_clear_pointer (&parts->tag, g_free);
-  if (leaves_lesson)
-    g_array_set_size (parts->faults, 0);
   scenario = elector_scenario_new (parts);
-  if (elector_tools_is_lesson (before) && !leaves_lesson)
+  if (elector_tools_is_lesson (before))
     elector_tools_mark_lesson (scenario);
-  (leaves_lesson ? elector_simulation_set_scenario : elector_simulation_repeat_in) (simulation, scenario);
+  return scenario;
+}
+
+/* Repeats the interventions in such a variant, on the same nodes and at the same times, as the outlook has tried it. */
+void
+elector_tools_repeat_with (ElectorSimulation *simulation, ElectorScenarioParts *parts)
+{
+  g_autoptr (ElectorScenario) scenario = elector_tools_make_variant (elector_simulation_get_scenario (simulation), parts);
+  g_autoptr (GArray) actions = elector_simulation_copy_actions (simulation);
+  gboolean playing = elector_simulation_get_playing (simulation);
+  const char *notice = NULL;
+
+  elector_simulation_show_variant (simulation, elector_actions_repeat (actions, scenario, FALSE, &notice, NULL));
   elector_simulation_set_playing (simulation, playing);
 }

@@ -362,7 +362,7 @@ show_line_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
   g_variant_get (parameter, "(&suu)", &id, &rules, &line);
   elector_scenario_parts_copy (&parts, standard);
-  elector_tools_switch_protocol (&parts, elector_registry_find_protocol (id), FALSE);
+  elector_tools_switch_protocol (&parts, elector_registry_find_protocol (id));
   parts.config.rules = rules;
   scenario = elector_scenario_new (&parts);
   show_run_cb (self, scenario, 0, FALSE);

@@ -43,7 +43,7 @@
     <file preprocess="xml-stripblanks" alias="elector-question-view.ui">lab/elector-question-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-forecast-view.ui">lab/elector-forecast-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-settings-view.ui">lab/elector-settings-view.ui</file>
-    <file preprocess="xml-stripblanks" alias="elector-setup-window.ui">simulate/elector-setup-window.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-setup-panel.ui">setup/elector-setup-panel.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-time-bar.ui">simulate/elector-time-bar.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-contestant-details.ui">showdown/elector-contestant-details.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-showdown-details.ui">showdown/elector-showdown-details.ui</file>
@@ -58,6 +58,7 @@
     <file alias="lesson.css">learn/lesson.css</file>
     <file alias="logs.css">logs/logs.css</file>
     <file>panels.css</file>
+    <file alias="setup.css">setup/setup.css</file>
     <file alias="showdown.css">showdown/showdown.css</file>
     <file alias="stage.css">stage/stage.css</file>
     <file>style.css</file>

@@ -79,6 +79,13 @@ choose_action (GtkWidget *widget, const char *name, GVariant *parameter)
 }
 
 static void
+repeat_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  elector_simulate_page_repeat_actions (
+      ELECTOR_SIMULATE_PAGE (elector_window_show_page (ELECTOR_WINDOW (widget), "simulate")));
+}
+
+static void
 open_listed_draft (ElectorWindow *self, const char *key)
 {
   g_autoptr (GError) error = NULL;
@@ -496,7 +503,10 @@ notice_cb (ElectorWindow *self, const char *text)
 static void
 restarted_cb (ElectorWindow *self)
 {
-  elector_window_offer_undo (self, _ ("Run replaced"), "win.undo-run");
+  if (elector_editor_get_left_actions (get_editor (self), &(guint) { 0 }) != NULL)
+    elector_window_offer (self, _ ("Run replaced"), _ ("_Repeat My Actions"), "win.repeat-actions");
+  else
+    elector_window_offer_undo (self, _ ("Run replaced"), "win.undo-run");
 }
 
 static void
@@ -539,6 +549,7 @@ elector_window_install_editor_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "win.find-bugs-in", "s", find_bugs_action);
   gtk_widget_class_install_action (klass, "win.show-api", NULL, show_api_action);
   gtk_widget_class_install_action (klass, "win.choose-algorithm", "s", choose_action);
+  gtk_widget_class_install_action (klass, "win.repeat-actions", NULL, repeat_action);
   gtk_widget_class_install_action (klass, "win.new-algorithm", NULL, new_action);
   gtk_widget_class_install_action (klass, "win.new-lock", NULL, new_action);
   gtk_widget_class_install_action (klass, "win.new-session-lock", NULL, new_action);

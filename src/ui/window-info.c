@@ -88,7 +88,7 @@ static const struct
   { NC_ ("shortcuts", "Save the run under a new name"), "<Ctrl><Shift>s", "win.save-as" },
   { NC_ ("shortcuts", "Copy the run as text, paste a run or log lines"), "<Ctrl>c <Ctrl>v" },
   { NC_ ("shortcuts", "Export pictures, messages, the log or measurements"), "<Ctrl>e", "win.export" },
-  { NC_ ("shortcuts", "Setup: algorithm, options, seed"), "<Ctrl>comma" },
+  { NC_ ("shortcuts", "Show or hide Setup"), "<Ctrl>comma" },
   { NC_ ("shortcuts", "Learn"), "<Alt>1", "win.show-page::learn" },
   { NC_ ("shortcuts", "Simulate"), "<Alt>2", "win.show-page::simulate" },
   { NC_ ("shortcuts", "Showdown"), "<Alt>3", "win.show-page::showdown" },

@@ -5,6 +5,7 @@ foreach name : [
   'measure',
   'results',
   'systems',
+  'trade-off',
 ]
   test(name,
     executable('test-' + name, 'test-@0@.c'.format(name),
@@ -36,4 +37,10 @@ test('shards', python,
   protocol: 'tap',
   suite: ['experiments', 'ci', 'sanitized-ci'],
   timeout: test_timeout,
+)
+
+benchmark('trade-off',
+  executable('bench-trade-off', 'bench-trade-off.c', dependencies: experiments_dep),
+  env: test_env,
+  timeout: 1200,
 )

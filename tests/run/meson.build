@@ -1,4 +1,5 @@
 foreach name : [
+  'actions',
   'branches',
   'code-runs',
   'code-lights',

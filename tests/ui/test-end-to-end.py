@@ -436,7 +436,15 @@ class Keyboard(unittest.TestCase):
         hands.press('space')
         program.wait_until_paused()
         hands.press('ctrl+comma')
-        program.wait_for('Features')
+        program.wait_for('needless elections: none, in 10 minutes')
+        rows = program.wait_for('Features').parent
+        slider = pyatspi.findDescendant(rows, lambda it: it.getRole() == pyatspi.ROLE_SLIDER)
+        hands.call(*hands.point_at(slider), 'click', '--repeat', '3', '5')
+        hands.press('Tab', 'Tab', 'Tab', 'Left')
+        program.wait(lambda: slider.description == '150 ms')  # The wheel has moved nothing.
+        hands.call(*hands.point_at(slider), 'mousedown', '1', *hands.point_at(slider, (0.01, 0.5)))
+        program.wait_for('200')  # messages a second, while the button is still down
+        hands.call('mouseup', '1')
 
     def test_pages(self):
         program, hands = self.program, self.hands

@@ -1032,7 +1032,7 @@ assert_clean_run (Fixture *self, const char *algorithm)
   g_assert_null (elector_run_get_last (elector_simulation_get_run (self->simulation)));
 }
 
-/* Another algorithm does not inherit the faults of a lesson: from the menu, after Undo, or as Setup chooses it. */
+/* Another algorithm does not inherit the faults of a lesson: from the menu, after Undo, or by Repeat My Actions. */
 static void
 test_faults_stay_behind (void)
 {
@@ -1041,7 +1041,6 @@ test_faults_stay_behind (void)
                              "[step 1]\ntext=A\nuntil=after 1500ms\n[step 2]\ntext=B\nuntil=after 1s\n";
   g_autofree char *folder = g_dir_make_tmp ("elector-XXXXXX", NULL);
   g_autoptr (GFile) file = g_file_new_build_filename (folder, "own.lesson", NULL);
-  ElectorScenarioParts parts = { 0 };
   Fixture self;
   guint n_faults;
 
@@ -1059,9 +1058,9 @@ test_faults_stay_behind (void)
       elector_scenario_get_faults (elector_simulation_get_scenario (self.simulation), &n_faults);
       g_assert_cmpuint (n_faults, ==, 2);
     }
-  elector_scenario_parts_copy (&parts, elector_simulation_get_scenario (self.simulation));
-  elector_tools_switch_protocol (&parts, elector_registry_find_protocol ("bully"), FALSE);
-  elector_tools_repeat_with (self.simulation, &parts);
+  ui_fixture_do (self.simulation, "crash 2");
+  gtk_widget_activate_action (GTK_WIDGET (self.window), "win.choose-algorithm", "s", "bully");
+  g_assert_null (ui_fixture_find_label (GTK_WIDGET (self.window), "Repeat My Actions"));
   assert_clean_run (&self, "bully");
   ui_fixture_act (self.window, "win.reset");
   assert_clean_run (&self, "bully");

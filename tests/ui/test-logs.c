@@ -9,7 +9,7 @@
 #include "ui/logs/elector-logs-page.h"
 #include "ui/logs/elector-report-view.h"
 #include "ui/logs/elector-topic-view.h"
-#include "ui/simulate/elector-setup-window.h"
+#include "ui/setup/elector-setup-panel.h"
 #include "ui-fixture.h"
 
 #include <adwaita.h>
@@ -407,13 +407,15 @@ test_more_nodes (void)
 {
   ElectorWindow *window = play_incident ();
   ElectorSimulation *simulation = ui_fixture_get_simulation (window);
-  GtkWidget *setup = g_object_ref (GTK_WIDGET (elector_setup_window_new (simulation)));
+  GtkWidget *setup = NULL;
 
+  ui_fixture_act (elector_window_get_page (window), "simulate.setup");
+  setup = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SETUP_PANEL);
   gtk_spin_button_set_value (ui_fixture_get_child (setup, "nodes"), 40);
+  while (elector_setup_panel_is_replaying (ELECTOR_SETUP_PANEL (setup)))
+    g_main_context_iteration (NULL, TRUE);
   g_assert_cmpstr (elector_config_name_node (elector_simulation_get_state (simulation)->config, 40), ==, "40");
   ui_fixture_wait_frame (GTK_WIDGET (window));
-  gtk_window_destroy (GTK_WINDOW (setup));
-  g_object_unref (setup);
   ui_fixture_close (GTK_WINDOW (window));
 }
 

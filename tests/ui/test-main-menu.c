@@ -422,22 +422,23 @@ test_order (void)
 static void
 test_sliders (void)
 {
-  static const char *const names[] = { "slowness", "loss", "stalls" };
+  static const char *const names[] = { "Message delay", "Message loss", "Node stalls" };
   ElectorWindow *window = ui_fixture_open_window ();
   GtkWidget *troubles = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_TROUBLES);
   GdkRectangle troughs[G_N_ELEMENTS (names)];
 
   gtk_menu_button_popup (ui_fixture_get_child (troubles, "quality"));
-  ui_fixture_wait_mapped (ui_fixture_get_child (troubles, "loss"));
+  ui_fixture_wait_mapped (ui_fixture_find_label (troubles, names[0]));
   for (gsize i = 0; i < G_N_ELEMENTS (names); i++)
     {
-      gtk_range_get_range_rect (ui_fixture_get_child (troubles, names[i]), &troughs[i]);
+      gtk_range_get_range_rect (ui_fixture_find_in_row (troubles, names[i], GTK_TYPE_SCALE), &troughs[i]);
       g_assert_true (gdk_rectangle_equal (&troughs[i], &troughs[0]));
     }
-  g_assert_true (shows_text (troubles, "normal"));
-  gtk_range_set_value (ui_fixture_get_child (troubles, "slowness"), 3);
-  g_assert_true (shows_text (troubles, "3 × normal"));
+  g_assert_cmpstr (gtk_editable_get_text (ui_fixture_find_in_row (troubles, names[0], GTK_TYPE_ENTRY)), ==,
+                   "40..70 ms");
+  gtk_range_set_value (ui_fixture_find_in_row (troubles, names[0], GTK_TYPE_SCALE), 0);
   gtk_menu_button_popdown (ui_fixture_get_child (troubles, "quality"));
+  g_assert_cmpint (elector_simulation_get_network (ui_fixture_get_simulation (window))->config.delay.high, ==, 7000);
   ui_fixture_close (GTK_WINDOW (window));
 }
 

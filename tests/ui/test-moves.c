@@ -420,21 +420,20 @@ test_stalls (void)
 {
   g_autoptr (Fixture) self = fixture_new ("[run]\nalgorithm=raft\nnodes=3\n");
   GtkWidget *troubles = ui_fixture_get_child (self->page, "troubles");
-  GtkLabel *value = ui_fixture_get_child (troubles, "stalls_value");
+  GtkEditable *value = ui_fixture_find_in_row (troubles, "Node stalls", GTK_TYPE_ENTRY);
   const ElectorState *state = elector_simulation_get_state (self->simulation);
 
   elector_simulation_intervene (self->simulation,
                                 &(ElectorFault) { .kind = ELECTOR_FAULT_STALL, .node = 2, .stalls = { 1000, 9000 } });
-  elector_view_update (troubles);
-  ui_fixture_wait_frame (troubles);
-  g_assert_cmpstr (gtk_label_get_text (value), ==, "differ by node");
-  gtk_range_set_value (ui_fixture_get_child (troubles, "loss"), 10);
+  elector_view_update (gtk_widget_get_ancestor (GTK_WIDGET (value), ELECTOR_TYPE_VIEW));
+  g_assert_cmpstr (gtk_editable_get_text (value), ==, "by node");
+  gtk_range_set_value (ui_fixture_find_in_row (troubles, "Message loss", GTK_TYPE_SCALE), 4);
   while (state->network.config.loss == 0)
     g_main_context_iteration (NULL, TRUE);
   g_assert_cmpuint (state->nodes[0].stalls.duration, ==, 0);
   g_assert_cmpuint (state->nodes[1].stalls.duration, ==, 1000);
-  gtk_range_set_value (ui_fixture_get_child (troubles, "stalls"), 8);
-  g_assert_cmpstr (gtk_label_get_text (value), ==, "2.4s every 24s");
+  gtk_range_set_value (ui_fixture_find_in_row (troubles, "Node stalls", GTK_TYPE_SCALE), 8);
+  g_assert_cmpstr (gtk_editable_get_text (value), ==, "2.4 s");
   while (state->nodes[0].stalls.duration == 0)
     g_main_context_iteration (NULL, TRUE);
   for (guint i = 0; i < 3; i++)

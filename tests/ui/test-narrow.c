@@ -8,7 +8,6 @@
 #include "ui/elector-export-dialog.h"
 #include "ui/elector-window.h"
 #include "ui/learn/elector-learn-page.h"
-#include "ui/simulate/elector-setup-window.h"
 #include "ui/stage/elector-link-dialog.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/widgets/helpers.h"
@@ -395,17 +394,6 @@ assert_dialog_fits (GtkWidget *dialog)
   ui_fixture_close (GTK_WINDOW (dialog));
 }
 
-static GtkWidget *
-find_window (GType type)
-{
-  g_autoptr (GList) windows = gtk_window_list_toplevels ();
-
-  for (GList *i = windows; i != NULL; i = i->next)
-    if (g_type_is_a (G_OBJECT_TYPE (i->data), type))
-      return i->data;
-  g_assert_not_reached ();
-}
-
 static void
 test_dialogs (void)
 {
@@ -413,8 +401,28 @@ test_dialogs (void)
   ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   assert_dialog_fits (GTK_WIDGET (elector_export_dialog_present (GTK_WINDOW (window), simulation, ELECTOR_EXPORT_STAGE, 0, ELECTOR_SEC)));
   assert_dialog_fits (GTK_WIDGET (elector_link_dialog_present (GTK_WIDGET (window), simulation, 1)));
-  g_assert_true (gtk_widget_activate_action (get_page (window), "simulate.setup", NULL));
-  assert_dialog_fits (find_window (ELECTOR_TYPE_SETUP_WINDOW));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* On a laptop, the rows of bully and Raft need no scrolling. */
+static void
+test_setup (void)
+{
+  ElectorWindow *window = open_window ("simulate");
+  GtkWidget *setup;
+
+  ui_fixture_act (get_page (window), "simulate.setup");
+  assert_narrow (window);
+  setup = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SETUP_PANEL);
+  for (guint i = 0; i < 2; i++)
+    {
+      GtkAdjustment *rows =
+        gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (ui_fixture_find (setup, GTK_TYPE_SCROLLED_WINDOW)));
+
+      gtk_widget_activate_action (setup, "win.choose-algorithm", "s", i == 0 ? "bully" : "raft");
+      resize (window, 1366, 736);
+      g_assert_cmpfloat (gtk_adjustment_get_upper (rows), ==, gtk_adjustment_get_page_size (rows));
+    }
   ui_fixture_close (GTK_WINDOW (window));
 }
 
@@ -484,6 +492,7 @@ main (int argc, char **argv)
   g_test_add_func ("/narrow/bars", test_bars);
   g_test_add_func ("/narrow/popovers", test_popovers);
   g_test_add_func ("/narrow/dialogs", test_dialogs);
+  g_test_add_func ("/narrow/setup", test_setup);
   g_test_add_func ("/narrow/back", test_back);
   return g_test_run ();
 }

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* A product's own settings, in the Lab and in Setup. */
+/* A product's own settings, in the Lab. */
 
 #include "run/elector-library.h"
 #include "scene/forecast-plot.h"
 #include "ui-fixture.h"
 #include "ui/lab/elector-plot.h"
 #include "ui/lab/elector-settings-view.h"
-#include "ui/simulate/elector-setup-window.h"
 #include "ui/widgets/elector-preset-form.h"
 #include "ui/widgets/speech.h"
 
@@ -338,80 +337,6 @@ test_share (void)
     }
 }
 
-/* --- Setup --- */
-
-static void
-enter (GtkWidget *setup, const char *title, const char *text)
-{
-  gtk_editable_set_text (get_field (setup, title), text);
-  g_signal_emit_by_name (get_field (setup, title), "activate");
-}
-
-static void
-test_setup_preset (void)
-{
-  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate ("[run]\nnodes=5\n", 0);
-  GtkWidget *setup = elector_setup_window_new (simulation);
-
-  gtk_window_present (GTK_WINDOW (setup));
-  adw_combo_row_set_selected (ui_fixture_get_child (setup, "preset"), 1);
-  g_assert_true (shows (setup, "Settings of etcd"));
-  enter (setup, HEARTBEAT, "500");
-  assert_refused (setup, HEARTBEAT, TRUE);
-  g_assert_true (shows (setup, "at least 5 times"));
-  assert_timeout (simulation, 900, 1900);
-  enter (setup, TIMEOUT, "5000");
-  assert_refused (setup, HEARTBEAT, FALSE);
-  gtk_switch_set_active (get_field (setup, "pre-vote"), FALSE);
-  gtk_spin_button_set_value (ui_fixture_get_child (setup, "nodes"), 5);
-  assert_timeout (simulation, 4500, 9500);
-  g_assert_true (shows (setup, "Settings of etcd"));
-  g_assert_false (gtk_switch_get_active (get_field (setup, "pre-vote")));
-  adw_combo_row_set_selected (ui_fixture_get_child (setup, "preset"), 0);
-  g_assert_false (shows (setup, "Settings of etcd"));
-  ui_fixture_close (GTK_WINDOW (setup));
-}
-
-/* "5s" is the product's value here, not the model's fixed timeout. */
-static void
-test_setup_bundled (void)
-{
-  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate ("[run]\nnodes=5\n", 0);
-  g_autoptr (ElectorScenario) scenario = elector_library_load ("etcd", NULL);
-  GtkWidget *setup = elector_setup_window_new (simulation);
-
-  elector_simulation_set_scenario (simulation, scenario);
-  gtk_window_present (GTK_WINDOW (setup));
-  enter (setup, TIMEOUT, "5s");
-  assert_timeout (simulation, 4900, 9900);
-  g_assert_cmpuint (elector_scenario_count_own_faults (elector_simulation_get_scenario (simulation)), ==,
-                    elector_scenario_count_own_faults (scenario));
-  ui_fixture_close (GTK_WINDOW (setup));
-}
-
-/* Text that was not applied outlasts other changes. Closing applies it, or shows why it cannot. */
-static void
-test_setup_pending (void)
-{
-  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate ("[run]\nnodes=5\n", 0);
-  GtkWidget *setup = elector_setup_window_new (simulation);
-
-  g_object_add_weak_pointer (G_OBJECT (setup), (gpointer *) &setup);
-  gtk_window_present (GTK_WINDOW (setup));
-  adw_combo_row_set_selected (ui_fixture_get_child (setup, "preset"), 1);
-  gtk_editable_set_text (get_field (setup, TIMEOUT), "50");
-  gtk_editable_set_text (ui_fixture_get_child (setup, "seed"), "77");
-  gtk_spin_button_set_value (ui_fixture_get_child (setup, "nodes"), 5);
-  gtk_window_close (GTK_WINDOW (setup));
-  g_assert_true (shows (setup, "at least 5 times"));
-  gtk_editable_set_text (get_field (setup, TIMEOUT), "5000");
-  gtk_window_close (GTK_WINDOW (setup));
-  ui_fixture_iterate ();
-  g_assert_null (setup);
-  assert_timeout (simulation, 4900, 9900);
-  g_assert_cmpuint (elector_scenario_get_seed (elector_simulation_get_scenario (simulation)), ==, 77);
-}
-
 int
 main (int argc, char **argv)
 {
@@ -422,8 +347,5 @@ main (int argc, char **argv)
   g_test_add ("/lab/hidden", Lab, NULL, open_lab, test_hidden, close_lab);
   g_test_add ("/lab/all-presets", Lab, NULL, open_lab, test_all_presets, close_lab);
   g_test_add_func ("/lab/share", test_share);
-  g_test_add_func ("/setup/preset", test_setup_preset);
-  g_test_add_func ("/setup/bundled", test_setup_bundled);
-  g_test_add_func ("/setup/pending", test_setup_pending);
   return g_test_run ();
 }

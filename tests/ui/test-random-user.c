@@ -14,12 +14,14 @@
 #include "fixture.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
+#include "run/run-file.h"
 #include "session/fault-tools.h"
 #include "stage-fixture.h"
 #include "ui/elector-window.h"
 #include "ui/lab/elector-experiment-view.h"
 #include "ui/lab/elector-question-view.h"
 #include "ui/lab/elector-settings-view.h"
+#include "ui/setup/elector-setup-panel.h"
 #include "ui/simulate/elector-controls.h"
 #include "ui/simulate/elector-log-row.h"
 #include "ui/simulate/elector-log-view.h"
@@ -461,6 +463,21 @@ close_something (void)
     gtk_window_close (GTK_WINDOW (other));
 }
 
+static void
+toggle_setup (void)
+{
+  gtk_widget_activate_action (elector_window_get_page (window), "simulate.setup", NULL);
+}
+
+static void
+drag_slider (void)
+{
+  GtkRange *slider = GTK_RANGE (pick (GTK_TYPE_SCALE));
+
+  for (guint i = choose (4); slider != NULL && i < 4; i++)
+    gtk_range_set_value (slider, choose ((guint) gtk_adjustment_get_upper (gtk_range_get_adjustment (slider)) + 1));
+}
+
 /* --- A day's work --- */
 
 static const struct
@@ -476,6 +493,8 @@ static const struct
   { "choose from a list", choose_from_list, 5 },
   { "choose a row", choose_row, 3 },
   { "set a number", set_number, 5 },
+  { "toggle Setup", toggle_setup, 3 },
+  { "drag a slider", drag_slider, 5 },
   { "type", type_text, 3 },
   { "move the focus", move_focus, 5 },
   { "press a key", press_key, 12 },
@@ -948,6 +967,53 @@ test_rules (void)
   g_rand_free (chance);
 }
 
+static void
+assert_reopens (ElectorSimulation *simulation)
+{
+  g_autofree char *text = elector_run_file_format (elector_simulation_get_branches (simulation));
+  g_autoptr (ElectorBranches) branches = elector_run_file_parse (text, -1, "saved", NULL);
+  ElectorRun *run = elector_branch_get_run (elector_branches_get_current (branches));
+
+  elector_run_advance (run, elector_simulation_get_time (simulation));
+  g_assert_true (elector_run_is_faithful (run));
+  for (guint i = 0; i < elector_simulation_get_position (simulation); i++)
+    g_assert_cmpmem (elector_trace_get_record (elector_run_get_trace (run), i), sizeof (ElectorRecord),
+                     elector_trace_get_record (elector_simulation_get_trace (simulation), i), sizeof (ElectorRecord));
+}
+
+/* Closing Setup releases the slider. */
+static void
+test_sliders (void)
+{
+  static const char *const algorithms[] = { "raft", "bully", "lease", "kraft", "ring", "kafka-partition" };
+  ElectorSimulation *simulation;
+  guint n_replays = 0;
+
+  chance = g_rand_new_with_seed (read_number ("ELECTOR_TEST_SEED", 3));
+  ui_fixture_ignore_warnings (harmless);
+  open_window ();
+  simulation = ui_fixture_get_simulation (window);
+  for (guint i = 0; i < read_number ("ELECTOR_TEST_ACTIONS", 48); i++)
+    {
+      if (i % 8 == 0)
+        gtk_widget_activate_action (GTK_WIDGET (window), "win.choose-algorithm", "s", algorithms[i / 8 % 6]);
+      elector_simulation_set_playing (simulation, FALSE);
+      act_on_cluster (simulation);
+      toggle_setup ();
+      ui_fixture_wait_frame (GTK_WIDGET (window));
+      drag_slider ();
+      toggle_setup ();
+      n_replays += elector_setup_panel_is_replaying (ELECTOR_SETUP_PANEL (find_in_page (ELECTOR_TYPE_SETUP_PANEL)));
+      while (elector_setup_panel_is_replaying (ELECTOR_SETUP_PANEL (find_in_page (ELECTOR_TYPE_SETUP_PANEL))))
+        g_main_context_iteration (NULL, TRUE);
+      elector_simulation_seek_time (simulation, elector_simulation_get_time (simulation) + ELECTOR_SEC);
+      assert_reopens (simulation);
+    }
+  g_assert_cmpuint (n_replays, >, 5);
+  close_windows ();
+  g_rand_free (chance);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -957,6 +1023,7 @@ main (int argc, char **argv)
   ui_fixture_init (&argc, &argv);
   folder = g_dir_make_tmp ("elector-user.XXXXXX", NULL);
   g_test_add_func ("/rules", test_rules); /* first, because the other user changes the settings */
+  g_test_add_func ("/sliders", test_sliders);
   g_test_add_func ("/random-user", test_random_user);
   status = g_test_run ();
   command = g_strdup_printf ("rm -r '%s'", folder);

@@ -357,7 +357,7 @@ test_algorithm_menu (void)
       ui_fixture_wait_mapped (popover);
       gtk_widget_measure (gtk_popover_get_child (GTK_POPOVER (popover)), GTK_ORIENTATION_VERTICAL, -1, NULL, &height,
                           NULL, NULL);
-      g_assert_cmpint (ui_fixture_find_label (popover, "Setup…") != NULL, ==, widths[i] < 800);
+      g_assert_cmpint (ui_fixture_find_label (popover, "Setup") != NULL, ==, widths[i] < 800);
       if (widths[i] == 800)
         g_assert_cmpint (height, <=, 480); /* the room below the button, inside the popover's borders */
       gtk_popover_popdown (GTK_POPOVER (popover));

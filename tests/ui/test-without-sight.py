@@ -255,7 +255,10 @@ class WithoutSight(unittest.TestCase):
         self.start()
         self.program.act('win.toggle-play')
         self.hands.press('ctrl+comma')
-        self.check_dialog()
+        for fold in ('More parameters', 'Features', 'Bugs', 'Preset, sites, ids and seed'):
+            self.program.wait_for(fold)[0].queryAction().doAction(0)
+        self.program.wait_for('needless elections: none, in 10 minutes')
+        self.check(self.program.wait_for('Features')[0].parent)
         for action in ('win.export', 'win.make-slides', 'win.signs', 'win.run-program', 'win.help',
                        'win.show-help-overlay'):
             self.program.act(action)

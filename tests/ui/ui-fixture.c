@@ -552,3 +552,14 @@ ui_fixture_assert_explained (gpointer window)
   if (!late)
     g_source_remove (timeout);
 }
+
+gpointer
+ui_fixture_find_in_row (gpointer parent, const char *title, GType type)
+{
+  GtkWidget *row = ui_fixture_find_label (parent, title);
+
+  g_assert_nonnull (row);
+  while (ui_fixture_find (row, type) == NULL)
+    row = gtk_widget_get_parent (row);
+  return ui_fixture_find (row, type);
+}

@@ -43,3 +43,6 @@ gboolean ui_fixture_is_filled (gpointer widget);
 void ui_fixture_assert_explained (gpointer window);
 void ui_fixture_assert_whole_status (GtkWidget *status);
 void ui_fixture_note_told (GtkWidget *widget, char **text);
+
+/* The control of a type in the row of Setup that has a title. */
+gpointer ui_fixture_find_in_row (gpointer parent, const char *title, GType type);

@@ -184,7 +184,7 @@ elector_algorithm_chooser_set_has_setup (ElectorAlgorithmChooser *self, gboolean
   if (!has_setup)
     g_menu_remove_all (self->setup);
   else if (g_menu_model_get_n_items (G_MENU_MODEL (self->setup)) == 0)
-    g_menu_append (self->setup, _ ("Setup…"), "simulate.setup");
+    g_menu_append (self->setup, _ ("Setup"), "simulate.setup");
 }
 
 /* Call it once. */

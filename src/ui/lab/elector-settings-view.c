@@ -320,7 +320,7 @@ system_cb (ElectorSettingsView *self)
       if (self->preset != NULL)
         g_hash_table_insert (self->typed, (gpointer) self->preset, read_values (self));
       self->preset = preset;
-      elector_preset_form_fill (self->form, scenario, TRUE);
+      elector_preset_form_fill (self->form, scenario);
       if (typed != NULL)
         {
           gtk_editable_set_text (self->members, typed[0]);

@@ -137,7 +137,7 @@ elector_quality_changed (ElectorView *view, ElectorSimulation *simulation)
   memset (self->changed, 0, sizeof self->changed);
 }
 
-char *
+static char *
 elector_quality_format_percent (GtkScale *scale, double value, gpointer user_data)
 {
   return g_strdup_printf (_("%g%%"), value);

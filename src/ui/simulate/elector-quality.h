@@ -12,4 +12,3 @@ G_DECLARE_FINAL_TYPE (ElectorQuality, elector_quality, ELECTOR, QUALITY, Elector
 
 void elector_quality_set_link (ElectorQuality *self, ElectorNodeId from, ElectorNodeId to, gboolean one_way);
 void elector_quality_apply (ElectorQuality *self);
-char *elector_quality_format_percent (GtkScale *scale, double value, gpointer user_data);

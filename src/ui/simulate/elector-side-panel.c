@@ -27,6 +27,7 @@ struct _ElectorSidePanel
   gboolean recorded; /* the run that is shown */
   guint n_tabs;      /* the visible ones from elector_side_panel_add_tab() */
   gboolean runs_script;
+  ElectorSetupPanel *settings; /* borrowed; NULL until it is needed */
 
   /* In the writing layout, the places beside the panel; otherwise NULL. Borrowed. */
   AdwBin *tabs_slot;
@@ -115,7 +116,7 @@ update_search (ElectorSidePanel *self)
 
   move (self->search, self->narrow ? self->bar : self->tab_row);
   gtk_widget_set_visible (self->search, !self->simple
-                                          && (!self->narrow || (shows_log && gtk_toggle_button_get_active (self->log_button))));
+                                          && (!self->narrow || (shows_log && gtk_widget_get_visible (self->lower))));
   gtk_widget_set_sensitive (self->search, shows_log);
   elector_log_view_set_untitled (self->log, self->narrow || gtk_widget_get_visible (self->list_switcher));
 }
@@ -126,7 +127,8 @@ update_turns (ElectorSidePanel *self)
 {
   gboolean log = gtk_toggle_button_get_active (self->log_button);
   gboolean lesson = gtk_widget_get_visible (GTK_WIDGET (self->lesson_bar));
-  gboolean chooses = self->has_editor && !lesson && !self->recorded;
+  gboolean sets_up = elector_side_panel_shows_setup (self);
+  gboolean chooses = self->has_editor && (sets_up || (!lesson && !self->recorded));
   gboolean inspects = find_inspector_place (self) == self->inspector_tab;
   gboolean has_line = elector_lesson_bar_get_line (self->lesson_bar) != NULL;
   gboolean has_tabs = self->n_tabs > 0 || inspects;
@@ -139,21 +141,26 @@ update_turns (ElectorSidePanel *self)
   if (self->debug_slot != NULL)
     gtk_widget_set_visible (GTK_WIDGET (self->debug_slot), is_asked);
   elector_css_class_set (self->lower, "has-tabs", has_tabs && self->tabs_slot == NULL);
-  gtk_widget_set_visible (self->bar, self->narrow || chooses);
+  gtk_widget_set_visible (self->bar, self->narrow || chooses || sets_up);
   gtk_widget_set_visible (self->algorithm_label, chooses && !self->narrow);
   gtk_widget_set_visible (GTK_WIDGET (self->chooser), chooses);
-  gtk_widget_set_visible (self->setup, chooses && !self->narrow);
-  elector_algorithm_chooser_set_has_setup (self->chooser, self->narrow);
-  gtk_widget_set_visible (self->switcher, self->narrow);
+  gtk_widget_set_visible (self->setup, sets_up || (chooses && !self->narrow));
+  elector_algorithm_chooser_set_has_setup (self->chooser, self->narrow && !sets_up);
+  gtk_widget_set_visible (self->switcher, self->narrow && !sets_up);
   gtk_widget_set_visible (GTK_WIDGET (self->side), !lesson || (!self->narrow && has_line)
                                                      || gtk_stack_get_visible_child (self->side) != GTK_WIDGET (self->code));
   gtk_button_set_label (GTK_BUTTON (self->code_button), lesson ? _("Lesson") : self->recorded ? _("Log") : _("Code"));
   gtk_button_set_label (GTK_BUTTON (self->log_button), self->recorded ? _("Why?") : self->n_tabs > 0 ? _("Assignment") : _("Events"));
   gtk_widget_set_visible (self->list_switcher, (self->recorded && !self->narrow) || has_tabs);
   gtk_widget_set_visible (GTK_WIDGET (self->clamp), !self->is_slide);
-  gtk_widget_set_visible (self->upper, !self->narrow || !log);
+  gtk_widget_set_visible (self->upper, !sets_up && (!self->narrow || !log));
+  gtk_widget_set_visible (GTK_WIDGET (self->buttons_slot), !sets_up);
+  if (self->settings != NULL)
+    elector_setup_panel_set_narrow (self->settings, self->narrow);
   gtk_widget_set_visible (self->lower,
-                          self->narrow ? log : !self->is_slide && !elector_lesson_bar_narrates_alone (self->lesson_bar));
+                          sets_up        ? self->tabs_slot != NULL
+                          : self->narrow ? log
+                                         : !self->is_slide && !elector_lesson_bar_narrates_alone (self->lesson_bar));
   elector_code_view_set_has_checks (self->code, self->n_tabs > 0);
   /* The log shares spare room with the code. Its height never depends on its rows, so the code keeps its size. */
   gtk_widget_set_vexpand (self->lower, self->narrow || self->recorded || self->tabs_slot != NULL
@@ -162,6 +169,54 @@ update_turns (ElectorSidePanel *self)
   gtk_box_layout_set_homogeneous (GTK_BOX_LAYOUT (gtk_widget_get_layout_manager (self->list_switcher)),
                                   !self->narrow && (self->tabs_slot == NULL || self->is_flat));
   update_search (self);
+}
+
+/* Borrowed. */
+ElectorSetupPanel *
+elector_side_panel_get_setup (ElectorSidePanel *self)
+{
+  if (self->settings != NULL)
+    return self->settings;
+  self->settings = g_object_new (ELECTOR_TYPE_SETUP_PANEL, "visible", FALSE, NULL);
+  g_object_bind_property (self, "simulation", self->settings, "simulation", G_BINDING_SYNC_CREATE);
+  gtk_box_insert_child_after (self->column, GTK_WIDGET (self->settings), self->bar);
+  return self->settings;
+}
+
+gboolean
+elector_side_panel_shows_setup (ElectorSidePanel *self)
+{
+  return self->settings != NULL && gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (self->setup));
+}
+
+/* Setup takes the place of all else, which comes back as it was. */
+void
+elector_side_panel_show_setup (ElectorSidePanel *self, gboolean shown)
+{
+  gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (self->setup), shown);
+  if (shown)
+    gtk_widget_grab_focus (self->setup);
+}
+
+static void
+setup_cb (ElectorSidePanel *self)
+{
+  GtkWidget *settings = GTK_WIDGET (elector_side_panel_get_setup (self));
+  gboolean had_focus = gtk_widget_get_focus_child (settings) != NULL || gtk_widget_is_focus (self->setup);
+
+  gtk_widget_set_visible (settings, elector_side_panel_shows_setup (self));
+  update_turns (self);
+  elector_view_update (self);
+  g_signal_emit_by_name (self, "setup-toggled");
+  if (had_focus && (!gtk_widget_get_mapped (self->setup) || !gtk_widget_grab_focus (self->setup)))
+    gtk_widget_activate_action (GTK_WIDGET (self), "moves.focus-play", NULL);
+}
+
+static void
+inspector_asked_cb (ElectorSidePanel *self)
+{
+  if (self->tabs_slot == NULL && g_settings_get_boolean (elector_settings_get (), "show-inspector"))
+    elector_side_panel_show_setup (self, FALSE);
 }
 
 static void
@@ -192,7 +247,8 @@ show_inspector_cb (ElectorSidePanel *self)
     gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->log));
 }
 
-/* Names the bugs that are turned on; in a lesson, the header does. A real system may have such an option by design,
+/* Names the bugs that are turned on; in a lesson, the header does, and in Setup their fold.
+ * A real system may have such an option by design,
  * so its scenario only says how it differs. */
 static void
 update_bugs (ElectorSidePanel *self, ElectorSimulation *simulation)
@@ -203,7 +259,9 @@ update_bugs (ElectorSidePanel *self, ElectorSimulation *simulation)
     g_strcmp0 (elector_scenario_get_tag (scenario), "systems") == 0 || elector_scenario_get_preset (scenario)->preset != NULL;
   g_autofree char *text = is_real ? elector_names_format_deviations (config) : elector_names_format_bugs (config);
 
-  elector_label_tell (self->bugs, elector_lesson_bar_get_lesson (self->lesson_bar) == NULL ? text : NULL);
+  if (elector_lesson_bar_get_lesson (self->lesson_bar) != NULL || elector_side_panel_shows_setup (self))
+    g_clear_pointer (&text, g_free);
+  elector_label_tell (self->bugs, text);
   elector_css_class_set (self->bugs, "warning", !is_real);
 }
 
@@ -226,6 +284,8 @@ elector_side_panel_update (ElectorView *view, ElectorSimulation *simulation)
   if (self->recorded == recorded)
     return;
   self->recorded = recorded;
+  if (recorded)
+    elector_side_panel_show_setup (self, FALSE);
   gtk_stack_page_set_visible (gtk_stack_get_page (self->lists, self->losses), self->recorded);
   gtk_stack_set_visible_child (self->lists, recorded ? self->losses : GTK_WIDGET (self->log));
   show_inspector_cb (self);
@@ -262,7 +322,8 @@ elector_side_panel_class_init (ElectorSidePanelClass *klass)
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSidePanel, switcher, log_button, code_button, search, upper, lesson_bar,
                          clamp, side, code, inspector, lines, list_switcher, lists, log, losses, lower, bar,
                          algorithm_label, chooser, setup, column, inspector_tab, buttons_slot, bugs, tab_row);
-  ELECTOR_BIND_CALLBACKS (widget_class, lesson_cb, search_cb, update_turns);
+  ELECTOR_BIND_CALLBACKS (widget_class, lesson_cb, search_cb, setup_cb, update_turns);
+  g_signal_new ("setup-toggled", ELECTOR_TYPE_SIDE_PANEL, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
 }
 
 static void
@@ -271,6 +332,8 @@ elector_side_panel_init (ElectorSidePanel *self)
   gtk_widget_init_template (GTK_WIDGET (self));
   move (elector_lesson_bar_get_buttons (self->lesson_bar), self->buttons_slot);
   g_signal_connect_object (elector_settings_get (), "changed::show-inspector", G_CALLBACK (show_inspector_cb), self,
+                           G_CONNECT_SWAPPED);
+  g_signal_connect_object (elector_settings_get (), "changed::show-inspector", G_CALLBACK (inspector_asked_cb), self,
                            G_CONNECT_SWAPPED);
   gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->log));
   gtk_stack_page_set_visible (gtk_stack_get_page (self->lists, self->losses), FALSE);
@@ -310,6 +373,7 @@ elector_side_panel_show_code (ElectorSidePanel *self)
 {
   g_settings_set_boolean (elector_settings_get (), "show-inspector", FALSE);
   gtk_toggle_button_set_active (self->code_button, TRUE);
+  elector_side_panel_show_setup (self, FALSE);
   return self->code;
 }
 
@@ -365,6 +429,7 @@ elector_side_panel_show_log (ElectorSidePanel *self)
     g_settings_set_boolean (elector_settings_get (), "show-inspector", TRUE);
   gtk_toggle_button_set_active (self->log_button, TRUE);
   gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->log));
+  elector_side_panel_show_setup (self, FALSE);
   elector_lesson_bar_show_events (self->lesson_bar);
   update_turns (self);
   return self->log;

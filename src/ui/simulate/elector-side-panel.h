@@ -8,6 +8,7 @@
 
 #include "ui/code/elector-code-view.h"
 #include "ui/learn/elector-lesson-bar.h"
+#include "ui/setup/elector-setup-panel.h"
 #include "elector-log-view.h"
 
 #include <adwaita.h>
@@ -27,3 +28,8 @@ void elector_side_panel_focus_inspector (ElectorSidePanel *self);
 void elector_side_panel_set_node (ElectorSidePanel *self, ElectorNodeId node);
 void elector_side_panel_set_editor (ElectorSidePanel *self, ElectorEditor *editor);
 ElectorCodeView *elector_side_panel_show_code (ElectorSidePanel *self);
+
+/* Signal "setup-toggled" (). */
+ElectorSetupPanel *elector_side_panel_get_setup (ElectorSidePanel *self);
+gboolean elector_side_panel_shows_setup (ElectorSidePanel *self);
+void elector_side_panel_show_setup (ElectorSidePanel *self, gboolean shown);

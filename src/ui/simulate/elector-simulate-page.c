@@ -20,7 +20,6 @@
 #include "elector-controls.h"
 #include "elector-headline.h"
 #include "elector-log-view.h"
-#include "elector-setup-window.h"
 #include "elector-side-panel.h"
 #include "elector-time-bar.h"
 #include "elector-timeout-view.h"
@@ -78,7 +77,6 @@ struct _ElectorSimulatePage
 {
   ElectorView parent_instance;
 
-  GtkWidget *setup; /* the window that is open, weak */
   gboolean hall;    /* presentation mode is on */
   guint pause_at;   /* in presentation mode: the number of key events at which playback pauses, or 0 */
   ElectorFocus point_focus;
@@ -301,7 +299,8 @@ place_panes_cb (gpointer user_data)
       int size = MIN (get_wanted_size (self, pane), extent / 2);
 
       if (pane->paned == self->side_paned && is_narrow (self)
-          && elector_code_view_needs_room (elector_side_panel_get_code (self->panel)))
+          && (elector_code_view_needs_room (elector_side_panel_get_code (self->panel))
+              || elector_side_panel_shows_setup (self->panel)))
         size = extent / 2;
       else if (pane->paned == self->side_paned && is_narrow (self))
         size = extent * 2 / 9; /* then the stage with its text has 60 % of a window of 360 × 640 */
@@ -396,7 +395,8 @@ static void
 update_panel (ElectorSimulatePage *self)
 {
   gboolean shown = can_toggle_panel (self) ? !self->hides_panel && !self->maximized
-                                           : elector_lesson_bar_get_lesson (self->lesson_bar) != NULL;
+                                           : elector_lesson_bar_get_lesson (self->lesson_bar) != NULL
+                                               || elector_side_panel_shows_setup (self->panel);
 
   if (shown != gtk_widget_get_visible (GTK_WIDGET (self->panel)))
     queue_place_panes (self);
@@ -643,6 +643,8 @@ lesson_cb (ElectorSimulatePage *self, gboolean moved)
     return;
   if (step != NULL) /* Its text refers to the stage. */
     set_maximized (self, FALSE);
+  if (step != NULL)
+    elector_side_panel_show_setup (self->panel, FALSE);
   queue_place_panes (self);
   if (step != NULL && step->line != NULL)
     g_settings_set_boolean (elector_settings_get (), "show-inspector", FALSE); /* the code is shown in its place */
@@ -730,22 +732,32 @@ elector_simulate_page_changed (ElectorView *view, ElectorSimulation *simulation)
     }
 }
 
-/* Opens the setup, or brings the one that is open to the front. */
 static void
 setup_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (widget);
-  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  gboolean was_shown = elector_side_panel_shows_setup (self->panel) && gtk_widget_get_visible (GTK_WIDGET (self->panel));
 
-  if (simulation == NULL)
-    return;
-  if (self->setup == NULL)
-    {
-      g_set_weak_pointer (&self->setup, elector_setup_window_new (simulation));
-      gtk_window_set_transient_for (GTK_WINDOW (self->setup), GTK_WINDOW (gtk_widget_get_root (widget)));
-      elector_dialog_fit (GTK_WINDOW (self->setup), GTK_WINDOW (gtk_widget_get_root (widget)));
-    }
-  gtk_window_present (GTK_WINDOW (self->setup));
+  elector_simulate_page_show_panel (self);
+  elector_side_panel_show_setup (self->panel, !was_shown);
+}
+
+static void
+setup_toggled_cb (ElectorSimulatePage *self)
+{
+  update_panel (self);
+  queue_place_panes (self);
+}
+
+/* Repeats what the user had done before choosing the algorithm. */
+void
+elector_simulate_page_repeat_actions (ElectorSimulatePage *self)
+{
+  guint n_nodes;
+  GArray *actions = elector_editor_get_left_actions (self->editor, &n_nodes);
+
+  if (actions != NULL)
+    elector_setup_panel_repeat (elector_side_panel_get_setup (self->panel), actions, n_nodes);
 }
 
 static void
@@ -873,6 +885,7 @@ present (ElectorPresentable *page, ElectorPresentation presentation)
       adw_bin_set_child (hall ? self->controls_slot : self->bar_slot, NULL);
       adw_bin_set_child (hall ? self->bar_slot : self->controls_slot, controls);
       show_line (self, FALSE);
+      elector_side_panel_show_setup (self->panel, FALSE);
       level_cb (self);
     }
   if (changes && !hall)
@@ -1015,7 +1028,6 @@ elector_simulate_page_dispose (GObject *object)
 {
   ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (object);
 
-  g_clear_weak_pointer (&self->setup);
   if (self->editor != NULL)
     g_signal_handlers_disconnect_by_data (self->editor, self);
   g_clear_weak_pointer (&self->editor);
@@ -1073,6 +1085,7 @@ elector_simulate_page_init (ElectorSimulatePage *self)
   elector_code_view_set_steps_slot (elector_side_panel_get_code (self->panel), self->steps_slot);
   self->lesson_bar = elector_side_panel_get_lesson_bar (self->panel);
   g_signal_connect_object (self->lesson_bar, "changed", G_CALLBACK (lesson_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->panel, "setup-toggled", G_CALLBACK (setup_toggled_cb), self, G_CONNECT_SWAPPED);
   self->panes[0] = (Pane) { .paned = self->tabs_paned, .key = "writing-tabs-height" };
   self->panes[1] = (Pane) { .paned = self->timeline_paned, .key = "timeline-pane-height" };
   self->panes[2] = (Pane) { .paned = self->side_paned, .key = "code-pane-width" };
@@ -1091,6 +1104,7 @@ elector_simulate_page_init (ElectorSimulatePage *self)
 void
 elector_simulate_page_start_lesson (ElectorSimulatePage *self, ElectorLesson *lesson)
 {
+  elector_side_panel_show_setup (self->panel, FALSE);
   elector_lesson_bar_start (self->lesson_bar, lesson);
 }
 

@@ -23,3 +23,4 @@ void elector_simulate_page_show_line (ElectorSimulatePage *self, guint line);
 gboolean elector_simulate_page_find_bugs (ElectorSimulatePage *self);
 void elector_simulate_page_set_node (ElectorSimulatePage *self, ElectorNodeId node);
 ElectorExportSubject elector_simulate_page_get_subject (ElectorSimulatePage *self);
+void elector_simulate_page_repeat_actions (ElectorSimulatePage *self);

@@ -2,27 +2,20 @@
 
 #include "elector-troubles.h"
 
-#include "base/units.h"
 #include "core/node-ids.h"
 #include "session/fault-tools.h"
+#include "ui/setup/elector-network-rows.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 #include "elector-client-box.h"
-#include "elector-quality.h"
 
 #include <glib/gi18n.h>
-#include <math.h>
-
-/* A value that stays for so long is meant. */
-#define SETTLE_MSEC 300
 
 struct _ElectorTroubles
 {
   ElectorView parent_instance;
 
-  guint timer; /* until what was changed is applied */
-  double quarters; /* the value of stalls that stands for the present ones */
   ElectorNodeId targets[2]; /* the leaders that the two buttons name, or zeros */
   gboolean is_cramped; /* The row has wrapped since there are two leaders. */
 
@@ -36,12 +29,6 @@ struct _ElectorTroubles
   GtkMenuButton *client;
   ElectorClientBox *client_box;
   GtkMenuButton *quality;
-  GtkRange *slowness;
-  GtkRange *loss;
-  GtkRange *stalls;
-  GtkLabel *slowness_value;
-  GtkLabel *loss_value;
-  GtkLabel *stalls_value;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorTroubles, elector_troubles, ELECTOR_TYPE_VIEW)
@@ -170,110 +157,6 @@ update_writes (ElectorTroubles *self, const ElectorState *state)
   gtk_widget_set_visible (self->quality_label, !has_pair || is_in_menu);
 }
 
-/* --- Slow and lost messages, and stalls --- */
-
-/* As the scenario has it. */
-static ElectorRange
-get_usual_delay (ElectorSimulation *simulation)
-{
-  return elector_scenario_get_network (elector_simulation_get_scenario (simulation))->delay;
-}
-
-static ElectorStalls
-get_chosen_stalls (ElectorTroubles *self, ElectorSimulation *simulation)
-{
-  return elector_tools_make_stalls (elector_simulation_get_state (simulation)->config,
-                                    (guint) round (gtk_range_get_value (self->stalls)));
-}
-
-static void
-show_value (GtkRange *range, GtkLabel *label, const char *value)
-{
-  if (g_str_equal (value, gtk_label_get_text (label)))
-    return;
-  gtk_label_set_text (label, value);
-  gtk_accessible_update_property (GTK_ACCESSIBLE (range), GTK_ACCESSIBLE_PROPERTY_VALUE_TEXT, value, -1);
-}
-
-static void
-describe_network (ElectorTroubles *self, double factor, double percent)
-{
-  g_autofree char *loss = elector_quality_format_percent (NULL, percent, NULL);
-  g_autofree char *delay = g_strdup_printf (_("%g × normal"), round (factor * 100) / 100);
-
-  show_value (self->slowness, self->slowness_value, factor == 1 ? C_("delay", "normal") : delay);
-  show_value (self->loss, self->loss_value, loss);
-}
-
-static void
-describe_stalls (ElectorTroubles *self, ElectorStalls stalls, gboolean are_alike)
-{
-  g_autofree char *duration = elector_localize_decimals (elector_format_duration (stalls.duration));
-  g_autofree char *interval = elector_localize_decimals (elector_format_interval (stalls.interval));
-  /* Translators: how long a stall lasts, and how often one comes */
-  g_autofree char *text = g_strdup_printf (_("%s every %s"), duration, interval);
-  const char *value = !are_alike ? _("differ by node") : stalls.duration > 0 ? text : C_("stalls", "none");
-
-  show_value (self->stalls, self->stalls_value, value);
-}
-
-/* Shows the longest stalls of any node, and returns whether there are any. */
-static gboolean
-update_stalls (ElectorTroubles *self, const ElectorState *state)
-{
-  ElectorStalls longest = state->nodes[0].stalls;
-  gboolean are_alike = TRUE;
-
-  for (guint i = 1; i < state->config->n_nodes; i++)
-    {
-      are_alike &= elector_stalls_equal (state->nodes[i].stalls, longest);
-      longest = state->nodes[i].stalls.duration > longest.duration ? state->nodes[i].stalls : longest;
-    }
-  if (self->timer == 0)
-    {
-      double quarter = (double) elector_tools_make_stalls (state->config, 1).duration;
-
-      gtk_range_set_value (self->stalls, longest.duration > 0 ? MAX (round ((double) longest.duration / quarter), 1) : 0);
-      self->quarters = gtk_range_get_value (self->stalls);
-      describe_stalls (self, longest, are_alike);
-    }
-  return longest.duration > 0;
-}
-
-static void
-settled_cb (gpointer user_data)
-{
-  ElectorTroubles *self = user_data;
-  ElectorSimulation *simulation = elector_view_get_simulation (self);
-  double factor = gtk_range_get_value (self->slowness);
-  ElectorRange usual = get_usual_delay (simulation);
-  ElectorFault loss = { .kind = ELECTOR_FAULT_LOSS }, delay = { .kind = ELECTOR_FAULT_DELAY };
-  ElectorFault stall = { .kind = ELECTOR_FAULT_STALL, .stalls = get_chosen_stalls (self, simulation) };
-  gboolean changes_stalls = gtk_range_get_value (self->stalls) != self->quarters;
-
-  self->timer = 0;
-  loss.per_million = (guint) round (gtk_range_get_value (self->loss) * ELECTOR_PER_MILLION / 100);
-  delay.delay = (ElectorRange) { (ElectorTime) ((double) usual.low * factor),
-                                 (ElectorTime) ((double) usual.high * factor) };
-  elector_tools_set_quality (simulation, &loss);
-  elector_tools_set_quality (simulation, &delay);
-  if (changes_stalls)
-    elector_simulation_intervene (simulation, &stall);
-}
-
-/* Waits until the value stays. */
-static void
-changed_cb (ElectorTroubles *self)
-{
-  if (elector_view_get_edited (self) == NULL)
-    return;
-  g_clear_handle_id (&self->timer, g_source_remove);
-  self->timer = g_timeout_add_once (SETTLE_MSEC, settled_cb, self);
-  describe_network (self, gtk_range_get_value (self->slowness), gtk_range_get_value (self->loss));
-  if (gtk_range_get_value (self->stalls) != self->quarters)
-    describe_stalls (self, get_chosen_stalls (self, elector_view_get_simulation (self)), TRUE);
-}
-
 /* --- The widget --- */
 
 static void
@@ -283,11 +166,13 @@ elector_troubles_update (ElectorView *view, ElectorSimulation *simulation)
   const ElectorNetwork *network = elector_simulation_get_network (simulation);
   const ElectorState *state = elector_simulation_get_state (simulation);
   gboolean has_terms = (state->config->protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0;
-  ElectorRange usual = get_usual_delay (simulation);
+  ElectorRange usual = elector_scenario_get_network (elector_simulation_get_scenario (simulation))->delay;
   double factor = usual.high > 0 ? (double) network->config.delay.high / (double) usual.high : 1;
   gboolean whole = elector_network_is_whole (network);
-  gboolean has_stalls = update_stalls (self, state);
+  gboolean has_stalls = FALSE;
 
+  for (guint i = 0; i < state->config->n_nodes; i++)
+    has_stalls |= state->nodes[i].stalls.duration > 0;
   update_writes (self, state);
   gtk_widget_set_visible (self->split, !whole || network->n_nodes > 1);
   if (gtk_widget_has_css_class (self->split, "lasts") == whole)
@@ -296,17 +181,6 @@ elector_troubles_update (ElectorView *view, ElectorSimulation *simulation)
   elector_css_class_set (self->quality, "lasts", factor > 1.01 || network->config.loss > 0 || has_stalls);
   elector_css_class_set (self->client, "lasts", state->client.interval > 0);
   elector_client_box_set_has_fencing (self->client_box, has_terms || state->client.fencing);
-  if (self->timer != 0)
-    return;
-  gtk_range_set_value (self->slowness, factor);
-  gtk_range_set_value (self->loss, network->config.loss * 100.0 / ELECTOR_PER_MILLION);
-  describe_network (self, factor, network->config.loss * 100.0 / ELECTOR_PER_MILLION);
-}
-
-static void
-elector_troubles_changed (ElectorView *view, ElectorSimulation *simulation)
-{
-  g_clear_handle_id (&ELECTOR_TROUBLES (view)->timer, g_source_remove);
 }
 
 static void
@@ -315,13 +189,12 @@ elector_troubles_class_init (ElectorTroublesClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   ELECTOR_VIEW_CLASS (klass)->update = elector_troubles_update;
-  ELECTOR_VIEW_CLASS (klass)->changed = elector_troubles_changed;
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLIENT_BOX, ELECTOR_TYPE_WRAP);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLIENT_BOX, ELECTOR_TYPE_NETWORK_ROWS, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-troubles.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, faces, write, client, client_box, quality, slowness,
-                         loss, stalls, slowness_value, loss_value, stalls_value, write_other, write_menu, quality_label);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, faces, write, client, client_box, quality,
+                         write_other, write_menu, quality_label);
   gtk_widget_class_install_action (widget_class, "troubles.write", "u", write_action);
-  ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, split_cb, write_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, split_cb, write_cb);
 }
 
 static void
@@ -330,7 +203,6 @@ elector_troubles_init (ElectorTroubles *self)
   gtk_widget_init_template (GTK_WIDGET (self));
   set_heals (self, FALSE);
   gtk_menu_button_set_create_popup_func (self->write_menu, fill_write_menu, self, NULL);
-  gtk_range_set_range (self->stalls, 0, ELECTOR_TOOLS_MAX_QUARTERS);
 }
 
 /* Leaves only the partition and single writes. */

@@ -89,19 +89,12 @@ is_changed (const Field *field)
   return !g_str_equal (get_value (field), field->filled);
 }
 
-/* A value gets the product's spelling, because a bundled scenario reads "election-timeout=5s" as the model's own fixed
- * timeout. Anything else is passed on: it is a range, or will be refused. */
 static char *
 format_change (const Field *field)
 {
-  const ElectorPresetSetting *setting = field->setting;
-  g_autofree char *typed = g_strstrip (g_strdup (get_value (field)));
-  g_autofree char *spelled = NULL;
-  double value = 0;
+  g_autofree char *value = elector_preset_setting_respell (field->setting, get_value (field));
 
-  if (setting != NULL && setting->rule == NULL && elector_preset_setting_parse (setting, typed, &value, NULL))
-    spelled = elector_preset_setting_format (setting, value);
-  return g_strconcat (setting != NULL ? setting->name : "delay", "=", spelled != NULL ? spelled : typed, NULL);
+  return g_strconcat (field->setting != NULL ? field->setting->name : "delay", "=", value, NULL);
 }
 
 GStrv
@@ -177,21 +170,10 @@ add_control (ElectorPresetForm *self, const ElectorPresetSetting *setting, const
   self->fields[self->n_fields++] = (Field) { setting, control };
 }
 
-/* A switch that is not a Boolean is titled with what it turns on, like "acks=1". */
-static char *
-format_title (const ElectorPresetSetting *setting)
-{
-  if (setting->rule != NULL && !g_str_equal (setting->words[TRUE][0], "true"))
-    return g_strconcat (setting->name, "=", setting->words[TRUE][0], NULL);
-  if (setting->unit != NULL && !setting->shows_unit && !g_str_has_suffix (setting->name, ".ms"))
-    return g_strdup_printf ("%s (%s)", setting->name, setting->unit);
-  return g_strdup (setting->name);
-}
-
 static void
 add_setting (ElectorPresetForm *self, const ElectorPresetSetting *setting)
 {
-  g_autofree char *title = format_title (setting);
+  g_autofree char *title = elector_preset_setting_format_title (setting);
   g_autofree char *hint = g_strdup_printf (_ ("Default: %s"), setting->default_value);
   g_autofree char *tooltip = g_strconcat (_ (setting->summary), "\n", hint, NULL);
 
@@ -199,7 +181,7 @@ add_setting (ElectorPresetForm *self, const ElectorPresetSetting *setting)
 }
 
 static void
-replace_fields (ElectorPresetForm *self, const ElectorSystemPreset *preset, gboolean with_latency)
+replace_fields (ElectorPresetForm *self, const ElectorSystemPreset *preset)
 {
   for (guint i = 0; i < self->n_fields; i++)
     {
@@ -210,8 +192,7 @@ replace_fields (ElectorPresetForm *self, const ElectorSystemPreset *preset, gboo
   self->preset = preset;
   for (guint i = 0; i < preset->n_settings; i++)
     add_setting (self, &preset->settings[i]);
-  if (with_latency)
-    add_control (self, NULL, _ ("Latency"), _ ("The one-way delay of a message, like “40ms” or “2ms..4ms”"));
+  add_control (self, NULL, _ ("Latency"), _ ("The one-way delay of a message, like “40ms” or “2ms..4ms”"));
 }
 
 static void
@@ -235,19 +216,19 @@ elector_preset_form_set_values (ElectorPresetForm *self, const char *const *valu
 {
   self->is_filling = TRUE;
   for (guint i = 0; i < self->n_fields; i++)
-    set_value (&self->fields[i], values != NULL ? values[i] : self->fields[i].filled);
+    set_value (&self->fields[i], values[i]);
   self->is_filling = FALSE;
 }
 
 void
-elector_preset_form_fill (ElectorPresetForm *self, ElectorScenario *scenario, gboolean with_latency)
+elector_preset_form_fill (ElectorPresetForm *self, ElectorScenario *scenario)
 {
   const ElectorSystemPreset *preset = elector_scenario_get_preset (scenario)->preset;
 
   self->is_filling = TRUE;
   elector_preset_form_accept (self, scenario);
   if (preset != self->preset)
-    replace_fields (self, preset, with_latency);
+    replace_fields (self, preset);
   for (guint i = 0; i < self->n_fields; i++)
     {
       g_autofree char *value = i < preset->n_settings

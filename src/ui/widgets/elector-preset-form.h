@@ -20,11 +20,11 @@ GtkStringList *elector_preset_form_list_presets (void);
 /* Adds a field of the caller's before the settings. */
 void elector_preset_form_add_field (ElectorPresetForm *self, const char *title, gpointer control);
 
-/* Fills in the settings of a scenario that has a preset, and its latency if with_latency is set. What the user has
+/* Fills in the settings of a scenario that has a preset, and its latency. What the user has
  * typed stays, unless the preset or that setting has changed. */
-void elector_preset_form_fill (ElectorPresetForm *self, ElectorScenario *scenario, gboolean with_latency);
+void elector_preset_form_fill (ElectorPresetForm *self, ElectorScenario *scenario);
 
-/* The text of every field, as it was typed. Setting NULL returns to that scenario's. Neither emits "changed". */
+/* The text of every field, as it was typed. Neither emits "changed". */
 void elector_preset_form_get_values (ElectorPresetForm *self, GStrvBuilder *values);
 void elector_preset_form_set_values (ElectorPresetForm *self, const char *const *values);
 

@@ -203,6 +203,7 @@ test_questions (void)
   assert_finds ("why is leader election hard", 1, "lesson rings 1");
   assert_finds ("how long does bully take", 1, "lesson election-cost 3");
   assert_finds ("logicalclock", 3, "code zookeeper 10: .*");
+  assert_finds ("add a node", 1, ".*how-do-i.*add-or-remove-a-node.*");
   assert_finds ("why odd number of nodes", 3, "lesson how-many-nodes.*");
   assert_finds ("leaseDuration renewDeadline", 3, "algorithms/lease.md.*");
   assert_finds ("higher term rejoins", 3, "scenario flaky-follower");

@@ -13,6 +13,7 @@
 #include "ui/logs/elector-logs-page.h"
 #include "ui/logs/elector-report-view.h"
 #include "ui/logs/elector-topic-view.h"
+#include "ui/setup/elector-effect-view.h"
 #include "ui/showdown/elector-showdown-page.h"
 #include "ui/simulate/elector-side-panel.h"
 #include "ui/simulate/elector-simulate-page.h"
@@ -360,16 +361,34 @@ show_logs (ElectorWindow *window)
 }
 
 static void
-show_setup (ElectorWindow *window)
+open_setup (ElectorWindow *window)
 {
   ui_fixture_act (find (window, ELECTOR_TYPE_SIMULATE_PAGE), "simulate.setup");
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  while (elector_effect_view_is_busy (ELECTOR_EFFECT_VIEW (find (window, ELECTOR_TYPE_EFFECT_VIEW))))
+    g_main_context_iteration (NULL, TRUE);
+}
+
+/* A follower has just timed out, although the leader is up. */
+static void
+show_setup (ElectorWindow *window)
+{
+  g_autoptr (ElectorSimulation) source = ui_fixture_simulate (
+      "[run]\nalgorithm=raft\n[raft]\nelection-timeout=400ms..800ms\n[network]\nloss=20%\n", 3 * ELECTOR_SEC);
+  const ElectorState *state = elector_simulation_get_state (source);
+
+  for (guint64 before = state->elections; state->elections == before;)
+    pause_at (source, state->time + 5 * ELECTOR_MSEC);
+  elector_window_show_scenario (window, elector_simulation_get_scenario (source), state->time + 20 * ELECTOR_MSEC,
+                                FALSE);
+  open_setup (window);
 }
 
 static void
 show_preset_setup (ElectorWindow *window)
 {
   show_scenario (window, "kafka-failover", 0);
-  show_setup (window);
+  open_setup (window);
 }
 
 static void
@@ -420,7 +439,7 @@ const Scene scenes[] = {
   { "settings-refused", show_refused_settings },
   { "partition", show_partition },
   { "logs", show_logs },
-  { "setup", show_setup },
+  { "setup", show_setup, TRUE },
   { "setup-preset", show_preset_setup },
   { "export", show_export },
   { "links", show_links },

@@ -289,7 +289,7 @@ test_fit (gconstpointer percent)
   check_export (window);
   check_lesson_export (window);
   check_unsaved (window);
-  check_scenes (window, "inspector setup links legend help");
+  check_scenes (window, "inspector links legend help");
   check_stage_menus (window);
   check_slides (window);
   check_questions (window);

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The trade-off of a timeout: how soon a crashed leader is replaced, how often a live one is suspected, and how many
+ * messages that takes. The work is bounded in events and done on the caller's thread, so results repeat. */
+
+#pragma once
+
+#include "experiments/experiment.h"
+#include "experiments/forecast.h"
+#include "run/tunable.h"
+
+typedef struct
+{
+  ElectorScenario *scenario; /* a healthy cluster; its seed is that of the first run */
+  ElectorTime timeout;       /* the lower end of the declared one, or 0 */
+  ElectorForecast *forecast; /* whose only row is a crash of the leader; or NULL */
+  char *problem;             /* translated: why there is no forecast */
+  gboolean lacks_leader;     /* That is because some run had none to crash. */
+  ElectorTime failover;      /* the median outage of that row, or ELECTOR_NEVER */
+  gboolean has_two_leaders;  /* in some run of that row */
+  ElectorCalmRuns calm;
+} ElectorTradeOff;
+
+/* If it is cancelled, the result is incomplete. */
+ElectorTradeOff *elector_trade_off_new (ElectorScenario *scenario, GCancellable *cancellable);
+void elector_trade_off_free (ElectorTradeOff *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorTradeOff, elector_trade_off_free)
+
+/* Returns the scenario with timeouts from the whole range of its slider, as far as the product accepts them. The list
+ * is empty without a declared timeout. */
+GPtrArray *elector_trade_off_list_points (ElectorScenario *scenario);
+
+/* Needless elections a minute; infinite if the nodes never agree. For a program that reports no elections, changes of
+ * the leader count. */
+double elector_trade_off_get_rate (const ElectorTradeOff *self);
+
+typedef enum
+{
+  ELECTOR_FIGURE_FAILOVER,
+  ELECTOR_FIGURE_ELECTIONS,
+  ELECTOR_FIGURE_MESSAGES,
+  ELECTOR_N_FIGURES
+} ElectorFigureKind;
+
+/* A figure in words. All are translated. */
+typedef struct
+{
+  const char *title;
+  char *value;  /* like "812 ms" */
+  char *note;   /* a few words, or NULL */
+  char *method; /* sentences */
+  gboolean is_bad;
+} ElectorFigureText;
+
+void elector_figure_text_clear (ElectorFigureText *self);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorFigureText, elector_figure_text_clear)
+
+/* If self is NULL, only the title is set. */
+ElectorFigureText elector_trade_off_describe (const ElectorTradeOff *self, ElectorFigureKind kind);
+
+/* Returns a run that shows a figure from *start on, or NULL if there is nothing to show. */
+ElectorScenario *elector_trade_off_make_example (const ElectorTradeOff *self, ElectorFigureKind kind,
+                                                 ElectorTime *start);

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The user's actions in a run, copied so that any thread can repeat them with other settings. */
+
+#pragma once
+
+#include "run/elector-run.h"
+
+typedef struct
+{
+  ElectorFault fault;
+  ElectorNodeId leader; /* see ElectorIntervention */
+} ElectorAction;
+
+/* Returns the ElectorAction items of the interventions before a place. */
+GArray *elector_actions_copy (ElectorRun *run, const ElectorPlace *place);
+
+/* Returns a run that has been played up to the last action. scenario has as many nodes as the run of the actions.
+ * With follows_leader, an action on the leader strikes whoever leads then; otherwise all keep their nodes and times.
+ * *notice is set to a translated sentence if that has failed, and is otherwise left alone. */
+ElectorRun *elector_actions_repeat (const GArray *actions, ElectorScenario *scenario, gboolean follows_leader,
+                                    const char **notice, GCancellable *cancellable);
+
+/* Whether a fault sets the delay, loss or duplication of messages, or stalls. */
+gboolean elector_fault_sets_conditions (const ElectorFault *fault);
+
+/* Initializes parts with the settings of scenario for n_nodes nodes, without its faults, but with the delay, loss and
+ * stalls of state from the start. */
+void elector_scenario_parts_init_conditions (ElectorScenarioParts *parts, ElectorScenario *scenario, guint n_nodes,
+                                             const ElectorState *state);

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The figures of experiments/trade-off.h, and their plot. They are measured in the background, and only while mapped.
+ *
+ * Signal "show-run" (ElectorScenario *, gint64 start): a figure was clicked.
+ * Signal "chosen" (gint64 timeout): a point of the plot was clicked. */
+
+#pragma once
+
+#include "run/elector-scenario.h"
+
+#include <gtk/gtk.h>
+
+#define ELECTOR_TYPE_EFFECT_VIEW (elector_effect_view_get_type ())
+G_DECLARE_FINAL_TYPE (ElectorEffectView, elector_effect_view, ELECTOR, EFFECT_VIEW, GtkBox)
+
+/* scenario is a healthy cluster. One that equals the last is not measured again. */
+void elector_effect_view_set_scenario (ElectorEffectView *self, ElectorScenario *scenario);
+gboolean elector_effect_view_is_busy (ElectorEffectView *self);
+
+/* Moves the plot to the end of another box, or back with NULL. */
+void elector_effect_view_lend_plot (ElectorEffectView *self, GtkBox *box);

@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "setup-private.h"
+
+#include "run/actions.h"
+#include "ui/widgets/elector-wrap.h"
+#include "ui/widgets/helpers.h"
+#include "ui/widgets/template.h"
+
+#include <glib/gi18n.h>
+
+G_DEFINE_FINAL_TYPE (ElectorSetupPanel, elector_setup_panel, ELECTOR_TYPE_VIEW)
+
+static ElectorScenario *
+get_shown (ElectorSetupPanel *self)
+{
+  return self->preview != NULL ? self->preview : self->target;
+}
+
+/* --- The effect --- */
+
+static void
+add_network_move (ElectorScenarioParts *parts, const ElectorFault *move)
+{
+  for (guint i = parts->faults->len; i > 0; i--)
+    if (g_array_index (parts->faults, ElectorFault, i - 1).kind == move->kind)
+      g_array_remove_index (parts->faults, i - 1);
+  if (move->kind == ELECTOR_FAULT_DELAY)
+    parts->network.delay = move->delay;
+  else if (move->kind == ELECTOR_FAULT_LOSS)
+    parts->network.loss = move->per_million;
+  else if (move->kind == ELECTOR_FAULT_STALL && move->stalls.duration > 0)
+    g_array_append_val (parts->faults, *move);
+}
+
+/* The figures depend neither on the seed nor on the initial state of the run on the stage. */
+static void
+update_effect (ElectorSetupPanel *self)
+{
+  g_autoptr (ElectorScenario) plain = NULL;
+  g_autoptr (ElectorScenario) scenario = NULL;
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, get_shown (self));
+  parts.seed = ELECTOR_STANDARD_SEED;
+  for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
+    elector_config_parse_given (&parts.config, part, "", NULL);
+  plain = elector_scenario_new (&parts);
+  elector_scenario_parts_init_conditions (&parts, plain, elector_scenario_get_config (plain)->n_nodes,
+                                          elector_simulation_get_state (elector_view_get_simulation (self)));
+  add_network_move (&parts, &self->network_move);
+  scenario = elector_scenario_new (&parts);
+  elector_effect_view_set_scenario (self->effect, scenario);
+}
+
+/* This runs in every frame, so it only compares the conditions. */
+static void
+elector_setup_panel_update (ElectorView *view, ElectorSimulation *simulation)
+{
+  ElectorSetupPanel *self = ELECTOR_SETUP_PANEL (view);
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  GByteArray *bytes = g_byte_array_new ();
+  g_autoptr (GBytes) before = self->conditions;
+
+  g_byte_array_append (bytes, (const guint8 *) &state->network.config, G_STRUCT_OFFSET (ElectorNetworkConfig, order));
+  for (guint i = 0; i < state->network.n_links; i++)
+    g_byte_array_append (bytes, (const guint8 *) &state->network.links[i].config,
+                         G_STRUCT_OFFSET (ElectorNetworkConfig, order));
+  for (guint i = 0; i < state->config->n_nodes; i++)
+    g_byte_array_append (bytes, (const guint8 *) &state->nodes[i].stalls, sizeof (ElectorStalls));
+  self->conditions = g_byte_array_free_to_bytes (bytes);
+  if (before == NULL || !g_bytes_equal (before, self->conditions))
+    update_effect (self);
+}
+
+static void
+queue_effect (ElectorSetupPanel *self)
+{
+  g_clear_pointer (&self->conditions, g_bytes_unref);
+  elector_view_queue_update (self);
+}
+
+static void
+network_moved_cb (ElectorSetupPanel *self, const ElectorFault *move)
+{
+  elector_setup_leave_example (self);
+  self->network_move = move != NULL ? *move : (ElectorFault) { .kind = ELECTOR_FAULT_NONE };
+  queue_effect (self);
+}
+
+/* --- The rows --- */
+
+void
+elector_setup_note_change (GString *changes, const char *name)
+{
+  g_string_append_printf (changes, "%s%s", changes->len > 0 ? ", " : "", name);
+}
+
+void
+elector_setup_fold_show (const ElectorSetupFold *self, const GString *changes, gboolean is_visible)
+{
+  gtk_widget_set_visible (self->expander, is_visible);
+  if (!is_visible)
+    gtk_expander_set_expanded (GTK_EXPANDER (self->expander), FALSE);
+  gtk_label_set_text (self->changes, changes->str);
+  gtk_widget_set_tooltip_text (GTK_WIDGET (self->changes), changes->str);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->expander), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, changes->str,
+                                  -1);
+}
+
+void
+elector_setup_show (ElectorSetupPanel *self)
+{
+  self->is_updating = TRUE;
+  elector_setup_show_algorithm (self, get_shown (self));
+  elector_setup_show_cluster (self, get_shown (self));
+  gtk_widget_set_visible (self->back, self->example != NULL);
+  self->is_updating = FALSE;
+  queue_effect (self);
+}
+
+/* Another scenario on the stage makes a replay obsolete. */
+static void
+scenario_cb (ElectorSetupPanel *self)
+{
+  elector_background_job_abandon (&self->job);
+  g_set_object (&self->target, elector_simulation_get_scenario (elector_view_get_simulation (self)));
+  g_clear_object (&self->preview);
+  if (self->target != self->example)
+    g_clear_object (&self->example);
+  elector_label_tell (self->notice, NULL);
+  elector_setup_show (self);
+}
+
+/* --- The widget --- */
+
+static void
+elector_setup_panel_changed (ElectorView *view, ElectorSimulation *simulation)
+{
+  ElectorSetupPanel *self = ELECTOR_SETUP_PANEL (view);
+
+  self->is_updating = TRUE;
+  elector_background_job_abandon (&self->job);
+  if (simulation == NULL)
+    return;
+  g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (scenario_cb), self, G_CONNECT_SWAPPED);
+  scenario_cb (self);
+}
+
+static void
+elector_setup_panel_finalize (GObject *object)
+{
+  ElectorSetupPanel *self = ELECTOR_SETUP_PANEL (object);
+
+  g_clear_object (&self->target);
+  g_clear_object (&self->preview);
+  g_clear_object (&self->example);
+  g_clear_pointer (&self->conditions, g_bytes_unref);
+  g_clear_pointer (&self->tunables, g_array_unref);
+  g_ptr_array_unref (self->sliders);
+  g_ptr_array_unref (self->switches);
+  G_OBJECT_CLASS (elector_setup_panel_parent_class)->finalize (object);
+}
+
+static void
+elector_setup_panel_class_init (ElectorSetupPanelClass *klass)
+{
+  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
+
+  G_OBJECT_CLASS (klass)->finalize = elector_setup_panel_finalize;
+  ELECTOR_VIEW_CLASS (klass)->update = elector_setup_panel_update;
+  ELECTOR_VIEW_CLASS (klass)->changed = elector_setup_panel_changed;
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_EFFECT_VIEW, ELECTOR_TYPE_NETWORK_ROWS, ELECTOR_TYPE_WRAP);
+  elector_view_class_set_template (klass, "/org/elector/Elector/elector-setup-panel.ui");
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupPanel, content, nodes, main_rows, margin, warning, notice, network,
+                         back, effect);
+  ELECTOR_BIND_CALLBACKS (widget_class, network_moved_cb, elector_setup_restore_defaults, elector_setup_show_example,
+                          elector_setup_leave_example, elector_setup_choose_timeout);
+}
+
+static void
+add_fold (ElectorSetupPanel *self, ElectorSetupFold *fold, const char *title)
+{
+  GtkWidget *heading = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 9);
+
+  fold->rows = GTK_BOX (gtk_box_new (GTK_ORIENTATION_VERTICAL, 0));
+  fold->changes = g_object_new (GTK_TYPE_LABEL, "ellipsize", PANGO_ELLIPSIZE_END, "max-width-chars", 1, "hexpand", TRUE,
+                                "xalign", 0.0, "css-classes", (const char *[]) { "accent", "caption", NULL }, NULL);
+  gtk_box_append (GTK_BOX (heading), elector_label_new (title, NULL));
+  gtk_box_append (GTK_BOX (heading), GTK_WIDGET (fold->changes));
+  fold->expander = g_object_new (GTK_TYPE_EXPANDER, "label-widget", heading, NULL);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (fold->expander), GTK_ACCESSIBLE_PROPERTY_LABEL, title, -1);
+  /* The rows are no child of the expander, which would take them out of the window while it is folded. */
+  g_object_bind_property (fold->expander, "expanded", fold->rows, "visible", G_BINDING_SYNC_CREATE);
+  gtk_box_append (self->content, fold->expander);
+  gtk_box_append (self->content, GTK_WIDGET (fold->rows));
+}
+
+static void
+elector_setup_panel_init (ElectorSetupPanel *self)
+{
+  const char *titles[] = { _ ("More parameters"), _ ("Features"), _ ("Bugs"), _ ("Preset, sites, ids and seed") };
+
+  self->sliders = g_ptr_array_new ();
+  self->switches = g_ptr_array_new ();
+  self->network_move.kind = ELECTOR_FAULT_NONE;
+  self->is_updating = TRUE;
+  gtk_widget_init_template (GTK_WIDGET (self));
+  for (guint i = 0; i < ELECTOR_SETUP_N_FOLDS; i++)
+    add_fold (self, &self->folds[i], titles[i]);
+  elector_setup_init_cluster (self);
+}
+
+void
+elector_setup_panel_set_narrow (ElectorSetupPanel *self, gboolean narrow)
+{
+  elector_effect_view_lend_plot (self->effect, narrow ? self->content : NULL);
+}

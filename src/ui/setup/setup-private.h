@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* What the files of the Setup panel share. */
+
+#pragma once
+
+#include "elector-effect-view.h"
+#include "elector-network-rows.h"
+#include "elector-setting-row.h"
+#include "elector-setup-panel.h"
+#include "ui/widgets/background-job.h"
+
+typedef enum
+{
+  ELECTOR_SETUP_PARAMETERS,
+  ELECTOR_SETUP_FEATURES,
+  ELECTOR_SETUP_BUGS,
+  ELECTOR_SETUP_CLUSTER,
+  ELECTOR_SETUP_N_FOLDS
+} ElectorSetupFoldKind;
+
+typedef struct
+{
+  GtkWidget *expander;
+  GtkLabel *changes; /* beside its title */
+  GtkBox *rows;
+} ElectorSetupFold;
+
+/* The text rows: an ElectorGivenPart, or one of these. */
+enum
+{
+  ELECTOR_SETUP_SITES = ELECTOR_N_GIVEN_PARTS,
+  ELECTOR_SETUP_IDS,
+  ELECTOR_SETUP_SEED,
+  ELECTOR_SETUP_N_TEXTS
+};
+
+typedef enum
+{
+  ELECTOR_REPLAY_ALL,
+  ELECTOR_REPLAY_WITHOUT_CONDITIONS, /* see elector_fault_sets_conditions() */
+  ELECTOR_REPLAY_NOTHING,
+} ElectorReplayKind;
+
+struct _ElectorSetupPanel
+{
+  ElectorView parent_instance;
+
+  ElectorScenario *target; /* the simulation's scenario, or that of the job */
+  ElectorBackgroundJob *job;
+  ElectorReplayKind kind;    /* of the job */
+  ElectorScenario *preview;  /* what a slider that is being moved would make of target, or NULL */
+  ElectorFault network_move; /* likewise for the network; its kind is NONE without one */
+  GBytes *conditions;        /* the network and the stalls that the effect was last given */
+  gboolean is_updating;      /* The widgets follow the scenario. */
+
+  /* The run of a figure while it is on the stage, or NULL; and whether the run before it was playing. */
+  ElectorScenario *example;
+  gboolean was_playing;
+
+  /* The rows of one algorithm and preset. */
+  const ElectorProtocol *protocol;
+  const ElectorSystemPreset *product;
+  GArray *tunables;
+  GPtrArray *sliders;  /* of ElectorSettingRow, borrowed: two for each tunable. The second may be NULL. */
+  GPtrArray *switches; /* borrowed */
+  GtkLabel *model;     /* what the preset's settings are in the model */
+
+  ElectorSetupFold folds[ELECTOR_SETUP_N_FOLDS];
+  ElectorSettingRow *texts[ELECTOR_SETUP_N_TEXTS];
+  GtkDropDown *preset;
+
+  /* Template children */
+  GtkBox *content;
+  GtkSpinButton *nodes;
+  GtkBox *main_rows;
+  GtkLabel *margin;
+  GtkLabel *warning;
+  GtkLabel *notice;
+  ElectorNetworkRows *network;
+  GtkWidget *back;
+  ElectorEffectView *effect;
+};
+
+/* elector-setup-panel.c */
+void elector_setup_show (ElectorSetupPanel *self);
+void elector_setup_note_change (GString *changes, const char *name);
+void elector_setup_fold_show (const ElectorSetupFold *self, const GString *changes, gboolean is_visible);
+
+/* setup-replay.c. A change begins with the first, and is applied with the second, which takes over parts. */
+void elector_setup_begin_change (ElectorSetupPanel *self, ElectorScenarioParts *parts);
+void elector_setup_apply (ElectorSetupPanel *self, ElectorScenarioParts *parts, ElectorReplayKind kind);
+void elector_setup_resize (ElectorSetupPanel *self, ElectorScenarioParts *parts, guint n_nodes);
+void elector_setup_restore_defaults (ElectorSetupPanel *self);
+void elector_setup_show_example (ElectorSetupPanel *self, ElectorScenario *example, gint64 start);
+void elector_setup_leave_example (ElectorSetupPanel *self);
+
+/* setup-algorithm.c */
+void elector_setup_show_algorithm (ElectorSetupPanel *self, ElectorScenario *scenario);
+void elector_setup_choose_timeout (ElectorSetupPanel *self, gint64 value);
+void elector_setup_reset_sliders (ElectorSetupPanel *self);
+
+/* setup-cluster.c */
+void elector_setup_init_cluster (ElectorSetupPanel *self);
+void elector_setup_show_cluster (ElectorSetupPanel *self, ElectorScenario *scenario);
