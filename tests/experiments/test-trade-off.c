@@ -104,6 +104,20 @@ test_outcomes (void)
   assert_figure (silent, ELECTOR_FIGURE_ELECTIONS, "no leader", "*", TRUE);
 }
 
+/* The broker is fenced after 9 s without a heartbeat. Later stalls are no part of that outage. */
+static void
+test_stalls (void)
+{
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_from_data (
+      "[elector]\nversion=1\n[run]\nalgorithm=kafka-partition\n[faults]\n1=0s stall 4s every 20s\n", -1, "stalls",
+      NULL);
+  g_autoptr (ElectorTradeOff) self = elector_trade_off_new (scenario, NULL);
+
+  g_assert_cmpint (self->failover, >, 7 * ELECTOR_SEC);
+  g_assert_cmpint (self->failover, <, 13 * ELECTOR_SEC);
+  g_assert_cmpuint (self->forecast->rows[0].n_unrecovered, ==, 0);
+}
+
 static void
 test_example (void)
 {
@@ -153,6 +167,7 @@ main (int argc, char **argv)
   g_test_add_func ("/trade-off/threshold", test_threshold);
   g_test_add_func ("/trade-off/failover", test_failover);
   g_test_add_func ("/trade-off/outcomes", test_outcomes);
+  g_test_add_func ("/trade-off/stalls", test_stalls);
   g_test_add_func ("/trade-off/example", test_example);
   g_test_add_func ("/trade-off/points", test_points);
   return g_test_run ();

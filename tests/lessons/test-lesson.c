@@ -1094,7 +1094,7 @@ check_win_belongs_to_run (const Walk *self)
   assert_winning (self, 0);
 
   win (self);
-  elector_simulation_repeat_in (self->simulation, other);
+  elector_simulation_show_variant (self->simulation, elector_run_new (other));
   g_assert_cmpint (get_state (self), ==, ELECTOR_LESSON_OFF);
 }
 

@@ -11,6 +11,7 @@
 #include "ui/stage/elector-link-dialog.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/widgets/helpers.h"
+#include "ui/setup/elector-setup-panel.h"
 #include "ui-fixture.h"
 
 #include <glib/gi18n.h>

@@ -203,7 +203,7 @@ show (ElectorEffectView *self)
   elector_css_class_set (self->grid, "outdated", self->present.shown != NULL && !is_current (&self->present));
   elector_css_class_set (self->plot, "outdated", !is_current (&self->points));
   gtk_widget_set_visible (GTK_WIDGET (self->measure), self->protocol->script != NULL && !is_done);
-  gtk_button_set_label (self->measure, self->is_asked ? _ ("Stop Measuring") : _ ("Measure"));
+  gtk_button_set_label (self->measure, self->is_asked ? _ ("Stop Measuring") : C_ ("button", "Measure"));
 }
 
 /* --- Measuring --- */
@@ -390,7 +390,7 @@ elector_effect_view_init (ElectorEffectView *self)
   static const int columns[] = { 0, 6, 15, 20 };
 
   self->grid = g_object_new (GTK_TYPE_GRID, "column-homogeneous", TRUE, NULL);
-  self->measure = GTK_BUTTON (gtk_button_new_with_label (_ ("Measure")));
+  self->measure = GTK_BUTTON (gtk_button_new_with_label (C_ ("button", "Measure")));
   self->plot = g_object_ref_sink (g_object_new (ELECTOR_TYPE_PLOT, NULL));
   for (ElectorFigureKind kind = 0; kind < ELECTOR_N_FIGURES; kind++)
     gtk_grid_attach (self->grid, make_figure (self, &self->figures[kind], kind != ELECTOR_FIGURE_MESSAGES),

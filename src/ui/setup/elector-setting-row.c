@@ -297,6 +297,17 @@ elector_setting_row_set_title (ElectorSettingRow *self, const char *title, const
     gtk_accessible_update_property (GTK_ACCESSIBLE (self->slider), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
 }
 
+void
+elector_setting_row_stack (ElectorSettingRow *self)
+{
+  GtkLayoutManager *grid = gtk_widget_get_layout_manager (gtk_widget_get_first_child (GTK_WIDGET (self)));
+
+  g_object_set (gtk_layout_manager_get_layout_child (grid, GTK_WIDGET (self->title)), "row", -1, "column-span",
+                TITLE_COLUMNS + SLIDER_COLUMNS + FIELD_COLUMNS, NULL);
+  g_object_set (gtk_layout_manager_get_layout_child (grid, GTK_WIDGET (self->slider)), "column", 0, "column-span",
+                TITLE_COLUMNS + SLIDER_COLUMNS, NULL);
+}
+
 /* The slider has no tooltip, which would cover the rows below it during a drag. */
 void
 elector_setting_row_set_help (ElectorSettingRow *self, const char *help, const char *placeholder)

@@ -27,6 +27,9 @@ ElectorSettingRow *elector_setting_row_new (const ElectorSettingFuncs *funcs, gp
 void elector_setting_row_set_title (ElectorSettingRow *self, const char *title, const char *name);
 void elector_setting_row_set_help (ElectorSettingRow *self, const char *help, const char *placeholder);
 
+/* Gives a long title a line of its own. */
+void elector_setting_row_stack (ElectorSettingRow *self);
+
 /* Takes over the positions of the slider: ascending gint64 items. */
 void elector_setting_row_set_steps (ElectorSettingRow *self, GArray *steps);
 

@@ -185,7 +185,7 @@ add_fold (ElectorSetupPanel *self, ElectorSetupFold *fold, const char *title)
 
   fold->rows = GTK_BOX (gtk_box_new (GTK_ORIENTATION_VERTICAL, 0));
   fold->changes = g_object_new (GTK_TYPE_LABEL, "ellipsize", PANGO_ELLIPSIZE_END, "max-width-chars", 1, "hexpand", TRUE,
-                                "xalign", 0.0, "css-classes", (const char *[]) { "accent", "caption", NULL }, NULL);
+                                "xalign", 0.0, "css-classes", (const char *[]) { "caption-heading", NULL }, NULL);
   gtk_box_append (GTK_BOX (heading), elector_label_new (title, NULL));
   gtk_box_append (GTK_BOX (heading), GTK_WIDGET (fold->changes));
   fold->expander = g_object_new (GTK_TYPE_EXPANDER, "label-widget", heading, NULL);

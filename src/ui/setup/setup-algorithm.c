@@ -90,6 +90,19 @@ format_help (const ElectorTunable *tunable)
   return g_strconcat (summary, has_summary ? "\n" : "", hint, "\n--set ", declared->id, NULL);
 }
 
+/* The lower end repeats its last step, so that both sliders of a range have one scale. */
+static GArray *
+list_steps (const ElectorTunable *tunable, gboolean is_upper)
+{
+  g_autoptr (GArray) upper = elector_tunable_list_steps (tunable, TRUE);
+  GArray *steps = elector_tunable_list_steps (tunable, is_upper);
+  ElectorTime last = g_array_index (steps, ElectorTime, steps->len - 1);
+
+  while (steps->len < upper->len)
+    g_array_append_val (steps, last);
+  return steps;
+}
+
 static ElectorSettingRow *
 add_slider (ElectorSetupPanel *self, guint id)
 {
@@ -104,7 +117,9 @@ add_slider (ElectorSetupPanel *self, guint id)
 
   elector_setting_row_set_title (row, upper != NULL ? upper : title, name);
   elector_setting_row_set_help (row, help, NULL);
-  elector_setting_row_set_steps (row, elector_tunable_list_steps (tunable, upper != NULL));
+  elector_setting_row_set_steps (row, list_steps (tunable, upper != NULL));
+  if (tunable->setting != NULL)
+    elector_setting_row_stack (row);
   elector_css_class_set (row, "upper-end", upper != NULL);
   gtk_box_append (tunable->is_main ? self->main_rows : self->folds[ELECTOR_SETUP_PARAMETERS].rows, GTK_WIDGET (row));
   return row;

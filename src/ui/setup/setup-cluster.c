@@ -147,13 +147,15 @@ elector_setup_show_cluster (ElectorSetupPanel *self, ElectorScenario *scenario)
     {
       g_autofree char *text = format_text (scenario, texts[i].id);
       g_autofree char *usual = format_text (standard, texts[i].id);
+      g_autofree char *named =
+          g_strjoin (" ", _ (texts[i].title), texts[i].id == ELECTOR_SETUP_SEED ? text : NULL, NULL);
 
       elector_setting_row_show (self->texts[i], text != NULL ? text : "", 0);
       gtk_widget_set_visible (GTK_WIDGET (self->texts[i]),
                               texts[i].id >= ELECTOR_N_GIVEN_PARTS
                                   || elector_protocol_accepts_given (config->protocol, texts[i].id));
       if (g_strcmp0 (text, usual) != 0)
-        elector_setup_note_change (changes, _ (texts[i].title));
+        elector_setup_note_change (changes, named);
     }
   elector_setup_fold_show (&self->folds[ELECTOR_SETUP_CLUSTER], changes, TRUE);
 }

@@ -299,9 +299,10 @@ place_panes_cb (gpointer user_data)
       int size = MIN (get_wanted_size (self, pane), extent / 2);
 
       if (pane->paned == self->side_paned && is_narrow (self)
-          && (elector_code_view_needs_room (elector_side_panel_get_code (self->panel))
-              || elector_side_panel_shows_setup (self->panel)))
+          && elector_code_view_needs_room (elector_side_panel_get_code (self->panel)))
         size = extent / 2;
+      else if (pane->paned == self->side_paned && is_narrow (self) && elector_side_panel_shows_setup (self->panel))
+        size = extent * 3 / 8;
       else if (pane->paned == self->side_paned && is_narrow (self))
         size = extent * 2 / 9; /* then the stage with its text has 60 % of a window of 360 × 640 */
       else if (pane->paned == self->timeline_paned && self->maximized)
