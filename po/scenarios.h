@@ -16,7 +16,7 @@ N_("Node 4 forwarded the WRITE to the leader. Node 5 accepted it, so one node de
 N_("A broken ring")
 /* Translators: description of the scenario broken-ring */
 N_("Ids travel around a ring. Node 5 crashes, so no election can finish until it recovers. With ring "
-   "repair turned on in Setup, node 4 takes over.")
+   "repair turned on in Setup’s Features, node 4 takes over.")
 /* Translators: point of the scenario broken-ring */
 N_("Node 5 is down, and every ELECTION that node 4 passes on is lost. No id gets around the ring, so "
    "nobody leads.")
@@ -119,7 +119,8 @@ N_("Node 5 resumed and still believes that it is the leader. Nodes 4 and 5 both 
 N_("Two half-connected nodes")
 /* Translators: description of the scenario half-connected */
 N_("From Howard and Abraham: node 4 reaches only node 2, and node 5 only node 3, so they depose every "
-   "leader. Unlike in their example, the links heal in the end. Pre-vote, in Setup, keeps the leader.")
+   "leader. Unlike in their example, the links heal in the end. Pre-vote, in Setup’s Features, keeps the"
+   " leader.")
 /* Translators: point of the scenario half-connected */
 N_("Nodes 4 and 5 cannot win, but their rising terms have deposed 3 leaders in a row. Nobody leads.")
 /* Translators: title of the scenario kafka-acks-one */
@@ -225,7 +226,7 @@ N_("One failed link of three")
 /* Translators: description of the scenario one-failed-link */
 N_("As in Cloudflare’s outage of November 2020, node 1 reaches node 2 but not the leader, and keeps "
    "forcing elections. Here node 2 soon wins; the real etcd was read-only for minutes. Turn on pre-vote "
-   "in Setup to prevent this.")
+   "in Setup’s Features to prevent this.")
 /* Translators: point of the scenario one-failed-link */
 N_("Node 1 cannot reach node 3 and cannot win, but its rising terms have deposed 3 leaders in a row. "
    "Nobody leads.")
@@ -261,8 +262,8 @@ N_("Node 5 has recovered 3 times. Nodes 4 and 5 both lead until the new VICTORY 
 N_("A deadlock with pre-vote")
 /* Translators: description of the scenario pre-vote-deadlock */
 N_("From Howard and Abraham: the leader reaches only node 2, which rejects every pre-vote, so no write "
-   "commits. Unlike in their example, the links heal in the end. Check-quorum, in Setup, ends the "
-   "deadlock.")
+   "commits. Unlike in their example, the links heal in the end. Check-quorum, in Setup’s Features, ends"
+   " the deadlock.")
 /* Translators: point of the scenario pre-vote-deadlock */
 N_("Node 4 leads with a minority, so it can commit nothing. Node 2 still hears it, and has rejected "
    "nodes 1 and 3.")

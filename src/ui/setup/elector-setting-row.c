@@ -59,8 +59,8 @@ fill (ElectorSettingRow *self, const char *text, int position)
   if (self->slider != NULL)
     {
       gtk_range_set_value (self->slider, position);
-      gtk_accessible_update_property (GTK_ACCESSIBLE (self->slider), GTK_ACCESSIBLE_PROPERTY_VALUE_TEXT, text,
-                                      GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, text, -1);
+      gtk_accessible_update_property (GTK_ACCESSIBLE (self->slider), GTK_ACCESSIBLE_PROPERTY_VALUE_TEXT, text, -1);
+      elector_speech_describe (self->slider, text); /* With GTK 4.8, Orca reads only the position. */
     }
   self->is_updating = self->is_typed = FALSE;
 }
@@ -180,6 +180,7 @@ moved_cb (ElectorSettingRow *self)
         }
     }
   fill (self, text, position);
+  elector_speech_say (self, text);
   gtk_widget_remove_css_class (GTK_WIDGET (self->reason), "error");
   show_reason (self, limit);
   g_clear_handle_id (&self->debounce, g_source_remove);
@@ -239,6 +240,7 @@ elector_setting_row_init (ElectorSettingRow *self)
   self->field =
       g_object_new (GTK_TYPE_ENTRY, "width-chars", 3, "max-width-chars", 11, "valign", GTK_ALIGN_CENTER, NULL);
   gtk_label_set_max_width_chars (self->title, 1);
+  gtk_label_set_mnemonic_widget (self->title, GTK_WIDGET (self->field));
   gtk_label_set_max_width_chars (self->reason, 1);
   gtk_widget_set_visible (GTK_WIDGET (self->reason), FALSE);
   gtk_widget_add_css_class (GTK_WIDGET (self), "setting-row");

@@ -189,6 +189,9 @@ add_fold (ElectorSetupPanel *self, ElectorSetupFold *fold, const char *title)
   gtk_box_append (GTK_BOX (heading), elector_label_new (title, NULL));
   gtk_box_append (GTK_BOX (heading), GTK_WIDGET (fold->changes));
   fold->expander = g_object_new (GTK_TYPE_EXPANDER, "label-widget", heading, NULL);
+  gtk_label_set_mnemonic_widget (GTK_LABEL (gtk_widget_get_first_child (heading)), fold->expander);
+  gtk_label_set_mnemonic_widget (fold->changes, fold->expander);
+  gtk_accessible_reset_relation (GTK_ACCESSIBLE (fold->expander), GTK_ACCESSIBLE_RELATION_LABELLED_BY);
   gtk_accessible_update_property (GTK_ACCESSIBLE (fold->expander), GTK_ACCESSIBLE_PROPERTY_LABEL, title, -1);
   /* The rows are no child of the expander, which would take them out of the window while it is folded. */
   g_object_bind_property (fold->expander, "expanded", fold->rows, "visible", G_BINDING_SYNC_CREATE);

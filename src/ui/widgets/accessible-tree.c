@@ -406,13 +406,15 @@ complete_all (GtkWidget *widget)
 static void
 active_cb (void)
 {
+  static const char *const selections[] = { "gtk-label-select-on-focus", "gtk-entry-select-on-focus" };
   g_autoptr (GList) windows = gtk_window_list_toplevels ();
 
-  /* Orca would add "selected" to each sentence. */
-  if (elector_speech_is_active ())
-    g_object_set (gtk_settings_get_default (), "gtk-label-select-on-focus", FALSE, NULL);
-  else
-    gtk_settings_reset_property (gtk_settings_get_default (), "gtk-label-select-on-focus");
+  /* Orca would add "selected" to each sentence, and would say "unselected" in place of the control after a field. */
+  for (gsize i = 0; i < G_N_ELEMENTS (selections); i++)
+    if (elector_speech_is_active ())
+      g_object_set (gtk_settings_get_default (), selections[i], FALSE, NULL);
+    else
+      gtk_settings_reset_property (gtk_settings_get_default (), selections[i]);
   for (GList *window = windows; window != NULL; window = window->next)
     complete_all (window->data);
 }
