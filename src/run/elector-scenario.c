@@ -433,6 +433,12 @@ compare_faults (gconstpointer a, gconstpointer b)
   return one->n_events < other->n_events ? -1 : one->n_events > other->n_events;
 }
 
+gboolean
+elector_scenario_plays_run_of (ElectorScenario *self, ElectorScenario *other)
+{
+  return is_same_run (&self->parts, &other->parts);
+}
+
 /* Makes a scenario of parts, which are taken over and zeroed. */
 ElectorScenario *
 elector_scenario_new (ElectorScenarioParts *parts)

@@ -91,6 +91,7 @@ ElectorScenario *elector_scenario_read (ElectorKeyReader *reader, guint newest, 
                                         GError **error);
 char *elector_scenario_load_text (GFile *file, gsize *length, GError **error);
 
+gboolean elector_scenario_plays_run_of (ElectorScenario *self, ElectorScenario *other);
 const char *elector_scenario_get_title (ElectorScenario *self);
 const char *elector_scenario_get_description (ElectorScenario *self);
 const char *elector_scenario_get_tag (ElectorScenario *self);

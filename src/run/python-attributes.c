@@ -337,6 +337,40 @@ find_similar (const Names *names, const Mention *mention)
   return best;
 }
 
+/* Warns at the first assignment to a usual synonym of an attribute that Elector checks, if the program lacks that. */
+static char *
+check_synonym (const Names *names, const Mention *mention)
+{
+  static const struct
+  {
+    const char *name;
+    const char *pattern;
+  } synonyms[] = {
+    { "term", "^_*(cur|curr|current|my)?_?term(_?(no|num|number))?$" },
+    { "voted_for", "^_*(last_?)?voted?_?for$" },
+    { "commit_index", "^_*commit(ted)?_?(index|idx|length)$" },
+    { "leader", "^_*(cur|curr|current)?_?leader(_?id)?$" },
+  };
+  const char *bare = strip_disk (mention->name);
+
+  if (!mention->is_assignment)
+    return NULL;
+  for (const Mention *earlier = (gconstpointer) names->mentions->data; earlier < mention; earlier++)
+    if (earlier->is_assignment && g_str_equal (earlier->name, mention->name))
+      return NULL;
+  for (gsize i = 0; i < G_N_ELEMENTS (synonyms); i++)
+    {
+      g_autofree char *on_disk = g_strconcat (DISK, synonyms[i].name, NULL);
+      gboolean is_kept = bare != mention->name && !g_str_equal (synonyms[i].name, "leader");
+
+      if (!g_hash_table_contains (names->defined, synonyms[i].name) && !g_hash_table_contains (names->defined, on_disk)
+          && g_regex_match_simple (synonyms[i].pattern, bare, G_REGEX_CASELESS, 0))
+        return g_strdup_printf (_ ("Elector does not check `self.%s`. Name it `self.%s`."), mention->name,
+                                is_kept ? on_disk : synonyms[i].name);
+    }
+  return NULL;
+}
+
 static char *
 check_assignment (const Names *names, const Mention *mention)
 {
@@ -396,11 +430,31 @@ elector_python_attributes_check (const char *source)
       const Mention *mention = &g_array_index (names.mentions, Mention, i);
       ElectorPythonWarning warning = { .line = mention->line };
 
-      warning.text = mention->is_assignment ? check_assignment (&names, mention) : check_reading (&names, mention);
+      warning.text = check_synonym (&names, mention);
+      if (warning.text == NULL)
+        warning.text = mention->is_assignment ? check_assignment (&names, mention) : check_reading (&names, mention);
       if (warning.text == NULL)
         continue;
       warning.word = g_strconcat ("self.", mention->name, NULL);
       g_array_append_val (warnings, warning);
     }
   return warnings;
+}
+
+char *
+elector_python_attributes_format_misnamed (const char *source)
+{
+  GString *text = g_string_new (NULL);
+  g_auto (Names) names = { 0 };
+
+  scan (&names, source != NULL ? source : "");
+  for (guint i = 0; i < names.mentions->len && !names.is_dynamic; i++)
+    {
+      g_autofree char *warning = check_synonym (&names, &g_array_index (names.mentions, Mention, i));
+
+      if (warning != NULL)
+        g_string_append_printf (text, "%s%s", text->len > 0 ? "\n" : "", warning);
+    }
+  g_string_replace (text, "`", "", 0);
+  return g_string_free (text, text->len == 0);
 }

@@ -33,3 +33,7 @@ GStrv elector_python_attributes_list (const char *source, gboolean on_disk);
 
 /* Returns an array of ElectorPythonWarning, by line. */
 GArray *elector_python_attributes_check (const char *source);
+
+/* Returns a sentence for each attribute that Elector would check under another name, like currentTerm; or NULL. source
+ * may be NULL. */
+char *elector_python_attributes_format_misnamed (const char *source);

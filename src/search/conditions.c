@@ -2,16 +2,18 @@
 
 #include "search/conditions.h"
 
-#include "core/node-ids.h"
 #include "core/stores.h"
 #include "elector-conditions.h"
+#include "run/python-attributes.h"
+#include "run/scenario-program.h"
 #include "script/script.h"
+#include "search/warnings.h"
 
 #include <glib/gi18n-lib.h>
 
 #define MAX_NODES 5
 #define SINGLE_LEADER ELECTOR_PROPERTY_BIT (SINGLE_LEADER)
-#define ENDLESS_MESSAGES ELECTOR_CRITERION_BIT (CUSTOM)
+#define TERM_LEADER ELECTOR_PROPERTY_BIT (TERM_LEADER)
 
 /* --- The conditions. Their file is compiled in, so a mistake in it is a programming error. --- */
 
@@ -94,91 +96,6 @@ narrow (ElectorPlan plan, const Condition *condition)
   return plan;
 }
 
-/* --- The monitor of the warnings --- */
-
-/* An election is over by the end of the settling time, so any later message must be routine. */
-typedef struct
-{
-  ElectorRecord last; /* the SEND of the last other one, or zeros */
-  gboolean is_busy;   /* That was less than a third of the settling time ago. */
-} Traffic;
-
-static gpointer
-begin_traffic (const ElectorExecution *execution)
-{
-  return g_new0 (Traffic, 1);
-}
-
-static gpointer
-copy_traffic (gconstpointer other)
-{
-  return g_memdup2 (other, sizeof (Traffic));
-}
-
-static gboolean
-fold_traffic (gpointer data, const ElectorExecution *execution, const ElectorRecord *record)
-{
-  gboolean elects = elector_execution_is_part_of_election (execution, record);
-
-  if (elects && record->kind == ELECTOR_RECORD_SEND)
-    ((Traffic *) data)->last = *record;
-  return elects;
-}
-
-static guint
-inspect_leaders (ElectorExecution *execution)
-{
-  ElectorFinding finding = { .verdict = ELECTOR_VERDICT_BROKEN };
-  guint n_leaders = 0;
-
-  for (guint node = 1; node <= execution->world.config.n_nodes && n_leaders < 2; node++)
-    if (elector_status_leads (&execution->world.nodes[node - 1].status))
-      *(n_leaders++ == 0 ? &finding.node : &finding.peer) = (ElectorNodeId) node;
-  if (n_leaders > 1 && (execution->setup.criteria & SINGLE_LEADER) != 0)
-    elector_execution_fail (execution, ELECTOR_PROPERTY_SINGLE_LEADER,
-                            elector_execution_format_finding (execution, ELECTOR_PROPERTY_SINGLE_LEADER, finding));
-  return n_leaders;
-}
-
-/* Under a condition with a fault, what happens before that belongs to the milder one. */
-static void
-inspect_traffic (gpointer data, ElectorExecution *execution)
-{
-  Traffic *self = data;
-  const ElectorConfig *config = &execution->world.config;
-  const char **type = (const char **) execution->plan->monitor_data;
-  g_autofree char *elapsed = NULL;
-  g_autofree char *text = NULL;
-  guint n_leaders = 0;
-
-  if (execution->n_faults == 0 && (execution->plan->schedules >> ELECTOR_SCHEDULE_NONE & 1) == 0)
-    return;
-  execution->exercised |= SINGLE_LEADER | ENDLESS_MESSAGES;
-  n_leaders = inspect_leaders (execution);
-  self->is_busy = execution->world.time - self->last.time < execution->within / 3;
-  if (self->last.time <= elector_execution_get_deadline (execution))
-    return;
-  *type = config->protocol->messages.ids[self->last.detail];
-  elapsed = elector_execution_format_time (self->last.time - execution->fault.time);
-  /* Translators: a duration, an id, and the name of a message */
-  text = g_strdup_printf (execution->n_faults > 0 ? _ ("%s after the crash, node %u still sends %s.")
-                                                  : _ ("%s after the start, node %u still sends %s."),
-                          elapsed, elector_config_get_id (config, self->last.node), *type);
-  elector_execution_fail (execution, ELECTOR_CRITERION_CUSTOM,
-                          g_strjoin (" ", text, n_leaders == 0 ? _ ("No node leads.") : NULL, NULL));
-}
-
-static gboolean
-is_busy (gconstpointer data)
-{
-  return ((const Traffic *) data)->is_busy;
-}
-
-/* Its monitor_data receives the name of the message. */
-static const ElectorMonitorClass traffic_monitor = {
-  begin_traffic, copy_traffic, g_free, fold_traffic, NULL, inspect_traffic, NULL, is_busy,
-};
-
 /* --- Reports --- */
 
 static void
@@ -220,12 +137,13 @@ elector_bug_report_copy (const ElectorBugReport *other)
 
   for (guint i = 0; i < ELECTOR_BUG_ROWS; i++)
     {
-      self->rows[i].status = other->rows[i].status;
+      self->rows[i] = other->rows[i];
       self->rows[i].work = g_strdup (other->rows[i].work);
     }
   for (guint i = 0; i < other->findings->len; i++)
     g_ptr_array_add (self->findings, g_atomic_rc_box_acquire (other->findings->pdata[i]));
   self->notes = g_strdup (other->notes);
+  self->unchecked = g_strdup (other->unchecked);
   return self;
 }
 
@@ -236,6 +154,7 @@ elector_bug_report_free (ElectorBugReport *self)
     g_free (self->rows[i].work);
   g_ptr_array_unref (self->findings);
   g_free (self->notes);
+  g_free (self->unchecked);
   g_free (self);
 }
 
@@ -249,7 +168,10 @@ typedef struct
   gpointer user_data;
   ElectorBugReport *report;
   guint row;
-  const char *endless; /* the last message that has not ended */
+  ElectorWarningWatch watch;
+  gboolean knows_terms;
+  gboolean has_terms;
+  const char *misnamed; /* which names the program should use, or NULL */
   guint32 exercised;
   gboolean is_done;
 } Search;
@@ -261,7 +183,7 @@ is_shared (const Search *self, ElectorPlan plan, const ElectorFailure *failure)
   const ElectorProtocol *program = plan.config.protocol;
   g_autoptr (ElectorFuzzResult) result = NULL;
   g_auto (ElectorEffort) effort = { 0 };
-  const char *endless = "";
+  ElectorWarningWatch watch = { self->watch.awaits_fault, "" };
   ElectorConfig base;
 
   /* A lock is based on the lease only for its guarantees. */
@@ -273,14 +195,15 @@ is_shared (const Search *self, ElectorPlan plan, const ElectorFailure *failure)
   plan.config.rules = elector_config_without_bugs (&base).rules;
   plan.invariants &= 1U << failure->criterion;
   plan.monitored &= 1U << failure->criterion;
-  plan.monitor_data = (gconstpointer) &endless;
+  plan.monitor_data = &watch;
   plan.owns_script = FALSE;
   plan.skips_shrinking = TRUE;
   plan.n_queries = 0;
   elector_effort_init (&effort, base.protocol, 0, self->effort->cancellable);
   result = elector_fuzz (&plan, &effort, NULL, NULL);
   return result->failures->len > 0
-         && (failure->criterion != ELECTOR_CRITERION_CUSTOM || g_ascii_strcasecmp (endless, self->endless) == 0);
+         && (failure->criterion != ELECTOR_CRITERION_CUSTOM
+             || g_ascii_strcasecmp (watch.endless, self->watch.endless) == 0);
 }
 
 /* A shrunk run may need fewer faults than its condition has. It then refutes a milder row: the first if nothing fails
@@ -318,14 +241,12 @@ format_remark (const Search *self, const ElectorBugFinding *finding)
     return g_strdup_printf (program->source != NULL
                                 ? _ ("If it is meant to go on, like a heartbeat, declare it: ROUTINE = \"%s\",")
                                 : _ ("If it is meant to go on, like a heartbeat, list %s in “routine_messages”."),
-                            self->endless);
+                            self->watch.endless);
   if (finding->status == ELECTOR_BUGS_WARNING)
     return g_strdup (_ ("That is a bug unless your design allows several leaders for a while."));
-  if (finding->account != NULL && finding->account->breach != NULL)
-    return g_strdup (finding->account->breach);
-  if (finding->condition == 0 || finding->failure.status != ELECTOR_EXECUTION_VIOLATION)
-    return NULL;
-  return g_strdup (_ ("That is to be expected if your algorithm assumes that such faults do not happen."));
+  if (finding->status == ELECTOR_BUGS_PARTIAL)
+    return g_strdup (_ ("Note: a lasting partition gives two leaders. This is not counted as a failure."));
+  return finding->account != NULL ? g_strdup (finding->account->breach) : NULL;
 }
 
 static void
@@ -338,11 +259,14 @@ static void
 add_finding (Search *self, const ElectorPlan *plan, const ElectorFailure *failure)
 {
   ElectorBugFinding *finding = g_atomic_rc_box_new0 (ElectorBugFinding);
-  gboolean is_warning = plan->monitor == &traffic_monitor && failure->status == ELECTOR_EXECUTION_VIOLATION;
+  gboolean is_warning = plan->monitor == &elector_warning_monitor && failure->status == ELECTOR_EXECUTION_VIOLATION;
 
   finding->condition = is_warning ? self->row : find_mildest (self, failure->scenario);
   finding->status = is_warning ? ELECTOR_BUGS_WARNING : ELECTOR_BUGS_VIOLATED;
-  if (is_shared (self, *plan, failure))
+  finding->is_warning = is_warning;
+  if (is_warning && !get_condition (self->row)->warns)
+    finding->status = ELECTOR_BUGS_PARTIAL;
+  else if (is_shared (self, *plan, failure))
     finding->status = ELECTOR_BUGS_SHARED;
   if (is_warning)
     finding->kind = failure->criterion == ELECTOR_CRITERION_CUSTOM ? "endless-messages" : "two-leaders";
@@ -361,7 +285,7 @@ add_finding (Search *self, const ElectorPlan *plan, const ElectorFailure *failur
 
   /* The harsher conditions include that run, so they have not passed. */
   for (guint row = finding->condition + 1; self->is_done && row <= self->row; row++)
-    if (self->report->rows[row].status <= ELECTOR_BUGS_NOTHING_FOUND)
+    if (self->report->rows[row].status <= ELECTOR_BUGS_PARTIAL)
       {
         self->report->rows[row].status = ELECTOR_BUGS_NOT_TRIED;
         g_clear_pointer (&self->report->rows[row].work, g_free);
@@ -423,31 +347,195 @@ try_plan (Search *self, ElectorPlan plan)
   while (!self->is_done && (plan.invariants | plan.monitored) != 0);
 }
 
+static gboolean
+has_terms (Search *self)
+{
+  if (!self->knows_terms)
+    self->has_terms = elector_plan_has_terms (self->plan, self->effort);
+  self->knows_terms = TRUE;
+  return self->has_terms;
+}
+
 /* With terms, an old leader may stay for a while, and the candidates for a lock keep asking. */
 static gboolean
-can_warn (const ElectorProtocol *protocol)
+can_warn (Search *self)
 {
-  return (protocol->fields >> ELECTOR_FIELD_TERM & 1) == 0 && elector_protocol_elects (protocol);
+  return elector_protocol_elects (self->plan->config.protocol) && !has_terms (self);
+}
+
+/* Under a condition with a fault, what happens before that belongs to the milder one. */
+static ElectorPlan
+plan_row (Search *self, gboolean of_warnings)
+{
+  ElectorPlan plan = narrow (*self->plan, get_condition (self->row));
+
+  self->watch.awaits_fault = self->row > 0;
+  if (of_warnings)
+    elector_plan_watch_warnings (&plan, &self->watch);
+  return plan;
+}
+
+/* Tries one run on some criteria of a row's plan. Its finding keeps the whole run. */
+static ElectorFuzzOutcome
+try_run (Search *self, ElectorPlan plan, ElectorScenario *run, guint32 criteria)
+{
+  g_autoptr (ElectorFuzzResult) result = NULL;
+  ElectorPlan replay = plan;
+  ElectorFailure failure;
+
+  elector_plan_keep_to_given_run (&replay);
+  replay.given_run = run;
+  replay.skips_shrinking = TRUE;
+  replay.invariants &= criteria;
+  replay.monitored &= criteria;
+  result = elector_fuzz (&replay, self->effort, NULL, NULL);
+  if (result->failures->len == 0)
+    return result->is_cut_short || result->limit != NULL ? ELECTOR_FUZZ_UNDECIDED : ELECTOR_FUZZ_NOTHING_FOUND;
+  failure = *(ElectorFailure *) result->failures->pdata[0];
+  if (failure.status != ELECTOR_EXECUTION_FLOOD)
+    failure.scenario = run;
+  add_finding (self, &plan, &failure);
+  return ELECTOR_FUZZ_VIOLATED;
+}
+
+/* Cuts the leader of a settled cluster off for good, and notes a second leader. */
+static void
+try_partition (Search *self)
+{
+  ElectorTime settled = elector_config_get_settle_time (&self->plan->config);
+  g_autofree char *fault = g_strdup_printf ("%" G_GINT64_FORMAT "ms isolate leader", settled / ELECTOR_MSEC);
+  g_autoptr (ElectorScenario) run = NULL;
+  ElectorScenarioParts parts;
+
+  for (guint i = 0; i < self->report->findings->len; i++)
+    if (((ElectorBugFinding *) self->report->findings->pdata[i])->failure.criterion == ELECTOR_PROPERTY_SINGLE_LEADER)
+      return;
+  elector_scenario_parts_init (&parts, self->plan->config.protocol, self->plan->max_nodes);
+  elector_scenario_parts_add_fault (&parts, fault, NULL);
+  parts.until = 2 * settled;
+  run = elector_scenario_new (&parts);
+  try_run (self, plan_row (self, TRUE), run, SINGLE_LEADER);
+}
+
+/* Returns what keeps a row from getting a tick, or NULL. An election that guarantees one leader only under assumptions
+ * is not held to that under all faults. */
+static const char *
+find_gap (Search *self)
+{
+  const ElectorPlan *plan = self->plan;
+  const Condition *condition = get_condition (self->row);
+  gboolean is_excused = condition->schedules == 0 && elector_protocol_elects (plan->config.protocol);
+  guint32 checked =
+      (plan->invariants | (plan->monitored & ~(is_excused ? SINGLE_LEADER : 0))) & ~elector_plan_list_unchecked (plan);
+
+  if ((checked & SINGLE_LEADER) == 0 && !((checked & TERM_LEADER) != 0 && has_terms (self))
+      && !(condition->warns && can_warn (self)))
+    return _ ("two leaders not checked");
+  return self->misnamed != NULL ? _ ("partly checked") : NULL;
 }
 
 static void
 try_row (Search *self, gboolean only_warns)
 {
   const Condition *condition = get_condition (self->row);
-  ElectorPlan plan = narrow (*self->plan, condition);
+  const char **gap = &self->report->rows[self->row].gap;
 
   raise_status (self, self->row, ELECTOR_BUGS_RUNNING);
   if (!only_warns)
-    try_plan (self, plan);
-  plan.invariants = 0;
-  plan.monitored = SINGLE_LEADER | ENDLESS_MESSAGES;
-  plan.monitor = &traffic_monitor;
-  plan.monitor_data = (gconstpointer) &self->endless;
-  if (!self->is_done && condition->warns && can_warn (plan.config.protocol))
-    try_plan (self, plan);
-  if (!self->is_done)
-    raise_status (self, self->row, ELECTOR_BUGS_NOTHING_FOUND);
+    try_plan (self, plan_row (self, FALSE));
+  if (!self->is_done && condition->warns && can_warn (self))
+    try_plan (self, plan_row (self, TRUE));
+  if (self->is_done)
+    return;
+  *gap = find_gap (self);
+  raise_status (self, self->row, *gap != NULL ? ELECTOR_BUGS_PARTIAL : ELECTOR_BUGS_NOTHING_FOUND);
+  if (*gap != NULL && condition->schedules == 0 && self->misnamed == NULL && can_warn (self))
+    try_partition (self);
 }
+
+/* --- A finding as a test --- */
+
+/* A run that ends on hold goes on, because nothing else could show after an edit. */
+void
+elector_bug_test_init (ElectorBugTest *self, const ElectorBugFinding *finding, const ElectorProtocol *program)
+{
+  ElectorFault release = { .kind = ELECTOR_FAULT_HOLD };
+  gboolean is_held = FALSE;
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, finding->failure.scenario);
+  elector_scenario_parts_use_copy (&parts, program);
+  if (finding->failure.status == ELECTOR_EXECUTION_FLOOD)
+    g_array_set_size (parts.faults, parts.faults->len - 1);
+  parts.until = finding->failure.time;
+  for (guint i = 0; i < parts.faults->len; i++)
+    {
+      const ElectorFault *fault = &g_array_index (parts.faults, ElectorFault, i);
+
+      is_held = fault->kind == ELECTOR_FAULT_HOLD ? fault->on : is_held;
+      parts.until = MAX (parts.until, fault->time);
+    }
+  release.time = parts.until + 1;
+  if (is_held)
+    g_array_append_val (parts.faults, release);
+  *self = (ElectorBugTest) { elector_scenario_new (&parts), finding->condition, finding->failure.criterion,
+                             finding->status, finding->is_warning };
+}
+
+static ElectorScenario *
+adapt_run (ElectorScenario *run, const ElectorProtocol *program)
+{
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, run);
+  elector_scenario_parts_adopt_protocol (&parts, program);
+  parts.config.rules = elector_scenario_get_config (run)->rules;
+  parts.until += elector_config_get_settle_time (&parts.config) + ELECTOR_MSEC;
+  return elector_scenario_new (&parts);
+}
+
+/* The test's own criterion comes first, because another one may be violated earlier in the same run. */
+ElectorRetest
+elector_bug_test_run (const ElectorBugTest *self, const ElectorPlan *plan, ElectorEffort *effort,
+                      ElectorBugReport *report)
+{
+  Search search = { plan, effort, .report = report, .row = self->condition };
+  g_autoptr (ElectorScenario) run = adapt_run (self->run, plan->config.protocol);
+  guint32 own = 1U << self->criterion;
+  gboolean applies = self->is_warning ? can_warn (&search) : (elector_plan_get_criteria (plan) & own) != 0;
+  ElectorFuzzOutcome outcome = try_run (&search, plan_row (&search, self->is_warning), run, applies ? own : 0);
+  const ElectorBugFinding *finding = NULL;
+
+  if (outcome == ELECTOR_FUZZ_NOTHING_FOUND)
+    outcome = try_run (&search, plan_row (&search, FALSE), run, G_MAXUINT32);
+  if (outcome == ELECTOR_FUZZ_NOTHING_FOUND && get_condition (self->condition)->warns && can_warn (&search))
+    outcome = try_run (&search, plan_row (&search, TRUE), run, G_MAXUINT32);
+  if (outcome != ELECTOR_FUZZ_VIOLATED)
+    return outcome == ELECTOR_FUZZ_NOTHING_FOUND && applies ? ELECTOR_RETEST_PASSES : ELECTOR_RETEST_UNDECIDED;
+  finding = report->findings->pdata[report->findings->len - 1];
+  return finding->failure.criterion == self->criterion ? ELECTOR_RETEST_STILL_FAILS : ELECTOR_RETEST_FAILS_DIFFERENTLY;
+}
+
+/* Returns the number of rows that are left to search. The search finds the warnings again by itself. */
+static guint
+try_first (Search *self, const ElectorBugTest *test)
+{
+  if (test == NULL || test->run == NULL || test->status != ELECTOR_BUGS_VIOLATED)
+    return ELECTOR_BUG_ROWS;
+  elector_bug_test_run (test, self->plan, self->effort, self->report);
+  if (self->report->findings->len > 0)
+    {
+      const ElectorBugFinding *finding = self->report->findings->pdata[0];
+
+      if (finding->status == ELECTOR_BUGS_VIOLATED)
+        return finding->failure.status == ELECTOR_EXECUTION_BROKEN ? 0 : finding->condition;
+    }
+  elector_bug_report_free (self->report);
+  self->report = elector_bug_report_new ();
+  return ELECTOR_BUG_ROWS;
+}
+
+/* --- The whole search --- */
 
 static const char *
 describe_single_leader (const Search *self, gboolean has_warned)
@@ -463,11 +551,11 @@ static void
 add_note (GString *notes, const char *text)
 {
   if (text != NULL && *text != '\0')
-    g_string_append_printf (notes, "\n%s", text);
+    g_string_append_printf (notes, "%s%s", notes->len > 0 ? "\n" : "", text);
 }
 
-static char *
-format_notes (const Search *self)
+static void
+write_notes (Search *self)
 {
   const ElectorPlan *plan = self->plan;
   guint32 unchecked = elector_plan_list_unchecked (plan);
@@ -476,30 +564,39 @@ format_notes (const Search *self)
   g_autofree char *untested = elector_criteria_format (checked & ~self->exercised);
   g_autofree char *unreported = elector_protocol_format_unchecked (plan->config.protocol, unchecked);
   GString *notes = g_string_new (NULL);
+  GString *gaps = g_string_new (self->misnamed);
+  gboolean has_term_field = (plan->config.protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0;
 
   g_string_printf (notes, _ ("Required, with %u to %u nodes: %s."), plan->min_nodes, plan->max_nodes, criteria);
-  if (!self->is_done && *untested != '\0')
-    g_string_append_printf (g_string_append_c (notes, '\n'),
-                            _ ("Not tested, because no run came to a point where it could violate them: %s."),
-                            untested);
   if (elector_script_get_base (plan->config.protocol->script) != NULL)
     add_note (notes, _ ("Only what the algorithm in BASED_ON guarantees is required, under its assumptions."));
-  add_note (notes, describe_single_leader (self, can_warn (plan->config.protocol)));
-  add_note (notes, unreported);
+  if (has_term_field && can_warn (self))
+    add_note (gaps, _ ("The term did not change in an election or a failover, so it counts as none."));
+  add_note (gaps, describe_single_leader (self, can_warn (self)));
+  add_note (gaps, unreported);
   add_note (notes, _ ("The runs have the program’s own constants and the default latency, not those of Setup."));
-  add_note (notes, _ ("Not checked: which node wins, and how many messages that takes."));
+  add_note (gaps, _ ("Not checked: which node wins, and how many messages that takes."));
+  if (!self->is_done && *untested != '\0')
+    g_string_append_printf (g_string_append_c (gaps, '\n'),
+                            _ ("Not tested, because no run came to a point where it could violate them: %s."),
+                            untested);
   add_note (notes, _ ("A search that finds nothing is not a proof."));
-  return g_string_free (notes, FALSE);
+  self->report->notes = g_string_free (notes, FALSE);
+  self->report->unchecked = g_string_free (gaps, FALSE);
 }
 
 ElectorBugReport *
-elector_find_bugs (const ElectorPlan *plan, ElectorEffort *effort, ElectorBugProgress progress, gpointer user_data)
+elector_find_bugs (const ElectorPlan *plan, const ElectorBugTest *first, ElectorEffort *effort,
+                   ElectorBugProgress progress, gpointer user_data)
 {
-  Search self = { plan, effort, progress, user_data, elector_bug_report_new () };
+  g_autofree char *misnamed = elector_python_attributes_format_misnamed (plan->config.protocol->source);
+  Search self = { plan, effort, progress, user_data, elector_bug_report_new (), .misnamed = misnamed };
+  guint n_rows = try_first (&self, first);
 
-  for (; self.row < ELECTOR_BUG_ROWS && !self.is_done; self.row++)
+  for (; self.row < n_rows && !self.is_done; self.row++)
     try_row (&self, FALSE);
-  self.report->notes = format_notes (&self);
+  self.is_done |= n_rows < ELECTOR_BUG_ROWS;
+  write_notes (&self);
   return self.report;
 }
 
@@ -507,9 +604,9 @@ ElectorBugReport *
 elector_find_warnings (const ElectorPlan *plan, ElectorEffort *effort)
 {
   g_autoptr (GError) failure = elector_script_dup_failure (plan->config.protocol->script);
-  Search self = { plan, effort, .report = elector_bug_report_new (),
-                  .is_done = failure != NULL || plan->demanded != 0 || !can_warn (plan->config.protocol) };
+  Search self = { plan, effort, .report = elector_bug_report_new () };
 
+  self.is_done = failure != NULL || plan->demanded != 0 || !can_warn (&self);
   for (; self.row < ELECTOR_BUG_ROWS && !self.is_done; self.row++)
     if (get_condition (self.row)->warns)
       try_row (&self, TRUE);

@@ -17,7 +17,8 @@ typedef enum
   ELECTOR_BUGS_NOT_TRIED,
   ELECTOR_BUGS_RUNNING,
   ELECTOR_BUGS_NOTHING_FOUND,
-  ELECTOR_BUGS_SHARED, /* The built-in algorithm that BASED_ON names fails in the same way. */
+  ELECTOR_BUGS_PARTIAL, /* Nothing was found, but two leaders were not looked for, or a variable has the wrong name. */
+  ELECTOR_BUGS_SHARED,  /* The built-in algorithm that BASED_ON names fails in the same way. */
   ELECTOR_BUGS_UNDECIDED,
   ELECTOR_BUGS_WARNING, /* Some designs do this on purpose. */
   ELECTOR_BUGS_VIOLATED,
@@ -27,8 +28,9 @@ typedef enum
 typedef struct
 {
   guint condition;
-  ElectorBugStatus status; /* SHARED, WARNING or VIOLATED */
+  ElectorBugStatus status; /* SHARED, WARNING or VIOLATED; PARTIAL for a note */
   const char *kind;        /* "two-leaders", "endless-messages", or the id of a criterion */
+  gboolean is_warning;     /* It comes from search/warnings.h. */
   char *text;              /* what went wrong */
   char *remark;            /* the broken rule, or how to read the finding; or NULL */
   ElectorFailure failure;  /* Its scenario is shrunk, and borrows the plan's protocol. */
@@ -42,11 +44,31 @@ typedef struct
     const char *id;
     const char *name;
     ElectorBugStatus status;
-    char *work; /* what was tried, or why it is undecided; or NULL */
+    char *work;      /* what was tried, or why it is undecided; or NULL */
+    const char *gap; /* a few words on what a PARTIAL row has not checked */
   } rows[ELECTOR_BUG_ROWS];
-  GPtrArray *findings; /* of ElectorBugFinding; a violation is the last */
-  char *notes;         /* what was checked and what was not, a paragraph on each line; NULL until the end */
+  GPtrArray *findings; /* of ElectorBugFinding */
+  char *notes;         /* what was checked, a paragraph on each line; NULL until the end */
+  char *unchecked;     /* likewise, what was not */
 } ElectorBugReport;
+
+/* The run of a finding, as a test for other versions of the program. */
+typedef struct
+{
+  ElectorScenario *run; /* owned; NULL if there is no test */
+  guint condition;
+  guint criterion;
+  ElectorBugStatus status;
+  gboolean is_warning;
+} ElectorBugTest;
+
+typedef enum
+{
+  ELECTOR_RETEST_UNDECIDED, /* The run has exceeded a limit, or its criterion is not checked for this version. */
+  ELECTOR_RETEST_STILL_FAILS,
+  ELECTOR_RETEST_FAILS_DIFFERENTLY,
+  ELECTOR_RETEST_PASSES,
+} ElectorRetest;
 
 /* Called on the search's thread, often. fraction is that of the running row. */
 typedef void (*ElectorBugProgress) (const ElectorBugReport *report, double fraction, gpointer user_data);
@@ -54,9 +76,18 @@ typedef void (*ElectorBugProgress) (const ElectorBugReport *report, double fract
 /* Plans what plain "fuzz" does, for a program that no other thread uses. */
 void elector_plan_init_for_bugs (ElectorPlan *self, const ElectorProtocol *program);
 
-/* Blocks until the first violation, the last condition, or the end of the effort. progress may be NULL. */
-ElectorBugReport *elector_find_bugs (const ElectorPlan *plan, ElectorEffort *effort, ElectorBugProgress progress,
-                                     gpointer user_data);
+/* Blocks until the first violation, the last condition, or the end of the effort. progress may be NULL. So may first,
+ * a test that is tried before all else; if it fails, only the milder conditions are searched. */
+ElectorBugReport *elector_find_bugs (const ElectorPlan *plan, const ElectorBugTest *first, ElectorEffort *effort,
+                                     ElectorBugProgress progress, gpointer user_data);
+
+/* program is a copy of the finding's program that outlives the test. */
+void elector_bug_test_init (ElectorBugTest *self, const ElectorBugFinding *finding, const ElectorProtocol *program);
+
+/* Repeats the run with the plan's program, until one settling time past its end. If it fails, the finding is added to
+ * report. */
+ElectorRetest elector_bug_test_run (const ElectorBugTest *self, const ElectorPlan *plan, ElectorEffort *effort,
+                                    ElectorBugReport *report);
 
 /* Looks only for the warnings, where they apply. Its notes only say how far single-leader was checked, or are "". */
 ElectorBugReport *elector_find_warnings (const ElectorPlan *plan, ElectorEffort *effort);

@@ -16,6 +16,7 @@ search_sources = files(
   'setups.c',
   'shrink.c',
   'walk.c',
+  'warnings.c',
 )
 
 search_resources = gnome.compile_resources('elector-conditions', 'conditions.gresource.xml',

@@ -58,3 +58,6 @@ void elector_account_choose_steps (Teller *self, ElectorProperty property, const
 const ElectorRecord *elector_account_find_set_change (const Teller *self, const ElectorRunStep *step, guint value);
 gboolean elector_account_is_waiting_candidate (const Teller *self, guint node);
 const ElectorRunStep *elector_account_find_loss_of_timers (const Teller *self, ElectorNodeId node);
+
+/* account-lines.c. rule is the one that the step breaks, if any. */
+guint elector_account_find_line (const Teller *self, const ElectorRunStep *step, ElectorRaftRule rule);

@@ -623,6 +623,29 @@ show_silent_timeouts (Teller *self, ElectorNodeId node, gboolean *is_omitted)
     }
 }
 
+/* For a node that ends without a live leader, shows its last change, and the faults of the run. */
+static void
+show_start_of_wait (Teller *self, ElectorNodeId node, gboolean *is_omitted)
+{
+  const ElectorNodeView *nodes = self->steps->final.nodes;
+  ElectorNodeId leader = nodes[node - 1].status.leader;
+  gboolean has_change = FALSE;
+  guint n_faults = 0;
+
+  if (!elector_status_is_up (&nodes[node - 1].status)
+      || (leader != ELECTOR_NO_NODE && elector_status_leads (&nodes[leader - 1].status)))
+    return;
+  for (guint i = self->steps->items->len; i-- > 0;)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+      gboolean is_change = step->node == node && elector_run_step_changes_status (step);
+
+      if ((is_change && !has_change) || (is_disturbance (step) && n_faults++ < MAX_STEPS_OF_LIVENESS))
+        show (self, step, is_omitted);
+      has_change |= is_change;
+    }
+}
+
 /* The signs that a failure depends on a lost message. Their sum ranks the losses. */
 enum
 {
@@ -735,7 +758,10 @@ elector_account_choose_steps (Teller *self, ElectorProperty property, const Elec
       show_owner (self, (ElectorNodeId) node, is_omitted);
     else if (!self->is_safety && breach->step == NULL && self->config->protocol->script != NULL
              && elector_protocol_elects (self->config->protocol))
-      show_silent_timeouts (self, (ElectorNodeId) node, is_omitted);
+      {
+        show_start_of_wait (self, (ElectorNodeId) node, is_omitted);
+        show_silent_timeouts (self, (ElectorNodeId) node, is_omitted);
+      }
   show_losses (self, is_omitted);
   for (guint i = 0, number = 0; i < n_steps; i++)
     if (self->weights[i] > REPEATED && !is_omitted[i])

@@ -591,6 +591,7 @@ add_steps (const Teller *self, ElectorAccount *account, const Step *marked)
       line.number = self->numbers[i];
       line.text = format_step (self, step);
       line.is_marked = step == marked;
+      line.line = elector_account_find_line (self, step, line.is_marked ? account->rule : ELECTOR_RAFT_NO_RULE);
       g_array_append_val (account->steps, line);
     }
 }
@@ -614,8 +615,8 @@ elector_account_new (ElectorTrace *trace, const ElectorRunDetails *details, Elec
   teller.lacks_holder = property == ELECTOR_PROPERTY_AVAILABILITY
                         && elector_protocol_get_selection (steps->config->protocol) == ELECTOR_SELECTION_LOCK;
   elector_account_choose_steps (&teller, property, &breach);
-  add_steps (&teller, self, breach.step);
   self->rule = breach.rule;
+  add_steps (&teller, self, breach.step);
   self->has_logs = knows_logs (&teller);
   reword_heading (&teller, self);
   self->breach = g_steal_pointer (&breach.text);

@@ -18,6 +18,7 @@ typedef struct
   ElectorTime time;
   char *text;
   gboolean is_marked;
+  guint line; /* of a Python program, from 1: the one that matters most in this step; or 0 */
 } ElectorAccountStep;
 
 typedef struct
@@ -43,6 +44,6 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorAccount, elector_account_unref)
 /* Returns the account as lines of plain text. */
 char **elector_account_format (const ElectorAccount *self);
 
-/* NULL is null. Positions are not kept. */
+/* NULL is null. Positions and lines are not kept. */
 json_t *elector_account_to_json (const ElectorAccount *self);
 ElectorAccount *elector_account_new_from_json (const json_t *object);
