@@ -564,6 +564,18 @@ elector_editor_get_problem (ElectorEditor *self)
   return self->problem.text != NULL && self->problem_timer == 0 ? &self->problem : NULL;
 }
 
+/* Likewise, without waiting for a pause in typing. */
+const ElectorScriptProblem *
+elector_editor_report_problem (ElectorEditor *self)
+{
+  if (self->problem_timer != 0)
+    {
+      g_source_remove (self->problem_timer);
+      report_problem_cb (self);
+    }
+  return elector_editor_get_problem (self);
+}
+
 ElectorSimulation *
 elector_editor_get_simulation (ElectorEditor *self)
 {

@@ -41,6 +41,7 @@ gboolean elector_editor_is_running_draft (ElectorEditor *self);
 gboolean elector_editor_has_no_effect (ElectorEditor *self);
 gboolean elector_editor_is_busy (ElectorEditor *self);
 const ElectorScriptProblem *elector_editor_get_problem (ElectorEditor *self);
+const ElectorScriptProblem *elector_editor_report_problem (ElectorEditor *self);
 
 /* Editing. */
 void elector_editor_set_text (ElectorEditor *self, const char *text);

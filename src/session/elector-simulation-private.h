@@ -79,6 +79,12 @@ struct _ElectorSimulation
   gpointer relay_data;
 
   ElectorTime difference; /* where the run first differs from the one it is compared with, or NEVER */
+  struct
+  {
+    ElectorVerdict tone;
+    ElectorTime time;
+    const char *before, *after; /* interned */
+  } verdict;
 
   ElectorLookahead forecast;
 

@@ -320,6 +320,7 @@ elector_simulation_show (ElectorSimulation *self, guint position, ElectorTime ti
 
   g_set_object (&self->run, run);
   self->difference = ELECTOR_NEVER;
+  self->verdict.before = NULL;
   elector_simulation_forget_ahead (self);
   elector_simulation_forget_outlook (self);
   elector_state_clear (&self->state);
@@ -493,6 +494,33 @@ elector_simulation_replace (ElectorSimulation *self, ElectorBranches *branches, 
   elector_simulation_watch (self);
   rebase (self);
   elector_simulation_schedule (self);
+}
+
+/* Gives the run a search's verdict, which replaces the outlook: one sentence before a time, and one from then on. If
+ * before is NULL, there is none. Another run resets it. */
+void
+elector_simulation_set_verdict (ElectorSimulation *self, ElectorVerdict tone, const char *before, ElectorTime time,
+                                const char *after)
+{
+  self->verdict.tone = tone;
+  self->verdict.before = g_intern_string (before);
+  self->verdict.time = time;
+  self->verdict.after = g_intern_string (after);
+  g_signal_emit_by_name (self, "moved");
+}
+
+/* Returns the sentence for the cursor, and sets tone, which may be NULL. Returns NULL if the run has no verdict, or
+ * the user has intervened. */
+const char *
+elector_simulation_get_verdict (ElectorSimulation *self, ElectorVerdict *tone)
+{
+  gboolean is_before = self->state.time < self->verdict.time;
+
+  if (self->verdict.before == NULL || elector_run_get_last (self->run) != NULL)
+    return NULL;
+  if (tone != NULL)
+    *tone = is_before ? MIN (self->verdict.tone, ELECTOR_VERDICT_BROKEN) : self->verdict.tone;
+  return is_before ? self->verdict.before : self->verdict.after;
 }
 
 /* When the run first differs from that of the unedited algorithm, or ELECTOR_NEVER. Another run resets it. */

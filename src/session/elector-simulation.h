@@ -92,6 +92,9 @@ void elector_simulation_replace (ElectorSimulation *self, ElectorBranches *branc
                                  gboolean can_undo);
 ElectorTime elector_simulation_get_difference (ElectorSimulation *self);
 void elector_simulation_set_difference (ElectorSimulation *self, ElectorTime time);
+void elector_simulation_set_verdict (ElectorSimulation *self, ElectorVerdict tone, const char *before, ElectorTime time,
+                                     const char *after);
+const char *elector_simulation_get_verdict (ElectorSimulation *self, ElectorVerdict *tone);
 void elector_simulation_go_to_branch (ElectorSimulation *self, ElectorBranch *branch);
 gboolean elector_simulation_remove_branch (ElectorSimulation *self, ElectorBranch *branch);
 

@@ -11,6 +11,8 @@
     <file preprocess="xml-stripblanks" alias="elector-code-view.ui">code/elector-code-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-output-view.ui">debug/elector-output-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-bugs-view.ui">code/elector-bugs-view.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-failure-view.ui">code/elector-failure-view.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-find-bar.ui">code/elector-find-bar.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-trial-view.ui">code/elector-trial-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-contestant.ui">showdown/elector-contestant.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-controls.ui">simulate/elector-controls.ui</file>

@@ -4,7 +4,7 @@
 
 #include "protocols/registry.h"
 #include "run/elector-listing.h"
-#include "ui/code/elector-code-text.h"
+#include "ui/code/elector-code-view.h"
 #include "ui/code/elector-code-view.h"
 #include "ui/help/elector-help-window.h"
 #include "ui/simulate/elector-simulate-page.h"
@@ -292,17 +292,6 @@ save_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
 /* --- Keys that the run and the text share --- */
 
-/* The text view of the editor if it has the focus, or NULL. */
-static GtkTextView *
-get_focused_text (ElectorWindow *self)
-{
-  GtkWidget *focus = gtk_root_get_focus (GTK_ROOT (self));
-
-  return ELECTOR_IS_CODE_TEXT (focus) && elector_code_text_get_can_edit (ELECTOR_CODE_TEXT (focus))
-             ? GTK_TEXT_VIEW (focus)
-             : NULL;
-}
-
 gboolean
 elector_window_is_editing (ElectorWindow *self)
 {
@@ -313,11 +302,10 @@ elector_window_is_editing (ElectorWindow *self)
 gboolean
 elector_window_undo_text (ElectorWindow *self, gboolean redo)
 {
-  if (get_focused_text (self) == NULL || !elector_window_is_editing (self))
-    return FALSE;
-  elector_code_text_set_typing (ELECTOR_CODE_TEXT (get_focused_text (self)), TRUE);
-  gtk_widget_activate_action (GTK_WIDGET (get_focused_text (self)), redo ? "text.redo" : "text.undo", NULL);
-  return TRUE;
+  GtkWidget *focus = gtk_root_get_focus (GTK_ROOT (self));
+  GtkWidget *code = focus != NULL ? gtk_widget_get_ancestor (focus, ELECTOR_TYPE_CODE_VIEW) : NULL;
+
+  return code != NULL && elector_window_is_editing (self) && elector_code_view_undo (ELECTOR_CODE_VIEW (code), redo);
 }
 
 /* --- Running a program --- */

@@ -76,6 +76,8 @@ static const struct
   { NC_ ("shortcuts", "Code Editor") },
   { NC_ ("shortcuts", "Stop typing, and control the run with the keyboard"), "Escape" },
   { NC_ ("shortcuts", "Indent, unindent"), "Tab <Shift>Tab" },
+  { NC_ ("shortcuts", "Comment lines out or in"), "<Ctrl>slash" },
+  { NC_ ("shortcuts", "Find, replace"), "<Ctrl>f <Ctrl>h" },
   { NC_ ("shortcuts", "Undo typing"), "<Ctrl>z" },
   { NC_ ("shortcuts", "Redo typing"), "<Ctrl><Shift>z" },
   { NC_ ("shortcuts", "Save the algorithm as a Python file"), "<Ctrl>s" },

@@ -58,7 +58,7 @@ get_program (ElectorCodeView *self, const char **name)
   return self->protocol->source;
 }
 
-/* Returns FALSE if the code is not the user's. */
+/* Returns FALSE if the code is not the user's. Code that does not run gets the cursor at its error instead. */
 gboolean
 elector_code_view_find_bugs (ElectorCodeView *self)
 {
@@ -68,6 +68,15 @@ elector_code_view_find_bugs (ElectorCodeView *self)
 
   if (source == NULL)
     return FALSE;
+  if (self->draft != NULL && elector_editor_report_problem (self->editor) != NULL)
+    {
+      elector_view_update (self);
+      if (elector_code_view_go_to_error (self))
+        {
+          elector_code_view_start_typing (self);
+          return TRUE;
+        }
+    }
   elector_trial_view_close (self->trial);
   elector_code_view_select_line (self, -1);
   elector_bugs_view_start (self->bugs, name, source, is_listing ? elector_draft_get_original (self->draft) : NULL,
@@ -84,7 +93,8 @@ update_bugs (ElectorCodeView *self, gboolean tries)
 
   gtk_widget_set_visible (self->find_bugs, source != NULL);
   if (!tries)
-    elector_bugs_view_set_program (self->bugs, name, source);
+    elector_bugs_view_set_program (self->bugs, name, source,
+                                   source != NULL && elector_editor_get_problem (self->editor) != NULL);
 }
 
 void

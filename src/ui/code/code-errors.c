@@ -18,6 +18,8 @@ format_notice (ElectorCodeView *self, const ElectorScriptProblem *problem)
                                  /* Translators: the name of an algorithm */
                                  : g_strdup_printf (_ ("“%s” is still running."), _ (self->protocol->name));
 
+  if (problem->line > 0 && !elector_code_text_has_card (elector_code_view_get_text (self)))
+    return g_strdup_printf (_ ("Line %u: %s"), problem->line, problem->text);
   return g_strjoin (problem->line > 0 ? " " : "\n", what, instead, NULL);
 }
 
@@ -50,7 +52,8 @@ elector_code_view_is_error_hidden (ElectorCodeView *self)
   int line = elector_code_text_get_error_line (elector_code_view_get_text (self));
 
   return line >= 0 && gtk_widget_get_mapped (GTK_WIDGET (self->view))
-         && !elector_code_text_shows_line (elector_code_view_get_text (self), line);
+         && !(elector_code_text_has_card (elector_code_view_get_text (self))
+              && elector_code_text_shows_line (elector_code_view_get_text (self), line));
 }
 
 void
@@ -62,6 +65,24 @@ elector_code_view_scroll_to_error (ElectorCodeView *self)
   elector_code_text_reveal_line (text, elector_code_text_get_error_line (text));
 }
 
+/* The cursor goes along, because a change of the layout would otherwise scroll back to it. Returns FALSE if no line has
+ * an error. */
+gboolean
+elector_code_view_go_to_error (ElectorCodeView *self)
+{
+  int line = elector_code_text_get_error_line (elector_code_view_get_text (self));
+  GtkTextIter iter;
+
+  if (line < 0)
+    return FALSE;
+  gtk_text_buffer_get_iter_at_line_offset (GTK_TEXT_BUFFER (self->buffer), &iter, line, G_MAXINT);
+  gtk_text_buffer_place_cursor (GTK_TEXT_BUFFER (self->buffer), &iter);
+  elector_code_text_open_card (elector_code_view_get_text (self));
+  elector_code_view_scroll_to_error (self);
+  elector_view_queue_update (self);
+  return TRUE;
+}
+
 /* Shows why the text does not run, or else the exception that has stopped a node. */
 void
 elector_code_view_update_error (ElectorCodeView *self, ElectorSimulation *simulation)
@@ -70,10 +91,10 @@ elector_code_view_update_error (ElectorCodeView *self, ElectorSimulation *simula
   const ElectorScriptProblem *problem = self->draft != NULL && !elector_completion_is_open (self->completion)
                                             ? elector_editor_get_problem (self->editor)
                                             : NULL;
-  g_autofree char *notice = problem != NULL ? format_notice (self, problem) : NULL;
   gboolean is_news = problem != NULL ? elector_code_text_set_error (elector_code_view_get_text (self),
                                                                     (int) problem->line - 1, problem->text, NULL)
                                      : show_node_error (self, simulation);
+  g_autofree char *notice = problem != NULL ? format_notice (self, problem) : NULL;
   gboolean hides_error = elector_code_view_is_error_hidden (self);
 
   if (is_news && problem != NULL)

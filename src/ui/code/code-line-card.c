@@ -242,43 +242,15 @@ select_and_reveal (ElectorCodeView *self, int line)
     elector_code_text_reveal_line (elector_code_view_get_text (self), line);
 }
 
-/* Returns the line by which a node has just taken the lead, voted, or committed; or -1. A step reports these after
- * all its lines, so it is the last line that has assigned the attribute. */
-static int
-find_deciding_line (ElectorCodeView *self)
-{
-  ElectorSimulation *simulation = elector_view_get_simulation (self);
-  ElectorTrace *trace = elector_simulation_get_trace (simulation);
-  ElectorListing *listing = elector_code_view_get_listing (self);
-  const char *assignment = NULL;
-
-  for (guint i = elector_simulation_get_position (simulation); i-- > elector_trace_get_first (trace);)
-    {
-      const ElectorRecord *record = elector_trace_get_record (trace, i);
-      int line = record->kind == ELECTOR_RECORD_STEP && listing != NULL && assignment != NULL
-                     ? elector_code_lights_find_line (listing, trace, i)
-                     : -1;
-      g_autofree char *code = line >= 0 ? elector_listing_dup_line (listing, line) : NULL;
-
-      if (elector_record_is_head (record) || record->time < elector_simulation_get_time (simulation))
-        break;
-      if (code != NULL && g_regex_match_simple (assignment, code, 0, 0))
-        return line;
-      if (record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER)
-        assignment = "\\.leader *=[^=]";
-      else if (assignment == NULL && (record->kind == ELECTOR_RECORD_VOTE || record->kind == ELECTOR_RECORD_COMMIT))
-        assignment = "\\.(voted_for|commit_index) *\\+?=[^=]";
-    }
-  return -1;
-}
-
+/* The view first follows the run to the step, which would otherwise end the selection. */
 static void
-bug_shown_cb (ElectorCodeView *self)
+bug_shown_cb (ElectorCodeView *self, guint line)
 {
-  select_and_reveal (self, find_deciding_line (self));
+  elector_code_view_select_line (self, -1);
   self->follows = TRUE;
   self->is_at_top = self->told = FALSE;
-  elector_view_queue_update (self);
+  elector_view_update (self);
+  select_and_reveal (self, (int) line - 1);
 }
 
 static void

@@ -13,6 +13,7 @@
 #include "elector-code-text.h"
 #include "elector-code-view.h"
 #include "elector-completion.h"
+#include "elector-find-bar.h"
 #include "elector-trial-view.h"
 
 struct _ElectorCodeView
@@ -25,6 +26,7 @@ struct _ElectorCodeView
   GtkToggleButton *python;
   GtkWidget *draft_tools;
   GtkMenuButton *changes;
+  ElectorFindBar *find_bar;
   GtkWidget *scrolled;
   GtkTextView *view;
   GtkLabel *notice; /* why the text does not run */
@@ -107,12 +109,13 @@ elector_code_view_can_edit (ElectorCodeView *self)
   return elector_code_text_get_can_edit (elector_code_view_get_text (self));
 }
 
-/* The text must not scroll away under the user's hands. */
+/* The text must not scroll away under the user's hands, or during a search. */
 static inline gboolean
 elector_code_view_is_typing (ElectorCodeView *self)
 {
-  return elector_code_text_get_typing (elector_code_view_get_text (self))
-         && gtk_widget_is_focus (GTK_WIDGET (self->view));
+  return (elector_code_text_get_typing (elector_code_view_get_text (self))
+          && gtk_widget_is_focus (GTK_WIDGET (self->view)))
+         || (self->find_bar != NULL && gtk_widget_get_focus_child (GTK_WIDGET (self->find_bar)) != NULL);
 }
 
 /* code-bar.c */
@@ -123,6 +126,7 @@ void elector_code_view_update_bar (ElectorCodeView *self);
 /* code-errors.c */
 gboolean elector_code_view_is_error_hidden (ElectorCodeView *self);
 void elector_code_view_scroll_to_error (ElectorCodeView *self);
+gboolean elector_code_view_go_to_error (ElectorCodeView *self);
 void elector_code_view_update_error (ElectorCodeView *self, ElectorSimulation *simulation);
 
 /* code-gutter.c */

@@ -3,8 +3,7 @@
 #include "elector-bugs-view.h"
 
 #include "checker/verdicts.h"
-#include "run/scenario-program.h"
-#include "search/conditions.h"
+#include "elector-failure-view.h"
 #include "ui/widgets/elector-job-bar.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
@@ -21,6 +20,7 @@ typedef struct
   char *file_name;
   char *source;
   char *original;
+  ElectorBugTest first;
   ElectorBackgroundJob *background;
 
   /* The card reads these once the thread has ended. */
@@ -54,12 +54,15 @@ struct _ElectorBugsView
   ElectorTrialView *trial_view;
   Row rows[ELECTOR_BUG_ROWS + 1];
   gboolean is_old;
+  const ElectorBugFinding *tested; /* the one of the report whose steps were shown last, or NULL */
 
   /* Template children */
   GtkLabel *title;
   GtkWidget *close;
   GtkListBox *list;
   GtkLabel *problem;
+  ElectorFailureView *failure;
+  GtkLabel *unchecked;
   GtkWidget *details;
   GtkLabel *notes;
   ElectorJobBar *job_bar;
@@ -79,6 +82,7 @@ clear_job (gpointer data)
   g_clear_pointer (&self->mutation, elector_mutation_free);
   g_clear_pointer (&self->script, elector_script_free);
   g_clear_error (&self->error);
+  g_clear_object (&self->first.run);
   g_mutex_clear (&self->lock);
   g_free (self->file_name);
   g_free (self->source);
@@ -131,7 +135,7 @@ run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *backgro
     return;
   elector_plan_init_for_bugs (&plan, elector_script_get_protocol (self->script));
   elector_effort_init (&effort, plan.config.protocol, 0, cancellable);
-  report = elector_find_bugs (&plan, &effort, publish, self);
+  report = elector_find_bugs (&plan, &self->first, &effort, publish, self);
   publish (report, 1, self);
   elector_script_sleep (self->script);
   for (guint i = 0; i < ELECTOR_BUG_ROWS; i++)
@@ -151,6 +155,7 @@ static const struct
   [ELECTOR_BUGS_NOT_TRIED] = { NULL, "dim-label", N_ ("not tried") },
   [ELECTOR_BUGS_RUNNING] = { "edit-find-symbolic", "dim-label", N_ ("searching…") },
   [ELECTOR_BUGS_NOTHING_FOUND] = { "elector-holds-symbolic", "success", N_ ("nothing found") },
+  [ELECTOR_BUGS_PARTIAL] = { "list-remove-symbolic", "dim-label", N_ ("nothing found") },
   [ELECTOR_BUGS_SHARED] = { "elector-hint-symbolic", "dim-label", N_ ("like the original") },
   [ELECTOR_BUGS_UNDECIDED] = { "dialog-question-symbolic", "dim-label", N_ ("undecided") },
   [ELECTOR_BUGS_WARNING] = { "dialog-warning-symbolic", "warning", N_ ("warning") },
@@ -165,7 +170,7 @@ add_row (ElectorBugsView *self, Row *row, const char *name)
   *row = (Row) { g_object_new (GTK_TYPE_LIST_BOX_ROW, "activatable", FALSE, "child", grid, NULL),
                  g_object_new (GTK_TYPE_IMAGE, "accessible-role", GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL),
                  GTK_LABEL (elector_label_new (name, NULL)),
-                 GTK_LABEL (gtk_label_new (NULL)),
+                 g_object_new (GTK_TYPE_LABEL, "wrap", TRUE, "xalign", 1.0, NULL),
                  GTK_BOX (gtk_box_new (GTK_ORIENTATION_VERTICAL, 4)),
                  .text = g_string_new (NULL) };
   gtk_widget_set_hexpand (GTK_WIDGET (row->name), TRUE);
@@ -193,6 +198,8 @@ set_status (ElectorBugsView *self, Row *row, ElectorBugStatus status)
       GTK_WIDGET (row->icon),
       (const char *[]) { self->is_old || follows_finding ? "dim-label" : looks[status].css_class, NULL });
   gtk_label_set_label (row->word, follows_finding ? _ ("nothing else") : _ (looks[status].word));
+  if (status == ELECTOR_BUGS_PARTIAL)
+    gtk_label_set_label (row->word, self->report->rows[row - self->rows].gap);
   label =
       g_strdup_printf ("%s: %s. %s", gtk_label_get_text (row->name), gtk_label_get_text (row->word), row->text->str);
   elector_css_class_set (row->name, "heading", status >= ELECTOR_BUGS_WARNING);
@@ -238,6 +245,8 @@ update_title (ElectorBugsView *self)
     title = worst == ELECTOR_BUGS_VIOLATED ? _ ("A run fails") : _ ("A run looks wrong");
   else if (worst == ELECTOR_BUGS_UNDECIDED || worst == ELECTOR_BUGS_NOT_TRIED)
     title = _ ("Undecided");
+  else if (worst == ELECTOR_BUGS_PARTIAL)
+    title = _ ("No failure found, but not everything was checked");
   else if (worst == ELECTOR_BUGS_SHARED)
     title = _ ("Nothing new found. That is not a proof.");
   gtk_label_set_label (self->title, title);
@@ -307,6 +316,7 @@ done_cb (ElectorBugsView *self, Job *job)
     }
   gtk_label_set_label (self->notes, g_string_append (notes, job->script != NULL ? self->report->notes : "")->str);
   gtk_widget_set_visible (self->details, job->script != NULL);
+  elector_label_tell (self->unchecked, self->report->unchecked);
   elector_label_tell (self->problem, job->error != NULL ? job->error->message : NULL);
   update_title (self);
   if (elector_job_bar_has_focus (self->job_bar)
@@ -336,6 +346,7 @@ forget (ElectorBugsView *self)
       gtk_list_box_remove (self->list, self->rows[i].widget);
       g_string_free (self->rows[i].text, TRUE);
     }
+  self->tested = NULL;
   g_clear_pointer (&self->report, elector_bug_report_free);
   g_clear_pointer (&self->job, release_job);
 }
@@ -344,7 +355,6 @@ static void
 set_old (ElectorBugsView *self, gboolean is_old)
 {
   self->is_old = is_old;
-  gtk_widget_action_set_enabled (GTK_WIDGET (self), "bugs.show", !is_old);
   for (guint i = 0; i < G_N_ELEMENTS (self->rows); i++)
     set_status (self, &self->rows[i], self->rows[i].status);
   update_title (self);
@@ -358,8 +368,8 @@ elector_bugs_view_start (ElectorBugsView *self, const char *file_name, const cha
   self->trial_view = trial_view;
   self->report = elector_bug_report_new ();
   self->job = g_atomic_rc_box_new0 (Job);
-  *self->job =
-      (Job) { g_strdup (file_name), g_strdup (source), g_strdup (original), .report = elector_bug_report_new () };
+  *self->job = (Job) { g_strdup (file_name), g_strdup (source), g_strdup (original),
+                       elector_failure_view_copy_test (self->failure), .report = elector_bug_report_new () };
   g_mutex_init (&self->job->lock);
   if (original != NULL && find_running (self) != NULL)
     self->job->mutation = elector_trial_view_plan_changes (trial_view, original);
@@ -368,6 +378,8 @@ elector_bugs_view_start (ElectorBugsView *self, const char *file_name, const cha
              i < ELECTOR_BUG_ROWS ? self->report->rows[i].name : _ ("Compared with the original"));
   gtk_widget_set_visible (self->rows[ELECTOR_BUG_ROWS].widget, original != NULL);
   gtk_widget_set_visible (self->details, FALSE);
+  gtk_widget_set_visible (GTK_WIDGET (self->failure), FALSE);
+  elector_label_tell (self->unchecked, NULL);
   elector_label_tell (self->problem, NULL);
   gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
   elector_job_bar_start (self->job_bar, run_job, g_atomic_rc_box_acquire (self->job), release_job);
@@ -375,7 +387,7 @@ elector_bugs_view_start (ElectorBugsView *self, const char *file_name, const cha
 }
 
 void
-elector_bugs_view_set_program (ElectorBugsView *self, const char *file_name, const char *source)
+elector_bugs_view_set_program (ElectorBugsView *self, const char *file_name, const char *source, gboolean has_problem)
 {
   gboolean is_old = self->job != NULL && g_strcmp0 (source, self->job->source) != 0;
 
@@ -383,56 +395,43 @@ elector_bugs_view_set_program (ElectorBugsView *self, const char *file_name, con
     {
       gtk_widget_set_visible (GTK_WIDGET (self), FALSE); /* first, so that the code view finds the focus here */
       forget (self);
+      elector_failure_view_forget (self->failure);
     }
   else if (self->job != NULL && is_old != self->is_old)
     set_old (self, is_old);
+  elector_failure_view_set_source (self->failure, source, has_problem);
 }
 
 static void
 close_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  elector_bugs_view_set_program (ELECTOR_BUGS_VIEW (widget), NULL, NULL);
+  elector_bugs_view_set_program (ELECTOR_BUGS_VIEW (widget), NULL, NULL, FALSE);
 }
 
 /* --- Show It --- */
 
-/* The run gets the editor's own copy of the program, so each edit repeats it. It then outlasts the failure, and so its
- * title claims none. */
-static ElectorBranches *
-make_run (ElectorBugsView *self, const ElectorBugFinding *finding)
+static void
+shown_cb (ElectorBugsView *self, guint line)
 {
-  g_autoptr (ElectorScenario) scenario = NULL;
-  g_autoptr (ElectorRun) run = NULL;
-  ElectorScenarioParts parts;
+  g_signal_emit_by_name (self, "shown", line);
+}
 
-  elector_scenario_parts_copy (&parts, finding->failure.scenario);
-  elector_scenario_parts_use_copy (&parts, find_running (self));
-  g_free (parts.title);
-  g_free (parts.description);
-  parts.title = g_strdup (_ ("Run from Find Bugs"));
-  parts.description = g_strdup (self->report->rows[finding->condition].name);
-  scenario = elector_scenario_new (&parts);
-  run = elector_run_new (scenario);
-  return elector_branches_new (run);
+static void
+results_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorBugsView *self = ELECTOR_BUGS_VIEW (widget);
+
+  gtk_widget_set_visible (GTK_WIDGET (self->failure), FALSE);
+  gtk_widget_grab_focus (self->close);
 }
 
 static void
 show_finding (ElectorBugsView *self, const ElectorBugFinding *finding)
 {
-  ElectorSimulation *simulation = elector_view_get_simulation (self);
-  g_autoptr (ElectorBranches) branches = make_run (self, finding);
-
-  elector_simulation_set_playing (simulation, FALSE);
-  elector_simulation_replace (simulation, branches, finding->failure.time, TRUE);
-  for (guint i = 0; finding->account != NULL && i < finding->account->steps->len; i++)
-    {
-      const ElectorAccountStep *step = &g_array_index (finding->account->steps, ElectorAccountStep, i);
-      ElectorTrace *trace = elector_simulation_get_trace (simulation);
-
-      if (step->is_marked && step->position < elector_trace_get_length (trace))
-        elector_simulation_seek (simulation, elector_trace_find_event_end (trace, step->position));
-    }
-  g_signal_emit_by_name (self, "shown");
+  self->tested = finding;
+  gtk_widget_set_visible (GTK_WIDGET (self->failure), TRUE);
+  elector_failure_view_show (self->failure, finding, self->report->rows[finding->condition].name);
+  gtk_widget_activate_action (GTK_WIDGET (self), "panel.offer-variables", NULL);
   if (elector_speech_is_active ())
     gtk_widget_activate_action (GTK_WIDGET (self), "win.say-standing", NULL);
 }
@@ -445,9 +444,11 @@ show_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
   if (self->job == NULL)
     return;
-  if (index == COMPARISON && self->rows[ELECTOR_BUG_ROWS].status >= ELECTOR_BUGS_WARNING)
+  if (self->is_old && index < self->report->findings->len && self->report->findings->pdata[index] == self->tested)
+    gtk_widget_set_visible (GTK_WIDGET (self->failure), TRUE);
+  else if (!self->is_old && index == COMPARISON && self->rows[ELECTOR_BUG_ROWS].status >= ELECTOR_BUGS_WARNING)
     elector_trial_view_show_changes (self->trial_view, self->job->trial, self->job->original);
-  else if (find_running (self) == NULL)
+  else if (self->is_old || find_running (self) == NULL)
     gtk_widget_activate_action (widget, "win.tell", "s",
                                 _ ("The run cannot be shown, because this version of your code is not running"));
   else if (index < self->report->findings->len)
@@ -469,14 +470,16 @@ elector_bugs_view_class_init (ElectorBugsViewClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = elector_bugs_view_dispose;
-  g_signal_new ("shown", ELECTOR_TYPE_BUGS_VIEW, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+  g_signal_new ("shown", ELECTOR_TYPE_BUGS_VIEW, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_UINT);
+  gtk_widget_class_install_action (widget_class, "bugs.results", NULL, results_action);
   gtk_widget_class_install_action (widget_class, "bugs.show", "u", show_action);
   gtk_widget_class_install_action (widget_class, "bugs.close", NULL, close_action);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "bugs.close", NULL);
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_JOB_BAR);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_FAILURE_VIEW, ELECTOR_TYPE_JOB_BAR);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-bugs-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorBugsView, title, close, list, problem, details, notes, job_bar);
-  ELECTOR_BIND_CALLBACKS (widget_class, done_cb, progress_cb);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorBugsView, title, close, list, problem, details, notes, job_bar, failure,
+                         unchecked);
+  ELECTOR_BIND_CALLBACKS (widget_class, done_cb, progress_cb, shown_cb);
 }
 
 static void

@@ -3,7 +3,7 @@
 /* The card of Find Bugs: a row for each condition of search/conditions.h, and one that compares an edited listing with
  * its original. The search has a process of its own, so the user can edit meanwhile.
  *
- * Signal "shown": the run of a finding is on the stage. */
+ * Show It replaces the rows with an ElectorFailureView, whose signal "shown" the card passes on. */
 
 #pragma once
 
@@ -18,5 +18,6 @@ void elector_bugs_view_start (ElectorBugsView *self, const char *file_name, cons
                               ElectorTrialView *trial_view);
 
 /* Tells the card what is being edited. Another version makes its result old, and another program, or NULL, closes it.
- */
-void elector_bugs_view_set_program (ElectorBugsView *self, const char *file_name, const char *source);
+ * has_problem says that the source does not run. */
+void elector_bugs_view_set_program (ElectorBugsView *self, const char *file_name, const char *source,
+                                    gboolean has_problem);

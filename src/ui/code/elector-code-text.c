@@ -3,12 +3,11 @@
 #include "elector-code-text.h"
 
 #include "elector-code-buffer.h"
+#include "python-editing.h"
 #include "ui/widgets/helpers.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
-
-#define INDENT_WIDTH 4
 
 /* For the cursor at the end of a line, and the handle beside the panel; in pixels. */
 #define CURSOR_ROOM 4
@@ -37,6 +36,7 @@ struct _ElectorCodeText
   guint title_size; /* in bytes */
   int width;        /* beside the gutter; the lines and the gap were fitted to it */
   int height;
+  int gap; /* for the error's card; 0 while that would move the line being typed */
   gboolean can_edit;
   int kept_line;     /* stays in view when the size changes; from 0, or -1 */
   int revealed_line; /* the target of reveal_timer; from 0, or CURSOR_LINE */
@@ -47,79 +47,6 @@ struct _ElectorCodeText
 };
 
 G_DEFINE_FINAL_TYPE (ElectorCodeText, elector_code_text, GTK_SOURCE_TYPE_VIEW)
-
-/* --- Indenting --- */
-
-#define ELECTOR_TYPE_PYTHON_INDENTER (elector_python_indenter_get_type ())
-G_DECLARE_FINAL_TYPE (ElectorPythonIndenter, elector_python_indenter, ELECTOR, PYTHON_INDENTER, GObject)
-
-struct _ElectorPythonIndenter
-{
-  GObject parent_instance;
-};
-
-static gboolean
-is_trigger (GtkSourceIndenter *indenter, GtkSourceView *view, const GtkTextIter *location, GdkModifierType state,
-            guint key)
-{
-  return (key == GDK_KEY_Return || key == GDK_KEY_KP_Enter) && (state & (GDK_SHIFT_MASK | GDK_CONTROL_MASK)) == 0;
-}
-
-/* Whether a line of Python ends with a colon, apart from its comment. */
-static gboolean
-opens_block (const char *line)
-{
-  char quote = '\0', last = '\0';
-
-  for (const char *c = line; *c != '\0' && (quote != '\0' || *c != '#'); c++)
-    {
-      if (quote != '\0' && *c == '\\' && c[1] != '\0')
-        c++;
-      else if (*c == quote)
-        quote = '\0';
-      else if (quote == '\0' && (*c == '"' || *c == '\''))
-        quote = *c;
-      if (!g_ascii_isspace (*c))
-        last = *c;
-    }
-  return quote == '\0' && last == ':';
-}
-
-/* The new line at iter is indented like the previous one, or further if that opens a block. */
-static void
-indent (GtkSourceIndenter *indenter, GtkSourceView *view, GtkTextIter *iter)
-{
-  GtkTextIter start = *iter;
-  g_autofree char *line = NULL;
-  g_autoptr (GString) spaces = NULL;
-
-  gtk_text_iter_backward_line (&start);
-  line = gtk_text_iter_get_text (&start, iter);
-  spaces = g_string_new_len (line, (gssize) strspn (line, " \t"));
-  if (opens_block (line))
-    g_string_append_printf (spaces, "%*s", INDENT_WIDTH, "");
-  gtk_text_buffer_insert (gtk_text_iter_get_buffer (iter), iter, spaces->str, -1);
-}
-
-static void
-indenter_init (GtkSourceIndenterInterface *iface)
-{
-  iface->is_trigger = is_trigger;
-  iface->indent = indent;
-}
-
-G_DEFINE_FINAL_TYPE_WITH_CODE (ElectorPythonIndenter, elector_python_indenter, G_TYPE_OBJECT,
-                               G_IMPLEMENT_INTERFACE (GTK_SOURCE_TYPE_INDENTER, indenter_init))
-
-static void
-elector_python_indenter_class_init (ElectorPythonIndenterClass *klass)
-{
-}
-
-static void
-elector_python_indenter_init (ElectorPythonIndenter *self)
-{
-}
 
 /* --- Keys --- */
 
@@ -195,6 +122,15 @@ handle_reading_key (ElectorCodeText *self, guint key)
 gboolean
 elector_code_text_handle_key (ElectorCodeText *self, guint key, GdkModifierType state)
 {
+  /* Some layouts need Shift for the slash. GTK would select everything. */
+  if ((key == GDK_KEY_slash || key == GDK_KEY_KP_Divide) && (state & GDK_CONTROL_MASK) != 0)
+    {
+      if (elector_code_text_get_typing (self))
+        elector_python_toggle_comment (gtk_text_view_get_buffer (GTK_TEXT_VIEW (self)));
+      else
+        handle_reading_key (self, key);
+      return TRUE;
+    }
   if ((state & gtk_accelerator_get_default_mod_mask ()) != 0)
     return FALSE;
   if (!elector_code_text_get_typing (self))
@@ -278,9 +214,24 @@ get_cursor_line (ElectorCodeText *self)
   return gtk_text_iter_get_line (&iter);
 }
 
-/* Tints the error's line, and makes room for the card below it. */
+/* Whether a gap below the error's line would push the line being typed down, or scroll it up. */
+static gboolean
+would_move_cursor (ElectorCodeText *self, const GtkTextIter *line, int gap)
+{
+  GdkRectangle visible, place;
+
+  if (!elector_code_text_get_typing (self) || !gtk_widget_is_focus (GTK_WIDGET (self)))
+    return FALSE;
+  gtk_text_view_get_visible_rect (GTK_TEXT_VIEW (self), &visible);
+  gtk_text_view_get_iter_location (GTK_TEXT_VIEW (self), line, &place);
+  if (self->error_line != get_cursor_line (self))
+    return self->error_line < get_cursor_line (self);
+  return place.y + place.height + gap + FADE_HEIGHT > visible.y + self->height;
+}
+
+/* Tints the error's line, and makes room for the card below it; unless it must, only if that moves no typing. */
 static void
-update_gap (ElectorCodeText *self)
+update_gap (ElectorCodeText *self, gboolean must)
 {
   GtkTextBuffer *buffer = gtk_text_view_get_buffer (GTK_TEXT_VIEW (self));
   GtkTextTag *tag = gtk_text_tag_table_lookup (gtk_text_buffer_get_tag_table (buffer), "error");
@@ -289,17 +240,18 @@ update_gap (ElectorCodeText *self)
 
   if (tag == NULL)
     tag = gtk_text_buffer_create_tag (buffer, "error", "paragraph-background", "rgba(224, 27, 36, 0.18)", NULL);
-  /* The gap moves the lines below it. */
-  if (elector_code_text_get_typing (self) && elector_code_text_shows_line (self, get_cursor_line (self)))
-    elector_code_text_reveal_cursor (self);
+  self->gap = 0;
   gtk_text_buffer_get_bounds (buffer, &start, &end);
   gtk_text_buffer_remove_tag (buffer, tag, &start, &end);
   gtk_widget_queue_draw (GTK_WIDGET (self));
   if (self->error_line < 0)
     return;
   layout = make_layout (self);
-  g_object_set (tag, "pixels-below-lines", get_card_height (layout) + CARD_MARGIN, NULL);
   gtk_text_buffer_get_iter_at_line (buffer, &start, self->error_line);
+  if (must || !would_move_cursor (self, &start, get_card_height (layout) + CARD_MARGIN))
+    self->gap = get_card_height (layout) + CARD_MARGIN;
+  g_object_set (tag, "pixels-below-lines", MAX (self->gap, gtk_text_view_get_pixels_below_lines (GTK_TEXT_VIEW (self))),
+                NULL);
   end = start;
   gtk_text_iter_forward_line (&end);
   gtk_text_buffer_apply_tag (buffer, tag, &start, &end);
@@ -319,7 +271,7 @@ fit_width_cb (gpointer user_data)
                                      - gtk_text_view_get_right_margin (view),
                                  elector_code_text_measure_char (self));
   if (self->error_line >= 0)
-    update_gap (self);
+    update_gap (self, self->gap > 0);
   return G_SOURCE_REMOVE;
 }
 
@@ -529,7 +481,7 @@ elector_code_text_snapshot_layer (GtkTextView *view, GtkTextViewLayer layer, Gtk
   int y, height;
 
   GTK_TEXT_VIEW_CLASS (elector_code_text_parent_class)->snapshot_layer (view, layer, snapshot);
-  if (layer != GTK_TEXT_VIEW_LAYER_ABOVE_TEXT || self->error_line < 0)
+  if (layer != GTK_TEXT_VIEW_LAYER_ABOVE_TEXT || self->gap == 0)
     return;
   layout = make_layout (self);
   gtk_text_buffer_get_iter_at_line (gtk_text_view_get_buffer (view), &iter, self->error_line);
@@ -566,6 +518,7 @@ gboolean
 elector_code_text_set_error (ElectorCodeText *self, int line, const char *title, const char *detail)
 {
   GtkTextBuffer *buffer = gtk_text_view_get_buffer (GTK_TEXT_VIEW (self));
+  GtkAdjustment *adjustment = gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self));
   g_autoptr (GString) text = g_string_new (NULL);
   GtkTextIter iter;
 
@@ -583,12 +536,29 @@ elector_code_text_set_error (ElectorCodeText *self, int line, const char *title,
     }
   if (self->error_line == line && g_str_equal (self->error, text->str))
     return FALSE;
+  /* A card that closes above the cursor leaves its room to the lines before it. */
+  if (self->gap > 0 && self->error_line < get_cursor_line (self) && elector_code_text_get_typing (self)
+      && elector_code_text_shows_line (self, self->error_line))
+    gtk_adjustment_set_value (adjustment, gtk_adjustment_get_value (adjustment) - self->gap);
   self->error_line = line;
   g_free (self->error);
   self->error = g_strdup (text->str);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, self->error, -1);
-  update_gap (self);
+  update_gap (self, FALSE);
   return TRUE;
+}
+
+/* FALSE if there is no error, or if its card is held back during typing. */
+gboolean
+elector_code_text_has_card (ElectorCodeText *self)
+{
+  return self->gap > 0;
+}
+
+void
+elector_code_text_open_card (ElectorCodeText *self)
+{
+  update_gap (self, TRUE);
 }
 
 int
@@ -699,7 +669,7 @@ elector_code_text_init (ElectorCodeText *self)
   self->error_line = self->kept_line = -1;
   self->error = g_strdup ("");
   elector_code_text_set_typing (self, FALSE);
-  g_object_set (self, "auto-indent", TRUE, "indenter", indenter, "tab-width", INDENT_WIDTH,
+  g_object_set (self, "auto-indent", TRUE, "indenter", indenter, "tab-width", ELECTOR_INDENT_WIDTH,
                 "insert-spaces-instead-of-tabs", TRUE, "smart-backspace", TRUE, "smart-home-end",
                 GTK_SOURCE_SMART_HOME_END_BEFORE, "input-hints", GTK_INPUT_HINT_NO_SPELLCHECK | GTK_INPUT_HINT_NO_EMOJI,
                 NULL);

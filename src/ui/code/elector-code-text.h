@@ -22,6 +22,8 @@ ElectorCompletion *elector_code_text_get_completion (ElectorCodeText *self);
 gboolean elector_code_text_handle_key (ElectorCodeText *self, guint key, GdkModifierType state);
 
 gboolean elector_code_text_set_error (ElectorCodeText *self, int line, const char *title, const char *detail);
+gboolean elector_code_text_has_card (ElectorCodeText *self);
+void elector_code_text_open_card (ElectorCodeText *self);
 char *elector_code_text_format_error (const char *text);
 gboolean elector_code_text_shows_line (ElectorCodeText *self, int line);
 gboolean elector_code_text_shows_whole_line (ElectorCodeText *self, int line);

@@ -12,21 +12,13 @@
 
 G_DEFINE_FINAL_TYPE (ElectorCodeView, elector_code_view, ELECTOR_TYPE_VIEW)
 
-/* The text does not scroll to an error while the user types, so it does when that ends. The cursor goes along, because
- * a change of the layout would otherwise scroll back to it. */
+/* The text does not scroll to an error while the user types, so it does when that ends. */
 static void
 typing_cb (ElectorCodeView *self)
 {
   if (self->hides_error && !elector_code_text_get_typing (elector_code_view_get_text (self))
       && elector_code_view_is_error_hidden (self))
-    {
-      GtkTextIter iter;
-
-      gtk_text_buffer_get_iter_at_line (GTK_TEXT_BUFFER (self->buffer), &iter,
-                                        elector_code_text_get_error_line (elector_code_view_get_text (self)));
-      gtk_text_buffer_place_cursor (GTK_TEXT_BUFFER (self->buffer), &iter);
-      elector_code_view_scroll_to_error (self);
-    }
+    elector_code_view_go_to_error (self);
   if (self->buffer != NULL)
     elector_code_view_keep_explained (self);
   elector_code_view_update_hint (self);
@@ -272,12 +264,12 @@ elector_code_view_class_init (ElectorCodeViewClass *klass)
 
   g_signal_new ("needs-room-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE,
                 0);
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_BUGS_VIEW, ELECTOR_TYPE_CODE_TEXT, ELECTOR_TYPE_TRIAL_VIEW);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_BUGS_VIEW, ELECTOR_TYPE_CODE_TEXT, ELECTOR_TYPE_FIND_BAR, ELECTOR_TYPE_TRIAL_VIEW);
   elector_view_class_set_template (widget_class, "/org/elector/Elector/elector-code-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorCodeView, name, status_box, python, scrolled, view, status_title,
                          status_code, status, pane, caption, heading, change, explanation, runs_box, last_run,
                          languages, draft_tools, changes, notice, trial, hint, try_button, warning, status_row,
-                         find_bugs, bugs);
+                         find_bugs, bugs, find_bar);
   ELECTOR_BIND_CALLBACKS (widget_class, language_changed_cb, typing_cb, focus_cb);
   elector_code_view_install_line_actions (widget_class);
 }
@@ -303,6 +295,7 @@ elector_code_view_init (ElectorCodeView *self)
   self->marks = g_byte_array_new ();
   gtk_widget_init_template (GTK_WIDGET (self));
   create_buffer (self);
+  elector_find_bar_attach (self->find_bar, elector_code_view_get_text (self));
   g_signal_connect_object (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view)), "value-changed",
                            G_CALLBACK (elector_code_view_note_scroll), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view)), "changed",
@@ -357,6 +350,17 @@ elector_code_view_start_typing (ElectorCodeView *self)
 {
   elector_code_text_set_typing (elector_code_view_get_text (self), TRUE);
   gtk_widget_grab_focus (GTK_WIDGET (self->view));
+}
+
+/* Undoes or redoes typing, if the text can be edited. */
+gboolean
+elector_code_view_undo (ElectorCodeView *self, gboolean redo)
+{
+  if (!elector_code_view_can_edit (self))
+    return FALSE;
+  elector_code_view_start_typing (self);
+  gtk_widget_activate_action (GTK_WIDGET (self->view), redo ? "text.redo" : "text.undo", NULL);
+  return TRUE;
 }
 
 /* Makes the cards below the text low, so that the text has nearly all the height. */

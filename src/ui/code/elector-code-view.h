@@ -25,3 +25,4 @@ gboolean elector_code_view_needs_room (ElectorCodeView *self);
 gboolean elector_code_view_find_bugs (ElectorCodeView *self);
 void elector_code_view_set_has_checks (ElectorCodeView *self, gboolean has_checks);
 void elector_code_view_set_simple (ElectorCodeView *self, gboolean simple);
+gboolean elector_code_view_undo (ElectorCodeView *self, gboolean redo);

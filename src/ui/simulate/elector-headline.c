@@ -197,6 +197,11 @@ elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
   g_auto (ElectorHeader) header = { 0 };
 
   elector_header_init (&header, state, outlook, looks_ahead || !has_status);
+  if (elector_simulation_get_verdict (simulation, NULL) != NULL)
+    {
+      g_free (header.status);
+      header.status = g_strdup (elector_simulation_get_verdict (simulation, &header.tone));
+    }
   reserve_room (self, simulation, is_summary);
   elector_css_class_set (self, "at-point", is_at_point);
   show_tone (self, is_summary ? ELECTOR_VERDICT_WAITING : header.tone);

@@ -541,6 +541,7 @@ elector_stage_describe (ElectorStage *self, gboolean in_full)
 
   if (elector_simulation_is_at_point (self->simulation))
     elector_speech_append (text, elector_scenario_get_point_text (elector_simulation_get_scenario (self->simulation)));
+  elector_speech_append (text, elector_simulation_get_verdict (self->simulation, NULL));
   elector_speech_append (text, words);
   if (in_full && !shows_step (self) && state->client.asked > 0 && elector_write_strip_applies (state, NULL))
     {
