@@ -60,10 +60,15 @@
       <summary>Width of the code in the writing layout</summary>
       <description>In pixels. By default it depends on the font and the window.</description>
     </key>
+    <key name="variables-pane-height" type="i">
+      <default>200</default>
+      <summary>Height of the variables, output and events below the stage</summary>
+      <description>In pixels.</description>
+    </key>
     <key name="writing-tabs-height" type="i">
       <default>400</default>
       <summary>Height of the tabs in the writing layout</summary>
-      <description>Height of the tabs below the stage, in pixels.</description>
+      <description>Height of the tabs below the stage while they include an assignment’s, in pixels.</description>
     </key>
     <key name="writing-tabs-width" type="i">
       <default>350</default>

@@ -10,6 +10,7 @@
     <file preprocess="xml-stripblanks" alias="elector-algorithm-chooser.ui">code/elector-algorithm-chooser.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-code-view.ui">code/elector-code-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-output-view.ui">debug/elector-output-view.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-variable-table.ui">debug/elector-variable-table.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-bugs-view.ui">code/elector-bugs-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-failure-view.ui">code/elector-failure-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-find-bar.ui">code/elector-find-bar.ui</file>

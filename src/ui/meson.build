@@ -18,6 +18,7 @@ ui_sources = files(
   'code/python-editing.c',
   'compat.c',
   'debug/elector-output-view.c',
+  'debug/elector-variable-table.c',
   'debug/elector-variables-view.c',
   'elector-export-dialog.c',
   'elector-window.c',

@@ -440,7 +440,7 @@ class Keyboard(unittest.TestCase):
         rows = program.wait_for('Features').parent
         slider = pyatspi.findDescendant(rows, lambda it: it.getRole() == pyatspi.ROLE_SLIDER)
         hands.call(*hands.point_at(slider), 'click', '--repeat', '3', '5')
-        hands.press('Tab', 'Tab', 'Tab', 'Left')
+        hands.press('Tab', 'Tab', 'Tab', 'Left', 'Tab')
         program.wait(lambda: slider.description == '150 ms')  # The wheel has moved nothing.
         hands.call(*hands.point_at(slider), 'mousedown', '1', *hands.point_at(slider, (0.01, 0.5)))
         program.wait_for('200')  # messages a second, while the button is still down

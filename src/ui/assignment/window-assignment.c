@@ -88,7 +88,7 @@ source_saved_cb (ElectorWindow *self, gboolean has_saved)
 
 /* The tab shows the result also while another one is open. */
 static void
-update_tab_cb (GtkStackPage *tab, ElectorCoursework *coursework)
+update_tab_cb (GtkWidget *tab, ElectorCoursework *coursework)
 {
   const ElectorGrade *grade = elector_coursework_get_grade (coursework);
   guint n_passed = 0;
@@ -99,7 +99,8 @@ update_tab_cb (GtkStackPage *tab, ElectorCoursework *coursework)
   if (grade != NULL)
     /* Translators: the title of a tab; the number of checks that pass, and of all checks */
     title = g_strdup_printf (_ ("Checks %u/%u"), n_passed, grade->results->len);
-  gtk_stack_page_set_title (tab, title != NULL ? title : _ ("Checks"));
+  gtk_stack_page_set_title (gtk_stack_get_page (GTK_STACK (gtk_widget_get_parent (tab)), tab),
+                            title != NULL ? title : _ ("Checks"));
 }
 
 /* Orca drops the events of a program that is slow to answer, as Elector can be while an assignment starts. If it has
@@ -175,18 +176,20 @@ ensure_coursework (ElectorWindow *self)
 {
   ElectorSimulatePage *page = ELECTOR_SIMULATE_PAGE (elector_window_show_page (self, "simulate"));
   ElectorCoursework *coursework = elector_window_get_coursework (self);
-  GtkStackPage *tab = NULL;
+  GtkWidget *tab = NULL;
 
   elector_simulate_page_show_panel (page);
   if (coursework != NULL)
     return coursework;
   coursework = elector_coursework_new ();
   g_object_set_data_full (G_OBJECT (self), "coursework", coursework, g_object_unref);
-  tab = elector_simulate_page_add_tab (page, elector_assignment_page_new_task (coursework), _ ("Task"));
-  g_object_set_data (G_OBJECT (coursework), "task", gtk_stack_page_get_child (tab));
-  tab = elector_simulate_page_add_tab (page, elector_assignment_page_new_checks (coursework), _ ("Checks"));
+  tab = elector_assignment_page_new_task (coursework);
+  elector_simulate_page_add_tab (page, tab, _ ("Task"));
+  g_object_set_data (G_OBJECT (coursework), "task", tab);
+  tab = elector_assignment_page_new_checks (coursework);
+  elector_simulate_page_add_tab (page, tab, _ ("Checks"));
   g_signal_connect_object (coursework, "changed", G_CALLBACK (update_tab_cb), tab, G_CONNECT_SWAPPED);
-  g_object_set_data (G_OBJECT (coursework), "checks", gtk_stack_page_get_child (tab));
+  g_object_set_data (G_OBJECT (coursework), "checks", tab);
   g_signal_connect_object (coursework, "changed", G_CALLBACK (say_result_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect (self, "source-changed", G_CALLBACK (source_changed_cb), NULL);
   g_signal_connect (self, "source-saved", G_CALLBACK (source_saved_cb), NULL);

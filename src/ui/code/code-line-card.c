@@ -251,6 +251,7 @@ bug_shown_cb (ElectorCodeView *self, guint line)
   self->is_at_top = self->told = FALSE;
   elector_view_update (self);
   select_and_reveal (self, (int) line - 1);
+  elector_view_queue_update (self);
 }
 
 static void

@@ -231,6 +231,19 @@ scroll_to_trial_line (ElectorCodeView *self)
   elector_code_text_reveal_line (elector_code_view_get_text (self), line);
 }
 
+/* A step of Find Bugs selects the line that matters, which need not be the last one that ran. */
+static void
+emphasize_selected (ElectorCodeView *self)
+{
+  guint line = (guint) elector_code_buffer_get_selected (self->buffer);
+
+  if (!gtk_widget_get_visible (GTK_WIDGET (self->bugs)) || elector_code_lights_find (self->lights, line) == NULL)
+    return;
+  for (guint i = 0; i < self->lights->len; i++)
+    g_array_index (self->lights, ElectorCodeLight, i).strong = FALSE;
+  elector_code_lights_find (self->lights, line)->strong = TRUE;
+}
+
 /* The highlighted line and its explanation change in the frame in which the stage does. Only scrolling may be corrected
  * later, once GTK has measured the lines. */
 void
@@ -246,6 +259,7 @@ elector_code_view_follow_run (ElectorView *view, ElectorSimulation *simulation)
     elector_code_lights_collect (self->lights, elector_code_view_get_listing (self),
                                  elector_simulation_get_trace (simulation),
                                  elector_simulation_get_position (simulation), step);
+  emphasize_selected (self);
   update_top (self, simulation);
   elector_code_view_update_error (self, simulation);
   elector_code_view_update_hint (self);

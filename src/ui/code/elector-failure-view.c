@@ -97,10 +97,17 @@ put_on_stage (ElectorFailureView *self, ElectorScenario *found)
 
 /* --- The verdict --- */
 
+/* Rounds as the sentence of a finding does. */
+static char *
+format_time (ElectorTime time)
+{
+  return elector_format_seconds (time + ELECTOR_MSEC / 2);
+}
+
 static char *
 format_failure_time (ElectorFailureView *self)
 {
-  g_autofree char *time = elector_localize_decimals (elector_execution_format_time (self->time));
+  g_autofree char *time = format_time (self->time);
 
   if (self->status == ELECTOR_BUGS_PARTIAL)
     return g_strdup_printf (_ ("This run has two leaders at %s"), time);
@@ -178,7 +185,7 @@ add_row (ElectorFailureView *self, ElectorAccountStep step, const char *text, co
 {
   gboolean has_time = step.time != ELECTOR_NEVER;
   g_autofree char *number = step.number > 0 ? g_strdup_printf ("%u.", step.number) : NULL;
-  g_autofree char *time = has_time ? elector_localize_decimals (elector_execution_format_time (step.time)) : NULL;
+  g_autofree char *time = has_time ? format_time (step.time) : NULL;
   g_autofree char *line = step.line > 0 ? g_strdup_printf (_ ("Line %d"), (int) step.line) : NULL;
   g_autofree char *markup = g_markup_printf_escaped (step.is_marked ? "<b>%s</b>%s%s" : "%s%s%s", text,
                                                      detail != NULL ? "\n" : "", detail != NULL ? detail : "");
@@ -190,8 +197,8 @@ add_row (ElectorFailureView *self, ElectorAccountStep step, const char *text, co
   g_object_set (label, "hexpand", TRUE, "max-width-chars", 48, NULL);
   gtk_label_set_markup (GTK_LABEL (label), markup);
   elector_css_class_set (label, "error", step.is_marked && step.number > 0);
-  gtk_box_append (box, new_margin_label (number, 2));
-  gtk_box_append (box, new_margin_label (time, 7));
+  gtk_box_append (box, new_margin_label (number, 3));
+  gtk_box_append (box, new_margin_label (time, self->time >= 10 * ELECTOR_SEC ? 8 : 7));
   gtk_box_append (box, label);
   gtk_box_append (box, new_margin_label (line, 0));
   elector_speech_append (spoken, time);

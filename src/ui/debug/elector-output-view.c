@@ -25,7 +25,6 @@ struct _ElectorOutputView
 
   /* Template children */
   GtkLabel *title;
-  GtkWidget *content; /* hidden while it is empty; the view stays mapped, or it would get no updates */
   GtkWidget *list;
   GtkStringList *lines; /* markup */
 };
@@ -80,18 +79,19 @@ show_lines (ElectorOutputView *self, guint first, guint end)
     }
   self->first = first;
   self->end = end;
-  gtk_widget_set_visible (self->content, end > 0);
-  gtk_label_set_text (self->title, first > 0 ? _ ("Output (latest lines)") : _ ("Output"));
+  if (end == 0)
+    elector_label_tell (self->title, _ ("Nothing has been printed up to this point of the run."));
+  else
+    elector_label_tell (self->title, first > 0 ? _ ("Output (latest lines)") : NULL);
   if (end > 0)
     gtk_widget_activate_action (self->list, "list.scroll-to-item", "u", end - first - 1);
 }
 
-static void
-elector_output_view_update (ElectorView *view, ElectorSimulation *simulation)
+guint
+elector_output_view_count (ElectorOutputView *self, ElectorSimulation *simulation)
 {
-  ElectorOutputView *self = ELECTOR_OUTPUT_VIEW (view);
   ElectorTrace *trace = elector_simulation_get_trace (simulation);
-  guint position = elector_simulation_get_position (simulation), end = 0;
+  guint position = elector_simulation_get_position (simulation);
 
   if (trace != self->trace)
     {
@@ -107,7 +107,15 @@ elector_output_view_update (ElectorView *view, ElectorSimulation *simulation)
       if (kind == ELECTOR_RECORD_REMARK || kind == ELECTOR_RECORD_ERROR)
         g_array_append_val (self->positions, self->n_searched);
     }
-  end = ELECTOR_BISECT (i, 0, self->positions->len, g_array_index (self->positions, guint, i) < position);
+  return ELECTOR_BISECT (i, 0, self->positions->len, g_array_index (self->positions, guint, i) < position);
+}
+
+static void
+elector_output_view_update (ElectorView *view, ElectorSimulation *simulation)
+{
+  ElectorOutputView *self = ELECTOR_OUTPUT_VIEW (view);
+  guint end = elector_output_view_count (self, simulation);
+
   if (end != self->end)
     show_lines (self, end - MIN (end, LINES_MAX), end);
 }
@@ -158,7 +166,7 @@ elector_output_view_class_init (ElectorOutputViewClass *klass)
   G_OBJECT_CLASS (klass)->finalize = elector_output_view_finalize;
   ELECTOR_VIEW_CLASS (klass)->update = elector_output_view_update;
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-output-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorOutputView, title, content, list, lines);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorOutputView, title, list, lines);
   ELECTOR_BIND_CALLBACKS (widget_class, activate_cb, setup_cb, bind_cb);
 }
 

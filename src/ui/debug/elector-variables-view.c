@@ -32,8 +32,8 @@ G_DEFINE_FINAL_TYPE (ElectorVariablesView, elector_variables_view, GTK_TYPE_BOX)
 
 /* --- Attributes --- */
 
-static char *
-shorten (const char *text, glong limit)
+char *
+elector_variables_shorten (const char *text, glong limit)
 {
   glong length = g_utf8_strlen (text, -1);
   g_autofree char *start = NULL;
@@ -44,8 +44,8 @@ shorten (const char *text, glong limit)
   return g_strconcat (start, " … ", g_utf8_offset_to_pointer (text, length - limit / 2), NULL);
 }
 
-static const char *
-find_value (GArray *variables, const ElectorScriptVariable *wanted)
+const char *
+elector_variables_find (GArray *variables, const ElectorScriptVariable *wanted)
 {
   for (guint i = 0; i < variables->len; i++)
     {
@@ -61,8 +61,8 @@ find_value (GArray *variables, const ElectorScriptVariable *wanted)
 static void
 add_row (ElectorVariablesView *self, const ElectorScriptVariable *variable, const char *value, const char *old_value)
 {
-  g_autofree char *now = value != NULL ? shorten (value, VALUE_LENGTH_MAX) : NULL;
-  g_autofree char *before = old_value != NULL ? shorten (old_value, OLD_VALUE_LENGTH_MAX) : NULL;
+  g_autofree char *now = value != NULL ? elector_variables_shorten (value, VALUE_LENGTH_MAX) : NULL;
+  g_autofree char *before = old_value != NULL ? elector_variables_shorten (old_value, OLD_VALUE_LENGTH_MAX) : NULL;
   g_autoptr (GString) text = g_string_new (variable->is_on_disk ? "disk." : "");
   gboolean has_changed = g_strcmp0 (value, old_value) != 0;
   GtkLabel *label = GTK_LABEL (elector_label_new (NULL, has_changed ? "changed" : NULL));
@@ -99,14 +99,14 @@ show_rows (ElectorVariablesView *self, const ElectorProtocol *protocol, const El
     {
       const ElectorScriptVariable *variable = &g_array_index (after, ElectorScriptVariable, i);
 
-      add_row (self, variable, variable->value, find_value (before, variable));
+      add_row (self, variable, variable->value, elector_variables_find (before, variable));
     }
   for (guint i = 0; i < MIN (before->len, ROWS_MAX); i++)
     {
       const ElectorScriptVariable *variable = &g_array_index (before, ElectorScriptVariable, i);
 
       /* An attribute of a Python node's disk that is None is not stored. */
-      if (find_value (after, variable) == NULL)
+      if (elector_variables_find (after, variable) == NULL)
         add_row (self, variable, variable->is_on_disk && protocol->source != NULL ? "None" : NULL, variable->value);
     }
   if (after->len > ROWS_MAX)

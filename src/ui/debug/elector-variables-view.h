@@ -4,6 +4,7 @@
 
 #pragma once
 
+#include "script/variables.h"
 #include "session/elector-simulation.h"
 
 #include <gtk/gtk.h>
@@ -13,3 +14,9 @@ G_DECLARE_FINAL_TYPE (ElectorVariablesView, elector_variables_view, ELECTOR, VAR
 
 /* Shows a node at the cursor of a simulated run of a script. If it returns FALSE, call it again in the next frame. */
 gboolean elector_variables_view_show (ElectorVariablesView *self, ElectorSimulation *simulation, ElectorNodeId node);
+
+/* Leaves out the middle of a value that has more than limit characters. */
+char *elector_variables_shorten (const char *text, glong limit);
+
+/* Returns the value of the variable with the name and the place of wanted, or NULL. */
+const char *elector_variables_find (GArray *variables, const ElectorScriptVariable *wanted);

@@ -7,7 +7,6 @@
 #include "trace/inspection.h"
 #include "session/elector-node.h"
 #include "trace/node-labels.h"
-#include "ui/debug/elector-output-view.h"
 #include "ui/debug/elector-variables-view.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
@@ -58,7 +57,6 @@ struct _ElectorInspector
   GtkWidget *close;
   GtkOrientable *parts;
   ElectorVariablesView *variables;
-  GtkWidget *output;
   GtkLabel *changes;
   GtkWidget *persistent_title;
   GtkBox *persistent;
@@ -448,11 +446,11 @@ elector_inspector_class_init (ElectorInspectorClass *klass)
   G_OBJECT_CLASS (klass)->finalize = elector_inspector_finalize;
   ELECTOR_VIEW_CLASS (klass)->update = elector_inspector_update;
   ELECTOR_VIEW_CLASS (klass)->changed = elector_inspector_changed;
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_OUTPUT_VIEW, ELECTOR_TYPE_VARIABLES_VIEW);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_VARIABLES_VIEW);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-inspector.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorInspector, chooser, condition, pin, changes, persistent, fleeting,
                          nothing_persistent, belief, belief_title, belief_text, step, step_title, step_text, timers,
-                         no_timers, inbox, no_messages, close, parts, variables, output, persistent_title);
+                         no_timers, inbox, no_messages, close, parts, variables, persistent_title);
   ELECTOR_BIND_CALLBACKS (widget_class, chosen_cb, clicked_cb, pin_cb);
 }
 
@@ -475,11 +473,14 @@ elector_inspector_focus_values (ElectorInspector *self)
     gtk_widget_child_focus (GTK_WIDGET (self->fleeting), GTK_DIR_TAB_FORWARD);
 }
 
-/* Sets where the output is: below the node's state, or beside it. Only in the place of the code can it be closed. */
+/* Sets whether its parts are side by side. In the place of the code it can be closed; elsewhere it leads back to the
+ * table of variables. */
 void
 elector_inspector_set_layout (ElectorInspector *self, GtkOrientation orientation, gboolean can_close)
 {
-  gtk_orientable_set_orientation (self->parts, orientation);
+  gboolean is_flat = orientation == GTK_ORIENTATION_HORIZONTAL;
+
+  g_object_set (self->parts, "orientation", orientation, "homogeneous", is_flat, "spacing", is_flat ? 12 : 0, NULL);
   gtk_widget_set_visible (self->close, can_close);
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* One node under the magnifier: what it holds and what of that survives a crash, what has changed, whom it believes in
- * and why, what it waits for, and what is on its way to it. For a script, also its variables and the output. */
+ * and why, what it waits for, and what is on its way to it. For a script, also its variables. */
 
 #pragma once
 

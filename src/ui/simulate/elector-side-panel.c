@@ -4,6 +4,8 @@
 
 #include "run/scenario-names.h"
 #include "ui/code/elector-algorithm-chooser.h"
+#include "ui/debug/elector-output-view.h"
+#include "ui/debug/elector-variable-table.h"
 #include "ui/logs/elector-log-lines.h"
 #include "ui/logs/elector-loss-list.h"
 #include "ui/widgets/helpers.h"
@@ -16,6 +18,9 @@
 /* Beside a lesson the code has so much: the line that runs. */
 #define FOLDED_HEIGHT 160
 
+/* In a lower panel, the variables take room from the stage only on request. */
+#define ROOMY_HEIGHT 680
+
 struct _ElectorSidePanel
 {
   ElectorView parent_instance;
@@ -26,13 +31,14 @@ struct _ElectorSidePanel
   gboolean simple; /* there is only what one needs first */
   gboolean recorded; /* the run that is shown */
   guint n_tabs;      /* the visible ones from elector_side_panel_add_tab() */
+  GList *tabs;       /* all of those */
+  guint n_output_lines;
   gboolean runs_script;
   ElectorSetupPanel *settings; /* borrowed; NULL until it is needed */
 
   /* In the writing layout, the places beside the panel; otherwise NULL. Borrowed. */
   AdwBin *tabs_slot;
-  AdwBin *debug_slot;
-  gboolean is_flat; /* tabs_slot is wide and low */
+  AdwBin *task_slot;
 
   /* Template children */
   GtkBox *column;
@@ -58,7 +64,13 @@ struct _ElectorSidePanel
   GtkStack *lists;
   GtkWidget *losses;
   ElectorLogView *log;
-  AdwBin *inspector_tab;
+  GtkWidget *variables_tab;
+  GtkWidget *table;
+  GtkWidget *details; /* for the inspector; visible in the place of the table */
+  ElectorOutputView *output;
+  GtkButton *fold;
+  GtkWidget *task_column;
+  GtkStack *tasks;
   AdwBin *buttons_slot;
 };
 
@@ -70,7 +82,7 @@ offer_tab (ElectorSidePanel *self, gpointer tab, gboolean offered)
 {
   if (!offered && gtk_stack_get_visible_child (self->lists) == tab)
     gtk_stack_set_visible_child (self->lists, self->recorded ? self->losses : GTK_WIDGET (self->log));
-  gtk_stack_page_set_visible (gtk_stack_get_page (self->lists, tab), offered);
+  gtk_stack_page_set_visible (gtk_stack_get_page (GTK_STACK (gtk_widget_get_parent (tab)), tab), offered);
 }
 
 static void
@@ -96,16 +108,66 @@ move (gpointer child, gpointer parent)
   g_object_unref (child);
 }
 
-/* The inspector must not hide code that is being debugged, so it then has a column or a tab. Otherwise it takes turns
+/* The inspector must not hide code that is being debugged, so it then has a tab. Otherwise it takes turns
  * with the code. */
 static gpointer
 find_inspector_place (ElectorSidePanel *self)
 {
-  if (self->debug_slot != NULL)
-    return self->debug_slot;
   if (self->tabs_slot != NULL || (self->runs_script && !gtk_widget_get_visible (GTK_WIDGET (self->lesson_bar))))
-    return self->inspector_tab;
+    return self->details;
   return self->side;
+}
+
+/* An assignment's tabs stay open. */
+static gboolean
+can_fold (ElectorSidePanel *self)
+{
+  return self->tabs_slot != NULL && (self->n_tabs == 0 || self->task_slot != NULL);
+}
+
+/* Whether the pane below the stage shows only its tabs. */
+gboolean
+elector_side_panel_is_folded (ElectorSidePanel *self)
+{
+  return can_fold (self) && !g_settings_get_boolean (elector_settings_get (), "show-inspector");
+}
+
+static void
+unfold (ElectorSidePanel *self)
+{
+  if (elector_side_panel_is_folded (self))
+    g_settings_set_boolean (elector_settings_get (), "show-inspector", TRUE);
+}
+
+static void
+ellipsize_tab (GtkButton *button)
+{
+  if (GTK_IS_LABEL (gtk_button_get_child (button)))
+    gtk_label_set_ellipsize (GTK_LABEL (gtk_button_get_child (button)), PANGO_ELLIPSIZE_END);
+}
+
+/* A click on any tab unfolds the pane, and five tabs must fit a narrow window. The switcher makes new buttons whenever
+ * its stack gets or loses a page. */
+static void
+update_pane (ElectorSidePanel *self)
+{
+  gboolean is_folded = elector_side_panel_is_folded (self);
+
+  for (GtkWidget *button = gtk_widget_get_first_child (self->list_switcher); button != NULL;
+       button = gtk_widget_get_next_sibling (button))
+    if (g_signal_handler_find (button, G_SIGNAL_MATCH_DATA, 0, 0, NULL, NULL, self) == 0)
+      {
+        g_signal_connect_swapped (button, "clicked", G_CALLBACK (unfold), self);
+        g_signal_connect (button, "notify::child", G_CALLBACK (ellipsize_tab), NULL);
+        ellipsize_tab (GTK_BUTTON (button));
+      }
+  gtk_widget_set_visible (GTK_WIDGET (self->lists), !is_folded);
+  elector_css_class_set (self->lower, "folded", is_folded);
+  gtk_widget_set_visible (GTK_WIDGET (self->fold), can_fold (self));
+  gtk_button_set_icon_name (self->fold, is_folded ? "pan-up-symbolic" : "pan-down-symbolic");
+  gtk_widget_set_halign (self->list_switcher, can_fold (self) ? GTK_ALIGN_START : GTK_ALIGN_FILL);
+  if (self->task_slot != NULL)
+    gtk_widget_set_visible (GTK_WIDGET (self->task_slot), self->n_tabs > 0);
 }
 
 /* Below its tab the log has no heading, and its search button stands beside the tabs, which must not move. */
@@ -129,17 +191,13 @@ update_turns (ElectorSidePanel *self)
   gboolean lesson = gtk_widget_get_visible (GTK_WIDGET (self->lesson_bar));
   gboolean sets_up = elector_side_panel_shows_setup (self);
   gboolean chooses = self->has_editor && (sets_up || (!lesson && !self->recorded));
-  gboolean inspects = find_inspector_place (self) == self->inspector_tab;
+  gboolean inspects = find_inspector_place (self) == self->details;
   gboolean has_line = elector_lesson_bar_get_line (self->lesson_bar) != NULL;
   gboolean has_tabs = self->n_tabs > 0 || inspects;
-  gboolean is_asked = g_settings_get_boolean (elector_settings_get (), "show-inspector");
 
-  offer_tab (self, self->inspector_tab, inspects);
-  /* Beside the editor, only an assignment's tabs take room from the stage without a request. */
-  if (self->tabs_slot != NULL)
-    gtk_widget_set_visible (GTK_WIDGET (self->tabs_slot), is_asked || self->n_tabs > 0);
-  if (self->debug_slot != NULL)
-    gtk_widget_set_visible (GTK_WIDGET (self->debug_slot), is_asked);
+  offer_tab (self, self->variables_tab, inspects);
+  offer_tab (self, self->output, inspects);
+  update_pane (self);
   elector_css_class_set (self->lower, "has-tabs", has_tabs && self->tabs_slot == NULL);
   gtk_widget_set_visible (self->bar, self->narrow || chooses || sets_up);
   gtk_widget_set_visible (self->algorithm_label, chooses && !self->narrow);
@@ -167,7 +225,7 @@ update_turns (ElectorSidePanel *self)
                                          || (!lesson && !has_tabs && !elector_code_view_needs_room (self->code)));
   /* A tab whose title changes must not move the others, unless there is no room for equal ones. */
   gtk_box_layout_set_homogeneous (GTK_BOX_LAYOUT (gtk_widget_get_layout_manager (self->list_switcher)),
-                                  !self->narrow && (self->tabs_slot == NULL || self->is_flat));
+                                  !self->narrow && (self->n_tabs == 0 || self->task_slot != NULL));
   update_search (self);
 }
 
@@ -222,6 +280,7 @@ inspector_asked_cb (ElectorSidePanel *self)
 static void
 search_cb (ElectorSidePanel *self)
 {
+  unfold (self);
   gtk_widget_activate_action (GTK_WIDGET (self->log), "log.search", NULL);
 }
 
@@ -231,20 +290,64 @@ show_inspector_cb (ElectorSidePanel *self)
   gboolean shown = g_settings_get_boolean (elector_settings_get (), "show-inspector");
   GtkWidget *usual = self->recorded ? GTK_WIDGET (self->lines) : GTK_WIDGET (self->code);
   gpointer place = find_inspector_place (self);
-  gboolean is_tab = place == self->inspector_tab;
+  gboolean is_tab = place == self->details;
 
   move (self->inspector, place);
   elector_inspector_set_layout (self->inspector,
-                                is_tab && self->is_flat ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL,
+                                self->task_slot != NULL ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL,
                                 place == self->side);
   gtk_stack_set_visible_child (self->side, shown && place == self->side ? GTK_WIDGET (self->inspector) : usual);
   if (shown)
     gtk_toggle_button_set_active (is_tab ? self->log_button : self->code_button, TRUE);
   update_turns (self);
+  if (can_fold (self))
+    return;
   if (shown && is_tab)
-    gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->inspector_tab));
-  else if (gtk_stack_get_visible_child (self->lists) == GTK_WIDGET (self->inspector_tab))
+    gtk_stack_set_visible_child (self->lists, self->variables_tab);
+  else if (gtk_stack_get_visible_child (self->lists) == self->variables_tab)
     gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->log));
+}
+
+void
+elector_side_panel_show_inspector (ElectorSidePanel *self)
+{
+  gboolean had_focus = gtk_widget_get_focus_child (self->table) != NULL;
+
+  g_settings_set_boolean (elector_settings_get (), "show-inspector", TRUE);
+  if (find_inspector_place (self) != self->details)
+    return;
+  gtk_stack_set_visible_child (self->lists, self->variables_tab);
+  gtk_widget_set_visible (self->details, TRUE);
+  if (had_focus)
+    gtk_widget_child_focus (self->details, GTK_DIR_TAB_FORWARD);
+}
+
+static void
+show_table_cb (GSimpleAction *action, GVariant *parameter, gpointer data)
+{
+  ElectorSidePanel *self = data;
+
+  gtk_widget_set_visible (self->details, FALSE);
+  gtk_widget_child_focus (self->table, GTK_DIR_TAB_FORWARD);
+}
+
+static void
+offer_variables_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  if (gtk_widget_get_height (widget) >= ROOMY_HEIGHT)
+    unfold (ELECTOR_SIDE_PANEL (widget));
+}
+
+static void
+update_output_tab (ElectorSidePanel *self, guint n_lines)
+{
+  g_autofree char *title = NULL;
+
+  if (self->n_output_lines == n_lines)
+    return;
+  self->n_output_lines = n_lines;
+  title = g_strdup_printf ("%s (%u)", _("Output"), n_lines);
+  gtk_stack_page_set_title (gtk_stack_get_page (self->lists, GTK_WIDGET (self->output)), n_lines > 0 ? title : _("Output"));
 }
 
 /* Names the bugs that are turned on; in a lesson, the header does, and in Setup their fold.
@@ -276,9 +379,13 @@ elector_side_panel_update (ElectorView *view, ElectorSimulation *simulation)
                          && !elector_run_is_recorded (run);
 
   update_bugs (self, simulation);
+  update_output_tab (self, runs_script ? elector_output_view_count (self->output, simulation) : 0);
   if (self->runs_script != runs_script)
     {
       self->runs_script = runs_script;
+      /* An open pane must not turn into an inspector that hides the code. */
+      if (find_inspector_place (self) == self->side && g_settings_get_boolean (elector_settings_get (), "show-inspector"))
+        g_settings_set_boolean (elector_settings_get (), "show-inspector", FALSE);
       show_inspector_cb (self);
     }
   if (self->recorded == recorded)
@@ -303,11 +410,18 @@ lesson_cb (ElectorSidePanel *self)
   adw_clamp_set_maximum_size (self->clamp, on ? FOLDED_HEIGHT : 9999);
   if (on)
     gtk_toggle_button_set_active (self->code_button, TRUE);
-  if (self->inspector_tab != NULL) /* The template has been built. */
+  if (self->details != NULL) /* The template has been built. */
     show_inspector_cb (self);
 }
 
 /* --- The widget --- */
+
+static void
+elector_side_panel_finalize (GObject *object)
+{
+  g_list_free (ELECTOR_SIDE_PANEL (object)->tabs);
+  G_OBJECT_CLASS (elector_side_panel_parent_class)->finalize (object);
+}
 
 static void
 elector_side_panel_class_init (ElectorSidePanelClass *klass)
@@ -317,11 +431,14 @@ elector_side_panel_class_init (ElectorSidePanelClass *klass)
   ELECTOR_VIEW_CLASS (klass)->update = elector_side_panel_update;
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CODE_VIEW, ELECTOR_TYPE_INSPECTOR, ELECTOR_TYPE_LESSON_BAR,
                         ELECTOR_TYPE_LOG_LINES, ELECTOR_TYPE_LOG_VIEW, ELECTOR_TYPE_LOSS_LIST,
-                        ELECTOR_TYPE_ALGORITHM_CHOOSER);
+                        ELECTOR_TYPE_ALGORITHM_CHOOSER, ELECTOR_TYPE_OUTPUT_VIEW, ELECTOR_TYPE_VARIABLE_TABLE);
+  G_OBJECT_CLASS (klass)->finalize = elector_side_panel_finalize;
+  gtk_widget_class_install_action (widget_class, "panel.offer-variables", NULL, offer_variables_action);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-side-panel.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSidePanel, switcher, log_button, code_button, search, upper, lesson_bar,
                          clamp, side, code, inspector, lines, list_switcher, lists, log, losses, lower, bar,
-                         algorithm_label, chooser, setup, column, inspector_tab, buttons_slot, bugs, tab_row);
+                         algorithm_label, chooser, setup, column, buttons_slot, bugs, tab_row);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorSidePanel, variables_tab, table, details, output, fold, task_column, tasks);
   ELECTOR_BIND_CALLBACKS (widget_class, lesson_cb, search_cb, setup_cb, update_turns);
   g_signal_new ("setup-toggled", ELECTOR_TYPE_SIDE_PANEL, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
 }
@@ -329,7 +446,12 @@ elector_side_panel_class_init (ElectorSidePanelClass *klass)
 static void
 elector_side_panel_init (ElectorSidePanel *self)
 {
+  g_autoptr (GSimpleActionGroup) actions = g_simple_action_group_new ();
+
   gtk_widget_init_template (GTK_WIDGET (self));
+  /* The pane takes its actions along when it is lent. */
+  g_action_map_add_action_entries (G_ACTION_MAP (actions), &(GActionEntry) { "show-table", show_table_cb }, 1, self);
+  gtk_widget_insert_action_group (self->lower, "panel", G_ACTION_GROUP (actions));
   move (elector_lesson_bar_get_buttons (self->lesson_bar), self->buttons_slot);
   g_signal_connect_object (elector_settings_get (), "changed::show-inspector", G_CALLBACK (show_inspector_cb), self,
                            G_CONNECT_SWAPPED);
@@ -371,7 +493,8 @@ elector_side_panel_set_editor (ElectorSidePanel *self, ElectorEditor *editor)
 ElectorCodeView *
 elector_side_panel_show_code (ElectorSidePanel *self)
 {
-  g_settings_set_boolean (elector_settings_get (), "show-inspector", FALSE);
+  if (find_inspector_place (self) == self->side)
+    g_settings_set_boolean (elector_settings_get (), "show-inspector", FALSE);
   gtk_toggle_button_set_active (self->code_button, TRUE);
   elector_side_panel_show_setup (self, FALSE);
   return self->code;
@@ -385,48 +508,78 @@ tab_visible_cb (ElectorSidePanel *self, GParamSpec *pspec, GtkWidget *tab)
   update_turns (self);
 }
 
-/* Adds a tab beside the event log. It is offered while the widget is visible. The result is borrowed. */
-GtkStackPage *
-elector_side_panel_add_tab (ElectorSidePanel *self, GtkWidget *tab, const char *title)
+static GtkStack *
+get_task_stack (ElectorSidePanel *self)
 {
-  GtkStackPage *page = NULL;
-
-  self->n_tabs += gtk_widget_get_visible (tab) ? 1 : 0;
-  g_signal_connect_object (tab, "notify::visible", G_CALLBACK (tab_visible_cb), self, G_CONNECT_SWAPPED);
-  page = gtk_stack_add_titled (self->lists, tab, NULL, title);
-  offer_tab (self, tab, gtk_widget_get_visible (tab));
-  update_turns (self);
-  return page;
+  return self->task_slot != NULL ? self->tasks : self->lists;
 }
 
-/* For the writing layout, leaves only the code in the panel: the tabs go to tabs_slot, which is flat or a column.
- * The inspector goes to debug_slot, or is a tab if that is NULL. Two NULLs bring everything back. */
+/* Adds a tab of an assignment. It is offered while the widget is visible. Its stack depends on the layout. */
 void
-elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin *debug_slot, gboolean is_flat)
+elector_side_panel_add_tab (ElectorSidePanel *self, GtkWidget *tab, const char *title)
 {
-  if (self->tabs_slot == tabs_slot && self->debug_slot == debug_slot && self->is_flat == is_flat)
+  self->n_tabs += gtk_widget_get_visible (tab) ? 1 : 0;
+  self->tabs = g_list_append (self->tabs, tab);
+  g_signal_connect_object (tab, "notify::visible", G_CALLBACK (tab_visible_cb), self, G_CONNECT_SWAPPED);
+  gtk_stack_add_titled (get_task_stack (self), tab, NULL, title);
+  offer_tab (self, tab, gtk_widget_get_visible (tab));
+  update_turns (self);
+}
+
+/* The open tab stays open. */
+static void
+move_tasks (ElectorSidePanel *self, AdwBin *task_slot)
+{
+  GtkStack *old = get_task_stack (self);
+  GtkWidget *open = gtk_stack_get_visible_child (old);
+
+  g_object_set (task_slot != NULL ? task_slot : self->task_slot, "child", task_slot != NULL ? self->task_column : NULL,
+                "visible", FALSE, NULL);
+  self->task_slot = task_slot;
+  if (old == self->lists && g_list_find (self->tabs, open) != NULL)
+    gtk_stack_set_visible_child (old, self->variables_tab);
+  for (GList *tab = self->tabs; tab != NULL; tab = tab->next)
+    {
+      g_autofree char *title = g_strdup (gtk_stack_page_get_title (gtk_stack_get_page (old, tab->data)));
+
+      move (tab->data, get_task_stack (self));
+      gtk_stack_page_set_title (gtk_stack_get_page (get_task_stack (self), tab->data), title);
+      offer_tab (self, tab->data, gtk_widget_get_visible (tab->data));
+      if (tab->data == open)
+        gtk_stack_set_visible_child (get_task_stack (self), open);
+    }
+}
+
+/* For the writing layout, leaves only the code in the panel: the tabs go to tabs_slot, and those of an assignment to
+ * task_slot if there is one. Two NULLs bring everything back. */
+void
+elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin *task_slot)
+{
+  gboolean begins = self->tabs_slot == NULL;
+
+  if (self->tabs_slot == tabs_slot && self->task_slot == task_slot)
     return;
-  if (self->tabs_slot != NULL && tabs_slot == NULL)
-    gtk_widget_set_visible (GTK_WIDGET (self->tabs_slot), FALSE);
-  if (self->debug_slot != NULL && debug_slot == NULL)
-    gtk_widget_set_visible (GTK_WIDGET (self->debug_slot), FALSE);
+  gtk_widget_set_visible (GTK_WIDGET (tabs_slot != NULL ? tabs_slot : self->tabs_slot), tabs_slot != NULL);
   self->tabs_slot = tabs_slot;
-  self->debug_slot = debug_slot;
-  self->is_flat = is_flat;
+  if (self->task_slot != task_slot)
+    move_tasks (self, task_slot);
+  gtk_stack_page_set_title (gtk_stack_get_page (self->lists, GTK_WIDGET (self->log)),
+                            tabs_slot != NULL ? _("Event log") : _("Events"));
   move (self->lower, tabs_slot != NULL ? (gpointer) tabs_slot : self->column);
   if (tabs_slot == NULL)
     gtk_box_reorder_child_after (self->column, self->lower, self->upper);
   elector_css_class_set (self->lower, "lent", tabs_slot != NULL);
   elector_code_view_set_compact (self->code, tabs_slot != NULL);
   show_inspector_cb (self);
+  if (begins && can_fold (self))
+    gtk_stack_set_visible_child (self->lists, self->variables_tab);
 }
 
 /* Shows the log if it takes turns. Borrowed. */
 ElectorLogView *
 elector_side_panel_show_log (ElectorSidePanel *self)
 {
-  if (self->tabs_slot != NULL && !gtk_widget_get_visible (GTK_WIDGET (self->tabs_slot)))
-    g_settings_set_boolean (elector_settings_get (), "show-inspector", TRUE);
+  unfold (self);
   gtk_toggle_button_set_active (self->log_button, TRUE);
   gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->log));
   elector_side_panel_show_setup (self, FALSE);

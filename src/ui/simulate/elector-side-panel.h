@@ -19,8 +19,10 @@ G_DECLARE_FINAL_TYPE (ElectorSidePanel, elector_side_panel, ELECTOR, SIDE_PANEL,
 ElectorLessonBar *elector_side_panel_get_lesson_bar (ElectorSidePanel *self);
 ElectorCodeView *elector_side_panel_get_code (ElectorSidePanel *self);
 ElectorLogView *elector_side_panel_show_log (ElectorSidePanel *self);
-GtkStackPage *elector_side_panel_add_tab (ElectorSidePanel *self, GtkWidget *tab, const char *title);
-void elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin *debug_slot, gboolean is_flat);
+void elector_side_panel_add_tab (ElectorSidePanel *self, GtkWidget *tab, const char *title);
+void elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin *task_slot);
+gboolean elector_side_panel_is_folded (ElectorSidePanel *self);
+void elector_side_panel_show_inspector (ElectorSidePanel *self);
 void elector_side_panel_set_narrow (ElectorSidePanel *self, gboolean narrow, AdwBin *buttons_slot);
 void elector_side_panel_present (ElectorSidePanel *self, ElectorPresentation presentation);
 void elector_side_panel_set_simple (ElectorSidePanel *self, gboolean simple);

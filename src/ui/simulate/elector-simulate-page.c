@@ -34,7 +34,7 @@
 #define WRITING_WIDTH 860
 #define WRITING 2
 
-/* From this width on, the writing layout has a column for the inspector. */
+/* From this width on, the writing layout has a column for an assignment. */
 #define WIDE_WIDTH 1180
 #define WIDE 3
 
@@ -88,7 +88,7 @@ struct _ElectorSimulatePage
   GtkWidget *assignment_tab;    /* borrowed from the panel, or NULL; visible during an assignment */
   gboolean writing;             /* the writing layout is on */
   const ElectorLessonStep *diagram_step; /* whose diagram is shown, or NULL; only to be compared */
-  Pane panes[3];                /* the outer one last */
+  Pane panes[4];                /* the outer one last */
   guint panes_idle;             /* gives them their sizes once they know how much there is */
   gint64 placed_frame;          /* the last frame in whose layout they were placed */
 
@@ -99,9 +99,10 @@ struct _ElectorSimulatePage
   GtkPaned *side_paned;
   GtkPaned *timeline_paned;
   GtkPaned *tabs_paned;
+  GtkPaned *task_paned;
   GtkWidget *stage_area;
   AdwBin *tabs_slot;
-  AdwBin *debug_slot;
+  AdwBin *task_slot;
   ElectorStage *stage;
   ElectorTimeoutView *timeouts;
   AdwBin *steps_slot; /* for the steps of a counterexample, in the place of the stage */
@@ -261,6 +262,8 @@ get_wanted_size (ElectorSimulatePage *self, Pane *pane)
   int size = g_settings_get_int (elector_settings_get (), pane->key);
   int needed;
 
+  if (pane->paned == self->tabs_paned && elector_side_panel_is_folded (self->panel))
+    return 0;
   if (pane->paned == self->timeline_paned && self->diagram_step != NULL)
     return MAX ((int) (get_extent (pane->paned) * (self->hall ? SLIDE_DIAGRAM_SHARE : DIAGRAM_SHARE)),
                 (int) (DIAGRAM_HEIGHT * elector_get_text_scale (GTK_WIDGET (self))));
@@ -366,8 +369,12 @@ position_cb (ElectorSimulatePage *self, GParamSpec *pspec, GtkPaned *paned)
     return;
   for (guint i = 0; i < G_N_ELEMENTS (self->panes) - (is_narrow (self) ? 1 : 0); i++)
     if (self->panes[i].paned == paned && self->panes_idle == 0 && self->panes[i].extent == get_extent (paned))
-      g_settings_set_int (elector_settings_get (), self->panes[i].key,
-                          get_extent (paned) - gtk_paned_get_position (paned));
+      {
+        g_settings_set_int (elector_settings_get (), self->panes[i].key,
+                            get_extent (paned) - gtk_paned_get_position (paned));
+        if (paned == self->tabs_paned && elector_side_panel_is_folded (self->panel))
+          g_settings_set_boolean (elector_settings_get (), "show-inspector", TRUE);
+      }
 }
 
 /* --- What there is --- */
@@ -405,8 +412,8 @@ update_panel (ElectorSimulatePage *self)
   elector_headline_set_panel_button (self->headline, can_toggle_panel (self), shown);
 }
 
-/* While the user edits an algorithm, the code has the full height. The tabs then stand below the stage, on request.
- * A wide page has a column beside the stage: for the tabs during an assignment, and otherwise for the inspector.
+/* While the user edits an algorithm, the code has the full height. The tabs then stand below the stage.
+ * A wide page has a column beside the stage for those of an assignment.
  * With a screen reader they stay where they are: once a GtkStack has moved, Orca cannot trace its pages back to the
  * window, and ignores everything in them. */
 static void
@@ -416,22 +423,18 @@ update_layout (ElectorSimulatePage *self)
                      && !self->hides_panel && !self->maximized
                      && !elector_speech_is_active () && elector_lesson_bar_get_lesson (self->lesson_bar) == NULL
                      && g_settings_get_boolean (elector_settings_get (), "use-writing-layout");
-  gboolean has_column = writing && elector_fold_get_level (self->fold) == WIDE;
-  gboolean is_beside = has_column && self->assignment_tab != NULL && gtk_widget_get_visible (self->assignment_tab);
-  GtkOrientation orientation = is_beside ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL;
+  gboolean has_task = self->assignment_tab != NULL && gtk_widget_get_visible (self->assignment_tab);
+  gboolean is_wide = writing && elector_fold_get_level (self->fold) == WIDE;
+  const char *key = has_task && !is_wide ? "writing-tabs-height" : "variables-pane-height";
 
-  if (orientation != gtk_orientable_get_orientation (GTK_ORIENTABLE (self->tabs_paned)))
-    {
-      queue_place_panes (self);
-      self->panes[0].key = is_beside ? "writing-tabs-width" : "writing-tabs-height";
-      gtk_orientable_set_orientation (GTK_ORIENTABLE (self->tabs_paned), orientation);
-    }
-  elector_side_panel_lend_parts (self->panel, writing ? self->tabs_slot : NULL,
-                                 has_column && !is_beside ? self->debug_slot : NULL, writing && !is_beside);
+  if (g_strcmp0 (key, self->panes[1].key) != 0)
+    queue_place_panes (self);
+  self->panes[1].key = key;
+  elector_side_panel_lend_parts (self->panel, writing ? self->tabs_slot : NULL, is_wide ? self->task_slot : NULL);
   if (self->writing == writing)
     return;
   self->writing = writing;
-  self->panes[2].key = writing ? "writing-code-width" : "code-pane-width";
+  self->panes[3].key = writing ? "writing-code-width" : "code-pane-width";
   elector_css_class_set (self->stage_area, "writing", writing);
   queue_place_panes (self);
 }
@@ -775,7 +778,7 @@ static void
 toggle_panel_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (widget);
-  gpointer parts[] = { self->panel, self->tabs_slot, self->debug_slot };
+  gpointer parts[] = { self->panel, self->tabs_slot, self->task_slot };
   GtkWidget *focus = gtk_root_get_focus (gtk_widget_get_root (widget));
 
   if (self->hall)
@@ -819,7 +822,7 @@ inspect_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
   elector_simulate_page_show_panel (self);
   elector_side_panel_set_node (self->panel, (ElectorNodeId) g_variant_get_uint32 (parameter));
-  g_settings_set_boolean (elector_settings_get (), "show-inspector", TRUE);
+  elector_side_panel_show_inspector (self->panel);
   if (elector_speech_is_active ())
     elector_side_panel_focus_inspector (self->panel);
 }
@@ -1009,7 +1012,7 @@ elector_simulate_page_focus (GtkWidget *widget, GtkDirectionType direction)
 {
   ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (widget);
   gpointer parts[] = { self->foot, self->steps_slot, self->stage, self->troubles, self->legend, self->timeline,
-                       self->headline, self->tabs_slot, self->debug_slot, self->panel, self->buttons_slot };
+                       self->headline, self->task_slot, self->tabs_slot, self->panel, self->buttons_slot };
   GtkWidget *focus = gtk_root_get_focus (gtk_widget_get_root (widget));
   int n = G_N_ELEMENTS (parts), step = direction == GTK_DIR_TAB_FORWARD ? 1 : -1, current = step > 0 ? 0 : n - 1;
 
@@ -1034,7 +1037,7 @@ elector_simulate_page_dispose (GObject *object)
   g_clear_weak_pointer (&self->editor);
   self->assignment_tab = NULL;
   if (self->panel != NULL)
-    elector_side_panel_lend_parts (self->panel, NULL, NULL, FALSE);
+    elector_side_panel_lend_parts (self->panel, NULL, NULL);
   G_OBJECT_CLASS (elector_simulate_page_parent_class)->dispose (object);
   g_clear_handle_id (&self->panes_idle, g_source_remove);
 }
@@ -1066,8 +1069,8 @@ elector_simulate_page_class_init (ElectorSimulatePageClass *klass)
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-simulate-page.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSimulatePage, fold, title, headline, side_paned, timeline_paned, stage,
                          troubles, legend, timeline, foot, progress, line, controls, panel, tabs_paned, stage_area,
-                         tabs_slot, debug_slot, steps_slot, buttons_slot, controls_slot, controls_overlay, time_slot,
-                         timeouts, bar_slot, bar_time, bar_troubles);
+                         tabs_slot, task_slot, steps_slot, buttons_slot, controls_slot, controls_overlay, time_slot,
+                         timeouts, task_paned, bar_slot, bar_time, bar_troubles);
   ELECTOR_BIND_CALLBACKS (widget_class, current_cb, level_cb, position_cb, queue_place_panes, place_controls_cb,
                           maximized_cb, update_bar_time);
 }
@@ -1087,9 +1090,12 @@ elector_simulate_page_init (ElectorSimulatePage *self)
   self->lesson_bar = elector_side_panel_get_lesson_bar (self->panel);
   g_signal_connect_object (self->lesson_bar, "changed", G_CALLBACK (lesson_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->panel, "setup-toggled", G_CALLBACK (setup_toggled_cb), self, G_CONNECT_SWAPPED);
-  self->panes[0] = (Pane) { .paned = self->tabs_paned, .key = "writing-tabs-height" };
-  self->panes[1] = (Pane) { .paned = self->timeline_paned, .key = "timeline-pane-height" };
-  self->panes[2] = (Pane) { .paned = self->side_paned, .key = "code-pane-width" };
+  g_signal_connect_object (elector_settings_get (), "changed::show-inspector", G_CALLBACK (queue_place_panes), self,
+                           G_CONNECT_SWAPPED);
+  self->panes[0] = (Pane) { .paned = self->task_paned, .key = "writing-tabs-width" };
+  self->panes[1] = (Pane) { .paned = self->tabs_paned, .key = "variables-pane-height" };
+  self->panes[2] = (Pane) { .paned = self->timeline_paned, .key = "timeline-pane-height" };
+  self->panes[3] = (Pane) { .paned = self->side_paned, .key = "code-pane-width" };
   elector_fold_set_breaks (self->fold, WIDE, (const int[]) { NARROW_WIDTH, WRITING_WIDTH, WIDE_WIDTH });
   bind_diagram (self);
   g_signal_connect_object (elector_settings_get (), "changed::has-crashed-node", G_CALLBACK (update_tools), self,
@@ -1192,12 +1198,12 @@ elector_simulate_page_get_seen (ElectorSimulatePage *self, ElectorTime *since, E
 }
 
 /* See elector_side_panel_add_tab(). */
-GtkStackPage *
+void
 elector_simulate_page_add_tab (ElectorSimulatePage *self, GtkWidget *tab, const char *title)
 {
   self->assignment_tab = tab;
   g_signal_connect_object (tab, "notify::visible", G_CALLBACK (update_layout), self,
                            G_CONNECT_SWAPPED | G_CONNECT_AFTER);
   update_layout (self);
-  return elector_side_panel_add_tab (self->panel, tab, title);
+  elector_side_panel_add_tab (self->panel, tab, title);
 }

@@ -14,7 +14,7 @@ G_DECLARE_FINAL_TYPE (ElectorSimulatePage, elector_simulate_page, ELECTOR, SIMUL
 
 void elector_simulate_page_start_lesson (ElectorSimulatePage *self, ElectorLesson *lesson);
 GtkWidget *elector_simulate_page_get_lesson_bar (ElectorSimulatePage *self);
-GtkStackPage *elector_simulate_page_add_tab (ElectorSimulatePage *self, GtkWidget *tab, const char *title);
+void elector_simulate_page_add_tab (ElectorSimulatePage *self, GtkWidget *tab, const char *title);
 void elector_simulate_page_get_seen (ElectorSimulatePage *self, ElectorTime *since, ElectorTime *until);
 void elector_simulate_page_set_editor (ElectorSimulatePage *self, ElectorEditor *editor);
 void elector_simulate_page_show_panel (ElectorSimulatePage *self);
