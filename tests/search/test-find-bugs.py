@@ -3,7 +3,7 @@
 """Usage: test-find-bugs.py ELECTOR-CLI [TEST...]
 
 The conditions of Find Bugs, and the warnings of fuzz. A report has a character for each row: - not tried, . nothing
-found, = like the original, ? undecided, ! warning, X violated."""
+found, o partly checked, = like the original, ? undecided, ! warning, X violated."""
 
 import json
 import subprocess
@@ -19,13 +19,15 @@ import size  # noqa: E402
 
 PROGRAMS = Path(__file__).with_name("programs")
 BULLY = (PROGRAMS / "bully_ok.py").read_text()
+CLEARS_VOTE = (PROGRAMS / "raft_clears_vote.py").read_text()
+CLEARING = "        self.disk.voted_for = None\n"
 PINGS = BULLY.replace("HEARTBEAT", "PING").replace("on_heartbeat", "on_ping")
 RING = Path(command.DATA, "listings", "ring_election.py")
 
 
-def find_bugs(program, n_rows=4):
+def find_bugs(program, n_rows=4, *edits):
     driver = Path(command.CLI).parents[2] / "tests" / "search" / "find-bugs"
-    return json.loads(subprocess.check_output([driver, program, str(n_rows)]))
+    return json.loads(subprocess.check_output([driver, program, str(n_rows), *edits]))
 
 
 class Case(command.Case):
@@ -40,7 +42,7 @@ class Case(command.Case):
 class Conditions(Case):
     def test_findings(self):
         """A plain run of each finding must show it too."""
-        for name, rows, kind, broken in (("bully_no_cancel", "!!.?", "two-leaders", "single-leader"),
+        for name, rows, kind, broken in (("bully_no_cancel", "!!o?", "two-leaders", "single-leader"),
                                          ("bully_waits_forever", "..X-", "agreement", "agreement"),
                                          ("ring_endless", "!X--", "endless-messages", None),
                                          ("ring_ok", ".X--", "agreement", "agreement"),
@@ -56,12 +58,14 @@ class Conditions(Case):
                 self.assertGreater(summary["messages"]["ELECTED"], 100)
 
     def test_correct_programs(self):
-        self.assertEqual(find_bugs(PROGRAMS / "bully_ok.py")["rows"], "....")
+        self.assertEqual(find_bugs(PROGRAMS / "bully_ok.py")["rows"], "..oo")
         programs = [RING, RING.with_name("bully_algorithm.py"), RING.with_name("template.py")]
         if size.NAME == "release":
             programs = [PROGRAMS / "vote_ok.py", *RING.parent.glob("*.py"), *Path(command.DATA).glob("algorithms/*.py")]
         for program in programs:
-            self.assertEqual(find_bugs(program, 3)["rows"], ".=.?" if program == RING else "...?", program)
+            report = find_bugs(program, 3)
+            self.assertEqual(report["rows"].replace("o", "."), ".=.?" if program == RING else "...?", program)
+            self.assertNotRegex(report["unchecked"], "Name it|counts as none", program)
 
     def test_routine(self):
         finding = find_bugs(self.write(PINGS), 1)["findings"][0]
@@ -89,6 +93,60 @@ class Conditions(Case):
             report = find_bugs(self.write(f"{BULLY}\n    def recover(self):\n        {statement}\n"))
             self.assertEqual((report["rows"], report["findings"][0]["kind"]), ("..X-", kind))
             self.assertIn(words, report["findings"][0]["text"])
+
+
+class Ticks(Case):
+    def test_partition_is_a_note(self):
+        report = find_bugs(RING.with_name("template.py"))
+        (note,) = report["findings"]
+        self.assertEqual((report["rows"], note["kind"]), ("..oo", "two-leaders"))
+        self.assertIn(b"Two leaders", command.call("run", self.write(note["scenario"], "run.elector"))[1])
+
+    def test_terms_earn_a_tick(self):
+        self.assertEqual(find_bugs(PROGRAMS / "vote_ok.py", 1)["rows"], ".?--")
+
+    def test_other_names(self):
+        for term, vote in (("currentTerm", "votedFor"), ("current_term", "_voted_for"), ("term", "votedFor")):
+            source = CLEARS_VOTE.replace("disk.term", f"disk.{term}").replace("voted_for", vote)
+            report = find_bugs(self.write(source), 1)
+            self.assertEqual(report["rows"], "o?--", term)
+            self.assertIn(f"self.disk.{vote}. Name it self.disk.voted_for", report["unchecked"])
+            self.assertEqual("Name it self.disk.term" in report["unchecked"], term != "term")
+
+    def test_constant_term(self):
+        source = (PROGRAMS / "bully_no_cancel.py").read_text()
+        for term in (1, 0):
+            program = self.write(source.replace("class Node:", f"class Node:\n    term = {term}"))
+            self.assertEqual(find_bugs(program, 2)["rows"], "!!?-")
+        self.assertNotIn("✓ At most one leader per term", command.call("run", program)[1].decode())
+
+
+class Edits(Case):
+    def check(self, program, edits):
+        report = find_bugs(program, 4, *(self.write(source) for source, _ in edits))
+        self.assertEqual([edit["verdict"] for edit in report["edits"]], [verdict for _, verdict in edits])
+        return report["findings"][0]
+
+    def test_safety(self):
+        finding = self.check(PROGRAMS / "raft_clears_vote.py", [
+            (CLEARS_VOTE.replace("self.leader = sender", "self.leader = sender; self.votes = set()"), "still fails"),
+            (CLEARS_VOTE.replace("0.5, 1.0", "0.501, 1.001"), "still fails"),
+            (CLEARS_VOTE.replace(CLEARING, ""), "passes"),
+            (CLEARS_VOTE.replace("voted_for", "choice"), "undecided"),
+            (CLEARS_VOTE.replace("if ok:", "ok = False\n        if ok:"), "fails differently"),
+            (CLEARS_VOTE.replace(CLEARING, "        1 / 0\n"), "fails differently"),
+            (CLEARS_VOTE.replace(CLEARING, "        while True: pass\n"), "fails differently")])
+        self.assertEqual(CLEARS_VOTE.splitlines(True)[finding["line"] - 1], CLEARING)
+
+    def test_liveness_and_warnings(self):
+        for name in ("bully_waits_forever.py", "bully_no_cancel.py"):
+            source = (PROGRAMS / name).read_text()
+            finding = self.check(PROGRAMS / name, [(source + "# edited", "still fails"), (BULLY, "passes")])
+            self.assertNotIn("expected", finding["remark"] or "")
+
+    def test_flood(self):
+        source = f"{BULLY}\n    def recover(self):\n        self.after(0.00001, self.recover)\n"
+        self.check(self.write(source), [(source.replace("0.00001", "0.00002"), "still fails"), (BULLY, "passes")])
 
 
 class Commands(Case):

@@ -19,7 +19,11 @@ format_notice (ElectorCodeView *self, const ElectorScriptProblem *problem)
                                  : g_strdup_printf (_ ("“%s” is still running."), _ (self->protocol->name));
 
   if (problem->line > 0 && !elector_code_text_has_card (elector_code_view_get_text (self)))
-    return g_strdup_printf (_ ("Line %u: %s"), problem->line, problem->text);
+    {
+      g_autofree char *error = g_strdup_printf (_ ("Line %u: %s"), problem->line, problem->text);
+
+      return g_strjoin ("\n", error, instead, NULL);
+    }
   return g_strjoin (problem->line > 0 ? " " : "\n", what, instead, NULL);
 }
 
@@ -106,6 +110,10 @@ elector_code_view_update_error (ElectorCodeView *self, ElectorSimulation *simula
     }
   self->told &= self->hides_error == hides_error && !is_news;
   self->hides_error = hides_error;
+  /* The notice takes the height of the status that it replaces, so that the text stays where it is. */
+  if (gtk_widget_get_visible (self->status_box) && notice != NULL)
+    gtk_widget_set_size_request (GTK_WIDGET (self->notice), -1,
+                                 self->is_compact ? gtk_widget_get_allocated_height (self->status_box) : -1);
   elector_label_tell (self->notice, notice);
   elector_code_view_show_pane (self, elector_code_buffer_get_selected (self->buffer) >= 0);
   if (is_news && elector_code_text_get_error_line (elector_code_view_get_text (self)) >= 0

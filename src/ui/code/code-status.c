@@ -293,7 +293,8 @@ elector_code_view_update_hint (ElectorCodeView *self)
     hint = "";
   else if (self->hides_error && elector_code_view_is_typing (self))
     hint = _ ("Press Escape to go to that line.");
-  else if (self->editor != NULL && elector_editor_has_no_effect (self->editor))
+  else if (self->editor != NULL && elector_editor_has_no_effect (self->editor)
+           && elector_simulation_get_verdict (elector_editor_get_simulation (self->editor), NULL) == NULL)
     hint = _ ("No effect in this run so far.");
   else if (elector_code_view_is_typing (self))
     hint = _ ("Press Escape to control the run with the keyboard.");

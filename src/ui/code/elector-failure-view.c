@@ -218,12 +218,14 @@ add_remark (ElectorFailureView *self, const char *text)
   add_row (self, (ElectorAccountStep) { .time = ELECTOR_NEVER }, text, NULL);
 }
 
-/* The last row is the failure. It has the line of the last step if it happens in that. */
+/* The last row is the failure. It leads to the last step, unless it is a missed deadline. */
 static void
 add_steps (ElectorFailureView *self, const ElectorBugFinding *finding)
 {
   const ElectorAccount *account = finding->account;
   ElectorAccountStep end = { .time = self->time, .is_marked = TRUE };
+  gboolean is_in_step =
+      ((ELECTOR_SAFETY_PROPERTIES | ELECTOR_CRITERION_BIT (NO_ERROR)) >> finding->failure.criterion & 1) != 0;
   g_autofree char *nodes = account != NULL ? g_strjoinv ("\n", account->nodes) : NULL;
   GtkWidget *row = NULL;
 
@@ -236,7 +238,8 @@ add_steps (ElectorFailureView *self, const ElectorBugFinding *finding)
       else
         row = add_row (self, *step, step->text, step->is_marked ? account->breach : NULL);
       self->key_row = step->is_marked ? row : self->key_row;
-      end.line = step->time == end.time ? step->line : 0;
+      end.line = is_in_step && step->time == end.time ? step->line : 0;
+      end.position = end.line > 0 ? step->position : 0;
     }
   row = add_row (self, end, self->reason, nodes);
   self->key_row = self->key_row != NULL ? self->key_row : row;
@@ -304,7 +307,7 @@ activate_cb (ElectorFailureView *self, GtkListBoxRow *row)
     put_on_stage (self, run);
   elector_simulation_seek_time (simulation, step.time);
   trace = elector_simulation_get_trace (simulation);
-  if (step.number > 0 && step.position < elector_trace_get_length (trace))
+  if (step.position > 0 && step.position < elector_trace_get_length (trace))
     elector_simulation_seek (simulation, elector_trace_find_event_end (trace, step.position));
   g_signal_emit_by_name (self, "shown", step.line);
 }
@@ -362,6 +365,8 @@ job_done (gpointer owner, gpointer data)
   const Job *job = data;
   ElectorRetest before = self->verdict;
 
+  /* A shorter list must not move the code that is being typed. */
+  gtk_widget_set_size_request (GTK_WIDGET (self->list), -1, gtk_widget_get_height (GTK_WIDGET (self->scrolled)));
   take_verdict (self, job->verdict, job->report->findings->len > 0 ? job->report->findings->pdata[0] : NULL);
   if (before != job->verdict && is_current (self))
     elector_speech_say (self, gtk_label_get_text (self->title));
@@ -412,6 +417,7 @@ elector_failure_view_show (ElectorFailureView *self, const ElectorBugFinding *fi
   self->source = g_strdup (self->judged->source);
   elector_bug_test_init (&self->test, finding, self->judged);
   gtk_label_set_label (self->condition, text);
+  gtk_widget_set_size_request (GTK_WIDGET (self->list), -1, -1);
   take_verdict (self, ELECTOR_RETEST_STILL_FAILS, finding);
   elector_simulation_set_playing (elector_view_get_simulation (self), FALSE);
   if (self->can_play)

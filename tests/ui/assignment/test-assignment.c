@@ -110,7 +110,7 @@ test_solve (void)
 
   ui_fixture_act (window, "win.leave-assignment");
   g_assert_true (gtk_stack_get_visible_child (ui_fixture_get_child (panel, "lists"))
-                 == ui_fixture_get_child (panel, "log"));
+                 == ui_fixture_get_child (panel, "variables_tab"));
   g_assert_null (elector_coursework_get_source (elector_window_get_coursework (window)));
   g_assert_cmpstr (elector_window_get_draft_name (window), ==, "bully-assignment.py");
   ui_fixture_close (GTK_WINDOW (window));

@@ -452,6 +452,7 @@ test_find_bugs (Fixture *self, gconstpointer data)
 
   type_over (self, ">= len", "> len");
   settle (self);
+  ui_fixture_act (card, "bugs.results");
   g_assert_true (says (card, "Old result"));
   question.config.protocol = get_protocol (self);
   g_assert_cmpuint (elector_verdicts_find_case (&question), ==, 0);

@@ -2,9 +2,12 @@
 
 /* Writing and debugging in the window: the layout, variables, output, completion, warnings and closing. */
 
+#include "script/script.h"
 #include "session/draft-folder.h"
 #include "ui/assignment/window-assignment.h"
+#include "ui/code/elector-code-buffer.h"
 #include "ui/code/elector-code-text.h"
+#include "ui/code/elector-find-bar.h"
 #include "ui/simulate/elector-time-bar.h"
 #include "ui/stage/elector-log-grid-view.h"
 #include "ui/stage/elector-stage.h"
@@ -338,6 +341,8 @@ test_tabs (Fixture *self, gconstpointer data)
   gtk_widget_activate_action (GTK_WIDGET (self->window), "win.start-assignment", "s", "bully");
   settle (self);
   g_assert_cmpfloat_with_epsilon (get_bounds (self, first).origin.x, x, 1.5);
+  g_assert_true (shows_text (self->page, "Task") && shows_text (tabs, "Variables") && !shows_text (tabs, "Task"));
+  resize (self, 1000, 700);
   g_assert_true (shows_text (tabs, "Task") && shows_text (tabs, "Checks*"));
 
   /* Any run of another algorithm takes the assignment's tabs away, even if other tabs remain. */
@@ -353,18 +358,22 @@ static void
 test_variables (Fixture *self, gconstpointer data)
 {
   GtkWidget *variables = ui_fixture_get_child (self->panel, "inspector");
-  GtkWidget *output = ui_fixture_get_child (variables, "output");
+  GtkWidget *output = ui_fixture_get_child (self->panel, "output");
+  GtkStack *lists = ui_fixture_get_child (self->panel, "lists");
 
   open_counter (self);
-  ui_fixture_act (self->window, "win.show-inspector");
-  seek (self, 0);
-  g_assert_false (shows_text (output, "Output"));
   seek (self, 2 * ELECTOR_SEC);
+  g_assert_false (gtk_widget_get_mapped (GTK_WIDGET (lists)));
+  g_assert_true (shows_text (self->page, "Output (4)"));
+  gtk_widget_activate_action (self->page, "simulate.inspect", "u", ELECTOR_NO_NODE);
+  settle (self);
   g_assert_true (shows_text (variables, "Node 2, *"));
   g_assert_true (shows_text (variables, "count = 1  (was 0)"));
   g_assert_true (shows_text (variables, "name = '<b>'"));
   g_assert_true (shows_text (variables, "disk.kept = 2"));
   g_assert_true (shows_text (variables, "tick") && shows_text (variables, "10s"));
+  gtk_stack_set_visible_child (lists, output);
+  settle (self);
   g_assert_true (shows_text (output, "2.0*node 2  tick < 1"));
   g_assert_true (shows_text (output, "2.0*node 2 *logged"));
   g_assert_false (shows_text (output, "*node 3*"));
@@ -680,6 +689,210 @@ test_reading (Fixture *self, gconstpointer data)
   settle (self);
 }
 
+/* --- The table, the failing run, and the keys --- */
+
+static void
+assert_cell (GtkWidget *table, int row, guint node, const char *pattern)
+{
+  GtkListBoxRow *cells = gtk_list_box_get_row_at_index (ui_fixture_get_child (table, "list"), row);
+  GtkWidget *cell = gtk_widget_get_first_child (gtk_list_box_row_get_child (cells));
+
+  while (--node > 0)
+    cell = gtk_widget_get_next_sibling (cell);
+  if (!g_pattern_match_simple (pattern, gtk_inscription_get_text (GTK_INSCRIPTION (cell))))
+    g_assert_cmpstr (gtk_inscription_get_text (GTK_INSCRIPTION (cell)), ==, pattern);
+}
+
+static void
+test_table (Fixture *self, gconstpointer data)
+{
+  g_autoptr (ElectorSimulation) large = ui_fixture_simulate ("[run]\nnodes=50\n", 0);
+  GtkWidget *table = ui_fixture_get_child (self->panel, "table");
+  GtkWidget *tab = NULL;
+
+  resize (self, 1366, 768);
+  elector_simulation_set_scenario (self->simulation, elector_simulation_get_scenario (large));
+  open_counter (self);
+  type (self, "        self.name = list(range(500))\n");
+  settle (self);
+  tab = ui_fixture_find_label (ui_fixture_get_child (self->panel, "list_switcher"), "Variables");
+  g_signal_emit_by_name (gtk_widget_get_parent (tab), "clicked");
+  seek (self, 9 * ELECTOR_SEC);
+  assert_cell (table, 1, 50, "50");
+  assert_cell (table, 2, 8, "1");
+  assert_cell (table, 2, 9, "● 1");
+  assert_cell (table, 2, 10, "0");
+  assert_cell (table, 3, 1, "[0, 1, *…*");
+  assert_cell (table, 3, 10, "'<b>'");
+  assert_cell (table, 4, 9, "● 10.000*s");
+  assert_cell (table, 4, 50, "41.000*s");
+  g_assert_true (is_inside (self, table, self->window));
+  g_assert_true (is_inside (self, ui_fixture_find_label (table, "Node 9"), table));
+  g_assert_false (is_inside (self, ui_fixture_find_label (table, "Node 1"), table));
+
+  /* The open pane does not hide the code of the next algorithm. */
+  gtk_widget_activate_action (GTK_WIDGET (self->window), "win.show-scenario", "s", "leader-crash");
+  settle (self);
+  g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (self->text)));
+}
+
+static void
+wait_for_text (Fixture *self, const char *pattern)
+{
+  g_test_message ("waiting for %s", pattern);
+  do
+    settle (self);
+  while (!shows_text (self->code, pattern));
+}
+
+static void
+replace_all (Fixture *self, const char *old, const char *new)
+{
+  GtkWidget *bar = ui_fixture_get_child (self->code, "find_bar");
+
+  elector_find_bar_open (ELECTOR_FIND_BAR (bar), TRUE);
+  gtk_editable_set_text (ui_fixture_get_child (bar, "entry"), old);
+  gtk_editable_set_text (ui_fixture_get_child (bar, "replacement"), new);
+  g_signal_emit_by_name (gtk_widget_get_parent (ui_fixture_find_label (bar, "Replace All")), "clicked");
+}
+
+static gboolean
+has_code (Fixture *self, const char *part)
+{
+  return strstr (elector_draft_get_text (elector_editor_get_draft (self->editor)), part) != NULL;
+}
+
+static void
+test_failing_run (Fixture *self, gconstpointer data)
+{
+  g_autofree char *source =
+      elector_script_read_source (g_test_get_filename (G_TEST_DIST, "search/programs/raft_clears_vote.py", NULL), NULL);
+  GtkWidget *card = ui_fixture_get_child (self->code, "bugs");
+  GtkListBox *steps = ui_fixture_get_child (ui_fixture_get_child (card, "failure"), "list");
+  GtkWidget *header = ui_fixture_get_child (self->page, "headline");
+  GtkWidget *table = ui_fixture_get_child (self->panel, "table");
+
+  resize (self, 1366, 768);
+  elector_window_open_draft (self->window, "clears.py", source);
+  settle (self);
+  ui_fixture_act (self->code, "win.find-bugs");
+  wait_for_text (self, "Not checked: *");
+  gtk_widget_activate_action (card, "bugs.show", "u", 0);
+  settle (self);
+  g_assert_true (shows_text (header, "This run fails at 0.666*s") && shows_text (card, "This run fails at 0.666*s"));
+  g_assert_cmpint (elector_code_buffer_get_selected (ELECTOR_CODE_BUFFER (self->buffer)), ==, 28);
+  assert_cell (table, 2, 1, "● None");
+  g_test_message ("stage %d, lines %u", gtk_widget_get_height (ui_fixture_get_child (self->page, "stage")),
+                  count_whole_lines (self));
+  g_assert_cmpint (gtk_widget_get_height (ui_fixture_get_child (self->page, "stage")), >=, 260);
+  g_assert_cmpuint (count_whole_lines (self), >=, 14);
+
+  /* The verdict is not about a run that the user has changed. A step brings the found one back. */
+  ui_fixture_do (self->simulation, "crash 1");
+  settle (self);
+  g_assert_false (shows_text (header, "This run*"));
+  gtk_widget_activate (GTK_WIDGET (gtk_list_box_get_row_at_index (steps, 9)));
+  settle (self);
+  g_assert_true (shows_text (header, "At 0.666 s: Node 1 voted twice*"));
+  assert_cell (table, 2, 1, "● 3");
+
+  replace_all (self, "0.5, 1.0", "0.501, 1.001");
+  wait_for_text (self, "This run still fails*");
+  g_assert_true (shows_text (header, "This run fails at 0.667*s"));
+  ui_fixture_act (self->code, "win.find-bugs");
+  wait_for_text (self, "A run fails");
+  g_assert_true (shows_text (card, "At 0.667 s: *") && gtk_widget_get_mapped (table));
+  gtk_widget_activate_action (card, "bugs.show", "u", 0);
+  ui_fixture_act (self->code, "win.undo");
+  g_assert_true (has_code (self, "0.5, 1.0"));
+
+  replace_all (self, "self.disk.voted_for = None", "1 / 0");
+  wait_for_text (self, "This run fails differently*");
+  replace_all (self, "1 / 0", "1 / /");
+  wait_for_text (self, "Not tested*");
+  replace_all (self, "1 / /", "pass");
+  wait_for_text (self, "This run no longer fails");
+  g_assert_true (shows_text (header, "This run no longer fails") && !gtk_widget_has_css_class (header, "holds"));
+  ui_fixture_act (card, "bugs.close");
+  ui_fixture_wait_outlook (self->simulation, self->page);
+  g_assert_false (shows_text (header, "This run*"));
+}
+
+static GtkTextIter
+get_cursor (Fixture *self)
+{
+  GtkTextIter iter;
+
+  gtk_text_buffer_get_iter_at_mark (self->buffer, &iter, gtk_text_buffer_get_insert (self->buffer));
+  return iter;
+}
+
+static void
+test_keys (Fixture *self, gconstpointer data)
+{
+  static const char *const clauses[][2] = {
+    { "if a:\n    b\n    else:", "\nelse:" },
+    { "if a:\n    if b:\n        c\n    else:", "\n    else:" },
+    { "if a:\n    if b:\n        c\n    else:\n        d\n        else:", "\nelse:" },
+    { "if a:\n    for b in c:\n        d\n        elif e:", "\nelif e:" },
+    { "try:\n    a\n\n    except KeyError:", "\nexcept KeyError:" },
+    { "if a:\n    '''\n    else:", "\n    else:" },
+    { "if a:\n    elsewhere:", "\n    elsewhere:" },
+  };
+  GtkSourceView *view = GTK_SOURCE_VIEW (self->text);
+  GtkTextIter start, end;
+
+  open_counter (self);
+  type (self, "if 1:\n\n    pass\nx = 1");
+  gtk_text_buffer_get_iter_at_line (self->buffer, &start, 11);
+  gtk_text_buffer_get_iter_at_line (self->buffer, &end, 14);
+  gtk_text_buffer_select_range (self->buffer, &start, &end);
+  elector_code_text_handle_key (ELECTOR_CODE_TEXT (view), GDK_KEY_slash, GDK_CONTROL_MASK);
+  g_assert_true (has_code (self, "\n# if 1:\n\n#     pass\nx = 1"));
+  elector_code_text_handle_key (ELECTOR_CODE_TEXT (view), GDK_KEY_slash, GDK_CONTROL_MASK | GDK_SHIFT_MASK);
+  g_assert_true (has_code (self, "\nif 1:\n\n    pass\nx = 1"));
+  for (gsize i = 0; i < G_N_ELEMENTS (clauses); i++)
+    {
+      gtk_text_buffer_set_text (self->buffer, clauses[i][0], -1);
+      gtk_text_buffer_get_end_iter (self->buffer, &end);
+      gtk_source_indenter_indent (gtk_source_view_get_indenter (view), view, &end);
+      g_assert_true (gtk_text_iter_is_end (&end));
+      g_assert_cmpstr (strrchr (elector_draft_get_text (elector_editor_get_draft (self->editor)), '\n'), ==,
+                       clauses[i][1]);
+    }
+}
+
+static int
+get_cursor_y (Fixture *self)
+{
+  GtkTextIter cursor = get_cursor (self);
+  GdkRectangle visible, place;
+
+  gtk_text_view_get_visible_rect (self->text, &visible);
+  gtk_text_view_get_iter_location (self->text, &cursor, &place);
+  return place.y - visible.y;
+}
+
+static void
+test_error_above (Fixture *self, gconstpointer data)
+{
+  GtkTextIter cursor;
+  int y = 0;
+
+  open_counter (self);
+  type (self, "x = [\n1,\n2]");
+  settle (self);
+  y = get_cursor_y (self);
+  g_signal_emit_by_name (self->text, "backspace");
+  wait_for_text (self, "Line 12: *");
+  g_assert_cmpint (get_cursor_y (self), ==, y);
+  ui_fixture_act (self->code, "win.find-bugs");
+  cursor = get_cursor (self);
+  g_assert_cmpint (gtk_text_iter_get_line (&cursor), ==, 11);
+  g_assert_true (elector_code_text_has_card (ELECTOR_CODE_TEXT (self->text)));
+  g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (self->code, "bugs")));
+}
+
 static void
 test_lessons (Fixture *self, gconstpointer data)
 {
@@ -715,6 +928,10 @@ main (int argc, char **argv)
   g_test_add ("/workbench/logs-and-diagram", Fixture, NULL, set_up, test_logs_and_diagram, tear_down);
   g_test_add ("/workbench/tabs", Fixture, NULL, set_up, test_tabs, tear_down);
   g_test_add ("/workbench/variables", Fixture, NULL, set_up, test_variables, tear_down);
+  g_test_add ("/workbench/table", Fixture, NULL, set_up, test_table, tear_down);
+  g_test_add ("/workbench/failing-run", Fixture, NULL, set_up, test_failing_run, tear_down);
+  g_test_add ("/workbench/keys", Fixture, NULL, set_up, test_keys, tear_down);
+  g_test_add ("/workbench/error-above", Fixture, NULL, set_up, test_error_above, tear_down);
   g_test_add ("/workbench/completion", Fixture, NULL, set_up, test_completion, tear_down);
   g_test_add ("/workbench/completion-list", Fixture, NULL, set_up, test_completion_list, tear_down);
   g_test_add ("/workbench/width", Fixture, NULL, set_up, test_width, tear_down);

@@ -97,6 +97,7 @@ show_editor (ElectorWindow *window)
   gtk_text_buffer_place_cursor (buffer, &line);
   gtk_text_buffer_insert_interactive_at_cursor (buffer, "# ", -1, TRUE);
   ui_fixture_wait_until (runs_draft, elector_window_get_editor (window));
+  ui_fixture_act (window, "win.show-inspector");
   pause_at (simulation, elector_simulation_get_time (simulation) + 15 * ELECTOR_MSEC);
   gtk_text_view_scroll_to_mark (view, gtk_text_buffer_get_insert (buffer), 0, TRUE, 0, 0.5);
 }
