@@ -126,7 +126,7 @@ elector_code_view_show_pane (ElectorCodeView *self, gboolean shown)
   gboolean tries = gtk_widget_get_visible (GTK_WIDGET (self->trial));
   gboolean lacks_room = !self->is_compact && gtk_widget_get_visible (GTK_WIDGET (self->bugs));
 
-  elector_code_view_set_part_visible (self, self->pane, shown && !tries);
+  elector_code_view_set_part_visible (self, self->pane, shown && !tries && !(lacks_room && self->is_bug_line));
   gtk_widget_set_visible (self->status_box,
                           !shown && !tries && !lacks_room && !gtk_widget_get_visible (GTK_WIDGET (self->notice)));
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "code.deselect", shown);
@@ -144,6 +144,7 @@ elector_code_view_select_line (ElectorCodeView *self, int line)
     line = -1;
   elector_trial_view_close (self->trial);
   elector_code_buffer_set_selected (self->buffer, line);
+  self->is_bug_line = FALSE;
   elector_code_view_redraw_gutter (self);
   if (line >= 0)
     explain_line (self, line);
@@ -251,6 +252,7 @@ bug_shown_cb (ElectorCodeView *self, guint line)
   self->is_at_top = self->told = FALSE;
   elector_view_update (self);
   select_and_reveal (self, (int) line - 1);
+  self->is_bug_line = TRUE;
   elector_view_queue_update (self);
 }
 

@@ -237,7 +237,7 @@ emphasize_selected (ElectorCodeView *self)
 {
   guint line = (guint) elector_code_buffer_get_selected (self->buffer);
 
-  if (!gtk_widget_get_visible (GTK_WIDGET (self->bugs)) || elector_code_lights_find (self->lights, line) == NULL)
+  if (!self->is_bug_line || elector_code_lights_find (self->lights, line) == NULL)
     return;
   for (guint i = 0; i < self->lights->len; i++)
     g_array_index (self->lights, ElectorCodeLight, i).strong = FALSE;

@@ -70,10 +70,11 @@ struct _ElectorCodeView
   gboolean needs_room;
   gboolean hides_error; /* the card of a node's error is out of view, so the status reports it */
   gboolean is_simple;
-  gboolean has_checks; /* of an assignment, which take the place of Find Bugs */
-  gboolean is_compact; /* the cards below the text are as low as they can be */
-  gboolean hides_step; /* the line that runs is out of view, and the text stays where it is */
-  int status_line;     /* that the status explains, from 0; or -1 */
+  gboolean has_checks;  /* of an assignment, which take the place of Find Bugs */
+  gboolean is_compact;  /* the cards below the text are as low as they can be */
+  gboolean hides_step;  /* the line that runs is out of view, and the text stays where it is */
+  int status_line;      /* that the status explains, from 0; or -1 */
+  gboolean is_bug_line; /* a step of Find Bugs has selected the line */
   guint warning_timer;
   guint speech_timer;
   gboolean is_loading; /* the view itself is changing the text */

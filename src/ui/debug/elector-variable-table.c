@@ -98,7 +98,7 @@ reset (ElectorVariableTable *self, guint n_nodes)
   g_array_set_size (self->columns, 0);
   elector_children_remove (self->names);
   elector_children_remove (self->headings);
-  self->position = ELECTOR_NO_RECORD;
+  self->position = 0;
   for (guint node = 1; node <= n_nodes; node++)
     {
       Column column = { g_object_new (GTK_TYPE_LABEL, "xalign", 0.0, "ellipsize", PANGO_ELLIPSIZE_END, NULL) };
@@ -183,9 +183,11 @@ show_heading (const Column *column, const ElectorState *state, ElectorNodeId nod
                                   GTK_ACCESSIBLE_PROPERTY_LABEL, text, -1);
 }
 
-/* event is the one at the cursor. Returns FALSE if the variables are not known yet. */
+/* event is the one at the cursor. The used timers get a row even if they do not run. Returns FALSE if the variables are
+ * not known yet. */
 static gboolean
-load_columns (ElectorVariableTable *self, ElectorSimulation *simulation, const ElectorRecord *event)
+load_columns (ElectorVariableTable *self, ElectorSimulation *simulation, const ElectorRecord *event,
+              guint64 used_timers)
 {
   const ElectorState *state = elector_simulation_get_state (simulation);
   const ElectorProtocol *protocol = state->config->protocol;
@@ -199,7 +201,7 @@ load_columns (ElectorVariableTable *self, ElectorSimulation *simulation, const E
 
       show_heading (column, state, (ElectorNodeId) (i + 1));
       for (guint timer = 0; timer < protocol->timers.length; timer++)
-        if (state->nodes[i].deadlines[timer] != ELECTOR_NEVER)
+        if (state->nodes[i].deadlines[timer] != ELECTOR_NEVER || (used_timers >> timer & 1) != 0)
           ensure_row (self, RANK_TIMER, elector_protocol_get_timer_name (protocol, timer), timer);
       if (!elector_node_steps_can_follow (run))
         continue;
@@ -232,13 +234,13 @@ get_value (ElectorVariableTable *self, const Row *row, guint column, gboolean is
   return row->rank <= RANK_DISK && elector_scenario_get_config (self->scenario)->protocol->source != NULL ? "None" : "";
 }
 
-/* Returns, as bits, the timers that the event from one position to another has started, stopped or fired. */
+/* Returns, as bits, the timers that the records from one position to another have started, stopped or fired. */
 static guint64
-list_changed_timers (ElectorTrace *trace, guint event, guint end)
+list_changed_timers (ElectorTrace *trace, guint begin, guint end)
 {
   guint64 timers = 0;
 
-  for (guint i = event; i < end; i++)
+  for (guint i = begin; i < end; i++)
     {
       const ElectorRecord *record = elector_trace_get_record (trace, i);
 
@@ -340,7 +342,7 @@ elector_variable_table_update (ElectorView *view, ElectorSimulation *simulation)
   guint position = elector_simulation_get_position (simulation);
   guint event = position > 0 ? elector_trace_find_event (trace, position - 1) : 0;
   ElectorRecord head = *elector_trace_get_record (trace, event);
-  guint64 timers = list_changed_timers (trace, event, position);
+  guint64 timers = list_changed_timers (trace, event, position), used_timers = 0;
   const char *message = NULL;
 
   self->marks[0] = self->marks[1] = NULL;
@@ -348,8 +350,9 @@ elector_variable_table_update (ElectorView *view, ElectorSimulation *simulation)
     reset (self, config->n_nodes);
   if (position != self->position && self->reveal_callback == 0 && !elector_simulation_get_playing (simulation))
     self->reveal_callback = gtk_widget_add_tick_callback (GTK_WIDGET (self), reveal_cb, NULL, NULL);
+  used_timers = list_changed_timers (trace, MAX (self->position, elector_trace_get_first (trace)), position);
   self->position = position;
-  if (!load_columns (self, simulation, &head))
+  if (!load_columns (self, simulation, &head, used_timers))
     {
       message = _ ("Replaying the run…");
       elector_view_queue_update (self);
@@ -398,9 +401,12 @@ elector_variable_table_init (ElectorVariableTable *self)
   g_array_set_clear_func (self->columns, clear_column);
   gtk_widget_init_template (GTK_WIDGET (self));
 
-  /* The headings and the names stay in view, and scroll along. */
-  gtk_scrolled_window_set_hadjustment (self->top, gtk_scrolled_window_get_hadjustment (self->body));
-  gtk_scrolled_window_set_vadjustment (self->side, gtk_scrolled_window_get_vadjustment (self->body));
+  /* The headings and the names stay in view, and scroll along. A shared adjustment would resize them during a layout.
+   */
+  g_object_bind_property (gtk_scrolled_window_get_hadjustment (self->body), "value",
+                          gtk_scrolled_window_get_hadjustment (self->top), "value", G_BINDING_BIDIRECTIONAL);
+  g_object_bind_property (gtk_scrolled_window_get_vadjustment (self->body), "value",
+                          gtk_scrolled_window_get_vadjustment (self->side), "value", G_BINDING_BIDIRECTIONAL);
   gtk_widget_set_has_tooltip (GTK_WIDGET (self->list), TRUE);
   g_signal_connect_swapped (self->list, "query-tooltip", G_CALLBACK (tooltip_cb), self);
 }

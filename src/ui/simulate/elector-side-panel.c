@@ -493,7 +493,7 @@ elector_side_panel_set_editor (ElectorSidePanel *self, ElectorEditor *editor)
 ElectorCodeView *
 elector_side_panel_show_code (ElectorSidePanel *self)
 {
-  if (find_inspector_place (self) == self->side)
+  if (find_inspector_place (self) == self->side || self->narrow)
     g_settings_set_boolean (elector_settings_get (), "show-inspector", FALSE);
   gtk_toggle_button_set_active (self->code_button, TRUE);
   elector_side_panel_show_setup (self, FALSE);
