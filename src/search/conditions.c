@@ -414,7 +414,8 @@ try_partition (Search *self)
   elector_scenario_parts_add_fault (&parts, fault, NULL);
   parts.until = 2 * settled;
   run = elector_scenario_new (&parts);
-  try_run (self, plan_row (self, TRUE), run, SINGLE_LEADER);
+  if (try_run (self, plan_row (self, TRUE), run, SINGLE_LEADER) == ELECTOR_FUZZ_VIOLATED)
+    self->report->rows[self->row].gap = _ ("no failure, but a note");
 }
 
 /* Returns what keeps a row from getting a tick, or NULL. An election that guarantees one leader only under assumptions
@@ -430,7 +431,7 @@ find_gap (Search *self)
 
   if ((checked & SINGLE_LEADER) == 0 && !((checked & TERM_LEADER) != 0 && has_terms (self))
       && !(condition->warns && can_warn (self)))
-    return _ ("two leaders not checked");
+    return _ ("no failure; two leaders not checked");
   return self->misnamed != NULL ? _ ("partly checked") : NULL;
 }
 
@@ -542,6 +543,8 @@ describe_single_leader (const Search *self, gboolean has_warned)
 {
   if (((self->plan->invariants | self->plan->monitored) & SINGLE_LEADER) != 0)
     return "";
+  if (!has_warned && (self->plan->invariants & TERM_LEADER) != 0)
+    return _ ("Not checked: two leaders at once in different terms (single-leader).");
   return has_warned ? _ ("Two leaders at once (single-leader) are looked for only without faults, and after one crash "
                          "of the leader.")
                     : _ ("Not checked: two leaders at once (single-leader).");

@@ -260,6 +260,9 @@ format_cell (ElectorVariableTable *self, const Row *row, guint column, const Ele
     return elector_variables_shorten (get_value (self, row, column, TRUE), CELL_LENGTH);
   if (deadline == ELECTOR_NEVER)
     return g_strdup ("");
+  /* On hold, a timer fires when the scenario says so. */
+  if (state->judge.held_until > state->time)
+    return g_strdup (C_ ("timer", "running"));
   return deadline > state->time ? elector_format_seconds (deadline - state->time) : g_strdup (_ ("waiting"));
 }
 
