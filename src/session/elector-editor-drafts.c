@@ -204,7 +204,8 @@ open_draft (ElectorEditor *self, ElectorDraft *draft, gboolean drops_faults, GEr
       g_ptr_array_remove (self->drafts, draft);
       return FALSE;
     }
-  self->drops_faults = drops_faults;
+  /* A run with a verdict was found for the previous program. */
+  self->drops_faults = drops_faults || elector_simulation_get_verdict (self->simulation, NULL) != NULL;
   elector_draft_check_file (draft);
   elector_editor_show_draft (self, draft, TRUE);
   tell_news (self, draft);

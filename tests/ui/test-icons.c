@@ -14,7 +14,8 @@ static const char *const in_gtk[] = {
   "go-previous-symbolic", "media-playback-pause-symbolic", "media-playback-start-symbolic",
   "media-playback-stop-symbolic", "media-playlist-repeat-symbolic", "network-server-symbolic",
   "network-workgroup-symbolic", "object-select-symbolic", "open-menu-symbolic", "system-search-symbolic",
-  "user-trash-symbolic", "view-list-symbolic", "view-refresh-symbolic", "window-close-symbolic", NULL
+  "user-trash-symbolic", "view-list-symbolic", "view-refresh-symbolic", "window-close-symbolic",
+  "pan-down-symbolic", "pan-up-symbolic", NULL
 };
 
 /* Resolves without any icon theme on the disk. */

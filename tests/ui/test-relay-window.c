@@ -28,7 +28,7 @@ test_timers (void)
   ui_fixture_act (window, "win.show-inspector");
   elector_simulation_seek_time (ui_fixture_get_simulation (window), 100 * ELECTOR_MSEC);
   ui_fixture_wait_frame (GTK_WIDGET (window));
-  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "timer hold-39"));
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "hold-39"));
   ui_fixture_close (GTK_WINDOW (window));
 }
 

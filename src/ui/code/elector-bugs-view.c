@@ -155,7 +155,7 @@ static const struct
   [ELECTOR_BUGS_NOT_TRIED] = { NULL, "dim-label", N_ ("not tried") },
   [ELECTOR_BUGS_RUNNING] = { "edit-find-symbolic", "dim-label", N_ ("searching…") },
   [ELECTOR_BUGS_NOTHING_FOUND] = { "elector-holds-symbolic", "success", N_ ("nothing found") },
-  [ELECTOR_BUGS_PARTIAL] = { "list-remove-symbolic", "dim-label", N_ ("nothing found") },
+  [ELECTOR_BUGS_PARTIAL] = { "elector-hint-symbolic", "dim-label", N_ ("nothing found") },
   [ELECTOR_BUGS_SHARED] = { "elector-hint-symbolic", "dim-label", N_ ("like the original") },
   [ELECTOR_BUGS_UNDECIDED] = { "dialog-question-symbolic", "dim-label", N_ ("undecided") },
   [ELECTOR_BUGS_WARNING] = { "dialog-warning-symbolic", "warning", N_ ("warning") },

@@ -818,6 +818,26 @@ test_failing_run (Fixture *self, gconstpointer data)
   g_assert_false (shows_text (header, "This run*"));
 }
 
+static void
+test_next_program (Fixture *self, gconstpointer data)
+{
+  GtkWidget *header = ui_fixture_get_child (self->page, "headline");
+  guint n_faults = 0;
+
+  elector_window_open_draft (self->window, "fixed.py",
+                             "class Node:\n  def start(self): self.leader = max(self.ring)\n");
+  settle (self);
+  ui_fixture_act (self->code, "win.find-bugs");
+  wait_for_text (self, "A run fails");
+  gtk_widget_activate_action (ui_fixture_get_child (self->code, "bugs"), "bugs.show", "u", 0);
+  wait_for_text (self, "Node * crashes.");
+  g_assert_true (gtk_widget_has_css_class (header, "broken-guarantee"));
+  elector_editor_open_new (self->editor, "next.py", counter);
+  settle (self);
+  elector_scenario_get_faults (elector_simulation_get_scenario (self->simulation), &n_faults);
+  g_assert_cmpuint (n_faults, ==, 0);
+}
+
 static GtkTextIter
 get_cursor (Fixture *self)
 {
@@ -930,6 +950,7 @@ main (int argc, char **argv)
   g_test_add ("/workbench/variables", Fixture, NULL, set_up, test_variables, tear_down);
   g_test_add ("/workbench/table", Fixture, NULL, set_up, test_table, tear_down);
   g_test_add ("/workbench/failing-run", Fixture, NULL, set_up, test_failing_run, tear_down);
+  g_test_add ("/workbench/next-program", Fixture, NULL, set_up, test_next_program, tear_down);
   g_test_add ("/workbench/keys", Fixture, NULL, set_up, test_keys, tear_down);
   g_test_add ("/workbench/error-above", Fixture, NULL, set_up, test_error_above, tear_down);
   g_test_add ("/workbench/completion", Fixture, NULL, set_up, test_completion, tear_down);
