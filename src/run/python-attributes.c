@@ -430,9 +430,9 @@ elector_python_attributes_check (const char *source)
       const Mention *mention = &g_array_index (names.mentions, Mention, i);
       ElectorPythonWarning warning = { .line = mention->line };
 
-      warning.text = check_synonym (&names, mention);
+      warning.text = mention->is_assignment ? check_assignment (&names, mention) : check_reading (&names, mention);
       if (warning.text == NULL)
-        warning.text = mention->is_assignment ? check_assignment (&names, mention) : check_reading (&names, mention);
+        warning.text = check_synonym (&names, mention);
       if (warning.text == NULL)
         continue;
       warning.word = g_strconcat ("self.", mention->name, NULL);
