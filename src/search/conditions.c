@@ -511,6 +511,9 @@ elector_bug_test_run (const ElectorBugTest *self, const ElectorPlan *plan, Elect
     outcome = try_run (&search, plan_row (&search, FALSE), run, G_MAXUINT32);
   if (outcome == ELECTOR_FUZZ_NOTHING_FOUND && get_condition (self->condition)->warns && can_warn (&search))
     outcome = try_run (&search, plan_row (&search, TRUE), run, G_MAXUINT32);
+
+  /* Whether the program reports a commit index is known only after it has run. */
+  applies &= (elector_plan_list_unchecked (plan) & own) == 0;
   if (outcome != ELECTOR_FUZZ_VIOLATED)
     return outcome == ELECTOR_FUZZ_NOTHING_FOUND && applies ? ELECTOR_RETEST_PASSES : ELECTOR_RETEST_UNDECIDED;
   finding = report->findings->pdata[report->findings->len - 1];

@@ -144,6 +144,15 @@ class Edits(Case):
             finding = self.check(PROGRAMS / name, [(source + "# edited", "still fails"), (BULLY, "passes")])
             self.assertNotIn("expected", finding["remark"] or "")
 
+    def test_required_but_unreported(self):
+        source = CLEARS_VOTE.replace(CLEARING, "") + """
+    def client_write(self):
+        pass
+"""
+        source = source.replace("self.disk.term = 0", "self.disk.term, self.disk.log = 0, []")
+        source = source.replace("self.beat()", "self.disk.log = [term]; self.commit_index = 1; self.beat()")
+        self.check(self.write(source), [(source.replace("commit_index", "done"), "undecided")])
+
     def test_flood(self):
         source = f"{BULLY}\n    def recover(self):\n        self.after(0.00001, self.recover)\n"
         self.check(self.write(source), [(source.replace("0.00001", "0.00002"), "still fails"), (BULLY, "passes")])
