@@ -4,8 +4,10 @@
 import shutil
 import signal
 import subprocess
+from contextlib import suppress
 
 from network import Network
+from polling import UNAVAILABLE
 from process import Process
 
 MEMBERS = ("n1", "n2", "n3")
@@ -13,11 +15,11 @@ SPARE = "n4"  # The member that a random sequence may add.
 
 
 def number(member):
-    return (*MEMBERS, SPARE).index(member) + 1
+    return int(member.removeprefix("n"))
 
 
 class Cluster:
-    """Three members in a private network namespace. A subclass in systems/ supplies the commands and the API calls."""
+    """The members in a private network namespace. A subclass in systems/ supplies the commands and the API calls."""
 
     faults = ()  # The names in faults.FAULTS that this system supports.
     operations = ()  # The names in faults.OPERATIONS that it supports.
@@ -27,6 +29,7 @@ class Cluster:
     durations = None  # The range of a fault's duration in seconds, long enough for a failover.
     quiet_period = 3.0  # Seconds without any change of role before the next fault.
     poll_interval = 0.1
+    write_levels = ()  # The acknowledgements that a client can ask for, the strongest first.
     lower_layers = ()  # The processes that store the lock.
     dated_logs = True  # Whether log lines carry a year.
     undecidable = ()  # The causes that the member logs alone cannot show.
@@ -40,13 +43,18 @@ class Cluster:
     campaign = ((None, ()),)  # The number of faults (None: each kind once) and the settings of each parallel cluster.
     member_logs = [f"{member}.log" for member in MEMBERS]
 
-    def __init__(self, data, logs, settings):
-        """`data` and `logs` are folders. `settings` are added to the configuration of each member."""
+    def __init__(self, data, logs, settings, roles=None):
+        """`data` and `logs` are folders. `settings` are added to the configuration of each member.
+
+        `roles` maps each member to its role, for MongoDB and Kafka. By default, there are three equal members.
+        """
+        self.roles = roles or {}
+        self.members = tuple(roles or MEMBERS)
         self.data = data
         self.logs = logs
         self.settings = settings
         self.processes = {}
-        hosts = (*MEMBERS, *self.lower_layers, *([SPARE] if self.resizable else []))
+        hosts = (*self.members, *self.lower_layers, *([SPARE] if self.resizable else []))
         self.network = Network({host: self.ports(host) for host in hosts})
 
     @classmethod
@@ -103,6 +111,25 @@ class Cluster:
         """Has `member` acknowledge a write without waiting for its peers."""
         raise NotImplementedError
 
+    def write_everywhere(self, leader):
+        """Returns whether a write reaches all members that store data."""
+        raise NotImplementedError
+
+    def data_leader(self):
+        """Returns the running member that claims to accept the clients' writes, or None."""
+        for member in self.running_members():
+            with suppress(*UNAVAILABLE):
+                if self.leads_data(member):
+                    return member
+        return None
+
+    def leads_data(self, member):
+        return self.probe(member)[0]
+
+    def acknowledges(self, leader, level):
+        """Returns whether a write succeeds within a few seconds. `level` is one of `write_levels`."""
+        raise NotImplementedError
+
     def has_write(self, member):
         """Returns whether `member` has the last write of write_alone()."""
         raise NotImplementedError
@@ -144,6 +171,9 @@ class Cluster:
     def has_pre_vote(self):
         """Returns False if a member that rejoins with a higher term deposes the leader."""
         return True
+
+    def running_members(self):
+        return [member for member in self.members if self.processes[member].running]
 
     def start(self, host):
         self.processes[host].start()

@@ -4,7 +4,6 @@
 import threading
 import time
 
-from cluster import MEMBERS
 from polling import UNAVAILABLE
 
 TICK = 0.05
@@ -19,7 +18,8 @@ class Observer:
         self._cluster = cluster
         self._latest = {}
         self._stopping = threading.Event()
-        self._threads = [threading.Thread(target=self._watch, args=(member,), daemon=True) for member in MEMBERS]
+        self._threads = [threading.Thread(target=self._watch, args=(member,), daemon=True)
+                         for member in cluster.members]
         self._threads.append(threading.Thread(target=self._watch_load, daemon=True))
 
     def __enter__(self):
@@ -44,7 +44,7 @@ class Observer:
     def stable_leader(self):
         """Returns the leader if the others follow and nothing has changed for the cluster's quiet period."""
         latest = list(self._latest.values())
-        if sorted(seen["role"] for seen in latest) != ["follower", "follower", "leader"]:
+        if sorted(seen["role"] for seen in latest) != ["follower"] * (len(self._cluster.members) - 1) + ["leader"]:
             return None
         if time.time() - max(seen["time"] for seen in latest) < self._cluster.quiet_period:
             return None

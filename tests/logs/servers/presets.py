@@ -4,6 +4,7 @@
 Each trial stops (SIGTERM), kills (SIGKILL) or freezes (SIGSTOP) the leader until another member is elected, or pauses
 it for a time outside the predicted bounds. Kafka and client-go get only stops and kills.
 Roles and terms come from the servers' APIs, and the time of an election from the winner's log. Measuring needs root.
+The trials of layouts.py follow, which kill members with different roles.
 """
 
 import argparse
@@ -22,12 +23,14 @@ from pathlib import Path
 
 import client_go
 import faults
+import layouts
 import recorder
 from main import pool
 from observer import Observer
 from polling import UNAVAILABLE, wait_for
 
 RECORDED = Path(__file__).with_name("preset-trials.json")
+RECORDED_LAYOUTS = RECORDED.with_name("layout-trials.json")
 SETTINGS = {"etcd": ["election-timeout=2000"], "mongodb": ["electionTimeoutMillis=5000"], "zookeeper": ["tickTime=500"],
             "kafka": ["controller.quorum.fetch.timeout.ms=3000"], "kubernetes": ["leader-elect-lease-duration=20s"]}
 FROZEN_SYSTEMS = ("etcd", "mongodb", "zookeeper")
@@ -43,14 +46,18 @@ PARALLEL_CLUSTERS = 3
 RUNS = 100
 
 
+def forecast(cli, preset, *arguments):
+    result = subprocess.run([cli, "forecast", preset, "--format=json", *arguments],
+                            capture_output=True, encoding="utf-8")
+    if result.returncode != 0:
+        raise RuntimeError(f"elector-cli exited with {result.returncode}: {result.stderr.strip()}")
+    return json.loads(result.stdout)[0]
+
+
 def predict(cli, system, settings):
     """Returns the predicted median of each failure, and the lengths of the short and the long pause, in seconds."""
     delay = [f"--set=delay={client_go.DELAY}"] if system == "kubernetes" else []
-    result = subprocess.run([cli, "forecast", system, f"--runs={RUNS}", "--format=json", *delay,
-                             *(f"--set={setting}" for setting in settings)], capture_output=True, encoding="utf-8")
-    if result.returncode != 0:
-        raise RuntimeError(f"elector-cli exited with {result.returncode}: {result.stderr.strip()}")
-    answer = json.loads(result.stdout)[0]
+    answer = forecast(cli, system, f"--runs={RUNS}", *delay, *(f"--set={setting}" for setting in settings))
     medians = {failure["id"]: failure.get("p50_us") for failure in answer["failures"]}
     return {**{kind: (medians[kind] or 0) / 1e6 for kind in EXITS},
             "leader-frozen": answer["failover_p50_us"] / 1e6,
@@ -153,23 +160,37 @@ def configurations(settings_by_system):
             yield system, [*settings, "ReleaseOnCancel=true"]
 
 
-def measure_all(options):
-    """Runs the systems side by side, and keeps their logs and the measurements in a new folder."""
+def measure_times(folder, options):
+    """Runs the systems side by side."""
     # Only the pauses depend on a prediction.
     plans = [(system, settings, predict(options.cli, system, settings) if options.pauses else None)
              for system, settings in configurations(options.settings or SETTINGS)]
-    options.output.mkdir(parents=True, exist_ok=True)
-    folder = Path(tempfile.mkdtemp(prefix="presets-", dir=options.output)).resolve()
     with pool(PARALLEL_CLUSTERS) as workers:
         jobs = {system: workers.submit(measure, system, settings, prediction, folder, options)
                 for system, settings, prediction in plans if system != "kubernetes"}
     # client-go comes last, because compiling it would slow the servers down.
-    measured = [{"system": system, "settings": settings,
-                 **(jobs[system].result() if system in jobs else client_go.measure(settings))}
-                for system, settings, _ in plans]
+    return [{"system": system, "settings": settings,
+             **(jobs[system].result() if system in jobs else client_go.measure(settings))}
+            for system, settings, _ in plans]
+
+
+def save(measured, path):
     rows = ",\n".join(f" {json.dumps(row)}" for row in measured)
-    (folder / RECORDED.name).write_text(f"[\n{rows}\n]\n")
-    print(f"# The measurements are in {folder / RECORDED.name}")
+    path.write_text(f"[\n{rows}\n]\n")
+    print(f"# The measurements are in {path}")
+    return measured
+
+
+def measure_all(options):
+    """Keeps the servers' logs and the measurements in a new folder."""
+    options.output.mkdir(parents=True, exist_ok=True)
+    folder = Path(tempfile.mkdtemp(prefix="presets-", dir=options.output)).resolve()
+    everything = not options.settings and not options.layouts
+    measured = []
+    if everything or options.settings:
+        measured += save(measure_times(folder, options), folder / RECORDED.name)
+    if everything or options.layouts:
+        measured += save(layouts.measure_all(folder, PARALLEL_CLUSTERS), folder / RECORDED_LAYOUTS.name)
     return measured
 
 
@@ -180,8 +201,7 @@ def check_median(kind, times, predicted):
             f"{kind}, median of {len(times)}: {median:.3f} s, predicted {predicted:.3f} s +/- {allowed:.3f} s")
 
 
-def compare(measured, prediction):
-    """Prints each check, and returns whether all pass."""
+def check_times(measured, prediction):
     checks = [check_median(kind, measured[kind], prediction[kind]) for kind in FAILURES if kind in measured]
     for kind in filter(measured.get, PAUSES):
         pause = measured[kind]
@@ -190,7 +210,19 @@ def compare(measured, prediction):
                        f"{kind} pause of {pause['seconds']} s: {pause['deposed']} of {pause['trials']} deposed"))
         if abs(prediction[kind] - pause["seconds"]) > BOUND_TOLERANCE * pause["seconds"]:
             checks.append((False, f"the {kind} pause would now last {prediction[kind]} s: run real-presets again"))
-    print(f"{measured['version']}, {' '.join(measured['settings']) or 'default settings'}")
+    return checks
+
+
+def compare(cli, measured):
+    """Prints each check, and returns whether all pass."""
+    if "members" in measured:
+        title = measured["members"]
+        answer = forecast(cli, measured["preset"], f"--members={title}", f"--runs={layouts.RUNS}")
+        checks = [layouts.check(trial, answer["failures"]) for trial in measured["trials"]]
+    else:
+        title = " ".join(measured["settings"]) or "default settings"
+        checks = check_times(measured, predict(cli, measured["system"], measured["settings"]))
+    print(f"{measured['version']}, {title}")
     for passed, text in checks:
         print(f"  {'ok  ' if passed else 'MISS'} {text}")
     return all(passed for passed, _ in checks)
@@ -201,12 +233,14 @@ def parse_options():
     parser.add_argument("cli", help="the path of elector-cli")
     source = parser.add_mutually_exclusive_group(required=True)
     source.add_argument("--output", type=Path, metavar="FOLDER", help="measure, and keep the results below FOLDER")
-    source.add_argument("--recorded", type=Path, nargs="?", const=RECORDED, metavar="FILE",
-                        help=f"start no server, and read the measurements from FILE (default: {RECORDED.name})")
+    source.add_argument("--recorded", type=Path, nargs="*", metavar="FILE",
+                        help="start no server, and read the measurements from each FILE "
+                             f"(default: {RECORDED.name} and {RECORDED_LAYOUTS.name})")
     systems = parser.add_argument_group("systems", "Measure only these, with settings in the product's own spelling "
                                                    "and unit. By default, all run with the examples.")
     for system, examples in SETTINGS.items():
         systems.add_argument(f"--{system}", nargs="*", metavar="NAME=VALUE", help=f"for example, {examples[0]}")
+    systems.add_argument("--layouts", action="store_true", help="MongoDB and Kafka with roles; takes no settings")
     parser.add_argument("--exits", type=int, default=10,
                         help="the number of stops, and of kills, in each real cluster (default: 10)")
     parser.add_argument("--failovers", type=int, default=20, help="the number of frozen leaders (default: 20)")
@@ -214,8 +248,10 @@ def parse_options():
     parser.add_argument("--seed", type=int, default=1, help="selects the order and the moments of the trials")
     options = parser.parse_args()
     options.settings = {system: given for system in SETTINGS if (given := getattr(options, system)) is not None}
-    if options.recorded and options.settings:
-        parser.error("--recorded takes the settings from its file")
+    if options.recorded == []:
+        options.recorded = [RECORDED, RECORDED_LAYOUTS]
+    if options.recorded and (options.settings or options.layouts):
+        parser.error("--recorded takes the settings and the layouts from its files")
     if options.exits < 1 or min(options.failovers, options.pauses) < 0:
         parser.error("--exits must be at least 1, and --failovers and --pauses at least 0")
     return options
@@ -223,8 +259,11 @@ def parse_options():
 
 def main():
     options = parse_options()
-    rows = json.loads(options.recorded.read_text()) if options.recorded else measure_all(options)
-    results = [compare(row, predict(options.cli, row["system"], row["settings"])) for row in rows]
+    if options.recorded:
+        rows = [row for path in options.recorded for row in json.loads(path.read_text())]
+    else:
+        rows = measure_all(options)
+    results = [compare(options.cli, row) for row in rows]
     return 0 if all(results) else 1
 
 

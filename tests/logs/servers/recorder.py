@@ -23,7 +23,7 @@ NICENESS = -15
 def settle(cluster, observer):
     """Restarts the members that have exited, and returns the leader once the cluster is healthy."""
     def healthy_leader():
-        for member in MEMBERS:
+        for member in cluster.members:
             cluster.start(member)
         leader = observer.stable_leader()
         return leader if leader and cluster.healthy(leader) and observer.stable_leader() == leader else None
@@ -34,7 +34,7 @@ def settle(cluster, observer):
 def await_first_leader(cluster, observer):
     """Fails at once if a member exits, as it does when it rejects a setting."""
     def leader():
-        for member in MEMBERS:
+        for member in cluster.members:
             if not cluster.processes[member].running:
                 raise RuntimeError(f"{member} did not start; see {cluster.logs / member}.log")
         return observer.stable_leader()
@@ -89,13 +89,13 @@ def observed(cluster, observer):
 
 
 @contextmanager
-def temporary_cluster(system, folder, settings, niceness=NICENESS):
+def temporary_cluster(system, folder, settings, niceness=NICENESS, roles=None):
     """Yields a cluster that is not yet started, with its data in memory and its logs in the new `folder`."""
     folder.mkdir(parents=True)
     with suppress(PermissionError):
         os.setpriority(os.PRIO_PROCESS, 0, niceness)  # Other load on the machine must not cause elections.
     with tempfile.TemporaryDirectory(prefix="elector-servers-", dir="/dev/shm") as data:
-        cluster = SYSTEMS[system](Path(data), folder, list(settings))
+        cluster = SYSTEMS[system](Path(data), folder, list(settings), roles)
         try:
             yield cluster
         finally:

@@ -2,8 +2,10 @@
 """A quorum of Kafka controllers with the default timeouts. Maven downloads Apache's jar files.
 
 The setting version=VERSION selects the release. With process.roles=broker,controller, each member is a broker too.
+It always has three members. The client of the brokers is kcat.
 """
 
+import json
 import os
 import re
 import socket
@@ -68,12 +70,13 @@ class Kafka(Cluster):
     timeout = 2.0
     durations = (7.0, 10.0)
     elects_during_setup = True
+    write_levels = ("all",)
     victory_line = "Completed transition to Leader"
     signal_line = "Terminating process due to signal"
     missed_peer_line = "could not be established"
     campaign = tuple((None, (f"version={version}",)) for version in VERSIONS)
 
-    def __init__(self, data, logs, settings):
+    def __init__(self, data, logs, settings, roles=None):
         self._properties = dict(setting.split("=", 1) for setting in settings)
         self._version = self._properties.pop("version", VERSIONS[0])
         name, back_end, text = LOG4J_2 if self.has_pre_vote() else LOG4J_1
@@ -81,7 +84,7 @@ class Kafka(Cluster):
         # The network namespace has no route to the repository.
         jars = download([f"org.apache.kafka:kafka_2.13:{self._version}", *back_end], data)
         self._java = [*JAVA, f"-Dlog4j.configuration{'File' * self.has_pre_vote()}=file:{data / name}", "-cp", jars]
-        super().__init__(data, logs, settings)
+        super().__init__(data, logs, settings, roles)
 
     @classmethod
     def logged_elections(cls, logs):
@@ -136,6 +139,27 @@ class Kafka(Cluster):
         path = self.data / member / "meta.properties"
         path.write_text(re.sub("(?m)^cluster.id=.*", f"cluster.id={OTHER_CLUSTER_ID if foreign else CLUSTER_ID}",
                                path.read_text()))
+
+    def write_everywhere(self, leader):
+        return self.acknowledges(leader, "all") and len(self._partition(leader)["isrs"]) == len(MEMBERS)
+
+    def leads_data(self, member):
+        return self._partition(member)["leader"] == number(member)
+
+    def acknowledges(self, leader, level):
+        return self._kcat(leader, "-P", f"-Xacks={level}", "-Xmessage.timeout.ms=4000").returncode == 0
+
+    def _partition(self, member):
+        """Returns the metadata that `member` has of the only partition. The first request creates the topic."""
+        result = self._kcat(member, "-L", "-J")
+        if result.returncode == 0 and (partitions := json.loads(result.stdout)["topics"][0]["partitions"]):
+            return partitions[0]
+        raise ConnectionError(f"no metadata of the partition: {result.stdout}{result.stderr}")
+
+    def _kcat(self, member, *arguments):
+        return subprocess.run(["kcat", "-b", f"127.0.0.1:{self.ports(member)[1]}", "-t", "orders", *arguments],
+                              input="order\n", capture_output=True, text=True, timeout=60,
+                              env={"PATH": os.environ["PATH"]})
 
     def _configure(self, member):
         controller, broker = self.ports(member)

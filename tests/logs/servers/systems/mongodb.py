@@ -5,10 +5,11 @@ import json
 import socket
 import time
 
-from cluster import MEMBERS, Cluster, first_line, number
+from cluster import Cluster, first_line, number
 from polling import wait_for
 
 CLIENT_INTERVAL = 4.0
+ROLES = {"data": {}, "hidden": {"hidden": True, "priority": 0}, "arbiter": {"arbiterOnly": True}}
 
 
 def port(member):
@@ -24,6 +25,7 @@ class MongoDB(Cluster):
     durations = (16.0, 22.0)
     quiet_period = 5.0
     poll_interval = 0.2
+    write_levels = ("majority", "default")
     victory_line = "Election succeeded"
     signal_line = "Received signal"
 
@@ -39,11 +41,11 @@ class MongoDB(Cluster):
 
         self._errors = pymongo.errors.PyMongoError
         self._clients = {}
-        self._last_visit = dict.fromkeys(MEMBERS, 0.0)
+        self._last_visit = dict.fromkeys(self.members, 0.0)
         self._writes = 0
         flags = [setting for setting in self.settings if setting.startswith("-")]
         pairs = [setting.split("=", 1) for setting in self.settings if setting not in flags]
-        for member in MEMBERS:
+        for member in self.members:
             (self.data / member).mkdir()
             self.define(member, ["mongod", "--replSet=rs", f"--port={port(member)}", "--bind_ip=127.0.0.1",
                                  "--nounixsocket", f"--dbpath={member}", "--wiredTigerCacheSizeGB=0.25",
@@ -52,9 +54,10 @@ class MongoDB(Cluster):
             self.start(member)
             self._clients[member] = pymongo.MongoClient("127.0.0.1", port(member), directConnection=True,
                                                         serverSelectionTimeoutMS=1000, socketTimeoutMS=5000)
-        for member in MEMBERS:
+        for member in self.members:
             wait_for(member, lambda: self._command(member, "ping"))
-        members = [{"_id": index, "host": f"127.0.0.1:{port(member)}"} for index, member in enumerate(MEMBERS)]
+        members = [{"_id": index, "host": f"127.0.0.1:{port(member)}", **ROLES[self.roles.get(member, "data")]}
+                   for index, member in enumerate(self.members)]
         config = {"_id": "rs", "members": members, "settings": {name: json.loads(value) for name, value in pairs}}
         # On a busy machine, the command outlasts the client's timeout, and still succeeds.
         wait_for("the replica set", lambda: self._command("n1", "isMaster").get("setName")
@@ -66,8 +69,10 @@ class MongoDB(Cluster):
         return status["myState"] == 1, int(status["term"])
 
     def healthy(self, leader):
-        views = [self._command(member, "replSetGetStatus")["members"] for member in MEMBERS]
-        return all(sorted(peer["stateStr"] for peer in view) == ["PRIMARY", "SECONDARY", "SECONDARY"] for view in views)
+        views = [self._command(member, "replSetGetStatus")["members"] for member in self.members]
+        stores = self._count_data_members()
+        states = ["ARBITER"] * (len(self.members) - stores) + ["PRIMARY"] + ["SECONDARY"] * (stores - 1)
+        return all(sorted(peer["stateStr"] for peer in view) == states for view in views)
 
     def aliases(self, member):
         return [f"127.0.0.1:{port(member)}", f"{socket.gethostname()}:{port(member)}", str(port(member))]
@@ -76,10 +81,10 @@ class MongoDB(Cluster):
         self._command(leader, "replSetStepDown", 12, secondaryCatchUpPeriodSecs=4)
 
     def prefer(self, member):
-        leader = wait_for("a primary", lambda: next((peer for peer in MEMBERS if self.probe(peer)[0]), None))
+        leader = wait_for("a primary", lambda: next((peer for peer in self.members if self.probe(peer)[0]), None))
         config = self._command(leader, "replSetGetConfig")["config"]
         config["version"] += 1
-        for name, entry in zip(MEMBERS, config["members"]):
+        for name, entry in zip(self.members, config["members"]):
             entry["priority"] = 2 if name == member else 1
         self._command(leader, "replSetReconfig", config)
 
@@ -89,14 +94,22 @@ class MongoDB(Cluster):
                       database="shop")
 
     def write_everywhere(self, leader):
-        """Returns whether all members acknowledge a write within a second."""
-        reply = self._command(leader, "insert", "orders", documents=[{}], database="shop",
-                              writeConcern={"w": len(MEMBERS), "wtimeout": 1000})
-        return reply["n"] == 1 and "writeConcernError" not in reply
+        return self._insert(leader, writeConcern={"w": self._count_data_members(), "wtimeout": 1000})
+
+    def acknowledges(self, leader, level):
+        concern = {} if level == "default" else {"writeConcern": {"w": level}}
+        return self._insert(leader, maxTimeMS=4000, **concern)
 
     def has_write(self, member):
         return bool(self._command(member, "find", "orders", filter={"_id": self._writes},
                                   database="shop")["cursor"]["firstBatch"])
+
+    def _count_data_members(self):
+        return sum(self.roles.get(member) != "arbiter" for member in self.members)
+
+    def _insert(self, leader, **options):
+        reply = self._command(leader, "insert", "orders", documents=[{}], database="shop", **options)
+        return reply["n"] == 1 and "writeConcernError" not in reply
 
     def _visit(self, member):
         """Connects now and then, as applications do, so that a running member logs routine lines."""
