@@ -514,6 +514,9 @@ elector_bug_test_run (const ElectorBugTest *self, const ElectorPlan *plan, Elect
 
   /* Whether the program reports a commit index is known only after it has run. */
   applies &= (elector_plan_list_unchecked (plan) & own) == 0;
+  if ((own & (ELECTOR_PROPERTY_BIT (COMMIT_MAJORITY) | ELECTOR_PROPERTY_BIT (LEADER_COMPLETENESS))) != 0
+      && !self->is_warning && plan->config.protocol->script != NULL)
+    applies &= elector_script_has_reported_commit (plan->config.protocol->script);
   if (outcome != ELECTOR_FUZZ_VIOLATED)
     return outcome == ELECTOR_FUZZ_NOTHING_FOUND && applies ? ELECTOR_RETEST_PASSES : ELECTOR_RETEST_UNDECIDED;
   finding = report->findings->pdata[report->findings->len - 1];

@@ -151,7 +151,8 @@ class Edits(Case):
 """
         source = source.replace("self.disk.term = 0", "self.disk.term, self.disk.log = 0, []")
         source = source.replace("self.beat()", "self.disk.log = [term]; self.commit_index = 1; self.beat()")
-        self.check(self.write(source), [(source.replace("commit_index", "done"), "undecided")])
+        for program in source, source.replace("client_write", "idle"):
+            self.check(self.write(program), [(program.replace("commit_index", "done"), "undecided")])
 
     def test_flood(self):
         source = f"{BULLY}\n    def recover(self):\n        self.after(0.00001, self.recover)\n"
