@@ -2143,6 +2143,14 @@ N_("Send to self.next or self.previous, and skip only nodes that do not answer."
 N_("etcd 3.5 and later; for 3.4, set pre-vote=false")
 /* Translators: limits of [preset] in the preset etcd */
 N_("The model has no disk. A slow fsync acts like a pause, and also lengthens an election.")
+/* Translators: singular of [role voter] in the preset etcd */
+N_("voter")
+/* Translators: plural of [role voter] in the preset etcd */
+N_("voters")
+/* Translators: singular of [role learner] in the preset etcd */
+N_("learner")
+/* Translators: plural of [role learner] in the preset etcd */
+N_("learners")
 /* Translators: summary of [setting election-timeout] in the preset etcd */
 N_("how long a follower waits for its leader: at random, from one heartbeat less to almost twice as long")
 /* Translators: summary of [setting heartbeat-interval] in the preset etcd */
@@ -2154,14 +2162,28 @@ N_("election-timeout must be at least 5 times heartbeat-interval")
 /* Translators: because of [refusal 2] in the preset etcd */
 N_("election-timeout must be at most 50000")
 /* Translators: because of [limit 1] in the preset etcd */
-N_("Processing takes no time in the model, so a real transfer of leadership takes longer.")
+N_("A transfer takes three message delays. On loopback, real stops took 1 to 10 ms.")
 /* Translators: title of [preset] in the preset kafka-partition */
 N_("Kafka partition")
 /* Translators: summary of [preset] in the preset kafka-partition */
 N_("the brokers of one Kafka 4 partition, and their controller")
+/* Translators: scope of [preset] in the preset kafka-partition */
+N_("This is about the producers of one partition, which each replica holds. Consumers also need the "
+   "offsets topic.")
 /* Translators: limits of [preset] in the preset kafka-partition */
-N_("No client writes, so these figures do not show what acks, min.insync.replicas or unclean elections "
-   "do to your data.")
+N_("These figures show when writes succeed, but not which ones acks=1 or an unclean election can lose.")
+/* Translators: singular of [role replica] in the preset kafka-partition */
+N_("replica")
+/* Translators: plural of [role replica] in the preset kafka-partition */
+N_("replicas")
+/* Translators: singular of [role controller] in the preset kafka-partition */
+N_("controller")
+/* Translators: plural of [role controller] in the preset kafka-partition */
+N_("controllers")
+/* Translators: singular of [role combined] in the preset kafka-partition */
+N_("combined node")
+/* Translators: plural of [role combined] in the preset kafka-partition */
+N_("combined nodes")
 /* Translators: summary of [setting broker.session.timeout.ms] in the preset kafka-partition */
 N_("how long the controller waits for a heartbeat before it fences the broker")
 /* Translators: summary of [setting broker.heartbeat.interval.ms] in the preset kafka-partition */
@@ -2181,8 +2203,11 @@ N_("the controller appoints a broker that is out of sync if no other is availabl
 /* Translators: because of [refusal 1] in the preset kafka-partition */
 N_("replica.fetch.wait.max.ms must not exceed replica.lag.time.max.ms")
 /* Translators: because of [limit 1] in the preset kafka-partition */
-N_("With acks=all, writes wait for any lost replica until its session expires. Kafka checks sessions "
-   "only periodically, which adds up to an eighth of broker.session.timeout.ms.")
+N_("With acks=all, writes wait for any lost replica until its session expires or it has lagged for too "
+   "long. Kafka checks sessions only periodically, which adds up to an eighth of "
+   "broker.session.timeout.ms.")
+/* Translators: because of [limit 2] in the preset kafka-partition */
+N_("Processing takes no time in the model, so a real transfer of leadership takes longer.")
 /* Translators: title of [preset] in the preset kafka */
 N_("Kafka controllers")
 /* Translators: summary of [preset] in the preset kafka */
@@ -2196,14 +2221,28 @@ N_("how long a follower waits for its leader")
 /* Translators: summary of [setting controller.quorum.election.timeout.ms] in the preset kafka */
 N_("how long a candidate waits for votes")
 /* Translators: because of [limit 1] in the preset kafka */
-N_("Real controllers took 0.4 to 0.6 s on a busy host.")
+N_("Real controllers on a busy host took 0.2 to 1.6 s from the signal.")
 /* Translators: title of [preset] in the preset kubernetes */
 N_("Kubernetes")
 /* Translators: summary of [preset] in the preset kubernetes */
 N_("controllers that share a Kubernetes Lease through client-go")
+/* Translators: scope of [preset] in the preset kubernetes */
+N_("A candidate is assumed to use any API server that it reaches.")
 /* Translators: limits of [preset] in the preset kubernetes */
 N_("The renew deadline runs only during a renewal. A real leader whose pause begins during one may give "
    "up after that deadline.")
+/* Translators: singular of [role candidate] in the preset kubernetes */
+N_("candidate")
+/* Translators: plural of [role candidate] in the preset kubernetes */
+N_("candidates")
+/* Translators: singular of [role etcd] in the preset kubernetes */
+N_("etcd member")
+/* Translators: plural of [role etcd] in the preset kubernetes */
+N_("etcd members")
+/* Translators: singular of [role stacked] in the preset kubernetes */
+N_("stacked node")
+/* Translators: plural of [role stacked] in the preset kubernetes */
+N_("stacked nodes")
 /* Translators: summary of [setting leader-elect-lease-duration] in the preset kubernetes */
 N_("how long the lease must stay unchanged before another node may take it")
 /* Translators: summary of [setting leader-elect-renew-deadline] in the preset kubernetes */
@@ -2217,14 +2256,35 @@ N_("the lease duration must exceed the renew deadline")
 /* Translators: because of [refusal 2] in the preset kubernetes */
 N_("the renew deadline must exceed 1.2 times the retry period")
 /* Translators: because of [limit 1] in the preset kubernetes */
-N_("If requests to the API server vanish instead of failing, a real holder gives up sooner: after 5 to 7"
-   " s with the defaults, not 8 to 10 s. Until it gives up, it counts as working here, although a "
-   "controller could do little.")
+N_("If requests to the API server vanish instead of failing, a real holder survives only shorter "
+   "outages: 5 to 7 s with the defaults, not 8 to 10 s. Until a holder gives up, it counts as working "
+   "here, although a controller could do little.")
+/* Translators: because of [limit 2] in the preset kubernetes */
+N_("ReleaseOnCancel shortens a stop: without it, the others wait for the lease to expire.")
 /* Translators: summary of [preset] in the preset mongodb */
 N_("a MongoDB replica set with equal priorities, under writes")
+/* Translators: counted of [preset] in the preset mongodb */
+N_("After a silent loss of its primary, a real PSA set with the defaults elected in 21 s in four of five"
+   " trials, twice as slowly as three data members.")
 /* Translators: limits of [preset] in the preset mongodb */
 N_("A simulated client writes every 100 ms, so a longer heartbeatIntervalMillis changes nothing. Without"
    " writes, a real MongoDB survives more pauses than the model does.")
+/* Translators: singular of [role data] in the preset mongodb */
+N_("data member")
+/* Translators: plural of [role data] in the preset mongodb */
+N_("data members")
+/* Translators: singular of [role hidden] in the preset mongodb */
+N_("hidden member")
+/* Translators: plural of [role hidden] in the preset mongodb */
+N_("hidden members")
+/* Translators: singular of [role arbiter] in the preset mongodb */
+N_("arbiter")
+/* Translators: plural of [role arbiter] in the preset mongodb */
+N_("arbiters")
+/* Translators: singular of [role non-voter] in the preset mongodb */
+N_("non-voter")
+/* Translators: plural of [role non-voter] in the preset mongodb */
+N_("non-voters")
 /* Translators: summary of [setting electionTimeoutMillis] in the preset mongodb */
 N_("how long a secondary waits for its primary")
 /* Translators: because of [limit 1] in the preset mongodb */
@@ -2238,13 +2298,24 @@ N_("a ZooKeeper ensemble, with the defaults of its sample configuration")
 /* Translators: limits of [preset] in the preset zookeeper */
 N_("Processing takes no time in the model. On a busy host, an election can take a few tenths of a second"
    " longer.")
+/* Translators: limits of [preset] in the preset zookeeper */
+N_("Followers catch up at once in the model. A large snapshot can outlast initLimit, and then the "
+   "election starts again.")
+/* Translators: singular of [role participant] in the preset zookeeper */
+N_("participant")
+/* Translators: plural of [role participant] in the preset zookeeper */
+N_("participants")
+/* Translators: singular of [role observer] in the preset zookeeper */
+N_("observer")
+/* Translators: plural of [role observer] in the preset zookeeper */
+N_("observers")
 /* Translators: summary of [setting tickTime] in the preset zookeeper */
 N_("the length of a tick; the leader pings twice in each")
 /* Translators: summary of [setting syncLimit] in the preset zookeeper */
 N_("how many ticks a follower waits for its leader")
 /* Translators: because of [limit 1] in the preset zookeeper */
-N_("Real servers took 0.5 to 0.8 s. On an overloaded host, 4 of 20 took 22 to 23 s: the follower gave up"
-   " connecting, and the winner waited for initLimit.")
+N_("Real servers took 0.7 to 1.0 s after a stop, and 0.2 to 0.7 s after a kill. On an overloaded host, 4"
+   " of 20 took 22 to 23 s: the follower gave up connecting, and the winner waited for initLimit.")
 /* Translators: name of a condition of Find Bugs */
 N_("Without faults")
 /* Translators: name of a condition of Find Bugs */

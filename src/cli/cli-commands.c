@@ -84,7 +84,7 @@ const ElectorCliCommand elector_cli_commands[] = {
 static const char *const groups[][2] = {
   { N_ ("Options:"), "" },
   { N_ ("What to run:"),
-    " algorithm preset nodes sites fault set rule no-rule until duration seed ids down logs zxids branch " },
+    " algorithm preset nodes sites members fault set rule no-rule until duration seed ids down logs zxids branch " },
   { N_ ("Bounds of the search:"), " max-terms max-timeouts crashes cuts writes pending losses duplicates no-recovery "
                                   "partition heal unbounded " },
   { N_ ("Method of the search:"), " exact no-symmetry no-reductions merge-ticks no-merge-ticks memory " },

@@ -18,12 +18,16 @@
 #include "run/run-file.h"
 #include "run/scenario-names.h"
 #include "run/scenario-preset.h"
+#include "script/script.h"
 
 #include <glib/gi18n.h>
 #include <stdio.h>
 #include <string.h>
 
 #define MAX_JOBS 1024
+
+/* The steps of a program that reads the clock cannot be cached, so its forecast has fewer runs by default. */
+#define CLOCK_RUNS 20
 
 typedef struct
 {
@@ -37,6 +41,7 @@ typedef struct
   char *jobs;
   char *format_text;
   char *shard;
+  char *members;
 
   GStrv untimed;       /* the faults that strike at a random moment, or NULL */
   gboolean is_sweep;   /* it is made of the options, and has no name or file */
@@ -69,10 +74,16 @@ describe_forecast (void)
   GString *text = g_string_new (_("Says what a cluster survives, and how long each failure leaves it without a\n"
                                   "working leader. --set takes the product’s own settings, which\n"
                                   "“elector-cli list presets” shows. One list of values in --nodes or --set is\n"
-                                  "compared. Arbiters, observers and weights are not modeled. The products:"));
+                                  "compared. The products, with their roles for --members:"));
 
   for (guint i = 0; elector_preset_get (i) != NULL; i++)
-    g_string_append_printf (text, "\n  %-16s %s", elector_preset_get (i)->id, _(elector_preset_get (i)->summary));
+    {
+      const ElectorSystemPreset *preset = elector_preset_get (i);
+
+      g_string_append_printf (text, "\n  %-16s %s\n%21s", preset->id, _(preset->summary), "");
+      for (guint role = 0; role < preset->n_roles; role++)
+        g_string_append_printf (text, "%s%s", role > 0 ? ", " : "", preset->roles[role].id);
+    }
   return g_string_free (text, FALSE);
 }
 
@@ -102,6 +113,8 @@ parse_options (Options *self, gboolean is_forecast, int *argc, char ***argv, GEr
          "together"), N_("FAULT") },
     { "nodes", 'n', 0, G_OPTION_ARG_STRING, &self->scenario.nodes,
       N_("Cluster size: a product’s members (3), or an algorithm’s nodes (5)"), N_("N") },
+    { "members", 0, 0, G_OPTION_ARG_STRING, &self->members,
+      N_("Members by site and role, like “East: 2 data | West: 2 data | Cloud: arbiter”"), N_("MEMBERS") },
     { "until", 'u', 0, G_OPTION_ARG_STRING, &self->scenario.until,
       N_("For how long a fault without an end is watched"), N_("TIME") },
     G_OPTION_ENTRY_NULL
@@ -705,12 +718,29 @@ wants_forecast (const Options *options, const ElectorExperiment *experiment)
   return are_presets || options->untimed != NULL;
 }
 
+static void
+reduce_runs (ElectorExperiment *experiment)
+{
+  for (guint i = 0; i < experiment->settings->len && experiment->n_runs > CLOCK_RUNS; i++)
+    {
+      const ElectorProtocol *protocol = elector_scenario_get_config (elector_experiment_get_setting (experiment, i)->scenario)->protocol;
+
+      if (protocol->script == NULL || !elector_protocol_reads_clock (protocol))
+        continue;
+      experiment->n_runs = CLOCK_RUNS;
+      g_printerr (_("%s reads the clock, which makes its runs slow, so it gets %u; --runs changes that.\n"), protocol->id,
+                  experiment->n_runs);
+    }
+}
+
 static int
-answer (const Options *options, const ElectorExperiment *experiment, GError **error)
+answer (const Options *options, ElectorExperiment *experiment, GError **error)
 {
   ElectorCliForecast question = { experiment, options->untimed, 0, (guint) options->n_jobs, options->format,
-                                  !options->scenario.prefers_preset };
+                                  !options->scenario.prefers_preset, &options->scenario, options->members };
 
+  if (options->runs == NULL)
+    reduce_runs (experiment);
   if (options->scenario.until != NULL)
     question.until = elector_scenario_get_until (elector_experiment_get_setting (experiment, 0)->scenario);
   return elector_cli_forecast_answer (question, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;
@@ -732,6 +762,22 @@ elector_cli_experiment (int argc, char **argv, GError **error)
   return wants_forecast (&options, experiment) ? answer (&options, experiment, error) : make (experiment, &options, error);
 }
 
+/* Replaces the error of a file that was never meant as a scenario. */
+static void
+explain_foreign_file (const char *name, GError **error)
+{
+  g_autoptr (GFile) file = g_file_new_for_commandline_arg (name);
+  gsize length = 0;
+  g_autofree char *data = elector_scenario_load_text (file, &length, NULL);
+
+  if (data == NULL || g_str_has_suffix (name, ".elector") || elector_run_file_has_group (data, (gssize) length, "scenario"))
+    return;
+  g_clear_error (error);
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                  _("%s is no scenario, and a forecast reads no product’s files: name the product, and give its settings with "
+                    "--set and its members with --members"), name);
+}
+
 /* Gathers the systems of "forecast" in algorithms. An operand that names a scenario, and no product, stays. */
 static gboolean
 take_systems (Options *self, GError **error)
@@ -751,6 +797,9 @@ take_systems (Options *self, GError **error)
         g_autoptr (GPtrArray) presets = elector_cli_names_list ("presets");
         g_autofree char *list = elector_cli_names_join (presets);
 
+        explain_foreign_file (*name, error);
+        if (*error != NULL)
+          return FALSE;
         if (name != self->algorithms && rest != NULL && rest[1] != NULL && self->scenario.faults != NULL)
           return elector_cli_words_refuse_stray (*name, error);
         return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
@@ -778,7 +827,11 @@ elector_cli_forecast (int argc, char **argv, GError **error)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--measure and --shard belong to “elector-cli experiment”"));
   take_sweeps (&options);
   take_untimed_faults (&options);
+  if (options.members != NULL && options.scenario.nodes == NULL && g_regex_match_simple ("^\\d+(,\\d+)*$", options.members, 0, 0))
+    options.scenario.nodes = g_steal_pointer (&options.members);
   experiment = elector_cli_make_sweep (&options.scenario, options.algorithms, NULL, TRUE, error);
+  if (experiment == NULL && options.scenario.rest != NULL)
+    explain_foreign_file (options.scenario.rest[0], error);
   if (experiment == NULL || !read_options (&options, experiment, error))
     return ELECTOR_CLI_USAGE;
   return answer (&options, experiment, error);

@@ -16,7 +16,7 @@
 static void
 take_line (ElectorCliStyle style, const char *prefix, char *text)
 {
-  if (text != NULL)
+  if (text != NULL && *text != '\0')
     elector_cli_print_line (style, prefix, text);
   g_free (text);
 }
@@ -125,9 +125,9 @@ add_footnote (char *text, const char *limit, GPtrArray *footnotes)
 static char *
 format_briefly (const ElectorForecastRow *row, ElectorTime outage)
 {
-  g_autofree char *time = outage != ELECTOR_NEVER ? elector_format_measured (outage) : NULL;
+  g_autofree char *time = elector_forecast_format_outage (&(ElectorForecastRow) { .limit = row->limit }, outage);
 
-  return time != NULL ? g_strconcat (row->limit != NULL ? "≥ " : "", time, NULL) : g_strdup (_ ("no end"));
+  return time != NULL ? g_strconcat (row->may_be_longer ? "≥ " : "", time, NULL) : g_strdup (_ ("no end"));
 }
 
 static void
@@ -157,7 +157,7 @@ print_row (const GPtrArray *lines, guint line, const ElectorForecastRow *row)
   if (!is_beside)
     print_line (lines, line, 2);
   if (row->reason != NULL)
-    elector_cli_print_line (row->outcome > ELECTOR_FORECAST_UNKNOWN ? ELECTOR_CLI_BAD : ELECTOR_CLI_NOTABLE,
+    elector_cli_print_line (row->outcome > ELECTOR_FORECAST_DEGRADED ? ELECTOR_CLI_BAD : ELECTOR_CLI_NOTABLE,
                             is_beside ? text : "  ", row->reason);
 }
 
@@ -170,7 +170,7 @@ print_failures (const ElectorCliForecast *self, const ElectorForecast *forecast,
   GPtrArray *cells = add_line (lines, g_strdup (_ ("If")));
   const char *const headings[] = { "", _ ("Outages"), _ ("median"), "p99", _ ("Defaults") };
 
-  for (guint i = 0; i < G_N_ELEMENTS (headings) - (defaults == NULL); i++)
+  for (guint i = 0; forecast->n_runs > 0 && i < G_N_ELEMENTS (headings) - (defaults == NULL); i++)
     g_ptr_array_add (cells, g_strdup (headings[i]));
   for (const ElectorForecastRow *row = forecast->rows; row < forecast->rows + forecast->n_rows; row++)
     {
@@ -192,18 +192,19 @@ print_setting (const ElectorCliForecast *self, const ElectorForecast *forecast, 
   g_autofree char *watched = elector_format_duration (MAX (forecast->rows[0].watched, self->until));
 
   take_line (ELECTOR_CLI_HEADLINE, "", elector_forecast_format_headline (forecast));
-  take_line (ELECTOR_CLI_PLAIN, "", elector_forecast_format_subject (forecast->scenario));
+  take_line (ELECTOR_CLI_PLAIN, "", elector_forecast_format_subject (forecast->scenario, forecast->deployment));
   take_line (ELECTOR_CLI_NOTABLE, "",
              elector_config_format_lease_warning (elector_scenario_get_config (forecast->scenario)));
   g_print ("\n");
   print_failures (self, forecast, defaults, footnotes);
   g_print ("\n");
-  if (forecast->rows[0].watched > 0 || self->until > 0)
+  if (forecast->n_runs > 0 && (forecast->rows[0].watched > 0 || self->until > 0))
     take_line (ELECTOR_CLI_PLAIN, "",
                g_strdup_printf (self->until > 0 ? _ ("Faults without an end were watched for %s.")
                                                 : _ ("Your faults were watched for %s; --until changes that."),
                                 watched));
   take_line (ELECTOR_CLI_PLAIN, "", elector_forecast_format_method (forecast));
+  take_line (ELECTOR_CLI_PLAIN, "", elector_forecast_format_scope (forecast));
   g_print ("\n");
 }
 
@@ -310,6 +311,8 @@ elector_cli_forecast_print_text (const ElectorCliForecast *self)
   for (guint i = 0; i < n; i++)
     print_setting (self, self->forecasts->pdata[i], n < self->forecasts->len ? self->forecasts->pdata[n] : NULL,
                    footnotes);
+  if (((const ElectorForecast *) self->forecasts->pdata[0])->n_runs == 0)
+    return;
   print_bounds (self, footnotes);
   g_print ("\n");
   print_notes (self, footnotes);

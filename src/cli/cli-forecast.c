@@ -60,6 +60,7 @@ make_row (const ElectorCliForecast *self, guint i)
   const ElectorSystemPreset *preset = elector_cli_get_preset (forecast->scenario);
   const char *name =
       i < self->experiment->settings->len ? elector_experiment_get_setting (self->experiment, i)->name : "defaults";
+  gboolean has_pauses = forecast->n_runs > 0;
   gboolean has_server = forecast->server.n_points > 0;
   json_t *row =
       json_pack ("{s:o, s:s?}", "name", elector_json_string (name), "preset", preset != NULL ? preset->id : NULL);
@@ -69,9 +70,9 @@ make_row (const ElectorCliForecast *self, guint i)
   json_object_set_new (row, "late", json_integer (forecast->n_late));
   json_object_set_new (row, "failover_p50_us", time_to_json (forecast->failover_p50));
   json_object_set_new (row, "failover_p99_us", time_to_json (forecast->failover_p99));
-  json_object_set_new (row, "pause_survived_us", time_to_json (forecast->pause.survived));
-  json_object_set_new (row, "pause_deposed_us", time_to_json (forecast->pause.deposed));
-  json_object_set_new (row, "pause_step_us", time_to_json (forecast->pause.step));
+  json_object_set_new (row, "pause_survived_us", has_pauses ? time_to_json (forecast->pause.survived) : json_null ());
+  json_object_set_new (row, "pause_deposed_us", has_pauses ? time_to_json (forecast->pause.deposed) : json_null ());
+  json_object_set_new (row, "pause_step_us", has_pauses ? time_to_json (forecast->pause.step) : json_null ());
   json_object_set_new (row, "fault", elector_json_string (self->fault));
   json_object_set_new (row, "fault_deposed",
                        self->fault != NULL ? json_integer (forecast->asked.n_deposed) : json_null ());
@@ -86,7 +87,7 @@ make_row (const ElectorCliForecast *self, guint i)
 static json_t *
 make_failure (const ElectorForecast *forecast, const ElectorForecastRow *row)
 {
-  const ElectorConfig *config = elector_scenario_get_config (forecast->scenario);
+  const ElectorSites *sites = elector_forecast_get_sites (forecast);
   json_t *object = json_pack ("{s:s, s:s, s:i}", "id", elector_loss_kind_to_id (row->kind), "outcome",
                               elector_forecast_outcome_to_id (row->outcome), "interrupted", (int) row->n_interrupted);
 
@@ -94,17 +95,28 @@ make_failure (const ElectorForecast *forecast, const ElectorForecastRow *row)
   json_object_set_new (object, "p99_us", time_to_json (row->p99));
   json_object_set_new (object, "count", row->count > 0 ? json_integer (row->count) : json_null ());
   json_object_set_new (object, "site",
-                       elector_json_string (row->site > 0 ? elector_config_name_site (config, row->site) : NULL));
+                       elector_json_string (row->site > 0 ? elector_sites_get_name (sites, row->site) : NULL));
   json_object_set_new (object, "watched_us", row->watched > 0 ? json_integer (row->watched) : json_null ());
   json_object_set_new (object, "reason", elector_json_string (row->reason));
   json_object_set_new (object, "limit", elector_json_string (row->limit));
+  json_object_set_new (object, "role", elector_json_string (row->role != NULL ? row->role->id : NULL));
+  json_object_set_new (object, "runs", json_integer (row->n_runs));
   return object;
+}
+
+static json_t *
+members_to_json (const ElectorForecast *forecast)
+{
+  return elector_json_take_string (
+      forecast->deployment != NULL ? elector_deployment_format (forecast->deployment, FALSE) : NULL);
 }
 
 static void
 add_failures (json_t *object, const ElectorForecast *forecast)
 {
   json_t *failures = json_array ();
+  g_autofree char *method = elector_forecast_format_method (forecast);
+  g_autofree char *scope = elector_forecast_format_scope (forecast);
 
   for (const ElectorForecastRow *row = forecast->rows; row < forecast->rows + forecast->n_rows; row++)
     {
@@ -114,12 +126,15 @@ add_failures (json_t *object, const ElectorForecast *forecast)
         json_object_del (failure, "count");
       if (row->site == 0)
         json_object_del (failure, "site");
-      json_object_set_new (failure, "scenario", elector_json_take_string (elector_scenario_to_data (row->example)));
+      json_object_set_new (
+          failure, "scenario",
+          elector_json_take_string (row->example != NULL ? elector_scenario_to_data (row->example) : NULL));
       json_array_append_new (failures, failure);
     }
   json_object_set_new (object, "headline", elector_json_take_string (elector_forecast_format_headline (forecast)));
-  json_object_set_new (object, "method", elector_json_take_string (elector_forecast_format_method (forecast)));
+  json_object_set_new (object, "method", elector_json_take_string (g_strstrip (g_strjoin (" ", method, scope, NULL))));
   json_object_set_new (object, "failures", failures);
+  json_object_set_new (object, "members", members_to_json (forecast));
 }
 
 static void
@@ -151,7 +166,7 @@ print_json (const ElectorCliForecast *self)
 
   for (guint i = 0; i < self->forecasts->len; i++)
     {
-      ElectorScenario *scenario = get_forecast (self, i)->scenario;
+      ElectorScenario *scenario = self->recipes->pdata[i];
       json_t *object = json_object ();
 
       elector_cli_add_recipe (object, scenario, self->experiment->seed, NULL);
@@ -194,13 +209,16 @@ print_csv (const ElectorCliForecast *self)
   for (guint i = 0; i < self->forecasts->len; i++)
     {
       const ElectorForecast *forecast = get_forecast (self, i);
-      g_autofree char *recipe = elector_recipe_format (forecast->scenario, self->experiment->seed, NULL);
+      g_autofree char *recipe = elector_recipe_format (self->recipes->pdata[i], self->experiment->seed, NULL);
       g_autoptr (json_t) cells = make_row (self, i);
 
       for (guint k = 0; k < (self->is_experiment ? 1 : forecast->n_rows); k++)
         {
           if (!self->is_experiment)
-            json_object_update_new (cells, make_failure (forecast, &forecast->rows[k]));
+            {
+              json_object_update_new (cells, make_failure (forecast, &forecast->rows[k]));
+              json_object_set_new (cells, "members", members_to_json (forecast));
+            }
           print_csv_line (recipe, cells, i + k == 0);
         }
     }
@@ -224,20 +242,21 @@ show_progress (guint n_done, gpointer data)
   if (g_get_monotonic_time () - self->shown_at < 100 * G_TIME_SPAN_MILLISECOND)
     return;
   self->shown_at = g_get_monotonic_time ();
-  text = g_strdup_printf (_ ("Run %u of %u: %s"), n_done, self->n_runs, self->subject);
+  text = g_strdup_printf (_ ("Run %u of %u: %s"), n_done, MAX (n_done, self->n_runs), self->subject);
   elector_cli_show_status (text);
 }
 
 static gboolean
-add_forecast (ElectorCliForecast *self, ElectorScenario *scenario, GError **error)
+make_forecast (ElectorCliForecast *self, ElectorScenario *scenario, const ElectorDeployment *deployment, GError **error)
 {
-  g_autofree char *subject = elector_forecast_format_subject (scenario);
+  g_autofree char *subject = elector_forecast_format_subject (scenario, deployment);
   Progress progress = { subject, self->experiment->n_runs };
   ElectorForecastPlan plan = { .n_runs = progress.n_runs,
                                .n_jobs = self->n_jobs,
                                .until = self->until,
                                .progress = show_progress,
-                               .progress_data = &progress };
+                               .progress_data = &progress,
+                               .deployment = deployment };
   ElectorForecast *forecast = NULL;
   ElectorScenarioParts parts;
   g_autoptr (GArray) faults = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
@@ -266,13 +285,34 @@ add_forecast (ElectorCliForecast *self, ElectorScenario *scenario, GError **erro
   return forecast != NULL;
 }
 
+/* Without --members, the recipe has the nodes that were asked for, even if only some of them vote. */
+static gboolean
+add_forecast (ElectorCliForecast *self, ElectorScenario *scenario, GError **error)
+{
+  ElectorDeployment deployment;
+  g_autoptr (ElectorScenario) model = elector_cli_forecast_deploy (self, scenario, &deployment, error);
+
+  if (model == NULL)
+    return FALSE;
+  if (self->forecasts->len < self->experiment->settings->len)
+    elector_cli_forecast_warn_of_members (self, model);
+  g_ptr_array_add (self->recipes, g_object_ref (self->members != NULL ? model : scenario));
+  return make_forecast (self, model, deployment.preset != NULL ? &deployment : NULL, error);
+}
+
 static void
-warn_of_size (const ElectorExperiment *experiment)
+warn_of_size (const ElectorCliForecast *self)
 {
   g_autofree char *text = NULL;
 
-  for (guint i = experiment->settings->len; text == NULL && i > 0; i--)
-    text = elector_forecast_format_slowness (elector_experiment_get_setting (experiment, i - 1)->scenario);
+  for (guint i = self->experiment->settings->len; text == NULL && i > 0; i--)
+    {
+      ElectorScenario *scenario = elector_experiment_get_setting (self->experiment, i - 1)->scenario;
+      g_autoptr (ElectorScenario) model =
+          elector_cli_forecast_deploy (self, scenario, &(ElectorDeployment) { 0 }, NULL);
+
+      text = model != NULL ? elector_forecast_format_slowness (model) : NULL;
+    }
   if (text != NULL)
     g_printerr ("%s %s\n", text, _ ("Ctrl+C stops it, and --runs=20 shortens it."));
 }
@@ -282,21 +322,23 @@ elector_cli_forecast_answer (ElectorCliForecast self, GError **error)
 {
   const ElectorExperiment *experiment = self.experiment;
   g_autoptr (GPtrArray) forecasts = g_ptr_array_new_with_free_func ((GDestroyNotify) elector_forecast_unref);
+  g_autoptr (GPtrArray) recipes = g_ptr_array_new_with_free_func (g_object_unref);
   g_autofree char *faults = self.faults != NULL ? g_strjoinv ("; ", self.faults) : NULL;
   ElectorScenario *first = elector_experiment_get_setting (experiment, 0)->scenario;
   g_autoptr (ElectorScenario) defaults = NULL;
   g_autoptr (GError) warning = NULL;
 
   self.forecasts = forecasts;
+  self.recipes = recipes;
   self.fault = faults;
-  warn_of_size (experiment);
+  warn_of_size (&self);
   for (guint i = 0; i < experiment->settings->len; i++)
     if (!add_forecast (&self, elector_experiment_get_setting (experiment, i)->scenario, error))
       return experiment->settings->len > 1
              && elector_cli_blame (elector_experiment_get_setting (experiment, i)->name, error);
   if (elector_cli_is_rehearsal ())
     return TRUE;
-  if (experiment->settings->len == 1 && elector_cli_get_preset (first) != NULL)
+  if (experiment->settings->len == 1 && elector_cli_get_preset (first) != NULL && get_forecast (&self, 0)->n_runs > 0)
     defaults = elector_scenario_new_with_defaults (first);
   /* The defaults may fail where the settings do not, as with a long latency. */
   if (defaults != NULL && !add_forecast (&self, defaults, &warning))

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cli/cli.h"
+#include "experiments/deployment/deployment.h"
 
 typedef struct
 {
@@ -15,14 +16,25 @@ typedef struct
   guint n_jobs;
   ElectorCliFormat format;
   gboolean is_experiment; /* That command also prints the failover, and its CSV has one line for each setting. */
+  const ElectorCliScenario *options;
+  const char *members; /* the value of --members, or NULL */
 
   /* The answer. */
+  GPtrArray *recipes;   /* the scenario that each forecast reports */
   GPtrArray *forecasts; /* one for each setting, and then perhaps that of the defaults */
   const char *fault;    /* all faults in one text, or NULL */
 } ElectorCliForecast;
 
 gboolean elector_cli_forecast_answer (ElectorCliForecast self, GError **error);
 void elector_cli_forecast_print_text (const ElectorCliForecast *self);
+
+/* Applies --members, or the product's limit on voters (cli-forecast-members.c). Returns the scenario to simulate.
+ * If neither applies, the deployment gets no preset. */
+ElectorScenario *elector_cli_forecast_deploy (const ElectorCliForecast *self, ElectorScenario *scenario,
+                                              ElectorDeployment *deployment, GError **error);
+
+/* Warns of members that the options leave in doubt. */
+void elector_cli_forecast_warn_of_members (const ElectorCliForecast *self, ElectorScenario *scenario);
 
 /* Returns the preset that a scenario began as, or NULL. */
 const ElectorSystemPreset *elector_cli_get_preset (ElectorScenario *scenario);

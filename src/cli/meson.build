@@ -9,6 +9,7 @@ cli_sources = files(
   'cli-diagnosis-json.c',
   'cli-draw.c',
   'cli-experiment.c',
+  'cli-forecast-members.c',
   'cli-forecast-text.c',
   'cli-forecast.c',
   'cli-fuzz.c',

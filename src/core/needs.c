@@ -142,13 +142,47 @@ elector_need_can_commit (const ElectorTopology *topology, guint leader)
     }
 }
 
+/* Whether a leader reaches a majority that has not left it behind. Without terms, a node has once it no longer follows.
+ */
+static gboolean
+has_majority (const ElectorTopology *topology, guint leader)
+{
+  gboolean has_terms = (topology->config->protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0;
+  guint32 term = elector_topology_get_status (topology, leader)->term;
+  guint n_helpers = 0;
+
+  for (guint other = 1; other <= topology->config->n_nodes; other++)
+    {
+      const ElectorStatus *status = elector_topology_get_status (topology, other);
+
+      n_helpers += (has_terms ? status->term <= term : status->leader == leader)
+                   && elector_topology_connects (topology, leader, other);
+    }
+  return n_helpers >= elector_config_get_majority (topology->config);
+}
+
+/* If a majority supports another leader of the same term or an earlier one, this one cannot have won a majority. It
+ * has then shown that it acts without one, and counts too. */
+gboolean
+elector_need_has_quorum (const ElectorTopology *topology, guint leader)
+{
+  guint32 term = elector_topology_get_status (topology, leader)->term;
+
+  for (guint node = 1; node <= topology->config->n_nodes; node++)
+    {
+      const ElectorStatus *status = elector_topology_get_status (topology, node);
+
+      if (elector_status_leads (status) && status->term <= term && has_majority (topology, node))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 gboolean
 elector_need_works (const ElectorTopology *topology, guint node, gconstpointer state)
 {
   const ElectorConfig *config = topology->config;
   const ElectorStatus *own = elector_topology_get_status (topology, node);
-  gboolean has_terms = (config->protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0;
-  guint n_helpers = 0;
 
   if (!elector_status_leads (own))
     return FALSE;
@@ -161,14 +195,5 @@ elector_need_works (const ElectorTopology *topology, guint node, gconstpointer s
   if ((config->protocol->fields >> ELECTOR_FIELD_LOG_LENGTH & 1) == 0
       && elector_config_get_need (config) != ELECTOR_NEED_MAJORITY)
     return TRUE;
-
-  /* Without terms, a node has left the leader behind once it no longer follows it. */
-  for (guint other = 1; other <= config->n_nodes; other++)
-    {
-      const ElectorStatus *status = elector_topology_get_status (topology, other);
-
-      n_helpers += (has_terms ? status->term <= own->term : status->leader == node)
-                   && elector_topology_connects (topology, node, other);
-    }
-  return n_helpers >= elector_config_get_majority (config);
+  return has_majority (topology, node);
 }

@@ -60,3 +60,6 @@ gboolean elector_need_can_commit (const ElectorTopology *topology, guint leader)
 /* Whether a node leads and can commit, counting only the nodes that have not left it behind. A lock's holder works
  * until it steps down. state is the node's own, or NULL if that is unknown. */
 gboolean elector_need_works (const ElectorTopology *topology, guint node, gconstpointer state);
+
+/* Whether a leader with terms but without a log would work if it needed a majority, as in Raft. */
+gboolean elector_need_has_quorum (const ElectorTopology *topology, guint leader);

@@ -13,8 +13,8 @@
 /* Up to so many nodes of a site are named in an error. */
 #define MAX_NAMED 12
 
-static const char *
-get_name (const ElectorSites *self, guint site)
+const char *
+elector_sites_get_name (const ElectorSites *self, guint site)
 {
   g_autofree char *name = NULL;
 
@@ -28,7 +28,7 @@ get_name (const ElectorSites *self, guint site)
 const char *
 elector_config_name_site (const ElectorConfig *self, guint site)
 {
-  return get_name (elector_config_get_sites (self), site);
+  return elector_sites_get_name (elector_config_get_sites (self), site);
 }
 
 guint
@@ -70,20 +70,24 @@ elector_state_is_site_down (const ElectorState *self, guint site)
 
 /* --- Text --- */
 
-/* Names the last site. */
-static gboolean
-parse_name (ElectorSites *self, char *text, GError **error)
+gboolean
+elector_sites_add (ElectorSites *self, const char *typed, GError **error)
 {
+  g_autofree char *text = g_strdup (typed);
   const char *name = elector_spelling_trim (elector_spelling_unquote (elector_spelling_trim (text)));
+
+  if (self->n_sites == ELECTOR_MAX_SITES)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("there can be at most %d sites"), ELECTOR_MAX_SITES);
 
   /* In a file, "#" begins a comment. */
   if (g_regex_match_simple ("[#\\p{Cc}]", name, 0, 0) || g_utf8_strlen (name, -1) > ELECTOR_MAX_SITE_NAME)
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("the name of a site has at most %d characters, and no “#”"),
                            ELECTOR_MAX_SITE_NAME);
-  self->names[self->n_sites - 1] = *name != '\0' ? elector_intern_string (name) : NULL;
+  self->names[self->n_sites++] = *name != '\0' ? elector_intern_string (name) : NULL;
   for (guint site = 1; site < self->n_sites; site++)
-    if (g_str_equal (get_name (self, site), get_name (self, self->n_sites)))
-      return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("two sites are called “%s”"), get_name (self, site));
+    if (g_str_equal (elector_sites_get_name (self, site), elector_sites_get_name (self, self->n_sites)))
+      return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("two sites are called “%s”"),
+                             elector_sites_get_name (self, site));
   return TRUE;
 }
 
@@ -91,7 +95,7 @@ parse_name (ElectorSites *self, char *text, GError **error)
 static gboolean
 parse_members (ElectorSites *self, const ElectorConfig *config, char *text, GError **error)
 {
-  const char *name = get_name (self, self->n_sites);
+  const char *name = elector_sites_get_name (self, self->n_sites);
   g_autoptr (GArray) ids = NULL;
 
   if (strpbrk (text, "0123456789") == NULL)
@@ -107,7 +111,7 @@ parse_members (ElectorSites *self, const ElectorConfig *config, char *text, GErr
         return FALSE;
       if (self->of_node[node - 1] != ELECTOR_NO_SITE)
         return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("node %s is in two sites: “%s” and “%s”"), id,
-                               get_name (self, self->of_node[node - 1]), name);
+                               elector_sites_get_name (self, self->of_node[node - 1]), name);
       self->of_node[node - 1] = (guint8) self->n_sites;
     }
   return ids != NULL;
@@ -118,16 +122,13 @@ static gboolean
 parse_site (ElectorSites *self, const ElectorConfig *config, const char *text, GError **error)
 {
   g_auto (GStrv) halves = g_strsplit (text, ":", 2);
-  char unnamed[] = "";
 
-  if (self->n_sites++ == ELECTOR_MAX_SITES)
-    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("there can be at most %d sites"), ELECTOR_MAX_SITES);
   if (halves[1] == NULL)
-    return parse_name (self, unnamed, error) && parse_members (self, config, halves[0], error);
+    return elector_sites_add (self, "", error) && parse_members (self, config, halves[0], error);
   if (strchr (halves[1], ':') != NULL)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("separate sites with “|”, like “%s”"),
                            "East: 1,2 | West: 3,4,5");
-  return parse_name (self, halves[0], error) && parse_members (self, config, halves[1], error);
+  return elector_sites_add (self, halves[0], error) && parse_members (self, config, halves[1], error);
 }
 
 gboolean

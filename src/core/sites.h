@@ -22,6 +22,10 @@ typedef struct
   guint8 of_node[ELECTOR_MAX_NODES]; /* node i at [i - 1] */
 } ElectorSites;
 
+/* Adds a site without nodes. Its name may be empty. Errors: ELECTOR_ERROR. */
+gboolean elector_sites_add (ElectorSites *self, const char *typed, GError **error);
+const char *elector_sites_get_name (const ElectorSites *self, guint site);
+
 /* Returns NULL if there are none. They are kept with the ids, in node-ids.c, and setting the ids removes them. */
 const ElectorSites *elector_config_get_sites (const ElectorConfig *self);
 void elector_config_set_sites (ElectorConfig *self, const ElectorSites *sites);

@@ -3,7 +3,9 @@
 #include "experiments/forecast-run.h"
 
 #include "base/error.h"
+#include "base/intern.h"
 #include "core/node-ids.h"
+#include "core/parameter.h"
 #include "core/stores.h"
 
 #include <glib/gi18n-lib.h>
@@ -173,16 +175,83 @@ favor (ElectorScenarioParts *parts, const ElectorNodeSet *members, ElectorNodeId
     }
 }
 
+/* Returns the member that comes so many places after a node, in a circle. Any other node stays. */
+static ElectorNodeId
+rotate (const ElectorForecast *forecast, guint node, guint n_places)
+{
+  guint n_nodes = elector_scenario_get_config (forecast->scenario)->n_nodes;
+
+  for (n_places = elector_node_set_has (&forecast->members, node) ? n_places : 0; n_places > 0;)
+    {
+      node = node % n_nodes + 1;
+      n_places -= elector_node_set_has (&forecast->members, node);
+    }
+  return (ElectorNodeId) node;
+}
+
+ElectorNodeId
+elector_forecast_run_get_member (const ElectorForecastRun *self, guint node)
+{
+  return rotate (self->forecast, node, self->rotation);
+}
+
+void
+elector_forecast_run_rotate (const ElectorForecastRun *self, GArray *faults)
+{
+  guint n_nodes = self->healthy.world.config.n_nodes;
+
+  for (guint i = 0; self->rotation > 0 && i < faults->len; i++)
+    {
+      ElectorFault *fault = &g_array_index (faults, ElectorFault, i);
+      guint16 groups[ELECTOR_MAX_NODES];
+
+      fault->node = rotate (self->forecast, fault->node, self->forecast->members.n - self->rotation);
+      fault->peer = rotate (self->forecast, fault->peer, self->forecast->members.n - self->rotation);
+      if (fault->groups == NULL)
+        continue;
+      for (guint node = 1; node <= n_nodes; node++)
+        groups[node - 1] = fault->groups[elector_forecast_run_get_member (self, node) - 1];
+      fault->groups = elector_intern (groups, n_nodes * sizeof *groups);
+    }
+}
+
 /* --- Runs --- */
 
+static gboolean
+is_kafka_partition (const ElectorForecast *forecast)
+{
+  return elector_scenario_get_preset (forecast->scenario)->is_complete
+         && elector_config_has_controller (elector_scenario_get_config (forecast->scenario));
+}
+
+/* Only a write makes a lost replica lag. More than a few in each lag time would not remove it sooner. */
+static void
+prepare_partition (const ElectorForecast *forecast, ElectorScenarioParts *parts, guint rotation)
+{
+  ElectorTime interval = elector_config_find_parameter (&parts->config, "replica-lag-time").low / 3;
+  ElectorFault writes = { .kind = ELECTOR_FAULT_WRITES };
+  const ElectorSites *sites = elector_config_get_sites (&parts->config);
+  g_autofree ElectorSites *rotated = g_memdup2 (sites, sizeof *sites);
+
+  writes.delay.low = writes.delay.high = CLAMP (interval, 10 * ELECTOR_MSEC, 10 * ELECTOR_SEC);
+  g_array_prepend_val (parts->faults, writes);
+  if (sites == NULL)
+    return;
+  for (guint node = 1; node <= parts->config.n_nodes; node++)
+    rotated->of_node[node - 1] = sites->of_node[rotate (forecast, node, rotation) - 1];
+  elector_config_set_sites (&parts->config, rotated);
+}
+
 static ElectorScenario *
-make_scenario (const ElectorForecast *forecast, guint index)
+make_scenario (const ElectorForecast *forecast, guint index, guint rotation)
 {
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, forecast->scenario);
   parts.seed += index;
   favor (&parts, &forecast->members, choose_leader (forecast, &parts.config, index));
+  if (is_kafka_partition (forecast))
+    prepare_partition (forecast, &parts, rotation);
   return elector_scenario_new (&parts);
 }
 
@@ -199,7 +268,8 @@ void
 elector_forecast_run_init (ElectorForecastRun *self, const ElectorForecast *forecast, guint index,
                            GCancellable *cancellable)
 {
-  ElectorScenario *scenario = make_scenario (forecast, index);
+  guint rotation = is_kafka_partition (forecast) ? index % MAX (forecast->members.n, 1) : 0;
+  ElectorScenario *scenario = make_scenario (forecast, index, rotation);
   const ElectorConfig *config = elector_scenario_get_config (scenario);
   ElectorRange window = elector_forecast_get_window (scenario);
   ElectorForecastBranch *healthy = &self->healthy;
@@ -207,7 +277,12 @@ elector_forecast_run_init (ElectorForecastRun *self, const ElectorForecast *fore
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
   ElectorTime time = 0;
 
-  *self = (ElectorForecastRun) { scenario, cancellable, .healthy.run = self, .max_events = forecast->max_events };
+  *self = (ElectorForecastRun) { scenario,
+                                 cancellable,
+                                 .healthy.run = self,
+                                 .forecast = forecast,
+                                 .rotation = rotation,
+                                 .max_events = forecast->max_events };
   elector_world_init (&healthy->world, config, elector_scenario_get_network (scenario),
                       elector_scenario_get_seed (scenario), NULL, NULL);
   healthy->world.is_strict = TRUE;
@@ -219,6 +294,7 @@ elector_forecast_run_init (ElectorForecastRun *self, const ElectorForecast *fore
       time += elector_rng_range (&self->rng, window);
       elector_forecast_branch_advance (healthy, time);
       elector_outage_watch_init (&healthy->watch, &healthy->world);
+      healthy->watch.assumes_quorum = forecast->assumes_quorum;
       if (self->error == NULL && is_ready (healthy, forecast->roles, i))
         {
           self->leader = healthy->watch.leader;
@@ -241,23 +317,44 @@ elector_forecast_run_clear (ElectorForecastRun *self)
   g_clear_error (&self->error);
 }
 
+/* Returns the node so many places after the first follower, or ELECTOR_NO_NODE. */
 static ElectorNodeId
-find_next_follower (const ElectorWorld *world, ElectorRoles roles)
+find_follower (const ElectorForecastRun *self, guint place)
 {
-  for (guint node = roles.follower + 1U; node <= world->config.n_nodes; node++)
-    if (node != roles.leader && elector_status_is_up (&world->nodes[node - 1].status)
-        && !elector_config_is_server (&world->config, node))
+  const ElectorWorld *world = &self->healthy.world;
+
+  for (guint node = MAX (elector_world_find_roles (world).follower, 1); node <= world->config.n_nodes; node++)
+    if (node != self->leader && elector_status_is_up (&world->nodes[node - 1].status)
+        && !elector_config_is_server (&world->config, node) && place-- == 0)
       return (ElectorNodeId) node;
   return ELECTOR_NO_NODE;
 }
 
-/* The faults strike together, so their roles are those of the healthy cluster. Each fault on a follower, other than on
- * one of its links, takes another one. */
+/* Each fault on a follower takes another one, in the order of their texts. Faults on a follower's link share the next,
+ * or else the last. So the order in which they are given does not matter. */
+static ElectorNodeId
+choose_follower (const ElectorForecastRun *self, const ElectorFault *faults, guint n_faults, const ElectorFault *fault)
+{
+  gboolean is_on_link = fault->peer != ELECTOR_NO_NODE;
+  guint place = 0;
+
+  for (const ElectorFault *other = faults; other < faults + n_faults; other++)
+    {
+      ElectorTime order = g_strcmp0 (other->text, fault->text);
+
+      order = order != 0 ? order : other->duration - fault->duration;
+      place += (other->roles & ELECTOR_FAULT_ON_FOLLOWER) != 0 && other->peer == ELECTOR_NO_NODE
+               && (is_on_link || order < 0 || (order == 0 && other < fault));
+    }
+  return find_follower (self, place - (is_on_link && find_follower (self, place) == ELECTOR_NO_NODE));
+}
+
+/* The faults strike together, so their roles are those of the healthy cluster. */
 GArray *
 elector_forecast_run_bind (ElectorForecastRun *self, const ElectorFault *faults, guint n_faults)
 {
   const ElectorWorld *world = &self->healthy.world;
-  ElectorRoles roles = { self->leader, elector_world_find_roles (world).follower };
+  ElectorRoles roles = { elector_forecast_run_get_member (self, self->leader) };
   GArray *bound = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
 
   for (guint i = 0; i < n_faults; i++)
@@ -265,13 +362,12 @@ elector_forecast_run_bind (ElectorForecastRun *self, const ElectorFault *faults,
       ElectorFault fault = faults[i];
 
       fault.time = world->time;
+      if ((fault.roles & ELECTOR_FAULT_ON_FOLLOWER) != 0)
+        roles.follower = elector_forecast_run_get_member (self, choose_follower (self, faults, n_faults, &faults[i]));
       if (!elector_fault_has_holders (&fault, roles) && self->error == NULL)
         elector_refuse (&self->error, ELECTOR_ERROR_RANGE, _ ("the faults name more followers than there are"));
-      if (!elector_fault_bind (&fault, &world->config, roles))
-        continue;
-      g_array_append_val (bound, fault);
-      if ((faults[i].roles & ELECTOR_FAULT_ON_FOLLOWER) != 0 && fault.peer == ELECTOR_NO_NODE)
-        roles.follower = find_next_follower (world, roles);
+      if (elector_fault_bind (&fault, elector_scenario_get_config (self->forecast->scenario), roles))
+        g_array_append_val (bound, fault);
     }
   return bound;
 }

@@ -3,22 +3,19 @@
 /* A forecast in words, for the command line and the Lab alike. */
 
 #include "base/units.h"
-#include "core/node-ids.h"
 #include "core/parameter.h"
 #include "core/sites.h"
 #include "core/stores.h"
-#include "experiments/forecast.h"
+#include "experiments/forecast-run.h"
 #include "run/scenario-preset.h"
 #include "script/description.h"
 
 #include <glib/gi18n-lib.h>
 
 #define QUICK_MEMBERS_MAX 50
-#define NAMED_MAX 8
 
-/* Appends an item to a list, and frees it. item may be NULL. */
-static void
-take (GString *list, const char *separator, char *item)
+void
+elector_forecast_append (GString *list, const char *separator, char *item)
 {
   if (item != NULL)
     g_string_append_printf (list, "%s%s", list->len > 0 ? separator : "", item);
@@ -69,13 +66,19 @@ elector_forecast_format_outage (const ElectorForecastRow *row, ElectorTime perce
 {
   g_autofree char *time = percentile != ELECTOR_NEVER ? elector_format_measured (percentile) : NULL;
 
-  return time != NULL && row->limit != NULL ? g_strdup_printf (_ ("at least %s"), time) : g_steal_pointer (&time);
+  /* Fractions of a millisecond would claim more than a figure with a note can. */
+  if (row->limit != NULL && percentile >= ELECTOR_MSEC && percentile < 100 * ELECTOR_MSEC)
+    {
+      g_free (time);
+      time = format_bound ("", (percentile + ELECTOR_MSEC / 2) / ELECTOR_MSEC * ELECTOR_MSEC);
+    }
+  return time != NULL && row->may_be_longer ? g_strdup_printf (_ ("at least %s"), time) : g_steal_pointer (&time);
 }
 
 char *
 elector_forecast_format_interrupted (const ElectorForecast *self, const ElectorForecastRow *row)
 {
-  double percent = 100.0 * row->n_interrupted / self->n_runs;
+  double percent = 100.0 * row->n_interrupted / MAX (self->n_runs, 1);
 
   if (percent > 0 && percent < 1)
     return g_strdup ("< 1%");
@@ -88,6 +91,7 @@ static const char *const outcomes[][2] = {
   [ELECTOR_FORECAST_UNAFFECTED] = { "unaffected", N_ ("Keeps working") },
   [ELECTOR_FORECAST_RECOVERS] = { "recovers", N_ ("Recovers") },
   [ELECTOR_FORECAST_UNKNOWN] = { "unknown", N_ ("Unknown") },
+  [ELECTOR_FORECAST_DEGRADED] = { "degraded", N_ ("Degraded") },
   [ELECTOR_FORECAST_SPLIT_BRAIN] = { "split-brain", N_ ("Split brain") },
   [ELECTOR_FORECAST_DOWN] = { "down", N_ ("Down") },
 };
@@ -104,6 +108,7 @@ static const char *const kinds[][2] = {
   [ELECTOR_LOSS_SITE] = { "site-lost" },
   [ELECTOR_LOSS_SITE_ISOLATED] = { "site-isolated" },
   [ELECTOR_LOSS_SERVER] = { "server-lost" },
+  [ELECTOR_LOSS_FOLLOWER_RETURNS] = { "follower-returns", N_ ("a cut-off follower returns") },
 };
 
 const char *
@@ -124,10 +129,30 @@ elector_loss_kind_to_id (ElectorLossKind kind)
   return kinds[kind][0];
 }
 
-static char *
-format_members (guint n)
+/* Returns the role by which all members are called, or NULL. An assumption that they all vote is no such role. */
+static const ElectorPresetRole *
+find_common_role (ElectorScenario *scenario, const ElectorDeployment *deployment)
 {
-  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u member", "%u members", n), n);
+  const ElectorPresetUse *use = elector_scenario_get_preset (scenario);
+  int role = deployment != NULL ? elector_deployment_find_only_role (deployment) : 0;
+
+  if (!use->is_complete || role < 0)
+    return NULL;
+  return deployment != NULL || use->preset->n_servers > 0 || use->preset->n_roles == 1 ? &use->preset->roles[role]
+                                                                                       : NULL;
+}
+
+char *
+elector_forecast_format_members (const ElectorForecast *self, guint n)
+{
+  return elector_role_format_count (find_common_role (self->scenario, self->deployment), n);
+}
+
+char *
+elector_forecast_format_minority (guint n, guint n_voters)
+{
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u of %u is no majority.", "%u of %u are no majority.", n), n,
+                          n_voters);
 }
 
 static guint
@@ -140,10 +165,37 @@ count_members (const ElectorConfig *config, guint site)
   return n;
 }
 
-static const char *
-name_server (const ElectorConfig *config)
+const char *
+elector_forecast_name_server (const ElectorForecast *self)
 {
+  const ElectorConfig *config = elector_scenario_get_config (self->scenario);
+
   return config->protocol->server != NULL ? _ (config->protocol->server) : _ ("server");
+}
+
+const char *
+elector_forecast_name_quorum (const ElectorForecast *self)
+{
+  const ElectorPresetUse *use = elector_scenario_get_preset (self->scenario);
+
+  for (guint i = 0; elector_preset_count_servers (use) > 0 && i < use->preset->n_roles; i++)
+    if (use->preset->roles[i].traits == ELECTOR_TRAIT_VOTES)
+      return _ (use->preset->roles[i].plural);
+  return NULL;
+}
+
+static char *
+format_lost_members (const ElectorForecast *self, const ElectorForecastRow *row)
+{
+  g_autofree char *members = elector_forecast_format_members (self, row->count);
+  g_autofree char *worst = NULL;
+
+  if (self->deployment == NULL) /* Translators: %s is like "2 members" */
+    return g_strdup_printf (_ ("%s are lost, with the leader"), members);
+  if (elector_deployment_find_only_role (self->deployment) >= 0 || row->outcome <= ELECTOR_FORECAST_RECOVERS)
+    return g_strdup_printf (_ ("any %s are lost"), members);
+  worst = elector_deployment_format_members (self->deployment, row->lost);
+  return g_strdup_printf (_ ("%u are lost, at worst %s"), row->count, worst);
 }
 
 char *
@@ -152,136 +204,28 @@ elector_forecast_format_failure (const ElectorForecast *self, const ElectorForec
   const ElectorConfig *config = elector_scenario_get_config (self->scenario);
   g_autoptr (GString) contents = g_string_new (NULL);
 
+  if (row->role != NULL) /* Translators: %s is a role, like "arbiter" */
+    return g_strdup_printf ((row->role->traits & ELECTOR_TRAIT_LEADS) != 0 ? _ ("a follower (%s) is lost")
+                                                                           : _ ("1 %s is lost"),
+                            _ (row->role->singular));
   if (kinds[row->kind][1] != NULL)
     return g_strdup (_ (kinds[row->kind][1]));
   if (row->kind == ELECTOR_LOSS_MEMBERS)
-    return g_strdup_printf (_ ("%u members are lost, with the leader"), row->count);
+    return format_lost_members (self, row);
+  if (row->kind == ELECTOR_LOSS_SERVER && self->deployment != NULL && elector_deployment_has_servers (self->deployment))
+    return g_strdup_printf (_ ("the %s lose their majority"), elector_forecast_name_quorum (self));
   if (row->kind == ELECTOR_LOSS_SERVER) /* Translators: %s is "API server", "controller" or "store" */
     return g_strdup_printf (elector_config_list_servers (config).n == 1 ? _ ("the %s is lost") : _ ("every %s is lost"),
-                            name_server (config));
-  take (contents, "", format_members (count_members (config, row->site)));
-  if (elector_config_list_site (config, row->site).n > count_members (config, row->site))
-    take (contents, ", ", g_strdup (name_server (config)));
+                            elector_forecast_name_server (self));
+  elector_forecast_append (contents, "",
+                           self->deployment != NULL
+                               ? elector_deployment_format_members (self->deployment, row->lost)
+                               : elector_forecast_format_members (self, count_members (config, row->site)));
+  if (self->deployment == NULL && elector_config_list_site (config, row->site).n > count_members (config, row->site))
+    elector_forecast_append (contents, ", ", g_strdup (elector_forecast_name_server (self)));
   /* Translators: the name of a site, and "3 members" */
   return g_strdup_printf (row->kind == ELECTOR_LOSS_SITE ? _ ("%s (%s) is lost") : _ ("%s (%s) is cut off"),
-                          elector_config_name_site (config, row->site), contents->str);
-}
-
-/* --- The headline --- */
-
-/* Returns the worst outcome of the rows in which count members are lost. */
-static ElectorForecastOutcome
-find_worst (const ElectorForecast *self, guint count)
-{
-  ElectorForecastOutcome worst = ELECTOR_FORECAST_UNAFFECTED;
-
-  for (const ElectorForecastRow *row = self->rows; row < self->rows + self->n_rows; row++)
-    if (row->count == count || (row->kind >= ELECTOR_LOSS_FOLLOWER && row->kind <= ELECTOR_LOSS_LEADER))
-      worst = MAX (worst, row->outcome);
-  return worst;
-}
-
-/* Returns "of Site A or of the API server", or "" if no such loss is fatal. */
-static char *
-list_fatal (const ElectorForecast *self)
-{
-  const ElectorConfig *config = elector_scenario_get_config (self->scenario);
-  GString *list = g_string_new (NULL);
-
-  for (const ElectorForecastRow *row = self->rows; row < self->rows + self->n_rows; row++)
-    if (row->outcome == ELECTOR_FORECAST_DOWN && row->kind == ELECTOR_LOSS_SITE)
-      /* Translators: this and the next two continue "It survives the loss of any 2 members, but not" */
-      take (list, _ (" or "), g_strdup_printf (C_ ("loss", "of %s"), elector_config_name_site (config, row->site)));
-    else if (row->outcome == ELECTOR_FORECAST_DOWN && row->kind == ELECTOR_LOSS_SERVER)
-      take (list, _ (" or "),
-            g_strdup_printf (elector_config_list_servers (config).n == 1 ? C_ ("loss", "of the %s")
-                                                                         : C_ ("loss", "of every %s"),
-                             name_server (config)));
-  return g_string_free (list, FALSE);
-}
-
-/* It claims only what the rows show. */
-static char *
-format_survival (const ElectorForecast *self)
-{
-  g_autofree char *fatal = list_fatal (self);
-  guint n_sites = elector_config_count_sites (elector_scenario_get_config (self->scenario));
-  guint n_spare_sites = 0;
-  guint n_spare = 1;
-  GString *text = NULL;
-
-  if (find_worst (self, 1) > ELECTOR_FORECAST_RECOVERS)
-    return g_strdup (find_worst (self, 1) == ELECTOR_FORECAST_UNKNOWN
-                         ? _ ("It is unknown whether it survives the loss of one member.")
-                         : _ ("The loss of a single member can bring it down."));
-  for (const ElectorForecastRow *row = self->rows; row < self->rows + self->n_rows; row++)
-    {
-      n_spare = row->outcome <= ELECTOR_FORECAST_RECOVERS ? MAX (n_spare, row->count) : n_spare;
-      n_spare_sites += row->kind == ELECTOR_LOSS_SITE && row->outcome <= ELECTOR_FORECAST_RECOVERS;
-    }
-  text = g_string_new (NULL);
-  g_string_printf (text,
-                   g_dngettext (GETTEXT_PACKAGE, "It survives the loss of any %u member",
-                                "It survives the loss of any %u members", n_spare),
-                   n_spare);
-  if (n_sites > 0 && n_spare_sites == n_sites)
-    g_string_append (text, _ (" or of any one site"));
-  if (*fatal != '\0')
-    g_string_append_printf (text, _ (", but not %s"), fatal);
-  return g_string_free (g_string_append_c (text, '.'), FALSE);
-}
-
-char *
-elector_forecast_format_headline (const ElectorForecast *self)
-{
-  GString *text = NULL;
-  gboolean splits = FALSE;
-
-  if (self->n_rows == 0
-      || elector_config_get_need (elector_scenario_get_config (self->scenario)) == ELECTOR_NEED_UNDECLARED)
-    return NULL;
-  text = g_string_new (NULL);
-  if (self->rows[0].kind == ELECTOR_LOSS_ASKED && self->rows[0].outcome == ELECTOR_FORECAST_DOWN)
-    g_string_append (text, _ ("The given faults bring it down."));
-  take (text, " ", format_survival (self));
-  for (guint i = 0; i < self->n_rows; i++)
-    splits |= self->rows[i].outcome == ELECTOR_FORECAST_SPLIT_BRAIN;
-  if (splits)
-    take (text, " ", g_strdup (_ ("It can end up with two leaders.")));
-  return g_string_free (text, FALSE);
-}
-
-char *
-elector_forecast_format_method (const ElectorForecast *self)
-{
-  const ElectorConfig *config = elector_scenario_get_config (self->scenario);
-  g_autofree char *runs = elector_format_count (self->n_runs);
-  g_autofree char *leaders = elector_node_set_format (&self->leaders, config, NAMED_MAX);
-  ElectorNodeSet servers = elector_config_list_servers (config);
-  guint site = elector_config_get_site (config, elector_node_set_get_first (&self->leaders));
-  GString *text = g_string_new (NULL);
-
-  g_string_printf (text, _ ("Simulated runs: %s for each failure, which strikes at a random moment."), runs);
-  if (servers.n == 1)
-    take (text, " ",
-          g_strdup_printf (_ ("Node %u is the %s, not a member."),
-                           elector_config_get_id (config, elector_node_set_get_first (&servers)),
-                           name_server (config)));
-  if (self->leaders.n < self->members.n)
-    take (text, " ",
-          g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Node %s led before every failure.",
-                                        "Only nodes %s led before a failure.", self->leaders.n),
-                           leaders));
-  if (self->leaders.n == 1 && self->members.n > 1 && site != ELECTOR_NO_SITE)
-    take (text, " ", g_strdup_printf (_ ("It is in %s."), elector_config_name_site (config, site)));
-  if (elector_config_get_need (config) == ELECTOR_NEED_UNDECLARED)
-    take (text, " ",
-          g_strdup (_ ("This program does not declare what an election needs (see BASED_ON), so it is unknown how "
-                       "many members it may lose.")));
-  if (elector_config_count_sites (config) > 0)
-    take (text, " ", g_strdup (_ ("All links have the same latency. In a partition, only the leader’s side works.")));
-  take (text, " ", g_strdup (self->caveat));
-  return g_string_free (text, FALSE);
+                          elector_sites_get_name (elector_forecast_get_sites (self), row->site), contents->str);
 }
 
 /* --- The subject --- */
@@ -346,7 +290,7 @@ list_network (GString *list, const ElectorNetworkConfig *network, const ElectorS
 }
 
 char *
-elector_forecast_format_subject (ElectorScenario *scenario)
+elector_forecast_format_subject (ElectorScenario *scenario, const ElectorDeployment *deployment)
 {
   const ElectorPresetUse *use = elector_scenario_get_preset (scenario);
   const ElectorConfig *config = elector_scenario_get_config (scenario);
@@ -355,9 +299,17 @@ elector_forecast_format_subject (ElectorScenario *scenario)
   g_auto (ElectorScenarioParts) usual = { 0 };
   gsize length = 0;
 
-  take (text, ", ", format_members (config->n_nodes - elector_config_list_servers (config).n));
-  for (guint site = 1; site <= elector_config_count_sites (config); site++)
-    take (sizes, "+", g_strdup_printf ("%u", count_members (config, site)));
+  elector_forecast_append (text, ", ",
+                           deployment != NULL
+                               ? elector_deployment_format_members (deployment, deployment->all)
+                               : elector_role_format_count (find_common_role (scenario, NULL),
+                                                            config->n_nodes - elector_config_list_servers (config).n));
+  for (guint site = 1; site <= (deployment != NULL ? deployment->sites.n_sites : elector_config_count_sites (config));
+       site++)
+    elector_forecast_append (
+        sizes, "+",
+        g_strdup_printf ("%u", deployment != NULL ? elector_deployment_count (deployment, deployment->members[site], 0)
+                                                  : count_members (config, site)));
   if (sizes->len > 0)
     g_string_append_printf (text, " (%s)", sizes->str);
   length = text->len;
@@ -368,7 +320,7 @@ elector_forecast_format_subject (ElectorScenario *scenario)
   list_config (text, config, &usual.config);
   list_network (text, elector_scenario_get_network (scenario), &usual);
   if (text->len == length)
-    take (text, ", ", g_strdup (_ ("default settings")));
+    elector_forecast_append (text, ", ", g_strdup (_ ("default settings")));
   return g_string_free (text, FALSE);
 }
 

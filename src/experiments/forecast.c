@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Each run has a branch for each row of the table, and one for each sweep. There the leader is paused, and after each
- * step of time a further branch resumes it. So every pause is tried in every run, and nothing assumes that a longer one
- * does more harm. Only once the leader is deposed during the pause are the longer pauses known without trying them. */
+ * step of time a further branch resumes it. So the pilot runs try every pause, and do not assume that a longer one does
+ * more harm. If it did in each of them, the later runs find their one threshold by bisection. */
 
 #include "experiments/forecast.h"
 
@@ -20,6 +20,7 @@
 
 #define STEPS_PER_TIMEOUT 50
 #define PAUSES_MAX 500
+#define PILOT_RUNS 30
 
 /* After a fault, the leader is watched for so many timeouts, or until it has had so many quiet rounds of messages. */
 #define AFTERMATH 3
@@ -34,11 +35,15 @@ typedef struct
   ElectorForecast *result;
   ElectorForecastTable *table;
   ElectorTime *failovers; /* by run */
-  GMutex lock;            /* of the result, and of what follows */
+  const GArray *failures;
+  guint first; /* the run that is item 0 of the work being shared out */
+  gboolean bisects;
+  GMutex lock; /* of the result, and of what follows */
   guint n_done;
   guint64 n_events;
-  gboolean has_effect; /* the asked fault, in some run */
-  guint failed;        /* the first run with an error, or G_MAXUINT; atomic */
+  gboolean is_irregular; /* A leader has survived a longer pause than one that deposed it. */
+  gboolean has_effect;   /* the asked fault, in some run */
+  guint failed;          /* the first run with an error, or G_MAXUINT; atomic */
   GError *error;
 } Job;
 
@@ -87,17 +92,59 @@ try_crash (ElectorForecastRun *run, ElectorTime limit)
 }
 
 static gboolean
-try_fault (ElectorForecastRun *run, const ElectorForecastPlan *plan, gboolean *has_effect)
+try_fault (ElectorForecastRun *run, const Job *job, gboolean *has_effect)
 {
-  g_autoptr (GArray) faults = elector_forecast_run_bind (run, plan->fault, plan->n_further + 1);
+  g_autoptr (GArray) faults =
+      elector_forecast_failure_draw ((gconstpointer) job->failures->data, job->result->rows, run);
   g_auto (ElectorForecastBranch) branch = { 0 };
 
   *has_effect = elector_forecast_branch_init (&branch, &run->healthy, faults);
-  return is_deposed_after (&branch, run->healthy.world.time + elector_forecast_plan_get_span (plan));
+  return is_deposed_after (&branch, run->healthy.world.time + elector_forecast_plan_get_span (job->plan));
+}
+
+/* Whether the leader keeps its role if the faults of a branch end now. */
+static gboolean
+survives_end (const ElectorForecastBranch *struck, const GArray *ends)
+{
+  g_auto (ElectorForecastBranch) ended = { 0 };
+
+  elector_forecast_branch_init (&ended, struck, ends);
+  return !is_deposed_after (&ended, struck->world.time);
+}
+
+/* Returns the most steps that the leader survives. It survives low and not high, and struck has advanced by low. If it
+ * is deposed during a fault, the threshold is probably just before that. */
+static guint
+bisect (ElectorForecastBranch *struck, const ElectorForecastSweep *sweep, const GArray *ends)
+{
+  g_autoptr (GArray) none = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
+  ElectorTime start = struck->world.time;
+  guint low = 0;
+  guint high = sweep->n_points + 1;
+
+  for (gboolean is_near = FALSE; high - low > 1;)
+    {
+      guint middle = is_near ? high - 1 : (low + high) / 2;
+      g_auto (ElectorForecastBranch) probe = { 0 };
+
+      elector_forecast_branch_init (&probe, struck, none);
+      elector_forecast_branch_advance (&probe, start + middle * sweep->step);
+      is_near = probe.is_deposed;
+      if (is_near || !survives_end (&probe, ends))
+        {
+          high = MIN (middle, (guint) ((probe.world.time - start) / sweep->step) + 1);
+          continue;
+        }
+      low = middle;
+      elector_forecast_branch_clear (struck);
+      elector_forecast_branch_init (struck, &probe, none);
+    }
+  return low;
 }
 
 static void
-try_sweep (ElectorForecastRun *run, const ElectorForecastSweep *sweep, gboolean on_servers, gboolean *survives)
+try_sweep (ElectorForecastRun *run, const ElectorForecastSweep *sweep, gboolean on_servers, gboolean bisects,
+           gboolean *survives)
 {
   g_autoptr (GArray) faults = make_faults (run, on_servers ? ELECTOR_FAULT_CRASH : ELECTOR_FAULT_PAUSE, on_servers);
   g_autoptr (GArray) ends = make_faults (run, on_servers ? ELECTOR_FAULT_RECOVER : ELECTOR_FAULT_RESUME, on_servers);
@@ -105,16 +152,14 @@ try_sweep (ElectorForecastRun *run, const ElectorForecastSweep *sweep, gboolean 
 
   run->n_events = 0;
   elector_forecast_branch_init (&struck, &run->healthy, faults);
-  for (guint i = 0; i < sweep->n_points; i++)
+  for (guint i = bisects ? bisect (&struck, sweep, ends) : 0; i > 0; i--)
+    survives[i - 1] = TRUE;
+  for (guint i = 0; !bisects && i < sweep->n_points; i++)
     {
-      ElectorForecastBranch ended;
-
       elector_forecast_branch_advance (&struck, run->healthy.world.time + (i + 1) * sweep->step);
       if (struck.is_deposed || run->error != NULL)
         break;
-      elector_forecast_branch_init (&ended, &struck, ends);
-      survives[i] = !is_deposed_after (&ended, struck.world.time);
-      elector_forecast_branch_clear (&ended);
+      survives[i] = survives_end (&struck, ends);
     }
 }
 
@@ -126,9 +171,10 @@ count (ElectorForecastPoint *point, guint run, gboolean is_deposed)
 }
 
 static void
-make_run (gpointer data, guint worker, guint index)
+make_run (gpointer data, guint worker, guint item)
 {
   Job *job = data;
+  guint index = job->first + item;
   ElectorForecast *result = job->result;
   ElectorForecastSweep *sweeps[] = { &result->pause, &result->server };
   gboolean survives[G_N_ELEMENTS (sweeps)][PAUSES_MAX] = { { FALSE } };
@@ -142,19 +188,22 @@ make_run (gpointer data, guint worker, guint index)
   if (run.error == NULL)
     {
       job->failovers[index] = job->plan->only_crash ? ELECTOR_NEVER : try_crash (&run, result->limit);
-      is_deposed = job->plan->fault != NULL && try_fault (&run, job->plan, &has_effect);
+      is_deposed = job->plan->fault != NULL && try_fault (&run, job, &has_effect);
       elector_forecast_table_try (job->table, &run, index);
       for (guint k = 0; k < G_N_ELEMENTS (sweeps) && sweeps[k]->n_points > 0; k++)
-        try_sweep (&run, sweeps[k], sweeps[k] == &result->server, survives[k]);
+        try_sweep (&run, sweeps[k], sweeps[k] == &result->server, job->bisects, survives[k]);
     }
 
   g_mutex_lock (&job->lock);
-  elector_node_set_add (&result->leaders, run.leader);
+  elector_node_set_add (&result->leaders, elector_forecast_run_get_member (&run, run.leader));
   count (&result->asked, index, is_deposed);
   job->has_effect |= has_effect;
   for (guint k = 0; k < G_N_ELEMENTS (sweeps); k++)
     for (guint i = 0; i < sweeps[k]->n_points; i++)
-      count (&sweeps[k]->points[i], index, !survives[k][i]);
+      {
+        count (&sweeps[k]->points[i], index, !survives[k][i]);
+        job->is_irregular |= i > 0 && survives[k][i] && !survives[k][i - 1];
+      }
   if (run.error != NULL && index < job->failed)
     {
       g_clear_error (&job->error);
@@ -171,9 +220,8 @@ make_run (gpointer data, guint worker, guint index)
 
 /* --- All runs --- */
 
-/* The timeout as the user knows it: the product's setting, or else the shortest time that a node waits. */
-static ElectorTime
-get_timeout (ElectorScenario *scenario)
+ElectorTime
+elector_forecast_get_timeout (ElectorScenario *scenario)
 {
   const ElectorPresetUse *use = elector_scenario_get_preset (scenario);
   ElectorConfig config = *elector_scenario_get_config (scenario);
@@ -190,7 +238,7 @@ get_timeout (ElectorScenario *scenario)
 ElectorRange
 elector_forecast_get_window (ElectorScenario *scenario)
 {
-  ElectorTime timeout = get_timeout (scenario);
+  ElectorTime timeout = elector_forecast_get_timeout (scenario);
 
   return (ElectorRange) { timeout / 2 + 1, timeout / 2 + 2 * timeout };
 }
@@ -222,7 +270,7 @@ prepare_sweep (ElectorForecastSweep *self, ElectorTime timeout, ElectorFault fau
 static void
 prepare_sweeps (ElectorForecast *self, const ElectorConfig *config)
 {
-  ElectorTime timeout = get_timeout (self->scenario);
+  ElectorTime timeout = elector_forecast_get_timeout (self->scenario);
   ElectorTime deadline = elector_config_find_parameter (config, "renew-deadline").low;
   ElectorFault pause = { 0 };
 
@@ -231,7 +279,7 @@ prepare_sweeps (ElectorForecast *self, const ElectorConfig *config)
   if (elector_config_get_need (config) != ELECTOR_NEED_SERVER)
     return;
   prepare_sweep (&self->server, deadline > 0 ? deadline : timeout, (ElectorFault) { .kind = ELECTOR_FAULT_CRASH });
-  self->server.limit = elector_forecast_find_limit (self, ELECTOR_LOSS_SERVER);
+  self->server.limit = elector_forecast_find_limit (self, ELECTOR_LOSS_SERVER, &(gboolean) { FALSE });
 }
 
 static ElectorForecast *
@@ -245,6 +293,9 @@ prepare (const ElectorForecastPlan *plan)
   self->n_runs = plan->n_runs;
   self->max_events = plan->max_events;
   self->limit = elector_experiment_get_limit (config);
+  self->assumes_quorum = config->protocol->script != NULL && !config->protocol->has_log
+                         && (config->protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0
+                         && elector_config_get_need (config) == ELECTOR_NEED_MAJORITY;
   self->caveat = elector_outage_get_caveat (elector_scenario_get_network (plan->scenario), plan->fault, n_faults);
   for (guint node = 1; node <= config->n_nodes; node++)
     if (!elector_config_is_server (config, node) && (config->given == NULL || !config->given->nodes[node - 1].is_down))
@@ -253,7 +304,16 @@ prepare (const ElectorForecastPlan *plan)
     self->asked = (ElectorForecastPoint) { *plan->fault, .first_run = { G_MAXUINT, G_MAXUINT } };
   for (guint i = 0; i < n_faults; i++)
     self->roles |= plan->fault[i].roles;
-  if (!plan->skips_pauses)
+  if (plan->deployment != NULL && (plan->deployment->is_stated || plan->deployment->n_demoted > 0))
+    self->deployment = g_memdup2 (plan->deployment, sizeof *plan->deployment);
+
+  /* With roles, the outcome may depend on who leads, so each member must have had its turn. */
+  if (self->deployment != NULL && self->deployment->is_stated)
+    self->n_runs = plan->only_counts || elector_deployment_is_only_counted (self->deployment)
+                       ? 0
+                       : MAX (self->n_runs, self->members.n);
+  self->failover_p50 = self->failover_p99 = ELECTOR_NEVER;
+  if (!plan->skips_pauses && self->n_runs > 0)
     prepare_sweeps (self, config);
   return self;
 }
@@ -287,23 +347,52 @@ find_bounds (ElectorForecastSweep *self, guint n_runs)
     }
 }
 
+/* A few runs stand for the rest only in a product's model, and only if nothing but the row's failure disturbs it. */
+static gboolean
+allows_shortcuts (const ElectorForecastPlan *plan)
+{
+  return !plan->is_exhaustive && plan->fault == NULL && plan->until == 0 && !plan->only_crash
+         && elector_scenario_get_preset (plan->scenario)->is_complete
+         && elector_scenario_count_own_faults (plan->scenario) == 0
+         && elector_scenario_get_network (plan->scenario)->loss == 0;
+}
+
+/* The pilot ends before any other run begins, so the shortcuts do not depend on the threads. */
+static void
+share_out_runs (Job *job)
+{
+  guint n_threads = elector_memory_limit_threads (MAX (job->plan->n_jobs, 1), THREAD_MEMORY);
+  guint n_pilot = MAX (PILOT_RUNS, job->result->members.n);
+
+  if (allows_shortcuts (job->plan) && n_pilot < job->result->n_runs)
+    {
+      elector_share_out (n_threads, make_run, job, n_pilot);
+      elector_forecast_table_end_pilot (job->table, n_pilot);
+      job->first = n_pilot;
+      job->bisects = !job->is_irregular;
+    }
+  elector_share_out (n_threads, make_run, job, job->result->n_runs - job->first);
+}
+
 ElectorForecast *
 elector_forecast_new (const ElectorForecastPlan *plan, GCancellable *cancellable, GError **error)
 {
   g_autoptr (ElectorForecast) self = prepare (plan);
-  g_autofree ElectorTime *failovers = g_new0 (ElectorTime, plan->n_runs);
-  g_autoptr (ElectorForecastTable) table = elector_forecast_table_new (self, plan);
-  Job job = { plan, cancellable, self, table, failovers, .failed = G_MAXUINT };
+  g_autofree ElectorTime *failovers = g_new0 (ElectorTime, self->n_runs);
+  g_autoptr (GArray) failures = elector_forecast_list_failures (self, plan);
+  g_autoptr (ElectorForecastTable) table = elector_forecast_table_new (self, plan, failures);
+  Job job = { plan, cancellable, self, table, failovers, failures, .failed = G_MAXUINT };
 
-  if (get_timeout (plan->scenario) > ELECTOR_FORECAST_TIMEOUT_MAX)
+  if (self->n_runs == 0)
+    return g_steal_pointer (&self);
+  if (elector_forecast_get_timeout (plan->scenario) > ELECTOR_FORECAST_TIMEOUT_MAX)
     {
       elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("the timeout exceeds the limit of 10 minutes"));
       return NULL;
     }
   g_mutex_init (&job.lock);
   if (plan->max_events == 0)
-    elector_share_out (elector_memory_limit_threads (MAX (plan->n_jobs, 1), THREAD_MEMORY), make_run, &job,
-                       plan->n_runs);
+    share_out_runs (&job);
   while (job.n_done < plan->n_runs && job.n_events < plan->max_events && job.error == NULL)
     make_run (&job, 0, job.n_done);
   self->n_runs = job.n_done;
@@ -336,6 +425,7 @@ clear_forecast (gpointer data)
       g_clear_object (&self->rows[i].example);
     }
   g_free (self->rows);
+  g_free (self->deployment);
   g_free (self->pause.points);
   g_free (self->server.points);
 }
@@ -346,11 +436,21 @@ elector_forecast_unref (ElectorForecast *self)
   g_atomic_rc_box_release_full (self, clear_forecast);
 }
 
+const ElectorSites *
+elector_forecast_get_sites (const ElectorForecast *self)
+{
+  static const ElectorSites none;
+  const ElectorSites *sites = elector_config_get_sites (elector_scenario_get_config (self->scenario));
+
+  return self->deployment != NULL ? &self->deployment->sites : sites != NULL ? sites : &none;
+}
+
 const ElectorForecastRow *
 elector_forecast_find_row (const ElectorForecast *self, const ElectorForecastRow *like)
 {
   for (guint i = 0; self != NULL && i < self->n_rows; i++)
-    if (self->rows[i].kind == like->kind && self->rows[i].count == like->count && self->rows[i].site == like->site)
+    if (self->rows[i].kind == like->kind && self->rows[i].count == like->count && self->rows[i].site == like->site
+        && self->rows[i].role == like->role)
       return &self->rows[i];
   return NULL;
 }

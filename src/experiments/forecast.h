@@ -6,6 +6,7 @@
 #pragma once
 
 #include "core/node-set.h"
+#include "experiments/deployment/deployment.h"
 #include "run/elector-scenario.h"
 
 #define ELECTOR_FORECAST_RUNS 1000
@@ -28,6 +29,9 @@ typedef struct
   gboolean only_crash; /* leaves out all rows but ELECTOR_LOSS_LEADER, and the failover */
   guint max_events;    /* unless 0: one thread works, and begins no run after so many events; a run that needs more
                         * is G_IO_ERROR_TIMED_OUT */
+  const ElectorDeployment *deployment; /* from which the scenario was made, or NULL */
+  gboolean only_counts;                /* simulates nothing; for a deployment with roles and without servers */
+  gboolean is_exhaustive;              /* takes no shortcuts after the pilot runs */
 } ElectorForecastPlan;
 
 /* What one fault did in all runs. A leader is deposed if it loses its role, or if another node takes its place. */
@@ -61,6 +65,7 @@ typedef enum
   ELECTOR_LOSS_SITE,
   ELECTOR_LOSS_SITE_ISOLATED,
   ELECTOR_LOSS_SERVER,
+  ELECTOR_LOSS_FOLLOWER_RETURNS,
 } ElectorLossKind;
 
 /* From the best to the worst. */
@@ -69,6 +74,7 @@ typedef enum
   ELECTOR_FORECAST_UNAFFECTED,
   ELECTOR_FORECAST_RECOVERS,
   ELECTOR_FORECAST_UNKNOWN,
+  ELECTOR_FORECAST_DEGRADED, /* There is a leader, but majority writes hang. */
   ELECTOR_FORECAST_SPLIT_BRAIN,
   ELECTOR_FORECAST_DOWN,
 } ElectorForecastOutcome;
@@ -77,9 +83,12 @@ typedef enum
 typedef struct
 {
   ElectorLossKind kind;
-  guint count; /* of lost members, for ELECTOR_LOSS_MEMBERS; else 0 */
-  guint site;  /* or 0 */
+  guint count;                   /* of lost members, for ELECTOR_LOSS_MEMBERS; else 0 */
+  guint site;                    /* of elector_forecast_get_sites(), or 0 */
+  const ElectorPresetRole *role; /* of a lost follower, if roles were stated; else NULL */
+  ElectorRoleCounts lost;        /* Without a deployment, all members have the first role. */
 
+  guint n_runs; /* that were made; 0 if it was counted. The numbers below are relative to the forecast's runs. */
   ElectorForecastOutcome outcome; /* of the worst run */
   guint n_interrupted;            /* runs with an outage */
   guint n_unrecovered;            /* runs that end without a working leader */
@@ -88,22 +97,25 @@ typedef struct
   ElectorTime p99;
   ElectorTime watched;      /* for how long every run was watched; 0 if each ended with its outcome */
   char *reason;             /* translated: why it is down, unknown or split, or else a warning; or NULL */
-  const char *limit;        /* translated: why the product's outage may be longer; or NULL */
-  ElectorScenario *example; /* a run with this outcome; elector_scenario_get_start() is the time of its fault */
+  const char *limit;        /* translated: how the product's outage may differ; or NULL */
+  gboolean may_be_longer;   /* By that limit, the times are lower bounds. */
+  ElectorScenario *example; /* a run with this outcome, which starts at its fault; NULL if it was counted */
 } ElectorForecastRow;
 
 /* Kept with g_atomic_rc_box_acquire(). */
 typedef struct
 {
   ElectorScenario *scenario;
-  guint n_runs;
-  guint max_events;       /* of the plan */
-  ElectorNodeSet members; /* the nodes that can lead, and begin up */
-  ElectorNodeSet leaders; /* those that led when a fault struck */
+  ElectorDeployment *deployment; /* NULL if all members are assumed to have the default role */
+  guint n_runs;                  /* 0 if all rows were counted */
+  guint max_events;              /* of the plan */
+  ElectorNodeSet members;        /* the nodes that can lead, and begin up */
+  ElectorNodeSet leaders;        /* those that led when a fault struck */
 
   ElectorForecastRow *rows;
   guint n_rows;
-  const char *caveat; /* see elector_outage_get_caveat() */
+  gboolean assumes_quorum; /* The program is only the election of a quorum system; see ElectorOutageWatch. */
+  const char *caveat;      /* see elector_outage_get_caveat() */
 
   /* From the loss of the leader's host until another node is elected; ELECTOR_NEVER if that is above limit. */
   ElectorTime failover_p50;
@@ -130,10 +142,13 @@ const ElectorForecastRow *elector_forecast_find_row (const ElectorForecast *self
 /* One run of a pause or of the asked fault: one that deposes the leader, if any does. */
 ElectorScenario *elector_forecast_make_example (const ElectorForecast *self, const ElectorForecastPoint *point);
 
+/* Never NULL. A deployment may have sites that the scenario lacks. */
+const ElectorSites *elector_forecast_get_sites (const ElectorForecast *self);
+
 /* When the fault of a run strikes. */
 ElectorRange elector_forecast_get_window (ElectorScenario *scenario);
 
-/* --- In words (forecast-text.c). All but the ids are translated. --- */
+/* --- In words (forecast-text.c and forecast-headline.c). All but the ids are translated. --- */
 
 typedef enum
 {
@@ -150,7 +165,7 @@ typedef enum
 char *elector_forecast_format_figure (const ElectorForecast *self, ElectorForecastFigure figure);
 
 /* The system, its size, and all that differs from the defaults: "etcd, 5 members (3+2), election-timeout=2000". */
-char *elector_forecast_format_subject (ElectorScenario *scenario);
+char *elector_forecast_format_subject (ElectorScenario *scenario, const ElectorDeployment *deployment);
 
 /* Says that a forecast for so many members is slow; or returns NULL. */
 char *elector_forecast_format_slowness (ElectorScenario *scenario);
@@ -158,7 +173,10 @@ char *elector_forecast_format_slowness (ElectorScenario *scenario);
 /* "It survives the loss of any 2 members, but not of Site A." NULL if the algorithm declares no need. */
 char *elector_forecast_format_headline (const ElectorForecast *self);
 
-/* Sentences on the whole table: the number of runs, who led, and what it cannot show. */
+/* What the table is about, and what it leaves out; may be empty. */
+char *elector_forecast_format_scope (const ElectorForecast *self);
+
+/* The number of runs, who led, and what they cannot show; may be empty. */
 char *elector_forecast_format_method (const ElectorForecast *self);
 
 /* Continues "If": "the leader is cut off". */

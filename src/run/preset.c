@@ -13,6 +13,7 @@
 #include <string.h>
 
 #define SETTING_GROUP "setting "
+#define ROLE_GROUP "role "
 #define LIMIT_GROUP "limit "
 #define REFUSAL_GROUP "refusal "
 
@@ -59,6 +60,25 @@ read_setting (ElectorSystemPreset *self, const char *group)
 }
 
 static void
+read_role (ElectorSystemPreset *self, const char *group)
+{
+  static const char *const names[] = { "votes", "stores", "leads", "one-process" };
+  g_auto (GStrv) traits = get_list (self->keys, group, "traits", "");
+  ElectorPresetRole *role = &self->roles[self->n_roles++];
+
+  g_assert (self->n_roles <= ELECTOR_PRESET_ROLES_MAX);
+  *role = (ElectorPresetRole) {
+    .id = g_intern_string (group + strlen (ROLE_GROUP)),
+    .singular = get_text (self->keys, group, "singular"),
+    .plural = get_text (self->keys, group, "plural"),
+    .aliases = get_list (self->keys, group, "aliases", ""),
+    .letters = get_text (self->keys, group, "letters"),
+  };
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    role->traits |= g_strv_contains ((const char *const *) traits, names[i]) ? 1U << i : 0;
+}
+
+static void
 read_limit (ElectorSystemPreset *self, const char *group)
 {
   guint n = g_strv_length (self->limits);
@@ -92,6 +112,9 @@ read_preset (const char *id)
     .load = get_text (keys, "preset", "load"),
     .ignored = get_list (keys, "preset", "ignored", ""),
     .limits = get_list (keys, "preset", "limits", ""),
+    .max_voters = (guint) g_key_file_get_integer (keys, "preset", "max-voters", NULL),
+    .scope = get_text (keys, "preset", "scope"),
+    .counted = get_text (keys, "preset", "counted"),
     .prefixes = get_list (keys, "preset", "prefixes", ""),
     .keys = keys,
   };
@@ -100,6 +123,8 @@ read_preset (const char *id)
   for (guint i = 0; groups[i] != NULL; i++)
     if (g_str_has_prefix (groups[i], SETTING_GROUP))
       read_setting (self, groups[i]);
+    else if (g_str_has_prefix (groups[i], ROLE_GROUP))
+      read_role (self, groups[i]);
     else if (g_str_has_prefix (groups[i], LIMIT_GROUP))
       read_limit (self, groups[i]);
   return self;
@@ -193,15 +218,42 @@ is_listed (const ElectorSystemPreset *self, const char *group, const char *key, 
   return find_name (self, name, names) >= 0;
 }
 
-/* Returns why the product's outage after a failure of the forecast may be longer, translated; or NULL. */
+static gboolean
+is_role_name (const char *typed, const char *name)
+{
+  const char *rest = skip_word (typed, name);
+
+  return rest != NULL && g_regex_match_simple ("^(member|node)?s?$", rest, G_REGEX_CASELESS, 0);
+}
+
+/* Returns an index, or -1. Plurals count too. */
+int
+elector_preset_find_role (const ElectorSystemPreset *self, const char *name)
+{
+  for (int i = 0; i < (int) self->n_roles; i++)
+    {
+      if (is_role_name (name, self->roles[i].id))
+        return i;
+      for (char **alias = self->roles[i].aliases; *alias != NULL; alias++)
+        if (is_role_name (name, *alias))
+          return i;
+    }
+  return -1;
+}
+
+/* Returns the translated note on a failure of the forecast, or NULL. With a note, *is_bound says whether the product's
+ * outage is at least as long as the model's. */
 const char *
-elector_preset_find_limit (const ElectorSystemPreset *self, const char *failure)
+elector_preset_find_limit (const ElectorSystemPreset *self, const char *failure, gboolean *is_bound)
 {
   g_auto (GStrv) groups = g_key_file_get_groups (self->keys, NULL);
 
   for (guint i = 0; groups[i] != NULL; i++)
     if (is_listed (self, groups[i], "failures", failure))
-      return _ (get_text (self->keys, groups[i], "because"));
+      {
+        *is_bound = !g_key_file_get_boolean (self->keys, groups[i], "may-be-shorter", NULL);
+        return _ (get_text (self->keys, groups[i], "because"));
+      }
   return NULL;
 }
 

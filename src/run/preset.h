@@ -9,6 +9,26 @@
 
 #define ELECTOR_PRESET_MEMBERS 3
 #define ELECTOR_PRESET_SETTINGS_MAX 12
+#define ELECTOR_PRESET_ROLES_MAX 4
+
+typedef enum
+{
+  ELECTOR_TRAIT_VOTES = 1 << 0, /* in the election; if the preset has servers, in their quorum */
+  ELECTOR_TRAIT_STORES = 1 << 1,
+  ELECTOR_TRAIT_LEADS = 1 << 2,
+  ELECTOR_TRAIT_ONE_PROCESS = 1 << 3, /* A signal to the member also strikes the server on its host. */
+} ElectorRoleTraits;
+
+/* A kind of member, like an arbiter. */
+typedef struct
+{
+  const char *id;
+  const char *singular; /* marked for translation */
+  const char *plural;   /* likewise */
+  GStrv aliases;
+  const char *letters; /* that stand for it in a word like "PSA"; or NULL */
+  guint traits;
+} ElectorPresetRole;
 
 /* A duration, a count, or a switch. */
 typedef struct
@@ -43,6 +63,11 @@ typedef struct
   guint n_general_limits; /* They come first; the others stand at rows of a forecast. */
   ElectorPresetSetting settings[ELECTOR_PRESET_SETTINGS_MAX];
   guint n_settings;
+  ElectorPresetRole roles[ELECTOR_PRESET_ROLES_MAX]; /* the first is the default */
+  guint n_roles;
+  guint max_voters;    /* or 0 */
+  const char *scope;   /* what a forecast is about, marked for translation; or NULL */
+  const char *counted; /* likewise: a note on a forecast without times */
 
   /* Private. */
   char symbols[ELECTOR_PRESET_SETTINGS_MAX + 1];
@@ -65,7 +90,8 @@ const ElectorSystemPreset *elector_preset_find (const char *name, GError **error
 const ElectorSystemPreset *elector_preset_find_owner (const char *setting);
 gboolean elector_preset_check_algorithm (const ElectorSystemPreset *self, const char *id, GError **error);
 
-const char *elector_preset_find_limit (const ElectorSystemPreset *self, const char *failure);
+const char *elector_preset_find_limit (const ElectorSystemPreset *self, const char *failure, gboolean *is_bound);
+int elector_preset_find_role (const ElectorSystemPreset *self, const char *name);
 gboolean elector_preset_counts_members (const ElectorSystemPreset *self, const char *name);
 gboolean elector_preset_weighs_members (const ElectorSystemPreset *self, const char *name);
 

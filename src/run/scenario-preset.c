@@ -287,31 +287,12 @@ ElectorScenario *
 elector_scenario_new_preset (const ElectorSystemPreset *preset, guint n_members, const char *const *settings,
                              guint *culprit, GError **error)
 {
-  g_autofree char *members = g_strdup_printf ("%u", n_members);
-
-  return elector_scenario_new_cluster (preset, members, settings, culprit, error);
-}
-
-static gboolean
-set_members (ElectorScenarioParts *self, const char *text, GError **error)
-{
-  guint64 size = 0;
-
-  if (strpbrk (text, "+|:=,") != NULL)
-    return elector_scenario_parts_set_sites (self, text, TRUE, error);
-  return elector_parse_number (text, 1, ELECTOR_MAX_NODES, &size, error)
-         && elector_scenario_parts_set_size (self, (guint) size, error);
-}
-
-ElectorScenario *
-elector_scenario_new_cluster (const ElectorSystemPreset *preset, const char *members, const char *const *settings,
-                              guint *culprit, GError **error)
-{
   g_auto (ElectorScenarioParts) parts = { 0 };
 
   if (culprit != NULL)
     *culprit = G_MAXUINT;
-  if (!elector_scenario_parts_init_preset (&parts, preset, error) || !set_members (&parts, members, error)
+  if (!elector_scenario_parts_init_preset (&parts, preset, error)
+      || !elector_scenario_parts_set_size (&parts, n_members, error)
       || !elector_scenario_parts_set_all (&parts, settings, culprit, error))
     return NULL;
   elector_scenario_parts_add_preset_faults (&parts);
@@ -404,9 +385,8 @@ elector_scenario_describe_settings (ElectorScenario *self)
 const char *
 elector_preset_describe_weights (void)
 {
-  return _ ("Arbiters, observers, priorities and weights are not modeled: every member has one vote, stores data and "
-            "can lead. “elector-cli forecast raft” with one member for each vote still says which losses leave a "
-            "majority of the votes, but not whether writes go on.");
+  return _ ("Priorities and weights are not modeled. For arbiters, observers and other roles, use "
+            "“elector-cli forecast” with --members, like --members=\"2 data, 1 arbiter\".");
 }
 
 char *

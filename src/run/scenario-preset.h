@@ -11,10 +11,6 @@
 ElectorScenario *elector_scenario_new_preset (const ElectorSystemPreset *preset, guint n_members,
                                               const char *const *settings, guint *culprit, GError **error);
 
-/* Likewise with a typed number of members, or with sites as for elector_scenario_parts_set_sites(). */
-ElectorScenario *elector_scenario_new_cluster (const ElectorSystemPreset *preset, const char *members,
-                                               const char *const *settings, guint *culprit, GError **error);
-
 /* The same nodes and network with the product's defaults; NULL if that changes nothing, or without a preset. */
 ElectorScenario *elector_scenario_new_with_defaults (ElectorScenario *other);
 

@@ -161,7 +161,8 @@ elector_outage_watch_update (ElectorOutageWatch *self, const ElectorWorld *world
     if (elector_status_leads (&world->nodes[node - 1].status))
       {
         self->kinds |= KIND (TERM) | KIND (LEADER) | KIND (VALUE);
-        self->n_working += elector_need_works (&topology, node, elector_world_get_state (world, (ElectorNodeId) node));
+        self->n_working += elector_need_works (&topology, node, elector_world_get_state (world, (ElectorNodeId) node))
+                           && (!self->assumes_quorum || elector_need_has_quorum (&topology, node));
         if (self->leader == ELECTOR_NO_NODE
             || (node != self->leader && is_in_charge (&topology, node) && !is_in_charge (&topology, self->leader)))
           watch (self, &topology, (ElectorNodeId) node);

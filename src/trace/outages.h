@@ -21,10 +21,11 @@ typedef enum
 
 typedef struct
 {
-  ElectorRange outage;  /* the latest; high is ELECTOR_NEVER while it lasts, and both are 0 before the first */
-  ElectorTime failover; /* the length of the latest */
-  guint n_working;      /* leaders */
-  gboolean has_worked;  /* some leader has */
+  ElectorRange outage;     /* the latest; high is ELECTOR_NEVER while it lasts, and both are 0 before the first */
+  ElectorTime failover;    /* the length of the latest */
+  guint n_working;         /* leaders */
+  gboolean has_worked;     /* some leader has */
+  gboolean assumes_quorum; /* may be set after init: a leader works only with elector_need_has_quorum() */
 
   ElectorNodeId leader; /* the one that is watched, or 0 */
   gboolean had_support; /* at some time; one that never had cannot lose it */

@@ -30,6 +30,7 @@ ui_sources = files(
   'lab/elector-forecast-view.c',
   'lab/elector-fuzz-view.c',
   'lab/elector-lab-page.c',
+  'lab/elector-member-grid.c',
   'lab/elector-plot.c',
   'lab/elector-question-view.c',
   'lab/elector-settings-view.c',

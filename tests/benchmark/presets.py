@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Usage: presets.py ELECTOR-CLI
+"""Usage: presets.py ELECTOR-CLI [OTHER-CLI]
 
 Prints the CPU time and peak memory of each preset's forecast with five members and the defaults; medians of three
-rounds. The targets are 3 s and 100 MB for etcd, and 30 s for any preset."""
+rounds. The targets are 3 s and 100 MB for etcd, and 30 s for any preset. Beside 1.9.0 as the other program,
+they are 0.4 of its time for MongoDB and Kubernetes, and no more than its time for kafka-partition."""
 
 import os
 import statistics
@@ -13,8 +14,8 @@ import sys
 PRESETS = "etcd", "mongodb", "zookeeper", "kafka", "kafka-partition", "kubernetes"
 
 
-def measure(preset):
-    with subprocess.Popen([sys.argv[1], "forecast", preset, "--nodes=5"], stdout=subprocess.DEVNULL) as process:
+def measure(cli, preset):
+    with subprocess.Popen([cli, "forecast", preset, "--nodes=5"], stdout=subprocess.DEVNULL) as process:
         _, status, usage = os.wait4(process.pid, 0)
     assert status == 0, preset
     return usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024 / 1e6
@@ -22,8 +23,9 @@ def measure(preset):
 
 def main():
     for preset in PRESETS:
-        seconds, megabytes = map(statistics.median, zip(*(measure(preset) for _ in range(3))))
-        print(f"{preset:18}{seconds:5.1f} s {megabytes:5.0f} MB", flush=True)
+        medians = [[statistics.median(values) for values in zip(*(measure(cli, preset) for _ in range(3)))]
+                   for cli in sys.argv[1:]]
+        print(f"{preset:18}", *(f"{seconds:6.2f} s {megabytes:4.0f} MB" for seconds, megabytes in medians), flush=True)
 
 
 if __name__ == "__main__":

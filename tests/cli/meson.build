@@ -29,6 +29,7 @@ foreach name, tiers : {
   'guesses': ['ci'],
   'input': ['ci', 'sanitized-ci'],
   'kafka-commands': ['ci', 'sanitized-release'],
+  'members': ['ci', 'sanitized-release'],
   'lesson-elections': ['quick', 'sanitized-release'],
   'marks': ['ci'],
   'outages': ['ci'],

@@ -50,6 +50,8 @@ def count_down_rows(product, sizes, min_in_sync):
             rows['site-isolated', f'Site {letter}'] = is_fatal_cut(members)
     if has_server:
         rows['server-lost', None] = product == 'kubernetes'
+    elif n > 1:
+        rows['follower-returns', None] = False
     return rows
 
 
@@ -123,19 +125,21 @@ class DownRows(Failures):
 
 class Arithmetic(Failures):
     def test_members_take_turns(self):
-        for product in *PRODUCTS[:5], 'raft':
+        for product in *PRODUCTS[:5], 'kafka-partition --set acks=1', 'raft':
             rows = self.answer(f'{product} --sites=2+1+2 --runs=5')['failures']
             self.assertEqual([row['interrupted'] for row in rows if row['id'] == 'site-lost'], [2, 1, 2], product)
 
     def test_headlines(self):
-        for line, words in (('etcd --sites=3+2', 'any 2 members, but not of Site A.'),
-                            ('etcd --sites=East=2+West=2', 'any 1 member, but not of East or of West.'),
-                            ('etcd --sites=1+1+1', 'any 1 member or of any one site.'),
-                            ('etcd -n 5 --down 1', 'any 1 member.'),
-                            ('etcd -n 2', 'a single member can bring it down.'),
+        for line, words in (('etcd --sites=3+2', 'any 2 members, but not of Site A, if all 5 vote and hold data.'),
+                            ('etcd --sites=East=2+West=2', 'any 1 member, but not of East or of West,'),
+                            ('etcd --sites=1+1+1', 'any 1 member or of any one site,'),
+                            ('etcd -n 5 --down 1', 'any 1 member,'),
+                            ('etcd -n 2', 'a single member can bring it down'),
                             ('etcd -f "crash 1,2"', 'The given faults bring it down.'),
                             ('etcd -u 100ms', 'It is unknown'),
-                            ('kubernetes', 'any 2 members, but not of the API server.'),
+                            ('kubernetes', 'any 2 candidates, but not of the API server, as long as its etcd'),
+                            ('kafka-partition --sites=2+1', 'keep their majority. The controllers need a third site'),
+                            ('etcd -n 5 --sites=East:3|West:2', 'nodes 1, 4 and 5 are in no site.'),
                             ('bully', 'two leaders')):
             self.assertIn(words, self.text(line).splitlines()[0])
 
@@ -166,6 +170,36 @@ class Outcomes(Failures):
             row = self.answer(f'etcd {faults}')['failures'][0]
             self.assertEqual((row['id'], row['outcome']), ('asked', outcome), faults)
             self.assert_replays(row)
+
+    def test_order_of_faults(self):
+        for faults in itertools.permutations(('-f "crash follower"', '-f "cut leader-follower"')):
+            row = self.rows(f'etcd {" ".join(faults)}')['asked']
+            self.assertEqual(row['outcome'], 'down')
+            self.assertIn('cut 1-3', row['reason'])
+
+    def test_returning_follower_needs_pre_vote(self):
+        for value, outcome in ('true', 'unaffected'), ('false', 'recovers'):
+            self.assertEqual(self.rows(f'etcd --set pre-vote={value}')['follower-returns']['outcome'], outcome)
+
+    def test_lagging_replica_leaves_before_its_session_ends(self):
+        rows = self.rows('kafka-partition --set broker.session.timeout.ms=60000 --set replica.lag.time.max.ms=10000')
+        self.assertAlmostEqual(rows['follower-lost']['p50_us'] / SECOND, 12.5, delta=2.5)
+
+    def test_election_without_a_log(self):
+        def list_outcomes(algorithm):
+            return [row['outcome'] for row in self.answer(f'{algorithm} --sites=2+2 --runs=8')['failures']]
+
+        source = (Path(__file__).parents[1] / 'search/programs/raft_based.py').read_text(encoding='utf-8')
+        self.assertEqual(list_outcomes(self.write('correct.py', source)), list_outcomes('raft'))
+        faulty = self.write('faulty.py', source.replace('2 * len(self.votes) > len(self.ring)', 'True'))
+        self.assertIn('two leaders', self.answer(f'{faulty} --sites=3+2 --runs=8')['headline'])
+        undeclared = self.write('undeclared.py', source.replace('BASED_ON = "raft"', ''))
+        self.assertEqual(self.rows(undeclared)['leader-isolated']['outcome'], 'unknown')
+
+    def test_no_shortcuts_under_disturbance(self):
+        for options, runs in ('', 30), ('--set loss=0.1%', 32), ('-f "stall 1ms every 2s"', 32):
+            row = self.rows(f'etcd --runs=32 {options}')['members-lost']
+            self.assertEqual((row['runs'], row['interrupted']), (runs, 32))
 
     def test_recurring_fault(self):
         """The leader stalls for a twentieth of the time, and too briefly for an election."""
@@ -222,7 +256,7 @@ class Command(Failures):
         for line, heading in (('etcd', 'etcd, 3 members, default settings'),
                               ('etcd --set loss=3%', 'etcd, 3 members, loss=3%'),
                               ('etcd --no-rule check-quorum --set pre-vote=no', 'pre-vote=false, no-rule=check-quorum'),
-                              ('kafka-partition --set replication.factor=2', '2 members, default settings')):
+                              ('kafka-partition --set replication.factor=2', '2 replicas, default settings')):
             self.assertIn(heading, self.text(line).splitlines()[1])
 
     def test_pasted_settings(self):
@@ -241,6 +275,15 @@ class Command(Failures):
                             ('kafka-partition --set replication.factor=3 --sites=2+2', 'already 3'),
                             ('etcd -f "3s crash leader"', 'without a time'), ('etcd -f "crash server"', 'no server')):
             self.assert_refused('forecast', *shlex.split(line), words=[words])
+
+    def test_product_file(self):
+        self.assert_refused('forecast', self.write('zoo.cfg', 'tickTime=2000\n'), words=['--set', '--members'])
+
+    def test_clock_means_fewer_runs(self):
+        with start('forecast', Path(__file__).parents[2] / 'data/listings/ttl_lock.py') as process:
+            line = process.stderr.readline()
+            process.terminate()
+        self.assertIn(b'so it gets 20', line)
 
     def test_large_cluster_warns_first(self):
         with start('forecast', 'etcd', '-n', '500') as process:

@@ -59,18 +59,85 @@ test_examples (gconstpointer data)
     }
 }
 
+static ElectorForecast *
+forecast_members (const ElectorSystemPreset *preset, const char *members, ElectorForecastPlan plan)
+{
+  g_autoptr (ElectorScenario) settings = make_cluster (preset, 3, NULL, 1);
+  g_autoptr (ElectorScenario) cluster = NULL;
+  ElectorDeployment deployment;
+
+  g_assert_true (elector_deployment_parse (&deployment, preset, members, NULL));
+  g_assert_true (elector_deployment_complete (&deployment, NULL));
+  deployment.is_stated |= plan.only_counts;
+  plan.scenario = cluster = elector_deployment_make_scenario (&deployment, settings, NULL);
+  plan.deployment = &deployment;
+  return elector_forecast_new (&plan, NULL, NULL);
+}
+
+/* A release tries all 63 layouts of up to seven members in up to three sites. */
+static void
+test_counting (gconstpointer data)
+{
+  for (guint i = 0, n_tried = 0; n_tried < MIN (elector_test_scale (63), 63); i = (i + 147) % 512)
+    {
+      guint a = i % 8, b = i / 8 % 8, c = i / 64;
+      g_autofree char *members = g_strdup_printf ("%u|%.0u|%.0u", a, b, c);
+      g_autoptr (ElectorForecast) simulated = NULL;
+      g_autoptr (ElectorForecast) counted = NULL;
+
+      if (a == 0 || (b == 0 && c > 0) || a + b + c > 7)
+        continue;
+      n_tried++;
+      simulated = forecast_members (data, members, (ElectorForecastPlan) { .n_runs = a + b + c, .skips_pauses = TRUE });
+      counted = forecast_members (data, members, (ElectorForecastPlan) { .only_counts = TRUE });
+      g_assert_cmpuint (counted->n_rows + (a + b > 1), ==, simulated->n_rows);
+      for (guint k = 0; k < counted->n_rows; k++)
+        g_assert_cmpint (counted->rows[k].outcome, ==, simulated->rows[k].outcome);
+    }
+}
+
+static void
+assert_same_sweep (const ElectorForecastSweep *one, const ElectorForecastSweep *other)
+{
+  g_assert_cmpuint (one->n_points, ==, other->n_points);
+  for (guint i = 0; i < one->n_points; i++)
+    g_assert_cmpuint (one->points[i].n_deposed, ==, other->points[i].n_deposed);
+}
+
+static void
+test_shortcuts (gconstpointer data)
+{
+  guint n_runs = 35 + elector_test_scale (200);
+  g_autoptr (ElectorForecast) quick =
+      forecast_members (data, "2+1", (ElectorForecastPlan) { .n_runs = n_runs, .n_jobs = 3 });
+  g_autoptr (ElectorForecast) full =
+      forecast_members (data, "2+1", (ElectorForecastPlan) { .n_runs = n_runs, .is_exhaustive = TRUE });
+
+  assert_same_sweep (&quick->pause, &full->pause);
+  assert_same_sweep (&quick->server, &full->server);
+  for (const ElectorForecastRow *row = quick->rows, *other = full->rows; row < quick->rows + quick->n_rows;
+       row++, other++)
+    {
+      g_assert_cmpint (row->outcome, ==, other->outcome);
+      g_assert_cmpuint (row->n_interrupted, ==, other->n_interrupted);
+      g_assert_cmpint (row->p50, ==, other->p50);
+      g_assert_cmpint (row->p99, ==, other->p99);
+      g_assert_cmpuint (row->n_runs, ==, row->outcome == ELECTOR_FORECAST_RECOVERS ? n_runs : 30);
+      g_assert_cmpuint (other->n_runs, ==, n_runs);
+    }
+}
+
 /* The window opens a row's run just before its failure. */
 static void
 test_rows (gconstpointer data)
 {
-  g_autoptr (ElectorScenario) cluster = elector_scenario_new_cluster (data, "East=2+1", NULL, NULL, NULL);
   g_autoptr (ElectorForecast) forecast =
-      elector_forecast_new (&(ElectorForecastPlan) { cluster, 3, 2, .skips_pauses = TRUE }, NULL, NULL);
+      forecast_members (data, "East=2+1", (ElectorForecastPlan) { .n_runs = 3, .n_jobs = 2, .skips_pauses = TRUE });
 
   g_assert_cmpuint (forecast->n_rows, >=, 10);
   for (guint i = 0; i < forecast->n_rows; i++)
     g_assert_cmpint (elector_scenario_get_start (forecast->rows[i].example), >=,
-                     elector_forecast_get_window (cluster).low);
+                     elector_forecast_get_window (forecast->scenario).low);
 }
 
 static void
@@ -94,7 +161,12 @@ main (int argc, char **argv)
     {
       g_autofree char *path = g_strconcat ("/forecast/examples/", elector_preset_get (i)->id, NULL);
       g_autofree char *rows = g_strconcat ("/forecast/rows/", elector_preset_get (i)->id, NULL);
+      g_autofree char *counting = g_strconcat ("/forecast/counting/", elector_preset_get (i)->id, NULL);
+      g_autofree char *shortcuts = g_strconcat ("/forecast/shortcuts/", elector_preset_get (i)->id, NULL);
 
+      if (elector_preset_get (i)->n_servers == 0)
+        g_test_add_data_func (counting, elector_preset_get (i), test_counting);
+      g_test_add_data_func (shortcuts, elector_preset_get (i), test_shortcuts);
       g_test_add_data_func (path, elector_preset_get (i), test_examples);
       g_test_add_data_func (rows, elector_preset_get (i), test_rows);
     }

@@ -469,7 +469,7 @@ class Keyboard(unittest.TestCase):
         self.assertEqual(watch.press(hands, 'Tab'), 'Open…')
         self.assertEqual(watch.press(hands, 'shift+Tab'), experiment)
         watch.press_until(hands, 'Up', 'Two nodes lead at once')
-        watch.press_until(hands, 'Up', 'Your settings')
+        watch.press_until(hands, 'Up', 'What survives?')
         watch.press_until(hands, 'Tab', 'System: etcd')
 
     def test_shortcuts_and_quit(self):

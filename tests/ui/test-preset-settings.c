@@ -5,13 +5,14 @@
 #include "run/elector-library.h"
 #include "scene/forecast-plot.h"
 #include "ui-fixture.h"
+#include "ui/lab/elector-member-grid.h"
 #include "ui/lab/elector-plot.h"
 #include "ui/lab/elector-settings-view.h"
 #include "ui/widgets/elector-preset-form.h"
 #include "ui/widgets/speech.h"
 
 #define N_RUNS 10
-#define MEMBERS "Members, or by site"
+#define SITES "Sites"
 #define TIMEOUT "election-timeout (ms)"
 #define HEARTBEAT "heartbeat-interval (ms)"
 
@@ -96,6 +97,12 @@ type (Lab *lab, const char *title, const char *text)
   ui_fixture_wait_until (is_idle, lab->view);
 }
 
+static GtkSpinButton *
+get_cell (Lab *lab, guint site, guint role)
+{
+  return elector_member_grid_get_button (ui_fixture_get_child (lab->view, "members"), site, role);
+}
+
 /* setting may be NULL. */
 static ElectorForecast *
 forecast_etcd (const char *setting)
@@ -154,29 +161,30 @@ assert_outcome (Lab *lab, const char *failure, const char *outcome, const char *
 static void
 test_table (Lab *lab, gconstpointer unused)
 {
-  gtk_editable_set_text (get_field (lab->view, MEMBERS), "R&D: 1,2 | West: 3");
-  while (find_row (lab, "R&D") == NULL && !is_idle (lab->view))
+  gtk_spin_button_set_value (get_field (lab->view, SITES), 2);
+  gtk_spin_button_set_value (get_cell (lab, 1, 0), 2);
+  while (find_row (lab, "Site A") == NULL && !is_idle (lab->view))
     g_main_context_iteration (NULL, TRUE);
   g_assert_false (shows (lab->view, "survives a pause"));
-  gtk_widget_grab_focus (find_row (lab, "R&D"));
+  gtk_widget_grab_focus (find_row (lab, "Site A"));
   ui_fixture_wait_until (is_idle, lab->view);
-  g_assert_true (gtk_widget_is_focus (find_row (lab, "R&D")));
+  g_assert_true (gtk_widget_is_focus (find_row (lab, "Site A")));
   assert_outcome (lab, "follower", "Keeps working", "success");
-  assert_outcome (lab, "R&D", "Down", "error");
-  assert_outcome (lab, "West", "Recovers", "accent");
-  g_assert_true (shows (find_row (lab, "R&D"), "majority"));
-  g_assert_true (shows (find_row (lab, "West"), "30% of runs"));
+  assert_outcome (lab, "Site A", "Down", "error");
+  assert_outcome (lab, "Site B", "Recovers", "accent");
+  g_assert_true (shows (find_row (lab, "Site A"), "majority"));
+  g_assert_true (shows (find_row (lab, "Site B"), "30% of runs"));
 
   for (guint i = 0; i < 2; i++)
     {
       ui_fixture_act (lab->window, "win.hall");
-      g_assert_true (gtk_widget_get_mapped (find_row (lab, "West")));
-      g_assert_cmpint (shows (lab->view, MEMBERS), ==, i == 1);
+      g_assert_true (gtk_widget_get_mapped (find_row (lab, "Site B")));
+      g_assert_cmpint (gtk_widget_get_mapped (GTK_WIDGET (get_cell (lab, 1, 0))), ==, i == 1);
     }
 
   ElectorSimulation *simulation = ui_fixture_get_simulation (lab->window);
 
-  gtk_widget_activate (find_row (lab, "R&D"));
+  gtk_widget_activate (find_row (lab, "Site A"));
   elector_simulation_seek_time (simulation, elector_simulation_get_time (simulation) + ELECTOR_SEC);
   for (guint i = 0; i < 3; i++)
     g_assert_cmpint (elector_simulation_get_state (simulation)->nodes[i].status.condition == ELECTOR_CONDITION_CRASHED,
@@ -184,9 +192,29 @@ test_table (Lab *lab, gconstpointer unused)
 }
 
 static void
+test_arbiter (Lab *lab, gconstpointer unused)
+{
+  show_preset (lab, "mongodb");
+  gtk_spin_button_set_value (get_field (lab->view, SITES), 3);
+  gtk_spin_button_set_value (get_cell (lab, 3, 2), 1);
+  for (guint site = 1; site <= 3; site++)
+    gtk_spin_button_set_value (get_cell (lab, site, 0), 0);
+  ui_fixture_wait_until (is_idle, lab->view);
+  g_assert_true (shows (lab->view, "none of these members can be the leader"));
+  for (guint site = 1; site <= 2; site++)
+    gtk_spin_button_set_value (get_cell (lab, site, 0), 2);
+  ui_fixture_wait_until (is_idle, lab->view);
+  assert_outcome (lab, "Site B", "Degraded", "warning");
+  assert_outcome (lab, "Site C", "Keeps working", "success");
+  g_assert_false (shows (lab->view, "survives a pause"));
+  gtk_widget_activate (find_row (lab, "Site B"));
+  g_assert_true (gtk_widget_get_mapped (lab->view));
+}
+
+static void
 check_stop (Lab *lab)
 {
-  gtk_editable_set_text (get_field (lab->view, MEMBERS), "51");
+  gtk_spin_button_set_value (get_cell (lab, 1, 0), 51);
   while (!shows (lab->view, "Simulating") && !is_idle (lab->view))
     g_main_context_iteration (NULL, TRUE);
   g_assert_true (shows (ui_fixture_get_child (lab->view, "warning"), "members"));
@@ -201,21 +229,19 @@ check_stop (Lab *lab)
 static void
 check_typed (Lab *lab)
 {
-  gtk_editable_set_text (get_field (lab->view, MEMBERS), "2+");
+  gtk_spin_button_set_value (get_cell (lab, 1, 0), 2);
   gtk_editable_set_text (get_field (lab->view, TIMEOUT), "5s");
   show_preset (lab, "kafka");
-  gtk_editable_set_text (get_field (lab->view, MEMBERS), "7");
+  gtk_spin_button_set_value (get_cell (lab, 1, 0), 7);
   show_preset (lab, "etcd");
-  g_assert_cmpstr (gtk_editable_get_text (get_field (lab->view, MEMBERS)), ==, "2+");
+  g_assert_cmpint (gtk_spin_button_get_value_as_int (get_cell (lab, 1, 0)), ==, 2);
   g_assert_cmpstr (gtk_editable_get_text (get_field (lab->view, TIMEOUT)), ==, "5s");
 }
 
 static void
 check_old_result (Lab *lab)
 {
-  static const char *const cases[][3] = { { TIMEOUT, "50", "1000" },
-                                          { "Latency", "2ms..", "3ms" },
-                                          { MEMBERS, "3+x", "3" } };
+  static const char *const cases[][3] = { { TIMEOUT, "50", "1000" }, { "Latency", "2ms..", "3ms" } };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
@@ -342,6 +368,7 @@ main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
   g_test_add ("/lab/table", Lab, NULL, open_lab, test_table, close_lab);
+  g_test_add ("/lab/arbiter", Lab, NULL, open_lab, test_arbiter, close_lab);
   g_test_add ("/lab/pauses", Lab, NULL, open_lab, test_pauses, close_lab);
   g_test_add ("/lab/form", Lab, NULL, open_lab, test_form, close_lab);
   g_test_add ("/lab/hidden", Lab, NULL, open_lab, test_hidden, close_lab);

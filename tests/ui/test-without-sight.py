@@ -293,7 +293,7 @@ class WithoutSight(unittest.TestCase):
         row.parent.querySelection().selectChild(0)
         self.program.wait(lambda: self.program.find(lambda name: name == 'Run', BUTTON_ROLES))
         self.check()
-        row = self.program.wait(lambda: self.program.find(lambda name: name == 'Your settings', ('list item',)))
+        row = self.program.wait(lambda: self.program.find(lambda name: name == 'What survives?', ('list item',)))
         row.parent.querySelection().selectChild(0)
         self.program.wait_for_part('simulated runs')
         self.check()

@@ -142,7 +142,7 @@ elector_fault_model_run (const ElectorCluster *cluster, const ElectorTimers *tim
     .failover = forecast->failover_p50,
     .example = elector_forecast_make_example (forecast, &forecast->asked),
     .outage = row->n_interrupted > 0 ? row->p50 : 0,
-    .may_be_longer = row->limit != NULL,
+    .may_be_longer = row->may_be_longer,
   };
   return TRUE;
 }

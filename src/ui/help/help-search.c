@@ -347,15 +347,17 @@ add_preset (Catalog *catalog, const ElectorSystemPreset *preset)
   ElectorHelpTopic topic = {
     .kind = ELECTOR_HELP_TOPIC_PRESET,
     .id = g_strdup (preset->id),
-    .title = g_strdup_printf (_ ("%s: %s"), _ ("Your settings"), _ (preset->title)),
+    .title = g_strdup_printf (_ ("%s: %s"), _ (preset->title), _ ("What survives?")),
     .place = g_strdup (_ ("Lab")),
     .text = g_strdup (_ (text)),
   };
 
   add_topic (catalog, topic, (ElectorTextDocument) { .weight = WEIGHT_HOW_TO, .group = elector_preset_get (0) });
-  add_translatable (catalog, ELECTOR_TEXT_TITLE, "Your settings");
+  add_translatable (catalog, ELECTOR_TEXT_TITLE, "What survives?");
   add_translatable (catalog, ELECTOR_TEXT_CONTEXT, preset->title);
   add_translatable (catalog, ELECTOR_TEXT_BODY, text);
+  for (guint i = 1; i < preset->n_roles; i++)
+    add_translatable (catalog, ELECTOR_TEXT_BODY, preset->roles[i].plural);
   for (guint i = 0; i < preset->n_settings; i++)
     elector_text_index_add_text (catalog->index, ELECTOR_TEXT_BODY, preset->settings[i].name, NULL);
 }

@@ -15,7 +15,7 @@ typedef enum
   ELECTOR_HELP_TOPIC_SCENARIO,
   ELECTOR_HELP_TOPIC_OPTION, /* It leads to the table of options in the manual. */
   ELECTOR_HELP_TOPIC_CODE,   /* A line of a listing, with its explanation. */
-  ELECTOR_HELP_TOPIC_PRESET, /* It leads to "Your settings" in the Lab. */
+  ELECTOR_HELP_TOPIC_PRESET, /* It leads to "What survives?" in the Lab. */
 } ElectorHelpTopicKind;
 
 typedef struct

@@ -11,6 +11,7 @@
 
 #define HALF_WIDTH 340 /* in pixels; with less, the two halves of a row stand below each other */
 #define BAR_WIDTH 70
+#define MARK 4 /* half the width of the mark for the defaults */
 
 static const struct
 {
@@ -20,6 +21,7 @@ static const struct
   [ELECTOR_FORECAST_UNAFFECTED] = { "object-select-symbolic", "success" },
   [ELECTOR_FORECAST_RECOVERS] = { "view-refresh-symbolic", "accent" },
   [ELECTOR_FORECAST_UNKNOWN] = { "dialog-question-symbolic", "warning" },
+  [ELECTOR_FORECAST_DEGRADED] = { "dialog-warning-symbolic", "warning" },
   [ELECTOR_FORECAST_SPLIT_BRAIN] = { "dialog-warning-symbolic", "error" },
   [ELECTOR_FORECAST_DOWN] = { "window-close-symbolic", "error" },
 };
@@ -127,30 +129,46 @@ format_median (const ElectorForecast *forecast, const ElectorForecastRow *row)
 
 /* --- Rows --- */
 
-static void
-draw_bar (GtkDrawingArea *bar, cairo_t *cr, int width, int height, gpointer data)
+static double
+get_x (GtkWidget *bar, ElectorTime time)
 {
-  ElectorFailureTable *self = (gpointer) gtk_widget_get_ancestor (GTK_WIDGET (bar), ELECTOR_TYPE_FAILURE_TABLE);
+  ElectorFailureTable *self = (gpointer) gtk_widget_get_ancestor (bar, ELECTOR_TYPE_FAILURE_TABLE);
+
+  return MARK + (gtk_widget_get_width (bar) - 2.0 * MARK) * (double) MIN (time, self->span) / (double) self->span;
+}
+
+/* The line to the 99th percentile passes below the figure, and the mark for the defaults stands above it. */
+static void
+draw_bar (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer data)
+{
+  GtkWidget *bar = GTK_WIDGET (area);
+  ElectorFailureTable *self = (gpointer) gtk_widget_get_ancestor (bar, ELECTOR_TYPE_FAILURE_TABLE);
   const ElectorForecastRow *row = data;
   const ElectorForecastRow *other = elector_forecast_find_row (self->defaults, row);
   GdkRGBA color = elector_color_get_rgba (ELECTOR_COLOR_ACCENT);
-  int unit = CLAMP (height / 5, 4, 8); /* half the thickness of the bar, and half the width of the mark */
-  int middle = height / 2 + 1;
-  double scale = (width - 2.0 * unit) / (double) self->span;
 
-  cairo_translate (cr, unit, middle);
   gdk_cairo_set_source_rgba (cr, &color);
-  cairo_rectangle (cr, 0, -unit, MAX (2, scale * (double) row->p50), 2 * unit);
-  cairo_rectangle (cr, 0, -1, scale * (double) MIN (row->p99, self->span), 2);
+  cairo_rectangle (cr, MARK, MARK + 1, MAX (2, get_x (bar, row->p50) - MARK), height - MARK - 1);
+  cairo_rectangle (cr, MARK, height - 2, get_x (bar, row->p99) - MARK, 2);
   cairo_fill (cr);
   if (other == NULL || other->p50 == ELECTOR_NEVER)
     return;
   color = elector_color_get_rgba (ELECTOR_COLOR_FOREGROUND);
   gdk_cairo_set_source_rgba (cr, &color);
-  cairo_move_to (cr, scale * (double) other->p50, -unit);
-  cairo_rel_line_to (cr, -unit, -1.25 * unit);
-  cairo_rel_line_to (cr, 2 * unit, 0);
+  cairo_move_to (cr, get_x (bar, other->p50), MARK + 1);
+  cairo_rel_line_to (cr, -MARK, -MARK - 1);
+  cairo_rel_line_to (cr, 2 * MARK, 0);
   cairo_fill (cr);
+}
+
+static gboolean
+place_figure_cb (GtkOverlay *overlay, GtkWidget *figure, GdkRectangle *place, const ElectorForecastRow *row)
+{
+  GtkWidget *pair = gtk_overlay_get_child (overlay);
+  int x = (int) get_x (gtk_widget_get_first_child (pair), row->p50) + 2 * MARK;
+
+  *place = (GdkRectangle) { x, 0, gtk_widget_get_width (pair) - x, gtk_widget_get_height (pair) };
+  return TRUE;
 }
 
 static GtkWidget *
@@ -197,6 +215,25 @@ new_outcome (const ElectorForecastRow *row, const Columns *columns)
   return box;
 }
 
+/* The figure stands at the end of the bar. An invisible copy keeps room for it beside the longest one. */
+static GtkWidget *
+new_bar (const ElectorForecastRow *row, const char *median, const Columns *columns)
+{
+  GtkWidget *overlay = gtk_overlay_new ();
+  GtkWidget *room = elector_label_new (median, "numeric");
+  GtkWidget *bar = g_object_new (GTK_TYPE_DRAWING_AREA, "content-width", BAR_WIDTH, "accessible-role",
+                                 GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL);
+
+  gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (bar), draw_bar, (gpointer) row, NULL);
+  g_object_set (room, "opacity", 0.0, "margin-top", 2, NULL);
+  gtk_accessible_update_state (GTK_ACCESSIBLE (room), GTK_ACCESSIBLE_STATE_HIDDEN, TRUE, -1);
+  gtk_size_group_add_widget (columns->medians, room);
+  gtk_overlay_set_child (GTK_OVERLAY (overlay), new_pair (bar, room));
+  gtk_overlay_add_overlay (GTK_OVERLAY (overlay), elector_label_new (median, "numeric"));
+  g_signal_connect (overlay, "get-child-position", G_CALLBACK (place_figure_cb), (gpointer) row);
+  return overlay;
+}
+
 static void
 add_row (ElectorFailureTable *self, const ElectorForecastRow *row, const Columns *columns)
 {
@@ -209,17 +246,15 @@ add_row (ElectorFailureTable *self, const ElectorForecastRow *row, const Columns
 
   gtk_list_box_append (self->list, content);
   gtk_list_box_row_set_selectable (GTK_LIST_BOX_ROW (gtk_widget_get_parent (content)), FALSE);
+  gtk_list_box_row_set_activatable (GTK_LIST_BOX_ROW (gtk_widget_get_parent (content)), row->example != NULL);
+  gtk_widget_set_opacity (gtk_widget_get_last_child (content), row->example != NULL);
   if (row->limit != NULL)
     elector_speech_describe (gtk_widget_get_parent (content), row->limit);
   if (row->p50 != ELECTOR_NEVER)
     {
-      GtkWidget *label = elector_label_new (median, "numeric");
-      GtkWidget *bar = g_object_new (GTK_TYPE_DRAWING_AREA, "content-width", BAR_WIDTH, "accessible-role",
-                                     GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL);
+      GtkWidget *bar = new_bar (row, median, columns);
 
-      gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (bar), draw_bar, (gpointer) row, NULL);
-      gtk_size_group_add_widget (columns->medians, label);
-      gtk_box_append (GTK_BOX (outage), new_pair (bar, label));
+      gtk_box_append (GTK_BOX (outage), bar);
       g_object_set_data (G_OBJECT (gtk_widget_get_parent (content)), "bar", bar);
     }
   else if (median != NULL)
@@ -272,8 +307,9 @@ update_row (ElectorFailureTable *self, const ElectorForecastRow *row, gpointer w
   for (guint i = 0; i < G_N_ELEMENTS (drawn); i++)
     if (drawn[i] != ELECTOR_NEVER)
       self->span = MAX (self->span, drawn[i]);
-  gtk_widget_set_tooltip_text (gtk_widget_get_parent (bar), text);
-  gtk_widget_queue_draw (bar);
+  gtk_widget_set_tooltip_text (bar, text);
+  gtk_widget_queue_allocate (bar);
+  gtk_widget_queue_draw (gtk_widget_get_first_child (gtk_overlay_get_child (GTK_OVERLAY (bar))));
 }
 
 void
@@ -288,6 +324,7 @@ elector_failure_table_show (ElectorFailureTable *self, const ElectorForecast *ow
     replace_rows (self);
   for (guint i = 0; own != NULL && i < own->n_rows; i++)
     update_row (self, &own->rows[i], gtk_list_box_get_row_at_index (self->list, (int) i));
+  gtk_widget_set_visible (GTK_WIDGET (self->legend), own != NULL && own->n_runs > 0);
   gtk_label_set_label (self->legend, defaults != NULL ? _ ("Outage: median, line to 99th percentile; ▾ defaults")
                                                       : _ ("Outage: median, line to 99th percentile"));
 }

@@ -28,6 +28,8 @@ struct _ElectorForecastView
   GtkLabel *subject;
   GtkLabel *headline;
   ElectorFailureTable *table;
+  GtkLabel *scope;
+  GtkWidget *hint;
   GtkBox *bounds;
   GtkWidget *tools;
   GtkWidget *expander;
@@ -55,7 +57,7 @@ mark_if_old (ElectorForecastView *self, char *text)
 static void
 add_line (GtkBox *box, char *text, const char *css_class)
 {
-  if (text != NULL)
+  if (text != NULL && *text != '\0')
     gtk_box_append (box, elector_label_new (text, css_class));
   g_free (text);
 }
@@ -116,7 +118,7 @@ add_details (ElectorForecastView *self, const ElectorForecast *own)
 
   add_line (self->details, elector_forecast_format_method (own), NULL);
   add_line (self->details, g_strdup_printf (_ ("Modeled system: %s."), _ (preset->summary)), NULL);
-  for (guint i = 0; i < preset->n_general_limits; i++)
+  for (guint i = 0; own->n_runs > 0 && i < preset->n_general_limits; i++)
     add_line (self->details, g_strdup (_ (preset->limits[i])), NULL);
   if (preset->ignored != NULL && preset->ignored[0] != NULL)
     {
@@ -229,8 +231,9 @@ copy_action (GtkWidget *widget, const char *name, GVariant *parameter)
   ElectorForecastView *self = ELECTOR_FORECAST_VIEW (widget);
   g_autofree char *bounds = join_lines (self->bounds);
   g_autofree char *details = join_lines (self->details);
-  g_autofree char *text = g_strdup_printf ("%s\n%s\n%s\n%s\n", gtk_label_get_text (self->subject),
-                                           gtk_label_get_text (self->headline), bounds, details);
+  g_autofree char *text =
+      g_strdup_printf ("%s\n%s\n%s\n%s\n%s\n", gtk_label_get_text (self->subject), gtk_label_get_text (self->headline),
+                       gtk_label_get_text (self->scope), bounds, details);
 
   gdk_clipboard_set_text (gtk_widget_get_clipboard (widget), text);
   gtk_widget_activate_action (widget, "win.tell", "s", _ ("Figures copied as text"));
@@ -266,6 +269,7 @@ update (ElectorForecastView *self)
   const ElectorForecast *pauses = self->parts[ELECTOR_PART_PAUSES];
   g_autofree char *subject = NULL;
   g_autofree char *headline = NULL;
+  g_autofree char *scope = NULL;
 
   gtk_widget_set_visible (GTK_WIDGET (self), own != NULL);
   gtk_widget_set_visible (GTK_WIDGET (self->plot), pauses != NULL);
@@ -275,12 +279,15 @@ update (ElectorForecastView *self)
   elector_children_remove (self->details);
   if (own == NULL)
     return;
-  subject = elector_forecast_format_subject (own->scenario);
+  subject = elector_forecast_format_subject (own->scenario, own->deployment);
+  scope = elector_forecast_format_scope (own);
   headline = elector_forecast_format_headline (own);
   if (headline != NULL)
     headline = mark_if_old (self, headline);
   gtk_label_set_label (self->subject, subject);
   elector_label_tell (self->headline, headline);
+  elector_label_tell (self->scope, scope);
+  gtk_widget_set_visible (self->hint, own->n_runs > 0);
   add_details (self, own);
   show_share (self);
   if (pauses == NULL)
@@ -350,8 +357,8 @@ elector_forecast_view_class_init (ElectorForecastViewClass *klass)
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_c, GDK_CONTROL_MASK, "forecast.copy", NULL);
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_FAILURE_TABLE, ELECTOR_TYPE_PLOT, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-forecast-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorForecastView, subject, headline, table, bounds, tools, expander, details,
-                         plot, pause, share);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorForecastView, subject, headline, table, scope, hint, bounds, tools,
+                         expander, details, plot, pause, share);
   ELECTOR_BIND_CALLBACKS (widget_class, dot_activated_cb, elector_lab_reveal, pause_cb, show_run);
 }
 

@@ -63,6 +63,7 @@ static void
 show_view (ElectorLabPage *self, gpointer view)
 {
   gtk_stack_set_visible_child (self->views, view);
+  elector_css_class_set (self->list, "beside-forecast", view == self->settings);
   gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->scroller), 0);
 }
 
@@ -511,7 +512,7 @@ elector_lab_page_open (ElectorLabPage *self, ElectorExperiment *experiment)
   select_row (self, self->experiments, (int) entry);
 }
 
-/* Shows "Your settings" for the preset with that id. */
+/* Shows "What survives?" for the preset with that id. */
 void
 elector_lab_page_show_preset (ElectorLabPage *self, const char *preset)
 {

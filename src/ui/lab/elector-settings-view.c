@@ -5,6 +5,7 @@
 #include "base/units.h"
 #include "core/lease.h"
 #include "elector-forecast-view.h"
+#include "elector-member-grid.h"
 #include "ui/widgets/background-job.h"
 #include "ui/widgets/elector-preset-form.h"
 #include "ui/widgets/helpers.h"
@@ -20,6 +21,7 @@
 typedef struct
 {
   ElectorForecastPlan plan; /* owns its scenario */
+  ElectorDeployment deployment;
   char *key;
   int n_done; /* runs; atomic */
   ElectorForecast *forecast;
@@ -31,6 +33,7 @@ struct _ElectorSettingsView
   ElectorView parent_instance;
 
   const ElectorSystemPreset *preset; /* NULL until the view is first needed */
+  ElectorDeployment deployment;      /* as it was last read */
   guint n_runs;
   GHashTable *cache; /* of Result, by its key */
   GHashTable *typed; /* the values of the form, by preset */
@@ -40,7 +43,8 @@ struct _ElectorSettingsView
   /* Template children */
   ElectorPresetForm *form;
   GtkDropDown *system;
-  GtkEditable *members;
+  GtkSpinButton *sites;
+  ElectorMemberGrid *members;
   GtkLabel *warning;
   GtkLabel *status;
   ElectorForecastView *forecast;
@@ -112,8 +116,10 @@ request (ElectorSettingsView *self, ElectorScenario *scenario, gboolean of_pause
   static const ElectorBackgroundFuncs funcs = { run_job, show_progress, job_done, release_result };
   g_autofree char *data = elector_scenario_to_data (scenario);
   g_autofree char *subject =
-      elector_forecast_format_subject (scenario); /* Different settings can give the same model. */
-  g_autofree char *key = g_strdup_printf ("%d %s %s", of_pauses, subject, data);
+      elector_forecast_format_subject (scenario, NULL); /* Different settings can give the same model. */
+  g_autofree char *members = elector_deployment_format (&self->deployment, FALSE);
+  g_autofree char *key =
+      g_strdup_printf ("%d %d %s %s %s", of_pauses, self->deployment.is_stated, members, subject, data);
   Result *result = g_hash_table_lookup (self->cache, key);
 
   if (result != NULL)
@@ -125,7 +131,9 @@ request (ElectorSettingsView *self, ElectorScenario *scenario, gboolean of_pause
                                          .skips_pauses = !of_pauses,
                                          .skips_failures = of_pauses,
                                          .progress = count_run,
-                                         .progress_data = result };
+                                         .progress_data = result,
+                                         .deployment = &result->deployment };
+  result->deployment = self->deployment;
   result->key = g_steal_pointer (&key);
   elector_background_job_start (&self->job, &funcs, result, self);
   return NULL;
@@ -145,7 +153,7 @@ static void
 show_status (ElectorSettingsView *self, const char *text, const char *action)
 {
   if (action == NULL && gtk_widget_is_focus (self->stop_button))
-    gtk_widget_grab_focus (GTK_WIDGET (self->members));
+    gtk_widget_grab_focus (GTK_WIDGET (self->sites));
   gtk_label_set_label (self->status, text);
   gtk_button_set_label (GTK_BUTTON (self->stop_button), action != NULL ? action : _ ("_Stop"));
   elector_widget_set_shown (self->stop_button, action != NULL);
@@ -183,15 +191,16 @@ read_form (ElectorSettingsView *self)
   g_auto (GStrv) changes = elector_preset_form_get_changes (self->form);
   g_autoptr (GError) error = NULL;
   guint culprit = G_MAXUINT;
-  ElectorScenario *scenario = elector_scenario_new_cluster (self->preset, gtk_editable_get_text (self->members),
-                                                            (const char *const *) changes, &culprit, &error);
+  g_autoptr (ElectorScenario) settings = elector_scenario_new_preset (self->preset, ELECTOR_PRESET_MEMBERS,
+                                                                      (const char *const *) changes, &culprit, &error);
+  ElectorScenario *scenario = NULL;
 
+  if (settings != NULL && elector_member_grid_read (self->members, &self->deployment, &error))
+    scenario = elector_deployment_make_scenario (&self->deployment, settings, &error);
   if (scenario == NULL)
     {
       elector_label_tell (self->warning, NULL);
-      refuse (self,
-              culprit == G_MAXUINT ? GTK_WIDGET (self->members) : elector_preset_form_get_changed (self->form, culprit),
-              error);
+      refuse (self, settings != NULL ? NULL : elector_preset_form_get_changed (self->form, culprit), error);
       return NULL;
     }
   show_warnings (self, scenario);
@@ -215,6 +224,8 @@ show_parts (ElectorSettingsView *self, ElectorForecast *const *parts, gboolean i
     elector_forecast_view_mark_old (self->forecast);
   if (self->job != NULL)
     show_status (self, _ ("Simulating…"), _ ("_Stop"));
+  else if (elector_deployment_is_only_counted (&self->deployment))
+    show_status (self, _ ("Counted, not simulated: the settings have no effect"), NULL);
   else
     show_status (self, status, NULL);
 }
@@ -248,6 +259,8 @@ update (ElectorSettingsView *self)
       if (result->error != NULL && part == ELECTOR_PART_PAUSES)
         elector_preset_form_refuse (self->form, NULL, result->error);
       parts[part] = result->forecast;
+      if (elector_deployment_is_only_counted (&self->deployment))
+        break;
     }
   show_parts (self, parts, defaults == NULL);
 }
@@ -290,15 +303,24 @@ members_cb (ElectorSettingsView *self)
   changed_cb (self, FALSE);
 }
 
+static void
+sites_cb (ElectorSettingsView *self)
+{
+  if (self->preset == NULL)
+    return;
+  elector_member_grid_show (self->members, self->preset, (guint) gtk_spin_button_get_value_as_int (self->sites));
+  members_cb (self);
+}
+
 /* --- The system --- */
 
-/* The members, and then the settings. */
+/* The number of sites, and then the settings. */
 static GStrv
 read_values (ElectorSettingsView *self)
 {
   g_autoptr (GStrvBuilder) values = g_strv_builder_new ();
 
-  g_strv_builder_add (values, gtk_editable_get_text (self->members));
+  g_strv_builder_add (values, gtk_editable_get_text (GTK_EDITABLE (self->sites)));
   elector_preset_form_get_values (self->form, values);
   return g_strv_builder_end (values);
 }
@@ -323,9 +345,10 @@ system_cb (ElectorSettingsView *self)
       elector_preset_form_fill (self->form, scenario);
       if (typed != NULL)
         {
-          gtk_editable_set_text (self->members, typed[0]);
+          gtk_spin_button_set_value (self->sites, g_ascii_strtod (typed[0], NULL));
           elector_preset_form_set_values (self->form, typed + 1);
         }
+      sites_cb (self);
       elector_forecast_view_show (self->forecast, (ElectorForecast *[ELECTOR_N_FORECAST_PARTS]) { NULL });
     }
   changed_cb (self, TRUE);
@@ -378,11 +401,11 @@ elector_settings_view_class_init (ElectorSettingsViewClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = elector_settings_view_dispose;
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_FORECAST_VIEW, ELECTOR_TYPE_PRESET_FORM);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_FORECAST_VIEW, ELECTOR_TYPE_MEMBER_GRID, ELECTOR_TYPE_PRESET_FORM);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-settings-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorSettingsView, form, system, members, warning, status, forecast,
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorSettingsView, form, system, sites, members, warning, status, forecast,
                          stop_button);
-  ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, members_cb, stop, stop_cb, system_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, members_cb, sites_cb, stop, stop_cb, system_cb);
 }
 
 static void
@@ -395,8 +418,10 @@ elector_settings_view_init (ElectorSettingsView *self)
   self->typed = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify) g_strfreev);
   gtk_widget_init_template (GTK_WIDGET (self));
   gtk_drop_down_set_model (self->system, G_LIST_MODEL (titles));
-  gtk_editable_set_text (self->members, G_STRINGIFY (ELECTOR_PRESET_MEMBERS));
+  gtk_spin_button_set_range (self->sites, 1, ELECTOR_MAX_SITES);
+  gtk_spin_button_set_increments (self->sites, 1, 1);
+  elector_wheel_ignore (self->sites);
   elector_preset_form_add_field (self->form, _ ("System"), self->system);
-  elector_preset_form_add_field (self->form, _ ("Members, or by site"), self->members);
+  elector_preset_form_add_field (self->form, _ ("Sites"), self->sites);
   show_status (self, "", NULL);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The Lab's entry "Your settings": a preset's form, and its forecast, which is computed as the user types and only
+/* The Lab's entry "What survives?": a preset's form, and its forecast, which is computed as the user types and only
  * while the view is mapped. */
 
 #pragma once

@@ -331,7 +331,7 @@ show_settings (ElectorWindow *window)
   elector_settings_view_set_runs (ELECTOR_SETTINGS_VIEW (find (window, ELECTOR_TYPE_SETTINGS_VIEW)), 20);
   activate (window, "win.show-preset", "etcd");
   ui_fixture_wait_mapped (find (window, ELECTOR_TYPE_SETTINGS_VIEW));
-  gtk_editable_set_text (ui_fixture_get_child (find (window, ELECTOR_TYPE_SETTINGS_VIEW), "members"), "3+2");
+  gtk_spin_button_set_value (ui_fixture_get_child (find (window, ELECTOR_TYPE_SETTINGS_VIEW), "sites"), 2);
   type_timeout (window, "2000");
 }
 

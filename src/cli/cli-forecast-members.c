@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Reconciles --members with the other options of a forecast. */
+
+#include "base/error.h"
+#include "cli/cli-forecast.h"
+#include "core/node-ids.h"
+#include "core/stores.h"
+
+#include <glib/gi18n.h>
+
+static gboolean
+refuse_contradiction (const char *option, guint n, guint n_given, GError **error)
+{
+  return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("this contradicts %s: it has %u members, not %u"), option, n,
+                         n_given);
+}
+
+/* A preset's size does not count dedicated servers, but a user may. */
+static gboolean
+has_size (const ElectorDeployment *self, ElectorRoleCounts members, guint size)
+{
+  return elector_deployment_count (self, members, 0) == size
+         || (self->preset->n_servers > 0 && elector_deployment_count (self, members, ELECTOR_TRAIT_LEADS) == size);
+}
+
+static gboolean
+check_size (const ElectorDeployment *self, const ElectorCliScenario *options, guint size, GError **error)
+{
+  guint n_replicas = elector_deployment_count (self, self->all, ELECTOR_TRAIT_LEADS);
+
+  for (char **setting = options->settings; setting != NULL && *setting != NULL; setting++)
+    {
+      g_autofree char *name = g_strndup (*setting, strcspn (*setting, "="));
+
+      if (elector_preset_counts_members (self->preset, name) && n_replicas != size)
+        return refuse_contradiction (name, n_replicas, size, error);
+    }
+  return (options->nodes == NULL && options->sites == NULL) || has_size (self, self->all, size)
+         || refuse_contradiction (options->nodes != NULL ? "--nodes" : "--sites",
+                                  elector_deployment_count (self, self->all, 0), size, error);
+}
+
+/* Sites are matched by their names if both options have some, and otherwise in order. */
+static gboolean
+has_site (const ElectorDeployment *self, const ElectorDeployment *given, guint site)
+{
+  const char *name = given->sites.names[site - 1];
+
+  for (guint i = 1; i <= self->sites.n_sites; i++)
+    if (name != NULL && self->sites.names[i - 1] != NULL ? self->sites.names[i - 1] == name : i == site)
+      return has_size (self, self->members[i], given->members[site].of[0]);
+  return FALSE;
+}
+
+/* --sites places members that all have one role. Otherwise it may only repeat what --members says. */
+static gboolean
+apply_sites (ElectorDeployment *self, const ElectorDeployment *given, GError **error)
+{
+  int role = elector_deployment_find_only_role (self);
+
+  if (given->sites.n_sites > 0 && self->sites.n_sites == 0 && role >= 0)
+    {
+      self->sites = given->sites;
+      for (guint site = 0; site <= given->sites.n_sites; site++)
+        self->members[site].of[role] = given->members[site].of[0];
+    }
+  for (guint site = 1; site <= given->sites.n_sites; site++)
+    if (!has_site (self, given, site))
+      return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                             _ ("this contradicts --sites; give the sites here alone, with “|” between them"));
+  return TRUE;
+}
+
+static gboolean
+names_site (const char *fault, const ElectorConfig *config)
+{
+  g_autoptr (GError) error = NULL;
+
+  elector_config_blame_site (config, fault, &error);
+  return error != NULL;
+}
+
+/* Whether an option refers to nodes by their ids, which a deployment would change. */
+static gboolean
+names_nodes (const ElectorCliForecast *self, const ElectorConfig *config)
+{
+  gboolean has_ids = self->options->ids != NULL || config->given != NULL;
+
+  for (guint i = 0; self->members == NULL && self->faults != NULL && self->faults[i] != NULL; i++)
+    has_ids |= g_regex_match_simple ("(?<![\\w.])\\d++(?![\\w.%])", self->faults[i], 0, 0)
+               && !names_site (self->faults[i], config);
+  return has_ids;
+}
+
+static gboolean
+read_members (const ElectorCliForecast *self, ElectorScenario *scenario, ElectorDeployment *deployment, GError **error)
+{
+  const ElectorSystemPreset *preset = elector_cli_get_preset (scenario);
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  ElectorDeployment given;
+
+  if (preset == NULL)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("only products have roles; give %s --nodes or --sites"),
+                           config->protocol->id);
+  if (names_nodes (self, config))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _ ("these members have no ids, so leave out --ids, --down, --logs and --zxids"));
+  elector_deployment_init (&given, scenario);
+  return elector_deployment_parse (deployment, preset, self->members, error)
+         && elector_deployment_complete (deployment, error)
+         && check_size (deployment, self->options, config->n_nodes - preset->n_servers, error)
+         && apply_sites (deployment, &given, error);
+}
+
+/* A fault on a site strikes its nodes, and would miss its dedicated servers. */
+static gboolean
+check_faults (char **faults, const ElectorDeployment *deployment, const ElectorConfig *config, GError **error)
+{
+  gboolean has_dedicated =
+      elector_deployment_count (deployment, deployment->all, ELECTOR_TRAIT_VOTES)
+      > elector_deployment_count (deployment, deployment->all, ELECTOR_TRAIT_VOTES | ELECTOR_TRAIT_LEADS);
+
+  if (elector_deployment_is_only_counted (deployment))
+    return elector_refuse (
+        error, ELECTOR_ERROR_RANGE,
+        _ ("with an arbiter or a hidden member, the rows are only counted, so no fault can be simulated"));
+  for (guint i = 0; has_dedicated && faults[i] != NULL; i++)
+    if (names_site (faults[i], config))
+      return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                             _ ("“%s” would miss the servers of that site; the table has rows for each site"),
+                             faults[i]);
+  return TRUE;
+}
+
+static gboolean
+has_too_many_voters (ElectorScenario *scenario)
+{
+  const ElectorSystemPreset *preset = elector_cli_get_preset (scenario);
+
+  return preset != NULL && preset->max_voters > 0
+         && elector_scenario_get_config (scenario)->n_nodes > preset->max_voters;
+}
+
+static gboolean
+has_members_without_site (const ElectorConfig *config)
+{
+  for (guint node = 1; elector_config_count_sites (config) > 0 && node <= config->n_nodes; node++)
+    if (elector_config_get_site (config, node) == ELECTOR_NO_SITE && !elector_config_is_server (config, node))
+      return TRUE;
+  return FALSE;
+}
+
+ElectorScenario *
+elector_cli_forecast_deploy (const ElectorCliForecast *self, ElectorScenario *scenario, ElectorDeployment *deployment,
+                             GError **error)
+{
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  g_autoptr (ElectorScenario) model = NULL;
+
+  deployment->preset = NULL;
+  if (self->members == NULL
+      && (!has_too_many_voters (scenario) || names_nodes (self, config) || has_members_without_site (config)))
+    return g_object_ref (scenario);
+  elector_deployment_init (deployment, scenario);
+  if (self->members != NULL ? read_members (self, scenario, deployment, error)
+                            : elector_deployment_complete (deployment, error))
+    model = elector_deployment_make_scenario (deployment, scenario, error);
+  if (model == NULL)
+    elector_cli_blame ("--members", error);
+  else if (self->faults != NULL && !check_faults (self->faults, deployment, elector_scenario_get_config (model), error))
+    elector_cli_blame ("--fault", error);
+  else
+    return g_steal_pointer (&model);
+  return NULL;
+}
+
+/* Returns the sites with each one's only id as its size, or else an example. */
+static char *
+suggest_sizes (const ElectorConfig *config)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (guint site = 1; site <= elector_config_count_sites (config); site++)
+    {
+      ElectorNodeSet nodes = elector_config_list_site (config, site);
+      const char *name = elector_config_get_sites (config)->names[site - 1];
+
+      if (nodes.n > 1)
+        return g_strdup ("East=3+West=2");
+      g_string_append_printf (text, "%s%s%s%u", site > 1 ? "+" : "", name != NULL ? name : "", name != NULL ? "=" : "",
+                              elector_config_get_id (config, elector_node_set_get_first (&nodes)));
+    }
+  return g_strdup (text->str);
+}
+
+void
+elector_cli_forecast_warn_of_members (const ElectorCliForecast *self, ElectorScenario *scenario)
+{
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  g_autofree char *sizes = suggest_sizes (config);
+
+  if (self->options->sites != NULL && has_members_without_site (config))
+    g_printerr (_ ("Warning: --sites was read as ids, and leaves members in no site. For sizes, write “%s”.\n"), sizes);
+  if (has_too_many_voters (scenario))
+    g_printerr (
+        _ ("Warning: at most %u real members vote, but with their ids given, all vote here. --members says which do.\n"),
+        elector_cli_get_preset (scenario)->max_voters);
+}

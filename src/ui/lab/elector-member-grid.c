@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "elector-member-grid.h"
+
+#include "ui/widgets/elector-wrap.h"
+#include "ui/widgets/helpers.h"
+
+#include <glib/gi18n.h>
+
+#define MEMBERS_MAX 99
+
+struct _ElectorMemberGrid
+{
+  GtkBox parent_instance;
+
+  GHashTable *deployments;  /* by preset; with all sites, however many are shown */
+  ElectorDeployment *shown; /* one of them, or NULL */
+  GtkSpinButton *buttons[ELECTOR_MAX_SITES + 1][ELECTOR_PRESET_ROLES_MAX];
+};
+
+G_DEFINE_FINAL_TYPE (ElectorMemberGrid, elector_member_grid, GTK_TYPE_BOX)
+
+static void
+value_changed_cb (GtkSpinButton *button, guint *count)
+{
+  *count = (guint) gtk_spin_button_get_value_as_int (button);
+  g_signal_emit_by_name (gtk_widget_get_ancestor (GTK_WIDGET (button), ELECTOR_TYPE_MEMBER_GRID), "changed");
+}
+
+/* Each cell has its own label, so that a row can wrap in a narrow window. */
+static GtkWidget *
+new_cell (ElectorMemberGrid *self, guint site, guint role)
+{
+  const ElectorSites *sites = &self->shown->sites;
+  const char *plural = _ (self->shown->preset->roles[role].plural);
+  g_autofree char *name = g_strdup_printf (_ ("%s: %s"), elector_sites_get_name (sites, site), plural);
+  GtkWidget *cell = g_object_new (GTK_TYPE_BOX, "orientation", GTK_ORIENTATION_VERTICAL, "hexpand", FALSE, NULL);
+  GtkWidget *button = gtk_spin_button_new_with_range (0, MEMBERS_MAX, 1);
+  GtkWidget *label = elector_label_new (plural, "dim-label");
+
+  self->buttons[site][role] = GTK_SPIN_BUTTON (button);
+  gtk_spin_button_set_value (GTK_SPIN_BUTTON (button), self->shown->members[site].of[role]);
+  g_signal_connect (button, "value-changed", G_CALLBACK (value_changed_cb), &self->shown->members[site].of[role]);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                  sites->n_sites > 1 ? name : plural, -1);
+  elector_wheel_ignore (button);
+  gtk_widget_add_css_class (label, "caption");
+  gtk_box_append (GTK_BOX (cell), label);
+  gtk_box_append (GTK_BOX (cell), button);
+  return cell;
+}
+
+static void
+add_site (ElectorMemberGrid *self, guint site, GtkSizeGroup *titles)
+{
+  const ElectorSites *sites = &self->shown->sites;
+  GtkWidget *row = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 12);
+  GtkWidget *title =
+      elector_label_new (sites->n_sites > 1 ? elector_sites_get_name (sites, site) : _ ("Members"), "heading");
+  GtkWidget *cells = g_object_new (ELECTOR_TYPE_WRAP, "spacing", 10, "line-spacing", 2, "hexpand", TRUE, NULL);
+
+  g_object_set (title, "wrap", FALSE, "valign", GTK_ALIGN_START, "margin-top", 22, NULL);
+  elector_wrap_keep_natural_widths (ELECTOR_WRAP (cells));
+  for (guint role = 0; role < self->shown->preset->n_roles; role++)
+    gtk_widget_set_parent (new_cell (self, site, role), cells);
+  gtk_size_group_add_widget (titles, title);
+  gtk_box_append (GTK_BOX (row), title);
+  gtk_box_append (GTK_BOX (row), cells);
+  gtk_box_append (GTK_BOX (self), row);
+}
+
+void
+elector_member_grid_show (ElectorMemberGrid *self, const ElectorSystemPreset *preset, guint n_sites)
+{
+  g_autoptr (GtkSizeGroup) titles = gtk_size_group_new (GTK_SIZE_GROUP_HORIZONTAL);
+  const ElectorDeployment *previous = self->shown;
+
+  elector_children_remove (self);
+  self->shown = g_hash_table_lookup (self->deployments, preset);
+  if (self->shown == NULL)
+    {
+      self->shown = g_memdup2 (&(ElectorDeployment) { preset }, sizeof *self->shown);
+      g_hash_table_insert (self->deployments, (gpointer) preset, self->shown);
+    }
+  self->shown->sites.n_sites = n_sites;
+  for (guint site = 1; site <= n_sites; site++)
+    {
+      if (elector_deployment_count (self->shown, self->shown->members[site], 0) == 0)
+        self->shown->members[site].of[0] =
+            previous != NULL ? MAX (previous->members[site].of[0], 1) : ELECTOR_PRESET_MEMBERS;
+      add_site (self, site, titles);
+    }
+}
+
+gboolean
+elector_member_grid_read (ElectorMemberGrid *self, ElectorDeployment *deployment, GError **error)
+{
+  const ElectorSites *sites = &self->shown->sites;
+
+  *deployment = (ElectorDeployment) { self->shown->preset };
+  for (guint site = 1; site <= sites->n_sites; site++)
+    {
+      ElectorRoleCounts members = self->shown->members[site];
+      guint n = elector_deployment_count (deployment, members, 0);
+
+      if (n == 0)
+        continue;
+      if (sites->n_sites > 1)
+        elector_sites_add (&deployment->sites, elector_sites_get_name (sites, site), NULL);
+      deployment->members[deployment->sites.n_sites] = members;
+      deployment->is_stated |= n > members.of[0];
+    }
+  return elector_deployment_complete (deployment, error);
+}
+
+GtkSpinButton *
+elector_member_grid_get_button (ElectorMemberGrid *self, guint site, guint role)
+{
+  return self->buttons[site][role];
+}
+
+static void
+elector_member_grid_finalize (GObject *object)
+{
+  g_hash_table_unref (ELECTOR_MEMBER_GRID (object)->deployments);
+  G_OBJECT_CLASS (elector_member_grid_parent_class)->finalize (object);
+}
+
+static void
+elector_member_grid_class_init (ElectorMemberGridClass *klass)
+{
+  G_OBJECT_CLASS (klass)->finalize = elector_member_grid_finalize;
+  g_signal_new ("changed", ELECTOR_TYPE_MEMBER_GRID, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+}
+
+static void
+elector_member_grid_init (ElectorMemberGrid *self)
+{
+  self->deployments = g_hash_table_new_full (NULL, NULL, NULL, g_free);
+  g_object_set (self, "orientation", GTK_ORIENTATION_VERTICAL, "spacing", 4, NULL);
+}

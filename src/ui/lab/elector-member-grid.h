@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A spin button for each site and role of a preset.
+ *
+ * Signal "changed": the user has changed a number of members. */
+
+#pragma once
+
+#include "experiments/deployment/deployment.h"
+
+#include <gtk/gtk.h>
+
+#define ELECTOR_TYPE_MEMBER_GRID (elector_member_grid_get_type ())
+G_DECLARE_FINAL_TYPE (ElectorMemberGrid, elector_member_grid, ELECTOR, MEMBER_GRID, GtkBox)
+
+/* Each preset keeps its numbers, also those of sites that are not shown. A site without any yet takes the number of
+ * default members from the previous preset, or else has one. */
+void elector_member_grid_show (ElectorMemberGrid *self, const ElectorSystemPreset *preset, guint n_sites);
+
+/* Leaves empty sites out. Errors: those of elector_deployment_complete(). */
+gboolean elector_member_grid_read (ElectorMemberGrid *self, ElectorDeployment *deployment, GError **error);
+
+/* Sites count from 1. */
+GtkSpinButton *elector_member_grid_get_button (ElectorMemberGrid *self, guint site, guint role);

@@ -1,0 +1,112 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The rows of "forecast --members", against a search of all subsets. preset-trials compares them with real servers."""
+
+import csv
+import itertools
+import random
+import re
+import shlex
+import sys
+
+import size
+from command import Case, call, main, parse_object
+
+ROLES = {'mongodb': ('data', 'hidden', 'arbiter', 'non-voter'), 'etcd': ('voter', 'learner'),
+         'kafka-partition': ('replica', 'combined', 'controller'), 'kubernetes': ('candidate', 'stacked', 'etcd')}
+LEADERS = {'data', 'voter', 'replica', 'combined', 'candidate', 'stacked'}
+VOTERS = {'data', 'hidden', 'arbiter', 'voter', 'combined', 'controller', 'stacked', 'etcd'}
+HARM = {'unaffected': 0, 'recovers': 0, 'degraded': 1, 'down': 2}
+
+
+def judge(product, members, left):
+    """Returns the harm if only these members are left. A member is its site, its role and a number."""
+    def count(roles, among=left):
+        return sum(role in roles for _, role, _ in among)
+
+    majority = count(VOTERS, members) // 2 + 1
+    if product == 'kafka-partition' and count(LEADERS) == count(LEADERS, members):
+        return 0  # A leader with all its replicas needs no controller.
+    if count(VOTERS) < majority or count(LEADERS) == 0:
+        return 2
+    return int(count({'data', 'hidden'}) < min(majority, count({'data', 'hidden'}, members)))
+
+
+def judge_any(product, members, n_lost):
+    return max(judge(product, members, left) for left in itertools.combinations(members, len(members) - n_lost))
+
+
+def spell(members):
+    sites = dict.fromkeys(site for site, _, _ in members)
+    return '|'.join(f'{name}: {", ".join(role for site, role, _ in members if site == name)}' for name in sites)
+
+
+class Members(Case):
+    def answer(self, product, members, *options):
+        status, output, errors = call('forecast', product, '--runs=1', '--json', f'--members={members}', *options)
+        self.assertEqual(status, 0, errors)
+        return parse_object(output)[0]
+
+    def check_layout(self, product, members):
+        answer = self.answer(product, spell(members))
+        claim = re.match(r'It survives the loss of any (\d+)', answer['headline'])
+        spare = max(n for n in range(len(members)) if judge_any(product, members, n) == 0)
+        self.assertEqual(int(claim[1]) if claim else 0, spare)
+        for row in answer['failures']:
+            inside = {member for member in members if member[0] == row.get('site')}
+            sides = [set(members) - inside] + [inside] * (row['id'] == 'site-isolated')
+            if 'count' in row:
+                self.assertEqual(HARM[row['outcome']], judge_any(product, members, row['count']), row)
+            elif inside:
+                self.assertEqual(HARM[row['outcome']], min(judge(product, members, side) for side in sides), row)
+        return {(row['id'], row['role'], row.get('count'), row.get('site')): row['outcome']
+                for row in answer['failures']}
+
+    def test_random_layouts(self):
+        for seed in size.sample(range(60), 0):
+            for product, roles in ROLES.items():
+                generator = random.Random(seed)
+                drawn = [generator.choice([role for role in roles if role in needed]) for needed in (LEADERS, VOTERS)]
+                drawn += generator.choices(roles, k=generator.randint(0, 5))
+                members = [(generator.choice('XYZ'), role, i) for i, role in enumerate(drawn)]
+                with self.subTest(spell(members)):
+                    self.assertEqual(self.check_layout(product, members), self.check_layout(product, members[::-1]))
+
+    def test_spellings(self):
+        for text in 'PSA', 'p-s-a', '1 Arbiter, 2 DATA', 'primary + secondary + arbiter', '2 data nodes and 1 arbiter':
+            self.assertEqual(self.answer('mongodb', text, '-n3')['members'], '2 data, 1 arbiter', text)
+        self.assertEqual(self.answer('mongodb', '2+2+priority-0')['members'],
+                         'Site A: 2 data | Site B: 2 data | Site C: 1 hidden')
+        self.assertEqual(self.answer('etcd', '5')['nodes'], 5)
+
+    def test_seven_votes(self):
+        answer = parse_object(call('forecast', 'mongodb', '--sites=A=4+B=5', '--runs=1', '--json')[1])[0]
+        self.assertEqual((answer['nodes'], answer['members']), (9, 'A: 3 data, 1 non-voter | B: 4 data, 1 non-voter'))
+        self.assertIn('any 3 members, but not of B, if 7 of the 9 vote', answer['headline'])
+
+    def test_thirty_members(self):
+        self.assertIn('any 9 members', self.answer('kubernetes', '10 stacked, 10 etcd, 10 candidates')['headline'])
+
+    def test_servers_share_asked_faults(self):
+        for product, role, fault, outcome in (('kafka-partition', 'combined', 'kill 2,3', 'down'),
+                                              ('kubernetes', 'stacked', 'kill 2,3', 'recovers'),
+                                              ('kubernetes', 'stacked', 'crash 2,3', 'down'),
+                                              ('kubernetes', 'stacked', 'crash 2,3 for 30s', 'recovers')):
+            self.assertEqual(self.answer(product, f'3 {role}', '-f', fault)['failures'][0]['outcome'], outcome, fault)
+
+    def test_csv(self):
+        row = next(csv.DictReader(call('forecast', 'mongodb', '--members=PSA', '--csv')[1].decode().splitlines()))
+        self.assertEqual([row[key] for key in ('outcome', 'role', 'runs', 'p50_us', 'pause_survived_us')],
+                         ['degraded', 'data', '0', '', ''])
+
+    def test_refused(self):
+        for line, words in (('etcd "2 voters, arbiter"', 'voter, learner'), ('mongodb "3 hidden"', 'be the leader'),
+                            ('mongodb PSA -n 5', 'contradicts --nodes'), ('mongodb PS|A --sites=1+2', '--sites'),
+                            ('kafka-partition "3 combined" --set replication.factor=2', 'contradicts replication'),
+                            ('mongodb PSA -f "crash leader"', 'only counted'), ('mongodb PAAAAAAA', 'at most 7'),
+                            ('etcd "A: 1,2 | B: 3"', 'numbers and roles'), ('raft "3 voters"', 'only products')):
+            product, *rest = shlex.split(line)
+            self.assert_refused('forecast', product, '--members', *rest, words=[words])
+
+
+if __name__ == '__main__':
+    sys.exit(main())
