@@ -273,6 +273,26 @@ list_members (Printer *self)
 }
 
 static void
+list_links (Printer *self)
+{
+  g_autoptr (GPtrArray) links = elector_leadership_list_links (self->report->leadership);
+
+  for (guint i = 0; i < links->len; i++)
+    {
+      const ElectorBrokenLink *link = links->pdata[i];
+      json_t *object = new_element (self);
+
+      json_object_set_new (object, "from", member_to_json (self, link->member));
+      json_object_set_new (object, "to", member_to_json (self, link->peer));
+      json_object_set_new (object, "start", time_to_json (self, link->first->time, TRUE));
+      json_object_set_new (object, "end", time_to_json (self, link->to, link->to != G_MAXINT64));
+      json_object_set_new (object, "cut_off", json_boolean (link->is_cut));
+      json_object_set_new (object, "evidence", lines_to_json (self, &link->first, 1));
+      print_element (self, object);
+    }
+}
+
+static void
 list_cluster (Printer *self)
 {
   const ElectorLeadership *leadership = self->report->leadership;
@@ -491,5 +511,6 @@ elector_cli_print_diagnosis_json (ElectorDiagnosis *diagnosis)
   print_list (&printer, "left_out", list_unused_files, reports, 1);
   print_list (&printer, "absences", list_absences, reports, reports->len);
   print_list (&printer, "second_leaders", list_second_leaders, reports, reports->len);
+  print_list (&printer, "links", list_links, reports, reports->len);
   elector_cli_write ("}\n");
 }

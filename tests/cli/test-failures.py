@@ -191,7 +191,7 @@ class Outcomes(Failures):
 
         source = (Path(__file__).parents[1] / 'search/programs/raft_based.py').read_text(encoding='utf-8')
         self.assertEqual(list_outcomes(self.write('correct.py', source)), list_outcomes('raft'))
-        faulty = self.write('faulty.py', source.replace('2 * len(self.votes) > len(self.ring)', 'True'))
+        faulty = self.write('faulty.py', source.replace('if 2 * len', 'if term > 2 or 2 * len'))
         self.assertIn('two leaders', self.answer(f'{faulty} --sites=3+2 --runs=8')['headline'])
         undeclared = self.write('undeclared.py', source.replace('BASED_ON = "raft"', ''))
         self.assertEqual(self.rows(undeclared)['leader-isolated']['outcome'], 'unknown')

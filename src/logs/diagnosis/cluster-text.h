@@ -26,3 +26,6 @@ char **elector_cluster_report_list_caveats (const ElectorClusterReport *self);
  * has a line for each member that was down, and for each that was a second leader. */
 char *elector_cluster_report_format_final_state (const ElectorClusterReport *self);
 char **elector_cluster_report_list_members (const ElectorClusterReport *self);
+
+/* Returns sentences on the broken links; or with is_final, clauses on those that are broken at the end. */
+char **elector_cluster_report_list_links (const ElectorClusterReport *self, gboolean is_final);

@@ -13,13 +13,15 @@
 
 /* Whether each log is complete, and shows that its writer changes roles. A filter by level can go unnoticed. */
 static gboolean
-would_show_election (const ElectorCluster *cluster)
+would_show_election (const ElectorVacancy *self, const ElectorCluster *cluster)
 {
   for (guint i = 1; i <= cluster->members->len; i++)
     {
       const ElectorMember *member = elector_cluster_get_member (cluster, i);
+      gboolean shows_roles = (member->kinds & ELECTOR_FACT_BIT (ROLE)) != 0
+                             || (self->absence != NULL && self->before->leader == i && self->before->elected != NULL);
 
-      if (elector_member_has_log (member) && (member->is_filtered || (member->kinds & ELECTOR_FACT_BIT (ROLE)) == 0))
+      if (elector_member_has_log (member) && (member->is_filtered || !shows_roles))
         return FALSE;
     }
   return TRUE;
@@ -210,7 +212,7 @@ elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
          self->horizon - (is_start_known ? get_latest_start (self, cluster) : self->detected));
   else if (last_sign > self->detected
            && (cluster->system->election != ELECTOR_ELECTION_VOTE
-               || (self->after == NULL && self->is_covered && would_show_election (cluster)
+               || (self->after == NULL && self->is_covered && would_show_election (self, cluster)
                    && !is_contradicted (self, cluster, last_sign))))
     set (self, cluster, ELECTOR_BOUND_AT_LEAST,
          last_sign

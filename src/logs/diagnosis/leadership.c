@@ -230,8 +230,9 @@ elector_leadership_new (const ElectorCluster *cluster)
   g_ptr_array_sort (self->process_ends, compare_members);
   self->tenures = elector_tenures_find (cluster, self->timers);
   self->second_leaders = elector_second_leaders_extract (cluster, self->tenures);
-  elector_tenures_find_outages (self->tenures, cluster, self->timers);
-  self->vacancies = elector_vacancies_find (cluster, self->tenures, self->second_leaders, self->timers);
+  self->links = elector_links_find (cluster, self->tenures, self->timers);
+  elector_tenures_find_outages (self->tenures, cluster, self->links, self->timers);
+  self->vacancies = elector_vacancies_find (cluster, self->tenures, self->second_leaders, self->links, self->timers);
   self->periods = g_array_new (FALSE, FALSE, sizeof (ElectorPeriod));
   build_periods (self);
   self->unread = find_unread (self);
@@ -246,6 +247,7 @@ elector_leadership_free (ElectorLeadership *self)
 {
   g_array_unref (self->periods);
   g_array_unref (self->vacancies);
+  g_array_unref (self->links);
   g_array_unref (self->second_leaders);
   g_ptr_array_unref (self->tenures);
   g_ptr_array_unref (self->delays);
@@ -263,4 +265,32 @@ elector_leadership_find_period (const ElectorLeadership *self, gint64 time)
   return &g_array_index (
       self->periods, ElectorPeriod,
       ELECTOR_BISECT (i, 0, self->periods->len - 1, g_array_index (self->periods, ElectorPeriod, i).to <= time));
+}
+
+static int
+compare_starts (gconstpointer one, gconstpointer other)
+{
+  return elector_fact_compare_times ((*(const ElectorBrokenLink *const *) one)->first,
+                                     (*(const ElectorBrokenLink *const *) other)->first);
+}
+
+GPtrArray *
+elector_leadership_list_links (const ElectorLeadership *self)
+{
+  const ElectorPeriod *end = elector_leadership_find_period (self, self->last);
+  GPtrArray *links = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->links->len; i++)
+    {
+      ElectorBrokenLink *link = &g_array_index (self->links, ElectorBrokenLink, i);
+
+      if (link->is_cut
+          || (link->to == G_MAXINT64 && end != NULL && end->tenure != NULL && link->peer == end->tenure->leader
+              && link->last->time - MAX (link->first->time, end->from)
+                     > elector_timers_find (self->timers, self->last)->timeout
+              && link->last->time > link->stale_until))
+        g_ptr_array_add (links, link);
+    }
+  g_ptr_array_sort (links, compare_starts);
+  return links;
 }

@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "logs/diagnosis/links.h"
 #include "logs/diagnosis/second-leaders.h"
 #include "logs/diagnosis/vacancies.h"
 
@@ -34,6 +35,7 @@ typedef struct
   GPtrArray *process_ends;      /* likewise those that show the end of a process, by member and then by time */
   GPtrArray *tenures;           /* of ElectorTenure */
   GArray *second_leaders;       /* of ElectorSecondLeader */
+  GArray *links;                /* of ElectorBrokenLink */
   GArray *vacancies;            /* of ElectorVacancy */
   GArray *periods;              /* of ElectorPeriod, from first to last without overlap */
   gboolean is_known_throughout; /* from the first election on, no period is NOT_COVERED, and none can hide a change */
@@ -44,3 +46,7 @@ typedef struct
 ElectorLeadership *elector_leadership_new (const ElectorCluster *cluster);
 void elector_leadership_free (ElectorLeadership *self);
 const ElectorPeriod *elector_leadership_find_period (const ElectorLeadership *self, gint64 time);
+
+/* Returns the links that a report names, by time: those that are cut, and a lasting complaint about the last leader
+ * that is no incident. */
+GPtrArray *elector_leadership_list_links (const ElectorLeadership *self);

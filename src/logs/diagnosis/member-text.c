@@ -27,6 +27,22 @@ get_name (const ElectorClusterReport *self, guint member)
 
 /* --- The end of the logs --- */
 
+/* Whether a member is missed at the end over a link that is known to be cut, or else over one that is not. */
+static gboolean
+is_missed (const ElectorClusterReport *self, guint member, gboolean is_cut)
+{
+  g_autoptr (GPtrArray) links = elector_leadership_list_links (self->leadership);
+
+  for (guint i = 0; i < links->len; i++)
+    {
+      const ElectorBrokenLink *link = links->pdata[i];
+
+      if (link->peer == member && link->to == G_MAXINT64 && link->is_cut == is_cut)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 static void
 add_leader (const ElectorClusterReport *self, GString *text)
 {
@@ -43,7 +59,7 @@ add_leader (const ElectorClusterReport *self, GString *text)
           && elector_cluster_report_get_incident (self, self->incidents->len - 1)->vacancy->after == NULL))
     g_string_append (text, _ ("no leader is known"));
   else if ((leadership->is_known_throughout || ((last->elected != NULL || last->is_continued) && !member->is_filtered))
-           && (process == NULL || !process->may_have_ended))
+           && (process == NULL || !process->may_have_ended) && !is_missed (self, last->leader, FALSE))
     g_string_append_printf (text, _ ("%s leads"), member->name);
   else
     g_string_append_printf (text, _ ("%s is the last known leader"), member->name);
@@ -56,6 +72,7 @@ elector_cluster_report_format_final_state (const ElectorClusterReport *self)
   g_autoptr (GString) text = g_string_new (NULL);
   g_autoptr (GString) down = g_string_new (NULL);
   g_autoptr (GString) lost = g_string_new (NULL);
+  g_auto (GStrv) links = elector_cluster_report_list_links (self, TRUE);
   guint n_down = 0;
 
   add_leader (self, text);
@@ -69,7 +86,7 @@ elector_cluster_report_format_final_state (const ElectorClusterReport *self)
       const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
       const ElectorOperation *operation = elector_member_find_operation (member, G_MAXINT64, G_MAXINT64);
 
-      if (member->lost_contact != NULL)
+      if (member->lost_contact != NULL && !is_missed (self, i, TRUE))
         add_clause (lost, ", ", g_strdup (member->name));
       if (elector_member_find_absence (member, G_MAXINT64 - 1) == NULL)
         continue;
@@ -81,9 +98,11 @@ elector_cluster_report_format_final_state (const ElectorClusterReport *self)
   if (n_down > 0)
     add_clause (text, "; ",
                 g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s is down", "%s are down", n_down), down->str));
+  for (guint i = 0; links[i] != NULL; i++)
+    add_clause (text, "; ", g_strdup (links[i]));
   if (lost->len > 0)
     add_clause (text, "; ", g_strdup_printf (_ ("contact with %s is lost"), lost->str));
-  else if (n_down == 0 && text->len > 0)
+  else if (n_down == 0 && links[0] == NULL && text->len > 0)
     add_clause (text, "; ", g_strdup (_ ("no member is known to be down")));
   /* Translators: clauses like "n1 leads; n2 is down" */
   return text->len > 0 ? g_strdup_printf (_ ("At the end, %s."), text->str) : NULL;
@@ -249,6 +268,7 @@ char **
 elector_cluster_report_list_members (const ElectorClusterReport *self)
 {
   g_autoptr (GStrvBuilder) list = g_strv_builder_new ();
+  g_auto (GStrv) links = elector_cluster_report_list_links (self, FALSE);
 
   for (guint i = 1; i <= self->cluster->members->len; i++)
     {
@@ -260,5 +280,6 @@ elector_cluster_report_list_members (const ElectorClusterReport *self)
       if (second != NULL)
         g_strv_builder_add (list, second);
     }
+  g_strv_builder_addv (list, (const char **) links);
   return g_strv_builder_end (list);
 }

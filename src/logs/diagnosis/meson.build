@@ -9,6 +9,8 @@ diagnosis_sources = files(
   'first-leader.c',
   'incident-text.c',
   'leadership.c',
+  'link-text.c',
+  'links.c',
   'member-text.c',
   'observations.c',
   'quorum.c',

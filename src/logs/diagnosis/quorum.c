@@ -9,9 +9,6 @@
 /* A shorter overlap of absences may be an error of the clocks. */
 #define MIN_OUTAGE (2 * ELECTOR_SEC)
 
-/* A member that logs when trouble ends may back off for this long between its lines about it. */
-#define BACKOFF_MAX (65 * ELECTOR_SEC)
-
 typedef enum
 {
   STATE_DOWN, /* or still starting */
@@ -34,6 +31,7 @@ typedef struct
   const ElectorCluster *cluster;
   GArray *timers;
   GPtrArray *tenures;
+  const GArray *links;
   gint64 last;          /* the time of the last line */
   GPtrArray *intervals; /* for each member and state, a GArray of Interval, by time and without overlap */
 } Finder;
@@ -78,9 +76,7 @@ is_quiet (const Finder *self, guint member, gint64 from, gint64 to)
 static gboolean
 has_whole_log (const Finder *self, guint number, gint64 since)
 {
-  const ElectorMember *member = elector_cluster_get_member (self->cluster, number);
-
-  return !member->is_filtered && elector_member_covers (member, since, G_MININT64);
+  return elector_member_has_whole_log (elector_cluster_get_member (self->cluster, number), since);
 }
 
 /* --- The three states --- */
@@ -139,7 +135,8 @@ find_leaderless (const Finder *self, guint number)
         {
           current =
               current != NULL && fact->time <= due ? current : begin_interval (self, number, STATE_LEADERLESS, fact);
-          due = fact->time + MAX (ELECTOR_DOUBT_GAP * get_timeout (self, fact->time), logs_return ? BACKOFF_MAX : 0);
+          due = fact->time
+                + MAX (ELECTOR_DOUBT_GAP * get_timeout (self, fact->time), logs_return ? ELECTOR_BACKOFF_MAX : 0);
         }
       else if (current == NULL || fact->time > due || !is_complaint (current->last))
         continue;
@@ -168,16 +165,22 @@ typedef struct
   gint64 heard; /* when a peer last heard it */
 } Reports;
 
-/* Returns for how long a report holds. Reports repeat while they are true, but more rarely if the return is logged. */
 static ElectorTime
 get_validity (const Finder *self, const ElectorFact *report)
 {
-  const ElectorMember *writer = elector_cluster_get_member (self->cluster, report->member);
-  ElectorTime usual = 2 * get_timeout (self, report->time) + ELECTOR_REPORT_INTERVAL;
+  return elector_complaint_get_validity (report, self->cluster, get_timeout (self, report->time));
+}
 
-  if (!has_whole_log (self, report->peer, report->time) || (writer->kinds & ELECTOR_FACT_BIT (REACHABLE)) == 0)
-    return usual;
-  return report->kind == ELECTOR_FACT_DISCONNECTED ? G_MAXINT64 : MAX (usual, BACKOFF_MAX);
+/* Whether a follower's report concerns only its own link: the peer was running, or misses the writer in turn. */
+static gboolean
+is_between_followers (const Finder *self, const ElectorFact *report, guint leader)
+{
+  const ElectorBrokenLink *link =
+      elector_links_lookup (self->links, report->member, report->peer, report->time, report->time);
+
+  return report->member != leader
+         && ((link != NULL && link->is_cut)
+             || elector_links_lookup (self->links, report->peer, report->member, report->time, report->time) != NULL);
 }
 
 /* A member that is cut off reports all others. So if the writer misses the leader itself, its report counts only while
@@ -194,6 +197,8 @@ add_report (const Finder *self, Reports *reports, const ElectorFact *report, gui
   gboolean is_refused = report->error == ELECTOR_ERROR_KIND_REFUSED;
   gint64 from = own != NULL && !is_refused ? MIN (own->from, report->time) - timeout : report->time;
 
+  if (!is_refused && is_between_followers (self, report, leader))
+    return;
   if (!has_whole_log (self, report->member, report->time) || (own != NULL && !has_log && !is_refused)
       || elector_member_is_stopping (elector_cluster_get_member (self->cluster, report->member), report->time)
       || (own != NULL && !is_refused
@@ -394,6 +399,23 @@ is_certain (const Finder *self, const ElectorQuorumLoss *outage, guint leader)
   return to - outage->start >= MIN_OUTAGE;
 }
 
+/* Whether a leader that must step down without a majority has instead logged for twice its deadline, and up to a time.
+ * A gap may be a freeze, and the lines after one prove nothing. */
+static gboolean
+has_kept_majority (const Finder *self, guint leader, gint64 from, gint64 to)
+{
+  const ElectorMember *member = elector_cluster_get_member (self->cluster, leader);
+  ElectorTime deadline = elector_timers_find (self->timers, from)->deadline;
+  ElectorTime gap = MAX (deadline, ELECTOR_REPORT_INTERVAL / 2);
+  const ElectorFact *line = NULL;
+  gint64 time = from;
+
+  while ((line = elector_member_find_sign_of_life (member, time + 1, MIN (time + gap, to - deadline / 2))) != NULL)
+    time = line->time;
+  return deadline > 0 && !member->is_filtered && time - from > 2 * deadline
+         && MIN (to, self->last) - time <= gap + deadline;
+}
+
 /* Appends a tenure to result, in several parts if its leader has outlasted outages. until is when the next begins. */
 static void
 divide_tenure (const Finder *self, ElectorTenure *tenure, gint64 until, gboolean is_last, GPtrArray *result)
@@ -407,7 +429,7 @@ divide_tenure (const Finder *self, ElectorTenure *tenure, gint64 until, gboolean
   if (tenure->step_down != NULL && tenure->step_down->kind == ELECTOR_FACT_ALONE
       && elector_member_find_first (elector_cluster_get_member (self->cluster, tenure->leader),
                                     ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (LOST), tenure->step_down->time,
-                                    tenure->step_down->time + BACKOFF_MAX)
+                                    tenure->step_down->time + ELECTOR_BACKOFF_MAX)
              == NULL)
     return;
   while ((recovery = find_outage (self, outage.to, until, &outage)) != NULL)
@@ -422,6 +444,9 @@ divide_tenure (const Finder *self, ElectorTenure *tenure, gint64 until, gboolean
           && !elector_doubt_is_immediate (outage.line, self->cluster)
           && (tenure->is_inherited || outage.from - timeout >= tenure->start))
         outage.start -= timeout;
+      /* A leader whose disk hangs logs on without stepping down, but then a follower misses it. */
+      if (!outage.is_complaint && has_kept_majority (self, tenure->leader, outage.from, MIN (outage.to, end)))
+        continue;
       /* An election that succeeds at once had its majority. */
       if (is_last || until - outage.from > timeout / 4)
         list_absent (self, &outage, tenure->leader, until);
@@ -453,11 +478,11 @@ divide_tenure (const Finder *self, ElectorTenure *tenure, gint64 until, gboolean
 }
 
 void
-elector_tenures_find_outages (GPtrArray *tenures, const ElectorCluster *cluster, GArray *timers)
+elector_tenures_find_outages (GPtrArray *tenures, const ElectorCluster *cluster, const GArray *links, GArray *timers)
 {
   g_autoptr (GPtrArray) intervals = g_ptr_array_new_with_free_func ((GDestroyNotify) g_array_unref);
   g_autofree ElectorTenure **whole = NULL;
-  Finder self = { cluster, timers, tenures, .intervals = intervals };
+  Finder self = { cluster, timers, tenures, links, .intervals = intervals };
   gint64 first = 0;
   gsize n = 0;
 

@@ -7,7 +7,8 @@
 
 #pragma once
 
-#include "logs/diagnosis/tenures.h"
+#include "logs/diagnosis/links.h"
 
 /* Gives each tenure the outage in which it ends. A tenure that goes on after an outage is split there. */
-void elector_tenures_find_outages (GPtrArray *tenures, const ElectorCluster *cluster, GArray *timers);
+void elector_tenures_find_outages (GPtrArray *tenures, const ElectorCluster *cluster, const GArray *links,
+                                   GArray *timers);

@@ -826,11 +826,27 @@ merge_aliases (const Finder *self)
   g_ptr_array_set_size (tenures, (gint) n_kept);
 }
 
+/* Whether a tenure's term had begun by an earlier time: its leader's log shows no election since, or the member that
+ * names it has only returned to the term in which it had missed the leader. */
+static gboolean
+began_before (const Finder *self, const ElectorTenure *tenure, gint64 time)
+{
+  const ElectorMember *leader = elector_cluster_get_member (self->cluster, tenure->leader);
+  const ElectorFact *timeout =
+      elector_member_find_first (elector_cluster_get_member (self->cluster, tenure->claim->member),
+                                 ELECTOR_FACT_BIT (TIMEOUT), time, tenure->start);
+
+  return tenure->term != 0
+         && ((!leader->is_filtered && elector_member_covers (leader, time, tenure->start))
+             || (timeout != NULL && timeout->term == tenure->term));
+}
+
 /* A tenure that a line only implies may turn out to be the same as the next, whose term a later line names, or to be
  * no tenure at all. */
 static void
-merge_repeated (GPtrArray *tenures)
+merge_repeated (const Finder *self)
 {
+  GPtrArray *tenures = self->tenures;
   guint n_kept = 0;
 
   for (guint i = 0; i < tenures->len; i++)
@@ -840,7 +856,8 @@ merge_repeated (GPtrArray *tenures)
 
       if (last != NULL && last->leader == tenure->leader && last->term == 0 && last->elected == NULL
           && tenure->elected == NULL && last->step_down == NULL
-          && (tenure->rank <= last->rank + 1 || (last->rank == 0 && !last->is_inherited))
+          && (tenure->rank <= last->rank + 1
+              || (last->rank == 0 && (!last->is_inherited || began_before (self, tenure, last->start))))
           && tenure->term == tenure->claim->term && !tenure->is_resumed)
         {
           last->term = tenure->term;
@@ -941,7 +958,7 @@ elector_tenures_find (const ElectorCluster *cluster, GArray *timers)
   add_first_leader (&finder);
   find_step_downs (&finder);
   merge_aliases (&finder);
-  merge_repeated (finder.tenures);
+  merge_repeated (&finder);
   for (guint i = 1; i < finder.tenures->len; i++)
     ((ElectorTenure *) finder.tenures->pdata[i])->is_new_run =
         is_new_run (cluster, finder.tenures->pdata[i - 1], finder.tenures->pdata[i]);

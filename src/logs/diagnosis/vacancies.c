@@ -4,6 +4,7 @@
 
 #include "logs/diagnosis/continuity.h"
 #include "logs/diagnosis/downtime.h"
+#include "logs/diagnosis/links.h"
 #include "logs/diagnosis/prelude.h"
 #include "logs/import/operations.h"
 
@@ -14,6 +15,7 @@ typedef struct
 {
   const ElectorCluster *cluster;
   GArray *timers;
+  const GArray *links;
   GHashTable *separate; /* the processes that have formed a cluster of their own */
   gint64 first;         /* the times of the first and the last line */
   gint64 last;
@@ -157,14 +159,23 @@ find_doubts (const Finder *self, const ElectorVacancy *vacancy)
   return doubts;
 }
 
-/* Whether a member missed the leader only because it was cut off itself: the next member, which was running, missed
- * the leader much later, and the leader's port was not closed. */
+/* Whether a member missed the leader only because it was cut off itself: the leader had missed it alone before the next
+ * member's timeout began. Or that member, which was running, missed the leader much later, and the leader's port was
+ * not closed. */
 static gboolean
 is_premature (const Finder *self, const ElectorVacancy *vacancy, const ElectorFact *doubt, const ElectorFact *next)
 {
   const ElectorMember *doubter = elector_cluster_get_member (self->cluster, doubt->member);
   ElectorTime spread = elector_vacancy_get_patience (vacancy, self->cluster);
+  ElectorTime timeout = vacancy->timers->timeout;
+  guint leader = vacancy->before->leader;
+  const ElectorBrokenLink *link =
+      elector_links_lookup (self->links, leader, doubt->member, doubt->time, next->time - timeout);
 
+  if (link != NULL && !link->is_answered && next->time - doubt->time > timeout / 2
+      && elector_links_lookup (self->links, leader, next->member, link->first->time, link->first->time + timeout / 2)
+             == NULL)
+    return TRUE;
   if (next->time - doubt->time <= spread
       || elector_member_find_first (elector_cluster_get_member (self->cluster, next->member), ELECTOR_FACT_BIT (START),
                                     doubt->time - spread, next->time)
@@ -686,6 +697,35 @@ is_whole_cluster_shut_down (const Finder *self)
   return n_logs > 1;
 }
 
+/* Whether the doubts are those of members that are cut off. The leader ran, or the others have had time to miss it; and
+ * it has a majority among voters whose logs would show their doubts, and which are not known to be away. A monitor's
+ * quiet log says nothing, because nobody reports that it is down. */
+static gboolean
+is_only_broken_link (const Finder *self, const ElectorVacancy *vacancy)
+{
+  guint leader = vacancy->before->leader;
+  gint64 from = vacancy->doubt->time;
+  const ElectorBrokenLink *link =
+      elector_links_lookup (self->links, vacancy->doubt->member, leader, self->last, self->last);
+  guint n_supporters = 1;
+
+  if (link == NULL || self->cluster->system->election != ELECTOR_ELECTION_VOTE)
+    return link != NULL && link->is_cut;
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
+
+      n_supporters += i != leader && member->is_voter && (link->is_cut || elector_member_has_whole_log (member, from))
+                      && elector_member_find_absence (member, self->last) == NULL
+                      && elector_links_lookup (self->links, i, leader, from, self->last) == NULL
+                      && elector_links_lookup (self->links, leader, i, from, self->last) == NULL;
+    }
+  return n_supporters >= count_majority (self, vacancy)
+         && (link->is_cut
+             || (!link->is_answered
+                 && link->last->time - from > elector_vacancy_get_patience (vacancy, self->cluster)));
+}
+
 static gboolean
 is_last_tenure_over (const Finder *self, const ElectorVacancy *vacancy)
 {
@@ -718,7 +758,7 @@ is_last_tenure_over (const Finder *self, const ElectorVacancy *vacancy)
     if (i != vacancy->doubt->member && elector_cluster_get_member (self->cluster, i)->is_voter
         && vouches_for_leader (self, vacancy, i))
       return FALSE;
-  return TRUE;
+  return !is_only_broken_link (self, vacancy);
 }
 
 /* Whether a monitor was told to watch another address, and no line shows that the old leader was lost. */
@@ -894,11 +934,12 @@ detach (ElectorVacancy *vacancy)
 
 /* Returns the ElectorVacancy array in the order of the tenures. */
 GArray *
-elector_vacancies_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *seconds, GArray *timers)
+elector_vacancies_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *seconds, const GArray *links,
+                        GArray *timers)
 {
   GArray *vacancies = g_array_new (FALSE, FALSE, sizeof (ElectorVacancy));
   g_autoptr (GHashTable) separate = g_hash_table_new (NULL, NULL);
-  Finder finder = { .cluster = cluster, .timers = timers, .separate = separate };
+  Finder finder = { .cluster = cluster, .timers = timers, .links = links, .separate = separate };
 
   for (guint i = 0; i < seconds->len; i++)
     {

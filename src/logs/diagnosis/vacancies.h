@@ -50,7 +50,8 @@ typedef struct
   gint64 known_until;     /* the lines up to this time are about this loss; the horizon unless it is broken */
 } ElectorVacancy;
 
-GArray *elector_vacancies_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *seconds, GArray *timers);
+GArray *elector_vacancies_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *seconds, const GArray *links,
+                                GArray *timers);
 ElectorTime elector_vacancy_get_patience (const ElectorVacancy *vacancy, const ElectorCluster *cluster);
 gboolean elector_vacancy_is_outage (const ElectorVacancy *self);
 gboolean elector_fact_is_campaign (const ElectorFact *fact);

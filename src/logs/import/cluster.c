@@ -239,3 +239,62 @@ elector_member_find_last (const ElectorMember *self, ElectorFactKinds kinds, gin
     }
   return NULL;
 }
+
+/* --- Wins without followers --- */
+
+/* Turns the lines about a win, up to its failure, into lines of an election that goes on. */
+static void
+revoke_win (const ElectorCluster *self, const ElectorFact *win, ElectorFact *failure)
+{
+  ElectorTime spread = (failure->time - win->time) / 4;
+
+  for (guint i = 1; i <= self->members->len; i++)
+    {
+      GArray *facts = elector_cluster_get_member (self, i)->facts;
+
+      for (guint k = elector_facts_seek (facts, win->time - spread); k < facts->len; k++)
+        {
+          ElectorFact *fact = &g_array_index (facts, ElectorFact, k);
+
+          if (fact->time > failure->time)
+            break;
+          if (fact->kind == ELECTOR_FACT_LEADER && fact->peer == win->member)
+            fact->kind = ELECTOR_FACT_REACHABLE;
+          else if (i == win->member ? fact >= win && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER)
+                                    : fact->kind == ELECTOR_FACT_ROLE && fact->flags == 0)
+            fact->flags =
+                fact->kind == ELECTOR_FACT_ROLE ? ELECTOR_FACT_IS_CANDIDATE : fact->flags & ~ELECTOR_FACT_IS_LEADER;
+        }
+    }
+  failure->kind = ELECTOR_FACT_ERROR;
+}
+
+/* A winner that gives up waiting for its followers has never led, so the outage after the leader before it goes on. If
+ * there is no such leader, or another member wins meanwhile, the lines stay as they are. */
+void
+elector_cluster_revoke_failed_wins (ElectorCluster *self)
+{
+  const ElectorFactKinds failures = ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (ERROR);
+  g_autoptr (GPtrArray) facts = NULL;
+  const ElectorFact *win = NULL; /* the first line of the latest, until its winner has another role */
+  guint n_wins = 0;
+
+  if (self->system->election != ELECTOR_ELECTION_VOTE
+      || !elector_log_system_logs (self->system, ELECTOR_FACT_ERROR, ELECTOR_FACT_IS_UNRENEWED))
+    return;
+  facts = elector_cluster_merge_facts (self, failures | ELECTOR_FACT_BIT (ROLE));
+  for (guint i = 0; i < facts->len; i++)
+    {
+      ElectorFact *fact = facts->pdata[i];
+      gboolean is_winner = win != NULL && fact->member == win->member;
+
+      if (fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER) != is_winner)
+        {
+          win = is_winner ? NULL : fact;
+          n_wins += !is_winner;
+        }
+      else if (is_winner && n_wins > 1 && elector_fact_has (fact, ELECTOR_FACT_IS_UNRENEWED)
+               && !elector_cluster_get_member (self, fact->member)->is_filtered)
+        revoke_win (self, g_steal_pointer (&win), fact);
+    }
+}

@@ -64,6 +64,7 @@ guint elector_cluster_count_voters (const ElectorCluster *self);
 gboolean elector_cluster_get_span (const ElectorCluster *self, gint64 *first, gint64 *last);
 gboolean elector_cluster_has_version (const ElectorCluster *self, const char *minimum);
 GPtrArray *elector_cluster_merge_facts (const ElectorCluster *self, ElectorFactKinds kinds);
+void elector_cluster_revoke_failed_wins (ElectorCluster *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorCluster, elector_cluster_free)
 
 static inline ElectorMember *
@@ -99,3 +100,10 @@ const ElectorFact *elector_member_find_first (const ElectorMember *self, Elector
 const ElectorFact *elector_member_find_sign_of_life (const ElectorMember *self, gint64 from, gint64 to);
 const ElectorFact *elector_member_find_other_line (const ElectorMember *self, guint flags, gint64 from, gint64 to);
 const ElectorFact *elector_member_find_last (const ElectorMember *self, ElectorFactKinds kinds, gint64 from, gint64 to);
+
+/* Whether the member's log is unfiltered, and has begun by a time. */
+static inline gboolean
+elector_member_has_whole_log (const ElectorMember *self, gint64 since)
+{
+  return !self->is_filtered && elector_member_covers (self, since, G_MININT64);
+}

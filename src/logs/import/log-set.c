@@ -345,6 +345,7 @@ elector_log_set_new (const ElectorLogInput *inputs, guint n_inputs, const Electo
   elector_other_lines_assign (&self->contents, self->clusters);
   for (guint i = 0; i < self->clusters->len; i++)
     {
+      elector_cluster_revoke_failed_wins (self->clusters->pdata[i]);
       elector_cluster_find_processes (self->clusters->pdata[i]);
       elector_cluster_find_operations (self->clusters->pdata[i]);
     }

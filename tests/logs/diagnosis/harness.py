@@ -2,6 +2,7 @@
 """What the tests of the log diagnosis share. They take the path of elector-cli as their first argument."""
 
 import json
+import lzma
 import os
 import subprocess
 import sys
@@ -22,6 +23,12 @@ RECORDINGS = HERE / "recordings"
 def read_recording(name):
     """Returns the logs of a recording by file name."""
     return {path.name: path.read_text() for path in nonempty(sorted((RECORDINGS / name).glob("*.log")))}
+
+
+def load(name):
+    """Returns the logs of a folder in reports/whole by file name."""
+    return {path.stem: lzma.decompress(path.read_bytes()).decode()
+            for path in nonempty(sorted((HERE / "reports/whole" / name).glob("*.xz")))}
 
 
 def call(files, *arguments, stdin=b""):

@@ -5,21 +5,15 @@
 Each folder of reports/whole has a truth.txt with what was done to the servers, from which the times here are taken.
 """
 
-import lzma
 import os
 import re
 import unittest
 from datetime import datetime
 from pathlib import Path
 
-from harness import HERE, DiagnosisTest, changes, nonempty, read_recording
+from harness import DiagnosisTest, changes, load, read_recording
 
 SYSTEMS = Path(os.environ["ELECTOR_DATADIR"], "systems")
-
-
-def load(name):
-    return {path.stem: lzma.decompress(path.read_bytes()).decode()
-            for path in nonempty(sorted((HERE / "reports/whole" / name).glob("*.xz")))}
 
 
 def until(files, clock):
@@ -149,7 +143,7 @@ class Outages(DiagnosisTest):
         self.assertEqual(incident["cause"], "stall")
 
     def test_a_winner_without_followers_accepts_no_writes(self):
-        self.assertGreater(self.diagnose(load("zookeeper-no-followers"))["incidents"][0]["write_downtime_ms"], 20000)
+        self.assertGreater(self.diagnose(load("zookeeper-no-followers"))["incidents"][0]["downtime_ms"], 20000)
 
     def test_a_member_that_is_starting_gives_no_vote(self):
         files = load("mongodb-slow-start")
