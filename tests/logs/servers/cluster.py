@@ -37,6 +37,7 @@ class Cluster:
     victory_line = None  # What a member logs when it has won an election.
     signal_line = None  # What a member logs when it is told to stop.
     missed_peer_line = "EOF|[Cc]onnection (refused|reset)"  # Matches a line that names a peer whose process is gone.
+    trouble_line = None  # Matches a complaint of any kind. Sequences with partitions need it.
     hang_up_line = None  # What a member logs, without a name, as soon as a peer's connection closes.
     exits_when_deposed = False  # Whether a leader ends its process when it loses its role.
     elects_during_setup = False  # Whether bootstrap() itself causes a leader change.
@@ -132,6 +133,17 @@ class Cluster:
 
     def has_write(self, member):
         """Returns whether `member` has the last write of write_alone()."""
+        raise NotImplementedError
+
+    def prepare_keys(self):
+        """Prepares the running cluster for put_key()."""
+
+    def put_key(self, member, key):
+        """Stores `key` through `member`. Raises OSError unless that is acknowledged within about a second."""
+        raise NotImplementedError
+
+    def keys(self, leader):
+        """Returns the set of stored keys."""
         raise NotImplementedError
 
     def outrun_replicas(self, leader):

@@ -5,6 +5,7 @@ import json
 from datetime import datetime, timezone
 
 import truth
+import writer
 from faults import FAULTS
 from systems import SYSTEMS
 
@@ -67,8 +68,16 @@ def write_set(folder, recording, logs, undecidable):
     (folder / "labels.json").write_text(json.dumps(content, indent=1) + "\n")
 
 
+def client_events(client):
+    for start, end in writer.gaps(client):
+        lost = sum(not write["kept"] and start < write["acknowledged"] < end for write in client["writes"])
+        yield start, (f"  write gap of {end - start:.1f} s, until "
+                      + ("the end" if end == client["end"] else timestamp(end, dated=False))
+                      + f" ({lost} acknowledged writes were lost)" * bool(lost))
+
+
 def sequence(recording):
-    """Returns the lines that say what a sequence did, and who led."""
+    """Returns the lines that say what a sequence did, who led, and when no write was kept."""
     events = [(recording["end"], "the recording ends")]
     for action in recording["actions"]:
         text = f"{action['kind']} {' '.join(action['targets'])}"
@@ -78,6 +87,8 @@ def sequence(recording):
     for process, runs in recording["runs"].items():
         events += [(run["exited"], f"  {process} exits by itself")
                    for run in runs if set(run) == {"started", "exited"}]
+    if "client" in recording:
+        events += client_events(recording["client"])
     leaders = set()
     for seen in recording["observations"]:
         member, leads = seen["member"], seen["role"] == "leader"

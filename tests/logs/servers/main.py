@@ -17,6 +17,7 @@ import failovers
 import faults
 import labels
 import mistakes
+import outages
 import recommendations
 import recorder
 import scorer
@@ -26,6 +27,7 @@ from sequences import CASES, QUORUM_CASES
 from systems import SYSTEMS
 
 RANDOM_SYSTEMS = ["etcd", "sentinel", "mongodb", "zookeeper", "patroni"]
+PARTITION_SYSTEMS = ["zookeeper", "vault", "sentinel", "etcd"]
 QUORUM_SYSTEMS = ["etcd", "mongodb", "zookeeper", "kafka"]
 CONFORMANCE_SYSTEMS = [name for name in SYSTEMS if name != "patroni-files"]
 
@@ -74,7 +76,10 @@ def score_sequences(options, group):
     kinds, verdicts, reports, wrong = Counter(), Counter(), Counter(), Counter()
     for folder, recording in group:
         oracle, answer = sequence_oracle.load(folder, recording), diagnosis.diagnose(options.cli, folder, recording)
-        found, findings = mistakes.find(oracle, answer), conformance.judge(oracle, answer)
+        if "client" in recording:  # In a partition, the polled roles do not show whether the cluster works.
+            found, findings = [], outages.judge(oracle, answer)
+        else:
+            found, findings = mistakes.find(oracle, answer), conformance.judge(oracle, answer)
         for kind, details in found:
             print(f"{folder}: false: {kind}: {details}")
         for aspect, verdict, details in findings:
@@ -86,8 +91,11 @@ def score_sequences(options, group):
         wrong[recording["system"]] += bool(found) or any(finding.verdict == "false" for finding in findings)
     print(f"{wrong.total()} of {len(group)} reports are false:",
           ", ".join(f"{system} {wrong[system]} of {count}" for system, count in reports.items()))
-    print(*(f"{kinds[kind]:4} {kind}" for kind in mistakes.KINDS), sep="\n")
-    for aspect in conformance.ASPECTS:
+    aspects = list(outages.ASPECTS) if any("client" in recording for _, recording in group) else []
+    if any("client" not in recording for _, recording in group):
+        print(*(f"{kinds[kind]:4} {kind}" for kind in mistakes.KINDS), sep="\n")
+        aspects += conformance.ASPECTS
+    for aspect in aspects:
         print(f"{aspect}:", ", ".join(f"{verdicts[aspect, verdict]} {verdict}" for verdict in conformance.VERDICTS))
     return wrong.total() == 0
 
@@ -162,30 +170,34 @@ def routine(options):
     return score(options)
 
 
-def record_sequences(options: argparse.Namespace, plan: list[tuple[Path, str, int, str | None]]) -> bool:
-    """Takes the folder, system, seed and conformance case of each recording.
+def record_sequences(options: argparse.Namespace, plan: list[tuple[Path, str, int, dict]]) -> bool:
+    """Takes the folder, system, seed and further arguments of recorder.record() for each recording.
 
     The seeds take turns with the settings of the system's campaign, such as etcd's pre-vote.
     """
     with pool(options.jobs) as workers:
         runs = {}
-        for folder, system, seed, case in plan:
+        for folder, system, seed, keywords in plan:
             clusters = SYSTEMS[system].campaign
             runs[folder] = workers.submit(recorder.record, system, folder, None, seed,
-                                          clusters[seed % len(clusters)][1], options.nice, case=case)
+                                          clusters[seed % len(clusters)][1], options.nice, **keywords)
         for folder, run in runs.items():
             print(f"{folder}: {run.exception() or 'recorded'}", flush=True)
     return not any(run.exception() for run in runs.values())
 
 
 def record_random(options):
-    return record_sequences(options, [(options.folder / f"{system}-{seed}", system, seed, None)
-                                      for seed in range(options.seed, options.seed + options.count)
-                                      for system in options.system or RANDOM_SYSTEMS])
+    plan = [(options.folder / f"{system}-{seed}", system, seed, {})
+            for seed in range(options.seed, options.seed + options.count)
+            for system in options.system or RANDOM_SYSTEMS]
+    plan += [(options.folder / f"{system}-partitions-{seed}", system, seed, {"partitions": True})
+             for seed in range(options.seed, options.seed + options.partitions)
+             for system in PARTITION_SYSTEMS if system in (options.system or SYSTEMS)]
+    return record_sequences(options, plan)
 
 
 def record_conformance(options: argparse.Namespace) -> bool:
-    return record_sequences(options, [(options.folder / system / case, system, seed, case)
+    return record_sequences(options, [(options.folder / system / case, system, seed, {"case": case})
                                       for seed, case in enumerate(CASES, options.seed)
                                       if case in (options.case or CASES)
                                       for system in options.system
@@ -249,12 +261,14 @@ def parse_arguments():
     operating.add_argument("--system", action="append", choices=[name for name in SYSTEMS if SYSTEMS[name].operations],
                            help="only these systems")
     drawing = command("record-random", record_random, "record random sequences of actions, without scoring them")
-    drawing.add_argument("folder", type=Path, help="gets a folder SYSTEM-SEED for each")
+    drawing.add_argument("folder", type=Path, help="gets a folder SYSTEM[-partitions]-SEED for each")
     sampling = command("random", sequence_campaign, "record and score random sequences of actions")
     sampling.set_defaults(record=record_random)
     for subparser in (drawing, sampling):
         subparser.add_argument("--system", action="append", choices=SYSTEMS, help="only these systems")
         subparser.add_argument("--count", type=int, default=15, help="sequences per system, with consecutive seeds")
+        subparser.add_argument("--partitions", type=int, default=8, metavar="COUNT",
+                               help=f"further sequences with network faults, on each of {', '.join(PARTITION_SYSTEMS)}")
     playing = command("record-conformance", record_conformance, "record the conformance cases, without scoring them")
     playing.add_argument("folder", type=Path, help="gets a folder SYSTEM/CASE for each")
     conforming = command("conformance", sequence_campaign, "record and score the conformance cases")

@@ -44,7 +44,7 @@ run_target('real-routine',
   env: cli_env,
 )
 
-# meson compile real-random: random sequences of actions on five real systems must get no false report.
+# meson compile real-random: random sequences of actions on six real systems must get no false report.
 run_target('real-random',
   command: ['/usr/bin/python3', '-B', files('main.py'), 'random', elector_cli,
             '--output', meson.current_build_dir() / 'recordings'],

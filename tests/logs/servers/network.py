@@ -7,6 +7,14 @@ import subprocess
 
 CLONE_NEWNET = 0x40000000
 FIRST_GROUP = 61000
+CUTS = ("isolate", "cut", "cut-one-way")
+
+
+def links(kind, targets, hosts):
+    """Returns the pairs of a source and a destination that one of CUTS breaks."""
+    first = targets[0]
+    others = [host for host in hosts if host != first] if kind == "isolate" else targets[1:]
+    return {(first, other) for other in others} | {(other, first) for other in others if kind != "cut-one-way"}
 
 
 class Network:
@@ -22,7 +30,7 @@ class Network:
             error = ctypes.get_errno()
             raise OSError(error, f"cannot create a network namespace (run as root): {os.strerror(error)}")
         subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
-        self._hosts = list(ports)
+        self.hosts = list(ports)
         self._nft(
             "add table ip faults",
             "add chain ip faults output { type filter hook output priority 0; }",
@@ -38,13 +46,15 @@ class Network:
 
     def group(self, host):
         """Returns the group id under which the processes of `host` must run."""
-        return FIRST_GROUP + self._hosts.index(host)
+        return FIRST_GROUP + self.hosts.index(host)
 
     def isolate(self, host):
         """Silently drops all packets between `host` and the other hosts. The harness still reaches all of them."""
-        others = [other for other in self._hosts if other != host]
-        marks = [self._mark(host, other) for other in others] + [self._mark(other, host) for other in others]
-        self._nft(*(f"add rule ip faults input ct mark {mark} drop" for mark in marks))
+        self.cut(links("isolate", [host], self.hosts))
+
+    def cut(self, pairs):
+        """Silently drops all packets of the connections, old or new, that the first of a pair opens to the second."""
+        self._nft(*(f"add rule ip faults input ct mark {self._mark(*pair)} drop" for pair in pairs))
 
     def heal(self):
         self._nft("flush chain ip faults input")
@@ -60,7 +70,7 @@ class Network:
         return addresses
 
     def _mark(self, source, target):
-        return 1 + self._hosts.index(source) * len(self._hosts) + self._hosts.index(target)
+        return 1 + self.hosts.index(source) * len(self.hosts) + self.hosts.index(target)
 
     @staticmethod
     def _nft(*commands):

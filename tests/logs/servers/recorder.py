@@ -6,7 +6,7 @@ import os
 import random
 import tempfile
 import time
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, nullcontext, suppress
 from pathlib import Path
 
 import faults
@@ -16,6 +16,7 @@ from observer import Observer
 from polling import wait_for
 from sequences import Sequence
 from systems import SYSTEMS
+from writer import Writer
 
 NICENESS = -15
 
@@ -67,18 +68,36 @@ def run(cluster, steps, seed):
     return {"aliases": aliases, "faults": applied, "listeners": sorted(listeners), **observed(cluster, observer)}
 
 
-def run_sequence(cluster, seed, case):
+def run_sequence(cluster, seed, case, partitions):
     cluster.poll_interval *= 2  # Many clusters run side by side.
     cluster.bootstrap()
     with Observer(cluster) as observer:
         await_first_leader(cluster, observer)
         settle(cluster, observer)
         listeners = set(cluster.network.listeners())
-        sequence = Sequence(cluster, observer, seed)
-        sequence.play(case)
+        sequence = Sequence(cluster, observer, seed, partitions)
+        with Writer(cluster) if partitions else nullcontext() as writer:
+            sequence.play(case)
+            logs = {log: log.read_bytes() for log in cluster.logs.glob("*.log") if writer}
         listeners.update(cluster.network.listeners())
-    return {"aliases": sequence.aliases, "actions": sequence.actions, "case": case, "listeners": sorted(listeners),
-            "end": time.time(), **observed(cluster, observer)}
+    result = {"aliases": sequence.aliases, "actions": sequence.actions, "case": case, "listeners": sorted(listeners),
+              "end": time.time(), **observed(cluster, observer)}
+    if writer:
+        result["client"] = writer.record(kept_keys(cluster))
+        cluster.stop()
+        for log, content in logs.items():  # The logs end with the writes, and do not show the recovery.
+            log.write_bytes(content[:content.rfind(b"\n") + 1])
+    return result
+
+
+def kept_keys(cluster):
+    """Undoes all faults, and returns the keys that the recovered cluster holds."""
+    cluster.network.heal()
+    for process in cluster.processes:
+        cluster.start(process)
+    with Observer(cluster) as observer:
+        leader = settle(cluster, observer)
+    return wait_for("the keys", lambda: cluster.keys(leader))
 
 
 def observed(cluster, observer):
@@ -102,16 +121,17 @@ def temporary_cluster(system, folder, settings, niceness=NICENESS, roles=None):
             cluster.stop()
 
 
-def record(system, folder, steps, seed=0, settings=(), niceness=NICENESS, operation=None, case=None):
+def record(system, folder, steps, seed=0, settings=(), niceness=NICENESS, operation=None, case=None, partitions=False):
     """Writes a recording to the new `folder`. Call it once per process: it enters a network namespace for good.
 
-    If `steps` is None, it plays the conformance `case`, or else draws a random sequence from `seed`.
+    If `steps` is None, it plays the conformance `case`, or else draws a random sequence from `seed`. With
+    `partitions`, that sequence also cuts links, and a client writes throughout.
     """
     folder = Path(folder).resolve()
     with temporary_cluster(system, folder, settings, niceness) as cluster:
         recording = {"system": system, "version": cluster.version(), "seed": seed, "settings": list(settings),
                      "pre_vote": cluster.has_pre_vote(), "operation": operation,
-                     **(run_sequence(cluster, seed, case) if steps is None else run(cluster, steps, seed))}
+                     **(run_sequence(cluster, seed, case, partitions) if steps is None else run(cluster, steps, seed))}
     recording["logged_elections"] = cluster.logged_elections(folder)
     (folder / "record.json").write_text(json.dumps(recording, indent=1) + "\n")
     labels.write(folder, recording)

@@ -13,6 +13,7 @@ from typing import NamedTuple
 import truth
 from cluster import MEMBERS
 from labels import timestamp
+from network import CUTS, links
 from systems import SYSTEMS
 from systems.sentinel import sentinel_port
 
@@ -90,6 +91,23 @@ class Oracle:
     def process(self, name):
         """Returns the process that a diagnosis calls `name`, or else `name`."""
         return next((process for process, aliases in self._aliases.items() if name in aliases), name)
+
+    def host(self, name):
+        """Returns the member on whose host the process or the address `name` is, or else `name`."""
+        return next((member for member in MEMBERS if self.process(name) in self.system.processes_of(member)
+                     or name in [f"127.0.0.1:{port}" for port in self.system.ports(member)]), name)
+
+    def cuts(self, one, other):
+        """Yields the periods in which the link between two hosts was cut in either direction."""
+        pairs = {(one, other), (other, one)}
+        for index, action in enumerate(self._actions):
+            if action["kind"] in CUTS and pairs & links(action["kind"], action["targets"], MEMBERS):
+                heals = (later["end"] for later in self._actions[index:] if later["kind"] == "heal")
+                yield action["start"], next(heals, inf)
+
+    def logs_trouble(self, start, end):
+        return any(start <= time <= end and re.search(self.system.trouble_line, line)
+                   for process in self.processes for time, line in self._lines[process])
 
     def absences(self, process):
         return self._absences.get(process, [])

@@ -11,12 +11,15 @@ import subprocess
 import threading
 import time
 from contextlib import suppress
+from itertools import combinations, permutations
 
 from cluster import MEMBERS, SPARE
 from faults import GRACE_SECONDS
+from network import CUTS, links
 from polling import UNAVAILABLE, wait_for
 
 WEIGHTS = {"stop": 3, "kill": 3, "pause": 3, "start": 7, "transfer": 2, "add": 1.5, "remove": 1.5}
+PARTITION_WEIGHTS = {"stop": 2, "kill": 2, "pause": 2, "start": 7, "isolate": 2, "cut": 2, "cut-one-way": 2, "heal": 5}
 ORDERLY_EVERY = 5  # Chance alone would rarely give a sequence with only orderly restarts.
 LEADER_SHARE = 0.5
 HASTY_SHARE = 0.35  # Of the actions that follow the previous one before a timeout can expire.
@@ -45,13 +48,16 @@ CASES |= QUORUM_CASES
 
 
 class Sequence:
-    def __init__(self, cluster, observer, seed):
+    def __init__(self, cluster, observer, seed, partitions=False):
+        """With `partitions`, a random sequence has at least one of CUTS, and no transfer or change of members."""
         self.actions = []
         self.aliases = {member: cluster.aliases(member) for member in MEMBERS}
         self._cluster = cluster
         self._observer = observer
         self._random = random.Random(f"{type(cluster).__name__} {seed}")
-        self._orderly = seed % ORDERLY_EVERY == 0
+        self._orderly = seed % ORDERLY_EVERY == 0 and not partitions
+        self._partitions = partitions
+        self._broken = set()  # The links that are cut.
         self._members = list(MEMBERS)
         self._pauses = {}  # Maps a process to the timer that resumes it.
 
@@ -62,8 +68,11 @@ class Sequence:
         elif self._orderly:
             self._restart_in_turn()
         else:
-            for _ in range(self._random.randint(3, 6)):
-                self._apply(*self._draw())
+            count = self._random.randint(3, 6)
+            cut_by = self._random.randrange(count - 1) if self._partitions else None
+            for index in range(count):
+                must_cut = index == cut_by and not any(action["kind"] in CUTS for action in self.actions)
+                self._apply(*self._draw(must_cut))
                 self._wait()
         for timer in self._pauses.values():
             timer.join()
@@ -105,8 +114,8 @@ class Sequence:
     def _host(self, member):
         return self._cluster.processes_of(member)
 
-    def _draw(self):
-        """Returns a kind of action and its targets: one process, or all those of a member."""
+    def _draw(self, must_cut):
+        """Returns a kind of action and its targets: one process, all those of a member, or the hosts of a cut."""
         leader = self._observer.leader()
         hosts = [self._host(member) for member in self._members]
         groups = hosts + [[process] for host in hosts if len(host) > 1 for process in host]
@@ -120,8 +129,15 @@ class Sequence:
                 choices["add"] = [self._host(SPARE)]
             if self._cluster.resizable and len(hosts) >= len(MEMBERS):  # Monitors cannot remove the leader.
                 choices["remove"] = [host for host in hosts if not (self._cluster.monitors and leader in host)]
-        kinds = [kind for kind in WEIGHTS if choices.get(kind)]
-        kind = self._random.choices(kinds, [WEIGHTS[kind] for kind in kinds])[0]
+        sites = {"isolate": combinations(MEMBERS, 1), "cut": combinations(MEMBERS, 2),
+                 "cut-one-way": permutations(MEMBERS, 2)}
+        for kind in CUTS:
+            choices[kind] = [list(ends) for ends in sites[kind] if links(kind, ends, MEMBERS) - self._broken]
+        if self._broken:
+            choices["heal"] = [list(MEMBERS)]
+        weights = PARTITION_WEIGHTS if self._partitions else WEIGHTS
+        kinds = [kind for kind in (CUTS if must_cut else weights) if choices.get(kind)]
+        kind = self._random.choices(kinds, [weights[kind] for kind in kinds])[0]
         at_leader = self._random.random() < LEADER_SHARE
         preferred = [group for group in choices[kind] if (leader in group) == at_leader]
         return kind, self._random.choice(preferred or choices[kind]), leader
@@ -142,10 +158,13 @@ class Sequence:
             elif kind == "hang":
                 for process in targets:
                     self._cluster.send(process, signal.SIGSTOP)
-            elif kind == "isolate":
-                self._cluster.network.isolate(targets[0])
+            elif kind in CUTS:
+                broken = links(kind, targets, self._cluster.network.hosts)
+                self._cluster.network.cut(broken)
+                self._broken |= broken
             elif kind == "heal":
                 self._cluster.network.heal()
+                self._broken.clear()
             elif kind == "start":
                 for process in targets:
                     self._cluster.start(process)

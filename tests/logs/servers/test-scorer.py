@@ -3,10 +3,12 @@
 
 import unittest
 
+import outages
 import recommendations
 import scorer
 import truth
 from labels import timestamp
+from sequence_oracle import Oracle
 
 EPOCH = 1_800_000_000
 
@@ -189,6 +191,53 @@ class RoutineTest(unittest.TestCase):
         seen = [{"time": time, "member": member, "role": role, "term": term}
                 for time, (member, role, term) in enumerate(roles)]
         self.assertEqual([tenure.leader for tenure in truth.tenures(seen)], ["n1", "n2"])
+
+
+def outage(start, end):
+    return incident(start, "n1", end and "n2", "partition") | {
+        "end": end and timestamp(EPOCH + end), "downtime_ms": 1000 * ((end or 60) - start), "downtime_bound": "exact"}
+
+
+class OutagesTest(unittest.TestCase):
+    """n1 is isolated from 10 s to 20 s, and n2 cannot reach n3 from 40 s to the end at 60 s."""
+
+    def check(self, false, incidents=(), lost=(0, 0), line='"level":"warn"', system="etcd", **cluster):
+        """The writes in the period `lost` are acknowledged but not kept. Each member logs `line` at 11 s."""
+        actions = [("isolate", ["n1"], 10), ("heal", ["n1", "n2", "n3"], 20), ("cut-one-way", ["n2", "n3"], 40)]
+        writes = [{"acknowledged": EPOCH + tick / 10, "kept": not lost[0] < tick / 10 < lost[1]} for tick in range(600)]
+        record = recording() | {
+            "system": system, "end": EPOCH + 60, "runs": dict.fromkeys(("n1", "n2", "n3"), [{"started": EPOCH}]),
+            "client": {"start": EPOCH, "end": EPOCH + 60, "interval": 0.1, "writes": writes},
+            "actions": [{"kind": kind, "targets": targets, "start": EPOCH + time, "end": EPOCH + time}
+                        for kind, targets, time in actions]}
+        oracle = Oracle(record, dict.fromkeys(record["runs"], [(EPOCH + 11, line)]))
+        findings = outages.judge(oracle, {"incidents": incidents, "clusters": [{"final_state": None, **cluster}]})
+        self.assertEqual([finding.aspect for finding in findings if finding.verdict == "false"], false)
+
+    def test_an_outage_is_false_if_writes_were_kept_throughout(self):
+        self.check([], [outage(10, 15)], lost=(10, 15))
+        self.check([], [outage(10, 10.9)])
+        self.check(["reported outages"], [outage(10, 15)])
+        self.check(["reported outages"], [outage(40, None)], lost=(50, 50.4))
+
+    def test_no_leader_at_the_end_needs_a_final_gap(self):
+        state = "At the end, no leader is known."
+        self.check([], lost=(10, 60), final_state=state)
+        self.check(["reported outages"], [outage(10, 15)], lost=(10, 15), final_state=state)
+
+    def test_a_long_gap_with_a_complaint_must_be_reported(self):
+        self.check(["write gaps"], lost=(10, 15))
+        self.check(["write gaps"], [outage(30, 30.5)], lost=(10, 15))
+        self.check([], lost=(10, 11.9))
+        self.check([], lost=(10, 15), line='"level":"info"')
+
+    def test_a_link_needs_a_cut_of_its_pair_near_its_start(self):
+        def link(source, target, start):
+            return {"from": source, "to": target, "start": timestamp(EPOCH + start), "end": None, "cut_off": False}
+
+        self.check([], links=[link("a1", "n2", 11), link("n3", "n1", 24), link("n3", "n2", 59)])
+        self.check([], system="sentinel", links=[link("s2", "127.0.0.1:27121", 13)])
+        self.check(["links"] * 3, links=[link("n2", "n3", 11), link("n1", "n2", 45), link("n1", "n2", 2)])
 
 
 if __name__ == "__main__":

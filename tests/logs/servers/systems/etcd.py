@@ -4,6 +4,7 @@
 import re
 import shutil
 import subprocess
+from base64 import b64decode, b64encode
 from contextlib import suppress
 from datetime import datetime
 
@@ -11,6 +12,7 @@ from cluster import MEMBERS, Cluster, first_line, number
 from polling import UNAVAILABLE, fetch, fetch_json, wait_for
 
 KEY = "a2V5"  # The JSON gateway takes base64.
+ALL_KEYS = {"key": "AA==", "range_end": "AA==", "keys_only": True}
 CHANGE_SECONDS = 6
 
 
@@ -72,6 +74,7 @@ class Etcd(Cluster):
     durations = (2.5, 7.0)
     quiet_period = 2.5
     victory_line = "became leader at term"
+    trouble_line = '"level":"(warn|error)"|is starting a new election'
     signal_line = "received signal"
     campaign = ((25, ("--pre-vote=false",)),) * 2 + ((25, ("--pre-vote=true",)),) * 2
 
@@ -123,6 +126,13 @@ class Etcd(Cluster):
 
     def write(self, host):
         put(client_port(host))
+
+    def put_key(self, member, key):
+        fetch_json(client_port(member), "/v3/kv/put", {"key": b64encode(key.encode()).decode()}, timeout=0.5)
+
+    def keys(self, leader):
+        entries = fetch_json(client_port(leader), "/v3/kv/range", ALL_KEYS, timeout=9)["kvs"]
+        return {b64decode(entry["key"]).decode() for entry in entries}
 
     def replace(self, member):
         peer = next(other for other in MEMBERS if other != member)

@@ -55,6 +55,7 @@ class Sentinel(Cluster):
     poll_interval = 0.2
     signal_line = "User requested shutdown"
     missed_peer_line = r"\+sdown"
+    trouble_line = r"\+[so]down|-failover-abort|Connection with .* lost|Error condition on socket|MASTER timeout"
     member_logs = [f"s{number(member)}.log" for member in MEMBERS]
     undecidable = ("crash", "shutdown", "stall", "partition")
 
@@ -101,6 +102,18 @@ class Sentinel(Cluster):
 
     def transfer(self, leader, successor):
         ask(sentinel_port(successor), "SENTINEL failover main")
+
+    def prepare_keys(self):
+        # Without persistence, a master that restarts before a failover would erase all earlier writes.
+        for member in MEMBERS:
+            ask(data_port(member), "CONFIG SET appendonly yes")
+            ask(data_port(member), "CONFIG REWRITE")
+
+    def put_key(self, member, key):
+        ask(data_port(member), f"SET {key} 1")
+
+    def keys(self, leader):
+        return set(ask(data_port(leader), "KEYS *"))
 
     def replace(self, member):
         others = [other for other in MEMBERS if other != member]

@@ -26,6 +26,7 @@ class Vault(Cluster):
     poll_interval = 0.2
     elects_during_setup = True
     victory_line = "entering leader state"
+    trouble_line = r"\[(WARN|ERROR)\]"
     signal_line = "marked as sealed"
 
     @staticmethod
@@ -71,6 +72,13 @@ class Vault(Cluster):
 
     def transfer(self, leader, successor):
         self._call(leader, "step-down", {}, self._authorization)
+
+    def put_key(self, member, key):
+        fetch_json(api_port(member), f"/v1/cubbyhole/{key}", {"value": key}, self._authorization)
+
+    def keys(self, leader):
+        listing = fetch_json(api_port(leader), "/v1/cubbyhole/?list=true", headers=self._authorization, timeout=9)
+        return set(listing["data"]["keys"])
 
     def _configure(self, member):
         (self.data / member).mkdir()

@@ -4,6 +4,7 @@
 import re
 import shutil
 import socket
+import struct
 import zipfile
 
 from cluster import MEMBERS, Cluster, number
@@ -15,6 +16,59 @@ log4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender
 log4j.appender.CONSOLE.layout=org.apache.log4j.PatternLayout
 log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n
 """
+CREATE, GET_CHILDREN = 1, 8
+ALL_PERMISSIONS = 31
+SESSION_MILLISECONDS = 30000
+
+
+def string(text):
+    return struct.pack(">i", len(text)) + text.encode()
+
+
+class Session:
+    """A minimal client of ZooKeeper's binary protocol. After an error, the next request opens a new session."""
+
+    def __init__(self, port):
+        self._port = port
+        self._socket = None
+
+    def create(self, path):
+        open_acl = struct.pack(">ii", 1, ALL_PERMISSIONS) + string("world") + string("anyone")
+        self._request(CREATE, string(path) + string("") + open_acl + struct.pack(">i", 0))
+
+    def children(self, path):
+        rest = self._request(GET_CHILDREN, string(path) + b"\0")[4:]
+        while rest:
+            end = 4 + int.from_bytes(rest[:4], "big")
+            yield rest[4:end].decode()
+            rest = rest[end:]
+
+    def _request(self, operation, body):
+        try:
+            if not self._socket:
+                self._socket = socket.create_connection(("127.0.0.1", self._port), timeout=1)
+                self._exchange(struct.pack(">iqiqi16s?", 0, 0, SESSION_MILLISECONDS, 0, 16, b"", False))
+            reply = self._exchange(struct.pack(">ii", 1, operation) + body)
+            if error := struct.unpack_from(">iqi", reply)[2]:
+                raise ConnectionError(f"ZooKeeper error {error}")
+            return reply[16:]
+        except OSError:
+            if self._socket:
+                self._socket.close()
+            self._socket = None
+            raise
+
+    def _exchange(self, message):
+        self._socket.sendall(struct.pack(">i", len(message)) + message)
+        return self._receive(int.from_bytes(self._receive(4), "big"))
+
+    def _receive(self, size):
+        data = b""
+        while len(data) < size:
+            if not (chunk := self._socket.recv(size - len(data))):
+                raise ConnectionError("the connection was closed")
+            data += chunk
+        return data
 
 
 class ZooKeeper(Cluster):
@@ -27,6 +81,7 @@ class ZooKeeper(Cluster):
     looks_like = {"shutdown": "crash"}  # ZooKeeper logs nothing on SIGTERM.
     victory_line = "Peer state changed: leading"
     missed_peer_line = "Cannot open channel"
+    trouble_line = " - (WARN|ERROR) |LOOKING"
     hang_up_line = "GOODBYE"
 
     @staticmethod
@@ -64,6 +119,15 @@ class ZooKeeper(Cluster):
 
     def aliases(self, member):
         return [str(number(member))]
+
+    def prepare_keys(self):
+        self._sessions = {member: Session(self.ports(member)[0]) for member in MEMBERS}
+
+    def put_key(self, member, key):
+        self._sessions[member].create(f"/{key}")
+
+    def keys(self, leader):
+        return set(self._sessions[leader].children("/"))
 
     def replace(self, member):
         shutil.rmtree(self.data / member / "version-2")
