@@ -33,11 +33,24 @@ get_timeout (const Finder *self, gint64 time)
   return elector_timers_find (self->timers, time)->timeout;
 }
 
+/* Returns within what time a member misses a peer that it watches. */
+static ElectorTime
+get_patience (const Finder *self, gint64 time)
+{
+  return 2 * get_timeout (self, time) + ELECTOR_REPORT_INTERVAL / 2;
+}
+
+static guint
+count_tenures (const Finder *self, gint64 time)
+{
+  return ELECTOR_BISECT (i, 0, self->tenures->len, ((ElectorTenure *) self->tenures->pdata[i])->start <= time);
+}
+
 /* Returns the latest leader at a time, or 0 if it has stepped down. */
 static guint
 find_leader (const Finder *self, gint64 time)
 {
-  guint n = ELECTOR_BISECT (i, 0, self->tenures->len, ((ElectorTenure *) self->tenures->pdata[i])->start <= time);
+  guint n = count_tenures (self, time);
   const ElectorTenure *tenure = self->tenures->len > 0 ? self->tenures->pdata[MAX (n, 1) - 1] : NULL;
 
   if (tenure == NULL || (n == 0 && !tenure->is_inherited))
@@ -128,7 +141,8 @@ complain (const Finder *self, ElectorBrokenLink *links, guint peer, const Electo
 
   if (peer == 0 || peer == line->member || elector_member_is_stopping (get_member (self, line->member), line->time))
     return;
-  if (link->first != NULL && find_end (self, link, line->time) < line->time)
+  if (link->first != NULL
+      && (find_end (self, link, line->time) < line->time || line->time - get_patience (self, line->time) > link->to))
     end_link (self, link, line->time);
   if (link->first == NULL)
     *link = (ElectorBrokenLink) { line->member, peer, line, .stale_until = link->stale_until };
@@ -146,7 +160,9 @@ static void
 read_fact (const Finder *self, ElectorBrokenLink *links, const ElectorFact *fact)
 {
   gboolean is_unanswered = fact->kind == ELECTOR_FACT_NO_LEADER && elector_fact_has (fact, ELECTOR_FACT_IS_UNRENEWED);
-  gboolean has_settled = fact->kind == ELECTOR_FACT_ROLE && !elector_fact_is_campaign (fact);
+  gboolean has_settled = self->cluster->system->election == ELECTOR_ELECTION_VOTE
+                         && elector_fact_is (fact, ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (LEADER))
+                         && !elector_fact_is_campaign (fact);
   gboolean is_late = fact->kind == ELECTOR_FACT_LEADER && elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE);
 
   if (elector_fact_reports_lost_contact (fact))
@@ -163,6 +179,21 @@ read_fact (const Finder *self, ElectorBrokenLink *links, const ElectorFact *fact
       links[peer].to = fact->time;
 }
 
+/* Whether the peer has heard the member since a time from which its last complaint may stem. Not every member logs
+ * that it is connected again. */
+static gboolean
+was_heard (const Finder *self, const ElectorBrokenLink *link)
+{
+  const ElectorMember *peer = get_member (self, link->peer);
+
+  for (guint i = elector_member_seek (peer, MAX (link->first->time, link->last->time - ELECTOR_REPORT_INTERVAL));
+       i < peer->facts->len; i++)
+    if (elector_member_get_fact (peer, i)->peer == link->member
+        && elector_member_get_fact (peer, i)->kind == ELECTOR_FACT_REACHABLE)
+      return TRUE;
+  return FALSE;
+}
+
 static void
 read_log (const Finder *self, const ElectorMember *member)
 {
@@ -172,7 +203,8 @@ read_log (const Finder *self, const ElectorMember *member)
     if (elector_fact_is_timed (elector_member_get_fact (member, i)))
       read_fact (self, links, elector_member_get_fact (member, i));
   for (guint peer = 1; peer <= self->cluster->members->len; peer++)
-    end_link (self, &links[peer], G_MAXINT64);
+    end_link (self, &links[peer],
+              links[peer].first != NULL && was_heard (self, &links[peer]) ? links[peer].last->time : G_MAXINT64);
 }
 
 /* --- Whether both ends were running --- */
@@ -195,13 +227,14 @@ is_vouched_for (const Finder *self, const ElectorBrokenLink *link)
 {
   gint64 from = link->first->time;
   ElectorTime timeout = get_timeout (self, from);
-  gint64 due = from + 2 * timeout + ELECTOR_REPORT_INTERVAL / 2;
+  gint64 due = from + get_patience (self, from);
   gboolean is_vote = self->cluster->system->election == ELECTOR_ELECTION_VOTE;
   gint64 since = link->first->kind == ELECTOR_FACT_NO_LEADER ? from - timeout / 2 : is_vote ? from + timeout : from;
   guint leader = find_leader (self, from - timeout);
 
   if (is_vote
       && (leader == 0 || leader != find_leader (self, due)
+          || count_tenures (self, due) > MAX (count_tenures (self, from - timeout), 1)
           || find_exit (get_member (self, leader), from - timeout) < due))
     return FALSE;
   for (guint i = 1; i <= self->cluster->members->len; i++)
@@ -210,7 +243,8 @@ is_vouched_for (const Finder *self, const ElectorBrokenLink *link)
       const ElectorFact *line = elector_member_find_sign_of_life (witness, since, due);
 
       if (i != link->member && line != NULL && watches (self, i, link->peer, from)
-          && elector_member_has_whole_log (witness, from)
+          && (elector_member_has_whole_log (witness, from)
+              || (!is_vote && line->kind == ELECTOR_FACT_SILENT && line->time < from + RECONNECT_TIME))
           && elector_member_find_first (witness, ELECTOR_FACTS_PROCESS_END | ELECTOR_FACT_BIT (PAUSE),
                                         from - ELECTOR_REPORT_INTERVAL, line->time + RECONNECT_TIME)
                  == NULL

@@ -307,8 +307,16 @@ precedes_current (const Finder *self, guint leader, const ElectorFact *fact)
   const ElectorTimers *timers = elector_timers_find (self->timers, fact->time);
   const ElectorFact *news = NULL;
 
-  if (current == NULL || current->leader == leader || current->is_inherited)
+  if (current == NULL || current->leader == leader)
     return FALSE;
+
+  /* The current leader had a newer term without having campaigned since, so it has led in that term. */
+  rival = elector_cluster_get_member (self->cluster, current->leader);
+  news = elector_member_find_last (member, ELECTOR_FACT_BIT (NEWER), fact->time - ELECTOR_SEC, fact->time);
+  if (current->is_inherited)
+    return fact->member == leader && news != NULL && news->peer == current->leader && !rival->is_filtered
+           && elector_member_covers (rival, current->start, fact->time)
+           && !self->members[current->leader].has_campaigned;
   if (fact->kind == ELECTOR_FACT_LEADER && fact->peer == current->leader)
     return TRUE;
   if (fact->member != leader
@@ -330,7 +338,6 @@ precedes_current (const Finder *self, guint leader, const ElectorFact *fact)
     return TRUE;
 
   /* Otherwise its log would show its election, or the other's would show a step-down. */
-  rival = elector_cluster_get_member (self->cluster, current->leader);
   return (!member->is_filtered && elector_member_covers (member, current->start, fact->time))
          || (current->term != 0 && current->term == self->members[leader].term && fact->term == 0)
          || (self->members[current->leader].leads && elector_member_covers (rival, current->start, fact->time)

@@ -275,6 +275,9 @@ show_overview (ElectorReportView *self)
   g_autofree char *answer = elector_cluster_report_format_answer (self->report);
   g_autofree char *subject = elector_cluster_report_format_subject (self->report);
   g_autofree char *final_state = elector_cluster_report_format_final_state (self->report);
+  g_auto (GStrv) links = elector_cluster_report_list_links (self->report, FALSE);
+  g_autofree char *all_links = g_strjoinv (" ", links);
+  g_autofree char *state = g_strjoin (" ", final_state != NULL ? final_state : "", all_links, NULL);
   g_autofree char *tally = elector_cluster_report_format_tally (self->report);
   g_autofree char *causes = tally != NULL ? g_strjoin (" ", _ ("Causes:"), tally, NULL) : NULL;
   g_auto (GStrv) caveats = elector_topic_list_caveats (self->report);
@@ -282,7 +285,7 @@ show_overview (ElectorReportView *self)
 
   gtk_label_set_label (self->answer, answer);
   gtk_label_set_label (self->subject, subject);
-  elector_label_tell (self->final_state, final_state);
+  elector_label_tell (self->final_state, g_strstrip (state));
   elector_label_tell (self->tally, causes);
   gtk_label_set_label (self->caveats, all_caveats);
   gtk_widget_set_visible (self->caveat_box, caveats[0] != NULL);

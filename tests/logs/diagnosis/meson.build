@@ -18,6 +18,7 @@ foreach name, tiers : {
   'deaths': ['ci', 'sanitized-release'],
   'elimination': ['quick', 'sanitized-release'],
   'evidence': ['ci', 'sanitized-release'],
+  'links': ['ci', 'sanitized-release'],
   'members': ['quick', 'sanitized-release'],
   'properties': ['ci'],
   'recordings': ['quick', 'sanitized-release'],
