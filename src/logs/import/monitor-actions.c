@@ -5,9 +5,6 @@
 /* A requested attempt begins within this time. */
 #define REQUEST_TIME ELECTOR_SEC
 
-/* All running monitors report the same failure within this time. */
-#define REPORT_SPREAD (2 * ELECTOR_SEC)
-
 static ElectorFact *
 get_fact (ElectorMember *self, guint i)
 {
@@ -152,36 +149,78 @@ elector_cluster_drop_undone_promotions (ElectorCluster *self)
     }
 }
 
-/* If a monitor misses the leader while too few monitors run to replace it, returns its last report of an absent one;
- * else NULL. A running monitor would have logged the same absence, or that of the writer if that is cut off. So those
- * whose whole logs are silent from before the report until after the timeout are away. timeout may be any line or NULL.
- */
+/* If a monitor misses a leader at a time, returns the line with which that began; else NULL. */
+const ElectorFact *
+elector_member_find_monitor_timeout (const ElectorMember *self, guint leader, gint64 time)
+{
+  const ElectorFact *seen =
+      elector_member_find_last (self, ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (START), G_MININT64, time);
+  const ElectorFact *timeout =
+      elector_member_find_first (self, ELECTOR_FACT_BIT (TIMEOUT), seen != NULL ? seen->time + 1 : G_MININT64, time);
+
+  return timeout != NULL && timeout->peer == leader ? timeout : NULL;
+}
+
+/* If a monitor's timeout shows an outage in which the monitors cannot replace the leader, returns the line that says
+ * why: its last report of an absent monitor, or else the timeout. Otherwise returns NULL. timeout may be any line or
+ * NULL.
+ *
+ * That holds if most monitors are away. It also holds if most miss the leader, all others are away, and yet none
+ * attempts a failover. A deployment has at least three, so with fewer logs another one may still see the leader.
+ *
+ * A running monitor would have logged the same absence, or that of the writer if that is cut off. So those whose whole
+ * logs are silent from before the report until after the timeout are away. */
 const ElectorFact *
 elector_cluster_find_monitor_loss (const ElectorCluster *self, const ElectorFact *timeout)
 {
+  const ElectorMember *writer;
   const ElectorFact *report;
-  guint n_monitors = 0, n_away = 0;
+  guint n_monitors = 0, n_away = 0, n_waiting = 0, n_reports = 0;
+  gboolean is_unanimous = TRUE, has_agreed = FALSE;
+  gint64 due;
 
   if (self->system->election != ELECTOR_ELECTION_MONITOR || timeout == NULL || timeout->kind != ELECTOR_FACT_TIMEOUT
       || elector_fact_has (timeout, ELECTOR_FACT_IS_ATTEMPT)
       || (elector_cluster_get_member (self, timeout->member)->kinds & ELECTOR_FACT_BIT (ERROR)) == 0)
     return NULL;
-  report = elector_member_find_last (elector_cluster_get_member (self, timeout->member),
-                                     ELECTOR_FACT_BIT (ERROR) | ELECTOR_FACT_BIT (START), G_MININT64,
-                                     timeout->time + REPORT_SPREAD);
+  writer = elector_cluster_get_member (self, timeout->member);
+  due = timeout->time + ELECTOR_MONITOR_SPREAD;
+  report = elector_member_find_last (writer, ELECTOR_FACT_BIT (ERROR) | ELECTOR_FACT_BIT (START), G_MININT64, due);
   if (report == NULL || !elector_fact_has (report, ELECTOR_FACT_IS_ABSENT))
     return NULL;
   for (guint i = 1; i <= self->members->len; i++)
     {
       const ElectorMember *member = elector_cluster_get_member (self, i);
+      const ElectorFact *first, *last;
+      gboolean is_away, is_waiting;
 
-      n_monitors += member->is_observer;
-      n_away += member->is_observer && !member->is_filtered && elector_member_covers (member, report->time, G_MININT64)
-                && elector_member_find_sign_of_life (member, report->time - REPORT_SPREAD,
-                                                     MAX (report->time, timeout->time) + REPORT_SPREAD)
+      if (!member->is_observer)
+        continue;
+      first = member->is_filtered ? NULL : elector_member_find_monitor_timeout (member, timeout->peer, due);
+      last = first != NULL ? elector_member_find_last (member, ELECTOR_FACT_BIT (TIMEOUT), first->time,
+                                                       due + ELECTOR_MONITOR_SPREAD)
+                           : NULL;
+      is_waiting = last != NULL && !is_attempt (last, ELECTOR_FACT_TIMEOUT);
+      is_away = !member->is_filtered && elector_member_covers (member, report->time, G_MININT64)
+                && elector_member_find_sign_of_life (member, report->time - ELECTOR_MONITOR_SPREAD,
+                                                     MAX (report->time + ELECTOR_MONITOR_SPREAD, due))
                        == NULL;
+      n_monitors++;
+      n_away += is_away;
+      n_waiting += is_waiting;
+      is_unanimous &= is_away || is_waiting;
+      has_agreed |= last != first;
     }
-  return 2 * n_away > n_monitors ? report : NULL;
+  if (2 * n_away > n_monitors)
+    return report;
+  if (!is_unanimous || n_monitors < 3 || 2 * n_waiting <= n_monitors)
+    return NULL;
+
+  /* Monitors that reach each other may also be held back, by a larger quorum or by an earlier attempt. */
+  for (const ElectorFact *fact = report;
+       fact > elector_member_get_fact (writer, 0) && fact->kind != ELECTOR_FACT_START && n_reports < n_monitors; fact--)
+    n_reports += elector_fact_has (fact, ELECTOR_FACT_IS_ABSENT) ? fact->count : 0;
+  return !has_agreed && 2 * n_reports >= n_monitors ? report : timeout;
 }
 
 /* What a monitor's log shows about the address that it watches. */

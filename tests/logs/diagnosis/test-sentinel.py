@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Lost writes, second leaders and blocked failovers in whole logs of Redis 8.8: test-sentinel.py ELECTOR_CLI
+"""Lost writes, second leaders and blocked failovers in whole logs of Redis: test-sentinel.py ELECTOR_CLI
 
-Each folder of reports/sentinel-8 has a truth.txt with what was done to the servers.
+Each folder of reports/sentinel-7 and reports/sentinel-8 has a truth.txt with what was done to the servers.
 """
 
 import lzma
@@ -11,9 +11,9 @@ import unittest
 from harness import HERE, DiagnosisTest, changes, nonempty, read_recording
 
 
-def load(name, members="*"):
+def load(name, members="*", version=8):
     return {path.stem: lzma.decompress(path.read_bytes()).decode()
-            for path in nonempty(sorted((HERE / "reports/sentinel-8" / name).glob(f"{members}.log.xz")))}
+            for path in nonempty(sorted((HERE / f"reports/sentinel-{version}" / name).glob(f"{members}.log.xz")))}
 
 
 def second_leaders(answer):
@@ -68,6 +68,17 @@ class Sentinel(DiagnosisTest):
                 self.assertEqual(self.incident(name)["failover_blocked"],
                                  "s1 could not reach a majority of the monitors.")
         self.assertIsNone(self.incident("freeze")["failover_blocked"])
+
+    def test_sentinels_that_cannot_agree_leave_an_outage(self):
+        incident = self.incident("link-freeze")
+        self.assertEqual((incident["new_leader"], incident["downtime_bound"], incident["downtime_ms"]),
+                         (incident["old_leader"], "at-least", 25063))
+        self.assertEqual(incident["failover_blocked"], "s3 could not reach a majority of the monitors.")
+
+    def test_no_outage_while_a_sentinel_may_see_the_master(self):
+        for members in "*", "?[23]":
+            with self.subTest(members):
+                self.assertEqual(changes(self.diagnose(load("all-links", members, version=7))), [])
 
     def test_isolated_sentinel_is_no_outage(self):
         files = load("minority-freeze")
