@@ -2,6 +2,7 @@
 
 #include "logs/diagnosis/second-leaders.h"
 
+#include "logs/import/monitor-actions.h"
 #include "trace/elector-trace.h"
 
 /* A running leader logs the loss of a replica within this time of its promotion. */
@@ -98,9 +99,100 @@ is_second (const ElectorCluster *cluster, const ElectorTenure *leader, const Ele
   return end >= second->to || (failover != NULL && failover->peer != tenure->leader);
 }
 
+/* Returns the member that has a leader's log. A server need not log its own address, so that may be the only
+ * unidentified log whose process started as a leader, and still is one at a time. */
+guint
+elector_cluster_find_leader_log (const ElectorCluster *cluster, guint leader, gint64 time)
+{
+  guint found = 0, n_found = 0;
+
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+      const ElectorMemberProcess *process = elector_member_find_process (member, time);
+
+      if (process != NULL && process->primary != NULL && elector_cluster_may_be_same (cluster, i, leader)
+          && elector_member_find_first (member, ELECTOR_FACT_BIT (ROLE), process->first->time, time) == NULL)
+        {
+          found = i;
+          n_found++;
+        }
+    }
+  return n_found == 1 ? found : leader;
+}
+
+/* Returns a monitor on the leader's side of a partition, or NULL. When the last of the others misses the leader, it
+ * misses a replica instead. Its whole log does not miss the leader later either, and learns of the promotion late. */
+static const ElectorMember *
+find_witness (const ElectorCluster *cluster, guint leader, gint64 promotion)
+{
+  const ElectorFactKinds views = ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACTS_PROCESS_END;
+  gint64 missed = G_MININT64, due = promotion + 2 * ELECTOR_MONITOR_SPREAD;
+
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+      const ElectorFact *timeout =
+          member->is_observer ? elector_member_find_monitor_timeout (member, leader, promotion - 1) : NULL;
+
+      if (timeout != NULL)
+        missed = MAX (missed, timeout->time - ELECTOR_MONITOR_SPREAD);
+    }
+  for (guint i = 1; i <= cluster->members->len && missed != G_MININT64; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+      const ElectorFact *before, *after;
+
+      if (!member->is_observer || member->is_filtered
+          || elector_member_find_first (member, ELECTOR_FACT_BIT (SILENT), missed, due) == NULL)
+        continue;
+      before = elector_member_find_last (member, views, G_MININT64, due);
+      after = elector_member_find_first (member, views, due, G_MAXINT64);
+      if (before != NULL && before->kind == ELECTOR_FACT_LEADER && before->peer == leader
+          && (after == NULL || after->kind != ELECTOR_FACT_TIMEOUT))
+        return member;
+    }
+  return NULL;
+}
+
+/* Whether a leader that the monitors missed was still running after the promotion; if so, bounds second. Silence proves
+ * nothing, and nor does an arbitrary line, which a child process may write. It takes a witness, or a line in which the
+ * same process drops a replica or is demoted. */
+static gboolean
+outlives_promotion (const ElectorCluster *cluster, gint64 promotion, ElectorSecondLeader *second)
+{
+  const ElectorFactKinds ends = ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACTS_PROCESS_END;
+  const ElectorMember *log =
+      elector_cluster_get_member (cluster, elector_cluster_find_leader_log (cluster, second->member, promotion));
+  const ElectorMember *witness = find_witness (cluster, second->member, promotion);
+  const ElectorFact *own = elector_member_find_first (log, ends | ELECTOR_FACT_BIT (ERROR), promotion, second->to);
+  const ElectorFact *contact =
+      find_report (cluster, ELECTOR_FACT_BIT (REACHABLE), second->member, promotion, second->to);
+  const ElectorFact *bounds[] = {
+    elector_member_find_first (log, ends, promotion, second->to),
+    find_report (cluster, ELECTOR_FACT_BIT (LED) | ELECTOR_FACT_BIT (TIMEOUT), second->member,
+                 promotion + 2 * ELECTOR_MONITOR_SPREAD, second->to),
+    contact != NULL ? find_report (cluster, ELECTOR_FACT_BIT (SILENT), second->member, contact->time, second->to)
+                    : NULL,
+  };
+  gboolean is_logged = elector_member_find_process (log, promotion) != NULL && !log->is_filtered;
+
+  if (elector_member_is_stopping (log, promotion) || find_end (log, promotion, NULL) <= promotion
+      || (witness == NULL
+          && (!is_logged || own == NULL
+              || (own->kind != ELECTOR_FACT_ROLE && !elector_fact_has (own, ELECTOR_FACT_IS_ABSENT)))))
+    return FALSE;
+  for (guint i = 0; i < G_N_ELEMENTS (bounds); i++)
+    if (bounds[i] != NULL)
+      second->to = MIN (second->to, bounds[i]->time);
+
+  /* Once the partition has healed, only its own log shows that it was not demoted. */
+  return second->to != G_MAXINT64 || contact == NULL || is_logged;
+}
+
 /* Monitors promote the successor first, and demote the old leader later. That is second in between if the process that
  * led logs its demotion, or a monitor does. If no monitor had missed it, a whole log that reaches the promotion is
- * enough, and the first report of its silence bounds the time. */
+ * enough, and the first report of its silence bounds the time. Otherwise lines must show that it kept running. */
 static void
 add_replaced (const ElectorCluster *cluster, ElectorTenure *tenure, const ElectorTenure *next, GArray *seconds)
 {
@@ -118,12 +210,15 @@ add_replaced (const ElectorCluster *cluster, ElectorTenure *tenure, const Electo
       const ElectorFact *end = find_report (cluster, ELECTOR_FACT_BIT (LED) | ELECTOR_FACT_BIT (SILENT), tenure->leader,
                                             next->start, second.to);
 
-      if ((end == NULL || end->kind != ELECTOR_FACT_LED)
-          && (second.may_be_shorter || member->is_filtered
-              || !elector_member_runs_at (member, next->start - PROMOTION_TIME)))
+      if ((end != NULL && end->kind == ELECTOR_FACT_LED)
+          || (!second.may_be_shorter && !member->is_filtered
+              && elector_member_runs_at (member, next->start - PROMOTION_TIME)))
+        {
+          second.to = end != NULL ? end->time : second.to;
+          second.may_be_shorter |= end == NULL;
+        }
+      else if (!outlives_promotion (cluster, next->start, &second))
         return;
-      second.to = end != NULL ? end->time : second.to;
-      second.may_be_shorter |= end == NULL;
     }
   tenure->overlaps_next = TRUE;
   g_array_append_val (seconds, second);

@@ -16,5 +16,7 @@ typedef struct
   gboolean may_be_shorter; /* it may have been frozen or dead for a part of that time */
 } ElectorSecondLeader;
 
+guint elector_cluster_find_leader_log (const ElectorCluster *cluster, guint leader, gint64 time);
+
 /* Takes the second leaders out of the tenures, and returns them as ElectorSecondLeader. */
 GArray *elector_second_leaders_extract (const ElectorCluster *cluster, GPtrArray *tenures);

@@ -49,6 +49,26 @@ class Sentinel(DiagnosisTest):
     def test_frozen_master_is_second_for_an_unknown_part_of_the_time(self):
         self.assertIn("n1 was a second leader for at most 18 s.", self.text(load("freeze")))
 
+    def test_isolated_master_stays_a_second_leader(self):
+        files = load("two-masters")
+        for missing in None, "n1.log", "s1.log":
+            with self.subTest(missing):
+                answer = self.diagnose({name: text for name, text in files.items() if name != missing})
+                self.assertEqual([(entry["member"], entry["end"]) for entry in answer["second_leaders"]],
+                                 [("192.0.2.11:6379", None)])
+                self.assertIn("remained a leader", answer["incidents"][0]["lost_writes"])
+
+    def test_isolated_master_is_second_until_it_is_demoted(self):
+        second, = self.diagnose(load("isolate-heal", version=7))["second_leaders"]
+        self.assertIsNotNone(second["end"])
+
+    def test_dead_or_frozen_master_is_no_second_leader(self):
+        for name in "isolate-kill", "host-freeze":
+            with self.subTest(name):
+                files = load(name, version=7)
+                files["n1.log"] += "99:C 02 Jan 2027 11:16:50.000 * DB saved on disk\n"
+                self.assertEqual(self.diagnose(files)["second_leaders"], [])
+
     def test_interrupted_failover_is_no_leader_change(self):
         answer = self.diagnose(load("interrupted"))
         self.assertEqual(changes(answer), [("n1", "n2", "transfer")])
