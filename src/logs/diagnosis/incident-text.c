@@ -397,9 +397,11 @@ elector_incident_format_rollback (const ElectorIncident *self, ElectorLogSet *lo
     return NULL;
   name = elector_cluster_get_member (get_cluster (self), self->rollback->member)->name;
   if (elector_fact_has (self->rollback, ELECTOR_FACT_IS_EMPTY) && self->vacancy->after != NULL
-      && self->rollback->member == self->vacancy->after->leader)
+      && self->rollback->member
+             == elector_cluster_find_leader_log (get_cluster (self), self->vacancy->after->leader,
+                                                 self->rollback->time))
     return g_strdup_printf (
-        elector_fact_has (self->rollback, ELECTOR_FACT_IS_TENTATIVE)
+        self->came_back_empty
             ? _ ("%s came back empty and led again, so its replicas had to discard their data too.")
             : _ ("Possibly. %s came back with an older snapshot and led again, so any later writes are lost."),
         name);

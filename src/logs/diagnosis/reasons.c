@@ -271,23 +271,37 @@ find_proof (const ElectorMember *member, ElectorFactKinds kinds, ElectorLineProo
   return found;
 }
 
-/* Whether the leader's line that it lacks a replica's history is due to its restart. A tentative line is also logged
- * with all data, so the whole log must show that none was loaded. Any other must be about a replica that was waiting,
- * because one that joins later may have a history of its own. */
+/* Whether the leader's line that it lacks a replica's history is due to its restart; if so, sets came_back_empty.
+ *
+ * A tentative line is also logged with all data. So the whole log must show that none was loaded, or only a snapshot
+ * that the previous process did not save at its exit. Unless the leader is empty, the line must be about a replica that
+ * was waiting, because one that joins later may have a history of its own. */
 static gboolean
-has_lost_data (const ElectorCase *loss, const ElectorFact *line)
+has_lost_data (const ElectorCase *loss, const ElectorFact *line, gboolean *came_back_empty)
 {
   const ElectorMember *leader = elector_cluster_get_member (loss->cluster, line->member);
   const ElectorMemberProcess *process = elector_member_find_process (leader, line->time);
 
   if (process == NULL || process->primary == NULL || process->first->time < loss->vacancy->silent_since)
     return FALSE;
-  if (!elector_fact_has (line, ELECTOR_FACT_IS_TENTATIVE))
-    return line->time - process->primary->time <= RECONNECT_TIME;
-  return !leader->is_filtered
-         && find_proof (leader, G_MAXUINT64, ELECTOR_LINE_PROOF_SAVED_DATA, process->first->time,
-                        process->primary->time, FALSE)
-                == NULL;
+  if (elector_fact_has (line, ELECTOR_FACT_IS_TENTATIVE))
+    {
+      gint64 start = process->first->time;
+      const ElectorFact *loaded =
+          find_proof (leader, G_MAXUINT64, ELECTOR_LINE_PROOF_SAVED_DATA, start, process->primary->time, TRUE);
+      const ElectorMemberProcess *previous = elector_member_find_process (leader, start - 1);
+
+      *came_back_empty = loaded == NULL && !leader->is_filtered;
+      if (loaded == NULL || leader->is_filtered)
+        return *came_back_empty;
+      if (!elector_fact_has (loaded, ELECTOR_FACT_IS_TENTATIVE) || previous == NULL
+          || (previous->signal != NULL ? find_proof (leader, G_MAXUINT64, ELECTOR_LINE_PROOF_SAVED_DATA,
+                                                     previous->signal->time, start, FALSE)
+                                             != NULL
+                                       : previous->exit == ELECTOR_PROCESS_END_SHUTDOWN))
+        return FALSE;
+    }
+  return line->time - process->primary->time <= RECONNECT_TIME;
 }
 
 /* The old leader discards its last writes when it returns, which can be much later. If it restarts without its
@@ -299,8 +313,8 @@ consider_rollback (Search *self, const ElectorFact *line)
 
   if (elector_fact_has (line, ELECTOR_FACT_IS_EMPTY) && self->incident->rollback == NULL && vacancy->after != NULL
       && vacancy->after->leader == self->loss.leader_number
-      && (line->member == self->loss.leader_number
-              ? has_lost_data (&self->loss, line)
+      && (line->member == elector_cluster_find_leader_log (self->loss.cluster, self->loss.leader_number, line->time)
+              ? has_lost_data (&self->loss, line, &self->incident->came_back_empty)
               : elector_member_find_process (elector_case_get_member (&self->loss, line->member), vacancy->detected)
                     != NULL))
     self->incident->rollback = line;
@@ -387,5 +401,16 @@ elector_incident_find_reasons (ElectorIncident *self)
   self->write_downtime = measure_write_downtime (&search);
   search.from = vacancy->detected;
   search.to = search.loss.next_loss;
+
+  /* A monitor notices a restart only when it next polls, and the replicas may be faster. */
+  if (vacancy->after != NULL && vacancy->after->claim->kind == ELECTOR_FACT_RESTARTED)
+    {
+      guint log = elector_cluster_find_leader_log (search.loss.cluster, vacancy->after->leader, vacancy->horizon);
+      const ElectorFact *start =
+          elector_member_find_last (elector_cluster_get_member (search.loss.cluster, log), ELECTOR_FACT_BIT (START),
+                                    vacancy->silent_since, vacancy->detected);
+
+      search.from = start != NULL ? start->time : search.from;
+    }
   visit_lines (&search, consider_rollback);
 }

@@ -226,7 +226,7 @@ add_replaced (const ElectorCluster *cluster, ElectorTenure *tenure, const Electo
 
 /* A process that restarts as a leader during another member's tenure is second until it takes another role. */
 static void
-add_restarts (const ElectorMember *member, const GPtrArray *all, GArray *seconds)
+add_restarts (const ElectorCluster *cluster, const ElectorMember *member, const GPtrArray *all, GArray *seconds)
 {
   const ElectorTenure *const *tenures = (const ElectorTenure *const *) all->pdata;
 
@@ -237,6 +237,11 @@ add_restarts (const ElectorMember *member, const GPtrArray *all, GArray *seconds
       guint n = second.claim != NULL ? ELECTOR_BISECT (j, 0, all->len, tenures[j]->start <= second.claim->time) : 0;
 
       if (n == 0 || tenures[n - 1]->leader == second.claim->member)
+        continue;
+
+      /* The leader itself has restarted, and its log lacks its address. */
+      if (n < all->len && tenures[n]->leader == tenures[n - 1]->leader
+          && elector_cluster_find_leader_log (cluster, tenures[n]->leader, tenures[n]->start) == second.member)
         continue;
       second.to = find_end (
           member, second.claim->time,
@@ -276,7 +281,7 @@ elector_second_leaders_extract (const ElectorCluster *cluster, GPtrArray *tenure
     }
   g_ptr_array_set_size (tenures, (gint) n_kept);
   for (guint i = 1; i <= cluster->members->len; i++)
-    add_restarts (elector_cluster_get_member (cluster, i), tenures, seconds);
+    add_restarts (cluster, elector_cluster_get_member (cluster, i), tenures, seconds);
   for (guint i = 1; i < tenures->len && cluster->system->election == ELECTOR_ELECTION_MONITOR; i++)
     add_replaced (cluster, tenures->pdata[i - 1], tenures->pdata[i], seconds);
   for (guint i = 0; i < seconds->len; i++)

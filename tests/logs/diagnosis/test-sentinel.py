@@ -32,6 +32,21 @@ class Sentinel(DiagnosisTest):
     def test_master_comes_back_with_an_older_snapshot(self):
         self.assertIn("Possibly. n1 came back with an older snapshot", self.text(load("snapshot")))
 
+    def test_snapshot_from_before_the_first_replica(self):
+        self.assertIn("n1 came back with an older snapshot", self.incident("stale-snapshot")["lost_writes"])
+
+    def test_snapshot_is_current_only_if_saved_at_the_exit(self):
+        files = load("shutdown-nosave", version=7)
+        answer = self.diagnose(files)
+        self.assertIn("n1 came back with an older snapshot", answer["incidents"][0]["lost_writes"])
+        self.assertEqual(answer["second_leaders"], [])
+
+        # Before Redis 7, the ids also differ after a restart from a current snapshot.
+        line = next(line for line in files["n1.log"].splitlines(True) if "User requested shutdown" in line)
+        saving = line.replace("User requested shutdown...", "Saving the final RDB snapshot before exiting.")
+        files["n1.log"] = files["n1.log"].replace(line, line + saving)
+        self.assertIsNone(self.diagnose(files)["incidents"][0]["lost_writes"])
+
     def test_no_lost_writes_with_saved_data_or_after_an_ordinary_failover(self):
         for name in "aof", "saved", "kill":
             with self.subTest(name):
