@@ -6,6 +6,7 @@
 #include "logs/diagnosis/downtime.h"
 #include "logs/diagnosis/links.h"
 #include "logs/diagnosis/prelude.h"
+#include "logs/import/monitor-actions.h"
 #include "logs/import/operations.h"
 
 /* A process may take this long, plus a few timeouts, to stop after a signal. */
@@ -166,6 +167,7 @@ static gboolean
 is_premature (const Finder *self, const ElectorVacancy *vacancy, const ElectorFact *doubt, const ElectorFact *next)
 {
   const ElectorMember *doubter = elector_cluster_get_member (self->cluster, doubt->member);
+  const ElectorMember *witness = elector_cluster_get_member (self->cluster, next->member);
   ElectorTime spread = elector_vacancy_get_patience (vacancy, self->cluster);
   ElectorTime timeout = vacancy->timers->timeout;
   guint leader = vacancy->before->leader;
@@ -176,10 +178,17 @@ is_premature (const Finder *self, const ElectorVacancy *vacancy, const ElectorFa
       && elector_links_lookup (self->links, leader, next->member, link->first->time, link->first->time + timeout / 2)
              == NULL)
     return TRUE;
+
+  /* A monitor that was running, and not frozen, still saw the leader. */
+  if (self->cluster->system->election == ELECTOR_ELECTION_MONITOR && next->time - doubt->time > ELECTOR_MONITOR_SPREAD
+      && elector_cluster_find_monitor_loss (self->cluster, doubt) == NULL && witness->is_observer
+      && !elector_fact_has (doubt, ELECTOR_FACT_IS_ATTEMPT) && elector_member_has_whole_log (witness, doubt->time)
+      && elector_member_find_first (witness, ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (PAUSE),
+                                    doubt->time - ELECTOR_REPORT_INTERVAL, next->time)
+             == NULL)
+    return TRUE;
   if (next->time - doubt->time <= spread
-      || elector_member_find_first (elector_cluster_get_member (self->cluster, next->member), ELECTOR_FACT_BIT (START),
-                                    doubt->time - spread, next->time)
-             != NULL)
+      || elector_member_find_first (witness, ELECTOR_FACT_BIT (START), doubt->time - spread, next->time) != NULL)
     return FALSE;
   for (guint i = elector_member_seek (doubter, doubt->time - spread); i < doubter->facts->len; i++)
     {

@@ -123,6 +123,10 @@ class Sentinel(DiagnosisTest):
         self.assertEqual(changes(self.diagnose(files)), [])
         self.assertEqual(changes(self.diagnose(load("minority-freeze", "?1"))), [])
 
+    def test_isolated_sentinel_does_not_date_a_later_outage(self):
+        incident, = self.diagnose(load("isolate-freeze", version=7))["incidents"]
+        self.assertTrue(13000 < incident["downtime_ms"] < 20000, incident["downtime_ms"])
+
     def test_each_kind_of_exit_precedes_its_own_times(self):
         self.assertIn("n1 crashed once: down for an unknown time before 03:17:13; "
                       "then it was stopped once: down from 03:18:05 for 12 s.", self.text(read_recording("sentinel")))
