@@ -62,7 +62,7 @@ def number_of_absences(oracle: Oracle, answer: dict) -> Judgments:
 def states_exact_times(answer: dict, entry: dict) -> bool:
     """Returns whether the text gives a time or a length for the member's absences, and calls none a bound."""
     summary = answer["text"].partition("\n\n")[0]
-    lines = re.findall(rf"(?m)^  {re.escape(entry['member'])} .*", summary)
+    lines = re.findall(rf"(?m)^  {re.escape(entry['member'])} (?!was cut off|could not reach).*", summary)
     return any(FIGURE.search(line) and not HEDGE.search(line) for line in lines)
 
 

@@ -63,11 +63,10 @@ def write_gaps(oracle: Oracle, answer: dict) -> Judgments:
 def links(oracle: Oracle, answer: dict) -> Judgments:
     """The first complaint must be near a cut between the two hosts, in either direction."""
     delay = max(LATE_COMPLAINT, 2 * oracle.system.timeout)
-    for cluster in answer["clusters"]:
-        for link in cluster.get("links", []):
-            source, target, first = oracle.host(link["from"]), oracle.host(link["to"]), period(oracle, link)[0]
-            real = any(start - TOLERANCE <= first <= end + delay for start, end in oracle.cuts(source, target))
-            yield "right" if real else "false", f"{source} cannot reach {target} from {clock(first)}"
+    for link in answer.get("links", []):
+        source, target, first = oracle.host(link["from"]), oracle.host(link["to"]), period(oracle, link)[0]
+        real = any(start - TOLERANCE <= first <= end + delay for start, end in oracle.cuts(source, target))
+        yield "right" if real else "false", f"{source} cannot reach {target} from {clock(first)}"
 
 
 ASPECTS = {"reported outages": reported_outages, "write gaps": write_gaps, "links": links}
