@@ -274,21 +274,32 @@ compare_starts (gconstpointer one, gconstpointer other)
                                      (*(const ElectorBrokenLink *const *) other)->first);
 }
 
+/* Whether the logs end with a leader, and with a complaint that is no incident: a monitor's, or a voter's lasting one
+ * about that leader. */
+static gboolean
+is_open_complaint (const ElectorLeadership *self, const ElectorBrokenLink *link)
+{
+  const ElectorPeriod *end = link->to == G_MAXINT64 ? elector_leadership_find_period (self, self->last) : NULL;
+
+  if (end == NULL || end->tenure == NULL
+      || elector_member_find_absence (elector_cluster_get_member (self->cluster, link->peer), self->last) != NULL)
+    return FALSE;
+  return elector_links_have_monitor_majority (self->links, self->cluster, link)
+         || (link->peer == end->tenure->leader && link->last->time > link->stale_until
+             && link->last->time - MAX (link->first->time, end->from)
+                    > elector_timers_find (self->timers, self->last)->timeout);
+}
+
 GPtrArray *
 elector_leadership_list_links (const ElectorLeadership *self)
 {
-  const ElectorPeriod *end = elector_leadership_find_period (self, self->last);
   GPtrArray *links = g_ptr_array_new ();
 
   for (guint i = 0; i < self->links->len; i++)
     {
       ElectorBrokenLink *link = &g_array_index (self->links, ElectorBrokenLink, i);
 
-      if (link->is_cut
-          || (link->to == G_MAXINT64 && end != NULL && end->tenure != NULL && link->peer == end->tenure->leader
-              && link->last->time - MAX (link->first->time, end->from)
-                     > elector_timers_find (self->timers, self->last)->timeout
-              && link->last->time > link->stale_until))
+      if (link->is_cut || is_open_complaint (self, link))
         g_ptr_array_add (links, link);
     }
   g_ptr_array_sort (links, compare_starts);

@@ -47,6 +47,5 @@ ElectorLeadership *elector_leadership_new (const ElectorCluster *cluster);
 void elector_leadership_free (ElectorLeadership *self);
 const ElectorPeriod *elector_leadership_find_period (const ElectorLeadership *self, gint64 time);
 
-/* Returns the links that a report names, by time: those that are cut, and a lasting complaint about the last leader
- * that is no incident. */
+/* Returns the links that a report names, by time: those that are cut, and the open complaints of a minority. */
 GPtrArray *elector_leadership_list_links (const ElectorLeadership *self);

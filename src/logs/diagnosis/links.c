@@ -94,6 +94,23 @@ elector_links_lookup (const GArray *links, guint member, guint peer, gint64 from
   return i < links->len && all[i].member == member && all[i].peer == peer && all[i].first->time <= to ? &all[i] : NULL;
 }
 
+gboolean
+elector_links_have_monitor_majority (const GArray *links, const ElectorCluster *cluster, const ElectorBrokenLink *link)
+{
+  int margin = 0;
+
+  for (guint i = 1; cluster->system->election == ELECTOR_ELECTION_MONITOR && i <= cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+      gboolean sees_peer = elector_member_has_whole_log (member, link->first->time)
+                           && elector_member_find_absence (member, link->last->time) == NULL
+                           && elector_links_lookup (links, i, link->peer, link->first->time, link->to) == NULL;
+
+      margin += !member->is_observer ? 0 : sees_peer ? 1 : -1;
+    }
+  return margin > 0;
+}
+
 /* --- The complaints of one member --- */
 
 /* Returns when the process that runs at a time ends or is replaced, or G_MAXINT64. */
@@ -153,9 +170,20 @@ complain (const Finder *self, ElectorBrokenLink *links, guint peer, const Electo
                         || line->error == ELECTOR_ERROR_KIND_CLOSED;
 }
 
-/* A timeout is a complaint about the leader, and an election in which nobody answers is one about all voters. A member
- * that has found a leader, or become one, may no longer try the same peers, so its complaints hold only if they are
- * repeated. */
+static gboolean
+has_heard (const ElectorMember *member, guint peer, gint64 from, gint64 to)
+{
+  for (guint i = elector_member_seek (member, from);
+       i < member->facts->len && elector_member_get_fact (member, i)->time <= to; i++)
+    if (elector_member_get_fact (member, i)->peer == peer
+        && elector_member_get_fact (member, i)->kind == ELECTOR_FACT_REACHABLE)
+      return TRUE;
+  return FALSE;
+}
+
+/* A timeout is a complaint about the leader, and an election in which nobody answers is one about all voters that have
+ * not heard it. A member that has found a leader, or become one, may no longer try the same peers, so its complaints
+ * hold only if they are repeated. */
 static void
 read_fact (const Finder *self, ElectorBrokenLink *links, const ElectorFact *fact)
 {
@@ -173,27 +201,15 @@ read_fact (const Finder *self, ElectorBrokenLink *links, const ElectorFact *fact
   else if (elector_fact_proves (fact, ELECTOR_LINE_PROOF_PEER_ALIVE) && !is_late)
     end_link (self, &links[fact->peer], fact->time);
   for (guint peer = 1; (is_unanswered || has_settled) && peer <= self->cluster->members->len; peer++)
-    if (is_unanswered && elector_member_is_voter_at (get_member (self, peer), fact->time))
+    if (is_unanswered && elector_member_is_voter_at (get_member (self, peer), fact->time)
+        && !has_heard (get_member (self, peer), fact->member, fact->time - JITTER, fact->time + JITTER))
       complain (self, links, peer, fact);
     else if (has_settled)
       links[peer].to = fact->time;
 }
 
-/* Whether the peer has heard the member since a time from which its last complaint may stem. Not every member logs
- * that it is connected again. */
-static gboolean
-was_heard (const Finder *self, const ElectorBrokenLink *link)
-{
-  const ElectorMember *peer = get_member (self, link->peer);
-
-  for (guint i = elector_member_seek (peer, MAX (link->first->time, link->last->time - ELECTOR_REPORT_INTERVAL));
-       i < peer->facts->len; i++)
-    if (elector_member_get_fact (peer, i)->peer == link->member
-        && elector_member_get_fact (peer, i)->kind == ELECTOR_FACT_REACHABLE)
-      return TRUE;
-  return FALSE;
-}
-
+/* Not every member logs that it is connected again, and its last complaint may be about an earlier attempt. So a link
+ * stays open only if the peer has not heard the member since. */
 static void
 read_log (const Finder *self, const ElectorMember *member)
 {
@@ -203,8 +219,14 @@ read_log (const Finder *self, const ElectorMember *member)
     if (elector_fact_is_timed (elector_member_get_fact (member, i)))
       read_fact (self, links, elector_member_get_fact (member, i));
   for (guint peer = 1; peer <= self->cluster->members->len; peer++)
-    end_link (self, &links[peer],
-              links[peer].first != NULL && was_heard (self, &links[peer]) ? links[peer].last->time : G_MAXINT64);
+    if (links[peer].first != NULL)
+      {
+        ElectorBrokenLink *link = &links[peer];
+        gint64 since = MAX (link->first->time, link->last->time - ELECTOR_REPORT_INTERVAL);
+
+        end_link (self, link,
+                  has_heard (get_member (self, peer), link->member, since, G_MAXINT64) ? link->last->time : G_MAXINT64);
+      }
 }
 
 /* --- Whether both ends were running --- */

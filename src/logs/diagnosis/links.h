@@ -29,6 +29,10 @@ GArray *elector_links_find (const ElectorCluster *cluster, GPtrArray *tenures, G
 /* Returns the first link from a member to a peer that was broken in a period, or NULL. */
 const ElectorBrokenLink *elector_links_lookup (const GArray *links, guint member, guint peer, gint64 from, gint64 to);
 
+/* Whether most monitors have whole logs, and do not miss the peer of a link. */
+gboolean elector_links_have_monitor_majority (const GArray *links, const ElectorCluster *cluster,
+                                              const ElectorBrokenLink *link);
+
 /* Returns for how long a complaint holds without being repeated. */
 ElectorTime elector_complaint_get_validity (const ElectorFact *complaint, const ElectorCluster *cluster,
                                             ElectorTime timeout);

@@ -86,7 +86,7 @@ elector_cluster_report_format_final_state (const ElectorClusterReport *self)
       const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
       const ElectorOperation *operation = elector_member_find_operation (member, G_MAXINT64, G_MAXINT64);
 
-      if (member->lost_contact != NULL && !is_missed (self, i, TRUE))
+      if (member->lost_contact != NULL && !is_missed (self, i, TRUE) && !is_missed (self, i, FALSE))
         add_clause (lost, ", ", g_strdup (member->name));
       if (elector_member_find_absence (member, G_MAXINT64 - 1) == NULL)
         continue;

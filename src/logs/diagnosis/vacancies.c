@@ -707,8 +707,7 @@ is_whole_cluster_shut_down (const Finder *self)
 }
 
 /* Whether the doubts are those of members that are cut off. The leader ran, or the others have had time to miss it; and
- * it has a majority among voters whose logs would show their doubts, and which are not known to be away. A monitor's
- * quiet log says nothing, because nobody reports that it is down. */
+ * it has a majority among voters whose logs would show their doubts, and which are not known to be away. */
 static gboolean
 is_only_broken_link (const Finder *self, const ElectorVacancy *vacancy)
 {
@@ -719,7 +718,8 @@ is_only_broken_link (const Finder *self, const ElectorVacancy *vacancy)
   guint n_supporters = 1;
 
   if (link == NULL || self->cluster->system->election != ELECTOR_ELECTION_VOTE)
-    return link != NULL && link->is_cut;
+    return link != NULL && elector_cluster_find_monitor_loss (self->cluster, vacancy->doubt) == NULL
+           && (link->is_cut || elector_links_have_monitor_majority (self->links, self->cluster, link));
   for (guint i = 1; i <= self->cluster->members->len; i++)
     {
       const ElectorMember *member = elector_cluster_get_member (self->cluster, i);

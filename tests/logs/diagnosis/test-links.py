@@ -61,9 +61,17 @@ class Links(DiagnosisTest):
         (incident,) = self.diagnose(load("zookeeper-62s-split"))["incidents"]
         self.assertAlmostEqual(incident["write_downtime_ms"], 61900, delta=2000)
 
+    def test_one_sentinel_only_complains(self):
+        answer = self.diagnose(load("sentinel-one-way"))
+        self.assertEqual([incident["new_leader"] for incident in answer["incidents"]], ["n3"])
+        self.assertIn("s2 cannot reach n3", answer["clusters"][0]["final_state"])
+
+    def test_a_member_that_survives_a_fatal_error_is_not_down(self):
+        self.assertEqual([entry["member"] for entry in self.diagnose(load("zookeeper-unanswered"))["absences"]], ["n3"])
+
     def test_frozen_and_dead_members_are_not_cut_off(self):
         for name in ("etcd-two-frozen", "kafka-resumed", "mongodb-silent", "mongodb-resumed", "sentinel-two-dead",
-                     "zookeeper-frozen", "zookeeper-no-majority", "zookeeper-dead-follower"):
+                     "zookeeper-frozen", "zookeeper-no-majority", "zookeeper-dead-follower", "zookeeper-unanswered"):
             self.assertEqual(self.diagnose(load(name))["links"], [], name)
 
     def test_each_link_of_a_recording_was_cut(self):
