@@ -189,7 +189,8 @@ class Outcomes(Failures):
         def list_outcomes(algorithm):
             return [row['outcome'] for row in self.answer(f'{algorithm} --sites=2+2 --runs=8')['failures']]
 
-        source = (Path(__file__).parents[1] / 'search/programs/raft_based.py').read_text(encoding='utf-8')
+        reference = Path(__file__).parents[2] / 'data/assignments/raft-reference.py'
+        source = 'BASED_ON = "raft"\n' + reference.read_text(encoding='utf-8')
         self.assertEqual(list_outcomes(self.write('correct.py', source)), list_outcomes('raft'))
         faulty = self.write('faulty.py', source.replace('if 2 * len', 'if term > 2 or 2 * len'))
         self.assertIn('two leaders', self.answer(f'{faulty} --sites=3+2 --runs=8')['headline'])

@@ -74,8 +74,9 @@ class Members(Case):
     def test_spellings(self):
         for text in 'PSA', 'p-s-a', '1 Arbiter, 2 DATA', 'primary + secondary + arbiter', '2 data nodes and 1 arbiter':
             self.assertEqual(self.answer('mongodb', text, '-n3')['members'], '2 data, 1 arbiter', text)
-        self.assertEqual(self.answer('mongodb', '2+2+priority-0')['members'],
-                         'Site A: 2 data | Site B: 2 data | Site C: 1 hidden')
+        for text in '2+2+priority-0', '2 data + 2 data + hidden':
+            self.assertEqual(self.answer('mongodb', text)['members'],
+                             'Site A: 2 data | Site B: 2 data | Site C: 1 hidden')
         self.assertEqual(self.answer('etcd', '5')['nodes'], 5)
 
     def test_seven_votes(self):

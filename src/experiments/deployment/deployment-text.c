@@ -85,7 +85,8 @@ parse_site (ElectorDeployment *self, const char *text, gboolean is_alone, GError
          || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("“%s” has no members"), text);
 }
 
-/* As in --sites, a plus sign separates sites that are numbers or have names. In "2 data + 1 arbiter", it does not. */
+/* As in --sites, a plus sign separates sites that are numbers, have names, or repeat a role. In "2 data + 1 arbiter",
+ * it does not. */
 gboolean
 elector_deployment_parse (ElectorDeployment *self, const ElectorSystemPreset *preset, const char *text, GError **error)
 {
@@ -96,8 +97,9 @@ elector_deployment_parse (ElectorDeployment *self, const ElectorSystemPreset *pr
   *self = (ElectorDeployment) { preset };
   if (strlen (plain) > TEXT_MAX)
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("the list has more than %d characters"), TEXT_MAX);
-  adds_sites =
-      strpbrk (plain, "|;") == NULL && g_regex_match_simple ("(^|\\+)\\s*\\d+\\s*(\\+|$)|\\+.*[:=]", plain, 0, 0);
+  adds_sites = strpbrk (plain, "|;") == NULL
+               && g_regex_match_simple ("(^|\\+)\\s*\\d+\\s*(\\+|$)|\\+.*[:=]|\\d\\s*(\\pL{4}).*\\+\\s*\\d+\\s*\\3",
+                                        plain, 0, 0);
   sites = g_strsplit_set (plain, adds_sites ? "+" : "|;", -1);
   for (guint i = 0; sites[i] != NULL; i++)
     if (*g_strstrip (sites[i]) != '\0' && !parse_site (self, sites[i], sites[1] == NULL, error))
