@@ -284,7 +284,7 @@ list_links (Printer *self)
 
       json_object_set_new (object, "from", member_to_json (self, link->member));
       json_object_set_new (object, "to", member_to_json (self, link->peer));
-      json_object_set_new (object, "start", time_to_json (self, link->first->time, TRUE));
+      json_object_set_new (object, "start", time_to_json (self, link->from, TRUE));
       json_object_set_new (object, "end", time_to_json (self, link->to, link->to != G_MAXINT64));
       json_object_set_new (object, "cut_off", json_boolean (link->is_cut));
       json_object_set_new (object, "evidence", lines_to_json (self, &link->first, 1));

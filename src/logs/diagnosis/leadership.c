@@ -270,8 +270,10 @@ elector_leadership_find_period (const ElectorLeadership *self, gint64 time)
 static int
 compare_starts (gconstpointer one, gconstpointer other)
 {
-  return elector_fact_compare_times ((*(const ElectorBrokenLink *const *) one)->first,
-                                     (*(const ElectorBrokenLink *const *) other)->first);
+  gint64 difference =
+      (*(const ElectorBrokenLink *const *) one)->from - (*(const ElectorBrokenLink *const *) other)->from;
+
+  return (difference > 0) - (difference < 0);
 }
 
 /* Whether the logs end with a leader, and with a complaint that is no incident: a monitor's, or a voter's lasting one

@@ -30,7 +30,7 @@ static Group
 make_group (const GPtrArray *links, guint member)
 {
   const ElectorBrokenLink *first = links->pdata[0];
-  Group group = { member, .from = first->first->time, .to = first->to, .latest = first->to };
+  Group group = { member, .from = first->from, .to = first->to, .latest = first->to };
 
   elector_node_set_add (&group.peers, get_other_end (first, member));
   for (guint i = 1; first->is_cut && i < links->len; i++)
@@ -38,10 +38,10 @@ make_group (const GPtrArray *links, guint member)
       const ElectorBrokenLink *link = links->pdata[i];
       guint peer = get_other_end (link, member);
 
-      if (!link->is_cut || peer == 0 || link->first->time > group.to || elector_node_set_has (&group.peers, peer))
+      if (!link->is_cut || peer == 0 || link->from > group.to || elector_node_set_has (&group.peers, peer))
         continue;
       elector_node_set_add (&group.peers, peer);
-      group.from = link->first->time;
+      group.from = link->from;
       group.to = MIN (group.to, link->to);
       group.latest = MAX (group.latest, link->to);
     }
@@ -62,7 +62,7 @@ take_group (GPtrArray *links)
     {
       const ElectorBrokenLink *link = links->pdata[i];
 
-      if (link->first->time > group.latest || !elector_node_set_has (&group.peers, get_other_end (link, group.member)))
+      if (link->from > group.latest || !elector_node_set_has (&group.peers, get_other_end (link, group.member)))
         links->pdata[n_kept++] = links->pdata[i];
     }
   g_ptr_array_set_size (links, (gint) n_kept);

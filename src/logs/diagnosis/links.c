@@ -162,7 +162,7 @@ complain (const Finder *self, ElectorBrokenLink *links, guint peer, const Electo
       && (find_end (self, link, line->time) < line->time || line->time - get_patience (self, line->time) > link->to))
     end_link (self, link, line->time);
   if (link->first == NULL)
-    *link = (ElectorBrokenLink) { line->member, peer, line, .stale_until = link->stale_until };
+    *link = (ElectorBrokenLink) { line->member, peer, line, .from = line->time, .stale_until = link->stale_until };
   link->last = line;
   link->to = G_MAXINT64;
   if (line->error != ELECTOR_ERROR_KIND_NONE || elector_fact_has (line, ELECTOR_FACT_IS_REFUSED))
@@ -316,7 +316,7 @@ is_up (const ElectorMember *member, gint64 time)
  * have woken must be repeated, and a line of the peer counts only if the link stays broken well beyond it. A peer whose
  * disk hangs logs on, and is missed all the same. */
 static gboolean
-is_cut (const Finder *self, const ElectorBrokenLink *link)
+confirm_cut (const Finder *self, ElectorBrokenLink *link)
 {
   const ElectorMember *peer = get_member (self, link->peer);
   gint64 from = link->first->time;
@@ -329,15 +329,16 @@ is_cut (const Finder *self, const ElectorBrokenLink *link)
                                     last + ELECTOR_REPORT_INTERVAL)
              != NULL)
     return FALSE;
-  if (link->last->error == ELECTOR_ERROR_KIND_TIMEOUT && logs_around (peer, last))
+  if (link->to >= from + RECONNECT_TIME && is_vouched_for (self, link))
     return TRUE;
   life = elector_member_find_sign_of_life (
       peer, link->first->error == ELECTOR_ERROR_KIND_TIMEOUT ? from - JITTER : from, MIN (link->to, self->last));
-  if (life != NULL
-      && (life->time - from <= JITTER ? MIN (link->to, self->last) : last) - life->time
-             >= MAX (RECONNECT_TIME, get_timeout (self, from) / 2))
-    return TRUE;
-  return link->to >= from + RECONNECT_TIME && is_vouched_for (self, link);
+  if (life != NULL)
+    link->from = CLAMP (life->time, from, last);
+  return (link->last->error == ELECTOR_ERROR_KIND_TIMEOUT && logs_around (peer, last))
+         || (life != NULL
+             && (life->time - from <= JITTER ? MIN (link->to, self->last) : last) - life->time
+                    >= MAX (RECONNECT_TIME, get_timeout (self, from) / 2));
 }
 
 GArray *
@@ -351,6 +352,6 @@ elector_links_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *t
   g_array_sort (self.links, compare_links);
   for (guint i = 0; i < self.links->len; i++)
     g_array_index (self.links, ElectorBrokenLink, i).is_cut =
-        is_cut (&self, &g_array_index (self.links, ElectorBrokenLink, i));
+        confirm_cut (&self, &g_array_index (self.links, ElectorBrokenLink, i));
   return self.links;
 }

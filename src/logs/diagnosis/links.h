@@ -17,6 +17,7 @@ typedef struct
   guint peer;
   const ElectorFact *first; /* complaint */
   const ElectorFact *last;
+  gint64 from;          /* of the first; or of a later line of the peer, if only that shows that it ran */
   gint64 to;            /* of the line that ends it, or else of the last complaint; G_MAXINT64: beyond the last line */
   gint64 stale_until;   /* Complaints up to this time may be about an earlier fault. */
   gboolean is_answered; /* The last error came from the peer's host: a refused or closed connection. */

@@ -174,7 +174,9 @@ is_premature (const Finder *self, const ElectorVacancy *vacancy, const ElectorFa
   const ElectorBrokenLink *link =
       elector_links_lookup (self->links, leader, doubt->member, doubt->time, next->time - timeout);
 
-  if (link != NULL && !link->is_answered && next->time - doubt->time > timeout / 2
+  /* An earlier step-down dates the loss itself, and the first doubt then shows that a peer was running. */
+  if (link != NULL && (vacancy->before->step_down == NULL || vacancy->before->step_down->time > next->time)
+      && !link->is_answered && next->time - doubt->time > timeout / 2
       && elector_links_lookup (self->links, leader, next->member, link->first->time, link->first->time + timeout / 2)
              == NULL)
     return TRUE;

@@ -61,6 +61,9 @@ class Links(DiagnosisTest):
         (incident,) = self.diagnose(load("zookeeper-62s-split"))["incidents"]
         self.assertAlmostEqual(incident["write_downtime_ms"], 61900, delta=2000)
 
+    def test_a_successor_that_is_isolated_too(self):
+        self.assertEqual(self.diagnose(load("vault-two-isolated"))["incidents"][1]["cause"], "partition")
+
     def test_one_sentinel_only_complains(self):
         answer = self.diagnose(load("sentinel-one-way"))
         self.assertEqual([incident["new_leader"] for incident in answer["incidents"]], ["n3"])
