@@ -11,8 +11,9 @@ PATIENCE_S = 300
 LARGE = (1280, 800)
 SMALL = (380, 640)
 
-PAGES = {'learn': 'alt+1', 'showdown': 'alt+3', 'lab': 'alt+4', 'logs': 'alt+5', 'simulate': 'alt+2'}
-DIALOGS = {'setup': 'ctrl+comma', 'export': 'ctrl+e', 'shortcuts': 'ctrl+question', 'help': 'F1', 'open': 'ctrl+o'}
+PAGES = {'learn': 'alt+1', 'showdown': 'alt+3', 'lab': 'alt+4', 'logs': 'alt+5', 'simulate': 'alt+2',
+         'setup': 'ctrl+comma'}
+DIALOGS = {'export': 'ctrl+e', 'shortcuts': 'ctrl+question', 'help': 'F1', 'open': 'ctrl+o'}
 
 
 def xdotool(*arguments):

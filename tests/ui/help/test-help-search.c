@@ -259,12 +259,13 @@ test_table_row (void)
 static void
 test_code_and_options (void)
 {
-  g_autofree char *unmatched = elector_help_format_unmatched ("arbiter that only votes");
+  g_autofree char *unmatched = elector_help_format_unmatched ("umpire that only votes");
 
   assert_finds ("reset election timer when granting a vote", 1, "code raft \\d+: self.reset_election_timer\\(\\)");
   assert_finds ("is it possible to prefer a specific node as leader", 3, "option priorities");
   assert_finds ("bully with quorum", 3, "lesson how-many-nodes \\d+");
-  g_assert_nonnull (strstr (unmatched, "arbiter"));
+  g_assert_nonnull (strstr (unmatched, "umpire"));
+  assert_finds ("arbiter", 1, "preset mongodb");
   g_assert_null (strstr (unmatched, "votes"));
   g_assert_null (elector_help_format_unmatched ("hearbeat despite actually after"));
   g_assert_null (elector_help_format_unmatched ("hearbeat of the primary"));
