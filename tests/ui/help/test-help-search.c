@@ -265,7 +265,7 @@ test_code_and_options (void)
   assert_finds ("is it possible to prefer a specific node as leader", 3, "option priorities");
   assert_finds ("bully with quorum", 3, "lesson how-many-nodes \\d+");
   g_assert_nonnull (strstr (unmatched, "umpire"));
-  assert_finds ("arbiter", 1, "preset mongodb");
+  assert_finds ("arbiter", 3, "preset mongodb");
   g_assert_null (strstr (unmatched, "votes"));
   g_assert_null (elector_help_format_unmatched ("hearbeat despite actually after"));
   g_assert_null (elector_help_format_unmatched ("hearbeat of the primary"));
