@@ -151,6 +151,16 @@ has_members_without_site (const ElectorConfig *config)
   return FALSE;
 }
 
+/* With more sites than votes, the site that a fault names may be left without a simulated node. */
+static gboolean
+may_lose_named_site (char **faults, const ElectorConfig *config, guint max_voters)
+{
+  for (guint i = 0; elector_config_count_sites (config) > max_voters && faults != NULL && faults[i] != NULL; i++)
+    if (names_site (faults[i], config))
+      return TRUE;
+  return FALSE;
+}
+
 ElectorScenario *
 elector_cli_forecast_deploy (const ElectorCliForecast *self, ElectorScenario *scenario, ElectorDeployment *deployment,
                              GError **error)
@@ -160,7 +170,8 @@ elector_cli_forecast_deploy (const ElectorCliForecast *self, ElectorScenario *sc
 
   deployment->preset = NULL;
   if (self->members == NULL
-      && (!has_too_many_voters (scenario) || names_nodes (self, config) || has_members_without_site (config)))
+      && (!has_too_many_voters (scenario) || names_nodes (self, config) || has_members_without_site (config)
+          || may_lose_named_site (self->faults, config, elector_cli_get_preset (scenario)->max_voters)))
     return g_object_ref (scenario);
   elector_deployment_init (deployment, scenario);
   if (self->members != NULL ? read_members (self, scenario, deployment, error)

@@ -84,6 +84,11 @@ class Members(Case):
         self.assertEqual((answer['nodes'], answer['members']), (9, 'A: 3 data, 1 non-voter | B: 4 data, 1 non-voter'))
         self.assertIn('any 3 members, but not of B, if 7 of the 9 vote', answer['headline'])
 
+    def test_fault_on_an_eighth_site(self):
+        status, output, _ = call('forecast', 'mongodb', '--sites=1+1+1+1+1+1+1+1', '-f', 'crash Site H', '--runs=1')
+        self.assertEqual(status, 0)
+        self.assertIn(b'if all 8 vote', output)
+
     def test_thirty_members(self):
         self.assertIn('any 9 members', self.answer('kubernetes', '10 stacked, 10 etcd, 10 candidates')['headline'])
 
