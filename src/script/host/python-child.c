@@ -13,10 +13,11 @@
 
 #define MEMORY_MAX (512 << 20)
 
-/* The first reply includes compiling the source, and importing its modules. */
+/* The first reply includes compiling the source, and importing its modules. An endless loop is caught by the
+ * budget of lines in recorder.py. A step's CPU time must cover that budget for 1000 nodes, also on a slow machine. */
 static const ElectorChildLimits limits = {
   .first_cpu_time = 3 * G_TIME_SPAN_SECOND,
-  .cpu_time = 500 * G_TIME_SPAN_MILLISECOND,
+  .cpu_time = 2 * G_TIME_SPAN_SECOND,
   .first_wall_time = 60 * G_TIME_SPAN_SECOND,
   .wall_time = 30 * G_TIME_SPAN_SECOND,
 };

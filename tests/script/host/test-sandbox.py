@@ -92,7 +92,7 @@ class Python(Workspace):
 
     def test_a_hang_inside_c_is_ended(self):
         with self.start('python') as host:
-            self.assert_fails('timeout', '0.5 s of CPU time', self.run_statement, host, 'sum(range(10 ** 15))')
+            self.assert_fails('timeout', '2 s of CPU time', self.run_statement, host, 'sum(range(10 ** 15))')
 
     def test_a_flood_is_ended(self):
         with self.start('python') as host:
