@@ -107,7 +107,6 @@ set_up (Fixture *self, gconstpointer data)
   g_settings_set_int (elector_settings_get (), "window-width", 1260);
   g_settings_set_int (elector_settings_get (), "window-height", 780);
   self->window = GTK_WIDGET (ui_fixture_open_window ());
-  gtk_widget_activate_action (self->window, "win.discard-lost", NULL);
   self->simulation = ui_fixture_get_simulation (ELECTOR_WINDOW (self->window));
   self->bar = ui_fixture_find (self->window, ELECTOR_TYPE_LESSON_BAR);
 }

@@ -7,6 +7,7 @@
 #include "session/elector-document.h"
 #include "ui/elector-window.h"
 #include "ui/simulate/elector-branch-row.h"
+#include "ui/window-files.h"
 #include "protocols/registry.h"
 #include "ui-fixture.h"
 
@@ -17,7 +18,7 @@
   "[elector]\nversion=2\n[branch 1]\ncursor=2s\n1=1s crash 5\n[branch 2]\nname=Other\nfrom=1.5s\ncursor=3s\n"         \
   "current=true\n1=1.5s crash 4\n"
 
-/* As a person does, who is asked nothing: ui_fixture_close() would be a crash. */
+/* As a person does, who is asked nothing: ui_fixture_close() would discard the autosave. */
 static void
 close_window (ElectorWindow *window)
 {
@@ -279,7 +280,11 @@ test_lost (void)
   close_window (window);
   window = ui_fixture_open_window ();
   g_assert_false (gtk_revealer_get_reveal_child (ui_fixture_get_child (window, "lost_bar")));
-  close_window (window);
+
+  /* The fixture keeps one test's autosave from the next. */
+  elector_document_rescue (elector_window_get_files (window)->document);
+  ui_fixture_close (GTK_WINDOW (window));
+  g_assert_null (elector_document_find_lost (folder));
 }
 
 static const char *

@@ -44,7 +44,6 @@ open_window (Fixture *self, int width, int height)
   g_settings_set_int (elector_settings_get (), "window-height", height);
   self->slides = NULL;
   self->window = GTK_WIDGET (ui_fixture_open_window ());
-  gtk_widget_activate_action (self->window, "win.discard-lost", NULL);
   self->simulation = ui_fixture_get_simulation (ELECTOR_WINDOW (self->window));
   self->page = ui_fixture_get_child (self->window, "simulate");
   self->bar = ui_fixture_find (self->window, ELECTOR_TYPE_LESSON_BAR);

@@ -41,7 +41,6 @@ set_up (Fixture *self, gconstpointer data)
   self->simulation = ui_fixture_get_simulation (ELECTOR_WINDOW (self->window));
   self->page = ui_fixture_get_child (self->window, "simulate");
   self->stage = ui_fixture_get_child (self->page, "stage");
-  gtk_widget_activate_action (self->window, "win.discard-lost", NULL);
   elector_simulation_set_clock (self->simulation, clock_cb, self);
   gtk_window_present (GTK_WINDOW (self->window));
 }

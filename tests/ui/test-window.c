@@ -271,7 +271,6 @@ test_layout (void)
   g_autoptr (GSettings) settings = g_settings_new ("org.elector.Elector");
 
   g_settings_reset (settings, "has-crashed-node");
-  gtk_widget_activate_action (widget, "win.discard-lost", NULL); /* which would take room away */
   gtk_window_set_default_size (GTK_WINDOW (window), 1280, 800);
   for (guint state = 0; state < 3; state++)
     {
@@ -937,7 +936,6 @@ test_steady_controls (void)
       g_settings_set_int (elector_settings_get (), "window-height", 700);
       window = ui_fixture_open_window ();
       simulation = ui_fixture_get_simulation (window);
-      gtk_widget_activate_action (GTK_WIDGET (window), "win.discard-lost", NULL);
       elector_simulation_seek_time (simulation, ELECTOR_SEC);
       wait_layout (window);
       first = list_places (window);

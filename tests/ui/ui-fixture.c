@@ -9,6 +9,7 @@
 #include "script/shipped/shipped.h"
 #include "ui/widgets/screen-pen.h"
 #include "ui/widgets/elector-view.h"
+#include "ui/window-files.h"
 
 #include <gtksourceview/gtksource.h>
 #include <string.h>
@@ -244,10 +245,22 @@ ui_fixture_show (GtkWidget *child, int width, int height)
   return window;
 }
 
+/* A slow test would leave an autosave, and the offer to restore it would take room in the next test's window. */
+static void
+discard_autosave (ElectorWindow *window)
+{
+  ElectorDocument *document = elector_window_get_files (window)->document;
+
+  elector_document_set_text (document, NULL);
+  elector_document_close (document);
+}
+
 /* Nothing may keep a window that was closed. */
 void
 ui_fixture_close (GtkWindow *window)
 {
+  if (ELECTOR_IS_WINDOW (window))
+    discard_autosave (ELECTOR_WINDOW (window));
   g_object_add_weak_pointer (G_OBJECT (window), (gpointer *) &window);
   gtk_window_destroy (window);
   ui_fixture_iterate ();

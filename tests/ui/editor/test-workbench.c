@@ -50,8 +50,6 @@ set_up (Fixture *self, gconstpointer data)
   g_settings_reset (elector_settings_get (), "window-height");
   g_settings_reset (elector_settings_get (), "show-inspector");
   self->window = ui_fixture_open_window ();
-  /* A slow earlier test leaves an autosave, whose offer would take height from the page. */
-  gtk_widget_set_visible (ui_fixture_get_child (self->window, "lost_bar"), FALSE);
   self->editor = elector_window_get_editor (self->window);
   self->simulation = elector_window_get_simulation (self->window);
   self->page = ui_fixture_get_child (self->window, "simulate");
