@@ -293,7 +293,7 @@ set_notice (const Reader *self, ElectorBranches *branches, gboolean is_migrated)
   if (g_key_file_has_group (self->keys.keys, ELECTOR_PROGRAM_GROUP) && elector_scenario_get_preset (self->scenario)->is_complete)
     g_string_append (text, _("The file’s program is unused, because the file also names a preset"));
   if (is_migrated)
-    g_string_append (g_string_append (text, text->len > 0 ? ". " : ""), correction);
+    g_string_append_printf (text, "%s%s", text->len > 0 ? ". " : "", correction);
   elector_branches_set_notice (branches, text->len > 0 ? text->str : NULL);
 }
 

@@ -256,7 +256,7 @@ test_typed (void)
       g_autoptr (ElectorSlides) slides = NULL, again = NULL;
       g_autofree char *changed = NULL, *restored = NULL;
 
-      g_string_append (g_string_append (source, plain), is_edited ? "; mine\nSpeed: 2  # fast" : "");
+      g_string_append_printf (source, "%s%s", plain, is_edited ? "; mine\nSpeed: 2  # fast" : "");
       g_string_replace (source, "\n", newlines[i % 3], 0);
       slides = load (source->str);
       set_text (&slides->title, words);
