@@ -212,10 +212,10 @@ static void
 show_parts (ElectorSettingsView *self, ElectorForecast *const *parts, gboolean is_default)
 {
   g_autofree char *runs = elector_format_count (self->n_runs);
-  g_autofree char *status = g_strdup_printf (is_default ? _ ("From %s simulated runs with the default settings")
+  g_autofree char *status = g_strdup_printf (is_default ? _ ("From up to %s simulated runs with the default settings")
                                              : parts[ELECTOR_PART_DEFAULT_FAILURES] == NULL
-                                                 ? _ ("From %s simulated runs; the defaults give no result")
-                                                 : _ ("From %s simulated runs"),
+                                                 ? _ ("From up to %s simulated runs; the defaults give no result")
+                                                 : _ ("From up to %s simulated runs"),
                                              runs);
 
   if (parts[ELECTOR_PART_FAILURES] != NULL)
