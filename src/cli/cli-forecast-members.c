@@ -5,7 +5,6 @@
 #include "base/error.h"
 #include "cli/cli-forecast.h"
 #include "core/node-ids.h"
-#include "core/stores.h"
 
 #include <glib/gi18n.h>
 
@@ -53,18 +52,25 @@ has_site (const ElectorDeployment *self, const ElectorDeployment *given, guint s
   return FALSE;
 }
 
-/* --sites places members that all have one role. Otherwise it may only repeat what --members says. */
-static gboolean
-apply_sites (ElectorDeployment *self, const ElectorDeployment *given, GError **error)
+/* --sites places members that all have one role. This comes before the votes are limited, which adds a second role. */
+static void
+place_members (ElectorDeployment *self, const ElectorDeployment *given, guint n_given)
 {
-  int role = elector_deployment_find_only_role (self);
+  ElectorRoleCounts members = self->members[ELECTOR_NO_SITE];
+  guint size = elector_deployment_count (self, members, 0);
 
-  if (given->sites.n_sites > 0 && self->sites.n_sites == 0 && role >= 0)
-    {
-      self->sites = given->sites;
-      for (guint site = 0; site <= given->sites.n_sites; site++)
-        self->members[site].of[role] = given->members[site].of[0];
-    }
+  for (guint role = 0; role < self->preset->n_roles; role++)
+    if (self->sites.n_sites == 0 && given->sites.n_sites > 0 && members.of[role] == size && size == n_given)
+      {
+        self->sites = given->sites;
+        for (guint site = 0; site <= given->sites.n_sites; site++)
+          self->members[site].of[role] = given->members[site].of[0];
+      }
+}
+
+static gboolean
+check_sites (const ElectorDeployment *self, const ElectorDeployment *given, GError **error)
+{
   for (guint site = 1; site <= given->sites.n_sites; site++)
     if (!has_site (self, given, site))
       return elector_refuse (error, ELECTOR_ERROR_RANGE,
@@ -96,7 +102,7 @@ names_nodes (const ElectorCliForecast *self, const ElectorConfig *config)
 static gboolean
 read_members (const ElectorCliForecast *self, ElectorScenario *scenario, ElectorDeployment *deployment, GError **error)
 {
-  const ElectorSystemPreset *preset = elector_cli_get_preset (scenario);
+  const ElectorSystemPreset *preset = elector_scenario_get_product (scenario);
   const ElectorConfig *config = elector_scenario_get_config (scenario);
   ElectorDeployment given;
 
@@ -107,10 +113,12 @@ read_members (const ElectorCliForecast *self, ElectorScenario *scenario, Elector
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _ ("these members have no ids, so leave out --ids, --down, --logs and --zxids"));
   elector_deployment_init (&given, scenario);
-  return elector_deployment_parse (deployment, preset, self->members, error)
-         && elector_deployment_complete (deployment, error)
+  if (!elector_deployment_parse (deployment, preset, self->members, error))
+    return FALSE;
+  place_members (deployment, &given, config->n_nodes - preset->n_servers);
+  return elector_deployment_complete (deployment, error)
          && check_size (deployment, self->options, config->n_nodes - preset->n_servers, error)
-         && apply_sites (deployment, &given, error);
+         && check_sites (deployment, &given, error);
 }
 
 /* A fault on a site strikes its nodes, and would miss its dedicated servers. */
@@ -136,19 +144,10 @@ check_faults (char **faults, const ElectorDeployment *deployment, const ElectorC
 static gboolean
 has_too_many_voters (ElectorScenario *scenario)
 {
-  const ElectorSystemPreset *preset = elector_cli_get_preset (scenario);
+  const ElectorSystemPreset *preset = elector_scenario_get_product (scenario);
 
   return preset != NULL && preset->max_voters > 0
          && elector_scenario_get_config (scenario)->n_nodes > preset->max_voters;
-}
-
-static gboolean
-has_members_without_site (const ElectorConfig *config)
-{
-  for (guint node = 1; elector_config_count_sites (config) > 0 && node <= config->n_nodes; node++)
-    if (elector_config_get_site (config, node) == ELECTOR_NO_SITE && !elector_config_is_server (config, node))
-      return TRUE;
-  return FALSE;
 }
 
 /* With more sites than votes, the site that a fault names may be left without a simulated node. */
@@ -170,8 +169,9 @@ elector_cli_forecast_deploy (const ElectorCliForecast *self, ElectorScenario *sc
 
   deployment->preset = NULL;
   if (self->members == NULL
-      && (!has_too_many_voters (scenario) || names_nodes (self, config) || has_members_without_site (config)
-          || may_lose_named_site (self->faults, config, elector_cli_get_preset (scenario)->max_voters)))
+      && (!has_too_many_voters (scenario) || names_nodes (self, config)
+          || elector_config_list_without_site (config).n > 0
+          || may_lose_named_site (self->faults, config, elector_scenario_get_product (scenario)->max_voters)))
     return g_object_ref (scenario);
   elector_deployment_init (deployment, scenario);
   if (self->members != NULL ? read_members (self, scenario, deployment, error)
@@ -211,10 +211,10 @@ elector_cli_forecast_warn_of_members (const ElectorCliForecast *self, ElectorSce
   const ElectorConfig *config = elector_scenario_get_config (scenario);
   g_autofree char *sizes = suggest_sizes (config);
 
-  if (self->options->sites != NULL && has_members_without_site (config))
+  if (self->options->sites != NULL && elector_config_list_without_site (config).n > 0)
     g_printerr (_ ("Warning: --sites was read as ids, and leaves members in no site. For sizes, write “%s”.\n"), sizes);
   if (has_too_many_voters (scenario))
     g_printerr (
         _ ("Warning: at most %u real members vote, but with their ids given, all vote here. --members says which do.\n"),
-        elector_cli_get_preset (scenario)->max_voters);
+        elector_scenario_get_product (scenario)->max_voters);
 }

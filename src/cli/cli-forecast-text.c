@@ -294,7 +294,7 @@ print_notes (const ElectorCliForecast *self, const GPtrArray *footnotes)
   for (guint i = 0; i < self->experiment->settings->len; i++)
     {
       const ElectorSystemPreset *preset =
-          elector_cli_get_preset (elector_experiment_get_setting (self->experiment, i)->scenario);
+          elector_scenario_get_product (elector_experiment_get_setting (self->experiment, i)->scenario);
 
       if (preset != NULL && preset != last)
         elector_cli_print_preset_limits (preset, preset->n_general_limits);

@@ -14,14 +14,6 @@
 
 #include <glib/gi18n.h>
 
-const ElectorSystemPreset *
-elector_cli_get_preset (ElectorScenario *scenario)
-{
-  const ElectorPresetUse *use = elector_scenario_get_preset (scenario);
-
-  return use->is_complete ? use->preset : NULL;
-}
-
 static const ElectorForecast *
 get_forecast (const ElectorCliForecast *self, guint i)
 {
@@ -32,7 +24,7 @@ get_forecast (const ElectorCliForecast *self, guint i)
 static char *
 format_settings (ElectorScenario *scenario)
 {
-  const ElectorSystemPreset *preset = elector_cli_get_preset (scenario);
+  const ElectorSystemPreset *preset = elector_scenario_get_product (scenario);
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; preset != NULL && i < preset->n_settings; i++)
@@ -57,7 +49,7 @@ static json_t *
 make_row (const ElectorCliForecast *self, guint i)
 {
   const ElectorForecast *forecast = get_forecast (self, i);
-  const ElectorSystemPreset *preset = elector_cli_get_preset (forecast->scenario);
+  const ElectorSystemPreset *preset = elector_scenario_get_product (forecast->scenario);
   const char *name =
       i < self->experiment->settings->len ? elector_experiment_get_setting (self->experiment, i)->name : "defaults";
   gboolean has_pauses = forecast->n_runs > 0;
@@ -140,7 +132,7 @@ add_failures (json_t *object, const ElectorForecast *forecast)
 static void
 add_lists (json_t *object, const ElectorForecast *forecast)
 {
-  const ElectorSystemPreset *preset = elector_cli_get_preset (forecast->scenario);
+  const ElectorSystemPreset *preset = elector_scenario_get_product (forecast->scenario);
   json_t *settings = json_object (), *ignored = json_array (), *limits = json_array (), *pauses = json_array ();
 
   for (guint i = 0; preset != NULL && i < preset->n_settings; i++)
@@ -338,7 +330,8 @@ elector_cli_forecast_answer (ElectorCliForecast self, GError **error)
              && elector_cli_blame (elector_experiment_get_setting (experiment, i)->name, error);
   if (elector_cli_is_rehearsal ())
     return TRUE;
-  if (experiment->settings->len == 1 && elector_cli_get_preset (first) != NULL && get_forecast (&self, 0)->n_runs > 0)
+  if (experiment->settings->len == 1 && elector_scenario_get_product (first) != NULL
+      && get_forecast (&self, 0)->n_runs > 0)
     defaults = elector_scenario_new_with_defaults (first);
   /* The defaults may fail where the settings do not, as with a long latency. */
   if (defaults != NULL && !add_forecast (&self, defaults, &warning))

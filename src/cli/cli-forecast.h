@@ -36,8 +36,5 @@ ElectorScenario *elector_cli_forecast_deploy (const ElectorCliForecast *self, El
 /* Warns of members that the options leave in doubt. */
 void elector_cli_forecast_warn_of_members (const ElectorCliForecast *self, ElectorScenario *scenario);
 
-/* Returns the preset that a scenario began as, or NULL. */
-const ElectorSystemPreset *elector_cli_get_preset (ElectorScenario *scenario);
-
 void elector_cli_print_resolved (const ElectorExperiment *experiment);
 void elector_cli_print_preset_limits (const ElectorSystemPreset *preset, guint n_limits);

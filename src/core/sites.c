@@ -6,6 +6,7 @@
 #include "base/intern.h"
 #include "base/spelling.h"
 #include "core/node-ids.h"
+#include "core/stores.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -54,6 +55,17 @@ elector_config_list_site (const ElectorConfig *self, guint site)
 
   for (guint node = 1; node <= self->n_nodes; node++)
     if (elector_config_get_site (self, node) == site)
+      elector_node_set_add (&members, node);
+  return members;
+}
+
+ElectorNodeSet
+elector_config_list_without_site (const ElectorConfig *self)
+{
+  ElectorNodeSet members = { 0 };
+
+  for (guint node = 1; elector_config_count_sites (self) > 0 && node <= self->n_nodes; node++)
+    if (elector_config_get_site (self, node) == ELECTOR_NO_SITE && !elector_config_is_server (self, node))
       elector_node_set_add (&members, node);
   return members;
 }

@@ -52,6 +52,9 @@ guint elector_config_get_site (const ElectorConfig *self, guint node);
 
 ElectorNodeSet elector_config_list_site (const ElectorConfig *self, guint site);
 
+/* The members that are in no site although there are sites. Servers are not members. */
+ElectorNodeSet elector_config_list_without_site (const ElectorConfig *self);
+
 /* Returns its name, or else a translated one like "Site A". Borrowed. */
 const char *elector_config_name_site (const ElectorConfig *self, guint site);
 

@@ -11,14 +11,6 @@
 
 #define NAMED_MAX 8
 
-static const ElectorSystemPreset *
-get_preset (const ElectorForecast *self)
-{
-  const ElectorPresetUse *use = elector_scenario_get_preset (self->scenario);
-
-  return use->is_complete ? use->preset : NULL;
-}
-
 static gboolean
 has_placed_servers (const ElectorForecast *self)
 {
@@ -120,13 +112,10 @@ static char *
 format_without_site (const ElectorForecast *self)
 {
   const ElectorConfig *config = elector_scenario_get_config (self->scenario);
-  ElectorNodeSet nodes = { 0 };
+  ElectorNodeSet nodes = elector_config_list_without_site (config);
   g_autofree char *list = NULL;
 
-  for (guint node = 1; node <= config->n_nodes; node++)
-    if (elector_config_get_site (config, node) == ELECTOR_NO_SITE && !elector_config_is_server (config, node))
-      elector_node_set_add (&nodes, node);
-  if (nodes.n == 0 || elector_config_count_sites (config) == 0)
+  if (nodes.n == 0)
     return NULL;
   list = elector_node_set_format (&nodes, config, NAMED_MAX);
   return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "node %s is in no site", "nodes %s are in no site", nodes.n),
@@ -164,8 +153,8 @@ elector_forecast_format_headline (const ElectorForecast *self)
   if (self->rows[0].kind == ELECTOR_LOSS_ASKED && self->rows[0].outcome == ELECTOR_FORECAST_DOWN)
     g_string_append (text, _ ("The given faults bring it down."));
   elector_forecast_append (text, " ", format_survival (self));
-  if (get_preset (self) != NULL)
-    append_assumptions (self, get_preset (self), text);
+  if (elector_scenario_get_product (self->scenario) != NULL)
+    append_assumptions (self, elector_scenario_get_product (self->scenario), text);
   elector_forecast_append (text, "; ", format_without_site (self));
   g_string_append_c (text, '.');
   append_sites (self,
@@ -187,7 +176,7 @@ elector_forecast_format_headline (const ElectorForecast *self)
 char *
 elector_forecast_format_scope (const ElectorForecast *self)
 {
-  const ElectorSystemPreset *preset = get_preset (self);
+  const ElectorSystemPreset *preset = elector_scenario_get_product (self->scenario);
   GString *text = g_string_new (NULL);
 
   if (preset == NULL)

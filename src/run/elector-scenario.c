@@ -543,6 +543,13 @@ elector_scenario_get_preset (ElectorScenario *self)
   return &self->parts.use;
 }
 
+/* Returns the preset that the scenario began as, or NULL. */
+const ElectorSystemPreset *
+elector_scenario_get_product (ElectorScenario *self)
+{
+  return self->parts.use.is_complete ? self->parts.use.preset : NULL;
+}
+
 guint64
 elector_scenario_get_seed (ElectorScenario *self)
 {

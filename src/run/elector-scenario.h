@@ -99,6 +99,7 @@ const char *elector_scenario_get_point (ElectorScenario *self, const GError **mi
 const ElectorConfig *elector_scenario_get_config (ElectorScenario *self);
 const ElectorNetworkConfig *elector_scenario_get_network (ElectorScenario *self);
 const ElectorPresetUse *elector_scenario_get_preset (ElectorScenario *self);
+const ElectorSystemPreset *elector_scenario_get_product (ElectorScenario *self);
 guint64 elector_scenario_get_seed (ElectorScenario *self);
 ElectorTime elector_scenario_get_start (ElectorScenario *self);
 ElectorTime elector_scenario_get_until (ElectorScenario *self);

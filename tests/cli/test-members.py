@@ -78,11 +78,14 @@ class Members(Case):
             self.assertEqual(self.answer('mongodb', text)['members'],
                              'Site A: 2 data | Site B: 2 data | Site C: 1 hidden')
         self.assertEqual(self.answer('etcd', '5')['nodes'], 5)
+        self.assertEqual(self.answer('kubernetes', '3 stacked', '--sites=A=2+B=1')['members'],
+                         'A: 2 stacked | B: 1 stacked')
 
     def test_seven_votes(self):
         answer = parse_object(call('forecast', 'mongodb', '--sites=A=4+B=5', '--runs=1', '--json')[1])[0]
         self.assertEqual((answer['nodes'], answer['members']), (9, 'A: 3 data, 1 non-voter | B: 4 data, 1 non-voter'))
         self.assertIn('any 3 members, but not of B, if 7 of the 9 vote', answer['headline'])
+        self.assertEqual(self.answer('mongodb', '9 data', '--sites=A=4+B=5')['members'], answer['members'])
 
     def test_fault_on_an_eighth_site(self):
         status, output, _ = call('forecast', 'mongodb', '--sites=1+1+1+1+1+1+1+1', '-f', 'crash Site H', '--runs=1')
