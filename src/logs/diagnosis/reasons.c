@@ -104,6 +104,16 @@ predates_return (const Search *self, const ElectorFact *line)
          != NULL;
 }
 
+/* Returns how much an error explains. Before the loss, one that ends a tenure counts like a lack of resources. */
+static ElectorErrorKind
+weigh (const Search *self, const ElectorFact *line)
+{
+  gboolean ends_tenure = line->kind == ELECTOR_FACT_ERROR && elector_fact_has (line, ELECTOR_FACT_IS_ENDING)
+                         && line->time < self->loss.vacancy->detected;
+
+  return ends_tenure ? MAX (line->error, ELECTOR_ERROR_KIND_OPEN_FILES) : line->error;
+}
+
 /* Whether an error bears on the incident. Logs are full of errors that do not, such as those of clients. */
 static gboolean
 is_relevant (const Search *self, const ElectorFact *line)
@@ -119,7 +129,7 @@ is_relevant (const Search *self, const ElectorFact *line)
   if (line->kind == ELECTOR_FACT_DIED && is_untimely (self, line))
     return FALSE;
   if (line->kind == ELECTOR_FACT_DIED
-      || (line->kind == ELECTOR_FACT_ERROR && line->error >= ELECTOR_ERROR_KIND_OPEN_FILES))
+      || (line->kind == ELECTOR_FACT_ERROR && weigh (self, line) >= ELECTOR_ERROR_KIND_OPEN_FILES))
     return is_own && (is_open || cause == ELECTOR_ROOT_CAUSE_CRASH);
   if (line->kind == ELECTOR_FACT_ERROR && self->loss.vacancy->after == NULL
       && elector_cluster_get_member (self->loss.cluster, line->member)->is_observer)
@@ -143,7 +153,7 @@ consider_reason (Search *self, const ElectorFact *line)
 {
   const ElectorFact *best = self->incident->reason;
 
-  if (line->reason != 0 && is_relevant (self, line) && (best == NULL || line->error > best->error)
+  if (line->reason != 0 && is_relevant (self, line) && (best == NULL || weigh (self, line) > weigh (self, best))
       && !predates_return (self, line))
     self->incident->reason = line;
 }

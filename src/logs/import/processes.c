@@ -110,12 +110,6 @@ split_log (ElectorMember *member)
         continue;
       follow_start_up (member, current, &start, fact);
       read_own_line (current, fact);
-
-      /* A process that goes on to another election has survived what it called fatal. */
-      if (current->end != NULL && current->end->kind == ELECTOR_FACT_DIED && !member->is_filtered
-          && !elector_fact_has (current->end, ELECTOR_FACT_IS_HOST) && fact->kind == ELECTOR_FACT_ROLE
-          && elector_member_find_first (member, ELECTOR_FACT_BIT (TIMEOUT), current->end->time, fact->time) != NULL)
-        current->end = NULL;
     }
 }
 

@@ -70,7 +70,17 @@ class Links(DiagnosisTest):
         self.assertIn("s2 cannot reach n3", answer["clusters"][0]["final_state"])
 
     def test_a_member_that_survives_a_fatal_error_is_not_down(self):
-        self.assertEqual([entry["member"] for entry in self.diagnose(load("zookeeper-unanswered"))["absences"]], ["n3"])
+        answer = self.diagnose(load("zookeeper-unanswered"))
+        self.assertEqual([entry["member"] for entry in answer["absences"]], ["n3"])
+        self.assertNotIn(("member-died", "n1"), [(entry["kind"], entry["member"]) for entry in answer["warnings"]])
+
+    def test_a_leader_that_survives_a_fatal_error_has_not_crashed(self):
+        whole = load("zookeeper-write-error")
+        for files in whole, {name: re.sub(".* - INFO .*\n", "", text) for name, text in whole.items()}:
+            answer = self.diagnose(files)
+            [incident] = answer["incidents"]
+            self.assertEqual((incident["cause"], answer["absences"]), ("unknown", []))
+            self.assertIn("File too large", incident["reason"])
 
     def test_frozen_and_dead_members_are_not_cut_off(self):
         for name in ("etcd-two-frozen", "kafka-resumed", "mongodb-silent", "mongodb-resumed", "sentinel-two-dead",

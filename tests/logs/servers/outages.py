@@ -69,7 +69,12 @@ def links(oracle: Oracle, answer: dict) -> Judgments:
         yield "right" if real else "false", f"{source} cannot reach {target} from {clock(first)}"
 
 
-ASPECTS = {"reported outages": reported_outages, "write gaps": write_gaps, "links": links}
+def deaths(oracle: Oracle, answer: dict) -> Judgments:
+    """No member that was running may be called down."""
+    yield from [("false", details) for details in mistakes.running_called_down(oracle, answer)] or [("right", "")]
+
+
+ASPECTS = {"reported outages": reported_outages, "write gaps": write_gaps, "links": links, "deaths": deaths}
 
 
 def judge(oracle: Oracle, answer: dict) -> list[Finding]:

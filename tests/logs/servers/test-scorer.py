@@ -201,7 +201,8 @@ def outage(start, end):
 class OutagesTest(unittest.TestCase):
     """n1 is isolated from 10 s to 20 s, and n2 cannot reach n3 from 40 s to the end at 60 s."""
 
-    def check(self, false, incidents=(), lost=(0, 0), line='"level":"warn"', system="etcd", links=(), **cluster):
+    def check(self, false, incidents=(), lost=(0, 0), line='"level":"warn"', system="etcd", links=(), warnings=(),
+              **cluster):
         """The writes in the period `lost` are acknowledged but not kept. Each member logs `line` at 11 s."""
         actions = [("isolate", ["n1"], 10), ("heal", ["n1", "n2", "n3"], 20), ("cut-one-way", ["n2", "n3"], 40)]
         writes = [{"acknowledged": EPOCH + tick / 10, "kept": not lost[0] < tick / 10 < lost[1]} for tick in range(600)]
@@ -211,9 +212,14 @@ class OutagesTest(unittest.TestCase):
             "actions": [{"kind": kind, "targets": targets, "start": EPOCH + time, "end": EPOCH + time}
                         for kind, targets, time in actions]}
         oracle = Oracle(record, dict.fromkeys(record["runs"], [(EPOCH + 11, line)]))
-        answer = {"incidents": incidents, "links": links, "clusters": [{"final_state": None, **cluster}]}
+        answer = {"incidents": incidents, "links": links, "warnings": warnings,
+                  "clusters": [{"final_state": None, **cluster}]}
         findings = outages.judge(oracle, answer)
         self.assertEqual([finding.aspect for finding in findings if finding.verdict == "false"], false)
+
+    def test_an_isolated_member_has_not_died(self):
+        self.check([], warnings=[warning("peer-unreachable", "n1")])
+        self.check(["deaths"], warnings=[warning("member-died", "n1")])
 
     def test_an_outage_is_false_if_writes_were_kept_throughout(self):
         self.check([], [outage(10, 15)], lost=(10, 15))
