@@ -129,17 +129,28 @@ fill_write_menu (GtkMenuButton *button, gpointer self)
   gtk_menu_button_set_menu_model (button, G_MENU_MODEL (menu));
 }
 
+static gboolean
+is_in_menu (ElectorTroubles *self)
+{
+  return gtk_widget_get_ancestor (GTK_WIDGET (self), GTK_TYPE_POPOVER) != NULL;
+}
+
+static gboolean
+has_wrapped (ElectorTroubles *self)
+{
+  return !is_in_menu (self)
+         && gtk_widget_get_height (GTK_WIDGET (self)) > 2 * gtk_widget_get_allocated_height (self->split);
+}
+
 /* Two leaders have a button each, and more have a menu. The second button takes the room of the label "Delay and Loss",
  * because a longer row could wrap, and so move the nodes. For the same reason, a row that has wrapped has the menu. */
 static void
 update_writes (ElectorTroubles *self, const ElectorState *state)
 {
   GtkWidget *buttons[] = { self->write, self->write_other };
-  gboolean is_in_menu = gtk_widget_get_ancestor (GTK_WIDGET (self), GTK_TYPE_POPOVER) != NULL;
-  gboolean has_wrapped = gtk_widget_get_height (GTK_WIDGET (self)) > 2 * gtk_widget_get_allocated_height (self->split);
   gboolean has_pair = FALSE;
 
-  self->is_cramped = state->n_leaders == 2 && !is_in_menu && (self->is_cramped || has_wrapped);
+  self->is_cramped = state->n_leaders == 2 && (self->is_cramped || has_wrapped (self));
   has_pair = state->n_leaders == 2 && !self->is_cramped;
   self->targets[0] = self->targets[1] = ELECTOR_NO_NODE;
   if (has_pair)
@@ -154,7 +165,7 @@ update_writes (ElectorTroubles *self, const ElectorState *state)
   gtk_widget_set_visible (self->write, state->n_leaders < 2 || has_pair);
   gtk_widget_set_visible (self->write_other, has_pair);
   gtk_widget_set_visible (GTK_WIDGET (self->write_menu), state->n_leaders >= 2 && !has_pair);
-  gtk_widget_set_visible (self->quality_label, !has_pair || is_in_menu);
+  gtk_widget_set_visible (self->quality_label, !has_pair || is_in_menu (self));
 }
 
 /* --- The widget --- */
@@ -183,11 +194,23 @@ elector_troubles_update (ElectorView *view, ElectorSimulation *simulation)
   elector_client_box_set_has_fencing (self->client_box, has_terms || state->client.fencing);
 }
 
+/* The row may wrap while the run is paused. With a layout manager, the widget gets no size_allocate(). */
+static void
+elector_troubles_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
+{
+  ElectorTroubles *self = ELECTOR_TROUBLES (widget);
+
+  GTK_WIDGET_CLASS (elector_troubles_parent_class)->snapshot (widget, snapshot);
+  if (gtk_widget_get_visible (self->write_other) && has_wrapped (self))
+    elector_view_queue_update (self);
+}
+
 static void
 elector_troubles_class_init (ElectorTroublesClass *klass)
 {
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
+  widget_class->snapshot = elector_troubles_snapshot;
   ELECTOR_VIEW_CLASS (klass)->update = elector_troubles_update;
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLIENT_BOX, ELECTOR_TYPE_NETWORK_ROWS, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-troubles.ui");
