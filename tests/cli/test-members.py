@@ -72,9 +72,10 @@ class Members(Case):
                     self.assertEqual(self.check_layout(product, members), self.check_layout(product, members[::-1]))
 
     def test_spellings(self):
-        for text in 'PSA', 'p-s-a', '1 Arbiter, 2 DATA', 'primary + secondary + arbiter', '2 data nodes and 1 arbiter':
+        for text in ('PSA', 'p-s-a', '1 Arbiter, 2 DATA', 'primary + secondary + arbiter', '2 data nodes and 1 arbiter',
+                     'data 2, arbiter 1'):
             self.assertEqual(self.answer('mongodb', text, '-n3')['members'], '2 data, 1 arbiter', text)
-        for text in '2+2+priority-0', '2 data + 2 data + hidden':
+        for text in '2+2+priority-0', '2 data + 2 data + hidden', '2 Data + 2 data + hidden':
             self.assertEqual(self.answer('mongodb', text)['members'],
                              'Site A: 2 data | Site B: 2 data | Site C: 1 hidden')
         self.assertEqual(self.answer('etcd', '5')['nodes'], 5)

@@ -1,4 +1,5 @@
 foreach name : [
+  'deployment-text',
   'experiment-file',
   'experiment',
   'forecast',

@@ -9,11 +9,69 @@
 
 #define TEXT_MAX 4000
 
-/* --- Reading --- */
+/* What separates the entries in the list of one site. */
+#define SEPARATOR "(?:[,+&]|\\band\\b)"
+
+/* A count, as in "2 data", "2x data" or "data x2". A sign or a fraction is captured so that it can be refused. */
+#define COUNT "(?:^| )(?:[x×*] ?)?([-.]?[0-9][-0-9.]*)(?: ?[x×*])?"
+
+/* The singular and the plural of a role's name share at least so many letters. */
+#define STEM_LENGTH 3
+
+/* --- Reading a list of members --- */
+
+typedef enum
+{
+  FORM_NAME,        /* "arbiter", or one letter of "PSA" */
+  FORM_COUNT,       /* "2" */
+  FORM_COUNT_FIRST, /* "2 data" */
+  FORM_COUNT_LAST,  /* "data 2" */
+} Form;
+
+/* Members of one role, and how they were written. */
+typedef struct
+{
+  guint role;
+  guint n;
+  Form form;
+  gboolean names_role;        /* unlike "2" and "2 nodes" */
+  char stem[STEM_LENGTH + 1]; /* tells the names of one role apart, like "primary" and "secondary" */
+} Item;
+
+static gboolean
+matches (const char *pattern, const char *text)
+{
+  return g_regex_match_simple (pattern, text, G_REGEX_CASELESS, 0);
+}
+
+/* Whether a name leaves the role open, which then is the preset's first. */
+static gboolean
+is_generic (const char *name)
+{
+  return matches ("^(members?|nodes?)?$", name);
+}
+
+static int
+find_role (const ElectorSystemPreset *preset, const char *name)
+{
+  return is_generic (name) ? 0 : elector_preset_find_role (preset, name);
+}
+
+static gboolean
+is_plural (const ElectorSystemPreset *preset, const char *name)
+{
+  return find_role (preset, name) >= 0 && matches ("s\\W*$", name);
+}
+
+static gboolean
+has_same_name (const Item *one, const Item *other)
+{
+  return one->role == other->role && g_ascii_strcasecmp (one->stem, other->stem) == 0;
+}
 
 /* Reads a word like "PSA" or "P-S-A". */
 static gboolean
-parse_letters (const ElectorSystemPreset *preset, const char *word, ElectorRoleCounts *members)
+parse_letters (const ElectorSystemPreset *preset, const char *word, GArray *items)
 {
   for (; *word != '\0'; word += 1 + strspn (word + 1, "- "))
     {
@@ -25,7 +83,7 @@ parse_letters (const ElectorSystemPreset *preset, const char *word, ElectorRoleC
         role++;
       if (role == preset->n_roles)
         return FALSE;
-      members->of[role]++;
+      g_array_append_vals (items, &(Item) { role, 1, FORM_NAME, TRUE }, 1);
     }
   return TRUE;
 }
@@ -41,52 +99,225 @@ refuse_role (const ElectorSystemPreset *preset, const char *name, GError **error
                          roles->str);
 }
 
-/* Reads "2 data", "arbiter", "3" or "PSA". */
 static gboolean
-parse_item (ElectorDeployment *self, const char *text, ElectorRoleCounts *members, GError **error)
+refuse_text (const ElectorSystemPreset *preset, const char *text, const char *cause, GError **error)
 {
-  g_auto (GStrv) parts = g_regex_split_simple ("^([-0-9.]+)\\s*[x×]?\\s*", text, 0, 0);
-  gboolean has_number = g_strv_length (parts) == 3;
-  const char *name = has_number ? parts[2] : text;
-  gboolean is_bare = g_regex_match_simple ("^(members?|nodes?)?$", name, G_REGEX_CASELESS, 0);
-  int role = is_bare ? 0 : elector_preset_find_role (self->preset, name);
+  /* Translators: what the user has typed, why it is unclear, and two roles */
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                         _ ("cannot read “%s”: %s; write numbers and roles, like “East: 2 %s | West: 1 %s”"), text,
+                         cause, preset->roles[0].plural, preset->roles[preset->n_roles - 1].singular);
+}
+
+/* count is NULL in FORM_NAME. */
+static gboolean
+add_item (const ElectorSystemPreset *preset, const char *name, const char *count, Form form, GArray *items,
+          GError **error)
+{
+  int role = find_role (preset, name);
+  Item item = { .form = *name == '\0' ? FORM_COUNT : form, .names_role = !is_generic (name) };
   guint64 n = 1;
 
-  self->is_stated |= !is_bare;
   if (role < 0)
-    return (!has_number && parse_letters (self->preset, name, members)) || refuse_role (self->preset, name, error);
-  if (has_number && !elector_parse_number (parts[1], 0, ELECTOR_MAX_NODES, &n, error))
+    return (count == NULL && parse_letters (preset, name, items)) || refuse_role (preset, name, error);
+  if (count == NULL && is_plural (preset, name))
+    return refuse_text (preset, name, _ ("the number of these members is missing"), error);
+  if (count != NULL && !elector_parse_number (count, 0, ELECTOR_MAX_NODES, &n, error))
     return FALSE;
-  members->of[role] += (guint) n;
+  item.role = (guint) role;
+  item.n = (guint) n;
+  g_strlcpy (item.stem, item.names_role ? name : preset->roles[0].id, sizeof item.stem);
+  g_array_append_val (items, item);
   return TRUE;
+}
+
+/* Returns names and counts in turn. The first and the last word are names, and any name may be empty. */
+static GStrv
+split_at_counts (const ElectorSystemPreset *preset, char *entry)
+{
+  GStrv words = NULL;
+
+  /* The number in "priority 0" is a part of the role's name. */
+  for (char *word = entry, *space = NULL; (space = strchr (word, ' ')) != NULL; word = space + 1)
+    {
+      g_autofree char *name = g_strndup (word, (gsize) (space - word) + 2);
+
+      if (g_ascii_isdigit (space[1]) && find_role (preset, name + strspn (name, "0123456789x×")) >= 0)
+        *space = '-';
+    }
+  words = g_regex_split_simple (COUNT, entry, G_REGEX_CASELESS, 0);
+  for (guint i = 0; words[i] != NULL; i++)
+    g_strstrip (words[i]);
+  return words;
+}
+
+/* Whether it is clear which name each count belongs to. That is so if the entry has a count at exactly one of its ends.
+ * With a name at both ends, each count must fit the name after it: "arbiter 2 data" and "primary 2 secondaries" are
+ * clear, but "data 2 arbiter" is not. A count other than 1 fits a plural, and the role that a bare number has. */
+static gboolean
+has_clear_counts (const ElectorSystemPreset *preset, char **words, guint last)
+{
+  gboolean has_outer_names = *words[0] != '\0' && *words[last] != '\0';
+
+  if (*words[0] == '\0' && *words[last] == '\0')
+    return last == 2;
+  for (guint i = 2; i <= last; i += 2)
+    {
+      gboolean fits =
+          g_str_equal (words[i - 1], "1") || is_plural (preset, words[i]) || find_role (preset, words[i]) <= 0;
+
+      if ((i < last && *words[i] == '\0') || (has_outer_names && (!fits || is_plural (preset, words[0]))))
+        return FALSE;
+    }
+  return TRUE;
+}
+
+/* Reads what stands between two separators, like "3", "PSA", "2 data 1 arbiter" or "data 2 arbiter 1". */
+static gboolean
+parse_entry (const ElectorSystemPreset *preset, char *entry, GArray *items, GError **error)
+{
+  g_auto (GStrv) words = split_at_counts (preset, entry);
+  guint last = g_strv_length (words) - 1;
+  Form form = *words[last] == '\0' ? FORM_COUNT_LAST : FORM_COUNT_FIRST;
+
+  if (!has_clear_counts (preset, words, last))
+    return refuse_text (preset, entry, _ ("it is unclear which role a number counts"), error);
+  if (form == FORM_COUNT_FIRST && *words[0] != '\0' && !add_item (preset, words[0], NULL, FORM_NAME, items, error))
+    return FALSE;
+  for (guint i = 1; i < last; i += 2)
+    if (!add_item (preset, words[form == FORM_COUNT_LAST ? i - 1 : i + 1], words[i], form, items, error))
+      return FALSE;
+  return TRUE;
+}
+
+/* Returns an array of Item, or NULL. */
+static GArray *
+parse_list (const ElectorSystemPreset *preset, const char *list, GError **error)
+{
+  g_autoptr (GArray) items = g_array_new (FALSE, FALSE, sizeof (Item));
+  g_auto (GStrv) entries = g_regex_split_simple (SEPARATOR, list, G_REGEX_CASELESS, 0);
+
+  for (guint i = 0; entries[i] != NULL; i++)
+    if (*g_strstrip (entries[i]) != '\0' && !parse_entry (preset, entries[i], items, error))
+      return NULL;
+  return g_steal_pointer (&items);
+}
+
+/* Whether the numbers may be ids, as in "1,2,3", "node 3" and "voter 1, voter 2". Read as counts, they would give
+ * another cluster. */
+static gboolean
+may_have_ids (const char *list, const GArray *items)
+{
+  gboolean has_commas = strchr (list, ',') != NULL;
+
+  for (guint i = 0; i < items->len; i++)
+    for (guint k = 0; k < items->len; k++)
+      {
+        const Item *item = &g_array_index (items, Item, i);
+
+        if (i != k && (item->form == FORM_COUNT_LAST || (item->form == FORM_COUNT && has_commas))
+            && has_same_name (item, &g_array_index (items, Item, k)))
+          return TRUE;
+      }
+  return matches ("(^|" SEPARATOR ") ?(member|node) \\d+ ?($|" SEPARATOR ")", list);
+}
+
+/* --- Reading sites --- */
+
+/* Returns what follows the name of a site, or all of a text without one. */
+static const char *
+skip_site_name (const char *text)
+{
+  const char *mark = strpbrk (text, ":=");
+
+  return mark != NULL ? mark + 1 : text;
+}
+
+/* Whether the name of a site begins with members, as in "2 data, West: 1 data". Those would be lost. */
+static gboolean
+begins_with_members (const ElectorSystemPreset *preset, const char *name)
+{
+  g_auto (GStrv) parts = g_regex_split_simple ("^(.+?(?= /|" SEPARATOR ")|\\d+ ?(?:[x×*] ?)?\\pL\\S* |\\D+ \\d+ )",
+                                               name, G_REGEX_CASELESS, 0);
+  g_autoptr (GArray) items = g_strv_length (parts) > 1 ? parse_list (preset, parts[1], NULL) : NULL;
+
+  return items != NULL;
 }
 
 static gboolean
 parse_site (ElectorDeployment *self, const char *text, gboolean is_alone, GError **error)
 {
-  const char *mark = strpbrk (text, ":=");
-  const char *list = mark != NULL ? mark + 1 : text;
-  g_autofree char *name = g_strndup (text, mark != NULL ? (gsize) (mark - text) : 0);
-  g_auto (GStrv) items = g_regex_split_simple ("[,+]|\\band\\b|(?<=\\pL)\\s+(?=[1-9])", list, G_REGEX_CASELESS, 0);
+  const char *rest = skip_site_name (text);
+  gboolean has_name = rest != text;
+  g_autofree char *name = g_strstrip (g_strndup (text, has_name ? (gsize) (rest - text) - 1 : 0));
+  int role = matches ("^ ?\\d+ ?(members?|nodes?)? ?($|" SEPARATOR ")", rest)
+                 ? elector_preset_find_role (self->preset, name)
+                 : -1;
+  g_autofree char *list = NULL;
+  g_autoptr (GArray) items = NULL;
 
-  /* "1,2,3" lists nodes, and "arbiter=1" names no site: read as sizes, both would give another cluster. */
-  if (g_regex_match_simple ("[:=]|(^|,)\\s*\\d+\\s*,\\s*\\d+\\s*(,|$)", list, 0, 0)
-      || (elector_preset_find_role (self->preset, g_strstrip (name)) > 0
-          && g_regex_match_simple ("^[\\d\\s]*$", list, 0, 0)))
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                           _ ("cannot read “%s”: write numbers and roles, like “East: 2 %s | West: 1 %s”"), text,
-                           self->preset->roles[0].plural, self->preset->roles[self->preset->n_roles - 1].singular);
-  if ((mark != NULL || !is_alone) && !elector_sites_add (&self->sites, name, error))
+  /* "data: 2, arbiter: 1" has counts, and no site. Beside other sites, only the first role is safe as a name, as in
+   * "Primary: 2 | Backup: 1", because it gives the same members either way. */
+  has_name &= !is_alone || role < 0 || matches ("^ ?\\d+ ?(member|node)", rest);
+  list = has_name ? g_strdup (rest) : g_strdelimit (g_strdup (text), ":=", ' ');
+  if (has_name && (role > 0 || strpbrk (list, ":=") != NULL || begins_with_members (self->preset, name)))
+    return refuse_text (self->preset, text, _ ("only the name of a site can precede “:” or “=”, and “|” ends a site"),
+                        error);
+  if ((has_name || !is_alone) && !elector_sites_add (&self->sites, name, error))
     return FALSE;
-  for (char **item = items; *item != NULL; item++)
-    if (*g_strstrip (*item) != '\0' && !parse_item (self, *item, &self->members[self->sites.n_sites], error))
-      return FALSE;
+  items = parse_list (self->preset, list, error);
+  if (items == NULL)
+    return FALSE;
+  if (may_have_ids (list, items))
+    return refuse_text (self->preset, text, _ ("a number could be an id or a count"), error);
+  for (guint i = 0; i < items->len; i++)
+    {
+      const Item *item = &g_array_index (items, Item, i);
+
+      self->members[self->sites.n_sites].of[item->role] += item->n;
+      self->is_stated |= item->names_role;
+    }
   return elector_deployment_count (self, self->members[self->sites.n_sites], 0) > 0
          || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("“%s” has no members"), text);
 }
 
-/* As in --sites, a plus sign separates sites that are numbers, have names, or repeat a role. In "2 data + 1 arbiter",
- * it does not. */
+/* Whether two lists use one name of a role, and at least one of them counts it. */
+static gboolean
+count_same_name (const GArray *list, const GArray *other_list)
+{
+  for (guint i = 0; i < list->len; i++)
+    for (guint k = 0; k < other_list->len; k++)
+      {
+        const Item *one = &g_array_index (list, Item, i), *other = &g_array_index (other_list, Item, k);
+
+        if (has_same_name (one, other) && (one->form != FORM_NAME || other->form != FORM_NAME))
+          return TRUE;
+      }
+  return FALSE;
+}
+
+/* As in --sites, plus signs separate sites that are numbers or have names. They also do if a role is counted again, as
+ * in "2 data + 2 data + arbiter". But "2 data + 1 arbiter" and "primary + secondary + secondary" only list members. */
+static gboolean
+plus_separates_sites (const ElectorSystemPreset *preset, const char *text)
+{
+  g_auto (GStrv) parts = g_strsplit (text, "+", -1);
+  g_autoptr (GArray) earlier = g_array_new (FALSE, FALSE, sizeof (Item));
+
+  if (strpbrk (text, "|;") != NULL)
+    return FALSE;
+  if (matches ("(^|\\+) ?\\d+ ?(\\+|$)|\\+.*[:=]", text))
+    return TRUE;
+  for (guint i = 0; parts[i] != NULL; i++)
+    {
+      g_autoptr (GArray) items = parse_list (preset, skip_site_name (parts[i]), NULL);
+
+      if (items == NULL || count_same_name (earlier, items))
+        return items != NULL;
+      g_array_append_vals (earlier, items->data, items->len);
+    }
+  return FALSE;
+}
+
 gboolean
 elector_deployment_parse (ElectorDeployment *self, const ElectorSystemPreset *preset, const char *text, GError **error)
 {
@@ -97,9 +328,11 @@ elector_deployment_parse (ElectorDeployment *self, const ElectorSystemPreset *pr
   *self = (ElectorDeployment) { preset };
   if (strlen (plain) > TEXT_MAX)
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("the list has more than %d characters"), TEXT_MAX);
-  adds_sites = strpbrk (plain, "|;") == NULL
-               && g_regex_match_simple ("(^|\\+)\\s*\\d+\\s*(\\+|$)|\\+.*[:=]|\\d\\s*(\\pL{4}).*\\+\\s*\\d+\\s*\\3",
-                                        plain, 0, 0);
+  adds_sites = plus_separates_sites (preset, plain);
+
+  /* In "East: 2 + arbiter + West: 2", the arbiter could be in East, or in a site of its own. */
+  if (adds_sites && matches ("^[^:=]*+.+\\+[^+:=\\pL]*+\\pL[^+:=]*+\\+.*[:=]", plain))
+    return refuse_text (preset, plain, _ ("“+” could separate members or sites"), error);
   sites = g_strsplit_set (plain, adds_sites ? "+" : "|;", -1);
   for (guint i = 0; sites[i] != NULL; i++)
     if (*g_strstrip (sites[i]) != '\0' && !parse_site (self, sites[i], sites[1] == NULL, error))

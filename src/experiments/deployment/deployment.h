@@ -62,7 +62,8 @@ ElectorRoleCounts elector_deployment_choose_worst (const ElectorDeployment *self
 
 /* --- Text (deployment-text.c) --- */
 
-/* Reads "East: 2 data | Cloud: arbiter", "2+2+arbiter" or "PSA". It remains to be completed. */
+/* Reads "East: 2 data | Cloud: arbiter", "data 2, arbiter 1", "2+2+arbiter" or "PSA", and refuses a text that
+ * could mean two clusters. The deployment remains to be completed. */
 gboolean elector_deployment_parse (ElectorDeployment *self, const ElectorSystemPreset *preset, const char *text,
                                    GError **error);
 
