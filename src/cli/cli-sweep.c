@@ -111,6 +111,9 @@ take_list (Sweep *self, char **slot, GError **error)
     for (guint k = 0; k < i; k++)
       if (g_str_equal (g_strstrip (self->values[i]), g_strstrip (self->values[k])))
         return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("“%s” appears twice"), self->values[i]);
+  if (g_regex_match_simple ("\\d,\\d{3}(?!\\d)", *slot, G_REGEX_RAW, 0))
+    g_printerr (_ ("Warning: in “%s”, a comma separates two values. If you mean one number, leave the comma out.\n"),
+                *slot);
   return TRUE;
 }
 

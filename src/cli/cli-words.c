@@ -281,6 +281,30 @@ detach_values (const GOptionEntry *options, int *argc, char ***argv)
   earlier_values = g_slist_prepend (earlier_values, *argv);
 }
 
+/* GOptionContext keeps only the last value of an option that is not a list. Synonyms share their variable. */
+static void
+warn_of_repeats (const GOptionEntry *options, char **words)
+{
+  g_autoptr (GHashTable) values = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 1; words[i] != NULL && !g_str_equal (words[i], "--"); i++)
+    {
+      const GOptionEntry *option = elector_cli_words_find_option (options, words[i]);
+      char *value = strchr (words[i], '=');
+      const char *earlier = NULL;
+
+      if (option == NULL || option->arg == G_OPTION_ARG_NONE || (value == NULL && words[i + 1] == NULL))
+        continue;
+      value = value != NULL ? value + 1 : words[++i];
+      earlier = g_hash_table_lookup (values, option->arg_data);
+      if (earlier != NULL)
+        g_printerr (_ ("Warning: --%s is given more than once, so “%s” replaces “%s”.\n"), option->long_name, value,
+                    earlier);
+      if (option->arg != G_OPTION_ARG_STRING_ARRAY && option->arg != G_OPTION_ARG_FILENAME_ARRAY)
+        g_hash_table_insert (values, option->arg_data, value);
+    }
+}
+
 /* For words that were refused. GOptionContext also takes "-?" and "--help-all" for --help. */
 static gboolean
 asks_for_help (char **words)
@@ -321,6 +345,8 @@ elector_cli_words_parse (const GOptionEntry *const *tables, const char *operands
       elector_cli_print_help (command, operands, summary, options);
       exit (EXIT_SUCCESS);
     }
+  if (is_valid)
+    warn_of_repeats (options, words);
   return is_valid && apply_shared (&shared, options, command, words, error);
 }
 

@@ -229,6 +229,24 @@ class Conventions(FileCase):
                 self.assert_refused(*arguments, words=words)
         self.assertNotIn(b'did you mean', call('run', '-a', 'paxos')[2])
 
+    def test_repeated_options(self):
+        for line, warning in (('forecast mongodb --runs=1 --members=PSS --members PSA', '“PSA” replaces “PSS”'),
+                              ('run -u 1s -n3 --nodes=4', '--nodes is given more than once, so “4” replaces “3”'),
+                              ('run --until=1s --duration 2s', '“2s” replaces “1s”'),
+                              ('run -u 1s --set delay=1ms --set loss=1% --json --json', None)):
+            self.assert_warning(line, warning)
+
+    def test_comma_before_three_digits(self):
+        for values, is_unclear in ('12,500', True), ('9000,12,250', True), ('2000,5000', False), ('900ms,800ms', False):
+            for option in '--set', '--sweep':
+                self.assert_warning(f'experiment --preset=mongodb --runs=1 {option} electionTimeoutMillis={values}',
+                                    'a comma separates two values' if is_unclear else None)
+
+    def assert_warning(self, line, warning):
+        status, _, errors = call(*line.split())
+        self.assertEqual((status, errors.count(b'Warning:')), (0, int(warning is not None)), (line, errors))
+        self.assertIn(warning or '', errors.decode())
+
     def test_typed_options(self):
         self.assertEqual(
             self.output('run', '-a', 'Raft', '--rule=Pre_Vote', '-f', '“2 s Crash 5”', '--set', 'delay = 4-7 ms'),
