@@ -293,7 +293,7 @@ elector_state_explain_vacuous (const ElectorState *self, ElectorProperty propert
   else if (self->leader_changes == 0)
     text = without_leader[property];
   else if (property == ELECTOR_PROPERTY_TERM_LEADER && self->config->protocol->script != NULL
-           && elector_state_get_newest_term (self) == 0)
-    text = N_("No node is beyond term 0, whose leaders are not counted.");
+           && self->safety.leaders->len == 0)
+    text = N_("No node has led after term 0, whose leaders are not counted.");
   return text != NULL ? elector_vocabulary_get_word (self->config, _(text)) : NULL;
 }
