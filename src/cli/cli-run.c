@@ -6,8 +6,10 @@
 #include "base/units.h"
 #include "cli/cli-terminal.h"
 #include "cli/cli-words.h"
+#include "experiments/forecast.h"
 #include "run/run-file.h"
 #include "run/scenario-point.h"
+#include "run/scenario-preset.h"
 #include "search/guarantees.h"
 
 #include <glib/gi18n.h>
@@ -107,6 +109,26 @@ has_branches (const char *path)
   return branches != NULL && elector_branches_get_n (branches) > 1;
 }
 
+/* If a product shuts down in this run, says how the real one differs from the model then. */
+static void
+print_shutdown_limit (ElectorScenario *scenario)
+{
+  const ElectorPresetUse *use = elector_scenario_get_preset (scenario);
+  guint n_faults;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+  const char *limit = NULL;
+
+  for (guint i = 0; use->is_complete && limit == NULL && i < n_faults; i++)
+    if (faults[i].kind == ELECTOR_FAULT_SHUTDOWN)
+      limit = elector_preset_find_limit (use->preset, elector_loss_kind_to_id (ELECTOR_LOSS_LEADER_STOPPED),
+                                         &(gboolean) { FALSE });
+  if (limit != NULL)
+    {
+      g_print ("\n%s\n", _("When a real leader shuts down:"));
+      elector_cli_print_line (ELECTOR_CLI_PLAIN, "  - ", limit);
+    }
+}
+
 int
 elector_cli_run (int argc, char **argv, GError **error)
 {
@@ -145,6 +167,8 @@ elector_cli_run (int argc, char **argv, GError **error)
     elector_cli_print_line (ELECTOR_CLI_PLAIN, "", resolved);
   start = elector_trace_get_length (elector_run_get_trace (run));
   status = elector_cli_print_run (printer);
+  if (printer->format == ELECTOR_CLI_TEXT)
+    print_shutdown_limit (elector_run_get_scenario (run));
   missed = elector_run_check_point (run, start);
   if (missed != NULL)
     g_printerr (_("elector-cli: warning: %s\n"), missed->message);

@@ -214,6 +214,21 @@ class Experiments(Case):
         [row] = json.loads(ask(f'experiment --runs 1 --json --measure outage {line}'))
         self.assertEqual(row['p50_us'], sum(item['end_us'] - item['start_us'] for item in play(line)[1]['outages']))
 
+    def test_caveat_of_a_shutdown(self):
+        line = "--preset=etcd -n 5 -f '3s pause follower' -f '4s shutdown leader'"
+        for text in ask(f'run {line} -u 5s'), ask(f'experiment {line} --runs=1'):
+            self.assertIn('connected longest', ' '.join(text.split()))
+        [answer] = json.loads(ask("forecast etcd -n 5 -f 'pause follower' -f 'shutdown leader' --runs=1 --json"))
+        self.assertIn('connected longest', answer['failures'][0]['limit'])
+        self.assertNotIn('longest', ask("run --preset=etcd -f '4s crash leader' -u 5s"))
+
+    def test_earlier_terms_count_during_an_outage(self):
+        listings = shlex.quote(str(Path(command.HERE, '../../data/listings').resolve()))
+        self.assertIn('✓ At most one leader per epoch',
+                      ask(f"run {listings}/kafka_partition.py -f '3s crash leader for 1s' -u 6s"))
+        self.assertIn('✓ At most one leader per term',
+                      ask(f"run {listings}/raft_election.py -f '3s crash leader' -u 3010ms"))
+
     def test_all_rows_have_one_length(self):
         line = "experiment --runs 3 --preset=etcd --set election-timeout=1000,5000 -f '0s loss 100%'"
         [length] = {row['p50_us'] for row in json.loads(ask(f'{line} --json'))}
