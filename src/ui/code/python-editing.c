@@ -13,12 +13,14 @@ struct _ElectorPythonIndenter
   GObject parent_instance;
 };
 
+/* location must not be read: GtkSourceView 5.18 has already inserted the character, which invalidates it. */
 static gboolean
 is_trigger (GtkSourceIndenter *indenter, GtkSourceView *view, const GtkTextIter *location, GdkModifierType state,
             guint key)
 {
   if (key == GDK_KEY_colon)
-    return (state & GDK_CONTROL_MASK) == 0 && !gtk_text_buffer_get_has_selection (gtk_text_iter_get_buffer (location));
+    return (state & GDK_CONTROL_MASK) == 0
+           && !gtk_text_buffer_get_has_selection (gtk_text_view_get_buffer (GTK_TEXT_VIEW (view)));
   return (key == GDK_KEY_Return || key == GDK_KEY_KP_Enter) && (state & (GDK_SHIFT_MASK | GDK_CONTROL_MASK)) == 0;
 }
 

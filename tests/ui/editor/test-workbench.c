@@ -873,7 +873,11 @@ test_keys (Fixture *self, gconstpointer data)
   g_assert_true (has_code (self, "\nif 1:\n\n    pass\nx = 1"));
   for (gsize i = 0; i < G_N_ELEMENTS (clauses); i++)
     {
+      /* Like GtkSourceView 5.18, this passes an iterator from before the insertion. */
+      gtk_text_buffer_get_end_iter (self->buffer, &end);
       gtk_text_buffer_set_text (self->buffer, clauses[i][0], -1);
+      g_assert_true (
+          gtk_source_indenter_is_trigger (gtk_source_view_get_indenter (view), view, &end, 0, GDK_KEY_colon));
       gtk_text_buffer_get_end_iter (self->buffer, &end);
       gtk_source_indenter_indent (gtk_source_view_get_indenter (view), view, &end);
       g_assert_true (gtk_text_iter_is_end (&end));
