@@ -254,7 +254,7 @@ step_to_json (const ElectorTranscriptStep *step, gboolean has_answers)
 }
 
 static void
-print_json (const ElectorTranscript *transcript, gboolean has_answers)
+print_json (const ElectorTranscript *transcript, const char *notice, gboolean has_answers)
 {
   g_autoptr (json_t) root = json_object ();
   json_t *steps = json_array ();
@@ -266,6 +266,7 @@ print_json (const ElectorTranscript *transcript, gboolean has_answers)
   add_text (root, "kind", transcript->lesson->challenge != NULL ? "challenge" : "lesson");
   json_object_set_new (root, "ok", json_boolean (!elector_transcript_has_problem (transcript)));
   json_object_set_new (root, "steps", steps);
+  add_text (root, "notice", notice);
   elector_cli_print_json (root, TRUE);
 }
 
@@ -278,8 +279,7 @@ load_lesson (const char *name, GError **error)
   g_auto (GStrv) ids = elector_library_list_files ("lessons", ".lesson");
   g_autofree char *choices = g_strjoinv (", ", ids);
   g_autoptr (GFile) file = NULL;
-  g_autofree char *data = NULL, *notice = NULL;
-  ElectorLesson *lesson = NULL;
+  g_autofree char *data = NULL;
   gsize length = 0;
 
   if (name == NULL)
@@ -296,11 +296,7 @@ load_lesson (const char *name, GError **error)
     }
   file = g_file_new_for_path (name);
   data = elector_scenario_load_text (file, &length, error);
-  lesson = data != NULL ? elector_lesson_new_from_data (data, (gssize) length, name, error) : NULL;
-  notice = lesson != NULL && !elector_cli_is_rehearsal () ? elector_slides_format_notice (lesson, data) : NULL;
-  if (notice != NULL)
-    g_printerr ("elector-cli: %s\n", notice);
-  return lesson;
+  return data != NULL ? elector_lesson_new_from_data (data, (gssize) length, name, error) : NULL;
 }
 
 static gboolean
@@ -378,6 +374,7 @@ elector_cli_lesson (int argc, char **argv, GError **error)
   ElectorCliFormat format = ELECTOR_CLI_TEXT;
   g_autoptr (ElectorLesson) lesson = NULL;
   g_autoptr (ElectorTranscript) transcript = NULL;
+  g_autofree char *notice = NULL;
 
   elector_cli_reset (&options, sizeof options);
   if (!elector_cli_parse (&argc, &argv, entries, NULL, NULL,
@@ -394,11 +391,14 @@ elector_cli_lesson (int argc, char **argv, GError **error)
     return ELECTOR_CLI_USAGE;
   if (elector_cli_is_rehearsal ())
     return ELECTOR_CLI_OK;
+  notice = elector_slides_format_notice (lesson);
+  if (notice != NULL)
+    g_printerr ("elector-cli: %s\n", notice);
   transcript = elector_transcript_new (lesson);
   if (options.output != NULL && !write_handout (transcript, &options, handout_format, error))
     return ELECTOR_CLI_USAGE;
   if (format == ELECTOR_CLI_JSON)
-    print_json (transcript, !options.question_only);
+    print_json (transcript, notice, !options.question_only);
   else
     print_text (transcript, !options.question_only);
   return elector_transcript_has_problem (transcript) ? ELECTOR_CLI_BROKEN : ELECTOR_CLI_OK;

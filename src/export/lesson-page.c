@@ -6,6 +6,7 @@
 #include "export/lesson-export.h"
 
 #include "base/units.h"
+#include "export/slides.h"
 #include "export/web-page.h"
 #include "run/elector-listing.h"
 
@@ -19,6 +20,7 @@ typedef struct
   ElectorLessonExport *options;
   ElectorWebPage *page;
   ElectorLessonPlayer *player;
+  const char *notice; /* of a corrected model, or NULL. Each step has it, because a link may lead to any. */
   const ElectorTranscriptStep *step;
   const char *text; /* of the step, like the next one */
   json_t *data;
@@ -321,6 +323,7 @@ add_texts (Recorder *self, const ElectorLessonPicture *still)
   elector_web_page_add_text (self->page, "choices", step->choices, NULL);
   elector_web_page_add_text (self->page, "task", task, NULL);
   elector_web_page_add_text (self->page, "problem", step->problem, NULL);
+  elector_web_page_add_text (self->page, "problem", self->notice, NULL);
   if (step->question == NULL)
     add_code (self);
   if (!self->options->has_answers || step->verdict == NULL)
@@ -377,7 +380,8 @@ elector_lesson_export_make_page (ElectorLessonExport *options, const ElectorTran
   g_autoptr (ElectorWebPage) page = elector_web_page_new (&options->has_stills);
   g_autoptr (ElectorSimulation) simulation = elector_simulation_new_manual (lesson->scenario);
   g_autoptr (ElectorLessonPlayer) player = elector_lesson_player_new (simulation);
-  Recorder self = { options, page, player };
+  g_autofree char *notice = elector_slides_format_notice (lesson);
+  Recorder self = { options, page, player, notice };
   guint n = transcript->steps->len;
   GBytes *file = NULL;
 

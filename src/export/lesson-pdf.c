@@ -8,6 +8,7 @@
 #include "base/error.h"
 #include "base/units.h"
 #include "export/picture.h"
+#include "export/slides.h"
 #include "scene/focus-paint.h"
 
 #include <glib/gi18n-lib.h>
@@ -74,6 +75,7 @@ typedef struct
   const ElectorTranscript *transcript;
   gboolean has_answers;
   ElectorSheetSize sheet;
+  const char *notice; /* of a corrected model, or NULL. Each step has it, because a page may be shown alone. */
 } Handout;
 
 /* Returns the blocks of item i: a step, or from the number of steps on the answer to one. There may be none. */
@@ -96,6 +98,7 @@ list_blocks (const Handout *self, guint i)
       add_block (blocks, BLOCK_TEXT, step->choices, first);
       add_block (blocks, BLOCK_TEXT, step->task, first);
       add_block (blocks, BLOCK_QUESTION, step->problem, first);
+      add_block (blocks, BLOCK_QUESTION, self->notice, first);
     }
   else if (self->has_answers && (has_answer || has_values || step->verdict != NULL))
     {
@@ -482,7 +485,8 @@ check_lengths (const Handout *self, GError **error)
 GBytes *
 elector_lesson_export_make_pdf (ElectorLessonExport *self, const ElectorTranscript *transcript, GError **error)
 {
-  Handout handout = { transcript, self->has_answers, self->sheet };
+  g_autofree char *notice = elector_slides_format_notice (transcript->lesson);
+  Handout handout = { transcript, self->has_answers, self->sheet, notice };
   ElectorPoint size = get_page_size (&handout);
 
   if (!check_lengths (&handout, error))

@@ -748,7 +748,7 @@ shows_its_event (const ElectorSlides *self, const ElectorLessonStep *step, guint
 }
 
 char *
-elector_slides_format_notice (ElectorLesson *lesson, const char *text)
+elector_slides_format_notice (ElectorLesson *lesson)
 {
   g_autoptr (ElectorSlides) self = g_new0 (ElectorSlides, 1);
   g_autoptr (ElectorTranscript) transcript = NULL;
@@ -756,7 +756,7 @@ elector_slides_format_notice (ElectorLesson *lesson, const char *text)
   ElectorRange span = { 0 };
   gboolean holds = FALSE;
 
-  self->kept = g_strdup (text);
+  self->kept = g_strdup (lesson->source);
   mark = find_mark (self->kept, END_MARK);
   if (mark == NULL || !elector_scenario_has_other_revision (lesson->scenario))
     return NULL;

@@ -111,6 +111,5 @@ ElectorSlides *elector_slides_load_draft (GFile *file, GError **error);
 /* Whether another program has changed the file since it was loaded. A missing file has nothing to lose. */
 gboolean elector_slides_is_stale (const ElectorSlides *self);
 
-/* Returns the notice for slides of an earlier model that no longer show what they say, or NULL. text is that of the
- * lesson's file. */
-char *elector_slides_format_notice (ElectorLesson *lesson, const char *text);
+/* Returns the notice for slides of an earlier model that no longer show what they say, or NULL. */
+char *elector_slides_format_notice (ElectorLesson *lesson);

@@ -775,6 +775,7 @@ elector_lesson_new_from_data (const char *data, gssize length, const char *name,
   if (elector_key_reader_init (&self.keys, data, length, name, error))
     self.scenario = elector_scenario_read (&self.keys, ELECTOR_SCENARIO_VERSION, beyond, error);
   self.lesson->scenario = self.scenario;
+  self.lesson->source = g_strdup (self.keys.text);
   if (self.scenario != NULL && read_all (&self, error))
     self.lesson->texts = g_steal_pointer (&self.keys.values);
   else

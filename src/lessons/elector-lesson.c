@@ -37,6 +37,7 @@ elector_lesson_finalize (GObject *object)
   ElectorLesson *self = ELECTOR_LESSON (object);
 
   g_free (self->id);
+  g_free (self->source);
   g_clear_object (&self->scenario);
   g_clear_object (&self->picture);
   g_array_unref (self->steps);

@@ -134,6 +134,7 @@ struct _ElectorLesson
   guint hidden; /* of ElectorHidden */
   ElectorScenario *picture; /* a run whose picture stands for the lesson, at picture_time */
   ElectorTime picture_time;
+  char *source;                /* the text of its file, with the comments */
   GStringChunk *texts;         /* of the steps and the challenge */
   GArray *steps;               /* of ElectorLessonStep; none in a challenge */
   ElectorChallenge *challenge; /* or NULL */

@@ -61,9 +61,9 @@ lesson_saved_cb (gpointer window)
 
 /* file may be NULL. */
 static void
-show_lesson (ElectorFiles *self, ElectorLesson *lesson, const char *text, GFile *file)
+show_lesson (ElectorFiles *self, ElectorLesson *lesson, GFile *file)
 {
-  g_autofree char *notice = elector_slides_format_notice (lesson, text);
+  g_autofree char *notice = elector_slides_format_notice (lesson);
 
   g_set_weak_pointer (&self->lesson, file != NULL ? lesson : NULL);
   elector_window_show_lesson (self->window, lesson);
@@ -94,7 +94,7 @@ open_data (ElectorFiles *self, const char *data, gssize length, const char *name
   if (experiment != NULL)
     elector_window_show_experiment (self->window, experiment);
   else if (lesson != NULL)
-    show_lesson (self, lesson, data, file);
+    show_lesson (self, lesson, file);
   else if (branches != NULL)
     elector_files_show_run (self, branches, file);
   else if (file != NULL)

@@ -13,6 +13,7 @@ import posixpath
 import re
 import shlex
 import shutil
+import subprocess
 import tempfile
 import unittest
 
@@ -173,6 +174,20 @@ class Sample(Case):
                 self.assertEqual(slides != expected, is_corrected)
                 self.assertEqual('model was corrected' in result.stderr, is_corrected)
                 self.assertTrue(is_corrected or result.returncode == 0)
+
+    def test_notice_in_exports(self):
+        for name, program, deck, slides in self.list_recorded('decks'):
+            if deck != 'etcd':
+                continue
+            n_notices = len(slides) if (name, deck) in CORRECTED_DECKS else 0
+            for file, *options in ['deck.html'], ['deck.pdf'], ['deck.pdf', '--paper=16:9']:
+                with self.subTest(release=name, file=file, options=options):
+                    result = program.call('lesson', '--json', 'decks/etcd.lesson', '-o', file, *options)
+                    path = program.folder / file
+                    text = (path.read_text(encoding='utf-8') if path.suffix == '.html'
+                            else subprocess.check_output(['pdftotext', '-raw', path, '-'], encoding='utf-8'))
+                    self.assertEqual(len(re.findall(r'model\s+was\s+corrected', text)), n_notices)
+                    self.assertEqual('notice' in json.loads(result.stdout), n_notices > 0)
 
     def test_programs(self):
         """The programs use the whole Python API and pipe protocol, and their runs have no randomness."""
