@@ -652,7 +652,7 @@ page_cb (ElectorWindow *self)
   GtkWidget *page = adw_view_stack_get_visible_child (self->pages);
 
   if (GTK_IS_STACK (page) && gtk_widget_get_first_child (page) == NULL)
-    gtk_stack_add_named (GTK_STACK (page), g_object_new (ELECTOR_TYPE_LEARN_PAGE, NULL), "learn");
+    gtk_stack_add_named (GTK_STACK (page), elector_learn_page_new (self->editor), "learn");
   if (self->simulation != NULL)
     hold_run (self, GTK_IS_STACK (page));
   if (page == GTK_WIDGET (self->lab))
@@ -1185,6 +1185,7 @@ elector_window_class_init (ElectorWindowClass *klass)
                          file_subtitle, lost_bar, lost_text, error_bar, error_text, speech_bar, speech_text, main_menu,
                          menu_button);
   ELECTOR_BIND_CALLBACKS (widget_class, level_cb, page_cb, place_toasts_cb, show_run_cb, update_presented_page);
+  ELECTOR_BIND_CALLBACKS (widget_class, elector_window_show_logs, elector_window_complain);
   elector_compat_mend_widgets ();
   elector_accessible_tree_init ();
 }

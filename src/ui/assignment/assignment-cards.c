@@ -3,8 +3,8 @@
 #include "assignment-cards.h"
 
 #include "grading/assignment.h"
+#include "ui/assignment/elector-coursework.h"
 #include "ui/widgets/helpers.h"
-#include "window-assignment.h"
 
 #include <glib/gi18n.h>
 
@@ -14,10 +14,10 @@
 static void
 update_work_cb (GtkWidget *card, GtkLabel *label)
 {
-  GtkRoot *root = gtk_widget_get_root (card);
+  ElectorEditor *editor = g_object_get_data (G_OBJECT (card), "editor");
   const ElectorAssignment *assignment = g_object_get_data (G_OBJECT (card), "assignment");
-  g_autofree char *file =
-      ELECTOR_IS_WINDOW (root) ? elector_window_find_assignment_work (ELECTOR_WINDOW (root), assignment) : NULL;
+  g_autofree char *draft = elector_coursework_name_draft (assignment);
+  g_autofree char *file = editor != NULL ? elector_editor_find_work (editor, draft, assignment->starter) : NULL;
   g_autofree char *text = file != NULL ? g_strdup_printf (_ ("Continue: %s"), file) : NULL;
 
   elector_label_tell (label, text);
@@ -26,7 +26,7 @@ update_work_cb (GtkWidget *card, GtkLabel *label)
 }
 
 static GtkWidget *
-new_card (ElectorAssignment *assignment)
+new_card (ElectorAssignment *assignment, ElectorEditor *editor)
 {
   GtkBox *box = g_object_new (GTK_TYPE_BOX, "orientation", GTK_ORIENTATION_VERTICAL, "spacing", 4, "margin-start",
                               PADDING, "margin-end", PADDING, "margin-top", PADDING, "margin-bottom", PADDING, NULL);
@@ -43,6 +43,7 @@ new_card (ElectorAssignment *assignment)
   gtk_widget_add_css_class (work, "accent");
   g_object_set_data_full (G_OBJECT (card), "assignment", elector_assignment_ref (assignment),
                           (GDestroyNotify) elector_assignment_unref);
+  g_object_set_data (G_OBJECT (card), "editor", editor);
   g_signal_connect (card, "map", G_CALLBACK (update_work_cb), work);
   gtk_accessible_update_property (GTK_ACCESSIBLE (card), GTK_ACCESSIBLE_PROPERTY_LABEL, assignment->title, -1);
   gtk_actionable_set_action_target (GTK_ACTIONABLE (card), "s", assignment->id);
@@ -51,7 +52,7 @@ new_card (ElectorAssignment *assignment)
 }
 
 void
-elector_assignment_cards_add (GtkWidget *parent)
+elector_assignment_cards_add (GtkWidget *parent, ElectorEditor *editor)
 {
   g_auto (GStrv) ids = elector_assignment_list ();
 
@@ -60,6 +61,6 @@ elector_assignment_cards_add (GtkWidget *parent)
       g_autoptr (ElectorAssignment) assignment = elector_assignment_load (ids[i], NULL);
 
       if (assignment != NULL)
-        gtk_widget_insert_before (new_card (assignment), parent, NULL);
+        gtk_widget_insert_before (new_card (assignment, editor), parent, NULL);
     }
 }

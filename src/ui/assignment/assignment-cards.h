@@ -4,7 +4,10 @@
 
 #pragma once
 
+#include "session/elector-editor.h"
+
 #include <gtk/gtk.h>
 
-/* Appends a button for each, which activates win.start-assignment. */
-void elector_assignment_cards_add (GtkWidget *parent);
+/* Appends a button for each, which activates win.start-assignment. A button names the work that editor has saved for
+ * it. editor must outlive the buttons, or be NULL. */
+void elector_assignment_cards_add (GtkWidget *parent, ElectorEditor *editor);

@@ -252,3 +252,9 @@ elector_coursework_get_error (ElectorCoursework *self)
 {
   return self->error;
 }
+
+char *
+elector_coursework_name_draft (const ElectorAssignment *assignment)
+{
+  return g_strconcat (assignment->id, "-assignment.py", NULL);
+}

@@ -35,3 +35,6 @@ const ElectorGrade *elector_coursework_get_finished_checks (ElectorCoursework *s
 
 /* Why nothing can be graded: Python is unavailable, or the assignment's reference solution fails. */
 const GError *elector_coursework_get_error (ElectorCoursework *self);
+
+/* Returns the name under which the editor keeps the student's code for an assignment. */
+char *elector_coursework_name_draft (const ElectorAssignment *assignment);

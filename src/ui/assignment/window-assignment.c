@@ -39,20 +39,6 @@ file_changed_cb (ElectorWindow *self)
                                file != NULL && !elector_draft_has_unsaved_changes (draft));
 }
 
-static char *
-make_draft_name (const ElectorAssignment *assignment)
-{
-  return g_strconcat (assignment->id, "-assignment.py", NULL);
-}
-
-char *
-elector_window_find_assignment_work (ElectorWindow *self, const ElectorAssignment *assignment)
-{
-  g_autofree char *name = make_draft_name (assignment);
-
-  return elector_editor_find_work (elector_window_get_editor (self), name, assignment->starter);
-}
-
 static void
 tell_where_to_find (ElectorWindow *self, GFile *file)
 {
@@ -79,7 +65,7 @@ source_saved_cb (ElectorWindow *self, gboolean has_saved)
 
   if (draft == NULL || elector_coursework_get_assignment (coursework) == NULL)
     return;
-  role = make_draft_name (elector_coursework_get_assignment (coursework));
+  role = elector_coursework_name_draft (elector_coursework_get_assignment (coursework));
   elector_draft_set_role (draft, role);
   source_changed_cb (self);
   if (hands_in)
@@ -211,7 +197,7 @@ start_or_complain (ElectorWindow *self, ElectorAssignment *assignment, const GEr
   elector_window_complain (self, error);
   if (assignment == NULL)
     return FALSE;
-  draft = make_draft_name (assignment);
+  draft = elector_coursework_name_draft (assignment);
   coursework = ensure_coursework (self);
   g_object_set_data (G_OBJECT (coursework), "said", NULL);
   elector_speech_say (self, assignment->title);

@@ -18,6 +18,3 @@ gboolean elector_window_open_assignment (ElectorWindow *self, GFile *file);
 ElectorCoursework *elector_window_get_coursework (ElectorWindow *self);
 
 void elector_window_install_assignment_actions (GtkWidgetClass *klass);
-
-/* The name of the file with the student's code for an assignment, or NULL if she has not changed the starter. */
-char *elector_window_find_assignment_work (ElectorWindow *self, const ElectorAssignment *assignment);

@@ -44,6 +44,7 @@ struct _ElectorLearnPage
   AdwBin parent_instance;
 
   ElectorSimulation *simulation; /* of the cluster beside the question */
+  ElectorEditor *editor;         /* has the work on assignments; may be NULL */
   gboolean is_drawn;             /* its first frame has begun */
   Request request;
   GtkWidget *previewed;   /* the card under the pointer or with the keyboard focus, or NULL; a weak pointer */
@@ -505,7 +506,7 @@ add_rest_cb (GtkWidget *widget, GdkFrameClock *clock, gpointer data)
       return G_SOURCE_CONTINUE;
     }
   add_lessons (self, self->challenges, TRUE);
-  elector_assignment_cards_add (self->assignments);
+  elector_assignment_cards_add (self->assignments, self->editor);
   add (self->systems, elector_outage_new ("Kubernetes", "etcd, Raft", "etcd", "real-systems",
                                           _("Its store, etcd, elects a leader that orders all changes."),
                                           "https://etcd.io/docs/v3.5/tuning/"));
@@ -588,6 +589,7 @@ elector_learn_page_dispose (GObject *object)
 
   g_clear_weak_pointer (&self->previewed);
   g_clear_object (&self->simulation);
+  g_clear_object (&self->editor);
   gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_LEARN_PAGE);
   G_OBJECT_CLASS (elector_learn_page_parent_class)->dispose (object);
 }
@@ -630,4 +632,13 @@ elector_learn_page_init (ElectorLearnPage *self)
   update_playing (self);
   update_start (self);
   gtk_widget_add_tick_callback (GTK_WIDGET (self), add_rest_cb, NULL, NULL);
+}
+
+GtkWidget *
+elector_learn_page_new (ElectorEditor *editor)
+{
+  ElectorLearnPage *self = g_object_new (ELECTOR_TYPE_LEARN_PAGE, NULL);
+
+  self->editor = g_object_ref (editor);
+  return GTK_WIDGET (self);
 }

@@ -9,7 +9,11 @@
 
 #pragma once
 
+#include "session/elector-editor.h"
+
 #include <adwaita.h>
 
 #define ELECTOR_TYPE_LEARN_PAGE (elector_learn_page_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorLearnPage, elector_learn_page, ELECTOR, LEARN_PAGE, AdwBin)
+
+GtkWidget *elector_learn_page_new (ElectorEditor *editor);

@@ -7,7 +7,6 @@
 #include "import-job.h"
 #include "logs/replay/elector-replay.h"
 #include "ui/compat.h"
-#include "ui/elector-window.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
@@ -37,6 +36,8 @@ struct _ElectorLogsPage
 G_DEFINE_FINAL_TYPE (ElectorLogsPage, elector_logs_page, ADW_TYPE_BIN)
 
 static guint show_run_signal;
+static guint play_signal;
+static guint failed_signal;
 
 /* --- States --- */
 
@@ -218,15 +219,14 @@ copy_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static void
 play_incident_cb (ElectorLogsPage *self, const ElectorIncident *incident)
 {
-  ElectorWindow *window = ELECTOR_WINDOW (gtk_widget_get_root (GTK_WIDGET (self)));
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorReplay) replay =
       elector_replay_new_for_incident (elector_report_view_get_diagnosis (self->report), incident, &error);
 
   if (replay != NULL)
-    elector_window_show_logs (window, ELECTOR_RECORDING (replay));
+    g_signal_emit (self, play_signal, 0, replay);
   else
-    elector_window_complain (window, error);
+    g_signal_emit (self, failed_signal, 0, error);
 }
 
 static void
@@ -258,6 +258,10 @@ elector_logs_page_class_init (ElectorLogsPageClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_logs_page_dispose;
   show_run_signal = g_signal_new ("show-run", ELECTOR_TYPE_LOGS_PAGE, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                                   G_TYPE_NONE, 3, ELECTOR_TYPE_SCENARIO, G_TYPE_INT64, G_TYPE_BOOLEAN);
+  play_signal = g_signal_new ("play", ELECTOR_TYPE_LOGS_PAGE, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
+                              ELECTOR_TYPE_RECORDING);
+  failed_signal = g_signal_new ("failed", ELECTOR_TYPE_LOGS_PAGE, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE,
+                                1, G_TYPE_ERROR);
   gtk_widget_class_install_action (widget_class, "logs.open-files", NULL, choose_action);
   gtk_widget_class_install_action (widget_class, "logs.open-folder", NULL, choose_action);
   gtk_widget_class_install_action (widget_class, "logs.add-files", NULL, choose_action);

@@ -2,7 +2,9 @@
 
 /* The page for diagnosing cluster logs. It asks for logs, shows the progress of an import, and then the report.
  *
- * Signal "show-run" (ElectorScenario, gint64 time, gboolean plays): the user wants to watch a simulated run. */
+ * Signal "show-run" (ElectorScenario, gint64 time, gboolean plays): the user wants to watch a simulated run.
+ * Signal "play" (ElectorRecording): the user wants to watch an incident.
+ * Signal "failed" (GError): that incident cannot be replayed. */
 
 #pragma once
 

@@ -579,9 +579,9 @@ test_continue (Fixture *self, gconstpointer data)
   g_autofree char *work = NULL;
 
   elector_window_open_draft (self->window, "bully-assignment.py", assignment->starter);
-  g_assert_null (elector_window_find_assignment_work (self->window, assignment));
+  g_assert_null (elector_editor_find_work (self->editor, "bully-assignment.py", assignment->starter));
   type (self, "#");
-  work = elector_window_find_assignment_work (self->window, assignment);
+  work = elector_editor_find_work (self->editor, "bully-assignment.py", assignment->starter);
   g_assert_cmpstr (work, ==, "bully-assignment.py");
   elector_window_show_page (self->window, "learn");
   settle (self);
