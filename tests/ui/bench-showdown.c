@@ -4,7 +4,7 @@
  * simulation, the widgets and the drawing; with messages that fly, and with arrows for people who asked for no
  * motion. */
 
-#include "ui/showdown/elector-showdown-page.h"
+#include "ui/pages/showdown/elector-showdown-page.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
 

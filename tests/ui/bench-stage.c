@@ -4,8 +4,8 @@
  * how soon a click is answered. */
 
 #include "outlook/outlook.h"
-#include "ui/simulate/elector-simulate-page.h"
-#include "ui/stage/elector-stage.h"
+#include "ui/pages/simulate/elector-simulate-page.h"
+#include "ui/views/stage/elector-stage.h"
 
 #include "run-fixture.h"
 #include "ui-fixture.h"

@@ -3,7 +3,7 @@
 /* What a frame of the timeline costs, in milliseconds of processor time of the whole process, averaged over frames:
  * while the cursor is dragged, while the view is moved and zoomed, and while a run goes on at its end. */
 
-#include "ui/timeline/elector-timeline.h"
+#include "ui/views/timeline/elector-timeline.h"
 
 #include "run-fixture.h"
 #include "ui-fixture.h"

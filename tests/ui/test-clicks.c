@@ -3,9 +3,9 @@
 /* Clicks of the real pointer, through the X server. ELECTOR_TEST_ACTIONS is the number of clicks of the tour. */
 
 #include "ui-fixture.h"
-#include "ui/learn/elector-lesson-bar.h"
-#include "ui/simulate/elector-troubles.h"
-#include "ui/stage/elector-node-disc.h"
+#include "ui/views/lesson/elector-lesson-bar.h"
+#include "ui/views/controls/elector-troubles.h"
+#include "ui/views/stage/elector-node-disc.h"
 #include "ui/widgets/helpers.h"
 
 typedef struct

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "ui/code/elector-code-view.h"
+#include "ui/views/code/elector-code-view.h"
 
-#include "ui/code/elector-code-buffer.h"
+#include "ui/views/code/elector-code-buffer.h"
 #include "ui/widgets/speech.h"
 
 #include "ui-fixture.h"

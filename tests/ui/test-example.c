@@ -2,8 +2,8 @@
 
 /* The window with an algorithm that says no more about itself than it must: tests/protocols/example.c. */
 
-#include "ui/elector-window.h"
-#include "ui/simulate/elector-side-panel.h"
+#include "ui/window/elector-window.h"
+#include "ui/pages/simulate/elector-side-panel.h"
 #include "ui-fixture.h"
 
 #include <string.h>

@@ -4,9 +4,9 @@
 
 #include "export/export.h"
 #include "export/lesson-export.h"
-#include "ui/elector-export-dialog.h"
-#include "ui/learn/elector-lesson-export-dialog.h"
-#include "ui/save.h"
+#include "ui/views/export/elector-export-dialog.h"
+#include "ui/views/export/elector-lesson-export-dialog.h"
+#include "ui/widgets/save.h"
 #include "ui-fixture.h"
 
 #include <glib/gstdio.h>

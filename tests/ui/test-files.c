@@ -5,9 +5,9 @@
 #include "base/units.h"
 #include "run/run-file.h"
 #include "session/elector-document.h"
-#include "ui/elector-window.h"
-#include "ui/simulate/elector-branch-row.h"
-#include "ui/window-files.h"
+#include "ui/window/elector-window.h"
+#include "ui/pages/simulate/elector-branch-row.h"
+#include "ui/window/window-files.h"
 #include "protocols/registry.h"
 #include "ui-fixture.h"
 

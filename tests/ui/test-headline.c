@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "ui/simulate/elector-headline.h"
+#include "ui/views/headline/elector-headline.h"
 
 #include "ui-fixture.h"
 

@@ -3,10 +3,10 @@
 /* The inspector: what it says of a node, and how one gets to it. */
 
 #include "base/units.h"
-#include "ui/elector-window.h"
-#include "ui/simulate/elector-inspector.h"
-#include "ui/stage/elector-node-disc.h"
-#include "ui/stage/elector-stage.h"
+#include "ui/window/elector-window.h"
+#include "ui/pages/simulate/elector-inspector.h"
+#include "ui/views/stage/elector-node-disc.h"
+#include "ui/views/stage/elector-stage.h"
 #include "ui-fixture.h"
 
 #define BULLY "[run]\nnodes=5\n[network]\ndelay=50ms\n[faults]\n1=1s crash 5\n2=2.5s pause 1\n"

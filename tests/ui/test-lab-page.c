@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "ui/lab/elector-lab-page.h"
+#include "ui/pages/lab/elector-lab-page.h"
 
 #include "scene/plot-scene.h"
-#include "ui/lab/elector-experiment-view.h"
-#include "ui/lab/elector-plot.h"
+#include "ui/pages/lab/elector-experiment-view.h"
+#include "ui/widgets/elector-plot.h"
 #include "ui-fixture.h"
 
 #include <glib/gstdio.h>

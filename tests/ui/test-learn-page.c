@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "scene/resource-scene.h"
-#include "ui/learn/elector-learn-page.h"
-#include "ui/learn/elector-lesson-bar.h"
+#include "ui/pages/learn/elector-learn-page.h"
+#include "ui/views/lesson/elector-lesson-bar.h"
 
 #include "run/elector-library.h"
 #include "run/elector-run.h"
 #include "scene/log-grid.h"
-#include "ui/learn/elector-brief.h"
-#include "ui/help/elector-help-window.h"
-#include "ui/learn/elector-card.h"
-#include "ui/learn/elector-outage.h"
-#include "ui/stage/elector-stage.h"
-#include "ui/stage/elector-vignette.h"
+#include "ui/pages/learn/elector-brief.h"
+#include "ui/views/help/elector-help-window.h"
+#include "ui/pages/learn/elector-card.h"
+#include "ui/pages/learn/elector-outage.h"
+#include "ui/views/stage/elector-stage.h"
+#include "ui/widgets/elector-vignette.h"
 #include "ui/widgets/helpers.h"
 #include "ui-fixture.h"
 

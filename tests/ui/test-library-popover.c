@@ -4,8 +4,8 @@
 
 #include "grading/assignment.h"
 #include "run/elector-library.h"
-#include "ui/elector-window.h"
-#include "ui/simulate/elector-library-popover.h"
+#include "ui/window/elector-window.h"
+#include "ui/pages/simulate/elector-library-popover.h"
 #include "ui-fixture.h"
 
 typedef struct

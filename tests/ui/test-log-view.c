@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "ui/simulate/elector-log-view.h"
+#include "ui/pages/simulate/elector-log-view.h"
 
 #include "base/units.h"
 #include "trace/elector-log.h"
 #include "trace/warning.h"
-#include "ui/simulate/elector-log-row.h"
+#include "ui/pages/simulate/elector-log-row.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
 #include "ui/widgets/helpers.h"

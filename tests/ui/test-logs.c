@@ -2,14 +2,14 @@
 
 /* The diagnosis of cluster logs, in the window. */
 
-#include "ui/elector-window.h"
-#include "ui/logs/chart-paint.h"
-#include "ui/logs/elector-leadership-chart.h"
-#include "ui/logs/elector-log-lines.h"
-#include "ui/logs/elector-logs-page.h"
-#include "ui/logs/elector-report-view.h"
-#include "ui/logs/elector-topic-view.h"
-#include "ui/setup/elector-setup-panel.h"
+#include "ui/window/elector-window.h"
+#include "ui/pages/logs/chart-paint.h"
+#include "ui/pages/logs/elector-leadership-chart.h"
+#include "ui/views/replay/elector-log-lines.h"
+#include "ui/pages/logs/elector-logs-page.h"
+#include "ui/pages/logs/elector-report-view.h"
+#include "ui/pages/logs/elector-topic-view.h"
+#include "ui/views/setup/elector-setup-panel.h"
 #include "ui-fixture.h"
 
 #include <adwaita.h>

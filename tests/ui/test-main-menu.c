@@ -5,13 +5,13 @@
 #include "core/node-text.h"
 #include "protocols/registry.h"
 #include "ui-fixture.h"
-#include "ui/code/elector-algorithm-chooser.h"
-#include "ui/simulate/elector-troubles.h"
-#include "ui/stage/elector-stage.h"
-#include "ui/stage/stage-menu.h"
+#include "ui/views/code/elector-algorithm-chooser.h"
+#include "ui/views/controls/elector-troubles.h"
+#include "ui/views/stage/elector-stage.h"
+#include "ui/views/stage/stage-menu.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
-#include "ui/window-recent.h"
+#include "ui/window/window-recent.h"
 
 #define MAX_ITEMS 13
 

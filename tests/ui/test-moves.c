@@ -2,11 +2,11 @@
 
 /* Moving in time on the page: its actions, and the popover that asks where to go. */
 
-#include "ui/page-moves.h"
-#include "ui/simulate/elector-go-popover.h"
-#include "ui/simulate/elector-simulate-page.h"
-#include "ui/simulate/elector-time-bar.h"
-#include "ui/timeline/elector-timeline.h"
+#include "ui/views/controls/page-moves.h"
+#include "ui/views/controls/elector-go-popover.h"
+#include "ui/pages/simulate/elector-simulate-page.h"
+#include "ui/views/controls/elector-time-bar.h"
+#include "ui/views/timeline/elector-timeline.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
 

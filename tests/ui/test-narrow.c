@@ -5,13 +5,13 @@
 
 #include "base/units.h"
 #include "protocols/registry.h"
-#include "ui/elector-export-dialog.h"
-#include "ui/elector-window.h"
-#include "ui/learn/elector-learn-page.h"
-#include "ui/stage/elector-link-dialog.h"
-#include "ui/stage/elector-stage.h"
+#include "ui/views/export/elector-export-dialog.h"
+#include "ui/window/elector-window.h"
+#include "ui/pages/learn/elector-learn-page.h"
+#include "ui/views/stage/elector-link-dialog.h"
+#include "ui/views/stage/elector-stage.h"
 #include "ui/widgets/helpers.h"
-#include "ui/setup/elector-setup-panel.h"
+#include "ui/views/setup/elector-setup-panel.h"
 #include "ui-fixture.h"
 
 #include <glib/gi18n.h>

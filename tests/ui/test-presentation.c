@@ -4,10 +4,10 @@
 
 #include "ui-fixture.h"
 #include "run/scenario-point.h"
-#include "ui/learn/elector-lesson-bar.h"
-#include "ui/stage/elector-node-disc.h"
-#include "ui/stage/elector-stage.h"
-#include "ui/timeline/elector-timeline.h"
+#include "ui/views/lesson/elector-lesson-bar.h"
+#include "ui/views/stage/elector-node-disc.h"
+#include "ui/views/stage/elector-stage.h"
+#include "ui/views/timeline/elector-timeline.h"
 #include "ui/widgets/helpers.h"
 
 /* No step needs more presses of Page Down: two for each value of a control, and one to leave it. */

@@ -5,9 +5,9 @@
 #include "run/elector-library.h"
 #include "scene/forecast-plot.h"
 #include "ui-fixture.h"
-#include "ui/lab/elector-member-grid.h"
-#include "ui/lab/elector-plot.h"
-#include "ui/lab/elector-settings-view.h"
+#include "ui/pages/lab/elector-member-grid.h"
+#include "ui/widgets/elector-plot.h"
+#include "ui/pages/lab/elector-settings-view.h"
 #include "ui/widgets/elector-preset-form.h"
 #include "ui/widgets/speech.h"
 

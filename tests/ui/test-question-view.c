@@ -2,15 +2,15 @@
 
 /* Tests "Can it happen?": the questions, their answers, and the table of rules. */
 
-#include "ui/lab/elector-question-view.h"
+#include "ui/pages/lab/elector-question-view.h"
 
 #include "checker/verdicts.h"
 #include "protocols/registry.h"
 #include "run/elector-run.h"
 #include "script/script.h"
-#include "ui/lab/elector-checker-form.h"
-#include "ui/lab/elector-lab-page.h"
-#include "ui/lab/lab-answer.h"
+#include "ui/pages/lab/elector-checker-form.h"
+#include "ui/pages/lab/elector-lab-page.h"
+#include "ui/pages/lab/lab-answer.h"
 #include "ui/widgets/elector-job-bar.h"
 #include "run-fixture.h"
 #include "size.h"

@@ -3,7 +3,7 @@
 /* The window with a large protocol that is registered at run time: tests/protocols/relay.h. */
 
 #include "ui-fixture.h"
-#include "ui/elector-window.h"
+#include "ui/window/elector-window.h"
 
 #define FAILURE "Relay failed on node 1: dropped baton 39"
 

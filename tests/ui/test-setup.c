@@ -2,10 +2,10 @@
 
 /* The network's popover and the controls. */
 
-#include "ui/simulate/elector-client-box.h"
-#include "ui/simulate/elector-controls.h"
-#include "ui/simulate/elector-quality.h"
-#include "ui/simulate/elector-troubles.h"
+#include "ui/views/controls/elector-client-box.h"
+#include "ui/views/controls/elector-controls.h"
+#include "ui/widgets/elector-quality.h"
+#include "ui/views/controls/elector-troubles.h"
 #include "ui-fixture.h"
 
 #define SYSTEM \

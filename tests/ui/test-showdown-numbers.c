@@ -3,7 +3,7 @@
 /* The numbers of the Showdown, on the page and in its exported pictures, against a count of the trace's records that
  * uses neither the folded state nor the table of quantities. */
 
-#include "ui/showdown/elector-showdown-page.h"
+#include "ui/pages/showdown/elector-showdown-page.h"
 
 #include "experiments/claims.h"
 #include "export/paper-run.h"

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "ui/showdown/elector-showdown-page.h"
+#include "ui/pages/showdown/elector-showdown-page.h"
 
 #include "experiments/claims.h"
-#include "ui/lab/elector-plot.h"
-#include "ui/simulate/elector-time-bar.h"
-#include "ui/stage/elector-log-grid-view.h"
-#include "ui/stage/elector-stage.h"
+#include "ui/widgets/elector-plot.h"
+#include "ui/views/controls/elector-time-bar.h"
+#include "ui/views/stage/elector-log-grid-view.h"
+#include "ui/views/stage/elector-stage.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
 #include "run-fixture.h"

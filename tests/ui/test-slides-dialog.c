@@ -4,7 +4,7 @@
 
 #include "session/elector-document.h"
 #include "ui-fixture.h"
-#include "ui/learn/elector-slides-dialog.h"
+#include "ui/views/export/elector-slides-dialog.h"
 #include "ui/widgets/elector-event-list.h"
 
 #include <signal.h>

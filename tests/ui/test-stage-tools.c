@@ -4,8 +4,8 @@
 
 #include "scene/stage-paint.h"
 #include "session/fault-tools.h"
-#include "ui/stage/elector-link-dialog.h"
-#include "ui/stage/elector-stage.h"
+#include "ui/views/stage/elector-link-dialog.h"
+#include "ui/views/stage/elector-stage.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "ui/stage/elector-stage.h"
+#include "ui/views/stage/elector-stage.h"
 
 #include "export/paper-run.h"
-#include "ui/stage/elector-log-grid-view.h"
-#include "ui/stage/elector-node-disc.h"
+#include "ui/views/stage/elector-log-grid-view.h"
+#include "ui/views/stage/elector-node-disc.h"
 #include "run-fixture.h"
 #include "stage-fixture.h"
 #include "ui-fixture.h"

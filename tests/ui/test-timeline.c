@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "ui/timeline/elector-timeline.h"
+#include "ui/views/timeline/elector-timeline.h"
 
 #include "run-fixture.h"
 #include "ui-fixture.h"

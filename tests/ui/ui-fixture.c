@@ -3,13 +3,13 @@
 #include "ui-fixture.h"
 
 #include "outlook/outlook.h"
-#include "ui/code/elector-code-view.h"
+#include "ui/views/code/elector-code-view.h"
 
 #include "run-fixture.h"
 #include "script/shipped/shipped.h"
 #include "ui/widgets/screen-pen.h"
 #include "ui/widgets/elector-view.h"
-#include "ui/window-files.h"
+#include "ui/window/window-files.h"
 
 #include <gtksourceview/gtksource.h>
 #include <string.h>

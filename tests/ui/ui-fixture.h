@@ -5,7 +5,7 @@
 #pragma once
 
 #include "session/elector-simulation.h"
-#include "ui/elector-window.h"
+#include "ui/window/elector-window.h"
 
 #include <adwaita.h>
 

@@ -4,7 +4,7 @@
 
 #include "helpers.h"
 #include "speech.h"
-#include "ui/compat.h"
+#include "ui/widgets/compat.h"
 
 #include <glib/gi18n-lib.h>
 

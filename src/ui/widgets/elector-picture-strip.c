@@ -2,7 +2,7 @@
 
 #include "elector-picture-strip.h"
 
-#include "ui/stage/elector-vignette.h"
+#include "ui/widgets/elector-vignette.h"
 #include "elector-wrap.h"
 #include "helpers.h"
 

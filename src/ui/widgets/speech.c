@@ -3,7 +3,7 @@
 #include "speech.h"
 
 #include "helpers.h"
-#include "ui/compat.h"
+#include "ui/widgets/compat.h"
 
 #include <string.h>
 

@@ -4,13 +4,13 @@
 
 #include "../ui-fixture.h"
 
-#include "ui/assignment/assignment-pages.h"
-#include "ui/assignment/window-assignment.h"
-#include "ui/code/elector-code-text.h"
-#include "ui/stage/elector-node-disc.h"
+#include "ui/views/assignment/assignment-pages.h"
+#include "ui/window/window-assignment.h"
+#include "ui/views/code/elector-code-text.h"
+#include "ui/views/stage/elector-node-disc.h"
 #include "ui/widgets/elector-view.h"
 #include "ui/widgets/helpers.h"
-#include "ui/window-editor.h"
+#include "ui/window/window-editor.h"
 
 #include <glib/gstdio.h>
 

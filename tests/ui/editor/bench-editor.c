@@ -3,7 +3,7 @@
 /* The time from the last key in the editor to the first painted frame with the new run. The target is 300 ms, of which
  * the editor waits 150 ms for further keys. Each run has a crash at 1 s, and the cursor at 20 s. */
 
-#include "ui/code/elector-code-view.h"
+#include "ui/views/code/elector-code-view.h"
 
 #include "../ui-fixture.h"
 

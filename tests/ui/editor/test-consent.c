@@ -4,9 +4,9 @@
 
 #include "protocols/registry.h"
 #include "script/consent.h"
-#include "ui/window-editor.h"
-#include "ui/window-files.h"
-#include "ui/window-open.h"
+#include "ui/window/window-editor.h"
+#include "ui/window/window-files.h"
+#include "ui/window/window-open.h"
 
 #include "../ui-fixture.h"
 #include "session/editor-fixture.h"

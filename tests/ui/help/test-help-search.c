@@ -5,9 +5,9 @@
 #include "lessons/elector-lesson.h"
 #include "run/elector-library.h"
 #include "script/shipped/shipped.h"
-#include "ui/help/help-search.h"
-#include "ui/help/text-index.h"
-#include "ui/help/text-words.h"
+#include "ui/views/help/help-search.h"
+#include "ui/views/help/text-index.h"
+#include "ui/views/help/text-words.h"
 
 #include <glib/gi18n.h>
 #include <locale.h>

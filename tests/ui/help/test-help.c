@@ -3,10 +3,10 @@
 #include "../ui-fixture.h"
 
 #include "protocols/registry.h"
-#include "ui/compat.h"
-#include "ui/help/elector-help-window.h"
-#include "ui/help/help-render.h"
-#include "ui/simulate/elector-side-panel.h"
+#include "ui/widgets/compat.h"
+#include "ui/views/help/elector-help-window.h"
+#include "ui/views/help/help-render.h"
+#include "ui/pages/simulate/elector-side-panel.h"
 #include "ui/widgets/speech.h"
 
 #include <string.h>

@@ -8,8 +8,8 @@
 #include "scenes.h"
 
 #include "experiments/claims.h"
-#include "ui/learn/elector-lesson-bar.h"
-#include "ui/showdown/elector-showdown-page.h"
+#include "ui/views/lesson/elector-lesson-bar.h"
+#include "ui/pages/showdown/elector-showdown-page.h"
 
 #define WIDTH 1280
 #define HEIGHT 800

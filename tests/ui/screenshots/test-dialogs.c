@@ -7,14 +7,14 @@
 
 #include "script/consent.h"
 #include "size.h"
-#include "ui/learn/elector-lesson-export-dialog.h"
-#include "ui/code/elector-code-text.h"
-#include "ui/logs/elector-report-view.h"
-#include "ui/stage/elector-stage.h"
-#include "ui/stage/stage-menu.h"
-#include "ui/window-consent.h"
-#include "ui/window-editor.h"
-#include "ui/window-info.h"
+#include "ui/views/export/elector-lesson-export-dialog.h"
+#include "ui/views/code/elector-code-text.h"
+#include "ui/pages/logs/elector-report-view.h"
+#include "ui/views/stage/elector-stage.h"
+#include "ui/views/stage/stage-menu.h"
+#include "ui/window/window-consent.h"
+#include "ui/window/window-editor.h"
+#include "ui/window/window-info.h"
 
 #include <glib/gi18n.h>
 #include <locale.h>

@@ -12,10 +12,10 @@
 
 #include "lessons/elector-lesson.h"
 #include "scene/resource-scene.h"
-#include "ui/simulate/elector-simulate-page.h"
-#include "ui/simulate/elector-timeout-view.h"
-#include "ui/stage/elector-stage.h"
-#include "ui/timeline/elector-timeline.h"
+#include "ui/pages/simulate/elector-simulate-page.h"
+#include "ui/pages/simulate/elector-timeout-view.h"
+#include "ui/views/stage/elector-stage.h"
+#include "ui/views/timeline/elector-timeline.h"
 #include "ui/widgets/screen-pen.h"
 
 #include <math.h>

@@ -3,11 +3,11 @@
 #include "ui/ui-fixture.h"
 
 #include "script/shipped/shipped.h"
-#include "ui/learn/elector-learn-page.h"
-#include "ui/simulate/elector-side-panel.h"
-#include "ui/textbook/elector-exercise-figure.h"
-#include "ui/textbook/elector-exercise-page.h"
-#include "ui/textbook/exercise-print.h"
+#include "ui/pages/learn/elector-learn-page.h"
+#include "ui/pages/simulate/elector-side-panel.h"
+#include "ui/pages/textbook/elector-exercise-figure.h"
+#include "ui/pages/textbook/elector-exercise-page.h"
+#include "ui/pages/textbook/exercise-print.h"
 #include "ui/widgets/elector-presentable.h"
 #include "ui/widgets/speech.h"
 

@@ -1,6 +1,0 @@
-ui_sources += files(
-  'assignment-cards.c',
-  'assignment-pages.c',
-  'elector-coursework.c',
-  'window-assignment.c',
-)

@@ -1,0 +1,408 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "code-view-private.h"
+
+#include "script/host/spare.h"
+#include "ui/widgets/compat.h"
+#include "ui/widgets/template.h"
+
+/* The shipped listings have at most so many characters on a line. */
+#define COLUMNS 52
+#define WRITING_COLUMNS 72
+
+G_DEFINE_FINAL_TYPE (ElectorCodeView, elector_code_view, ELECTOR_TYPE_VIEW)
+
+/* The text does not scroll to an error while the user types, so it does when that ends. */
+static void
+typing_cb (ElectorCodeView *self)
+{
+  if (self->hides_error && !elector_code_text_get_typing (elector_code_view_get_text (self))
+      && elector_code_view_is_error_hidden (self))
+    elector_code_view_go_to_error (self);
+  if (self->buffer != NULL)
+    elector_code_view_keep_explained (self);
+  elector_code_view_update_hint (self);
+}
+
+/* An edit is likely once the text has the focus, and its replay should not wait for Python to start. */
+static void
+focus_cb (ElectorCodeView *self)
+{
+  if (elector_code_view_can_edit (self))
+    elector_child_prepare_python ();
+}
+
+static void
+load_text (ElectorCodeView *self, const char *text, gboolean is_python)
+{
+  elector_code_buffer_set_char_width (self->buffer, elector_code_text_measure_char (elector_code_view_get_text (self)));
+  elector_code_buffer_load (self->buffer, text, is_python);
+  gtk_adjustment_set_value (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view)), 0);
+  elector_code_text_set_typing (elector_code_view_get_text (self), FALSE);
+  self->is_at_top = self->follows = TRUE;
+}
+
+/* Whether draft, or else the listing of the protocol, is another version of the text that is shown. */
+static gboolean
+is_related (ElectorCodeView *self, ElectorDraft *draft, const ElectorProtocol *before)
+{
+  if (draft != NULL && self->draft != NULL)
+    return draft == self->draft;
+  if (draft != NULL)
+    return elector_draft_get_origin (draft, NULL) == before && before != NULL;
+  return self->draft != NULL && elector_draft_get_origin (self->draft, NULL) == self->protocol
+         && self->protocol != NULL;
+}
+
+static void
+put_text (ElectorCodeView *self, const char *text, ElectorDraft *draft, gboolean is_version, gboolean is_python)
+{
+  g_autofree char *shown = elector_code_buffer_dup_text (self->buffer);
+
+  if (g_str_equal (text, shown))
+    return;
+  elector_code_text_set_error (elector_code_view_get_text (self), -1, NULL, NULL);
+  self->is_loading = TRUE;
+  if (is_version)
+    elector_code_buffer_patch (self->buffer, text, draft == self->draft);
+  else
+    load_text (self, text, is_python);
+  self->is_loading = FALSE;
+  if (draft != self->draft)
+    elector_code_text_set_typing (elector_code_view_get_text (self), FALSE);
+}
+
+/* Shows the draft, or else the listing of the algorithm on the stage. The buffer has a listing only while the stage
+ * runs exactly its text. */
+static void
+show_text (ElectorCodeView *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  const ElectorConfig none = { 0 };
+  const ElectorConfig *config = simulation != NULL ? elector_simulation_get_state (simulation)->config : &none;
+  ElectorDraft *draft = self->editor != NULL && simulation != NULL ? elector_editor_get_draft (self->editor) : NULL;
+  const ElectorProtocol *before = self->protocol;
+  gboolean was_python = self->language == ELECTOR_LISTING_PYTHON, is_python;
+  guint first = 1, last = 0;
+  const char *text = elector_trial_view_get_shown (self->trial, &first, &last);
+  g_autoptr (ElectorListing) listing = NULL;
+
+  self->protocol = config->protocol;
+  self->rules = config->rules;
+  is_python = gtk_toggle_button_get_active (self->python) || draft != NULL
+              || (self->protocol != NULL && self->protocol->script != NULL);
+  self->language = is_python ? ELECTOR_LISTING_PYTHON : ELECTOR_LISTING_C;
+  if (self->protocol != NULL && (draft == NULL || elector_editor_is_running_text (self->editor)))
+    listing = elector_listing_new (self->protocol, self->language, self->rules);
+  if (text == NULL)
+    {
+      elector_trial_view_close (self->trial);
+      text = draft != NULL ? elector_draft_get_text (draft) : listing != NULL ? elector_listing_get_text (listing) : "";
+    }
+  elector_code_buffer_set_listing (self->buffer, listing);
+  put_text (self, text, draft, was_python && is_python && is_related (self, draft, before),
+            draft != NULL || (listing != NULL && !g_str_has_suffix (elector_listing_get_name (listing), ".c")));
+  elector_code_buffer_strike (self->buffer, first - 1, last + 1 - first);
+  self->trial_line = elector_trial_view_find_line (self->trial);
+  if (self->trial_line > 0)
+    self->follows = FALSE;
+  if (draft == NULL)
+    elector_code_text_set_typing (elector_code_view_get_text (self), FALSE);
+  g_set_object (&self->draft, draft);
+  g_array_set_size (self->lights, 0);
+  elector_code_view_update_marks (self);
+  elector_code_view_update_bar (self);
+  elector_code_view_show_pane (self, FALSE);
+  self->status_line = -1;
+  elector_code_view_keep_explained (self);
+  self->told = FALSE;
+  elector_view_queue_update (self);
+  elector_code_view_queue_warnings (self);
+}
+
+/* What was known about the lines no longer holds. */
+static void
+text_changed_cb (ElectorCodeView *self)
+{
+  g_autofree char *text = NULL;
+
+  if (self->is_loading || self->editor == NULL)
+    return;
+  text = elector_code_buffer_dup_text (self->buffer);
+  elector_code_buffer_set_listing (self->buffer, NULL);
+  g_array_set_size (self->lights, 0);
+  elector_code_text_set_error (elector_code_view_get_text (self), -1, NULL, NULL);
+  elector_code_text_set_typing (elector_code_view_get_text (self), TRUE);
+  elector_trial_view_close (self->trial);
+  elector_code_view_show_pane (self, FALSE);
+  self->is_at_top = FALSE;
+  self->follows = TRUE; /* once the typing has ended */
+  elector_editor_set_text (self->editor, text);
+  elector_code_text_reveal_cursor (elector_code_view_get_text (self));
+  elector_code_view_queue_warnings (self);
+  elector_child_prepare_python ();
+}
+
+static void
+editor_changed_cb (ElectorCodeView *self)
+{
+  if (elector_view_get_simulation (self) == NULL)
+    return;
+  g_set_object (&self->draft, elector_editor_get_draft (self->editor));
+  if (elector_code_view_get_listing (self) == NULL && elector_editor_is_running_text (self->editor))
+    show_text (self);
+  elector_code_view_update_marks (self);
+  elector_code_view_update_bar (self);
+  if (elector_code_view_is_typing (self) && !elector_editor_is_busy (self->editor))
+    elector_child_prepare_python ();
+  self->told &= elector_code_view_get_listing (self) != NULL;
+  elector_view_queue_update (self);
+}
+
+/* Goes to the same step in the other language. */
+static void
+language_changed_cb (ElectorCodeView *self)
+{
+  int line, step = -1;
+
+  if (elector_code_view_get_listing (self) == NULL)
+    return;
+  line = elector_code_buffer_get_selected (self->buffer);
+  if (line >= 0)
+    step = elector_listing_get_step (elector_code_view_get_listing (self), (guint) line);
+  show_text (self);
+  elector_code_view_select_line (self, elector_code_buffer_find_step (self->buffer, step));
+}
+
+static void
+scenario_changed_cb (ElectorCodeView *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  const ElectorConfig none = { 0 }, *config = &none;
+
+  if (simulation != NULL)
+    config = elector_scenario_get_config (elector_simulation_get_scenario (simulation));
+  elector_code_view_update_gutter (self, simulation != NULL ? elector_config_get_id (config, config->n_nodes) : 0);
+  elector_completion_set_neighbors_only (self->completion,
+                                         config->protocol != NULL && config->protocol->script != NULL
+                                             && elector_config_has_rule (config, ELECTOR_SCRIPT_RULE_NEIGHBORS_ONLY));
+  if (self->protocol != config->protocol || self->rules != config->rules)
+    show_text (self);
+}
+
+static void
+playing_changed_cb (ElectorCodeView *self, GParamSpec *pspec, ElectorSimulation *simulation)
+{
+  guint first, last;
+
+  if (elector_simulation_get_playing (simulation) && elector_trial_view_get_shown (self->trial, &first, &last) == NULL)
+    self->follows = TRUE;
+}
+
+static void
+elector_code_view_changed (ElectorView *view, ElectorSimulation *simulation)
+{
+  ElectorCodeView *self = ELECTOR_CODE_VIEW (view);
+
+  self->step = 0;
+  self->told = FALSE;
+  elector_code_runs_clear (&self->runs);
+  gtk_label_set_label (self->status_title, "");
+  gtk_label_set_label (self->status, "");
+  scenario_changed_cb (self);
+  if (simulation == NULL)
+    return;
+  g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (scenario_changed_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (simulation, "notify::playing", G_CALLBACK (playing_changed_cb), self, G_CONNECT_SWAPPED);
+}
+
+/* The text gets another size when a trial's run comes onto the stage. The trial's line must stay in view. */
+static void
+page_size_cb (ElectorCodeView *self)
+{
+  self->trial_line = self->trial != NULL ? elector_trial_view_find_line (self->trial) : 0;
+  if (self->trial_line > 0)
+    elector_view_queue_update (self);
+}
+
+/* The text could not scroll while it was unmapped. A selected line stays in view. */
+static void
+map_cb (ElectorCodeView *self)
+{
+  self->told &= elector_code_buffer_get_selected (self->buffer) >= 0;
+  elector_view_queue_update (self);
+}
+
+static void
+elector_code_view_dispose (GObject *object)
+{
+  ElectorCodeView *self = ELECTOR_CODE_VIEW (object);
+
+  if (self->editor != NULL)
+    g_signal_handlers_disconnect_by_data (self->editor, self);
+  g_clear_object (&self->editor);
+  g_clear_object (&self->draft);
+  g_clear_handle_id (&self->warning_timer, g_source_remove);
+  g_clear_handle_id (&self->speech_timer, g_source_remove);
+  g_clear_pointer (&self->warnings, g_array_unref);
+  elector_node_errors_clear (&self->errors);
+  elector_view_set_simulation (self, NULL);
+  G_OBJECT_CLASS (elector_code_view_parent_class)->dispose (object);
+  g_clear_object (&self->buffer);
+  g_clear_pointer (&self->lights, g_array_unref);
+  g_clear_pointer (&self->marks, g_byte_array_unref);
+}
+
+static void
+elector_code_view_class_init (ElectorCodeViewClass *klass)
+{
+  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
+
+  G_OBJECT_CLASS (klass)->dispose = elector_code_view_dispose;
+  ELECTOR_VIEW_CLASS (klass)->update = elector_code_view_follow_run;
+  ELECTOR_VIEW_CLASS (klass)->changed = elector_code_view_changed;
+
+  g_signal_new ("needs-room-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE,
+                0);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_BUGS_VIEW, ELECTOR_TYPE_CODE_TEXT, ELECTOR_TYPE_FIND_BAR, ELECTOR_TYPE_TRIAL_VIEW);
+  elector_view_class_set_template (widget_class, "/org/elector/Elector/elector-code-view.ui");
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorCodeView, name, status_box, python, scrolled, view, status_title,
+                         status_code, status, pane, caption, heading, change, explanation, runs_box, last_run,
+                         languages, draft_tools, changes, notice, trial, hint, try_button, warning, status_row,
+                         find_bugs, bugs, find_bar);
+  ELECTOR_BIND_CALLBACKS (widget_class, language_changed_cb, typing_cb, focus_cb);
+  elector_code_view_install_line_actions (widget_class);
+}
+
+static void
+create_buffer (ElectorCodeView *self)
+{
+  self->buffer = elector_code_buffer_new ();
+  gtk_text_view_set_buffer (self->view, GTK_TEXT_BUFFER (self->buffer));
+  g_signal_connect_object (self->buffer, "changed", G_CALLBACK (text_changed_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->buffer, "notify::cursor-position", G_CALLBACK (elector_code_view_select_cursor_line),
+                           self, G_CONNECT_SWAPPED);
+}
+
+static void
+elector_code_view_init (ElectorCodeView *self)
+{
+  g_signal_connect (self, "map", G_CALLBACK (map_cb), NULL);
+  self->follows = TRUE;
+  self->status_line = -1;
+  elector_code_runs_clear (&self->runs);
+  self->lights = g_array_new (FALSE, FALSE, sizeof (ElectorCodeLight));
+  self->marks = g_byte_array_new ();
+  gtk_widget_init_template (GTK_WIDGET (self));
+  create_buffer (self);
+  elector_find_bar_attach (self->find_bar, elector_code_view_get_text (self));
+  g_signal_connect_object (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view)), "value-changed",
+                           G_CALLBACK (elector_code_view_note_scroll), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view)), "changed",
+                           G_CALLBACK (elector_code_view_note_scroll), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view)), "notify::page-size",
+                           G_CALLBACK (page_size_cb), self, G_CONNECT_SWAPPED);
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "code.deselect", FALSE);
+  self->completion = elector_code_text_get_completion (elector_code_view_get_text (self));
+  g_signal_connect_object (self->completion, "closed", G_CALLBACK (elector_view_queue_update), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->completion, "closed", G_CALLBACK (elector_code_view_queue_warnings), self,
+                           G_CONNECT_SWAPPED);
+  elector_code_view_init_gutter (self);
+  elector_compat_own_source_view (self, self->view);
+  elector_code_view_init_warnings (self);
+  elector_code_view_init_bar (self);
+}
+
+/* Folded, it shows only the line that runs and what that does. */
+void
+elector_code_view_set_folded (ElectorCodeView *self, gboolean folded)
+{
+  gtk_widget_set_visible (GTK_WIDGET (self->status_code), folded);
+  elector_css_class_set (self->status_box, "folded", folded);
+  elector_css_class_set (self->pane, "folded", folded);
+  /* Without the listing, the explanation takes its room. */
+  gtk_widget_set_vexpand (self->pane, folded);
+  gtk_widget_set_vexpand (self->status_box, folded);
+  elector_trial_view_close (self->trial);
+  elector_code_view_update_bar (self);
+}
+
+/* Makes the Python text editable. editor must be that of the view's simulation. Call it once. */
+void
+elector_code_view_set_editor (ElectorCodeView *self, ElectorEditor *editor)
+{
+  self->editor = g_object_ref (editor);
+  g_signal_connect_object (editor, "replaced", G_CALLBACK (show_text), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (editor, "changed", G_CALLBACK (editor_changed_cb), self, G_CONNECT_SWAPPED);
+  elector_code_view_update_bar (self);
+}
+
+/* See elector_trial_view_set_slot(). */
+void
+elector_code_view_set_steps_slot (ElectorCodeView *self, AdwBin *slot)
+{
+  elector_trial_view_set_slot (self->trial, slot);
+}
+
+/* Gives the focus and all keys to the text. */
+void
+elector_code_view_start_typing (ElectorCodeView *self)
+{
+  elector_code_text_set_typing (elector_code_view_get_text (self), TRUE);
+  gtk_widget_grab_focus (GTK_WIDGET (self->view));
+}
+
+/* Undoes or redoes typing, if the text can be edited. */
+gboolean
+elector_code_view_undo (ElectorCodeView *self, gboolean redo)
+{
+  if (!elector_code_view_can_edit (self))
+    return FALSE;
+  elector_code_view_start_typing (self);
+  gtk_widget_activate_action (GTK_WIDGET (self->view), redo ? "text.redo" : "text.undo", NULL);
+  return TRUE;
+}
+
+/* Makes the cards below the text low, so that the text has nearly all the height. */
+void
+elector_code_view_set_compact (ElectorCodeView *self, gboolean compact)
+{
+  GtkWidget *hint = GTK_WIDGET (self->hint);
+
+  if (self->is_compact == compact)
+    return;
+  self->is_compact = compact;
+  self->told = FALSE;
+  elector_css_class_set (self, "compact", compact);
+  gtk_label_set_ellipsize (self->status, compact ? PANGO_ELLIPSIZE_END : PANGO_ELLIPSIZE_NONE);
+  gtk_label_set_xalign (self->hint, compact ? 1 : 0);
+  g_object_ref (hint);
+  gtk_box_remove (GTK_BOX (gtk_widget_get_parent (hint)), hint);
+  gtk_box_append (compact ? self->status_row : GTK_BOX (self->status_box), hint);
+  g_object_unref (hint);
+  elector_view_queue_update (self);
+}
+
+/* The width in which no line of a shipped listing wraps; or, while it is compact, few lines of the user's. */
+int
+elector_code_view_get_good_width (ElectorCodeView *self)
+{
+  return elector_code_text_measure_columns (elector_code_view_get_text (self),
+                                            self->is_compact ? WRITING_COLUMNS : COLUMNS);
+}
+
+/* Whether the user works on the code, so that it should get all the height that can be spared. The signal
+ * "needs-room-changed" reports a change. */
+gboolean
+elector_code_view_needs_room (ElectorCodeView *self)
+{
+  return self->needs_room;
+}
+
+/* On the very first screen, the choice of the language is left out. */
+void
+elector_code_view_set_simple (ElectorCodeView *self, gboolean simple)
+{
+  self->is_simple = simple;
+  elector_code_view_update_bar (self);
+}

@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "elector-troubles.h"
+
+#include "core/node-ids.h"
+#include "session/fault-tools.h"
+#include "ui/views/setup/elector-network-rows.h"
+#include "ui/widgets/elector-wrap.h"
+#include "ui/widgets/helpers.h"
+#include "ui/widgets/template.h"
+#include "elector-client-box.h"
+
+#include <glib/gi18n.h>
+
+struct _ElectorTroubles
+{
+  ElectorView parent_instance;
+
+  ElectorNodeId targets[2]; /* the leaders that the two buttons name, or zeros */
+  gboolean is_cramped; /* The row has wrapped since there are two leaders. */
+
+  /* Template children */
+  GtkWidget *split; /* Partition, or Heal */
+  GtkStack *faces;
+  GtkWidget *write;
+  GtkWidget *write_other;
+  GtkMenuButton *write_menu;
+  GtkWidget *quality_label;
+  GtkMenuButton *client;
+  ElectorClientBox *client_box;
+  GtkMenuButton *quality;
+};
+
+G_DEFINE_FINAL_TYPE (ElectorTroubles, elector_troubles, ELECTOR_TYPE_VIEW)
+
+/* --- Partitions and writes --- */
+
+/* Leaves the leader on the smaller side, with its next neighbors: so it can be seen what becomes of it. A controller
+ * stays on the other side. */
+static void
+partition (ElectorSimulation *simulation)
+{
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  guint n_nodes = state->config->n_nodes;
+  guint16 groups[ELECTOR_MAX_NODES] = { 0 };
+  ElectorNodeId first;
+
+  if (elector_state_find_leaders (state, &first, 1) == 0)
+    first = (ElectorNodeId) n_nodes;
+  for (guint i = 0; i < MAX (1, (n_nodes - 1) / 2); i++)
+    {
+      guint position = (elector_config_get_ring_position (state->config, first) + i) % n_nodes;
+
+      groups[elector_config_get_ring_node (state->config, position) - 1] = 1;
+    }
+  if (elector_config_has_controller (state->config))
+    groups[ELECTOR_CONTROLLER - 1] = 0;
+  elector_tools_partition (simulation, groups);
+}
+
+static void
+split_cb (ElectorTroubles *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+
+  if (gtk_widget_has_css_class (self->split, "lasts"))
+    elector_simulation_intervene (simulation, &(ElectorFault) { .kind = ELECTOR_FAULT_HEAL });
+  else
+    partition (simulation);
+}
+
+static void
+set_heals (ElectorTroubles *self, gboolean heals)
+{
+  gtk_stack_set_visible_child_name (self->faces, heals ? "heal" : "partition");
+  elector_css_class_set (self->split, "lasts", heals);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->split), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                  heals ? _("Heal") : _("Partition"), -1);
+  gtk_widget_set_tooltip_text (self->split,
+                               heals ? _("Heal the network: all nodes can reach each other again (Shift+H)")
+                                     : _("Cut the leader off from most nodes. To choose the sides, draw a line across "
+                                         "the stage, or select nodes with Ctrl+Space and press Shift+I"));
+}
+
+static void
+write_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (widget);
+  ElectorFault fault = { .kind = ELECTOR_FAULT_WRITE, .node = (ElectorNodeId) g_variant_get_uint32 (parameter) };
+
+  if (fault.node <= elector_simulation_get_state (simulation)->config->n_nodes)
+    elector_simulation_intervene (simulation, &fault);
+}
+
+static void
+write_cb (ElectorTroubles *self, GtkWidget *button)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  ElectorNodeId node = self->targets[button == self->write_other];
+
+  if (node != ELECTOR_NO_NODE || elector_state_find_leaders (elector_simulation_get_state (simulation), &node, 1) > 0)
+    gtk_widget_activate_action (GTK_WIDGET (self), "troubles.write", "u", (guint) node);
+  else
+    elector_tools_write (simulation);
+}
+
+static char *
+format_write (const ElectorState *state, guint node)
+{
+  /* Translators: a button that sends a write to the node with this id; keep it short */
+  return node != ELECTOR_NO_NODE ? g_strdup_printf (_("Write to %u"), elector_config_get_id (state->config, node))
+                                 : g_strdup (_("Write"));
+}
+
+static void
+fill_write_menu (GtkMenuButton *button, gpointer self)
+{
+  const ElectorState *state = elector_simulation_get_state (elector_view_get_simulation (self));
+  g_autoptr (GMenu) menu = g_menu_new ();
+
+  for (guint node = 1; node <= state->config->n_nodes; node++)
+    if (elector_status_leads (&state->nodes[node - 1].status))
+      {
+        g_autofree char *label = format_write (state, node);
+        g_autofree char *action = g_strdup_printf ("troubles.write(uint32 %u)", node);
+
+        g_menu_append (menu, label, action);
+      }
+  gtk_menu_button_set_menu_model (button, G_MENU_MODEL (menu));
+}
+
+static gboolean
+is_in_menu (ElectorTroubles *self)
+{
+  return gtk_widget_get_ancestor (GTK_WIDGET (self), GTK_TYPE_POPOVER) != NULL;
+}
+
+static gboolean
+has_wrapped (ElectorTroubles *self)
+{
+  return !is_in_menu (self)
+         && gtk_widget_get_height (GTK_WIDGET (self)) > 2 * gtk_widget_get_allocated_height (self->split);
+}
+
+/* Two leaders have a button each, and more have a menu. The second button takes the room of the label "Delay and Loss",
+ * because a longer row could wrap, and so move the nodes. For the same reason, a row that has wrapped has the menu. */
+static void
+update_writes (ElectorTroubles *self, const ElectorState *state)
+{
+  GtkWidget *buttons[] = { self->write, self->write_other };
+  gboolean has_pair = FALSE;
+
+  self->is_cramped = state->n_leaders == 2 && (self->is_cramped || has_wrapped (self));
+  has_pair = state->n_leaders == 2 && !self->is_cramped;
+  self->targets[0] = self->targets[1] = ELECTOR_NO_NODE;
+  if (has_pair)
+    elector_state_find_leaders (state, self->targets, 2);
+  for (guint i = 0; i < G_N_ELEMENTS (buttons); i++)
+    {
+      g_autofree char *label = format_write (state, self->targets[i]);
+
+      if (g_strcmp0 (label, gtk_button_get_label (GTK_BUTTON (buttons[i]))) != 0)
+        gtk_button_set_label (GTK_BUTTON (buttons[i]), label);
+    }
+  gtk_widget_set_visible (self->write, state->n_leaders < 2 || has_pair);
+  gtk_widget_set_visible (self->write_other, has_pair);
+  gtk_widget_set_visible (GTK_WIDGET (self->write_menu), state->n_leaders >= 2 && !has_pair);
+  gtk_widget_set_visible (self->quality_label, !has_pair || is_in_menu (self));
+}
+
+/* --- The widget --- */
+
+static void
+elector_troubles_update (ElectorView *view, ElectorSimulation *simulation)
+{
+  ElectorTroubles *self = ELECTOR_TROUBLES (view);
+  const ElectorNetwork *network = elector_simulation_get_network (simulation);
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  gboolean has_terms = (state->config->protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0;
+  ElectorRange usual = elector_scenario_get_network (elector_simulation_get_scenario (simulation))->delay;
+  double factor = usual.high > 0 ? (double) network->config.delay.high / (double) usual.high : 1;
+  gboolean whole = elector_network_is_whole (network);
+  gboolean has_stalls = FALSE;
+
+  for (guint i = 0; i < state->config->n_nodes; i++)
+    has_stalls |= state->nodes[i].stalls.duration > 0;
+  update_writes (self, state);
+  gtk_widget_set_visible (self->split, !whole || network->n_nodes > 1);
+  if (gtk_widget_has_css_class (self->split, "lasts") == whole)
+    set_heals (self, !whole);
+  /* A button looks pressed as long as its trouble lasts. */
+  elector_css_class_set (self->quality, "lasts", factor > 1.01 || network->config.loss > 0 || has_stalls);
+  elector_css_class_set (self->client, "lasts", state->client.interval > 0);
+  elector_client_box_set_has_fencing (self->client_box, has_terms || state->client.fencing);
+}
+
+/* The row may wrap while the run is paused. With a layout manager, the widget gets no size_allocate(). */
+static void
+elector_troubles_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
+{
+  ElectorTroubles *self = ELECTOR_TROUBLES (widget);
+
+  GTK_WIDGET_CLASS (elector_troubles_parent_class)->snapshot (widget, snapshot);
+  if (gtk_widget_get_visible (self->write_other) && has_wrapped (self))
+    elector_view_queue_update (self);
+}
+
+static void
+elector_troubles_class_init (ElectorTroublesClass *klass)
+{
+  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
+
+  widget_class->snapshot = elector_troubles_snapshot;
+  ELECTOR_VIEW_CLASS (klass)->update = elector_troubles_update;
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLIENT_BOX, ELECTOR_TYPE_NETWORK_ROWS, ELECTOR_TYPE_WRAP);
+  elector_view_class_set_template (klass, "/org/elector/Elector/elector-troubles.ui");
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, faces, write, client, client_box, quality,
+                         write_other, write_menu, quality_label);
+  gtk_widget_class_install_action (widget_class, "troubles.write", "u", write_action);
+  ELECTOR_BIND_CALLBACKS (widget_class, split_cb, write_cb);
+}
+
+static void
+elector_troubles_init (ElectorTroubles *self)
+{
+  gtk_widget_init_template (GTK_WIDGET (self));
+  set_heals (self, FALSE);
+  gtk_menu_button_set_create_popup_func (self->write_menu, fill_write_menu, self, NULL);
+}
+
+/* Leaves only the partition and single writes. */
+void
+elector_troubles_set_brief (ElectorTroubles *self)
+{
+  gtk_widget_set_visible (GTK_WIDGET (self->client), FALSE);
+  gtk_widget_set_visible (GTK_WIDGET (self->quality), FALSE);
+}

@@ -1,0 +1,407 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "elector-effect-view.h"
+
+#include "scene/forecast-plot.h"
+#include "ui/widgets/elector-plot.h"
+#include "ui/widgets/background-job.h"
+#include "ui/widgets/helpers.h"
+#include "ui/widgets/speech.h"
+
+#include <glib/gi18n.h>
+
+/* Some scenarios and their figures. */
+typedef struct
+{
+  char *key; /* equal for equal scenarios */
+  GPtrArray *scenarios;
+  GPtrArray *results; /* of ElectorTradeOff; only the job touches it until that is done */
+} Batch;
+
+/* The figures, or the plot. It is up to date if shown is wanted. */
+typedef struct
+{
+  Batch *wanted;
+  Batch *shown; /* or NULL */
+  ElectorBackgroundJob *job;
+} Part;
+
+typedef struct
+{
+  GtkWidget *button; /* NULL for the messages */
+  GtkWidget *icon;
+  GtkLabel *value;
+  GtkLabel *title;
+  GtkLabel *note;
+} Figure;
+
+struct _ElectorEffectView
+{
+  GtkBox parent_instance;
+
+  const ElectorProtocol *protocol;
+  Part present;
+  Part points;
+  gboolean is_asked; /* Measure was pressed for the wanted scenario. */
+
+  Figure figures[ELECTOR_N_FIGURES];
+  GtkGrid *grid;
+  GtkButton *measure;
+  GtkWidget *plot; /* owned */
+};
+
+G_DEFINE_FINAL_TYPE (ElectorEffectView, elector_effect_view, GTK_TYPE_BOX)
+
+/* --- Batches --- */
+
+/* Takes over scenarios. */
+static Batch *
+batch_new (GPtrArray *scenarios)
+{
+  Batch *self = g_rc_box_new (Batch);
+  GString *key = g_string_new (NULL);
+
+  for (guint i = 0; i < scenarios->len; i++)
+    {
+      g_autofree char *text = elector_scenario_to_data (scenarios->pdata[i]);
+
+      g_string_append_printf (key, "%p %s", (gconstpointer) elector_scenario_get_preset (scenarios->pdata[i])->preset,
+                              text);
+    }
+  *self = (Batch) { g_string_free (key, FALSE), scenarios,
+                    g_ptr_array_new_with_free_func ((GDestroyNotify) elector_trade_off_free) };
+  return self;
+}
+
+static void
+batch_clear (gpointer data)
+{
+  Batch *self = data;
+
+  g_free (self->key);
+  g_ptr_array_unref (self->scenarios);
+  g_ptr_array_unref (self->results);
+}
+
+static void
+batch_unref (gpointer self)
+{
+  g_rc_box_release_full (self, batch_clear);
+}
+
+static void
+batch_run (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *job)
+{
+  Batch *self = data;
+
+  for (guint i = 0; i < self->scenarios->len && !g_cancellable_is_cancelled (cancellable); i++)
+    g_ptr_array_add (self->results, elector_trade_off_new (self->scenarios->pdata[i], cancellable));
+}
+
+static gboolean
+is_current (const Part *part)
+{
+  return part->shown != NULL && g_str_equal (part->shown->key, part->wanted->key);
+}
+
+/* Takes over scenarios, and returns whether they are new. */
+static gboolean
+want (Part *part, GPtrArray *scenarios)
+{
+  Batch *batch = batch_new (scenarios);
+  gboolean is_new = part->wanted == NULL || !g_str_equal (batch->key, part->wanted->key);
+
+  g_clear_pointer (&part->wanted, batch_unref);
+  part->wanted = batch;
+  return is_new;
+}
+
+static void
+forget (Part *part)
+{
+  elector_background_job_abandon (&part->job);
+  g_clear_pointer (&part->wanted, batch_unref);
+  g_clear_pointer (&part->shown, batch_unref);
+}
+
+/* --- Showing --- */
+
+static const ElectorTradeOff *
+get_present (ElectorEffectView *self)
+{
+  return self->present.shown != NULL ? self->present.shown->results->pdata[0] : NULL;
+}
+
+static char *
+format_figure (const ElectorTradeOff *result, ElectorFigureKind kind)
+{
+  g_auto (ElectorFigureText) text = elector_trade_off_describe (result, kind);
+
+  return g_strconcat (text.title, text.value != NULL ? ": " : NULL, text.value, text.note != NULL ? ", " : NULL,
+                      text.note, NULL);
+}
+
+static void
+show_figure (ElectorEffectView *self, ElectorFigureKind kind)
+{
+  const Figure *figure = &self->figures[kind];
+  const ElectorTradeOff *result = get_present (self);
+  g_auto (ElectorFigureText) text = elector_trade_off_describe (result, kind);
+  g_autofree char *name = format_figure (result, kind);
+  g_autoptr (ElectorScenario) example =
+      result != NULL ? elector_trade_off_make_example (result, kind, &(ElectorTime) { 0 }) : NULL;
+  g_autofree char *tooltip =
+      g_strjoin ("\n", text.method, example != NULL ? _ ("Click to watch such a run.") : NULL, NULL);
+
+  gtk_label_set_text (figure->value, text.value != NULL ? text.value : "–");
+  gtk_label_set_text (figure->title, text.title);
+  gtk_label_set_text (figure->note, text.note != NULL ? text.note : "");
+  elector_css_class_set (figure->value, "error", text.is_bad);
+  gtk_widget_set_visible (figure->icon, example != NULL);
+  gtk_widget_set_tooltip_text (gtk_widget_get_parent (GTK_WIDGET (figure->value)), tooltip);
+  if (figure->button != NULL)
+    gtk_accessible_update_property (GTK_ACCESSIBLE (figure->button), GTK_ACCESSIBLE_PROPERTY_LABEL, name,
+                                    GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, tooltip, -1);
+}
+
+/* The id of a dot is its timeout. */
+static char *
+describe_point (const ElectorPlotPick *pick, guint64 id, gpointer user_data)
+{
+  ElectorEffectView *self = user_data;
+  const GPtrArray *points = self->points.shown->results;
+  const ElectorTradeOff *point = get_present (self);
+  g_autofree char *timeout = elector_tunable_format (&(ElectorTunable) { 0 }, (ElectorTime) id);
+  g_autofree char *failover = NULL;
+  g_auto (ElectorFigureText) elections = { 0 };
+
+  for (guint i = 0; i < points->len; i++)
+    if (((const ElectorTradeOff *) points->pdata[i])->timeout == (ElectorTime) id)
+      point = points->pdata[i];
+  failover = format_figure (point, ELECTOR_FIGURE_FAILOVER);
+  elections = elector_trade_off_describe (point, ELECTOR_FIGURE_ELECTIONS);
+  return g_strdup_printf ("%s\n%s\n%s: %s", timeout, failover, elections.title, elections.value);
+}
+
+static void
+show (ElectorEffectView *self)
+{
+  const Batch *points = self->points.shown;
+  gboolean is_done = is_current (&self->present) && is_current (&self->points);
+  ElectorPlotScene *scene = NULL;
+
+  for (ElectorFigureKind kind = 0; kind < ELECTOR_N_FIGURES; kind++)
+    show_figure (self, kind);
+  if (points != NULL && points->results->len > 0)
+    scene = elector_trade_off_plot_new (points->results, self->present.wanted->scenarios->pdata[0],
+                                        is_done ? get_present (self) : NULL);
+  elector_plot_set_scene (ELECTOR_PLOT (self->plot), scene, describe_point, self);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->plot), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                  _ ("Plot of the failover time by timeout"), -1);
+  gtk_widget_set_visible (self->plot,
+                          self->points.wanted->scenarios->len > 0 && (scene != NULL || self->protocol->script == NULL));
+  elector_css_class_set (self->grid, "outdated", self->present.shown != NULL && !is_current (&self->present));
+  elector_css_class_set (self->plot, "outdated", !is_current (&self->points));
+  gtk_widget_set_visible (GTK_WIDGET (self->measure), self->protocol->script != NULL && !is_done);
+  gtk_button_set_label (self->measure, self->is_asked ? _ ("Stop Measuring") : C_ ("button", "Measure"));
+}
+
+/* --- Measuring --- */
+
+static void proceed (ElectorEffectView *self);
+
+static void
+speak (ElectorEffectView *self)
+{
+  g_auto (GStrv) figures = g_new0 (char *, ELECTOR_N_FIGURES + 1);
+  g_autofree char *text = NULL;
+
+  for (ElectorFigureKind kind = 0; kind < ELECTOR_N_FIGURES; kind++)
+    figures[kind] = format_figure (get_present (self), kind);
+  text = g_strjoinv ("; ", figures);
+  elector_speech_say (self, text);
+}
+
+static void
+take (ElectorEffectView *self, Part *part, Batch *batch)
+{
+  g_clear_pointer (&part->shown, batch_unref);
+  part->shown = g_rc_box_acquire (batch);
+  proceed (self);
+}
+
+static void
+present_done_cb (gpointer owner, gpointer batch)
+{
+  ElectorEffectView *self = owner;
+
+  take (self, &self->present, batch);
+  if (is_current (&self->present))
+    speak (self);
+}
+
+static void
+points_done_cb (gpointer owner, gpointer batch)
+{
+  take (owner, &ELECTOR_EFFECT_VIEW (owner)->points, batch);
+}
+
+/* The figures come first. Their job runs to its end even if a slider has moved on, so that they follow a fast drag. */
+static void
+proceed (ElectorEffectView *self)
+{
+  Part *part = is_current (&self->present) ? &self->points : &self->present;
+  ElectorBackgroundFuncs funcs = { batch_run, NULL, part == &self->points ? points_done_cb : present_done_cb,
+                                   batch_unref };
+
+  if (self->protocol == NULL)
+    return;
+  self->is_asked &= gtk_widget_get_mapped (GTK_WIDGET (self));
+  if (self->protocol->script != NULL ? !self->is_asked : !gtk_widget_get_mapped (GTK_WIDGET (self)))
+    {
+      elector_background_job_abandon (&self->present.job);
+      elector_background_job_abandon (&self->points.job);
+    }
+  else if (part->job == NULL && !is_current (part))
+    elector_background_job_start (&part->job, &funcs, batch_new (g_ptr_array_ref (part->wanted->scenarios)), self);
+  if (gtk_widget_get_mapped (GTK_WIDGET (self)))
+    show (self);
+}
+
+void
+elector_effect_view_set_scenario (ElectorEffectView *self, ElectorScenario *scenario)
+{
+  GPtrArray *one = g_ptr_array_new_with_free_func (g_object_unref);
+
+  if (self->protocol != elector_scenario_get_config (scenario)->protocol)
+    {
+      forget (&self->present);
+      forget (&self->points);
+      self->protocol = elector_scenario_get_config (scenario)->protocol;
+    }
+  g_ptr_array_add (one, g_object_ref (scenario));
+  if (!want (&self->present, one))
+    return;
+  if (want (&self->points, elector_trade_off_list_points (scenario)))
+    elector_background_job_abandon (&self->points.job);
+  self->is_asked = FALSE;
+  proceed (self);
+}
+
+gboolean
+elector_effect_view_is_busy (ElectorEffectView *self)
+{
+  return self->present.job != NULL || self->points.job != NULL;
+}
+
+static void
+measure_cb (ElectorEffectView *self)
+{
+  self->is_asked = !self->is_asked;
+  proceed (self);
+}
+
+static void
+figure_cb (ElectorEffectView *self, GtkWidget *button)
+{
+  ElectorFigureKind kind = button == self->figures[0].button ? ELECTOR_FIGURE_FAILOVER : ELECTOR_FIGURE_ELECTIONS;
+  ElectorTime start = 0;
+  g_autoptr (ElectorScenario) example =
+      is_current (&self->present) ? elector_trade_off_make_example (get_present (self), kind, &start) : NULL;
+
+  if (example != NULL)
+    g_signal_emit_by_name (self, "show-run", example, start);
+}
+
+static void
+point_cb (ElectorEffectView *self, guint64 id)
+{
+  g_signal_emit_by_name (self, "chosen", (gint64) id);
+}
+
+/* --- The widget --- */
+
+void
+elector_effect_view_lend_plot (ElectorEffectView *self, GtkBox *box)
+{
+  GtkBox *old = GTK_BOX (gtk_widget_get_parent (self->plot));
+
+  box = box != NULL ? box : GTK_BOX (self);
+  if (box == old)
+    return;
+  gtk_box_remove (old, self->plot);
+  gtk_box_append (box, self->plot);
+}
+
+static void
+elector_effect_view_dispose (GObject *object)
+{
+  ElectorEffectView *self = ELECTOR_EFFECT_VIEW (object);
+
+  self->protocol = NULL;
+  forget (&self->present);
+  forget (&self->points);
+  g_clear_object (&self->plot);
+  G_OBJECT_CLASS (elector_effect_view_parent_class)->dispose (object);
+}
+
+static void
+elector_effect_view_class_init (ElectorEffectViewClass *klass)
+{
+  G_OBJECT_CLASS (klass)->dispose = elector_effect_view_dispose;
+  g_signal_new ("show-run", ELECTOR_TYPE_EFFECT_VIEW, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 2,
+                ELECTOR_TYPE_SCENARIO, G_TYPE_INT64);
+  g_signal_new ("chosen", ELECTOR_TYPE_EFFECT_VIEW, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
+                G_TYPE_INT64);
+}
+
+static GtkLabel *
+add_label (GtkWidget *box, const char *css_class)
+{
+  GtkWidget *label = elector_label_new (NULL, css_class);
+
+  gtk_box_append (GTK_BOX (box), label);
+  return GTK_LABEL (label);
+}
+
+static GtkWidget *
+make_figure (ElectorEffectView *self, Figure *figure, gboolean has_run)
+{
+  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
+  GtkWidget *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 4);
+
+  figure->value = add_label (box, "figure");
+  figure->title = add_label (line, "caption");
+  figure->icon = g_object_new (GTK_TYPE_IMAGE, "icon-name", "media-playback-start-symbolic", "pixel-size", 10,
+                               "accessible-role", GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL);
+  gtk_box_append (GTK_BOX (line), figure->icon);
+  gtk_box_append (GTK_BOX (box), line);
+  figure->note = add_label (box, "caption");
+  if (!has_run)
+    return box;
+  figure->button = g_object_new (GTK_TYPE_BUTTON, "child", box, "has-frame", FALSE, NULL);
+  g_signal_connect_swapped (figure->button, "clicked", G_CALLBACK (figure_cb), self);
+  return figure->button;
+}
+
+static void
+elector_effect_view_init (ElectorEffectView *self)
+{
+  static const int columns[] = { 0, 6, 15, 20 };
+
+  self->grid = g_object_new (GTK_TYPE_GRID, "column-homogeneous", TRUE, NULL);
+  self->measure = GTK_BUTTON (gtk_button_new_with_label (C_ ("button", "Measure")));
+  self->plot = g_object_ref_sink (g_object_new (ELECTOR_TYPE_PLOT, NULL));
+  for (ElectorFigureKind kind = 0; kind < ELECTOR_N_FIGURES; kind++)
+    gtk_grid_attach (self->grid, make_figure (self, &self->figures[kind], kind != ELECTOR_FIGURE_MESSAGES),
+                     columns[kind], 0, columns[kind + 1] - columns[kind], 1);
+  gtk_orientable_set_orientation (GTK_ORIENTABLE (self), GTK_ORIENTATION_VERTICAL);
+  gtk_widget_add_css_class (GTK_WIDGET (self), "effect");
+  gtk_box_append (GTK_BOX (self), GTK_WIDGET (self->grid));
+  gtk_box_append (GTK_BOX (self), GTK_WIDGET (self->measure));
+  gtk_box_append (GTK_BOX (self), self->plot);
+  g_signal_connect_swapped (self->measure, "clicked", G_CALLBACK (measure_cb), self);
+  g_signal_connect_object (self->plot, "activated", G_CALLBACK (point_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_after (self, "map", G_CALLBACK (proceed), NULL);
+  g_signal_connect_after (self, "unmap", G_CALLBACK (proceed), NULL);
+}
