@@ -178,6 +178,7 @@ test_accepted (void)
       "primary + secondary + secondary", "primary 1, secondary 2" },
     { "2 data, 1 hidden", "2 data, priority 0", "2 data 1 Priority 0 member", "2 data, 1xpriority 0",
       "data 2, priority-0 1" },
+    { "1 data, 2 hidden", "primary 2x hidden", "primary 2 hidden members" },
     { "Site A: 2 data | Site B: 2 data | Site C: 1 arbiter", "2+2+arbiter", "2 Data + 2 data + arbiter",
       "2x data + 2x data + arbiter", "2 members + 2 nodes + arbiter", "PS|SS|A" },
     { "Primary: 2 data | Arbiter: 1 arbiter", "Primary: 2 | Arbiter: 1 arbiter", "Primary=2+Arbiter=arbiter" },

@@ -152,11 +152,12 @@ split_at_counts (const ElectorSystemPreset *preset, char *entry)
 
 /* Whether it is clear which name each count belongs to. That is so if the entry has a count at exactly one of its ends.
  * With a name at both ends, each count must fit the name after it: "arbiter 2 data" and "primary 2 secondaries" are
- * clear, but "data 2 arbiter" is not. A count other than 1 fits a plural, and the role that a bare number has. */
+ * clear, but "data 2 arbiter" is not. A count other than 1 fits a plural, and the role that a bare number has. Counts
+ * that are all attached, as in "arbiter 2x hidden", are clear too. */
 static gboolean
-has_clear_counts (const ElectorSystemPreset *preset, char **words, guint last)
+has_clear_counts (const ElectorSystemPreset *preset, const char *entry, char **words, guint last)
 {
-  gboolean has_outer_names = *words[0] != '\0' && *words[last] != '\0';
+  gboolean must_fit = *words[0] != '\0' && *words[last] != '\0' && matches ("[ x×*]\\d+ ", entry);
 
   if (*words[0] == '\0' && *words[last] == '\0')
     return last == 2;
@@ -165,7 +166,7 @@ has_clear_counts (const ElectorSystemPreset *preset, char **words, guint last)
       gboolean fits =
           g_str_equal (words[i - 1], "1") || is_plural (preset, words[i]) || find_role (preset, words[i]) <= 0;
 
-      if ((i < last && *words[i] == '\0') || (has_outer_names && (!fits || is_plural (preset, words[0]))))
+      if ((i < last && *words[i] == '\0') || (must_fit && (!fits || is_plural (preset, words[0]))))
         return FALSE;
     }
   return TRUE;
@@ -179,7 +180,7 @@ parse_entry (const ElectorSystemPreset *preset, char *entry, GArray *items, GErr
   guint last = g_strv_length (words) - 1;
   Form form = *words[last] == '\0' ? FORM_COUNT_LAST : FORM_COUNT_FIRST;
 
-  if (!has_clear_counts (preset, words, last))
+  if (!has_clear_counts (preset, entry, words, last))
     return refuse_text (preset, entry, _ ("it is unclear which role a number counts"), error);
   if (form == FORM_COUNT_FIRST && *words[0] != '\0' && !add_item (preset, words[0], NULL, FORM_NAME, items, error))
     return FALSE;
