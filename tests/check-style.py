@@ -7,6 +7,7 @@ each function below.
 """
 
 import os
+import posixpath
 import re
 import subprocess
 import sys
@@ -30,6 +31,10 @@ ROWS = [
     {'ui', 'cli'},
 ]
 ARROWS = {folder: {folder}.union(*ROWS[:i]) for i, row in enumerate(ROWS) for folder in row}
+
+# The layers of src/ui, from the bottom up. Each view and each page has a folder of its own in its layer.
+UI_LAYERS = ['widgets', 'views', 'pages', 'window']
+UI_FOLDER = re.compile(r'src/(ui/(?:widgets|views/[^/]+|pages/[^/]+|window))/')
 
 GUI_HEADER = re.compile(r'(gtk|gdk|gsk|gtksourceview)/|(adwaita|libadwaita|adw|adw-.*)\.h$')
 
@@ -94,6 +99,12 @@ class File:
             return token if keep_strings else token[0] + ' ' * (len(token) - 2) + token[-1]
         return TOKEN.sub(blank, self.text)
 
+    def includes(self):
+        """(line, opening bracket or quotation mark, path) of each include."""
+        for number, line in enumerate(self.code(keep_strings=True).split('\n'), 1):
+            if match := INCLUDE.match(line):
+                yield number, *match.groups()
+
 
 def collect(root):
     """All files that some rule is about, sorted. Build folders, hidden ones and foreign code are left out."""
@@ -153,10 +164,50 @@ def check_includes(file, siblings, report):
     if file.top == 'src' and file.folder is not None and file.folder not in ARROWS:
         report(file.path, 1, f'src/{file.folder} is not a folder of the design')
         return
-    for number, line in enumerate(file.code(keep_strings=True).split('\n'), 1):
-        match = INCLUDE.match(line)
-        if match:
-            check_include(file, number, match.group(1), match.group(2), siblings, report)
+    for number, bracket, target in file.includes():
+        check_include(file, number, bracket, target, siblings, report)
+
+
+def list_ui_includes(files, report):
+    """(path, line, folder, other folder) of each include between two folders of src/ui."""
+    for file in files:
+        if not (file.is_c and file.path.startswith('src/ui/')):
+            continue
+        own = UI_FOLDER.match(file.path)
+        if not own:
+            report(file.path, 1, 'is in no layer of src/ui: move it to widgets, views/NAME, pages/NAME or window')
+            continue
+        for number, _bracket, target in file.includes():
+            other = UI_FOLDER.match(posixpath.normpath('src/' + target))
+            if other and other[1] != own[1]:
+                yield file.path, number, own[1], other[1]
+
+
+def find_path(arrows, start, end):
+    """The folders on a shortest path between two folders, or None."""
+    paths = [[start]]
+    for path in paths:
+        if path[-1] == end:
+            return path
+        paths += [[*path, folder] for folder in sorted(arrows.get(path[-1], set()) - {known[-1] for known in paths})]
+    return None
+
+
+def check_ui_layers(files, report):
+    """No include between the folders of src/ui points to a higher layer, joins two pages, or closes a cycle."""
+    allowed, arrows = [], {}
+    for path, number, own, other in list_ui_includes(files, report):
+        own_layer, other_layer = own.split('/')[1], other.split('/')[1]
+        if UI_LAYERS.index(other_layer) > UI_LAYERS.index(own_layer):
+            report(path, number, f'{own} may not include {other}, which is in a higher layer')
+        elif own_layer == other_layer == 'pages':
+            report(path, number, f'{own} may not include another page: move what they share to ui/views')
+        else:
+            allowed.append((path, number, own, other))
+            arrows.setdefault(own, set()).add(other)
+    for path, number, own, other in allowed:
+        if way_back := find_path(arrows, other, own):
+            report(path, number, 'closes a cycle: ' + ' -> '.join([own, *way_back]))
 
 
 def check_portability(file, siblings, report):
@@ -350,6 +401,7 @@ def check(root):
             check_pragma_once(file, report)
             if file.top == 'src':
                 check_public_names(file, report)
+    check_ui_layers(files, report)
     check_type_names(files, report)
     check_potfiles(root, files, report)
     check_scenario_strings(root, report)

@@ -71,7 +71,7 @@ GOOD = {
     'src/core/elector-thing.h': GOOD_HEADER,
     'src/core/elector-thing.c': GOOD_SOURCE,
     'src/core/words.c': SPDX + 'const char *word = N_ ("word");\n',
-    'src/ui/window.c': SPDX + '#include <gtk/gtk.h>\n#include "scene/layout.h"\n#include "run/run.h"\n',
+    'src/ui/window/window.c': SPDX + '#include <gtk/gtk.h>\n#include "scene/layout.h"\n#include "run/run.h"\n',
     'src/ui/window.ui': '<property name="title" translatable="yes">Title</property>\n',
     'tests/ui/test-window.c': SPDX + '#include <adwaita.h>\n#include "ui/window.h"\n',
     'po/POTFILES.in': '# in order\nsrc/core/words.c\nsrc/ui/window.ui\n',
@@ -165,11 +165,46 @@ class CheckStyle(unittest.TestCase):
         allowed['platform'] = ''
         for folder, targets in allowed.items():
             for target in allowed:
-                change = {f'src/{folder}/a.c': source(f'#include "{target}/platform.h"\n')}
+                path = 'src/ui/window/a.c' if folder == 'ui' else f'src/{folder}/a.c'
+                change = {path: source(f'#include "{target}/platform.h"\n')}
                 if target in ['platform', *targets.split()]:
                     self.assert_good(change)
                 else:
-                    self.assert_broken(change, (f'src/{folder}/a.c:3', f'may not include {target}'))
+                    self.assert_broken(change, (f'{path}:3', f'may not include {target}'))
+
+    def test_ui_layers(self):
+        allowed = {
+            'widgets': 'widgets',
+            'views/code': 'widgets views/code views/stage',
+            'views/stage': 'widgets views/code views/stage',
+            'pages/lab': 'widgets views/code views/stage pages/lab',
+            'pages/learn': 'widgets views/code views/stage pages/learn',
+            'window': 'widgets views/code views/stage pages/lab pages/learn window',
+        }
+        for folder, targets in allowed.items():
+            for target in allowed:
+                change = {f'src/ui/{folder}/a.c': source(f'#include "ui/{target}/b.h"\n')}
+                if target in targets.split():
+                    self.assert_good(change)
+                else:
+                    self.assert_broken(change, (f'src/ui/{folder}/a.c:3', 'may not include'))
+
+    def test_other_spellings_of_an_upward_include(self):
+        for target in '<ui/window/b.h>', '"ui/widgets/../window/b.h"', '"../window/b.h"', '"window/b.h"', '<window/b.h>':
+            self.assert_broken({'src/ui/widgets/a.h': header(f'#include {target}\n')}, ('src/ui/widgets/a.h:4', 'window'))
+
+    def test_ui_cycles(self):
+        def link(*pairs):
+            return {f'src/ui/views/{own}/{other}.c': source(f'#include "ui/views/{other}/x.h"\n') for own, other in pairs}
+
+        self.assert_good(link('ab', 'bc', 'ac'))
+        self.assert_broken(link('ab', 'bc', 'ca', 'da'),
+                           ('src/ui/views/a/b.c:3', 'cycle: ui/views/a -> ui/views/b -> ui/views/c -> ui/views/a'),
+                           ('src/ui/views/b/c.c:3', 'cycle'), ('src/ui/views/c/a.c:3', 'cycle'))
+
+    def test_outside_the_ui_layers(self):
+        for path in 'src/ui/a.c', 'src/ui/pages/a.c', 'src/ui/stage/a.c':
+            self.assert_broken({path: source('')}, (path + ':1', 'no layer'))
 
     def test_portability(self):
         for line, words in [
@@ -187,7 +222,7 @@ class CheckStyle(unittest.TestCase):
             ('char *path = realpath (name, NULL);', 'realpath()'),
         ]:
             with self.subTest(line):
-                self.assert_broken({'src/ui/a.c': source(line + '\n')}, ('src/ui/a.c:3', words))
+                self.assert_broken({'src/ui/window/a.c': source(line + '\n')}, ('src/ui/window/a.c:3', words))
                 self.assert_good({'tests/ui/a.c': source(line + '\n')})
         self.assert_good({'src/platform/posix/a.c': source('#define _GNU_SOURCE\n#include <unistd.h>\n#ifdef __s390__\n')})
         self.assert_good({'src/core/a.c': source('#include "platform/platform.h"\n#include <stdio.h>\n'
