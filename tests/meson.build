@@ -4,8 +4,8 @@
 # 2. the first tier that runs it: "quick" (up to about three seconds, and no further packages), "ci" or "release";
 # 3. if it runs under the sanitizers, the first tier that does so: "sanitized-ci" or "sanitized-release".
 #
-# CI runs a slow C test only once, so one that is "sanitized-ci" is "release". Of the tests that drive elector-cli, only
-# those of bad input are "sanitized-ci".
+# CI runs a slow test only once, so one that is "sanitized-ci" is "release", unless it leaves out cases under the
+# sanitizers. Of the tests that drive elector-cli, only those of bad input are "sanitized-ci".
 #
 # A failing random test prints its seed and the one command that repeats it.
 test_inc = include_directories('.')

@@ -36,7 +36,7 @@ test('shards', python,
   args: [files('test-shards.py'), elector_cli],
   env: shards_env,
   protocol: 'tap',
-  suite: ['experiments', 'ci', 'sanitized-ci'],
+  suite: ['experiments', 'release', 'sanitized-ci'],
   timeout: test_timeout,
 )
 

@@ -17,8 +17,8 @@ foreach name, tiers : {
 endforeach
 
 foreach name, tiers : {
-  'downloads': ['ci', 'sanitized-ci'],
-  'gradebooks': ['ci', 'sanitized-ci'],
+  'downloads': ['release', 'sanitized-ci'],
+  'gradebooks': ['release', 'sanitized-ci'],
   'resume': ['ci', 'sanitized-release'],
   'identity': ['ci', 'sanitized-release'],
   'random-classes': ['ci'],

@@ -1,7 +1,7 @@
 subdir('host')
 
 foreach name, tiers : {
-  'script': ['ci', 'sanitized-ci'],
+  'script': ['release', 'sanitized-ci'],
   'script-captions': ['ci'],
   'script-logs': ['ci', 'sanitized-release'],
   'script-ordinary-code': ['ci'],

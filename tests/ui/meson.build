@@ -40,7 +40,7 @@ foreach name, tiers : {
   'preset-settings': ['quick', 'sanitized-ci'],
   'question-view': ['release', 'sanitized-ci'],
   'setup': ['ci'],
-  'setup-panel': ['ci'],
+  'setup-panel': ['release', 'sanitized-ci'],
   'showdown-numbers': ['ci'],
   'showdown-page': ['ci'],
   'slides-dialog': ['quick', 'sanitized-ci'],
