@@ -229,6 +229,13 @@ class Experiments(Case):
         self.assertIn('✓ At most one leader per term',
                       ask(f"run {listings}/raft_election.py -f '3s crash leader' -u 3010ms"))
 
+    def test_term_zero_gets_no_tick(self):
+        with tempfile.TemporaryDirectory() as folder:
+            program = Path(folder, 'constant.py')
+            program.write_text('class Node:\n    def start(self):\n'
+                               '        self.disk.term, self.disk.voted_for, self.leader = 0, 1, 1\n')
+            self.assertIn('No node has led after term 0', ask(f'run {shlex.quote(str(program))} -u 1s'))
+
     def test_all_rows_have_one_length(self):
         line = "experiment --runs 3 --preset=etcd --set election-timeout=1000,5000 -f '0s loss 100%'"
         [length] = {row['p50_us'] for row in json.loads(ask(f'{line} --json'))}

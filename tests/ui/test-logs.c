@@ -378,6 +378,17 @@ play_incident (void)
   return window;
 }
 
+static void
+test_failed_replay (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  g_autoptr (GError) error = g_error_new_literal (G_IO_ERROR, G_IO_ERROR_FAILED, "Too many members");
+
+  g_signal_emit_by_name (elector_window_show_page (window, "logs"), "failed", error);
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), error->message));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* What has happened cannot be changed, nor saved as a run; and it ends where the incident ends. */
 static void
 test_recorded (void)
@@ -432,6 +443,7 @@ main (int argc, char **argv)
   g_test_add_func ("/logs/cancel", test_cancel);
   g_test_add_func ("/logs/many-incidents", test_many_incidents);
   g_test_add_func ("/logs/examples", test_examples);
+  g_test_add_func ("/logs/failed-replay", test_failed_replay);
   g_test_add_func ("/logs/recorded", test_recorded);
   g_test_add_func ("/logs/more-nodes", test_more_nodes);
   return g_test_run ();
