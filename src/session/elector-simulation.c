@@ -48,6 +48,8 @@ monotonic_clock (gpointer user_data)
   return g_get_monotonic_time ();
 }
 
+static ElectorClock default_clock = monotonic_clock;
+
 static gint64
 manual_clock (gpointer user_data)
 {
@@ -200,7 +202,7 @@ elector_simulation_init (ElectorSimulation *self)
 {
   self->nodes = g_list_store_new (ELECTOR_TYPE_NODE);
   self->speed = 1.0;
-  self->clock = monotonic_clock;
+  self->clock = default_clock;
   self->stop = ELECTOR_NEVER;
 }
 
@@ -891,11 +893,19 @@ elector_simulation_stir (ElectorSimulation *self)
     elector_simulation_set_low_power (self, FALSE);
 }
 
+/* For tests: the clock of the simulations that are made from now on, or NULL for real time. It gets no user data, and
+ * any thread may read it. Call this while no other thread runs. */
+void
+elector_simulation_set_default_clock (ElectorClock clock)
+{
+  default_clock = clock != NULL ? clock : monotonic_clock;
+}
+
 /* For tests: another source of real time. */
 void
 elector_simulation_set_clock (ElectorSimulation *self, ElectorClock clock, gpointer user_data)
 {
-  self->clock = clock != NULL ? clock : monotonic_clock;
+  self->clock = clock != NULL ? clock : default_clock;
   self->clock_data = user_data;
   rebase (self);
 }

@@ -58,6 +58,7 @@ gboolean elector_simulation_get_low_power (ElectorSimulation *self);
 void elector_simulation_set_low_power (ElectorSimulation *self, gboolean low_power);
 void elector_simulation_set_dozes (ElectorSimulation *self, gboolean dozes);
 void elector_simulation_stir (ElectorSimulation *self);
+void elector_simulation_set_default_clock (ElectorClock clock);
 void elector_simulation_set_clock (ElectorSimulation *self, ElectorClock clock, gpointer user_data);
 void elector_simulation_update (ElectorSimulation *self);
 void elector_simulation_tick (ElectorSimulation *self);

@@ -73,6 +73,7 @@ int
 main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
+  elector_simulation_set_default_clock (NULL);
   for (int motion = TRUE; motion >= FALSE; motion--)
     {
       bench ("[run]\nnodes=5\n[faults]\n1=500ms crash 5\n", 2, 0.1, motion);

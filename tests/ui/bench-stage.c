@@ -116,6 +116,7 @@ int
 main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
+  elector_simulation_set_default_clock (NULL);
   g_object_set (gtk_settings_get_default (), "gtk-enable-animations", TRUE, NULL);
   for (guint n_down = 0; n_down < 50; n_down += 29)
     for (const char *const *algorithm = (const char *[]) { "bully", "raft", "ring", "lease", "kraft", NULL }; *algorithm != NULL; algorithm++)

@@ -103,6 +103,7 @@ int
 main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
+  elector_simulation_set_default_clock (NULL);
   bench ("[run]\nnodes=5\n", 0);
   bench ("[run]\nnodes=5\n[faults]\n1=800ms crash 5\n", 1200 * ELECTOR_MSEC);
   bench ("[run]\nalgorithm=raft\n[faults]\n1=3599s partition 1,5|2,3,4\n", 3600 * ELECTOR_SEC);

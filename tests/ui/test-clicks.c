@@ -303,6 +303,8 @@ main (int argc, char *argv[])
       return 0;
     }
   ui_fixture_init (&argc, &argv);
+  if (g_getenv ("ELECTOR_TEST_ACTIONS") != NULL)
+    elector_simulation_set_default_clock (NULL); /* The campaign clicks while the run moves in real time. */
   g_test_add ("/clicks/resting-on-answer", Fixture, NULL, set_up, test_resting_on_answer, tear_down);
   g_test_add ("/clicks/resting-on-node", Fixture, NULL, set_up, test_resting_on_node, tear_down);
   g_test_add ("/clicks/layout-during-click", Fixture, NULL, set_up, test_layout_during_click, tear_down);

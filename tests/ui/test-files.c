@@ -448,7 +448,7 @@ test_lesson_in_hall (void)
   time = elector_simulation_get_time (simulation);
   g_assert_cmpint (time, >, 0);
   ui_fixture_act (window, "win.present");
-  ui_fixture_wait_frame (GTK_WIDGET (window));
+  ui_fixture_play_frame (simulation, GTK_WIDGET (window));
   g_assert_cmpint (elector_simulation_get_time (simulation), ==, time);
   for (guint i = 0; i < 3; i++)
     go_on (window);

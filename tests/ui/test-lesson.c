@@ -66,12 +66,6 @@ get_focus (Fixture *self)
   return gtk_root_get_focus (GTK_ROOT (self->window));
 }
 
-static gint64
-stopped_clock (gpointer user_data)
-{
-  return 0;
-}
-
 /* Time goes on until what the step waits for has happened. */
 static void
 pass (Fixture *self)
@@ -84,15 +78,11 @@ pass (Fixture *self)
 static void
 activate (GtkWidget *widget)
 {
-  ElectorSimulation *simulation = ui_fixture_get_simulation (ELECTOR_WINDOW (gtk_widget_get_root (widget)));
-
-  elector_simulation_set_clock (simulation, stopped_clock, NULL); /* On a slow machine the step would be over. */
   if (GTK_IS_BUTTON (widget))
     g_signal_emit_by_name (widget, "clicked");
   else
     g_assert_true (gtk_widget_activate (widget));
   ui_fixture_iterate ();
-  elector_simulation_set_clock (simulation, NULL, NULL);
 }
 
 /* Activates what has the focus, as Enter does. */
@@ -641,7 +631,6 @@ test_quiet (void)
   gtk_window_set_default_size (GTK_WINDOW (window), 1280, 800);
   for (int i = 0; i < 12; i++) /* until the row has room for all controls */
     ui_fixture_wait_frame (GTK_WIDGET (window));
-  elector_simulation_set_clock (self.simulation, stopped_clock, NULL);
   g_settings_reset (elector_settings_get (), "lessons");
   start (&self, "bully-step-by-step");
   self.bar = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_LESSON_BAR);

@@ -23,12 +23,6 @@ typedef struct
   GPtrArray *slides; /* those at rest that Page Down has left; NULL if they are not noted */
 } Fixture;
 
-static gint64
-stopped_clock (gpointer user_data)
-{
-  return 0;
-}
-
 /* Waits until the panes and the fonts have their sizes. */
 static void
 settle (Fixture *self)
@@ -48,7 +42,6 @@ open_window (Fixture *self, int width, int height)
   self->page = ui_fixture_get_child (self->window, "simulate");
   self->bar = ui_fixture_find (self->window, ELECTOR_TYPE_LESSON_BAR);
   self->player = elector_lesson_bar_get_player (ELECTOR_LESSON_BAR (self->bar));
-  elector_simulation_set_clock (self->simulation, stopped_clock, NULL);
 }
 
 static char *

@@ -57,6 +57,15 @@ choose (guint n)
   return (guint) g_rand_int_range (chance, 0, (gint32) n);
 }
 
+/* Advances whenever it is read, so runs play and long searches yield, but no sooner on a slow machine. */
+static gint64
+read_busy_clock (gpointer unused)
+{
+  static int n_readings; /* atomic */
+
+  return (g_atomic_int_add (&n_readings, 1) + 1) * 2 * G_TIME_SPAN_MILLISECOND;
+}
+
 /* Often there is no time for a frame between two actions. While a run plays there is always something to be done: this
  * must not wait for the end of it. */
 static void
@@ -1024,6 +1033,7 @@ main (int argc, char **argv)
   int status;
 
   ui_fixture_init (&argc, &argv);
+  elector_simulation_set_default_clock (read_busy_clock);
   folder = g_dir_make_tmp ("elector-user.XXXXXX", NULL);
   g_test_add_func ("/rules", test_rules); /* first, because the other user changes the settings */
   g_test_add_func ("/sliders", test_sliders);

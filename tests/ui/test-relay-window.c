@@ -32,12 +32,6 @@ test_timers (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
-static gboolean
-is_paused (gpointer simulation)
-{
-  return !elector_simulation_get_playing (simulation);
-}
-
 /* The cursor stops at the failure. The banner shows it for as long as the cursor is there. */
 static void
 test_failure (void)
@@ -51,7 +45,7 @@ test_failure (void)
       elector_simulation_seek_time (simulation, 9990 * ELECTOR_MSEC);
       g_assert_false (gtk_revealer_get_reveal_child (banner));
       g_object_set (simulation, "pace", is_paced ? 4.0 : 0.0, "playing", TRUE, NULL);
-      ui_fixture_wait_until (is_paused, simulation);
+      ui_fixture_play_to_pause (simulation, GTK_WIDGET (window));
       g_assert_cmpint (elector_simulation_get_time (simulation), ==, 10 * ELECTOR_SEC);
       g_assert_true (gtk_revealer_get_reveal_child (banner));
     }

@@ -43,13 +43,6 @@ toggle (void)
   ui_fixture_act (elector_window_get_page (window), "simulate.setup");
 }
 
-/* Playing then moves nothing. */
-static gint64
-stand_still (gpointer unused)
-{
-  return 1;
-}
-
 static void
 open_panel (gpointer unused, gconstpointer scenario)
 {
@@ -58,7 +51,6 @@ open_panel (gpointer unused, gconstpointer scenario)
   window = ui_fixture_open_window ();
   simulation = ui_fixture_get_simulation (window);
   state = elector_simulation_get_state (simulation);
-  elector_simulation_set_clock (simulation, stand_still, NULL);
   elector_window_show_scenario (window, elector_simulation_get_scenario (source), 0, FALSE);
   g_assert_null (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SETUP_PANEL));
   toggle ();

@@ -463,7 +463,7 @@ test_log_grid (void)
   /* The first write moves no node, neither while the run plays nor when it pauses. */
   elector_simulation_set_playing (self->simulation, TRUE);
   g_assert_true (run_fixture_intervene (self->simulation, "write 1"));
-  ui_fixture_wait_frame (self->stage);
+  ui_fixture_play_frame (self->simulation, self->stage);
   g_assert_true (is_at (self, 2, before));
   elector_simulation_seek_time (self->simulation, 2 * ELECTOR_SEC);
   ui_fixture_wait_frame (self->stage);

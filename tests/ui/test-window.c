@@ -967,12 +967,6 @@ test_steady_controls (void)
   g_settings_reset (elector_settings_get (), "window-height");
 }
 
-static gboolean
-is_paused (gpointer simulation)
-{
-  return !elector_simulation_get_playing (simulation);
-}
-
 /* The end of a scenario is announced only on the page that shows it. */
 static void
 test_end_toast (void)
@@ -991,18 +985,11 @@ test_end_toast (void)
       elector_window_show_page (window, pages[i]);
       ui_fixture_wait_frame (GTK_WIDGET (window));
       elector_simulation_set_playing (simulation, TRUE);
-      ui_fixture_wait_until (is_paused, simulation);
+      ui_fixture_play_to_pause (simulation, GTK_WIDGET (window));
       toast = ui_fixture_find_label (GTK_WIDGET (window), "End of the scenario. Press Resume to keep running.");
       g_assert_cmpint (toast != NULL, ==, g_str_equal (pages[i], "simulate"));
       ui_fixture_close (GTK_WINDOW (window));
     }
-}
-
-/* With it, the run ahead is never cut short by a slow machine. */
-static gint64
-stopped_clock (gpointer user_data)
-{
-  return 0;
 }
 
 /* In presentation mode the next file waits at its start, below its title. */
@@ -1018,7 +1005,6 @@ test_next_file (void)
                                                         "split-vote.elector", NULL);
   g_autoptr (GListModel) controllers = gtk_widget_observe_controllers (GTK_WIDGET (window));
 
-  elector_simulation_set_clock (simulation, stopped_clock, NULL);
   elector_window_open (window, (GFile *[]) { first, second }, 2);
   ui_fixture_act (window, "win.present");
   g_assert_cmpstr (gtk_label_get_label (title), ==, "The leader crashes");

@@ -25,6 +25,21 @@
 #define MAX_EARLY_FRAMES 100
 #define MAX_ITERATIONS 1000
 
+/* How far the clock advances for one frame. */
+#define FRAME_MSEC 20
+#define MAX_PLAYED_FRAMES 3000
+
+/* --- The clock --- */
+
+static int clock_msec = 1; /* atomic */
+
+/* The real time of all simulations. It stands still, so that a run is at the same point on a slow machine. */
+static gint64
+read_clock (gpointer unused)
+{
+  return g_atomic_int_get (&clock_msec) * G_TIME_SPAN_MILLISECOND;
+}
+
 /* --- Setting up --- */
 
 static gboolean painted_early; /* the last frame, or one since painted_early was set to FALSE */
@@ -107,13 +122,14 @@ load_style (void)
   gtk_icon_theme_add_resource_path (gtk_icon_theme_get_for_display (display), "/org/elector/Elector/icons");
 }
 
-/* As main() does it, but without animations, which would have to be waited for. */
+/* As main() does it, but without animations, which would have to be waited for, and with the fixture's clock. */
 void
 ui_fixture_init (int *argc, char ***argv)
 {
   g_log_set_writer_func (write_log_cb, NULL, NULL);
   gtk_test_init (argc, argv);
   log_others = g_log_set_default_handler (log_cb, NULL);
+  elector_simulation_set_default_clock (read_clock);
   elector_shipped_register ();
   adw_init ();
   gtk_source_init ();
@@ -204,6 +220,26 @@ ui_fixture_wait_frame (GtkWidget *widget)
     }
   g_signal_handler_disconnect (clock, handler);
   ui_fixture_iterate ();
+}
+
+/* Advances the clock by one frame, and waits until widget shows where the simulation then is. */
+void
+ui_fixture_play_frame (ElectorSimulation *simulation, GtkWidget *widget)
+{
+  g_atomic_int_add (&clock_msec, FRAME_MSEC);
+  elector_simulation_update (simulation);
+  ui_fixture_wait_frame (widget);
+}
+
+/* Plays frames until the simulation pauses by itself. */
+void
+ui_fixture_play_to_pause (ElectorSimulation *simulation, GtkWidget *widget)
+{
+  for (guint i = 0; elector_simulation_get_playing (simulation); i++)
+    {
+      g_assert_cmpuint (i, <, MAX_PLAYED_FRAMES);
+      ui_fixture_play_frame (simulation, widget);
+    }
 }
 
 /* Waits until the outlook at the cursor is known, and a frame of widget has shown it. */

@@ -14,6 +14,10 @@ gboolean ui_fixture_matches (const char *const *patterns, const char *message);
 guint ui_fixture_count_unallocated (void);
 void ui_fixture_ignore_warnings (const char *const *patterns);
 
+/* The clock of all simulations stands still, except in these two. */
+void ui_fixture_play_frame (ElectorSimulation *simulation, GtkWidget *widget);
+void ui_fixture_play_to_pause (ElectorSimulation *simulation, GtkWidget *widget);
+
 void ui_fixture_wait_until (gboolean (*condition) (gpointer), gpointer data);
 void ui_fixture_wait_frame (GtkWidget *widget);
 void ui_fixture_wait_outlook (ElectorSimulation *simulation, GtkWidget *widget);

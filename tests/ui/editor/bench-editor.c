@@ -107,6 +107,7 @@ main (int argc, char **argv)
   gboolean is_fast = TRUE;
 
   ui_fixture_init (&argc, &argv);
+  elector_simulation_set_default_clock (NULL);
   for (guint i = 0; i < G_N_ELEMENTS (algorithms); i++)
     is_fast &= measure (algorithms[i]) <= TARGET_MSEC;
   return is_fast ? EXIT_SUCCESS : EXIT_FAILURE;

@@ -317,7 +317,7 @@ test_logs_and_diagram (Fixture *self, gconstpointer data)
   elector_simulation_seek_time (self->simulation, 3 * ELECTOR_SEC);
   elector_simulation_set_playing (self->simulation, TRUE);
   for (guint i = 0; i < 3; i++)
-    ui_fixture_wait_frame (stage);
+    ui_fixture_play_frame (self->simulation, stage);
   g_assert_cmpint (gtk_widget_get_width (grid), ==, width);
   settle (self);
   g_assert_cmpint (gtk_widget_get_width (grid), ==, width);
