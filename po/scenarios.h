@@ -2162,7 +2162,9 @@ N_("election-timeout must be at least 5 times heartbeat-interval")
 /* Translators: because of [refusal 2] in the preset etcd */
 N_("election-timeout must be at most 50000")
 /* Translators: because of [limit 1] in the preset etcd */
-N_("A transfer takes three message delays. On loopback, real stops took 1 to 10 ms.")
+N_("A transfer takes three message delays. On loopback, real stops took 1 to 10 ms. The model transfers "
+   "leadership to a follower that has just replied, but etcd picks the follower that has been connected "
+   "longest. When that follower was frozen, a real transfer failed, and a successor came after 8 s.")
 /* Translators: title of [preset] in the preset kafka-partition */
 N_("Kafka partition")
 /* Translators: summary of [preset] in the preset kafka-partition */
