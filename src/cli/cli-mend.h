@@ -2,7 +2,9 @@
 
 /* Respells the arguments of a command: it mends typing slips, replaces declared synonyms, and moves words to where they
  * belong. It never drops a word or a value, and supplies nothing but the time of a fault that needs one. A word that it
- * does not know stays, so the command is refused again, and cli-correct.c suggests nothing. */
+ * does not know stays, so the command is refused again, and cli-correct.c suggests nothing.
+ *
+ * It goes no further, because a command that is merely similar would answer another question. */
 
 #pragma once
 

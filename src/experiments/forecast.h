@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* What a cluster survives: the outcome of each usual failure, and the pauses that its leader outlasts. The command
- * line, the Lab and the advice of the log diagnosis all ask here. Results do not depend on the number of threads. */
+ * line, the Lab and the advice of the log diagnosis all ask here. Results do not depend on the number of threads.
+ *
+ * Runs end early, so the outlook checks whether the state at the end of the worst run of each row will last. */
 
 #pragma once
 

@@ -3,7 +3,10 @@
 /* A web page that plays, for a lesson or a run: one file that needs no network.
  *
  * Its document has the texts and a still of each step, which is all that remains without scripts. The player
- * (web/player.js, which also declares the types of its data) unpacks a recording of every step in both forms. */
+ * (web/player.js, which also declares the types of its data) unpacks a recording of every step in both forms.
+ *
+ * A page is a recording so that no algorithm, layout or feedback text has to exist in JavaScript too. Each frame is
+ * stored as its difference from the frame before. */
 
 #pragma once
 

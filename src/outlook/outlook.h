@@ -4,7 +4,11 @@
  *
  * The state is measured, not deduced: forks of the world play on (trial.h), and their elections and accepted writes are
  * counted (measurement.h). The reason comes from their events, and from what the algorithm needs (needs.h). Each remedy
- * has been tried by the same measure (remedy.h). */
+ * has been tried by the same measure (remedy.h).
+ *
+ * Work is counted in events, so the result does not depend on the machine. After only crashes and partitions, one
+ * future decides the state. With loss, late messages, cut links, frequent stalls or a skewed clock, three futures
+ * do. */
 
 #pragma once
 

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The user's actions in a run, copied so that any thread can repeat them with other settings. */
+/* The user's actions in a run, copied so that any thread can repeat them with other settings.
+ *
+ * A repeated action has plain node ids, so saved runs need no roles. A remedy of the outlook does not follow the
+ * leader, because it was tried with the actions on their original nodes. */
 
 #pragma once
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Scenarios that begin as a preset, or that take a product's settings. All errors are ELECTOR_ERROR. */
+/* Scenarios that begin as a preset, or that take a product's settings. All errors are ELECTOR_ERROR.
+ *
+ * A saved file holds the resulting parameters, so a correction of a preset's formula changes no saved run. */
 
 #pragma once
 

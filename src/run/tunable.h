@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* A number of a scenario that a slider can set: a parameter of the algorithm, or a setting of the preset. Durations are
- * in microseconds, and other numbers in millionths. */
+ * in microseconds, and other numbers in millionths.
+ *
+ * Sliders, fields and the plot all set a value as text, so they all get the product's refusals. */
 
 #pragma once
 

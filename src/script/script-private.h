@@ -3,7 +3,11 @@
 /* What the files of this folder share. script.c creates scripts, script-protocol.c fills in their ElectorProtocol, and
  * script-step.c is its step(). For a step that is not in the cache, request.c writes the request and transition.c turns
  * the reply into effects. stateful.c asks the programs that keep their state. stand-in.c makes the copy of a script
- * that trials use. */
+ * that trials use.
+ *
+ * A node stores only the number of its state's text (text-table.h), so its state is a few plain bytes. The cache holds
+ * a random timeout as its range, from which each use draws again. If a step reads the seed or the clock, that value is
+ * a part of the cache key. */
 
 #pragma once
 

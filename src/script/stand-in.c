@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* The stand-in of a script, which takes the steps of trials. It borrows the description and the table of texts, and has
- * its own child, cache, input histories, names and failure. All of these are kept for the next trials. */
+ * its own child, cache, input histories, names and failure. All of these are kept for the next trials.
+ *
+ * A trial can therefore neither delay nor change the run. */
 
 #include "script/script-private.h"
 

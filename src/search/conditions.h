@@ -52,7 +52,8 @@ typedef struct
   char *unchecked;     /* likewise, what was not */
 } ElectorBugReport;
 
-/* The run of a finding, as a test for other versions of the program. */
+/* The run of a finding, as a test for other versions of the program. The search itself replays it, so the two cannot
+ * disagree. Its verdict replaces the outlook, which would say that a cluster with one stranded node works. */
 typedef struct
 {
   ElectorScenario *run; /* owned; NULL if there is no test */

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* One run of an algorithm in a search. It keeps no trace, can be forked at any time, and stops at the first violation.
- */
+ *
+ * An execution checks the safety properties itself. The plan's monitor checks what depends on time. */
 
 #pragma once
 

@@ -5,7 +5,10 @@
  *
  * A walk chooses moves, each of which is a few steps with one aim: a node campaigns among a bare majority, a leader
  * replicates to one follower, a node gets old messages. A message that no move asks for stays in flight, often for
- * several terms. Each walk draws its own weights for the moves (swarm testing; Groce et al., 2012). */
+ * several terms. Each walk draws its own weights for the moves (swarm testing; Groce et al., 2012).
+ *
+ * Each step is a fault, like "fire 2 election" or "deliver 2>1 VOTE". A walk is therefore an ordinary scenario, which
+ * the shrinker shortens like any other. */
 
 #pragma once
 

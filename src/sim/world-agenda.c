@@ -5,7 +5,10 @@
  *
  * The end of a fault undoes that fault alone. So while one lasts, the agenda also holds those that overlap with it: a
  * node stays down, and a link stays cut, until the last of them has ended. Partitions and isolations are layers, and
- * the groups are what the remaining layers make in their order. */
+ * the groups are what the remaining layers make in their order.
+ *
+ * Only the world resolves roles, because an intervention or another seed changes who leads. The search and the model
+ * checker copy each resolved fault from ElectorWorld.applied, so they never see a role or a duration. */
 
 #include "base/intern.h"
 #include "sim/world-private.h"

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What has become of each write in an algorithm with a log: what its client was told, and what the logs hold. */
+/* What has become of each write in an algorithm with a log: what its client was told, and what the logs hold.
+ *
+ * This adds no record to the trace, so saved runs and JSON do not depend on it. */
 
 #pragma once
 

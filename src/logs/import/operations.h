@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What was done to a cluster on purpose: members are started, restarted, added and removed. */
+/* What was done to a cluster on purpose: members are started, restarted, added and removed.
+ *
+ * This gives the number of voters over time, and the planned absences, during which errors about a member are
+ * routine. */
 
 #pragma once
 
