@@ -54,7 +54,9 @@ typedef struct
   const Product *product;
   GString *text;
   GString *meant;
-  gboolean is_sloppy; /* The text may be refused. */
+  gboolean is_sloppy;     /* The text may be refused. */
+  guint ends_in_one;      /* bit i: a 1 has followed the name of role i */
+  gboolean resembles_ids; /* "voter 1 | voter 2" may be refused too. */
 } Writer;
 
 static guint
@@ -77,6 +79,8 @@ write_item (Writer *self, guint role, guint n, gboolean counts_last, gboolean ne
 
   if (g_rand_boolean (self->rand))
     *name = g_ascii_toupper (*name);
+  self->resembles_ids |= counts_last && n == 2 && (self->ends_in_one >> role & 1) != 0;
+  self->ends_in_one |= counts_last && n == 1 ? 1U << role : 0;
   if (n == 1 && !needs_count && g_rand_boolean (self->rand))
     g_string_append (self->text, name);
   else if (counts_last)
@@ -157,7 +161,7 @@ test_random (void)
       write_layout (&writer);
       found = read_members (writer.product->preset, text->str, &error);
       g_assert_true ((found == NULL) == (error != NULL));
-      if (found != NULL ? !g_str_equal (found, meant->str) : !writer.is_sloppy)
+      if (found != NULL ? !g_str_equal (found, meant->str) : !writer.is_sloppy && !writer.resembles_ids)
         g_error ("seed %u: “%s” means “%s”, but gives: %s", seed, text->str, meant->str,
                  error != NULL ? error->message : found);
     }
@@ -178,10 +182,11 @@ test_accepted (void)
       "primary + secondary + secondary", "primary 1, secondary 2" },
     { "2 data, 1 hidden", "2 data, priority 0", "2 data 1 Priority 0 member", "2 data, 1xpriority 0",
       "data 2, priority-0 1" },
-    { "1 data, 2 hidden", "primary 2x hidden", "primary 2 hidden members" },
+    { "1 data, 2 hidden", "primary 2x hidden", "P 2 hidden", "primary 2 hidden members" },
     { "Site A: 2 data | Site B: 2 data | Site C: 1 arbiter", "2+2+arbiter", "2 Data + 2 data + arbiter",
-      "2x data + 2x data + arbiter", "2 members + 2 nodes + arbiter", "PS|SS|A" },
+      "2x data + 2x data + arbiter", "2 members + 2 nodes + arbiter", "PS|SS|A", "PS+SS+A", "2+2+arbiter;" },
     { "Primary: 2 data | Arbiter: 1 arbiter", "Primary: 2 | Arbiter: 1 arbiter", "Primary=2+Arbiter=arbiter" },
+    { "Primary, Frankfurt: 2 data | SA / Rio: 1 data" },
     { "1: 2 data | 2nd floor: 1 data | Node 3: 1 data", "1: 2 | 2nd floor: 1 | Node 3: 1" },
   };
 
@@ -202,10 +207,11 @@ test_refused (void)
   /* A part of the message, and texts that get it. */
   static const char *const cases[][8] = {
     { "which role a number counts", "data 2 arbiter", "2 data 1", "2 data arbiter 1", "2 2 1", "arbiters 2 data" },
-    { "an id or a count", "1,2,3", "secondary 1, secondary 2", "A: node 1 | B: node 2", "data,2,arbiter,1" },
+    { "an id or a count", "1,2,3", "secondary 1, secondary 2", "A: node 1 | B: node 2", "data,2,arbiter,1",
+      "primary + secondary 1 + secondary 2" },
     { "is missing", "primary and secondaries", "2 data, arbiters" },
-    { "only the name of a site", "2 data, West: 1 data", "2 data West: 1", "2 data, arbiter: 1", "2 | arbiter=1",
-      "East: 2, West: 1" },
+    { "only the name of a site", "2 data, West: 1 data", "2 data West: 1", "2 data/West: 1", "2 data, arbiter: 1",
+      "2 | arbiter=1", "East: 2, West: 1" },
     { "members or sites", "East: 2 data + arbiter + West: 2 data" },
     { "has no role", "2 hidden secondaries", "2 PSA", "data2" },
     { "2.5", "2.5 data", "data 2.5" },

@@ -22,7 +22,8 @@
 
 typedef enum
 {
-  FORM_NAME,        /* "arbiter", or one letter of "PSA" */
+  FORM_NAME,        /* "arbiter" or "A" */
+  FORM_LETTER,      /* one of the letters of "PSA" */
   FORM_COUNT,       /* "2" */
   FORM_COUNT_FIRST, /* "2 data" */
   FORM_COUNT_LAST,  /* "data 2" */
@@ -35,6 +36,7 @@ typedef struct
   guint n;
   Form form;
   gboolean names_role;        /* unlike "2" and "2 nodes" */
+  gboolean may_be_id;         /* "voter 2", unlike "voters 2" */
   char stem[STEM_LENGTH + 1]; /* tells the names of one role apart, like "primary" and "secondary" */
 } Item;
 
@@ -73,6 +75,8 @@ has_same_name (const Item *one, const Item *other)
 static gboolean
 parse_letters (const ElectorSystemPreset *preset, const char *word, GArray *items)
 {
+  Form form = strlen (word) > 1 ? FORM_LETTER : FORM_NAME;
+
   for (; *word != '\0'; word += 1 + strspn (word + 1, "- "))
     {
       guint role = 0;
@@ -83,7 +87,7 @@ parse_letters (const ElectorSystemPreset *preset, const char *word, GArray *item
         role++;
       if (role == preset->n_roles)
         return FALSE;
-      g_array_append_vals (items, &(Item) { role, 1, FORM_NAME, TRUE }, 1);
+      g_array_append_vals (items, &(Item) { role, 1, form, TRUE }, 1);
     }
   return TRUE;
 }
@@ -125,6 +129,7 @@ add_item (const ElectorSystemPreset *preset, const char *name, const char *count
     return FALSE;
   item.role = (guint) role;
   item.n = (guint) n;
+  item.may_be_id = item.form == FORM_COUNT_LAST && !is_plural (preset, name);
   g_strlcpy (item.stem, item.names_role ? name : preset->roles[0].id, sizeof item.stem);
   g_array_append_val (items, item);
   return TRUE;
@@ -157,7 +162,8 @@ split_at_counts (const ElectorSystemPreset *preset, char *entry)
 static gboolean
 has_clear_counts (const ElectorSystemPreset *preset, const char *entry, char **words, guint last)
 {
-  gboolean must_fit = *words[0] != '\0' && *words[last] != '\0' && matches ("[ x×*]\\d+ ", entry);
+  gboolean must_fit =
+      *words[0] != '\0' && find_role (preset, words[0]) >= 0 && *words[last] != '\0' && matches ("[ x×*]\\d+ ", entry);
 
   if (*words[0] == '\0' && *words[last] == '\0')
     return last == 2;
@@ -224,6 +230,28 @@ may_have_ids (const char *list, const GArray *items)
 
 /* --- Reading sites --- */
 
+typedef enum
+{
+  SITES_ONE,
+  SITES_BY_PLUS,
+  SITES_BY_BAR, /* or by semicolons */
+} Separation;
+
+/* Whether the sites seem to number their members, as in "voter 1 | voter 2". */
+static gboolean
+numbers_members (const GArray *items)
+{
+  for (guint i = 0; i < items->len; i++)
+    for (guint k = 0; k < i; k++)
+      {
+        const Item *first = &g_array_index (items, Item, k), *second = &g_array_index (items, Item, i);
+
+        if (first->may_be_id && second->may_be_id && first->n == 1 && second->n == 2 && has_same_name (first, second))
+          return TRUE;
+      }
+  return FALSE;
+}
+
 /* Returns what follows the name of a site, or all of a text without one. */
 static const char *
 skip_site_name (const char *text)
@@ -233,20 +261,23 @@ skip_site_name (const char *text)
   return mark != NULL ? mark + 1 : text;
 }
 
-/* Whether the name of a site begins with members, as in "2 data, West: 1 data". Those would be lost. */
+/* Whether the name of a site begins with members, as in "2 data, West: 1 data". Those would be lost. A user who
+ * separates sites with bars is not likely to forget one, so "Primary, Frankfurt" and "SA / Rio" are names then. */
 static gboolean
-begins_with_members (const ElectorSystemPreset *preset, const char *name)
+begins_with_members (const ElectorSystemPreset *preset, const char *name, Separation separation)
 {
-  g_auto (GStrv) parts = g_regex_split_simple ("^(.+?(?= /|" SEPARATOR ")|\\d+ ?(?:[x×*] ?)?\\pL\\S* |\\D+ \\d+ )",
-                                               name, G_REGEX_CASELESS, 0);
+  g_auto (GStrv) parts = g_regex_split_simple (
+      "^(.+?(?= /|" SEPARATOR ")|\\d+ ?(?:[x×*] ?)?\\pL[^ /]*(?=[ /])|\\D+ \\d+ )", name, G_REGEX_CASELESS, 0);
   g_autoptr (GArray) items = g_strv_length (parts) > 1 ? parse_list (preset, parts[1], NULL) : NULL;
 
-  return items != NULL;
+  return items != NULL && (separation != SITES_BY_BAR || matches ("\\d", parts[1]) || find_role (preset, parts[1]) > 0);
 }
 
+/* Also appends the site's items to all_items. */
 static gboolean
-parse_site (ElectorDeployment *self, const char *text, gboolean is_alone, GError **error)
+parse_site (ElectorDeployment *self, const char *text, Separation separation, GArray *all_items, GError **error)
 {
+  gboolean is_alone = separation == SITES_ONE;
   const char *rest = skip_site_name (text);
   gboolean has_name = rest != text;
   g_autofree char *name = g_strstrip (g_strndup (text, has_name ? (gsize) (rest - text) - 1 : 0));
@@ -260,7 +291,7 @@ parse_site (ElectorDeployment *self, const char *text, gboolean is_alone, GError
    * "Primary: 2 | Backup: 1", because it gives the same members either way. */
   has_name &= !is_alone || role < 0 || matches ("^ ?\\d+ ?(member|node)", rest);
   list = has_name ? g_strdup (rest) : g_strdelimit (g_strdup (text), ":=", ' ');
-  if (has_name && (role > 0 || strpbrk (list, ":=") != NULL || begins_with_members (self->preset, name)))
+  if (has_name && (role > 0 || strpbrk (list, ":=") != NULL || begins_with_members (self->preset, name, separation)))
     return refuse_text (self->preset, text, _ ("only the name of a site can precede “:” or “=”, and “|” ends a site"),
                         error);
   if ((has_name || !is_alone) && !elector_sites_add (&self->sites, name, error))
@@ -268,7 +299,8 @@ parse_site (ElectorDeployment *self, const char *text, gboolean is_alone, GError
   items = parse_list (self->preset, list, error);
   if (items == NULL)
     return FALSE;
-  if (may_have_ids (list, items))
+  g_array_append_vals (all_items, items->data, items->len);
+  if (may_have_ids (list, items) || numbers_members (all_items))
     return refuse_text (self->preset, text, _ ("a number could be an id or a count"), error);
   for (guint i = 0; i < items->len; i++)
     {
@@ -281,7 +313,7 @@ parse_site (ElectorDeployment *self, const char *text, gboolean is_alone, GError
          || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("“%s” has no members"), text);
 }
 
-/* Whether two lists use one name of a role, and at least one of them counts it. */
+/* Whether two lists use one name of a role, and at least one of them counts it. "PS" and "SA" do so too. */
 static gboolean
 count_same_name (const GArray *list, const GArray *other_list)
 {
@@ -290,7 +322,8 @@ count_same_name (const GArray *list, const GArray *other_list)
       {
         const Item *one = &g_array_index (list, Item, i), *other = &g_array_index (other_list, Item, k);
 
-        if (has_same_name (one, other) && (one->form != FORM_NAME || other->form != FORM_NAME))
+        if (has_same_name (one, other)
+            && (MAX (one->form, other->form) >= FORM_COUNT || (one->form == FORM_LETTER && other->form == FORM_LETTER)))
           return TRUE;
       }
   return FALSE;
@@ -301,12 +334,12 @@ count_same_name (const GArray *list, const GArray *other_list)
 static gboolean
 plus_separates_sites (const ElectorSystemPreset *preset, const char *text)
 {
-  g_auto (GStrv) parts = g_strsplit (text, "+", -1);
+  g_auto (GStrv) parts = g_strsplit_set (text, "+|;", -1);
   g_autoptr (GArray) earlier = g_array_new (FALSE, FALSE, sizeof (Item));
 
-  if (strpbrk (text, "|;") != NULL)
+  if (matches ("[|;] ?[^|; ]", text))
     return FALSE;
-  if (matches ("(^|\\+) ?\\d+ ?(\\+|$)|\\+.*[:=]", text))
+  if (matches ("(^|\\+) ?\\d+ ?([+|;]|$)|\\+.*[:=]", text))
     return TRUE;
   for (guint i = 0; parts[i] != NULL; i++)
     {
@@ -324,19 +357,21 @@ elector_deployment_parse (ElectorDeployment *self, const ElectorSystemPreset *pr
 {
   g_autofree char *plain = elector_spelling_normalize (text);
   g_auto (GStrv) sites = NULL;
-  gboolean adds_sites = FALSE;
+  g_autoptr (GArray) items = g_array_new (FALSE, FALSE, sizeof (Item));
+  Separation separation = strpbrk (plain, "|;") != NULL ? SITES_BY_BAR : SITES_ONE;
 
   *self = (ElectorDeployment) { preset };
   if (strlen (plain) > TEXT_MAX)
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("the list has more than %d characters"), TEXT_MAX);
-  adds_sites = plus_separates_sites (preset, plain);
+  if (strchr (plain, '+') != NULL && plus_separates_sites (preset, plain))
+    separation = SITES_BY_PLUS;
 
   /* In "East: 2 + arbiter + West: 2", the arbiter could be in East, or in a site of its own. */
-  if (adds_sites && matches ("^[^:=]*+.+\\+[^+:=\\pL]*+\\pL[^+:=]*+\\+.*[:=]", plain))
+  if (separation == SITES_BY_PLUS && matches ("^[^:=]*+.+\\+[^+:=\\pL]*+\\pL[^+:=]*+\\+.*[:=]", plain))
     return refuse_text (preset, plain, _ ("“+” could separate members or sites"), error);
-  sites = g_strsplit_set (plain, adds_sites ? "+" : "|;", -1);
+  sites = g_strsplit_set (plain, separation == SITES_BY_PLUS ? "+|;" : "|;", -1);
   for (guint i = 0; sites[i] != NULL; i++)
-    if (*g_strstrip (sites[i]) != '\0' && !parse_site (self, sites[i], sites[1] == NULL, error))
+    if (*g_strstrip (sites[i]) != '\0' && !parse_site (self, sites[i], separation, items, error))
       return FALSE;
   return TRUE;
 }
