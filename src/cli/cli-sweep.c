@@ -3,6 +3,7 @@
 #include "cli/cli-sweep.h"
 
 #include "base/error.h"
+#include "base/spelling.h"
 #include "base/units.h"
 #include "experiments/forecast.h"
 #include "run/scenario-preset.h"
@@ -117,6 +118,20 @@ take_list (Sweep *self, char **slot, GError **error)
   return TRUE;
 }
 
+/* A later value of the swept setting would replace each value of the list, although the results bear their names. */
+static gboolean
+check_later_settings (const Sweep *self, GError **error)
+{
+  for (char **later = self->slot + 1; *later != NULL; later++)
+    {
+      g_autofree char *name = g_strndup (*later, strcspn (*later, "="));
+
+      if (elector_spelling_is_same_name (name, self->axis))
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("“%s” appears twice"), self->axis);
+    }
+  return TRUE;
+}
+
 static gboolean
 find_list (Sweep *self, GError **error)
 {
@@ -124,7 +139,8 @@ find_list (Sweep *self, GError **error)
       && !take_list (self, &self->options.nodes, error))
     return FALSE;
   for (char **setting = self->options.settings; setting != NULL && *setting != NULL; setting++)
-    if (is_list_of_settings (self, *setting) && !take_list (self, setting, error))
+    if (is_list_of_settings (self, *setting)
+        && !(take_list (self, setting, error) && check_later_settings (self, error)))
       return FALSE;
   return TRUE;
 }

@@ -281,7 +281,20 @@ detach_values (const GOptionEntry *options, int *argc, char ***argv)
   earlier_values = g_slist_prepend (earlier_values, *argv);
 }
 
-/* GOptionContext keeps only the last value of an option that is not a list. Synonyms share their variable. */
+/* Identifies what a value sets, and thus which earlier value it replaces. Synonyms share their variable. Returns NULL
+ * for a value that is added to a list. */
+static gconstpointer
+get_target (const GOptionEntry *option, const char *value)
+{
+  g_autofree char *typed = g_strndup (value, strcspn (value, "="));
+  g_autofree char *name = elector_spelling_normalize_name (typed);
+
+  if (g_str_equal (option->long_name, "set"))
+    return g_intern_string (name);
+  return option->arg != G_OPTION_ARG_STRING_ARRAY && option->arg != G_OPTION_ARG_FILENAME_ARRAY ? option->arg_data
+                                                                                                : NULL;
+}
+
 static void
 warn_of_repeats (const GOptionEntry *options, char **words)
 {
@@ -292,16 +305,18 @@ warn_of_repeats (const GOptionEntry *options, char **words)
       const GOptionEntry *option = elector_cli_words_find_option (options, words[i]);
       char *value = strchr (words[i], '=');
       const char *earlier = NULL;
+      gconstpointer target = NULL;
 
       if (option == NULL || option->arg == G_OPTION_ARG_NONE || (value == NULL && words[i + 1] == NULL))
         continue;
       value = value != NULL ? value + 1 : words[++i];
-      earlier = g_hash_table_lookup (values, option->arg_data);
-      if (earlier != NULL)
+      target = get_target (option, value);
+      earlier = g_hash_table_lookup (values, target);
+      if (earlier != NULL && !g_str_equal (earlier, value))
         g_printerr (_ ("Warning: --%s is given more than once, so “%s” replaces “%s”.\n"), option->long_name, value,
                     earlier);
-      if (option->arg != G_OPTION_ARG_STRING_ARRAY && option->arg != G_OPTION_ARG_FILENAME_ARRAY)
-        g_hash_table_insert (values, option->arg_data, value);
+      if (target != NULL)
+        g_hash_table_insert (values, (gpointer) target, value);
     }
 }
 

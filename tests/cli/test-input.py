@@ -233,8 +233,14 @@ class Conventions(FileCase):
         for line, warning in (('forecast mongodb --runs=1 --members=PSS --members PSA', '“PSA” replaces “PSS”'),
                               ('run -u 1s -n3 --nodes=4', '--nodes is given more than once, so “4” replaces “3”'),
                               ('run --until=1s --duration 2s', '“2s” replaces “1s”'),
-                              ('run -u 1s --set delay=1ms --set loss=1% --json --json', None)):
+                              ('run -u 1s --set delay=1ms --set Delay=2ms', '“Delay=2ms” replaces “delay=1ms”'),
+                              ('run -u 1s -u 1s --set delay=1ms --set loss=1% --json --json', None)):
             self.assert_warning(line, warning)
+
+    def test_value_after_a_sweep(self):
+        status, _, errors = call('experiment', 'raft', '--set=heartbeat=50ms,80ms', '--set=heartbeat=60ms', '--runs=1')
+        self.assertEqual(status, 2)
+        self.assertIn('“heartbeat” appears twice', errors.decode())
 
     def test_comma_before_three_digits(self):
         for values, is_unclear in ('12,500', True), ('9000,12,250', True), ('2000,5000', False), ('900ms,800ms', False):
