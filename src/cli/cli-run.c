@@ -113,14 +113,14 @@ has_branches (const char *path)
 static void
 print_shutdown_limit (ElectorScenario *scenario)
 {
-  const ElectorPresetUse *use = elector_scenario_get_preset (scenario);
+  const ElectorSystemPreset *product = elector_scenario_get_preset (scenario)->preset;
   guint n_faults;
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
   const char *limit = NULL;
 
-  for (guint i = 0; use->is_complete && limit == NULL && i < n_faults; i++)
-    if (faults[i].kind == ELECTOR_FAULT_SHUTDOWN)
-      limit = elector_preset_find_limit (use->preset, elector_loss_kind_to_id (ELECTOR_LOSS_LEADER_STOPPED),
+  for (guint i = 0; product != NULL && limit == NULL && i < n_faults; i++)
+    if (faults[i].kind == ELECTOR_FAULT_SHUTDOWN && faults[i].time <= elector_scenario_get_until (scenario))
+      limit = elector_preset_find_limit (product, elector_loss_kind_to_id (ELECTOR_LOSS_LEADER_STOPPED),
                                          &(gboolean) { FALSE });
   if (limit != NULL)
     {

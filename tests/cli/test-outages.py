@@ -220,6 +220,7 @@ class Experiments(Case):
             self.assertIn('connected longest', ' '.join(text.split()))
         [answer] = json.loads(ask("forecast etcd -n 5 -f 'pause follower' -f 'shutdown leader' --runs=1 --json"))
         self.assertIn('connected longest', answer['failures'][0]['limit'])
+        self.assertIn('longest', ask("run etcd -n 7 -f '6s pause follower' -f '7s shutdown leader' -u 9s"))
         self.assertNotIn('longest', ask("run --preset=etcd -f '4s crash leader' -u 5s"))
 
     def test_earlier_terms_count_during_an_outage(self):
