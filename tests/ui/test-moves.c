@@ -99,23 +99,25 @@ test_landmarks (void)
   g_assert_nonnull (self->message);
 }
 
-/* What never happens is not searched for without end, and one is told. */
-static void
-test_missing (void)
-{
-  g_autoptr (Fixture) self = fixture_new ("[run]\nnodes=3\n");
-
-  move (self, "moves.next", ELECTOR_LANDMARK_BREAK);
-  ui_fixture_wait_until (has_message, self);
-  g_assert_cmpstr (self->message, ==, "No violation occurs up to 60.000 s");
-  g_assert_cmpint (get_time (self), ==, ELECTOR_MOVES_LIMIT);
-}
-
 /* Every look at it says that a second has passed. */
 static gint64
 hasty_clock (gpointer user_data)
 {
   return *(gint64 *) user_data += ELECTOR_SEC;
+}
+
+/* What never happens is not searched for without end, and one is told. */
+static void
+test_missing (void)
+{
+  g_autoptr (Fixture) self = fixture_new ("[run]\nnodes=3\n");
+  static gint64 clock;
+
+  elector_simulation_set_clock (self->simulation, hasty_clock, &clock); /* The search must yield, and resume. */
+  move (self, "moves.next", ELECTOR_LANDMARK_BREAK);
+  ui_fixture_wait_until (has_message, self);
+  g_assert_cmpstr (self->message, ==, "No violation occurs up to 60.000 s");
+  g_assert_cmpint (get_time (self), ==, ELECTOR_MOVES_LIMIT);
 }
 
 /* A search gives way to whatever else is done. */
