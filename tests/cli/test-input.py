@@ -249,7 +249,7 @@ class Conventions(FileCase):
                                     'a comma separates two values' if is_unclear else None)
 
     def assert_warning(self, line, warning):
-        status, _, errors = call(*line.split())
+        status, _, errors = call(*line.split(), keeps_repeats=True)
         self.assertEqual((status, errors.count(b'Warning:')), (0, int(warning is not None)), (line, errors))
         self.assertIn(warning or '', errors.decode())
 
