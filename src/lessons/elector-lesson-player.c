@@ -4,7 +4,6 @@
 
 #include "lessons/lesson-exercise.h"
 #include "lessons/lesson-focus.h"
-#include "session/fault-tools.h"
 #include "textbook/elector-playback.h"
 
 #include <glib/gi18n-lib.h>
@@ -87,11 +86,26 @@ awaits_value (ElectorLessonPlayer *self)
   return self->value == ELECTOR_LESSON_NO_VALUE;
 }
 
+/* A fault of the lesson itself is no step of Undo. */
+static gboolean
+act (ElectorLessonPlayer *self, const ElectorFault *fault)
+{
+  gboolean has_effect;
+
+  elector_simulation_begin_step (self->simulation, FALSE);
+  has_effect = elector_simulation_intervene_here (self->simulation, fault);
+  elector_simulation_end_step (self->simulation);
+  return has_effect;
+}
+
+static void save_state (ElectorLessonPlayer *self);
+
 static void
 emit_changed (ElectorLessonPlayer *self)
 {
   if (self->busy > 0)
     return;
+  save_state (self);
   elector_lesson_player_update_focus (self);
   g_signal_emit (self, signals[CHANGED], 0);
 }
@@ -261,7 +275,7 @@ inject (ElectorLessonPlayer *self, char **acts)
   ElectorFault fault;
 
   for (guint i = 0; acts != NULL && acts[i] != NULL && self->failure == NULL; i++)
-    if (resolve_fault (self, acts[i], &fault) && !elector_simulation_intervene_here (self->simulation, &fault))
+    if (resolve_fault (self, acts[i], &fault) && !act (self, &fault))
       self->idle_act = acts[i];
 }
 
@@ -299,7 +313,7 @@ click (ElectorLessonPlayer *self, ElectorNodeId node)
   for (guint i = 0; texts[i] != NULL; i++)
     has_effect |= elector_lesson_parse_click (&fault, texts[i], elector_simulation_get_state (self->simulation)->config,
                                               node, NULL)
-                  && elector_simulation_intervene_here (self->simulation, &fault);
+                  && act (self, &fault);
   play_to_goal (self);
   self->busy--;
   return has_effect;
@@ -326,6 +340,8 @@ elector_lesson_player_get_foul (ElectorLessonPlayer *self)
   const ElectorChallenge *challenge = self->lesson->challenge;
   guint n = elector_intervention_count (get_last (self));
 
+  if (elector_simulation_get_scenario (self->simulation) != self->lesson->scenario)
+    return _("A challenge counts only with its own settings and code.");
   for (const ElectorIntervention *it = get_last (self); it != NULL; it = it->before)
     if (challenge->allowed != 0 && (challenge->allowed >> it->fault.kind & 1) == 0)
       return _("That is not allowed here.");
@@ -343,7 +359,7 @@ watch_challenge (ElectorLessonPlayer *self)
   ElectorIntervention *last = get_last (self);
 
   self->stop = ELECTOR_NEVER;
-  if (last != NULL)
+  if (last != NULL && elector_run_get_scenario (run) == self->lesson->scenario)
     {
       self->from_time = elector_intervention_find (last, 1)->fault.time;
       self->from = elector_trace_find_time (elector_run_get_trace (run), self->from_time - 1);
@@ -427,14 +443,6 @@ measure_failovers (ElectorLessonFailovers *failovers, const ElectorLessonStep *s
     }
 }
 
-/* The run is the lesson's: the user is not asked to save it, and another algorithm does not inherit its faults. */
-static void
-mark_run (ElectorLessonPlayer *self)
-{
-  elector_simulation_mark_disposable (self->simulation);
-  elector_tools_mark_lesson (elector_simulation_get_scenario (self->simulation));
-}
-
 /* Begins the step, or the challenge, where the simulation is, or anew. */
 static void
 begin_step (ElectorLessonPlayer *self, guint index)
@@ -464,7 +472,6 @@ begin_step (ElectorLessonPlayer *self, guint index)
     elector_simulation_return_to (self->simulation, self->begins[index]);
   if (step != NULL && self->failure == NULL && step->start > elector_simulation_get_time (self->simulation))
     elector_simulation_seek_time (self->simulation, step->start);
-  mark_run (self);
   note_place (self, &self->begins[index]);
   if (step != NULL)
     note_start (self, step);
@@ -510,10 +517,9 @@ release_run (ElectorLessonPlayer *self)
       run = elector_run_new (past);
       elector_run_advance (run, cursor.time);
       elector_simulation_show_run (self->simulation, run);
-      mark_run (self);
     }
   if (elector_run_get_world (run)->is_held)
-    elector_simulation_intervene_here (self->simulation, &(ElectorFault) { .kind = ELECTOR_FAULT_HOLD });
+    act (self, &(ElectorFault) { .kind = ELECTOR_FAULT_HOLD });
 }
 
 /* Leaves the step. is_intact says that its run is still there, so that one can come back to this moment of it. */
@@ -555,16 +561,18 @@ relay_cb (const ElectorFault *fault, gpointer user_data)
     }
   if (self->state == ELECTOR_LESSON_WAITING && !takes_clicks (self) && !awaits_value (self) && is_meant (self, fault))
     return elector_simulation_intervene_here (self->simulation, fault);
+  if (elector_run_is_recorded (elector_simulation_get_run (self->simulation)))
+    return FALSE; /* A textbook election takes no faults, so it does not leave the step. */
+  elector_simulation_begin_step (self->simulation, TRUE);
   if (self->state == ELECTOR_LESSON_WAITING && takes_clicks (self) && is_click)
     has_effect = click (self, fault->node);
-  else if (elector_run_is_recorded (elector_simulation_get_run (self->simulation)))
-    return FALSE; /* A textbook election takes no faults, so it does not leave the step. */
   else
     {
       wander (self, TRUE);
       has_effect = elector_simulation_intervene_here (self->simulation, fault);
       elector_simulation_set_playing (self->simulation, TRUE);
     }
+  elector_simulation_end_step (self->simulation);
   emit_changed (self);
   return has_effect;
 }
@@ -597,13 +605,12 @@ come_back (ElectorLessonPlayer *self)
       if (self->state == ELECTOR_LESSON_ASKING && self->left != ELECTOR_LESSON_ASKING)
         leave_question (self);
     }
-  mark_run (self);
   self->busy--;
 }
 
 /* --- What happens to the simulation --- */
 
-/* Something was done to the run, or there is another one: by the learner's task, or by an undo or a reset. */
+/* Something was done to the run, or there is another one: by the learner's task, or by a change or a reset. */
 static void
 run_changed (ElectorLessonPlayer *self)
 {
@@ -660,43 +667,118 @@ moved_cb (ElectorLessonPlayer *self)
     elector_lesson_player_move_focus (self);
 }
 
-/* Another scenario is none of the lesson's business. */
+/* --- The state that Undo restores --- */
+
+#define STATE_SIZE (sizeof (ElectorLessonPlayer) - G_STRUCT_OFFSET (ElectorLessonPlayer, lesson))
+#define STATE(player) G_STRUCT_MEMBER_P (player, G_STRUCT_OFFSET (ElectorLessonPlayer, lesson))
+
 static void
-scenario_cb (ElectorLessonPlayer *self)
+clear_state (ElectorLessonPlayer *self)
 {
-  if (self->busy == 0 && self->lesson != NULL)
-    elector_lesson_player_leave (self);
+  for (guint i = 0; i < ELECTOR_LESSON_STEPS_MAX; i++)
+    g_clear_object (&self->begins[i]);
+  for (guint i = 0; i < self->n_parts; i++)
+    elector_figure_part_set (&self->parts[i], NULL, 0, NULL);
+  g_free (self->failure);
+  g_free (self->recalled);
+  elector_intervention_unref (self->winning);
+  elector_intervention_unref (self->solution);
+  g_clear_object (&self->end);
+  g_clear_object (&self->left_at);
+  g_clear_object (&self->lesson);
+  memset (STATE (self), 0, STATE_SIZE);
+  self->stop = ELECTOR_NEVER;
 }
 
-/* --- The class --- */
+static void
+ref_place (ElectorBranch *place)
+{
+  if (place != NULL)
+    g_object_ref (place);
+}
+
+/* The focus still refers to the parts of other, and has to be updated before it is used. */
+static void
+copy_state (ElectorLessonPlayer *self, const ElectorLessonPlayer *other)
+{
+  clear_state (self);
+  memcpy (STATE (self), STATE (other), STATE_SIZE);
+  for (guint i = 0; i < ELECTOR_LESSON_STEPS_MAX; i++)
+    ref_place (self->begins[i]);
+  for (guint i = 0; i < self->n_parts; i++)
+    {
+      self->parts[i] = (ElectorFigurePart) { other->parts[i].label };
+      elector_figure_part_set (&self->parts[i], other->parts[i].trace, other->parts[i].position, &other->parts[i].state);
+    }
+  self->failure = g_strdup (other->failure);
+  self->recalled = g_strdup (other->recalled);
+  elector_intervention_ref (self->winning);
+  elector_intervention_ref (self->solution);
+  ref_place (self->end);
+  ref_place (self->left_at);
+  g_object_ref (self->lesson);
+}
+
+/* Puts a copy of the player into the simulation's context. */
+static void
+save_state (ElectorLessonPlayer *self)
+{
+  g_clear_object (&self->saved);
+  if (self->lesson != NULL)
+    {
+      self->saved = g_object_new (ELECTOR_TYPE_LESSON_PLAYER, NULL);
+      copy_state (ELECTOR_LESSON_PLAYER (self->saved), self);
+    }
+  if (elector_simulation_get_context (self->simulation)->lesson != self->saved)
+    g_set_object (&elector_simulation_amend_context (self->simulation)->lesson, self->saved);
+}
 
 static void
 forget_lesson (ElectorLessonPlayer *self)
 {
   if (self->lesson != NULL)
     set_speed (self, 0);
-  for (guint i = 0; i < ELECTOR_LESSON_STEPS_MAX; i++)
-    g_clear_object (&self->begins[i]);
-  for (guint i = 0; i < self->n_parts; i++)
-    elector_figure_part_set (&self->parts[i], NULL, 0, NULL);
-  self->n_parts = 0;
-  self->focus = self->step_focus = (ElectorFocus) { 0 };
-  g_clear_pointer (&self->failure, g_free);
-  g_clear_pointer (&self->recalled, g_free);
-  self->recalled_step = 0;
-  self->failovers.length = 0;
-  g_clear_pointer (&self->winning, elector_intervention_unref);
-  g_clear_pointer (&self->solution, elector_intervention_unref);
-  g_clear_object (&self->end);
-  g_clear_object (&self->left_at);
-  g_clear_object (&self->lesson);
-  self->step = self->n_reached = self->value = 0;
-  self->step_speed = 0;
-  self->told = self->right = 0;
-  self->answer = (ElectorLessonAnswer) { 0 };
-  self->stop = ELECTOR_NEVER;
+  clear_state (self);
   set_state (self, ELECTOR_LESSON_OFF);
 }
+
+/* Undo, Redo or another run has brought another state of a lesson, or none. Within one lesson the score stays, because
+ * only the first answer to a question counts. */
+static void
+follow_context (ElectorLessonPlayer *self)
+{
+  ElectorLessonPlayer *saved = ELECTOR_LESSON_PLAYER (elector_simulation_get_context (self->simulation)->lesson);
+  g_autoptr (ElectorLesson) shown = NULL; /* Views borrow from it until they hear of the change. */
+  guint32 told = self->told, right = self->right;
+
+  if (self->busy > 0 || G_OBJECT (saved) == self->saved)
+    return;
+  g_set_object (&shown, self->lesson);
+  self->busy++;
+  forget_lesson (self);
+  if (saved != NULL)
+    {
+      copy_state (self, saved);
+      self->told |= shown == self->lesson ? told : 0;
+      self->right |= shown == self->lesson ? right : 0;
+      self->speed_before = elector_simulation_get_speed (self->simulation);
+      set_speed (self, self->state == ELECTOR_LESSON_WANDERING ? 0 : self->step_speed);
+      elector_simulation_set_stop (self->simulation, self->stop);
+      set_state (self, self->state);
+    }
+  self->busy--;
+  emit_changed (self);
+}
+
+/* A lesson that has ended must be gone before the views show the next scenario. */
+static void
+scenario_cb (ElectorLessonPlayer *self)
+{
+  if (elector_simulation_get_context (self->simulation)->lesson == NULL)
+    follow_context (self);
+}
+
+/* --- The class --- */
 
 static void
 elector_lesson_player_dispose (GObject *object)
@@ -708,6 +790,8 @@ elector_lesson_player_dispose (GObject *object)
       g_signal_handlers_disconnect_by_data (self->simulation, self);
       forget_lesson (self);
     }
+  clear_state (self);
+  g_clear_object (&self->saved);
   g_clear_object (&self->simulation);
   G_OBJECT_CLASS (elector_lesson_player_parent_class)->dispose (object);
 }
@@ -735,6 +819,7 @@ elector_lesson_player_new (ElectorSimulation *simulation)
 
   self->simulation = g_object_ref (simulation);
   g_signal_connect_swapped (simulation, "moved", G_CALLBACK (moved_cb), self);
+  g_signal_connect_swapped (simulation, "context-changed", G_CALLBACK (follow_context), self);
   g_signal_connect_swapped (simulation, "notify::scenario", G_CALLBACK (scenario_cb), self);
   return self;
 }
@@ -773,7 +858,7 @@ stand_in (ElectorLessonPlayer *self)
     return;
   if (takes_clicks (self))
     click_for_learner (self);
-  else if (elector_simulation_intervene_here (self->simulation, &self->wait))
+  else if (act (self, &self->wait))
     run_step (self, elector_branch_get_position (self->begins[self->step]));
   else
     {
@@ -814,12 +899,19 @@ rush (ElectorLessonPlayer *self)
 void
 elector_lesson_player_start (ElectorLessonPlayer *self, ElectorLesson *lesson, guint step)
 {
+  g_autofree char *title = g_strdup_printf (lesson->challenge != NULL ? _("Challenge: %s") : _("Lesson: %s"),
+                                            elector_scenario_get_title (lesson->scenario));
+
   g_object_ref (lesson);
+  elector_simulation_update (self->simulation);
+  elector_simulation_begin_step (self->simulation, lesson != self->lesson);
   self->busy++;
   forget_lesson (self);
   self->lesson = lesson;
   self->speed_before = elector_simulation_get_speed (self->simulation);
-  elector_simulation_set_scenario (self->simulation, lesson->scenario);
+  elector_simulation_visit (self->simulation, elector_visit_new (ELECTOR_VISIT_LESSON, title),
+                            elector_run_new (lesson->scenario), -1);
+  elector_simulation_end_step (self->simulation);
   if (lesson->challenge != NULL && lesson->challenge->start > 0)
     elector_simulation_seek_time (self->simulation, lesson->challenge->start);
   begin_step (self, 0);
@@ -830,14 +922,16 @@ elector_lesson_player_start (ElectorLessonPlayer *self, ElectorLesson *lesson, g
   emit_changed (self);
 }
 
-/* The run stays as it is. */
+/* Ends the lesson as a step of Undo. The visit goes on, and its run stays as it is. */
 void
 elector_lesson_player_leave (ElectorLessonPlayer *self)
 {
+  g_autoptr (ElectorContext) context = elector_context_copy (elector_simulation_get_context (self->simulation));
+
   if (self->lesson == NULL)
     return;
-  forget_lesson (self);
-  emit_changed (self);
+  g_clear_object (&context->lesson);
+  elector_simulation_set_context (self->simulation, context);
 }
 
 /* Answers the question: a node, 1 or 0, a number, or a choice's value. */
@@ -928,8 +1022,11 @@ elector_lesson_player_next (ElectorLessonPlayer *self)
     {
       g_autoptr (ElectorLesson) lesson = g_object_ref (self->lesson);
 
+      /* Undo returns to the last step, whatever follows the lesson. */
+      elector_simulation_begin_step (self->simulation, TRUE);
       elector_lesson_player_leave (self);
       g_signal_emit (self, signals[FINISHED], 0, lesson);
+      elector_simulation_end_step (self->simulation);
       return;
     }
   self->busy++;
@@ -979,7 +1076,7 @@ solve_challenge (ElectorLessonPlayer *self)
   for (guint i = 0; i < solution->len; i++)
     {
       elector_simulation_seek_time (self->simulation, g_array_index (solution, ElectorFault, i).time);
-      elector_simulation_intervene_here (self->simulation, &g_array_index (solution, ElectorFault, i));
+      act (self, &g_array_index (solution, ElectorFault, i));
     }
   note_last (self, &self->solution);
   elector_simulation_set_playing (self->simulation, TRUE);

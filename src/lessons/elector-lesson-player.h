@@ -5,7 +5,9 @@
  * While the learner is asked, or is to do one given thing, time stands still. Every step begins where the one before it
  * ended: going on or back puts the run there again, byte by byte. A learner who does anything else to the run, or plays
  * past the end of a step, is wandering: the run is their own until they come back, and the step is then as they left
- * it. Another scenario in the simulation ends the lesson. */
+ * it. Other settings and edited code are wandering too.
+ *
+ * A lesson is a visit. The simulation's context holds a copy of the player, so Undo and Redo restore the step. */
 
 #pragma once
 
@@ -48,8 +50,12 @@ struct _ElectorLessonPlayer
 {
   GObject parent_instance;
 
-  /* To be read by everybody. */
-  ElectorSimulation *simulation;
+  ElectorSimulation *simulation; /* NULL in a copy */
+  gboolean is_presented;         /* to a class, so there is no score; set by the caller */
+  guint busy;                    /* it is the player itself that moves the simulation */
+  GObject *saved;                /* the last copy that it has put into the context, or NULL */
+
+  /* The state that a copy holds, from here to the end. To be read by everybody. */
   ElectorLesson *lesson; /* or NULL */
   guint step;            /* from 0 */
   ElectorLessonState state;
@@ -64,8 +70,6 @@ struct _ElectorLessonPlayer
   guint32 tried;         /* bit i: the step has ended with value i, */
   guint outcomes[ELECTOR_LESSON_CHOICES_MAX]; /* and this was measured */
   ElectorLessonFailovers failovers;
-
-  gboolean is_presented; /* to a class, so there is no score; set by the caller */
 
   ElectorLessonState left; /* while wandering: the state before, */
   ElectorBranch *left_at;  /* and the end of the step's run then */
@@ -91,7 +95,6 @@ struct _ElectorLessonPlayer
   guint from;            /* what is waited for happens behind this position, */
   ElectorTime from_time; /* and time */
   ElectorTime stop;      /* at this one, or NEVER */
-  guint busy;            /* it is the player itself that moves the simulation */
 };
 
 /* Signals: "changed" (): lesson, step or state. "finished" (lesson): its last step was left by going on. */

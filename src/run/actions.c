@@ -2,15 +2,17 @@
 
 /* Other settings elect another leader, at another time. So a permutation maps the nodes of the old run to those of the
  * new one. Before an action that concerns the leader of either run, two of its entries are swapped so that the old
- * leader maps to the new one. If nobody leads yet, the action waits, and all later ones are delayed by as much. */
+ * leader maps to the new one. If nobody leads yet, the action waits, and all later ones are delayed by as much.
+ *
+ * With another number of nodes, each node first maps to the node with its id, or to none. */
 
 #include "run/actions.h"
 
+#include "core/node-ids.h"
 #include "core/sites.h"
 
 #include <glib/gi18n-lib.h>
 
-#define EVENTS_MAX 3000000
 #define WAITING_EVENTS_MAX 100000
 #define WAITING_TIMEOUTS 20
 
@@ -18,49 +20,34 @@ typedef struct
 {
   ElectorRun *run;
   const ElectorWorld *world;
+  const ElectorConfig *before;
   GCancellable *cancellable;
   const ElectorAction *actions;
   guint n_actions;
   ElectorNodeId map[ELECTOR_MAX_NODES + 1];
 } Replay;
 
-GArray *
-elector_actions_copy (ElectorRun *run, const ElectorPlace *place)
-{
-  g_autoptr (GPtrArray) done =
-      elector_intervention_list (elector_intervention_find_before (elector_run_get_last (run), place));
-  GArray *actions = g_array_new (FALSE, FALSE, sizeof (ElectorAction));
-
-  for (guint i = 0; i < done->len; i++)
-    {
-      const ElectorIntervention *intervention = done->pdata[i];
-      ElectorAction action = { intervention->fault, intervention->leader };
-
-      g_array_append_val (actions, action);
-    }
-  return actions;
-}
-
 /* Returns FALSE if it has stopped early. */
 static gboolean
 advance (Replay *self, ElectorTime time)
 {
   do
-    if (self->world->n_events > EVENTS_MAX || g_cancellable_is_cancelled (self->cancellable))
+    if (self->world->n_events > ELECTOR_ACTIONS_EVENTS_MAX || g_cancellable_is_cancelled (self->cancellable))
       return FALSE;
   while (elector_run_step (self->run, time));
   elector_run_advance (self->run, time);
   return self->world->error == NULL;
 }
 
-/* Returns the newest leader on the side of a node, or 0. */
+/* Returns the newest leader on the side of a node, or 0. Without a node, all sides count. */
 static ElectorNodeId
 find_leader_beside (const ElectorWorld *world, ElectorNodeId node)
 {
   ElectorNodeId found = ELECTOR_NO_NODE;
 
   for (guint i = 0; i < world->config.n_nodes; i++)
-    if (elector_status_leads (&world->nodes[i].status) && world->network.groups[i] == world->network.groups[node - 1]
+    if (elector_status_leads (&world->nodes[i].status)
+        && (node == ELECTOR_NO_NODE || world->network.groups[i] == world->network.groups[node - 1])
         && (found == ELECTOR_NO_NODE || world->nodes[i].status.term >= world->nodes[found - 1].status.term))
       found = (ElectorNodeId) (i + 1);
   return found;
@@ -94,7 +81,7 @@ await_leader (Replay *self, ElectorNodeId node)
 static gboolean
 is_for_site (const Replay *self, guint index)
 {
-  const ElectorConfig *config = &self->world->config;
+  const ElectorConfig *config = self->before;
   const ElectorFault *fault = &self->actions[index].fault;
 
   if (elector_config_count_sites (config) == 0)
@@ -124,7 +111,7 @@ follow_undone (const Replay *self, guint index, const ElectorFault *repeated, El
       const ElectorFault *earlier = &self->actions[i - 1].fault;
       gboolean is_reversed = earlier->node == fault->peer && earlier->peer == fault->node;
 
-      if ((is_reversed || (earlier->node == fault->node && earlier->peer == fault->peer))
+      if (self->actions[i - 1].done != NULL && (is_reversed || (earlier->node == fault->node && earlier->peer == fault->peer))
           && elector_fault_make_undo (earlier, &self->world->network.config).kind == fault->kind)
         {
           fault->node = is_reversed ? repeated[i - 1].peer : repeated[i - 1].node;
@@ -144,66 +131,89 @@ match_leaders (Replay *self, const ElectorAction *action)
   ElectorNodeId before = self->map[action->leader];
   ElectorNodeId leader = ELECTOR_NO_NODE;
 
-  if (before == ELECTOR_NO_NODE || elector_status_leads (&self->world->nodes[before - 1].status))
+  if (action->leader == ELECTOR_NO_NODE
+      || (before != ELECTOR_NO_NODE && elector_status_leads (&self->world->nodes[before - 1].status)))
     return TRUE;
   if (strikes && find_leader_beside (self->world, before) == ELECTOR_NO_NODE)
     await_leader (self, before);
   leader = find_leader_beside (self->world, before);
   if (leader == ELECTOR_NO_NODE || (!strikes && self->map[fault->node] != leader && self->map[fault->peer] != leader))
     return !strikes;
-  for (guint node = 1; node <= self->world->config.n_nodes; node++)
+  for (guint node = 1; node <= self->before->n_nodes; node++)
     if (self->map[node] == leader)
       self->map[node] = before;
   self->map[action->leader] = leader;
   return TRUE;
 }
 
-/* groups has room for all nodes. */
-static void
-permute (const Replay *self, ElectorFault *fault, guint16 *groups)
+/* Gives a fault the nodes of the new run. Returns FALSE if one of them is gone. In a partition, added nodes join the
+ * largest group. groups has room for all nodes. */
+static gboolean
+permute (const Replay *self, const ElectorNodeId *map, ElectorFault *fault, guint16 *groups)
 {
+  gboolean fits = (fault->node == ELECTOR_NO_NODE || map[fault->node] != ELECTOR_NO_NODE)
+                  && (fault->peer == ELECTOR_NO_NODE || map[fault->peer] != ELECTOR_NO_NODE);
   guint16 moved[ELECTOR_MAX_NODES] = { 0 };
+  guint16 sizes[ELECTOR_MAX_NODES + 1] = { 0 };
+  guint16 largest = 0;
 
-  fault->node = self->map[fault->node];
-  fault->peer = self->map[fault->peer];
+  fault->node = map[fault->node];
+  fault->peer = map[fault->peer];
   if (fault->groups == NULL)
-    return;
-  elector_fault_settle_isolation (fault, &self->world->network);
+    return fits;
+  for (guint i = 0; i < self->before->n_nodes && !fault->isolates; i++)
+    if (++sizes[fault->groups[i]] > sizes[largest])
+      largest = fault->groups[i];
   for (guint i = 0; i < self->world->config.n_nodes; i++)
-    moved[self->map[i + 1] - 1] = fault->groups[i];
-  elector_groups_number (moved, self->world->config.n_nodes, groups);
+    moved[i] = largest;
+  for (guint i = 0; i < self->before->n_nodes; i++)
+    if (map[i + 1] != ELECTOR_NO_NODE)
+      moved[map[i + 1] - 1] = fault->groups[i];
+  fault->groups = moved;
+  elector_fault_settle_isolation (fault, &self->world->network);
+  elector_groups_number (fault->groups, self->world->config.n_nodes, groups);
   fault->groups = groups;
+  return fits;
 }
 
 ElectorRun *
-elector_actions_repeat (const GArray *actions, ElectorScenario *scenario, gboolean follows_leader, const char **notice,
-                        GCancellable *cancellable)
+elector_actions_repeat (GArray *actions, const ElectorConfig *before, ElectorScenario *scenario,
+                        gboolean follows_leader, const char **notice, GCancellable *cancellable)
 {
   ElectorRun *run = elector_run_new (scenario);
-  Replay self = { run, elector_run_get_world (run), cancellable, (gconstpointer) actions->data, actions->len };
+  Replay self = { run, elector_run_get_world (run), before, cancellable, (gconstpointer) actions->data, actions->len };
+  const ElectorConfig *config = &self.world->config;
   g_autofree ElectorFault *repeated = g_new0 (ElectorFault, actions->len);
+  ElectorNodeId same[ELECTOR_MAX_NODES + 1] = { 0 };
   guint16 groups[ELECTOR_MAX_NODES];
   ElectorTime delay = 0;
 
-  for (guint node = 1; node <= self.world->config.n_nodes; node++)
-    self.map[node] = (ElectorNodeId) node;
+  for (guint node = 1; node <= before->n_nodes; node++)
+    self.map[node] = same[node] = config->n_nodes == before->n_nodes
+                                      ? (ElectorNodeId) node
+                                      : elector_config_find_id (config, elector_config_get_id (before, node));
   for (guint i = 0; i < actions->len && self.world->error == NULL; i++)
     {
-      const ElectorAction *action = &self.actions[i];
+      ElectorAction *action = &g_array_index (actions, ElectorAction, i);
       gboolean has_missed = FALSE;
+      gboolean fits = TRUE;
 
       repeated[i] = action->fault;
-      if (!elector_fault_is_known_to (&action->fault, self.world->config.protocol))
+      if (action->fault.kind == ELECTOR_FAULT_NONE || !elector_fault_is_known_to (&action->fault, config->protocol))
         continue;
       if (!advance (&self, action->fault.time + delay) && self.world->error == NULL)
         *notice = _ ("The run is too long to replay with these settings, so your last actions come earlier.");
-      if (follows_leader && !follow_undone (&self, i, repeated, &repeated[i]) && !is_for_site (&self, i))
+      if (!follows_leader || !follow_undone (&self, i, repeated, &repeated[i]))
         {
-          has_missed = !match_leaders (&self, action);
-          permute (&self, &repeated[i], groups);
+          gboolean follows = follows_leader && !is_for_site (&self, i);
+
+          has_missed = follows && !match_leaders (&self, action);
+          fits = permute (&self, follows ? self.map : same, &repeated[i], groups);
         }
       delay = self.world->time - action->fault.time;
-      if (elector_run_intervene (run, &repeated[i]) && has_missed)
+      if (fits && elector_run_intervene (run, &repeated[i]))
+        action->done = elector_run_get_last (run);
+      if (action->done != NULL && has_missed)
         {
           *notice =
               _ ("No leader was elected in time, so your action on the leader has struck a node that does not lead.");

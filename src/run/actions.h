@@ -9,20 +9,22 @@
 
 #include "run/elector-run.h"
 
+/* A replay simulates at most so many events. */
+#define ELECTOR_ACTIONS_EVENTS_MAX 3000000
+
 typedef struct
 {
   ElectorFault fault;
-  ElectorNodeId leader; /* see ElectorIntervention */
+  ElectorNodeId leader;      /* see ElectorIntervention */
+  ElectorIntervention *done; /* its repetition, borrowed from the new run; NULL if it does not fit that run */
 } ElectorAction;
 
-/* Returns the ElectorAction items of the interventions before a place. */
-GArray *elector_actions_copy (ElectorRun *run, const ElectorPlace *place);
-
-/* Returns a run that has been played up to the last action. scenario has as many nodes as the run of the actions.
+/* Returns a run that has been played up to the last action, and sets the field done of each action. before has the
+ * nodes that the actions were made for. An action of the kind NONE is skipped.
  * With follows_leader, an action on the leader strikes whoever leads then; otherwise all keep their nodes and times.
  * *notice is set to a translated sentence if that has failed, and is otherwise left alone. */
-ElectorRun *elector_actions_repeat (const GArray *actions, ElectorScenario *scenario, gboolean follows_leader,
-                                    const char **notice, GCancellable *cancellable);
+ElectorRun *elector_actions_repeat (GArray *actions, const ElectorConfig *before, ElectorScenario *scenario,
+                                    gboolean follows_leader, const char **notice, GCancellable *cancellable);
 
 /* Whether a fault sets the delay, loss or duplication of messages, or stalls. */
 gboolean elector_fault_sets_conditions (const ElectorFault *fault);

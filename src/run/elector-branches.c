@@ -9,16 +9,14 @@
 
 /* The traces of the runs that are not watched may take so much. Those that were watched least lately are forgotten
  * first, and made again from their inputs when one goes there. */
-#define MEMORY_MAX (256 * 1024 * 1024)
+#define MEMORY_MAX (64 * 1024 * 1024)
 #define UNDO_MAX 100
 
-/* What undo brings back. But for their cursors, nobody changes these branches any more: whatever changes one that is
- * listed puts a copy in its place before. */
+/* What undo brings back. */
 typedef struct
 {
-  GPtrArray *branches;
-  ElectorBranch *current;
-  gboolean forked;
+  ElectorSnapshot run;
+  GObject *context; /* or NULL */
 } State;
 
 struct _ElectorBranches
@@ -31,6 +29,11 @@ struct _ElectorBranches
   int first_rank, last_rank; /* that were given */
   GQueue undo; /* what can be undone, the last first */
   GQueue redo;
+  GObject *context;     /* or NULL */
+  guint revision;       /* counts the emissions of "changed" */
+  guint n_groups;       /* that have begun and not ended */
+  gboolean starts_step; /* The next change in the group begins a step of Undo. */
+  ElectorRun *pinned;   /* keeps its trace beyond the memory limit; or NULL */
   GPtrArray *watched; /* of ElectorRun, the last one at the end */
   gsize memory; /* how much the runs may take that are not watched, in bytes */
   const char *notice; /* interned, or NULL */
@@ -172,6 +175,53 @@ add (ElectorBranches *self, GPtrArray *branches, ElectorBranch *branch)
   g_ptr_array_add (branches, branch);
 }
 
+/* --- Snapshots --- */
+
+void
+elector_snapshot_clear (ElectorSnapshot *self)
+{
+  g_clear_pointer (&self->branches, g_ptr_array_unref);
+  g_clear_object (&self->current);
+}
+
+/* self is zero or another snapshot. */
+void
+elector_snapshot_set (ElectorSnapshot *self, const ElectorSnapshot *other)
+{
+  ElectorSnapshot copy = { g_ptr_array_ref (other->branches), g_object_ref (other->current), other->forked };
+
+  elector_snapshot_clear (self);
+  *self = copy;
+}
+
+void
+elector_snapshot_take (ElectorSnapshot *self, ElectorBranches *branches)
+{
+  elector_snapshot_set (self, &(ElectorSnapshot) { branches->branches, branches->current, branches->forked });
+}
+
+ElectorScenario *
+elector_snapshot_get_scenario (const ElectorSnapshot *self)
+{
+  return elector_run_get_scenario (self->current->run);
+}
+
+/* Whether both have the very same scenario and interventions, and equal names. Cursors do not count. */
+gboolean
+elector_snapshot_equal (const ElectorSnapshot *self, const ElectorSnapshot *other)
+{
+  gboolean is_equal = self->branches->len == other->branches->len
+                      && elector_snapshot_get_scenario (self) == elector_snapshot_get_scenario (other);
+
+  for (guint i = 0; is_equal && i < self->branches->len; i++)
+    {
+      const ElectorBranch *one = self->branches->pdata[i], *two = other->branches->pdata[i];
+
+      is_equal = one->last == two->last && g_str_equal (one->name, two->name);
+    }
+  return is_equal;
+}
+
 /* --- Undo --- */
 
 static void
@@ -179,17 +229,18 @@ state_free (gpointer data)
 {
   State *state = data;
 
-  g_ptr_array_unref (state->branches);
-  g_object_unref (state->current);
+  elector_snapshot_clear (&state->run);
+  g_clear_object (&state->context);
   g_free (state);
 }
 
 static void
 push_state (ElectorBranches *self, GQueue *queue)
 {
-  State *state = g_new (State, 1);
+  State *state = g_new0 (State, 1);
 
-  *state = (State) { g_ptr_array_ref (self->branches), g_object_ref (self->current), self->forked };
+  elector_snapshot_take (&state->run, self);
+  g_set_object (&state->context, self->context);
   g_queue_push_head (queue, state);
 }
 
@@ -199,14 +250,39 @@ begin_change (ElectorBranches *self, gboolean can_undo)
 {
   guint current;
 
-  g_queue_clear_full (&self->redo, state_free);
-  if (!can_undo)
-    return;
-  push_state (self, &self->undo);
+  if (self->n_groups > 0 ? self->starts_step : can_undo)
+    {
+      g_queue_clear_full (&self->redo, state_free);
+      push_state (self, &self->undo);
+    }
+  self->starts_step = FALSE;
   if (g_queue_get_length (&self->undo) > UNDO_MAX)
     state_free (g_queue_pop_tail (&self->undo));
   if (g_ptr_array_find (self->branches, self->current, &current))
     renew (self, current);
+}
+
+/* The changes until elector_branches_end_group() are one step of Undo. Without can_undo they join the last step, and
+ * Redo stays possible. Of nested groups, the outermost decides. */
+void
+elector_branches_begin_group (ElectorBranches *self, gboolean can_undo)
+{
+  if (self->n_groups++ == 0)
+    self->starts_step = can_undo;
+}
+
+void
+elector_branches_end_group (ElectorBranches *self)
+{
+  self->n_groups--;
+}
+
+/* Joins the last two steps of Undo. */
+void
+elector_branches_merge_steps (ElectorBranches *self)
+{
+  if (g_queue_get_length (&self->undo) >= 2)
+    state_free (g_queue_pop_head (&self->undo));
 }
 
 /* --- What is kept of a tree that is left --- */
@@ -308,7 +384,8 @@ limit_memory (ElectorBranches *self)
       ElectorRun *run = self->watched->pdata[i];
 
       memory += elector_run_get_memory (run);
-      if (memory <= self->memory || i + 2 == self->watched->len)
+      if ((memory <= self->memory && i + UNDO_MAX >= self->watched->len) || i + 2 == self->watched->len
+          || run == self->pinned)
         continue;
       elector_run_rewind (run);
       g_ptr_array_remove_index (self->watched, i);
@@ -319,6 +396,7 @@ static void
 changed (ElectorBranches *self)
 {
   limit_memory (self);
+  self->revision++;
   g_signal_emit (self, changed_signal, 0);
 }
 
@@ -332,6 +410,8 @@ elector_branches_finalize (GObject *object)
   g_queue_clear_full (&self->undo, state_free);
   g_queue_clear_full (&self->redo, state_free);
   g_clear_object (&self->current);
+  g_clear_object (&self->context);
+  g_clear_object (&self->pinned);
   g_ptr_array_unref (self->branches);
   g_ptr_array_unref (self->watched);
   g_hash_table_unref (self->names);
@@ -382,6 +462,7 @@ elector_branches_new_of (GPtrArray *branches, guint current)
     }
   arrange (self, list);
   self->current = g_object_ref (branches->pdata[current]);
+  self->forked = branches->len > 1;
   limit_memory (self);
   return self;
 }
@@ -393,6 +474,42 @@ elector_branches_new (ElectorRun *run)
 
   g_ptr_array_add (branches, elector_branch_new (_("Original"), run));
   return elector_branches_new_of (branches, 0);
+}
+
+/* The same, with the cursor after all that happens at a time. A negative time is the start, before anything happens. */
+ElectorBranches *
+elector_branches_new_at (ElectorRun *run, ElectorTime time)
+{
+  ElectorBranches *self = elector_branches_new (run);
+
+  if (time < 0)
+    elector_branch_move (self->current, elector_run_get_start (run), 0);
+  else
+    elector_branch_set_cursor (self->current, (ElectorPlace) { time, ELECTOR_ALL_EVENTS }, ELECTOR_POSITION_UNKNOWN);
+  return self;
+}
+
+/* A tree of copies of the branches of a snapshot. */
+ElectorBranches *
+elector_branches_new_from_snapshot (const ElectorSnapshot *snapshot)
+{
+  g_autoptr (GPtrArray) copies = g_ptr_array_new_with_free_func (g_object_unref);
+  ElectorBranches *self;
+  guint current = 0;
+
+  for (guint i = 0; i < snapshot->branches->len; i++)
+    g_ptr_array_add (copies, elector_branch_copy (snapshot->branches->pdata[i]));
+  g_ptr_array_find (snapshot->branches, snapshot->current, &current);
+  self = elector_branches_new_of (copies, current);
+  self->forked = snapshot->forked;
+  return self;
+}
+
+/* Exempts one run from the memory limit, so that returning to it needs no replay. */
+void
+elector_branches_pin (ElectorBranches *self, ElectorRun *run)
+{
+  g_set_object (&self->pinned, run);
 }
 
 /* How much memory the runs may take that are not watched, in bytes. */
@@ -435,7 +552,34 @@ elector_branches_have_work (ElectorBranches *self)
   return self->branches->len > 1 || self->current->last != NULL;
 }
 
+/* Returns a number that grows by one with each change. A background job compares it to see if its inputs still hold. */
+guint
+elector_branches_get_revision (ElectorBranches *self)
+{
+  return self->revision;
+}
+
+/* Returns the object that each step of Undo keeps beside the branches, or NULL. Borrowed. */
+gpointer
+elector_branches_get_context (ElectorBranches *self)
+{
+  return self->context;
+}
+
 /* --- Changes --- */
+
+/* Unless is_change is set, there is neither a step of Undo nor a signal. */
+void
+elector_branches_set_context (ElectorBranches *self, gpointer context, gboolean is_change)
+{
+  if (is_change)
+    begin_change (self, TRUE);
+  g_set_object (&self->context, context);
+  if (!is_change)
+    return;
+  arrange (self, copy_list (self->branches));
+  changed (self);
+}
 
 static gboolean
 has_scenario_of (ElectorBranches *self, ElectorRun *run)
@@ -512,31 +656,18 @@ elector_branches_get_notice (ElectorBranches *self)
   return self->notice;
 }
 
-static void
-adopt (ElectorBranches *self, ElectorBranches *other, gboolean can_undo, gboolean forked)
+/* Takes a context, and the branches of another tree, which is not used any more, in the place of what there is. */
+void
+elector_branches_replace (ElectorBranches *self, ElectorBranches *other, gpointer context)
 {
-  begin_change (self, can_undo);
-  self->forked = forked;
+  begin_change (self, TRUE);
+  g_set_object (&self->context, context);
+  self->forked = other->forked;
   self->first_rank = MIN (self->first_rank, other->first_rank);
   self->last_rank = MAX (self->last_rank, other->last_rank);
   watch (self, other->current);
   arrange (self, copy_list (other->branches));
   changed (self);
-}
-
-/* Takes the branches of another tree, which is not used any more, in the place of what there is. */
-void
-elector_branches_take (ElectorBranches *self, ElectorBranches *other)
-{
-  adopt (self, other, TRUE, other->branches->len > 1);
-}
-
-/* Like elector_branches_take(), for a rerun of the same tree. The change gets an undo step of its own only if can_undo
- * is set. */
-void
-elector_branches_replace (ElectorBranches *self, ElectorBranches *other, gboolean can_undo)
-{
-  adopt (self, other, can_undo, self->forked);
 }
 
 /* An empty name changes nothing. */
@@ -593,16 +724,18 @@ exchange (ElectorBranches *self, GQueue *from, GQueue *to)
 {
   g_autoptr (GPtrArray) left = g_ptr_array_ref (self->branches);
   State *state = g_queue_pop_head (from);
+  gboolean is_same_context;
 
   if (state == NULL)
     return FALSE;
   push_state (self, to);
-  self->forked = state->forked || (self->forked && has_scenario_of (self, state->current->run));
-  watch (self, state->current);
-  arrange (self, copy_list (state->branches));
+  is_same_context = !g_set_object (&self->context, state->context);
+  self->forked = state->run.forked || (self->forked && is_same_context && has_scenario_of (self, state->run.current->run));
+  watch (self, state->run.current);
+  arrange (self, copy_list (state->run.branches));
   state_free (state);
   /* What was undone stays on the list, until it is done again. */
-  if (from == &self->undo)
+  if (from == &self->undo && is_same_context)
     keep (self, left, TRUE);
   changed (self);
   return TRUE;

@@ -130,8 +130,7 @@ elector_library_tag_to_text (const char *tag)
   return i < G_N_ELEMENTS (tags) ? _(tags[i].text) : tag;
 }
 
-/* Returns the run that a user sees first. Its leader timeouts are far apart, so that usually one node notices a crash.
- * With its seed, Raft does not elect the highest id, as if that decided there too. */
+/* Returns the run that a user sees first. Its leader timeouts are far apart, so that usually one node notices a crash. */
 ElectorScenario *
 elector_library_new_opening (void)
 {
@@ -139,6 +138,6 @@ elector_library_new_opening (void)
 
   elector_scenario_parts_init (&parts, &elector_bully, ELECTOR_STANDARD_NODES);
   parts.config.parameters[BULLY_PARAMETER_LEADER_TIMEOUT] = (ElectorRange) { 500 * ELECTOR_MSEC, 2 * ELECTOR_SEC };
-  parts.seed = 7;
+  parts.seed = ELECTOR_OPENING_SEED;
   return elector_scenario_new (&parts);
 }

@@ -119,6 +119,24 @@ elector_scenario_parts_end (ElectorScenarioParts *self, ElectorTime until)
       g_array_remove_index (self->faults, i - 1);
 }
 
+/* Gives a fault the nodes of config that have the same ids. Fails if one of them is missing. */
+static gboolean
+carry_fault_over (const ElectorScenarioParts *self, const ElectorConfig *config, ElectorFault *fault, GError **error)
+{
+  g_autofree char *text = elector_fault_format (fault, &self->config);
+  const ElectorFault old = *fault;
+
+  if (!elector_fault_parse_planned (fault, text, config, error))
+    {
+      if (old.line != 0 && self->file != NULL)
+        g_prefix_error (error, "%s:%u: “%s”: ", self->file, old.line, text);
+      return FALSE;
+    }
+  fault->n_events = old.n_events;
+  fault->line = old.line;
+  return TRUE;
+}
+
 /* Returns the faults for the nodes of config that have the same ids, or NULL if one of them is missing. */
 static GArray *
 carry_faults_over (const ElectorScenarioParts *self, const ElectorConfig *config, GError **error)
@@ -126,21 +144,25 @@ carry_faults_over (const ElectorScenarioParts *self, const ElectorConfig *config
   g_autoptr (GArray) faults = g_array_copy (self->faults);
 
   for (guint i = 0; i < faults->len; i++)
-    {
-      ElectorFault *fault = &g_array_index (faults, ElectorFault, i);
-      g_autofree char *text = elector_fault_format (fault, &self->config);
-      const ElectorFault old = *fault;
-
-      if (!elector_fault_parse_planned (fault, text, config, error))
-        {
-          if (old.line != 0 && self->file != NULL)
-            g_prefix_error (error, "%s:%u: “%s”: ", self->file, old.line, text);
-          return NULL;
-        }
-      fault->n_events = old.n_events;
-      fault->line = old.line;
-    }
+    if (!carry_fault_over (self, config, &g_array_index (faults, ElectorFault, i), error))
+      return NULL;
   return g_steal_pointer (&faults);
+}
+
+static gboolean
+has_hold (const ElectorScenarioParts *self)
+{
+  for (guint i = 0; i < self->faults->len; i++)
+    if (g_array_index (self->faults, ElectorFault, i).kind == ELECTOR_FAULT_HOLD)
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether the scenario schedules single messages and timers, as a counterexample does. */
+gboolean
+elector_scenario_has_hold (ElectorScenario *self)
+{
+  return has_hold (&self->parts);
 }
 
 /* Moves a node by as many ranks as the leader, unless it is a server. Returns FALSE if config has no such node. */
@@ -304,6 +326,35 @@ elector_scenario_parts_set_n_nodes (ElectorScenarioParts *self, guint n_nodes, G
   config.n_nodes = n_nodes;
   config.ids = NULL;
   return replace_nodes (self, &config, error);
+}
+
+/* Adds or removes nodes at the end of the ring, and never fails. A fault whose node is gone is left out. The schedule
+ * of a counterexample fits no other size, so all its faults go. An n_nodes of 0 changes nothing. */
+void
+elector_scenario_parts_resize (ElectorScenarioParts *self, guint n_nodes)
+{
+  ElectorConfig config = self->config;
+  g_autoptr (GArray) all = NULL;
+
+  if (n_nodes == 0 || n_nodes == config.n_nodes)
+    return;
+  elector_config_resize (&config, n_nodes);
+  config.names = NULL; /* there may be too few */
+  if (has_hold (self))
+    {
+      g_array_set_size (self->faults, 0);
+      self->until = ELECTOR_NEVER;
+    }
+  all = carry_faults_over (self, &config, NULL);
+  if (all == NULL && self->leader != ELECTOR_NO_NODE
+      && move_faults (self, &config, (ElectorNodeId) MIN (self->leader, n_nodes)))
+    self->config = config;
+  for (guint i = self->faults->len; i > 0; i--)
+    if (!carry_fault_over (self, &config, &g_array_index (self->faults, ElectorFault, i - 1), NULL))
+      g_array_remove_index (self->faults, i - 1);
+  if (self->leader != ELECTOR_NO_NODE)
+    self->leader = elector_config_find_id (&config, elector_config_get_id (&self->config, self->leader));
+  self->config = config;
 }
 
 /* Sets one part of the given state; see core/given-text.h. If may_resize, logs and zxids set the number of nodes.

@@ -61,6 +61,7 @@ void elector_scenario_parts_end (ElectorScenarioParts *self, ElectorTime until);
 void elector_scenario_parts_set_protocol (ElectorScenarioParts *self, const ElectorProtocol *protocol);
 gboolean elector_scenario_parts_set_ids (ElectorScenarioParts *self, const char *text, GError **error);
 gboolean elector_scenario_parts_set_n_nodes (ElectorScenarioParts *self, guint n_nodes, GError **error);
+void elector_scenario_parts_resize (ElectorScenarioParts *self, guint n_nodes);
 void elector_scenario_parts_follow_leader (ElectorScenarioParts *self);
 gboolean elector_scenario_parts_set_given (ElectorScenarioParts *self, ElectorGivenPart part, const char *text,
                                            gboolean may_resize, GError **error);
@@ -105,6 +106,7 @@ ElectorTime elector_scenario_get_start (ElectorScenario *self);
 ElectorTime elector_scenario_get_until (ElectorScenario *self);
 guint32 elector_scenario_get_fail_on (ElectorScenario *self);
 const ElectorFault *elector_scenario_get_faults (ElectorScenario *self, guint *n_faults);
+gboolean elector_scenario_has_hold (ElectorScenario *self);
 guint elector_scenario_find_leader_fault (ElectorScenario *self);
 void elector_scenario_begin (ElectorScenario *self, ElectorWorld *world, ElectorSink sink, gpointer sink_data);
 struct ElectorOutlookRequest elector_scenario_request_outlook (ElectorScenario *self, ElectorTime time, guint64 n_events,

@@ -5,12 +5,18 @@
 #include "base/task.h"
 #include "platform/platform.h"
 #include "run/run-file.h"
+#include "run/scenario-preset.h"
 
+#include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 #include <string.h>
 
 #define SUFFIX ".elector"
 #define LOCK_SUFFIX ".lock"
+
+/* Fewer are quickly made again. */
+#define INTERVENTIONS_WORTH_SAVING 10
+#define BRANCHES_WORTH_SAVING 3
 
 struct _ElectorDocument
 {
@@ -18,16 +24,19 @@ struct _ElectorDocument
 
   ElectorSimulation *simulation; /* NULL: the document is a text */
   char *text;
-  GFile *file;               /* or NULL: it has never been saved */
-  gboolean modified;         /* something was done since it was saved */
-  ElectorScenario *scenario; /* that the file is about */
-  gboolean opening;
-  gboolean was_worth_saving; /* when the branches last changed */
+  gboolean modified; /* something was done since it was saved */
+
+  /* The user's run, which may be waiting for the end of a visit. */
+  ElectorContext *context;
+  ElectorSnapshot run;
+  GHashTable *n_saves; /* from a GFile to how often it was written */
+  char *folder;        /* or NULL */
 
   /* The file in which it survives. */
   char *path;       /* or NULL: there is none */
   int lock;         /* file descriptor, or -1 as long as nothing was written */
   gboolean writing; /* a thread is at it */
+  gboolean is_current; /* Nothing has changed since that thread began. */
   gboolean has_failed;
   guint timer;
 };
@@ -51,15 +60,14 @@ elector_document_dispose (GObject *object)
 
   g_clear_handle_id (&self->timer, g_source_remove);
   if (self->simulation != NULL)
-    {
-      g_signal_handlers_disconnect_by_data (elector_simulation_get_branches (self->simulation), self);
-      g_signal_handlers_disconnect_by_data (self->simulation, self);
-    }
+    g_signal_handlers_disconnect_by_data (elector_simulation_get_branches (self->simulation), self);
   g_clear_object (&self->simulation);
   leave_behind (self);
   g_clear_pointer (&self->text, g_free);
-  g_clear_object (&self->scenario);
-  g_clear_object (&self->file);
+  g_clear_object (&self->context);
+  elector_snapshot_clear (&self->run);
+  g_clear_pointer (&self->n_saves, g_hash_table_unref);
+  g_clear_pointer (&self->folder, g_free);
   G_OBJECT_CLASS (elector_document_parent_class)->dispose (object);
 }
 
@@ -68,6 +76,8 @@ elector_document_class_init (ElectorDocumentClass *klass)
 {
   G_OBJECT_CLASS (klass)->dispose = elector_document_dispose;
   g_signal_new ("changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+  g_signal_new ("recent-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+  g_signal_new ("replaced", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   g_signal_new ("failed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
                 G_TYPE_STRING);
 }
@@ -76,9 +86,31 @@ static void
 elector_document_init (ElectorDocument *self)
 {
   self->lock = -1;
+  self->n_saves = g_hash_table_new_full (g_file_hash, (GEqualFunc) g_file_equal, g_object_unref, NULL);
 }
 
 /* --- What survives --- */
+
+static char *
+format_work (ElectorDocument *self)
+{
+  g_autoptr (ElectorBranches) branches = NULL;
+
+  if (self->simulation == NULL)
+    return g_strdup (self->text);
+  branches = elector_branches_new_from_snapshot (&self->run);
+  return elector_run_file_format (branches);
+}
+
+/* Deletes the run's copy for Open Recent. Call this only when a newer copy exists. */
+static void
+forget_recent (ElectorDocument *self)
+{
+  g_autofree char *path = self->context != NULL ? g_steal_pointer (&self->context->document->recent_path) : NULL;
+
+  if (path != NULL)
+    g_unlink (path);
+}
 
 static char *
 get_lock_path (const char *path)
@@ -136,6 +168,8 @@ written_cb (GObject *object, GAsyncResult *result, gpointer user_data)
 
   self->has_failed = !g_task_propagate_boolean (G_TASK (result), &error);
   self->writing = FALSE;
+  if (!self->has_failed && self->is_current)
+    forget_recent (self);
   if (had_failed != self->has_failed)
     g_signal_emit_by_name (self, "failed", error != NULL ? error->message : NULL);
 }
@@ -150,11 +184,11 @@ survive (ElectorDocument *self)
 
   if (self->modified)
     {
-      Autosave autosave = { g_object_ref (file), elector_document_format (self) };
+      Autosave autosave = { g_object_ref (file), format_work (self) };
 
       ensure_lock (self); /* if that fails, so does the writing, and tells why */
       task = g_task_new (NULL, NULL, written_cb, g_object_ref (self));
-      self->writing = TRUE;
+      self->writing = self->is_current = TRUE;
       elector_task_run (task, write_in_thread, g_memdup2 (&autosave, sizeof autosave), autosave_free);
     }
   else if (self->lock >= 0)
@@ -191,9 +225,9 @@ wait_for_writer (ElectorDocument *self)
     g_main_context_iteration (NULL, TRUE);
 }
 
-/* The same at once, and waits until it is done. */
-static void
-survive_now (ElectorDocument *self)
+/* Brings the autosave up to date, and waits until that is done. */
+void
+elector_document_flush (ElectorDocument *self)
 {
   g_clear_handle_id (&self->timer, g_source_remove);
   wait_for_writer (self);
@@ -260,47 +294,100 @@ elector_document_discard (GFile *file)
   g_unlink (lock_path);
 }
 
-/* --- What is shown --- */
+/* --- The user's run --- */
 
+static guint
+count_saves (ElectorDocument *self, GFile *file)
+{
+  return GPOINTER_TO_UINT (g_hash_table_lookup (self->n_saves, file));
+}
+
+/* A run with a file is modified if it differs from that file, which another document may have overwritten. Any other
+ * run is modified if the user has acted in it or set it up. Edited code alone does not count there, because its draft
+ * is autosaved. */
 static gboolean
-has_work (ElectorDocument *self)
+is_modified (ElectorDocument *self)
 {
-  return elector_branches_have_work (elector_simulation_get_branches (self->simulation));
+  const ElectorDocumentState *state = self->context->document;
+
+  if (state->file != NULL)
+    return state->n_saves != count_saves (self, state->file) || !elector_snapshot_equal (&self->run, &state->saved);
+  return state->is_recovered || self->context->has_settings || self->run.branches->len > 1
+         || elector_branch_get_last (self->run.current) != NULL;
+}
+
+/* Whether the user should be reminded to save the run: it has a file, or much was done to it. Other branches count only
+ * once the user knows of them. */
+gboolean
+elector_document_is_worth_saving (ElectorDocument *self)
+{
+  gboolean is_worth = self->context->document->file != NULL || self->context->document->is_recovered
+                      || (self->run.forked && self->run.branches->len >= BRANCHES_WORTH_SAVING);
+
+  for (guint i = 0; i < self->run.branches->len; i++)
+    if (self->run.forked || self->run.branches->pdata[i] == self->run.current)
+      is_worth |= elector_intervention_count (elector_branch_get_last (self->run.branches->pdata[i]))
+                  >= INTERVENTIONS_WORTH_SAVING;
+  return is_worth && self->modified;
+}
+
+/* Returns the name of the run's file or scenario, or NULL. A scenario with faults always has a name, so that no node
+ * crashes without a visible reason. */
+char *
+elector_document_dup_name (ElectorDocument *self)
+{
+  const ElectorDocumentState *state = self->context->document;
+  ElectorScenario *scenario = elector_snapshot_get_scenario (&self->run);
+  g_autofree char *base = state->file != NULL ? g_file_get_basename (state->file) : NULL;
+
+  if (base != NULL)
+    return g_filename_display_name (base);
+  if (elector_scenario_get_title (scenario) != NULL)
+    return g_strdup (elector_scenario_get_title (scenario));
+  if (state->name != NULL)
+    return g_filename_display_name (state->name);
+  return elector_scenario_count_own_faults (scenario) > 0 ? g_strdup (_("Untitled Scenario")) : NULL;
+}
+
+/* Keeps an unsaved run for Open Recent, because the autosave is about to belong to the next document. */
+static void
+set_aside (ElectorDocument *self, const ElectorDocumentState *next)
+{
+  const ElectorProtocol *protocol = elector_scenario_get_config (elector_snapshot_get_scenario (&self->run))->protocol;
+  g_autofree char *name = elector_document_dup_name (self), *text = format_work (self);
+  g_autoptr (GError) error = NULL;
+  char *path = elector_recent_runs_add (self->folder, name != NULL ? name : _(protocol->name), text, &error);
+
+  if (path == NULL)
+    {
+      g_signal_emit_by_name (self, "failed", error->message);
+      return;
+    }
+  forget_recent (self);
+  self->context->document->recent_path = path;
+  elector_recent_runs_prune (self->folder, next->recent_path);
 }
 
 static void
-set_state (ElectorDocument *self, GFile *file, gboolean modified)
+follow_run (ElectorDocument *self)
 {
-  gboolean is_other = self->file != file || self->modified != modified;
+  ElectorDocumentState *state = elector_simulation_get_context (self->simulation)->document;
+  gboolean is_other = self->context != NULL && self->context->document != state;
+  gboolean is_replaced = is_other && !state->was_shown && elector_document_is_worth_saving (self);
 
-  g_set_object (&self->file, file);
-  if (self->simulation != NULL)
-    g_set_object (&self->scenario, elector_simulation_get_scenario (self->simulation));
-  self->modified = modified;
-  survive_soon (self);
+  if (is_other && self->path != NULL && is_modified (self))
+    set_aside (self, state);
+  state->was_shown = TRUE;
+  g_set_object (&self->context, elector_simulation_copy_own_run (self->simulation, &self->run));
+  self->modified = is_modified (self);
+  if (self->modified || self->lock >= 0)
+    survive_soon (self);
+  self->is_current = FALSE;
+  g_signal_emit_by_name (self, "changed");
   if (is_other)
-    g_signal_emit_by_name (self, "changed");
-}
-
-static void
-branches_cb (ElectorDocument *self)
-{
-  gboolean was_worth_saving = self->was_worth_saving;
-
-  survive_soon (self);
-  self->was_worth_saving = elector_document_is_worth_saving (self);
-  if (!self->opening && !self->modified && has_work (self))
-    set_state (self, self->file, TRUE);
-  else if (!self->opening && self->file == NULL && self->was_worth_saving != was_worth_saving)
-    g_signal_emit_by_name (self, "changed");
-}
-
-/* Another scenario is another document. */
-static void
-scenario_cb (ElectorDocument *self)
-{
-  if (!self->opening && elector_simulation_get_scenario (self->simulation) != self->scenario)
-    set_state (self, NULL, has_work (self));
+    g_signal_emit_by_name (self, "recent-changed");
+  if (is_replaced)
+    g_signal_emit_by_name (self, "replaced");
 }
 
 /* A document without a file. folder, which is made when it is needed, is where it survives; or NULL. Without a
@@ -317,9 +404,9 @@ elector_document_new (ElectorSimulation *simulation, const char *folder)
   if (simulation == NULL)
     return self;
   self->simulation = g_object_ref (simulation);
-  g_set_object (&self->scenario, elector_simulation_get_scenario (simulation));
-  g_signal_connect_swapped (elector_simulation_get_branches (simulation), "changed", G_CALLBACK (branches_cb), self);
-  g_signal_connect_swapped (simulation, "notify::scenario", G_CALLBACK (scenario_cb), self);
+  self->folder = g_strdup (folder);
+  g_signal_connect_swapped (elector_simulation_get_branches (simulation), "changed", G_CALLBACK (follow_run), self);
+  follow_run (self);
   return self;
 }
 
@@ -329,14 +416,15 @@ elector_document_set_text (ElectorDocument *self, char *text)
 {
   g_free (self->text);
   self->text = text;
-  set_state (self, NULL, text != NULL);
+  self->modified = text != NULL;
+  survive_soon (self);
 }
 
-/* Borrowed; NULL when it has never been saved. */
+/* Returns the file of the run on the stage, borrowed. A visit has none, nor has a run that was never saved. */
 GFile *
 elector_document_get_file (ElectorDocument *self)
 {
-  return self->file;
+  return elector_simulation_get_context (self->simulation)->visit == NULL ? self->context->document->file : NULL;
 }
 
 /* Whether anything was done since it was saved. */
@@ -346,13 +434,6 @@ elector_document_get_modified (ElectorDocument *self)
   return self->modified;
 }
 
-/* Whether the user should be reminded to save it, even if it has no file. */
-gboolean
-elector_document_is_worth_saving (ElectorDocument *self)
-{
-  return elector_simulation_is_worth_saving (self->simulation);
-}
-
 /* Whether there is anything to save: a run that was recorded has its own files. */
 gboolean
 elector_document_is_simulated (ElectorDocument *self)
@@ -360,33 +441,60 @@ elector_document_is_simulated (ElectorDocument *self)
   return !elector_run_is_recorded (elector_simulation_get_run (self->simulation));
 }
 
+/* Returns the run on the stage as text. */
 char *
 elector_document_format (ElectorDocument *self)
 {
-  if (self->simulation == NULL)
-    return g_strdup (self->text);
   return elector_run_file_format (elector_simulation_get_branches (self->simulation));
 }
 
-/* Shows what was read from file, which may be NULL; undo brings back what was. */
-void
-elector_document_open (ElectorDocument *self, ElectorBranches *branches, GFile *file)
+static void
+note_file (ElectorDocument *self, ElectorDocumentState *state, GFile *file, ElectorBranches *branches)
 {
-  self->opening = TRUE;
-  elector_simulation_take (self->simulation, branches);
-  self->opening = FALSE;
-  set_state (self, file, FALSE);
+  g_set_object (&state->file, file);
+  state->n_saves = count_saves (self, file);
+  elector_snapshot_take (&state->saved, branches);
 }
 
-/* What is shown was lost once: lets it survive again before this returns. */
+/* Opens a run that was read from file. Without a file, the run is unsaved work. recent is its entry of Open Recent, or
+ * NULL. */
 void
-elector_document_rescue (ElectorDocument *self)
+elector_document_open (ElectorDocument *self, ElectorBranches *branches, GFile *file, const ElectorRecentRun *recent)
 {
-  set_state (self, NULL, TRUE);
-  survive_now (self);
+  g_autoptr (ElectorContext) context = elector_context_new ();
+
+  context->chosen = ELECTOR_CHOSEN_ALL;
+  context->document->is_recovered = file == NULL;
+  context->document->recent_path = recent != NULL ? g_strdup (recent->path) : NULL;
+  context->document->name = recent != NULL ? g_strdup (recent->title) : NULL;
+  if (file != NULL)
+    note_file (self, context->document, file, branches);
+  elector_simulation_open (self->simulation, branches, context);
 }
 
-/* Saves it, and knows from now on which file it is. On failure all stays as it was. */
+/* Returns the unsaved runs for Open Recent, without the open one; see elector_recent_runs_list(). */
+GArray *
+elector_document_list_recent (ElectorDocument *self)
+{
+  return elector_recent_runs_list (self->folder, self->context->document->recent_path);
+}
+
+/* Makes the visit on the stage a document of its own. */
+static void
+adopt_visit (ElectorDocument *self, GFile *file)
+{
+  const ElectorContext *visit = elector_simulation_get_context (self->simulation);
+  g_autoptr (ElectorContext) context = elector_context_new ();
+
+  context->chosen = visit->chosen;
+  g_set_object (&context->draft, visit->draft);
+  g_set_object (&context->solution, visit->solution);
+  context->solution_rules = visit->solution_rules;
+  note_file (self, context->document, file, elector_simulation_get_branches (self->simulation));
+  elector_simulation_set_context (self->simulation, context);
+}
+
+/* Saves the run on the stage, which has that file from now on. On failure all stays as it was. */
 gboolean
 elector_document_save (ElectorDocument *self, GFile *file, GError **error)
 {
@@ -394,7 +502,15 @@ elector_document_save (ElectorDocument *self, GFile *file, GError **error)
 
   if (!elector_run_file_save (file, text, error))
     return FALSE;
-  set_state (self, file, FALSE);
+  g_hash_table_insert (self->n_saves, g_object_ref (file), GUINT_TO_POINTER (count_saves (self, file) + 1));
+  if (elector_simulation_get_context (self->simulation)->visit != NULL)
+    {
+      adopt_visit (self, file);
+      return TRUE;
+    }
+  note_file (self, self->context->document, file, elector_simulation_get_branches (self->simulation));
+  forget_recent (self);
+  follow_run (self);
   return TRUE;
 }
 
@@ -402,6 +518,6 @@ elector_document_save (ElectorDocument *self, GFile *file, GError **error)
 void
 elector_document_close (ElectorDocument *self)
 {
-  survive_now (self);
+  elector_document_flush (self);
   leave_behind (self);
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The run that is watched as something that can be saved: which file it is, whether that is up to date, and a copy
- * that survives if the program ends without being asked to. That is locked as long as its program lives; a file that
- * nobody locks was lost, and is offered at the next start. */
+/* The user's run as something that can be saved: which file it is, whether that is up to date, and its autosave. The
+ * object follows the simulation from one document to the next, and ignores visits. An autosave is locked as long as its
+ * program lives; a file that nobody locks was lost, and is offered at the next start. */
 
 #pragma once
 
@@ -14,8 +14,18 @@
 #define ELECTOR_TYPE_DOCUMENT (elector_document_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorDocument, elector_document, ELECTOR, DOCUMENT, GObject)
 
-/* Signals: "changed" (): it is another file, or up to date, or not any more. "failed" (string): the copy could not be
- * written, and why; and with NULL, that it can be again. */
+typedef struct
+{
+  char *path;
+  char *title;
+  gint64 time; /* when the user left the run, in microseconds since 1970 */
+} ElectorRecentRun;
+
+/* Signals:
+ * "changed" (): the name, or whether the run is saved, may have changed.
+ * "replaced" (): a new document has replaced a run that was worth saving.
+ * "recent-changed" (): the list of unsaved runs may have changed.
+ * "failed" (string): a copy could not be written, and why; and with NULL, that it can be again. */
 ElectorDocument *elector_document_new (ElectorSimulation *simulation, const char *folder);
 void elector_document_set_text (ElectorDocument *self, char *text);
 GFile *elector_document_get_file (ElectorDocument *self);
@@ -23,13 +33,20 @@ gboolean elector_document_get_modified (ElectorDocument *self);
 
 gboolean elector_document_is_worth_saving (ElectorDocument *self);
 gboolean elector_document_is_simulated (ElectorDocument *self);
+char *elector_document_dup_name (ElectorDocument *self);
 char *elector_document_format (ElectorDocument *self);
 
-void elector_document_open (ElectorDocument *self, ElectorBranches *branches, GFile *file);
-void elector_document_rescue (ElectorDocument *self);
+void elector_document_open (ElectorDocument *self, ElectorBranches *branches, GFile *file,
+                            const ElectorRecentRun *recent);
+void elector_document_flush (ElectorDocument *self);
 gboolean elector_document_save (ElectorDocument *self, GFile *file, GError **error);
 void elector_document_close (ElectorDocument *self);
 
 char *elector_document_get_standard_folder (void);
 GFile *elector_document_find_lost (const char *folder);
 void elector_document_discard (GFile *lost);
+
+GArray *elector_document_list_recent (ElectorDocument *self);
+GArray *elector_recent_runs_list (const char *folder, const char *except);
+char *elector_recent_runs_add (const char *folder, const char *title, const char *text, GError **error);
+void elector_recent_runs_prune (const char *folder, const char *except);

@@ -29,7 +29,7 @@ reloaded_cb (ElectorEditor *self, ElectorDraft *draft)
   elector_consent_give (elector_draft_get_text (draft));
   tell_news (self, draft);
   if (draft == self->draft)
-    elector_editor_show_draft (self, draft, FALSE);
+    elector_editor_show_draft (self, draft);
 }
 
 static void
@@ -194,9 +194,17 @@ elector_editor_list_protocols (ElectorEditor *self)
 
 /* --- Opening --- */
 
+/* Opens a draft as a new document, unless the user's run has it already. solution_rules is NULL, unless the draft is
+ * opened for an assignment. */
 static gboolean
-open_draft (ElectorEditor *self, ElectorDraft *draft, gboolean drops_faults, GError **error)
+open_draft (ElectorEditor *self, ElectorDraft *draft, const guint32 *solution_rules, GError **error)
 {
+  const ElectorContext *before = elector_simulation_get_context (self->simulation);
+  gboolean is_open = draft == self->draft && before->visit == NULL
+                     && (solution_rules == NULL
+                         || (elector_editor_shows_solution (self) && before->solution_rules == *solution_rules));
+  g_autoptr (ElectorContext) context = elector_context_new ();
+
   if (draft == NULL)
     return FALSE;
   if (draft != self->draft && !elector_draft_check_consent (draft, error))
@@ -204,10 +212,18 @@ open_draft (ElectorEditor *self, ElectorDraft *draft, gboolean drops_faults, GEr
       g_ptr_array_remove (self->drafts, draft);
       return FALSE;
     }
-  /* A run with a verdict was found for the previous program. */
-  self->drops_faults = drops_faults || elector_simulation_get_verdict (self->simulation, NULL) != NULL;
   elector_draft_check_file (draft);
-  elector_editor_show_draft (self, draft, TRUE);
+  context->draft = g_object_ref (G_OBJECT (draft));
+  context->awaits_draft = TRUE;
+  if (solution_rules != NULL)
+    {
+      context->solution = g_object_ref (context->draft);
+      context->solution_rules = *solution_rules;
+    }
+  if (is_open)
+    elector_editor_show_draft (self, draft);
+  else
+    elector_editor_start (self, elector_registry_get_protocol (0), context);
   tell_news (self, draft);
   return TRUE;
 }
@@ -215,7 +231,7 @@ open_draft (ElectorEditor *self, ElectorDraft *draft, gboolean drops_faults, GEr
 gboolean
 elector_editor_open (ElectorEditor *self, const char *key, GError **error)
 {
-  return open_draft (self, ensure_draft (self, key, error), FALSE, error);
+  return open_draft (self, ensure_draft (self, key, error), NULL, error);
 }
 
 gboolean
@@ -231,14 +247,14 @@ elector_editor_open_file (ElectorEditor *self, GFile *file, GError **error)
     return elector_editor_open (self, name, error);
   if (draft == NULL)
     draft = add_draft (self, elector_draft_new_for_file (self->folder, file, error));
-  return open_draft (self, draft, FALSE, error);
+  return open_draft (self, draft, NULL, error);
 }
 
 /* Opens a new draft. It gets a numbered name if name is taken. */
 void
 elector_editor_open_new (ElectorEditor *self, const char *name, const char *text)
 {
-  open_draft (self, add_draft (self, elector_draft_new (self->folder, name, text, NULL, 0)), FALSE, NULL);
+  open_draft (self, add_draft (self, elector_draft_new (self->folder, name, text, NULL, 0)), NULL, NULL);
 }
 
 static char *
@@ -250,21 +266,21 @@ make_draft_name (const char *path)
 }
 
 /* Opens the draft called name, or the file that it was saved as. If there is neither, the draft is created with text.
- * It starts in the default scenario. */
+ * It is the solution of an assignment, and runs in the default scenario with these ELECTOR_SCRIPT_RULE bits. */
 gboolean
-elector_editor_open_named (ElectorEditor *self, const char *name, const char *text, GError **error)
+elector_editor_open_named (ElectorEditor *self, const char *name, const char *text, guint32 rules, GError **error)
 {
   g_autofree char *base = make_draft_name (name), *path = g_build_filename (self->folder, base, NULL);
   g_autofree char *uri = elector_file_link_find_role (self->folder, base);
   ElectorDraft *draft = NULL;
 
   if (uri != NULL)
-    return open_draft (self, ensure_draft (self, uri, error), TRUE, error);
+    return open_draft (self, ensure_draft (self, uri, error), &rules, error);
   if (find_draft (self, base) != NULL || g_file_test (path, G_FILE_TEST_EXISTS))
     draft = ensure_draft (self, base, error);
   else
     draft = add_draft (self, elector_draft_new (self->folder, base, text, NULL, 0));
-  return open_draft (self, draft, TRUE, error);
+  return open_draft (self, draft, &rules, error);
 }
 
 /* The file name of what elector_editor_open_named() would open, or NULL if that is a draft with just this text. */
@@ -333,7 +349,10 @@ elector_editor_save (ElectorEditor *self, GFile *file, GError **error)
   g_return_val_if_fail (text != NULL, FALSE);
   draft = add_draft (self, elector_draft_new (self->folder, "new.py", text, NULL, 0));
   if (elector_editor_save_draft (self, draft, file, error))
-    return open_draft (self, draft, FALSE, error);
+    {
+      elector_editor_show_draft (self, draft);
+      return TRUE;
+    }
   elector_draft_delete (draft);
   g_ptr_array_remove (self->drafts, draft);
   return FALSE;
@@ -392,7 +411,7 @@ elector_editor_revert (ElectorEditor *self, GError **error)
   backup = elector_draft_reset (draft, error);
   if (backup == NULL)
     return NULL;
-  elector_editor_show_draft (self, draft, FALSE);
+  elector_editor_show_draft (self, draft);
   return elector_draft_format_title (backup);
 }
 
@@ -414,28 +433,35 @@ elector_editor_undo_revert (ElectorEditor *self)
     }
   if (text != NULL)
     elector_draft_set_text (draft, text);
-  elector_editor_show_draft (self, draft, FALSE);
+  elector_editor_show_draft (self, draft);
 }
 
 /* --- Removing --- */
+
+static guint
+get_revision (ElectorEditor *self)
+{
+  return elector_branches_get_revision (elector_simulation_get_branches (self->simulation));
+}
 
 /* Takes a draft off the list, and returns its title. */
 char *
 elector_editor_remove (ElectorEditor *self, const char *key, GError **error)
 {
   ElectorDraft *draft = ensure_draft (self, key, error);
+  gboolean is_current = draft == self->draft;
   const ElectorProtocol *origin;
   guint32 rules;
 
   if (draft == NULL || !elector_draft_remove (draft, error))
     return NULL;
   g_set_object (&self->removed, draft);
-  self->was_removed_current = draft == self->draft;
   origin = elector_draft_get_origin (draft, &rules);
-  if (self->was_removed_current && origin != NULL)
+  if (is_current && origin != NULL)
     elector_editor_return_to (self, origin, rules);
-  else if (self->was_removed_current)
+  else if (is_current)
     elector_editor_choose (self, elector_registry_get_protocol (0));
+  self->removed_revision = is_current ? get_revision (self) : 0;
   g_ptr_array_remove (self->drafts, draft);
   g_signal_emit_by_name (self, "changed");
   return elector_draft_format_title (elector_draft_get_name (draft));
@@ -451,8 +477,8 @@ elector_editor_undo_remove (ElectorEditor *self, GError **error)
     return TRUE;
   g_ptr_array_add (self->drafts, draft);
   is_stored = elector_draft_restore (draft, error);
-  if (self->was_removed_current)
-    elector_editor_show_draft (self, draft, FALSE);
+  if (self->removed_revision != 0 && self->removed_revision == get_revision (self))
+    elector_player_undo (ELECTOR_PLAYER (self->simulation));
   else
     g_signal_emit_by_name (self, "changed");
   return is_stored;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What elector-editor.c, which runs the text, shares with elector-editor-drafts.c, which manages the drafts. */
+/* What elector-editor.c, which runs the text, shares with the files that manage drafts and open algorithms. */
 
 #pragma once
 
@@ -20,20 +20,18 @@ struct _ElectorEditor
 
   const ElectorProtocol *running;  /* what is on the stage */
   guint32 rules;                   /* its options */
-  guint32 required_rules;          /* the options that every draft runs with */
   const ElectorProtocol *baseline; /* what the time bar compares the draft with, or NULL */
   guint32 baseline_rules;
   ElectorTime same_until; /* before this time the run is known not to differ from the baseline's */
-  gboolean is_opening;    /* the first version that works starts the run anew */
-  gboolean drops_faults;  /* that run is the default scenario */
   gboolean is_applying;   /* the editor itself is changing the simulation */
 
   /* The inputs of the last replay, as long as the user has not changed the run. A version that lacks a timer or a
    * parameter then does not lose the interventions and settings that name it. */
   ElectorRerun *inputs;
+  guint n_unfit; /* how many of these actions the running version cannot repeat */
 
-  GArray *left_actions; /* see elector_editor_get_left_actions() */
-  guint n_left_nodes;
+  ElectorContext *context; /* the simulation's, when the editor last followed it */
+  ElectorRerun *left;      /* see elector_editor_get_left_run() */
 
   guint replay_timer;
   GCancellable *job; /* or NULL */
@@ -46,7 +44,7 @@ struct _ElectorEditor
   ElectorDraft *reverted;
   char *reverted_text;
   ElectorDraft *removed;
-  gboolean was_removed_current;
+  guint removed_revision; /* of the branches, if the removal has replaced the run; otherwise 0 */
 };
 
 typedef struct
@@ -55,7 +53,10 @@ typedef struct
   char *text;
 } ElectorDraftVersion;
 
-void elector_editor_show_draft (ElectorEditor *self, ElectorDraft *draft, gboolean restarts);
+void elector_editor_show_draft (ElectorEditor *self, ElectorDraft *draft);
+ElectorScenario *elector_editor_make_start (ElectorEditor *self, const ElectorProtocol *protocol,
+                                            ElectorContext *context);
+void elector_editor_start (ElectorEditor *self, const ElectorProtocol *protocol, ElectorContext *context);
 void elector_editor_leave_draft (ElectorEditor *self);
 void elector_editor_load (ElectorEditor *self);
 void elector_editor_return_to (ElectorEditor *self, const ElectorProtocol *protocol, guint32 rules);

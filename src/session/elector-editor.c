@@ -3,7 +3,6 @@
 #include "session/elector-editor-private.h"
 
 #include "protocols/registry.h"
-#include "session/fault-tools.h"
 #include "session/program-job.h"
 
 #include <glib/gi18n-lib.h>
@@ -68,84 +67,51 @@ note_running (ElectorEditor *self)
   retire (self, before);
 }
 
-/* A recorded run, a counterexample and a lesson are scripted for one algorithm, so another one cannot start in them. An
- * assignment has nothing to do with the previous run. */
+/* Whether the next version that works starts the run anew. What the user has done while waiting for it must be kept. */
 static gboolean
-suits_other_algorithms (ElectorEditor *self)
+is_opening (ElectorEditor *self)
 {
-  guint n_faults;
-  const ElectorFault *faults =
-      elector_scenario_get_faults (elector_simulation_get_scenario (self->simulation), &n_faults);
-
-  if ((self->is_opening && self->drops_faults)
-      || elector_tools_is_lesson (elector_simulation_get_scenario (self->simulation)))
-    return FALSE;
-  for (guint i = 0; i < n_faults; i++)
-    if (faults[i].kind == ELECTOR_FAULT_HOLD)
-      return FALSE;
-  return !elector_run_is_recorded (elector_simulation_get_run (self->simulation));
+  return elector_simulation_get_context (self->simulation)->awaits_draft
+         && !elector_branches_have_work (elector_simulation_get_branches (self->simulation));
 }
 
-/* The scenario in which another algorithm starts. */
-static ElectorScenario *
-dup_start_scenario (ElectorEditor *self)
-{
-  if (suits_other_algorithms (self))
-    return g_object_ref (elector_simulation_get_scenario (self->simulation));
-  return elector_scenario_new_standard (elector_registry_get_protocol (0), get_config (self)->n_nodes,
-                                        ELECTOR_STANDARD_SEED);
-}
-
-/* Starts protocol from the beginning, with its defaults and under the faults of the scenario. */
+/* Makes draft, which may be NULL, the draft of the run, as a step of Undo. */
 static void
-restart (ElectorEditor *self, const ElectorProtocol *protocol)
+set_context_draft (ElectorEditor *self, ElectorDraft *draft)
 {
-  g_autoptr (ElectorScenario) before = dup_start_scenario (self), scenario = NULL;
-  gboolean has_work = elector_branches_have_work (elector_simulation_get_branches (self->simulation));
-  const ElectorConfig *old = elector_scenario_get_config (before);
-  gboolean fits = elector_protocol_clamp_size (protocol, old->n_nodes) == old->n_nodes;
-  g_autoptr (GArray) actions =
-      fits && suits_other_algorithms (self) ? elector_simulation_copy_actions (self->simulation) : NULL;
-  ElectorScenarioParts parts;
+  g_autoptr (ElectorContext) context = elector_context_copy (elector_simulation_get_context (self->simulation));
 
-  elector_scenario_parts_copy (&parts, before);
-  elector_tools_switch_protocol (&parts, protocol);
-  if (self->is_opening)
-    parts.config.rules = self->required_rules;
-  g_clear_pointer (&parts.title, g_free);
-  g_clear_pointer (&parts.description, g_free);
-  g_clear_pointer (&parts.tag, g_free);
-  scenario = elector_scenario_new (&parts);
-  g_clear_pointer (&self->inputs, elector_rerun_unref);
-  elector_simulation_set_scenario (self->simulation, scenario);
-  elector_simulation_set_playing (self->simulation, TRUE);
-  self->left_actions = actions != NULL && actions->len > 0 ? g_steal_pointer (&actions) : NULL;
-  self->n_left_nodes = old->n_nodes;
-  if (has_work)
-    g_signal_emit_by_name (self, "restarted");
-  if (!fits)
-    g_signal_emit_by_name (self, "notice", _ ("This algorithm needs another number of nodes"));
-  else if (get_config (self)->given != old->given)
-    g_signal_emit_by_name (self, "notice",
-                           elector_config_has_given (old, ELECTOR_GIVEN_LOGS)
-                               ? _ ("This algorithm starts without the logs")
-                               : _ ("This algorithm starts without the zxids"));
+  g_set_object (&context->draft, G_OBJECT (draft));
+  context->awaits_draft = FALSE;
+  self->is_applying = TRUE;
+  elector_simulation_set_context (self->simulation, context);
+  self->is_applying = FALSE;
 }
 
-/* Returns what the user had done, to so many nodes, when the algorithm on the stage was started; or NULL if there is
- * nothing that it can repeat. Borrowed. */
-GArray *
-elector_editor_get_left_actions (ElectorEditor *self, guint *n_nodes)
+/* Shows a replay of the inputs with other code, at the time of the cursor. */
+static void
+show_replay (ElectorEditor *self, ElectorRerun *inputs, ElectorBranches *branches)
 {
-  *n_nodes = self->n_left_nodes;
-  return self->left_actions;
+  ElectorPlace cursor = { elector_simulation_get_time (self->simulation), ELECTOR_ALL_EVENTS };
+  guint n_reported = self->n_unfit;
+  g_autofree char *notice = NULL;
+
+  elector_branch_set_cursor (elector_branches_get_current (branches), cursor, ELECTOR_POSITION_UNKNOWN);
+  elector_simulation_change (self->simulation, branches);
+  self->n_unfit = elector_rerun_count_unknown (inputs, self->running);
+  notice = elector_rerun_format_unfit (self->n_unfit);
+  if (self->n_unfit > n_reported)
+    g_signal_emit_by_name (self, "notice", notice);
 }
 
 static ElectorRerun *
 get_inputs (ElectorEditor *self)
 {
   if (self->inputs == NULL)
-    self->inputs = elector_rerun_new (elector_simulation_get_branches (self->simulation));
+    {
+      self->inputs = elector_simulation_copy_inputs (self->simulation);
+      self->n_unfit = 0;
+    }
   return self->inputs;
 }
 
@@ -156,13 +122,16 @@ elector_editor_return_to (ElectorEditor *self, const ElectorProtocol *protocol, 
   g_autoptr (ElectorBranches) branches = NULL;
 
   elector_editor_leave_draft (self);
+  elector_simulation_begin_step (self->simulation, TRUE);
+  set_context_draft (self, NULL);
   if (protocol != self->running || rules != self->rules)
     {
       branches = elector_rerun_make_branches (get_inputs (self), protocol, rules);
       self->is_applying = TRUE;
-      elector_simulation_replace (self->simulation, branches, elector_simulation_get_time (self->simulation), TRUE);
+      show_replay (self, get_inputs (self), branches);
       self->is_applying = FALSE;
     }
+  elector_simulation_end_step (self->simulation);
   g_signal_emit_by_name (self, "replaced");
   g_signal_emit_by_name (self, "changed");
 }
@@ -192,7 +161,7 @@ static void
 apply_version (ElectorEditor *self, ElectorProgramJob *job)
 {
   ElectorDraftVersion *version = g_new (ElectorDraftVersion, 1);
-  gboolean is_first = get_running_version (self) == NULL;
+  g_autoptr (ElectorContext) context = g_object_ref (elector_simulation_amend_context (self->simulation));
   gboolean was_recorded = elector_run_is_recorded (elector_simulation_get_run (self->simulation));
 
   *version = (ElectorDraftVersion) { g_object_ref (self->draft), g_strdup (job->source) };
@@ -203,12 +172,14 @@ apply_version (ElectorEditor *self, ElectorProgramJob *job)
       self->baseline_rules = job->rules;
     }
   self->is_applying = TRUE;
+  context->awaits_draft = FALSE;
+  elector_simulation_begin_step (self->simulation, FALSE);
   if (job->branches != NULL)
-    elector_simulation_replace (self->simulation, job->branches, elector_simulation_get_time (self->simulation),
-                                is_first);
+    show_replay (self, job->inputs, job->branches);
   else
-    restart (self, job->protocol);
-  self->is_applying = self->is_opening = FALSE;
+    elector_editor_start (self, job->protocol, context);
+  elector_simulation_end_step (self->simulation);
+  self->is_applying = FALSE;
   if (was_recorded && job->branches != NULL)
     g_signal_emit_by_name (self, "notice", _ ("Your edit runs in the simulator, not in the exercise’s rounds"));
 }
@@ -257,7 +228,7 @@ job_done_cb (GObject *source, GAsyncResult *result, gpointer user_data)
         elector_editor_load (self); /* The command has taken the place of this job. */
     }
   else if (job->command != NULL)
-    restart (self, keep_script (self, job));
+    elector_editor_choose (self, keep_script (self, job));
   else if (error != NULL)
     note_problem (self, job, error);
   else
@@ -282,15 +253,17 @@ new_job (ElectorEditor *self, gboolean repeats)
 
   cancel (self);
   self->job = g_cancellable_new ();
-  if (!repeats && !suits_other_algorithms (self))
+  if (!repeats)
     {
-      scenario = dup_start_scenario (self);
+      g_autoptr (ElectorContext) context = elector_context_new ();
+
+      scenario = elector_editor_make_start (self, elector_registry_get_protocol (0), context);
       job->inputs = elector_rerun_new_for_scenario (scenario);
       return job;
     }
   job->inputs = elector_rerun_ref (get_inputs (self));
   job->time = elector_simulation_get_time (self->simulation);
-  job->baseline = repeats ? self->baseline : NULL;
+  job->baseline = self->baseline;
   job->baseline_rules = self->baseline_rules;
   return job;
 }
@@ -321,17 +294,30 @@ dup_script_name (ElectorEditor *self)
   return g_strconcat (is_shipped ? "my-" : "", name, NULL);
 }
 
+/* Whether the draft is that of the run's assignment. */
+gboolean
+elector_editor_shows_solution (ElectorEditor *self)
+{
+  return self->draft != NULL && G_OBJECT (self->draft) == elector_simulation_get_context (self->simulation)->solution;
+}
+
+static guint32
+get_required_rules (ElectorEditor *self)
+{
+  return elector_editor_shows_solution (self) ? elector_simulation_get_context (self->simulation)->solution_rules : 0;
+}
+
 /* Loads the text of the draft now. */
 void
 elector_editor_load (ElectorEditor *self)
 {
-  ElectorProgramJob *job = new_job (self, !self->is_opening);
+  ElectorProgramJob *job = new_job (self, !is_opening (self));
 
   job->file_name = dup_script_name (self);
   job->source = g_strdup (elector_draft_get_text (self->draft));
-  job->rules = self->required_rules | (self->running->script != NULL && !self->is_opening ? self->rules : 0);
+  job->rules = get_required_rules (self) | (self->running->script != NULL ? self->rules : 0);
   job->not_before = self->edited_at + ELECTOR_EDITOR_REPLAY_MSEC * G_TIME_SPAN_MILLISECOND;
-  job->wants_branches = !self->is_opening;
+  job->wants_branches = !is_opening (self);
   clear_problem (self);
   elector_program_job_start (job, self->job, job_done_cb, self);
 }
@@ -361,7 +347,6 @@ elector_editor_leave_draft (ElectorEditor *self)
   cancel (self);
   clear_problem (self);
   retire (self, baseline);
-  self->is_opening = FALSE;
   self->edited_at = 0;
   if (draft == NULL)
     return;
@@ -377,14 +362,7 @@ elector_editor_leave_draft (ElectorEditor *self)
 static gboolean
 needs_loading (ElectorEditor *self)
 {
-  return !elector_editor_is_running_text (self) || (self->required_rules & ~self->rules) != 0;
-}
-
-/* From the next draft that is shown on, each runs with these ELECTOR_SCRIPT_RULE bits, as an assignment may demand. */
-void
-elector_editor_require_rules (ElectorEditor *self, guint32 rules)
-{
-  self->required_rules = rules;
+  return !elector_editor_is_running_text (self) || (get_required_rules (self) & ~self->rules) != 0;
 }
 
 static void
@@ -394,15 +372,13 @@ attach (ElectorEditor *self, ElectorDraft *draft)
   self->baseline = elector_draft_get_origin (draft, &self->baseline_rules);
 }
 
-/* Shows a draft, and runs it: from the start if restarts is set, or else up to the cursor. */
-void
-elector_editor_show_draft (ElectorEditor *self, ElectorDraft *draft, gboolean restarts)
+static void
+show_draft (ElectorEditor *self, ElectorDraft *draft)
 {
   if (self->draft != draft)
     {
       elector_editor_leave_draft (self);
       attach (self, draft);
-      self->is_opening = restarts && get_running_version (self) == NULL;
     }
   /* The text may have been replaced by the one that runs. A problem or a job of the text before is then obsolete. */
   if (!self->is_loading_command)
@@ -416,41 +392,44 @@ elector_editor_show_draft (ElectorEditor *self, ElectorDraft *draft, gboolean re
   g_signal_emit_by_name (self, "changed");
 }
 
-/* Runs a registered algorithm under the faults of the current scenario. */
+/* Shows a draft, and replays the run with its text. */
 void
-elector_editor_choose (ElectorEditor *self, const ElectorProtocol *protocol)
+elector_editor_show_draft (ElectorEditor *self, ElectorDraft *draft)
 {
-  gboolean had_draft = self->draft != NULL;
-
-  elector_editor_leave_draft (self);
-  if (protocol != self->running || !suits_other_algorithms (self))
-    restart (self, protocol);
-  if (had_draft)
-    g_signal_emit_by_name (self, "replaced");
-  g_signal_emit_by_name (self, "changed");
+  if (draft != self->draft)
+    set_context_draft (self, draft);
+  show_draft (self, draft);
 }
 
-/* Follows the simulation to another algorithm. A version of a draft leads back to that draft and its current text. */
-static void
-scenario_cb (ElectorEditor *self)
+/* Returns the draft of the context, or else the draft whose version is on the stage, or NULL. A removed draft does not
+ * count. */
+static ElectorDraft *
+find_wanted_draft (ElectorEditor *self)
 {
-  const ElectorConfig *config = get_config (self);
-  ElectorDraftVersion *version = g_hash_table_lookup (self->versions, config->protocol);
+  ElectorDraftVersion *version = g_hash_table_lookup (self->versions, self->running);
 
-  g_clear_pointer (&self->left_actions, g_array_unref);
-  if (config->protocol == self->running && config->rules == self->rules)
-    {
-      /* A draft that has never run is not part of the new scenario. */
-      if (self->is_applying || self->draft == NULL || get_running_version (self) != NULL || self->is_opening)
-        return;
-    }
+  if (g_ptr_array_find (self->drafts, self->context->draft, NULL))
+    return ELECTOR_DRAFT (self->context->draft);
+  return version != NULL && g_ptr_array_find (self->drafts, version->draft, NULL) ? version->draft : NULL;
+}
+
+static void
+follow_context (ElectorEditor *self)
+{
+  ElectorContext *context = elector_simulation_get_context (self->simulation);
+  gboolean is_other = !elector_context_is_same_run (context, self->context)
+                      || get_config (self)->protocol != self->running || get_config (self)->rules != self->rules;
+  ElectorDraft *draft = NULL;
+
+  g_set_object (&self->context, context);
   note_running (self);
-  if (self->is_applying)
+  draft = find_wanted_draft (self);
+  if (self->is_applying || (!is_other && draft == self->draft))
     return;
-  g_clear_pointer (&self->inputs, elector_rerun_unref);
-  if (version != NULL && g_ptr_array_find (self->drafts, version->draft, NULL))
+  cancel (self);
+  if (draft != NULL)
     {
-      elector_editor_show_draft (self, version->draft, FALSE);
+      show_draft (self, draft);
       return;
     }
   elector_editor_leave_draft (self);
@@ -478,6 +457,7 @@ branches_cb (ElectorEditor *self)
   if (self->is_applying)
     return;
   g_clear_pointer (&self->inputs, elector_rerun_unref);
+  g_clear_pointer (&self->left, elector_rerun_unref);
   if (self->draft == NULL || self->replay_timer != 0 || self->is_loading_command
       || (self->problem.text != NULL && self->problem.line > 0))
     return;
@@ -490,7 +470,10 @@ void
 elector_editor_set_text (ElectorEditor *self, const char *text)
 {
   if (self->draft == NULL)
-    attach (self, elector_editor_begin_draft (self));
+    {
+      attach (self, elector_editor_begin_draft (self));
+      set_context_draft (self, self->draft);
+    }
   elector_draft_set_text (self->draft, text);
   cancel (self);
   clear_problem (self);
@@ -603,7 +586,8 @@ elector_editor_finalize (GObject *object)
   elector_editor_leave_draft (self);
   retire (self, running);
   g_clear_pointer (&self->inputs, elector_rerun_unref);
-  g_clear_pointer (&self->left_actions, g_array_unref);
+  g_clear_pointer (&self->left, elector_rerun_unref);
+  g_clear_object (&self->context);
   g_clear_object (&self->reverted);
   g_clear_object (&self->removed);
   g_hash_table_unref (self->versions);
@@ -653,7 +637,10 @@ elector_editor_new (ElectorSimulation *simulation, const char *folder)
   self->simulation = g_object_ref (simulation);
   self->folder = g_strdup (folder);
   note_running (self);
-  g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (scenario_cb), self, G_CONNECT_SWAPPED);
+  self->context = g_object_ref (elector_simulation_get_context (simulation));
+  g_signal_connect_object (simulation, "context-changed", G_CALLBACK (follow_context), self, G_CONNECT_SWAPPED);
+  /* The views of a new scenario ask for its draft before "context-changed" is emitted. */
+  g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (follow_context), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (elector_simulation_get_branches (simulation), "changed", G_CALLBACK (branches_cb), self,
                            G_CONNECT_SWAPPED);
   return self;

@@ -31,7 +31,6 @@ elector_player_default_init (ElectorPlayerInterface *iface)
   for (gsize i = 0; i < G_N_ELEMENTS (conditions); i++)
     g_object_interface_install_property (iface, g_param_spec_boolean (conditions[i], NULL, NULL, FALSE, readable));
   g_signal_new ("moved", ELECTOR_TYPE_PLAYER, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
-  g_signal_new ("replaced", ELECTOR_TYPE_PLAYER, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
 }
 
 void

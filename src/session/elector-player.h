@@ -30,8 +30,7 @@ G_DECLARE_INTERFACE (ElectorPlayer, elector_player, ELECTOR, PLAYER, GObject)
 /* Properties: "playing" (boolean), "speed" (double, virtual time per real time), "can-step-back", "can-undo",
  * "can-redo" (boolean, read-only), and "pace" (double; 0, the default: it plays at its speed; otherwise it is told:
  * time stands still while one reads what happens, and silence is short. 2: twice as fast as usual).
- * Signal "moved" (): the cursor is elsewhere. Signal "replaced" (): another run took the place of what was shown, and
- * undo brings it back. */
+ * Signal "moved" (): the cursor is elsewhere. */
 struct _ElectorPlayerInterface
 {
   GTypeInterface parent_iface;

@@ -256,7 +256,6 @@ end_change (ElectorShowdown *self, Shown *before, gboolean is_undo_step)
   g_ptr_array_add (self->undo, before);
   g_ptr_array_set_size (self->redo, 0);
   notify_history (self);
-  g_signal_emit_by_name (self, "replaced");
 }
 
 /* The timekeeper comes first: it may move on before it is done to it, and that is then the time for all. */
@@ -476,7 +475,6 @@ restore (ElectorShowdown *self, GPtrArray *from, GPtrArray *to)
   shown_free (then);
   g_ptr_array_add (to, now);
   notify_history (self);
-  g_signal_emit_by_name (self, "replaced");
 }
 
 static void

@@ -101,8 +101,10 @@ elector_simulation_intervene_together (ElectorSimulation *self, const ElectorFau
 
   if (self->relay == NULL)
     return intervene (self, faults, n_faults);
+  elector_simulation_begin_step (self, TRUE);
   for (guint i = 0; i < n_faults; i++)
-    happened |= self->relay (&faults[i], self->relay_data);
+    happened |= elector_simulation_intervene (self, &faults[i]); /* The first fault may end the relay. */
+  elector_simulation_end_step (self);
   return happened;
 }
 
@@ -117,7 +119,8 @@ elector_simulation_toggle_crash (ElectorSimulation *self, ElectorNodeId node)
     [ELECTOR_CONDITION_PAUSED] = ELECTOR_FAULT_RESUME,
   };
   ElectorFault fault = { .node = node };
-  gboolean starts = self->state.time == 0 && !elector_simulation_can_step_back (self) && !self->is_disposable;
+  gboolean starts = self->state.time == 0 && !elector_simulation_can_step_back (self)
+                    && !elector_context_is_visit (elector_simulation_get_context (self), ELECTOR_VISIT_LESSON);
 
   fault.kind = toggles[elector_state_get_node (&self->state, node)->status.condition];
   if (!elector_simulation_intervene (self, &fault))
@@ -196,7 +199,7 @@ elector_simulation_remove_branch (ElectorSimulation *self, ElectorBranch *branch
   return TRUE;
 }
 
-/* Takes back what was done last: an intervention, another scenario, a reset, a change of the branches; pauses. */
+/* Takes back the last step, and restores the context from before it; pauses. */
 void
 elector_simulation_undo (ElectorPlayer *player)
 {

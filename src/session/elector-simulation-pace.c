@@ -236,7 +236,8 @@ follow_brief_pace (ElectorSimulation *self, double seconds)
 static ElectorPace *
 make_table (ElectorSimulation *self)
 {
-  ElectorIntervention *action = self->is_disposable ? NULL : elector_run_get_last (self->run);
+  gboolean is_lesson = elector_context_is_visit (elector_simulation_get_context (self), ELECTOR_VISIT_LESSON);
+  ElectorIntervention *action = is_lesson ? NULL : elector_run_get_last (self->run);
   guint n = elector_intervention_count (action);
   g_autofree ElectorTime *times = g_new (ElectorTime, n);
 

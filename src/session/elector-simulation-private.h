@@ -71,10 +71,6 @@ struct _ElectorSimulation
   ElectorTime told_time;
   double told_since;      /* for how many seconds time has stood still there */
 
-  gboolean is_disposable; /* The run belongs to a lesson. */
-  gboolean is_from_file;
-  gboolean has_replaced_work; /* The run that was replaced last was worth saving. */
-
   ElectorRelay relay; /* or NULL */
   gpointer relay_data;
 
@@ -92,6 +88,8 @@ struct _ElectorSimulation
   gboolean failed;  /* the cursor is at a step that has failed */
 };
 
+void elector_simulation_begin (ElectorSimulation *self, ElectorBranches *branches, ElectorContext *context);
+void elector_simulation_rebase (ElectorSimulation *self);
 void elector_simulation_move (ElectorSimulation *self, guint position, ElectorTime time);
 void elector_simulation_show (ElectorSimulation *self, guint position, ElectorTime time);
 void elector_simulation_schedule (ElectorSimulation *self);

@@ -3,7 +3,6 @@
 #include "session/elector-simulation-private.h"
 
 #include "run/scenario-point.h"
-#include "run/actions.h"
 #include "session/elector-node.h"
 
 /* The timer wakes for the next event, but not more often than this. Smooth motion is the business of whoever draws. */
@@ -125,8 +124,9 @@ elector_simulation_get_property (GObject *object, guint prop_id, GValue *value, 
     }
 }
 
-static void
-rebase (ElectorSimulation *self)
+/* Playback continues from the cursor and the present real time. */
+void
+elector_simulation_rebase (ElectorSimulation *self)
 {
   self->base_real = self->clock (self->clock_data);
   self->base_time = elector_simulation_get_time (self);
@@ -140,7 +140,7 @@ set_rate (ElectorSimulation *self, double *rate, double value, const char *prope
     return;
   elector_simulation_update (self);
   *rate = value;
-  rebase (self);
+  elector_simulation_rebase (self);
   elector_simulation_schedule (self);
   g_object_notify (G_OBJECT (self), property);
 }
@@ -194,6 +194,7 @@ elector_simulation_class_init (ElectorSimulationClass *klass)
   g_object_class_install_property (object_class, PROP_OUTLOOK, g_param_spec_pointer ("outlook", NULL, NULL, readable));
   elector_player_override_properties (object_class);
 
+  g_signal_new ("context-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   g_signal_new ("branched", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
 }
 
@@ -339,6 +340,7 @@ elector_simulation_show (ElectorSimulation *self, guint position, ElectorTime ti
   g_object_notify (G_OBJECT (self), "can-step-back");
   place (self, position, time);
   g_object_thaw_notify (G_OBJECT (self));
+  g_signal_emit_by_name (self, "context-changed");
   g_signal_emit_by_name (self, "moved");
 }
 
@@ -351,105 +353,29 @@ branches_cb (ElectorSimulation *self)
   g_object_notify (G_OBJECT (self), "can-redo");
 }
 
-/* Fewer are quickly made again. */
-#define INTERVENTIONS_WORTH_SAVING 10
-#define BRANCHES_WORTH_SAVING 3
-
-/* Whether the user would miss the run: it is from a file, or much was done to it outside a lesson. Other branches count
- * only once the user knows of them. */
-gboolean
-elector_simulation_is_worth_saving (ElectorSimulation *self)
-{
-  guint n_branches = elector_branches_get_n (self->branches);
-  gboolean forked = FALSE;
-
-  if (self->is_disposable || !elector_branches_have_work (self->branches))
-    return FALSE;
-  g_object_get (self->branches, "forked", &forked, NULL);
-  if (self->is_from_file || (forked && n_branches >= BRANCHES_WORTH_SAVING))
-    return TRUE;
-  if (!forked)
-    return elector_intervention_count (elector_branch_get_last (elector_branches_get_current (self->branches)))
-           >= INTERVENTIONS_WORTH_SAVING;
-  for (guint i = 0; i < n_branches; i++)
-    if (elector_intervention_count (elector_branch_get_last (elector_branches_get (self->branches, i)))
-        >= INTERVENTIONS_WORTH_SAVING)
-      return TRUE;
-  return FALSE;
-}
-
-/* Until another scenario is shown, the run is not worth saving. */
+/* Shows the first run. */
 void
-elector_simulation_mark_disposable (ElectorSimulation *self)
+elector_simulation_begin (ElectorSimulation *self, ElectorBranches *branches, ElectorContext *context)
 {
-  self->is_disposable = TRUE;
+  self->branches = g_object_ref (branches);
+  elector_branches_set_context (branches, context, FALSE);
+  g_signal_connect_swapped (branches, "changed", G_CALLBACK (branches_cb), self);
+  elector_simulation_watch (self);
 }
 
-/* Whether the run that "replaced" reports was worth saving. */
-gboolean
-elector_simulation_has_replaced_work (ElectorSimulation *self)
-{
-  return self->has_replaced_work;
-}
-
-/* Watches a run, which it takes over, where that has got to, paused. Undo brings back what was, if that is to be
- * remembered; one is told of that unless it was another scenario to which nothing was done. */
+/* Shows a run, which it takes over, where that has got to, paused. The context stays. */
 static void
-start (ElectorSimulation *self, ElectorRun *taken, gboolean remember)
+start (ElectorSimulation *self, ElectorRun *taken, gboolean can_undo)
 {
   g_autoptr (ElectorRun) run = taken;
-  ElectorTrace *trace = elector_run_get_trace (run);
-  gboolean tells = remember && (elector_branches_have_work (self->branches)
-                                || elector_run_get_scenario (run) == elector_simulation_get_scenario (self));
 
-  self->has_replaced_work = tells && elector_simulation_is_worth_saving (self);
-  if (self->branches != NULL && elector_run_get_scenario (run) != elector_simulation_get_scenario (self))
-    self->is_disposable = self->is_from_file = FALSE;
   elector_simulation_set_playing (self, FALSE);
-  if (self->branches == NULL)
-    {
-      self->branches = elector_branches_new (run);
-      g_signal_connect_swapped (self->branches, "changed", G_CALLBACK (branches_cb), self);
-    }
-  else
-    {
-      elector_branches_restart (self->branches, run, remember);
-    }
-  elector_simulation_show (self, elector_trace_get_length (trace), elector_run_get_time (run));
-  if (tells)
-    g_signal_emit_by_name (self, "replaced");
-}
-
-static gboolean
-has_begun (ElectorSimulation *self)
-{
-  return elector_simulation_get_time (self) > 0 || elector_branches_have_work (self->branches);
-}
-
-/* Starts another scenario from its beginning, paused. Undo brings back what was, unless nothing had happened yet. */
-void
-elector_simulation_set_scenario (ElectorSimulation *self, ElectorScenario *scenario)
-{
-  start (self, elector_run_new (scenario), self->branches != NULL && has_begun (self));
-}
-
-/* Returns what the user has done up to the cursor; see run/actions.h. */
-GArray *
-elector_simulation_copy_actions (ElectorSimulation *self)
-{
-  elector_simulation_update (self);
-  return elector_actions_copy (self->run, elector_branch_get_cursor (elector_branches_get_current (self->branches)));
-}
-
-/* Shows a run with other settings, which it takes over, where that has got to, paused. Undo brings back what was. If it
- * repeats all that the user has done, no work counts as replaced. */
-void
-elector_simulation_show_variant (ElectorSimulation *self, ElectorRun *run)
-{
-  self->is_disposable |= elector_branches_get_n (self->branches) == 1
-                         && elector_intervention_count (elector_run_get_last (run))
-                                == elector_intervention_count (elector_run_get_last (self->run));
-  start (self, run, TRUE);
+  elector_branches_restart (self->branches, run, can_undo);
+  /* A lesson that returns to its own run also returns to its own code. */
+  if (elector_simulation_get_context (self)->draft != NULL
+      && elector_run_get_scenario (run) != elector_simulation_get_scenario (self))
+    g_clear_object (&elector_simulation_amend_context (self)->draft);
+  elector_simulation_show (self, elector_trace_get_length (elector_run_get_trace (run)), elector_run_get_time (run));
 }
 
 /* Back to the start, paused. Undo brings back what was; what was done until now stays a branch. Resetting a run in which
@@ -465,37 +391,6 @@ elector_simulation_reset (ElectorPlayer *player)
     elector_simulation_seek_time (self, 0);
   else
     start (self, elector_run_new (elector_simulation_get_scenario (self)), !is_new);
-}
-
-/* Watches what another simulation, or a file, has made: all branches, at the cursor of the current one, paused. Undo
- * brings back what was; one is told of that unless nothing was done to it, and it can be had again. When it takes long
- * to get to the cursor, it is left on the way. */
-void
-elector_simulation_take (ElectorSimulation *self, ElectorBranches *branches)
-{
-  gboolean tells = elector_branches_have_work (self->branches) || elector_run_is_recorded (self->run);
-
-  self->has_replaced_work = elector_simulation_is_worth_saving (self);
-  self->is_disposable = FALSE;
-  self->is_from_file = TRUE;
-  elector_simulation_set_playing (self, FALSE);
-  elector_branches_take (self->branches, branches);
-  elector_simulation_watch (self);
-  if (tells)
-    g_signal_emit_by_name (self, "replaced");
-}
-
-/* Puts other branches in the place of the present ones. The cursor is then at time, and playback goes on. */
-void
-elector_simulation_replace (ElectorSimulation *self, ElectorBranches *branches, ElectorTime time, gboolean can_undo)
-{
-  ElectorPlace cursor = { time, ELECTOR_ALL_EVENTS };
-
-  elector_branch_set_cursor (elector_branches_get_current (branches), cursor, ELECTOR_POSITION_UNKNOWN);
-  elector_branches_replace (self->branches, branches, can_undo);
-  elector_simulation_watch (self);
-  rebase (self);
-  elector_simulation_schedule (self);
 }
 
 /* Gives the run a search's verdict, which replaces the outlook: one sentence before a time, and one from then on. If
@@ -601,7 +496,7 @@ void
 elector_simulation_set_unseen (ElectorSimulation *self, gboolean is_unseen)
 {
   self->is_unseen = is_unseen;
-  rebase (self);
+  elector_simulation_rebase (self);
 }
 
 static gboolean
@@ -693,7 +588,7 @@ change_playing (ElectorSimulation *self, gboolean playing)
   elector_simulation_stir (self);
   self->playing = playing;
   self->resumed = self->state.time;
-  rebase (self);
+  elector_simulation_rebase (self);
   elector_simulation_schedule (self);
   g_object_notify (G_OBJECT (self), "playing");
 }
@@ -703,7 +598,8 @@ change_playing (ElectorSimulation *self, gboolean playing)
 ElectorTime
 elector_simulation_get_point (ElectorSimulation *self)
 {
-  if (elector_run_get_last (self->run) != NULL || self->is_disposable || self->group != NULL)
+  if (elector_run_get_last (self->run) != NULL || self->group != NULL
+      || elector_context_is_visit (elector_simulation_get_context (self), ELECTOR_VISIT_LESSON))
     return ELECTOR_NEVER;
   return elector_scenario_find_point (elector_simulation_get_scenario (self), NULL);
 }
@@ -744,7 +640,7 @@ elector_simulation_update (ElectorSimulation *self)
   passed = (double) (self->clock (self->clock_data) - self->base_real);
   if (get_steady_speed (self) == 0)
     {
-      rebase (self);
+      elector_simulation_rebase (self);
       moves = elector_simulation_follow_pace (self, passed / G_USEC_PER_SEC, &target);
     }
   else
@@ -780,7 +676,7 @@ elector_simulation_update (ElectorSimulation *self)
   if (self->dozes)
     doze (self);
   if (!reached)
-    rebase (self);
+    elector_simulation_rebase (self);
   if ((reached && ends) || self->failed)
     change_playing (self, FALSE);
 }
@@ -836,7 +732,7 @@ elector_simulation_set_guided_speed (ElectorSimulation *self, double speed)
   elector_simulation_update (self);
   self->guided_speed = speed;
   self->acted = TRUE;
-  rebase (self);
+  elector_simulation_rebase (self);
 }
 
 /* Playing pauses when the cursor comes to that time. ELECTOR_NEVER: it does not. */
@@ -907,7 +803,7 @@ elector_simulation_set_clock (ElectorSimulation *self, ElectorClock clock, gpoin
 {
   self->clock = clock != NULL ? clock : default_clock;
   self->clock_data = user_data;
-  rebase (self);
+  elector_simulation_rebase (self);
 }
 
 /* --- What is watched --- */

@@ -9,8 +9,9 @@
 
 #include "core/fault.h"
 #include "core/state.h"
-#include "run/elector-branches.h"
+#include "session/elector-context.h"
 #include "session/elector-player.h"
+#include "session/rerun.h"
 #include "trace/beats.h"
 
 #define ELECTOR_TYPE_SIMULATION (elector_simulation_get_type ())
@@ -28,14 +29,26 @@ typedef gboolean (*ElectorRelay) (const ElectorFault *fault, gpointer user_data)
  * "low-power" (boolean: views must not ask for a move in every frame),
  * "error" (GError: of the step that has failed at the cursor, or NULL; the cursor cannot pass it),
  * "outlook" (pointer: notified when elector_simulation_get_outlook() has a new one).
- * Signal "branched" (): an intervention has made a branch. */
+ * Signal "branched" (): an intervention has made a branch.
+ * Signal "context-changed" (): the context may be another one. It follows the notifications, and precedes "moved". */
 ElectorSimulation *elector_simulation_new (ElectorScenario *scenario);
 ElectorSimulation *elector_simulation_new_manual (ElectorScenario *scenario);
 void elector_simulation_pass_time (ElectorSimulation *self, gint64 microseconds);
 
+ElectorContext *elector_simulation_get_context (ElectorSimulation *self);
+ElectorContext *elector_simulation_amend_context (ElectorSimulation *self);
+void elector_simulation_set_context (ElectorSimulation *self, ElectorContext *context);
+void elector_simulation_begin_step (ElectorSimulation *self, gboolean can_undo);
+void elector_simulation_end_step (ElectorSimulation *self);
+
+ElectorRerun *elector_simulation_copy_inputs (ElectorSimulation *self);
+void elector_simulation_change (ElectorSimulation *self, ElectorBranches *branches);
+void elector_simulation_open (ElectorSimulation *self, ElectorBranches *branches, ElectorContext *context);
 void elector_simulation_set_scenario (ElectorSimulation *self, ElectorScenario *scenario);
-GArray *elector_simulation_copy_actions (ElectorSimulation *self);
-void elector_simulation_show_variant (ElectorSimulation *self, ElectorRun *run);
+void elector_simulation_visit (ElectorSimulation *self, ElectorVisit *visit, ElectorRun *taken, ElectorTime time);
+ElectorContext *elector_simulation_copy_own_run (ElectorSimulation *self, ElectorSnapshot *snapshot);
+void elector_simulation_go_back (ElectorSimulation *self);
+
 void elector_simulation_show_run (ElectorSimulation *self, ElectorRun *run);
 void elector_simulation_return_to (ElectorSimulation *self, ElectorBranch *place);
 ElectorScenario *elector_simulation_get_scenario (ElectorSimulation *self);
@@ -88,9 +101,6 @@ gboolean elector_simulation_intervene_together (ElectorSimulation *self, const E
 gboolean elector_simulation_toggle_crash (ElectorSimulation *self, ElectorNodeId node);
 
 ElectorBranches *elector_simulation_get_branches (ElectorSimulation *self);
-void elector_simulation_take (ElectorSimulation *self, ElectorBranches *branches);
-void elector_simulation_replace (ElectorSimulation *self, ElectorBranches *branches, ElectorTime time,
-                                 gboolean can_undo);
 ElectorTime elector_simulation_get_difference (ElectorSimulation *self);
 void elector_simulation_set_difference (ElectorSimulation *self, ElectorTime time);
 void elector_simulation_set_verdict (ElectorSimulation *self, ElectorVerdict tone, const char *before, ElectorTime time,
@@ -98,7 +108,3 @@ void elector_simulation_set_verdict (ElectorSimulation *self, ElectorVerdict ton
 const char *elector_simulation_get_verdict (ElectorSimulation *self, ElectorVerdict *tone);
 void elector_simulation_go_to_branch (ElectorSimulation *self, ElectorBranch *branch);
 gboolean elector_simulation_remove_branch (ElectorSimulation *self, ElectorBranch *branch);
-
-gboolean elector_simulation_is_worth_saving (ElectorSimulation *self);
-void elector_simulation_mark_disposable (ElectorSimulation *self);
-gboolean elector_simulation_has_replaced_work (ElectorSimulation *self);

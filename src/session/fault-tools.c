@@ -3,7 +3,6 @@
 #include "fault-tools.h"
 
 #include "core/sites.h"
-#include "run/actions.h"
 #include "sim/world.h"
 
 gboolean
@@ -154,69 +153,16 @@ elector_tools_name_message (const ElectorState *state, guint slot, ElectorFault 
     }
 }
 
-/* Changes the algorithm, and the number of nodes to the nearest that it can run with, which drops the faults. A default
- * cluster takes the new default size, unless the scenario refers to its nodes. */
-void
-elector_tools_switch_protocol (ElectorScenarioParts *parts, const ElectorProtocol *protocol)
-{
-  const ElectorConfig *config = &parts->config;
-  gboolean is_default = parts->faults->len == 0 && config->ids == NULL && config->given == NULL
-                        && elector_config_get_sites (config) == NULL
-                        && config->n_nodes == elector_protocol_get_default_size (config->protocol, ELECTOR_STANDARD_NODES);
-  guint n_nodes = is_default ? elector_protocol_get_default_size (protocol, ELECTOR_STANDARD_NODES)
-                             : elector_protocol_clamp_size (protocol, config->n_nodes);
-
-  if (n_nodes != config->n_nodes)
-    {
-      g_autoptr (ElectorScenario) old = elector_scenario_new (parts);
-      g_autoptr (ElectorScenario) resized = elector_scenario_new_resized (old, n_nodes);
-
-      elector_scenario_parts_copy (parts, resized);
-    }
-  elector_scenario_parts_set_protocol (parts, protocol);
-}
-
-#define LESSON_KEY "elector-lesson"
-
-/* Declares that a scenario's faults tell the story of a lesson, so that another algorithm starts without them. The mark
- * is on the scenario, because Undo may bring that back after the lesson has ended. */
-void
-elector_tools_mark_lesson (ElectorScenario *scenario)
-{
-  g_object_set_data (G_OBJECT (scenario), LESSON_KEY, scenario);
-}
-
-gboolean
-elector_tools_is_lesson (ElectorScenario *scenario)
-{
-  return g_object_get_data (G_OBJECT (scenario), LESSON_KEY) != NULL;
-}
-
-/* Makes a scenario of parts, which are those of before with other settings. The title and the description were about
- * another system, and are dropped. */
-ElectorScenario *
-elector_tools_make_variant (ElectorScenario *before, ElectorScenarioParts *parts)
-{
-  ElectorScenario *scenario;
-
-  g_clear_pointer (&parts->title, g_free);
-  g_clear_pointer (&parts->description, g_free);
-  g_clear_pointer (&parts->tag, g_free);
-  scenario = elector_scenario_new (parts);
-  if (elector_tools_is_lesson (before))
-    elector_tools_mark_lesson (scenario);
-  return scenario;
-}
-
-/* Repeats the interventions in such a variant, on the same nodes and at the same times, as the outlook has tried it. */
-void
+/* Changes the run to the scenario of parts. The interventions keep their nodes and times, as the outlook has tried it.
+ * Returns how many of them no longer fit. */
+guint
 elector_tools_repeat_with (ElectorSimulation *simulation, ElectorScenarioParts *parts)
 {
-  g_autoptr (ElectorScenario) scenario = elector_tools_make_variant (elector_simulation_get_scenario (simulation), parts);
-  g_autoptr (GArray) actions = elector_simulation_copy_actions (simulation);
-  gboolean playing = elector_simulation_get_playing (simulation);
-  const char *notice = NULL;
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new (parts);
+  g_autoptr (ElectorRerun) inputs = elector_simulation_copy_inputs (simulation);
+  ElectorRerunReport report = { 0 };
+  g_autoptr (ElectorBranches) branches = elector_rerun_with_settings (inputs, scenario, 0, &report, NULL);
 
-  elector_simulation_show_variant (simulation, elector_actions_repeat (actions, scenario, FALSE, &notice, NULL));
-  elector_simulation_set_playing (simulation, playing);
+  elector_simulation_change (simulation, branches);
+  return report.n_unfit;
 }

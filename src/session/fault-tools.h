@@ -19,11 +19,7 @@ typedef enum
 
 ElectorLinkState elector_tools_get_link (const ElectorNetwork *network, ElectorNodeId from, ElectorNodeId to);
 
-void elector_tools_switch_protocol (ElectorScenarioParts *parts, const ElectorProtocol *protocol);
-void elector_tools_mark_lesson (ElectorScenario *scenario);
-gboolean elector_tools_is_lesson (ElectorScenario *scenario);
-ElectorScenario *elector_tools_make_variant (ElectorScenario *before, ElectorScenarioParts *parts);
-void elector_tools_repeat_with (ElectorSimulation *simulation, ElectorScenarioParts *parts);
+guint elector_tools_repeat_with (ElectorSimulation *simulation, ElectorScenarioParts *parts);
 gboolean elector_tools_write (ElectorSimulation *simulation);
 gboolean elector_tools_toggle_pause (ElectorSimulation *simulation, ElectorNodeId node);
 gboolean elector_tools_toggle_link (ElectorSimulation *simulation, ElectorNodeId one, ElectorNodeId other);

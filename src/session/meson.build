@@ -1,14 +1,18 @@
 session_sources = files(
   'description.c',
   'draft-folder.c',
+  'elector-context.c',
+  'elector-document-recent.c',
   'elector-document.c',
   'elector-draft.c',
   'elector-editor-drafts.c',
+  'elector-editor-open.c',
   'elector-editor.c',
   'elector-node.c',
   'elector-player.c',
   'elector-showdown.c',
   'elector-simulation-branches.c',
+  'elector-simulation-context.c',
   'elector-simulation-moves.c',
   'elector-simulation-outlook.c',
   'elector-simulation-pace.c',
@@ -21,6 +25,7 @@ session_sources = files(
   'node-errors.c',
   'node-steps.c',
   'program-job.c',
+  'rerun-settings.c',
   'rerun.c',
 )
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "session/rerun.h"
+#include "session/rerun-private.h"
 
 #include "base/units.h"
 #include "run/scenario-program.h"
@@ -16,36 +16,12 @@
 #define EVENTS_PER_SECOND 200
 #define EVENTS_MIN 100000
 
-#define NONE G_MAXUINT
-
-typedef struct
-{
-  ElectorFault fault;
-  guint64 n_events;
-  guint before; /* the index of the previous intervention, or NONE */
-} Intervention;
-
-typedef struct
-{
-  char *name;
-  guint last; /* the index of its last intervention, or NONE */
-  ElectorTime time;
-} Branch;
-
-struct ElectorRerun
-{
-  ElectorScenario *scenario;
-  GArray *interventions; /* of Intervention; each comes after its predecessor */
-  GArray *branches;      /* of Branch */
-  guint current;
-};
-
 /* --- Copying the inputs --- */
 
 static void
 clear_branch (gpointer data)
 {
-  g_free (((Branch *) data)->name);
+  g_free (((ElectorRerunBranch *) data)->name);
 }
 
 static void
@@ -64,8 +40,8 @@ create (ElectorScenario *scenario)
   ElectorRerun *self = g_atomic_rc_box_new0 (ElectorRerun);
 
   self->scenario = g_object_ref (scenario);
-  self->interventions = g_array_new (FALSE, FALSE, sizeof (Intervention));
-  self->branches = g_array_new (FALSE, FALSE, sizeof (Branch));
+  self->interventions = g_array_new (FALSE, FALSE, sizeof (ElectorRerunIntervention));
+  self->branches = g_array_new (FALSE, FALSE, sizeof (ElectorRerunBranch));
   g_array_set_clear_func (self->branches, clear_branch);
   return self;
 }
@@ -75,12 +51,12 @@ static guint
 add_interventions (ElectorRerun *self, ElectorIntervention *last, GHashTable *indices)
 {
   g_autoptr (GPtrArray) list = elector_intervention_list (last);
-  guint index = NONE;
+  guint index = ELECTOR_RERUN_NONE;
 
   for (guint i = 0; i < list->len; i++)
     {
       const ElectorIntervention *original = list->pdata[i];
-      Intervention copy = { original->fault, original->n_events, index };
+      ElectorRerunIntervention copy = { { original->fault, original->leader }, original->n_events, index };
       gpointer known;
 
       if (g_hash_table_lookup_extended (indices, original, NULL, &known))
@@ -110,20 +86,29 @@ dup_scenario (ElectorRun *run)
   return elector_scenario_new (&parts);
 }
 
+/* With keeps_texts, a change leaves the title and the description alone. */
 ElectorRerun *
-elector_rerun_new (ElectorBranches *branches)
+elector_rerun_new (ElectorBranches *branches, gboolean keeps_texts)
 {
   ElectorBranch *current = elector_branches_get_current (branches);
   g_autoptr (ElectorScenario) scenario = dup_scenario (elector_branch_get_run (current));
   ElectorRerun *self = create (scenario);
   g_autoptr (GHashTable) indices = g_hash_table_new (NULL, NULL);
 
+  self->keeps_texts = keeps_texts;
+  g_object_get (branches, "forked", &self->forked, NULL);
   for (guint i = 0; i < elector_branches_get_n (branches); i++)
     {
       ElectorBranch *branch = elector_branches_get (branches, i);
-      Branch copy = { g_strdup (elector_branch_get_name (branch)),
-                      add_interventions (self, elector_branch_get_last (branch), indices),
-                      elector_branch_get_time (branch) };
+      ElectorBranch *parent = elector_branch_get_parent (branch);
+      ElectorIntervention *last = elector_branch_get_last (branch);
+      ElectorRerunBranch copy = {
+        g_strdup (elector_branch_get_name (branch)),
+        add_interventions (self, last, indices),
+        elector_intervention_count (elector_intervention_find_before (last, elector_branch_get_cursor (branch))),
+        parent != NULL ? elector_intervention_count_shared (last, elector_branch_get_last (parent)) : 0,
+        elector_branch_get_time (branch),
+      };
 
       g_array_append_val (self->branches, copy);
       if (branch == current)
@@ -137,7 +122,7 @@ ElectorRerun *
 elector_rerun_new_for_scenario (ElectorScenario *scenario)
 {
   ElectorRerun *self = create (scenario);
-  Branch branch = { g_strdup (_ ("Original")), NONE, 0 };
+  ElectorRerunBranch branch = { g_strdup (_ ("Original")), ELECTOR_RERUN_NONE, 0 };
 
   g_array_append_val (self->branches, branch);
   return self;
@@ -155,7 +140,73 @@ elector_rerun_unref (ElectorRerun *self)
   g_atomic_rc_box_release_full (self, clear_rerun);
 }
 
+ElectorScenario *
+elector_rerun_get_scenario (ElectorRerun *self)
+{
+  return self->scenario;
+}
+
+/* --- What every change shares --- */
+
+/* Adds "(changed)" to a name, but only once. */
+char *
+elector_rerun_format_changed (const char *name)
+{
+  /* Translators: follows the title of a scenario whose settings or code the user has changed */
+  const char *mark = _ ("(changed)");
+
+  return g_str_has_suffix (name, mark) ? g_strdup (name) : g_strjoin (" ", name, mark, NULL);
+}
+
+/* The description and the point may no longer be true. The title stays, because it explains the scenario's faults. */
+void
+elector_rerun_mark_changed (ElectorRerun *self, ElectorScenarioParts *parts)
+{
+  g_autofree char *title = NULL;
+
+  elector_scenario_parts_drop_point (parts);
+  g_clear_pointer (&parts->description, g_free);
+  if (self->keeps_texts)
+    {
+      parts->description = g_strdup (elector_scenario_get_description (self->scenario));
+      return;
+    }
+  title = g_steal_pointer (&parts->title);
+  if (title != NULL && *title != '\0')
+    parts->title = elector_rerun_format_changed (_ (title));
+}
+
+/* Returns the sentence for so many faults that a change has left out, or NULL for none. */
+char *
+elector_rerun_format_unfit (guint n)
+{
+  if (n == 0)
+    return NULL;
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u action no longer fits, and was left out",
+                                       "%u actions no longer fit, and were left out", n),
+                          n);
+}
+
+/* branches are the replayed ones, in the order of the inputs. */
+ElectorBranches *
+elector_rerun_make_tree (ElectorRerun *self, GPtrArray *branches)
+{
+  return elector_branches_new_from_snapshot (&(ElectorSnapshot) { branches, branches->pdata[self->current], self->forked });
+}
+
 /* --- Applying them to another algorithm --- */
+
+/* Counts the interventions that name a message or a timer that protocol lacks. */
+guint
+elector_rerun_count_unknown (ElectorRerun *self, const ElectorProtocol *protocol)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < self->interventions->len; i++)
+    n += !elector_fault_is_known_to (&g_array_index (self->interventions, ElectorRerunIntervention, i).action.fault,
+                                     protocol);
+  return n;
+}
 
 ElectorScenario *
 elector_rerun_make_scenario (ElectorRerun *self, const ElectorProtocol *protocol, guint32 rules)
@@ -167,7 +218,7 @@ elector_rerun_make_scenario (ElectorRerun *self, const ElectorProtocol *protocol
   elector_scenario_parts_adopt_protocol (&parts, protocol);
   parts.config.rules = rules;
   if (protocol != before)
-    g_clear_pointer (&parts.description, g_free); /* It describes what the other algorithm does. */
+    elector_rerun_mark_changed (self, &parts);
   return elector_scenario_new (&parts);
 }
 
@@ -179,20 +230,29 @@ make_interventions (ElectorRerun *self, const ElectorProtocol *protocol)
 
   for (guint i = 0; i < self->interventions->len; i++)
     {
-      const Intervention *input = &g_array_index (self->interventions, Intervention, i);
-      ElectorIntervention *before = input->before != NONE ? made->pdata[input->before] : NULL;
+      const ElectorRerunIntervention *input = &g_array_index (self->interventions, ElectorRerunIntervention, i);
+      ElectorIntervention *before = input->before != ELECTOR_RERUN_NONE ? made->pdata[input->before] : NULL;
 
-      g_ptr_array_add (made, elector_fault_is_known_to (&input->fault, protocol)
-                                 ? elector_intervention_new (before, &input->fault, input->n_events)
+      g_ptr_array_add (made, elector_fault_is_known_to (&input->action.fault, protocol)
+                                 ? elector_intervention_new (before, &input->action.fault, input->n_events)
                                  : elector_intervention_ref (before));
     }
   return made;
 }
 
 static ElectorRun *
-make_run (const Branch *branch, ElectorScenario *scenario, GPtrArray *interventions)
+make_run (const ElectorRerunBranch *branch, ElectorScenario *scenario, GPtrArray *interventions)
 {
-  return elector_run_new_planned (scenario, branch->last != NONE ? interventions->pdata[branch->last] : NULL);
+  return elector_run_new_planned (scenario, branch->last != ELECTOR_RERUN_NONE ? interventions->pdata[branch->last] : NULL);
+}
+
+/* Returns a branch's run without any change. Nothing has been simulated yet. */
+ElectorRun *
+elector_rerun_make_original (ElectorRerun *self, const ElectorRerunBranch *branch)
+{
+  g_autoptr (GPtrArray) interventions = make_interventions (self, elector_scenario_get_config (self->scenario)->protocol);
+
+  return make_run (branch, self->scenario, interventions);
 }
 
 /* All branches, with their cursors at the same times. Nothing has been simulated yet. */
@@ -205,14 +265,14 @@ elector_rerun_make_branches (ElectorRerun *self, const ElectorProtocol *protocol
 
   for (guint i = 0; i < self->branches->len; i++)
     {
-      const Branch *input = &g_array_index (self->branches, Branch, i);
+      const ElectorRerunBranch *input = &g_array_index (self->branches, ElectorRerunBranch, i);
       g_autoptr (ElectorRun) run = make_run (input, scenario, interventions);
       ElectorBranch *branch = elector_branch_new (input->name, run);
 
       elector_branch_set_cursor (branch, (ElectorPlace) { input->time, ELECTOR_ALL_EVENTS }, ELECTOR_POSITION_UNKNOWN);
       g_ptr_array_add (branches, branch);
     }
-  return elector_branches_new_of (branches, self->current);
+  return elector_rerun_make_tree (self, branches);
 }
 
 /* --- Scouting --- */
@@ -272,7 +332,7 @@ elector_rerun_scout (ElectorRerun *self, const ElectorProtocol *protocol, guint3
   g_autoptr (ElectorScenario) scenario = elector_rerun_make_scenario (self, protocol, rules);
   g_autoptr (GPtrArray) interventions = make_interventions (self, protocol);
   g_autoptr (ElectorRun) run =
-      make_run (&g_array_index (self->branches, Branch, self->current), scenario, interventions);
+      make_run (&g_array_index (self->branches, ElectorRerunBranch, self->current), scenario, interventions);
 
   return scout (run, time, cancellable, error) ? g_steal_pointer (&run) : NULL;
 }

@@ -514,7 +514,7 @@ test_show_and_skip (void)
   g_assert_cmpuint (walk.player->step, ==, 5);
   status = elector_lesson_player_format_status (walk.player);
   g_assert_true (g_str_has_prefix (status, "No: node 2 forwards"));
-  g_assert_false (elector_simulation_is_worth_saving (walk.simulation));
+  g_assert_nonnull (elector_simulation_get_context (walk.simulation)->visit);
   walk_clear (&walk);
 }
 
@@ -1094,7 +1094,7 @@ check_win_belongs_to_run (const Walk *self)
   assert_winning (self, 0);
 
   win (self);
-  elector_simulation_show_variant (self->simulation, elector_run_new (other));
+  elector_simulation_set_scenario (self->simulation, other);
   g_assert_cmpint (get_state (self), ==, ELECTOR_LESSON_OFF);
 }
 

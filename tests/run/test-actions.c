@@ -54,11 +54,13 @@ repeat (ElectorRun *run, const char *timeout, const char *sites, gboolean has_no
 {
   g_autoptr (ElectorScenario) scenario =
       make_raft ((guint) elector_scenario_get_seed (elector_run_get_scenario (run)), timeout, sites);
-  ElectorPlace end = elector_run_get_place (run);
-  g_autoptr (GArray) actions = elector_actions_copy (run, &end);
+  g_autoptr (GArray) actions = g_array_new (FALSE, FALSE, sizeof (ElectorAction));
   const char *notice = NULL;
-  ElectorRun *again = elector_actions_repeat (actions, scenario, TRUE, &notice, NULL);
+  ElectorRun *again = NULL;
 
+  for (const ElectorIntervention *it = elector_run_get_last (run); it != NULL; it = it->before)
+    g_array_prepend_vals (actions, &(ElectorAction) { it->fault, it->leader }, 1);
+  again = elector_actions_repeat (actions, &elector_run_get_world (run)->config, scenario, TRUE, &notice, NULL);
   g_assert_cmpint (notice != NULL, ==, has_notice);
   g_assert_cmpuint (elector_intervention_count (elector_run_get_last (again)), ==, actions->len);
   return again;

@@ -76,6 +76,23 @@ wait_for_autosave (Fixture *self, const char *part)
     }
 }
 
+/* Asserts the titles of the unsaved runs of Open Recent, newest first, and deletes these runs. */
+static void
+take_recent (Fixture *self, const char *expected)
+{
+  g_autoptr (GArray) runs = elector_recent_runs_list (self->folder, NULL);
+  g_autoptr (GString) titles = g_string_new (NULL);
+  g_autofree char *folder = g_build_filename (self->folder, "recent", NULL);
+
+  for (guint i = 0; i < runs->len; i++)
+    {
+      g_string_append_printf (titles, "%s;", g_array_index (runs, ElectorRecentRun, i).title);
+      g_unlink (g_array_index (runs, ElectorRecentRun, i).path);
+    }
+  g_assert_cmpstr (titles->str, ==, expected);
+  g_rmdir (folder);
+}
+
 /* Looking at a run changes nothing; doing something does, until it is saved. */
 static void
 test_modified (Fixture *self, gconstpointer data)
@@ -102,6 +119,7 @@ test_modified (Fixture *self, gconstpointer data)
   elector_simulation_set_scenario (self->simulation, other);
   g_assert_null (elector_document_get_file (self->document));
   g_assert_false (elector_document_get_modified (self->document));
+  take_recent (self, "run;");
   elector_document_close (self->document);
   g_assert_cmpint (g_unlink (path), ==, 0);
 }
@@ -222,10 +240,11 @@ test_fails (Fixture *self, gconstpointer data)
 
   g_signal_connect_swapped (document, "failed", G_CALLBACK (failed_cb), &complaint);
   g_assert_true (g_file_set_contents (below, "", 0, NULL));
-  elector_document_rescue (document);
+  intervene (self, ELECTOR_FAULT_CRASH, 5);
+  elector_document_flush (document);
   g_assert_nonnull (strstr (complaint, "cannot be saved: "));
   g_assert_cmpint (g_unlink (below), ==, 0);
-  elector_document_rescue (document);
+  elector_document_flush (document);
   g_assert_cmpstr (complaint, ==, "none");
   clear_away (document, below);
   g_assert_cmpint (g_rmdir (below), ==, 0);
@@ -253,6 +272,65 @@ test_sweep (Fixture *self, gconstpointer data)
   g_assert_cmpint (g_unlink (other), ==, 0);
 }
 
+static void
+open_titled (Fixture *self, const char *title)
+{
+  g_autoptr (ElectorScenario) scenario = NULL;
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, elector_simulation_get_scenario (self->simulation));
+  g_free (parts.title);
+  parts.title = g_strdup (title);
+  scenario = elector_scenario_new (&parts);
+  elector_simulation_set_scenario (self->simulation, scenario);
+}
+
+/* The five newest unsaved runs are kept. An untouched scenario is none, and Undo and Redo make no duplicates. */
+static void
+test_recent (Fixture *self, gconstpointer data)
+{
+  static const char *const titles[] = { "a", "b", "../c", "d", "e", "f" };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (titles); i++)
+    {
+      open_titled (self, titles[i]);
+      intervene (self, ELECTOR_FAULT_CRASH, 5);
+      open_titled (self, "untouched");
+      elector_simulation_seek_time (self->simulation, ELECTOR_SEC);
+    }
+  for (guint i = 0; i < 4; i++)
+    {
+      elector_player_undo (ELECTOR_PLAYER (self->simulation));
+      g_assert_true (elector_document_get_modified (self->document));
+      if (i % 2 == 0)
+        elector_document_flush (self->document);
+      elector_player_redo (ELECTOR_PLAYER (self->simulation));
+    }
+  elector_document_close (self->document);
+  take_recent (self, "f;e;d;..-c;b;");
+}
+
+/* A visit has no file. If Save As writes it over the user's file, the user's run counts as unsaved. */
+static void
+test_save_visit (Fixture *self, gconstpointer data)
+{
+  g_autoptr (GFile) file = g_file_new_build_filename (self->folder, "mine", NULL);
+
+  intervene (self, ELECTOR_FAULT_CRASH, 5);
+  g_assert_true (elector_document_save (self->document, file, NULL));
+  elector_simulation_visit (self->simulation, elector_visit_new (ELECTOR_VISIT_PLAIN, NULL),
+                            elector_run_new (elector_simulation_get_scenario (self->simulation)), -1);
+  intervene (self, ELECTOR_FAULT_CRASH, 4);
+  g_assert_null (elector_document_get_file (self->document));
+  g_assert_false (elector_document_get_modified (self->document));
+  g_assert_true (elector_document_save (self->document, file, NULL));
+  g_assert_null (elector_simulation_get_context (self->simulation)->visit);
+  g_assert_true (elector_document_get_file (self->document) == file);
+  g_assert_false (elector_document_get_modified (self->document));
+  take_recent (self, "mine;");
+  g_assert_true (g_file_delete (file, NULL, NULL));
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -262,6 +340,8 @@ main (int argc, char *argv[])
   g_test_add ("/document/survives", Fixture, NULL, set_up, test_survives, tear_down);
   g_test_add ("/document/nothing-done", Fixture, NULL, set_up, test_nothing_done, tear_down);
   g_test_add ("/document/fails", Fixture, NULL, set_up, test_fails, tear_down);
+  g_test_add ("/document/recent", Fixture, NULL, set_up, test_recent, tear_down);
+  g_test_add ("/document/save-visit", Fixture, NULL, set_up, test_save_visit, tear_down);
   g_test_add ("/document/sweep", Fixture, NULL, set_up, test_sweep, tear_down);
   return g_test_run ();
 }

@@ -235,7 +235,7 @@ test_never_lost (Fixture *self, gconstpointer data)
   self->editor = elector_editor_new (self->simulation, self->folder);
   drafts = elector_editor_list_drafts (self->editor);
   g_assert_cmpuint (drafts->len, ==, 3);
-  g_assert_true (elector_editor_open_named (self->editor, "my-bully-2.py", "starter", NULL));
+  g_assert_true (elector_editor_open_named (self->editor, "my-bully-2.py", "starter", 0, NULL));
   g_assert_true (g_str_has_prefix (elector_draft_get_text (elector_editor_get_draft (self->editor)), "second("));
 }
 
@@ -295,7 +295,7 @@ assert_titles (Fixture *self, const char *expected)
 static GFile *
 open_task (Fixture *self)
 {
-  g_assert_true (elector_editor_open_named (self->editor, "task.py", elector_listing_get_template (), NULL));
+  g_assert_true (elector_editor_open_named (self->editor, "task.py", elector_listing_get_template (), 0, NULL));
   editor_fixture_settle (self->editor);
   return elector_draft_get_file (elector_editor_get_draft (self->editor));
 }
@@ -384,15 +384,13 @@ test_neighbors (Fixture *self, gconstpointer data)
 {
   static const char source[] = "class Node:\n    def start(self):\n        self.leader = max(self.ring)\n";
 
-  elector_editor_require_rules (self->editor, 1U << ELECTOR_SCRIPT_RULE_NEIGHBORS_ONLY);
-  elector_editor_open_new (self->editor, "a.py", source);
+  elector_editor_open_named (self->editor, "a.py", source, 1U << ELECTOR_SCRIPT_RULE_NEIGHBORS_ONLY, NULL);
   editor_fixture_settle (self->editor);
   g_assert_true (has_failed_node (self));
   edit (self, "max(self.ring)", "self.next");
   g_assert_false (has_failed_node (self));
   edit (self, "self.next", "self.peers[0]");
   g_assert_true (has_failed_node (self));
-  elector_editor_require_rules (self->editor, 0);
   elector_editor_open_new (self->editor, "b.py", source);
   editor_fixture_settle (self->editor);
   g_assert_false (has_failed_node (self));
@@ -405,7 +403,7 @@ test_neighbors (Fixture *self, gconstpointer data)
 static void
 test_revert_to_running_text (Fixture *self, gconstpointer data)
 {
-  g_assert_true (elector_editor_open_named (self->editor, "starter.py", STARTER, NULL));
+  g_assert_true (elector_editor_open_named (self->editor, "starter.py", STARTER, 0, NULL));
   editor_fixture_settle (self->editor);
   edit (self, "class Node:", "class Node");
   g_assert_nonnull (elector_editor_get_problem (self->editor));
@@ -437,7 +435,7 @@ test_forecast_expires (Fixture *self, gconstpointer data)
 {
   ElectorSimulation *simulation = elector_editor_get_simulation (self->editor);
 
-  g_assert_true (elector_editor_open_named (self->editor, "starter.py", STARTER, NULL));
+  g_assert_true (elector_editor_open_named (self->editor, "starter.py", STARTER, 0, NULL));
   editor_fixture_settle (self->editor);
   g_assert_nonnull (strstr (wait_for_outlook (simulation, 0), "will come to a halt"));
   g_assert_nonnull (strstr (wait_for_outlook (simulation, 500 * ELECTOR_MSEC), "No timer is running"));

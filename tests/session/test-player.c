@@ -16,10 +16,9 @@ play (ElectorPlayer *player)
 {
   const ElectorLandmark elected = { .kind = ELECTOR_LANDMARK_ELECTED }, broken = { .kind = ELECTOR_LANDMARK_BREAK };
   ElectorTime first, second;
-  guint moves = 0, replaced = 0;
+  guint moves = 0;
 
   g_signal_connect_swapped (player, "moved", G_CALLBACK (count_cb), &moves);
-  g_signal_connect_swapped (player, "replaced", G_CALLBACK (count_cb), &replaced);
   g_assert_false (elector_player_can_step_back (player));
   g_assert_false (elector_player_can_undo (player));
   elector_player_step_forward (player);
@@ -49,7 +48,6 @@ play (ElectorPlayer *player)
   g_assert_false (elector_player_seek_previous (player, &broken));
 
   elector_player_reset (player);
-  g_assert_cmpuint (replaced, ==, 1);
   g_assert_cmpint (elector_player_get_time (player), ==, 0);
   g_assert_true (elector_player_can_undo (player));
   elector_player_undo (player);

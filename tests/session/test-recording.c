@@ -98,7 +98,7 @@ test_seek_stops_at_end (void)
   g_autoptr (ElectorBranches) branches = elector_branches_new (run);
   g_autoptr (ElectorSimulation) simulation = elector_simulation_new (elector_run_get_scenario (run));
 
-  elector_simulation_take (simulation, branches);
+  elector_simulation_open (simulation, branches, elector_simulation_get_context (simulation));
   elector_simulation_seek_time (simulation, 2 * DURATION);
   g_assert_cmpint (elector_simulation_get_time (simulation), ==, DURATION);
   g_assert_cmpuint (elector_simulation_get_state (simulation)->n_leaders, ==, 1);

@@ -420,7 +420,6 @@ test_forked (void)
           for (int n = g_rand_int_range (rand, 1, 3); n > 0; n--)
             moves[g_rand_int_range (rand, 0, G_N_ELEMENTS (moves))](player);
           g_assert_false (is_forked (simulation));
-          g_assert_false (elector_simulation_is_worth_saving (simulation));
         }
       g_assert_cmpuint (elector_branches_get_n (elector_simulation_get_branches (simulation)), >, 1);
 

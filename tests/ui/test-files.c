@@ -282,7 +282,8 @@ test_lost (void)
   g_assert_false (gtk_revealer_get_reveal_child (ui_fixture_get_child (window, "lost_bar")));
 
   /* The fixture keeps one test's autosave from the next. */
-  elector_document_rescue (elector_window_get_files (window)->document);
+  ui_fixture_do (ui_fixture_get_simulation (window), "crash 1");
+  elector_document_flush (elector_window_get_files (window)->document);
   ui_fixture_close (GTK_WINDOW (window));
   g_assert_null (elector_document_find_lost (folder));
 }

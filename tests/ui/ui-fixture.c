@@ -612,3 +612,9 @@ ui_fixture_find_in_row (gpointer parent, const char *title, GType type)
     row = gtk_widget_get_parent (row);
   return ui_fixture_find (row, type);
 }
+
+void
+ui_fixture_open_draft (ElectorWindow *window, const char *name, const char *source)
+{
+  g_assert_true (elector_editor_open_named (elector_window_get_editor (window), name, source, 0, NULL));
+}

@@ -29,6 +29,7 @@ double ui_fixture_get_cpu_msec (void);
 
 ElectorWindow *ui_fixture_open_window (void);
 ElectorSimulation *ui_fixture_get_simulation (ElectorWindow *window);
+void ui_fixture_open_draft (ElectorWindow *window, const char *name, const char *source);
 void ui_fixture_act (gpointer widget, const char *action);
 void ui_fixture_drag_handle (GtkPaned *paned, int position);
 GtkWidget *ui_fixture_show (GtkWidget *child, int width, int height);

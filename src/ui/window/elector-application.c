@@ -54,10 +54,14 @@ present_window (GApplication *application)
 static void
 open_cb (GApplication *application, GFile **files, int n_files)
 {
+  gboolean had_window = ELECTOR_IS_WINDOW (gtk_application_get_active_window (GTK_APPLICATION (application)));
   ElectorWindow *window = present_window (application);
 
+  /* Undo must not lead to the default run of a new window, which the user has never seen. */
+  elector_simulation_begin_step (elector_window_get_simulation (window), had_window);
   if (n_files > 0)
     elector_window_open (window, files, n_files);
+  elector_simulation_end_step (elector_window_get_simulation (window));
 }
 
 static int

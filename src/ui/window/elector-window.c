@@ -5,7 +5,6 @@
 #include "protocols/registry.h"
 #include "run/elector-library.h"
 #include "session/draft-folder.h"
-#include "session/fault-tools.h"
 #include "ui/window/window-assignment.h"
 #include "ui/views/help/elector-help-window.h"
 #include "ui/pages/lab/elector-lab-page.h"
@@ -41,8 +40,9 @@
 #include <glib/gi18n.h>
 #include <math.h>
 
-/* Below these widths of the header bar its first button is a picture; and what is in its middle stands where it can. */
-#define TINY_WIDTH 360
+/* Below these widths of the header bar its first buttons are icons, and Undo is only in the menu; and what is in its
+ * middle stands where it can. */
+#define TINY_WIDTH 620
 #define NARROW_WIDTH 860
 
 /* From this width on, the Logs tab has room beside the others where they are. */
@@ -80,6 +80,8 @@ struct _ElectorWindow
   ElectorSimulatePage *simulate;
   ElectorShowdownPage *showdown_page;
   GtkWidget *back;
+  GtkWidget *back_label;
+  GtkWidget *history; /* the buttons Undo and Redo */
   GtkWidget *left_from; /* weak: what led from another page to a run, or NULL */
   ElectorLabPage *lab;
   GtkMenuButton *menu_button;
@@ -141,6 +143,18 @@ focus_page (ElectorWindow *self)
       continue; /* past sentences, to the first control */
 }
 
+/* The page's shortcuts work only while the focus is in it. A menu, or a widget that has gone, must not keep the focus. */
+static void
+keep_focus (ElectorWindow *self)
+{
+  GtkWidget *focus = gtk_root_get_focus (GTK_ROOT (self));
+
+  if (!self->hall.on
+      && (focus == NULL || !gtk_widget_get_mapped (focus) || !gtk_widget_is_sensitive (focus)
+          || gtk_widget_is_ancestor (focus, GTK_WIDGET (self->menu_button))))
+    focus_page (self);
+}
+
 /* The tabs are centered, so a fifth one would move the other four. An equal margin on the other side prevents that. */
 static void
 balance_tabs (ElectorWindow *self)
@@ -173,40 +187,55 @@ elector_window_get_page (ElectorWindow *self)
   return adw_view_stack_get_visible_child (self->pages);
 }
 
-/* There is a way back to where a run was opened. */
-static void
+/* Shows the Simulate page. Returns the interned name of the page that it has left, or NULL. */
+static const char *
 show_simulate (ElectorWindow *self)
 {
-  const char *page = adw_view_stack_get_visible_child_name (self->pages);
-  gboolean learns = g_str_equal (page, "learn"), diagnoses = g_str_equal (page, "logs");
-  gboolean leaves = learns || diagnoses || g_str_equal (page, "lab");
-  const char *text = learns ? _("Back to Learn") : diagnoses ? _("Back to the Diagnosis") : _("Back to the Lab");
+  const char *page = g_intern_string (adw_view_stack_get_visible_child_name (self->pages));
 
-  if (leaves)
-    {
-      g_set_weak_pointer (&self->left_from, gtk_root_get_focus (GTK_ROOT (self)));
-      gtk_actionable_set_action_target (GTK_ACTIONABLE (self->back), "s", page);
-      gtk_widget_set_tooltip_text (self->back, text);
-      gtk_accessible_update_property (GTK_ACCESSIBLE (self->back), GTK_ACCESSIBLE_PROPERTY_LABEL, text, -1);
-    }
+  if (g_str_equal (page, "simulate"))
+    return NULL;
+  g_set_weak_pointer (&self->left_from, gtk_root_get_focus (GTK_ROOT (self)));
   adw_view_stack_set_visible_child_name (self->pages, "simulate");
-  gtk_widget_set_visible (self->back, leaves);
+  return page;
 }
 
-/* Runs a scenario from its beginning. The page comes first: what is offered there, to undo this, stays. */
-static void
-run_scenario (ElectorWindow *self, ElectorScenario *scenario, gboolean play)
+static ElectorVisit *
+get_visit (ElectorWindow *self)
+{
+  return elector_simulation_get_context (self->simulation)->visit;
+}
+
+/* Shows a run from its start, while the user's run waits. It takes over visit and run. */
+void
+elector_window_visit (ElectorWindow *self, ElectorVisit *visit, ElectorRun *run)
 {
   elector_window_complain (self, NULL);
+  visit->page = show_simulate (self);
+  elector_simulation_visit (self->simulation, visit, run, -1);
+  focus_page (self);
+}
+
+/* Opens a scenario, which may have come from file, and plays it. The page comes first: what is offered there, to undo
+ * this, stays. */
+static void
+open_scenario (ElectorWindow *self, ElectorScenario *scenario, GFile *file)
+{
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  g_autoptr (ElectorBranches) branches = elector_branches_new_at (run, -1);
+  g_autoptr (ElectorContext) context = elector_context_new ();
+
+  context->document->name = file != NULL ? g_file_get_basename (file) : NULL;
+  elector_window_complain (self, NULL);
   show_simulate (self);
-  elector_simulation_set_scenario (self->simulation, scenario);
-  elector_simulation_set_playing (self->simulation, play);
+  elector_simulation_open (self->simulation, branches, context);
+  elector_simulation_set_playing (self->simulation, TRUE);
 }
 
 /* Runs a scenario that was just read, or says why it could not be; then everything stays as it is. In front of a
  * showdown it becomes the script of that, if other algorithms can play it. */
 static void
-run_or_complain (ElectorWindow *self, ElectorScenario *scenario, const GError *error)
+run_or_complain (ElectorWindow *self, ElectorScenario *scenario, GFile *file, const GError *error)
 {
   if (scenario == NULL)
     {
@@ -220,26 +249,17 @@ run_or_complain (ElectorWindow *self, ElectorScenario *scenario, const GError *e
       elector_player_set_playing (get_player (self), TRUE);
     }
   else
-    run_scenario (self, scenario, TRUE);
+    open_scenario (self, scenario, file);
   focus_page (self);
 }
 
-/* Shows a run of the lab at a time, and perhaps plays on from there. */
-static void
-show_run_cb (ElectorWindow *self, ElectorScenario *scenario, gint64 time, gboolean plays)
-{
-  run_scenario (self, scenario, FALSE);
-  elector_simulation_seek_time (self->simulation, time);
-  focus_page (self);
-  elector_simulation_set_playing (self->simulation, plays);
-}
-
-/* Shows a scenario on the Simulate page at a time, and plays on from there if plays is set. Undo brings back the
- * previous run. */
+/* Visits a scenario at a time, and plays on from there if plays is set. */
 void
 elector_window_show_scenario (ElectorWindow *self, ElectorScenario *scenario, ElectorTime time, gboolean plays)
 {
-  show_run_cb (self, scenario, time, plays);
+  elector_window_visit (self, elector_visit_new (ELECTOR_VISIT_PLAIN, NULL), elector_run_new (scenario));
+  elector_simulation_seek_time (self->simulation, time);
+  elector_simulation_set_playing (self->simulation, plays);
 }
 
 /* The simulation on the Simulate page. Borrowed. */
@@ -320,16 +340,36 @@ dismiss_offer (ElectorWindow *self)
   g_clear_weak_pointer (&self->offer_toast);
 }
 
-/* Undo, or redo: in the text that is being edited, or else in the run. */
+/* Undo, or redo: in the text that is being edited, or else in the run. The actions "…-run" never apply to text. */
 static void
 undo_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorWindow *self = ELECTOR_WINDOW (widget);
+  gboolean redoes = g_str_has_prefix (name, "win.redo");
 
-  if (!g_str_equal (name, "win.undo-run") && elector_window_undo_text (self, g_str_equal (name, "win.redo")))
+  if (!g_str_has_suffix (name, "-run") && !is_showdown (self) && elector_window_undo_text (self, redoes))
     return;
   dismiss_offer (self);
-  (g_str_equal (name, "win.redo") ? elector_player_redo : elector_player_undo) (get_player (self));
+  if (!is_showdown (self))
+    show_simulate (self);
+  (redoes ? elector_player_redo : elector_player_undo) (get_player (self));
+  keep_focus (self);
+}
+
+static void
+back_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorWindow *self = ELECTOR_WINDOW (widget);
+  const char *page = get_visit (self) != NULL ? get_visit (self)->page : NULL;
+
+  elector_simulation_go_back (self->simulation);
+  if (page != NULL)
+    {
+      adw_view_stack_set_visible_child_name (self->pages, page);
+      focus_page (self);
+    }
+  keep_focus (self);
+  elector_speech_say (self, page != NULL ? gtk_label_get_text (self->page_label) : _("You are back in your run."));
 }
 
 static void
@@ -337,7 +377,7 @@ new_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   g_autoptr (ElectorScenario) scenario = elector_library_new_opening ();
 
-  run_or_complain (ELECTOR_WINDOW (widget), scenario, NULL);
+  run_or_complain (ELECTOR_WINDOW (widget), scenario, NULL, NULL);
 }
 
 static void
@@ -346,7 +386,7 @@ show_scenario_action (GtkWidget *widget, const char *name, GVariant *parameter)
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorScenario) scenario = elector_library_load (g_variant_get_string (parameter, NULL), &error);
 
-  run_or_complain (ELECTOR_WINDOW (widget), scenario, error);
+  run_or_complain (ELECTOR_WINDOW (widget), scenario, NULL, error);
 }
 
 /* Shows an algorithm with some options, and explains a line of its code. */
@@ -362,10 +402,11 @@ show_line_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
   g_variant_get (parameter, "(&suu)", &id, &rules, &line);
   elector_scenario_parts_copy (&parts, standard);
-  elector_tools_switch_protocol (&parts, elector_registry_find_protocol (id));
+  elector_scenario_parts_set_protocol (&parts, elector_registry_find_protocol (id));
+  elector_scenario_parts_resize (&parts, elector_protocol_get_default_size (parts.config.protocol, ELECTOR_STANDARD_NODES));
   parts.config.rules = rules;
   scenario = elector_scenario_new (&parts);
-  show_run_cb (self, scenario, 0, FALSE);
+  elector_window_show_scenario (self, scenario, 0, FALSE);
   elector_simulate_page_show_line (ELECTOR_SIMULATE_PAGE (elector_window_show_page (self, "simulate")), line);
 }
 
@@ -382,15 +423,28 @@ show_moment_action (GtkWidget *widget, const char *name, GVariant *parameter)
   scenario = elector_library_load (id, NULL);
   /* A button acts a moment after its key was pressed, and may have lost its time by then. */
   if (scenario != NULL && time != ELECTOR_NEVER)
-    show_run_cb (ELECTOR_WINDOW (widget), scenario, time, plays);
+    elector_window_show_scenario (ELECTOR_WINDOW (widget), scenario, time, plays);
+}
+
+static void update_titles (ElectorWindow *self);
+
+/* The lesson player begins its own visit, and knows nothing of pages. */
+static void
+set_lesson_page (ElectorWindow *self, const char *page)
+{
+  if (page != NULL)
+    get_visit (self)->page = page;
+  update_titles (self);
 }
 
 void
 elector_window_show_lesson (ElectorWindow *self, ElectorLesson *lesson)
 {
+  const char *page = show_simulate (self);
+
   elector_window_complain (self, NULL);
-  show_simulate (self);
   elector_simulate_page_start_lesson (self->simulate, lesson);
+  set_lesson_page (self, page);
 }
 
 /* Starts a lesson at a step, which counts from 0. */
@@ -411,11 +465,13 @@ show_course_end_action (GtkWidget *widget, const char *name, GVariant *parameter
 {
   ElectorLessonBar *bar = ELECTOR_LESSON_BAR (elector_simulate_page_get_lesson_bar (ELECTOR_WINDOW (widget)->simulate));
   g_autoptr (GPtrArray) course = elector_lesson_load_all (FALSE);
+  const char *page;
 
   if (course->len == 0)
     return;
-  show_simulate (ELECTOR_WINDOW (widget));
+  page = show_simulate (ELECTOR_WINDOW (widget));
   elector_lesson_player_start_at_end (elector_lesson_bar_get_player (bar), course->pdata[course->len - 1]);
+  set_lesson_page (ELECTOR_WINDOW (widget), page);
   elector_lesson_bar_focus (bar);
 }
 
@@ -505,10 +561,9 @@ static void
 show_page_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorWindow *self = ELECTOR_WINDOW (widget);
-  gboolean goes_back = gtk_widget_is_focus (self->back);
 
   adw_view_stack_set_visible_child_name (self->pages, g_variant_get_string (parameter, NULL));
-  if (!elector_speech_is_active () || goes_back || !focus_learn_links (self))
+  if (!elector_speech_is_active () || !focus_learn_links (self))
     focus_page (self);
   if (elector_speech_is_active ())
     elector_speech_say (self, gtk_label_get_text (self->page_label));
@@ -576,33 +631,55 @@ update_actions (ElectorWindow *self)
   gtk_widget_action_set_enabled (widget, "win.step-back", elector_player_can_step_back (player));
   gtk_widget_action_set_enabled (widget, "win.undo", elector_player_can_undo (player));
   gtk_widget_action_set_enabled (widget, "win.redo", elector_player_can_redo (player));
+  gtk_widget_action_set_enabled (widget, "win.undo-run", elector_player_can_undo (player));
+  gtk_widget_action_set_enabled (widget, "win.redo-run", elector_player_can_redo (player));
+  gtk_widget_set_visible (self->history, (elector_player_can_undo (player) || elector_player_can_redo (player))
+                                           && elector_fold_get_level (self->header_fold) >= NARROW);
   gtk_widget_action_set_enabled (widget, "win.export",
                                  is_showdown (self) || simulates
                                    || g_strcmp0 (adw_view_stack_get_visible_child_name (self->pages), "learn") == 0);
 }
 
-/* The name of the file, or else of the scenario, is beside the buttons. In a narrow window only that of the file is
- * shown, below the name of the page. */
+static const char *
+describe_back (const char *page)
+{
+  return g_strcmp0 (page, "learn") == 0      ? _("Back to Learn")
+         : g_strcmp0 (page, "logs") == 0     ? _("Back to the Diagnosis")
+         : g_strcmp0 (page, "lab") == 0      ? _("Back to the Lab")
+         : g_strcmp0 (page, "showdown") == 0 ? _("Back to the Showdown")
+                                             : _("Back to My Run");
+}
+
+/* The name of the visit or the document is beside the buttons, or in a narrow window below the name of the page. On
+ * another page, it would read as the title of that page. */
 static void
 update_titles (ElectorWindow *self)
 {
   ElectorScenario *scenario = elector_simulation_get_scenario (self->simulation);
-  g_autofree char *file = NULL;
   gboolean narrow = elector_fold_get_level (self->header_fold) < NARROW;
-  /* On another page, the scenario's title would read as that of the page. */
-  gboolean is_shown = adw_view_stack_get_visible_child (self->pages) == GTK_WIDGET (self->simulate);
-  const char *title = is_shown ? elector_scenario_get_title (scenario) : NULL;
-  g_autofree char *tooltip = NULL;
+  gboolean is_shown = elector_window_get_page (self) == GTK_WIDGET (self->simulate) && self->files.document != NULL;
+  const ElectorVisit *visit = is_shown ? get_visit (self) : NULL;
+  const char *back = describe_back (visit != NULL ? visit->page : NULL);
+  g_autofree char *title = NULL, *tooltip = NULL;
 
-  /* Nobody wants to save what a lesson has done. */
-  if (self->files.document != NULL && !gtk_widget_get_visible (elector_simulate_page_get_lesson_bar (self->simulate)))
-    file = elector_files_format_title (&self->files);
-  elector_label_tell (self->file_label, narrow ? NULL : file != NULL ? file : title);
-  elector_label_tell (self->file_subtitle, narrow ? file : NULL);
+  if (visit != NULL)
+    title = g_strdup (visit->title != NULL                            ? visit->title
+                      : elector_scenario_get_title (scenario) != NULL ? elector_scenario_get_title (scenario)
+                                                                      : _("Example"));
+  else if (is_shown)
+    title = elector_files_format_title (&self->files);
+  elector_label_tell (self->file_label, narrow ? NULL : title);
+  elector_label_tell (self->file_subtitle, narrow ? title : NULL);
+  elector_css_class_set (self->file_label, "dim-label", visit == NULL);
 
   /* The label may be ellipsized. */
   tooltip = g_strjoin ("\n", gtk_label_get_text (self->file_label), elector_scenario_get_description (scenario), NULL);
   gtk_widget_set_tooltip_text (GTK_WIDGET (self->file_label), tooltip);
+
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "win.back", visit != NULL);
+  gtk_widget_set_visible (self->back, visit != NULL);
+  gtk_widget_set_tooltip_text (self->back, back);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->back), GTK_ACCESSIBLE_PROPERTY_LABEL, back, -1);
 }
 
 static void
@@ -658,7 +735,6 @@ page_cb (ElectorWindow *self)
   if (page == GTK_WIDGET (self->lab))
     elector_lab_page_answer (self->lab);
   gtk_label_set_label (self->page_label, adw_view_stack_page_get_title (adw_view_stack_get_page (self->pages, page)));
-  gtk_widget_set_visible (self->back, FALSE);
   update_presented_page (self);
   dismiss_offer (self);
   update_titles (self);
@@ -679,6 +755,9 @@ level_cb (ElectorWindow *self)
   balance_tabs (self);
   adw_header_bar_set_centering_policy (self->header, level < WIDE ? ADW_CENTERING_POLICY_LOOSE
                                                                   : ADW_CENTERING_POLICY_STRICT);
+  gtk_widget_set_visible (self->back_label, level >= NARROW);
+  if (self->showdown != NULL)
+    update_actions (self);
   update_titles (self);
 }
 
@@ -735,6 +814,8 @@ elector_window_offer (ElectorWindow *self, const char *text, const char *label, 
   toast = elector_toast_new (text);
   adw_toast_set_button_label (toast, label);
   adw_toast_set_action_name (toast, action);
+  g_object_set_data_full (G_OBJECT (toast), "context", g_object_ref (elector_simulation_get_context (self->simulation)),
+                          g_object_unref);
   g_set_weak_pointer (&self->offer_toast, toast);
   elector_speech_say (self, text);
   adw_toast_overlay_add_toast (self->toasts, toast);
@@ -753,20 +834,9 @@ offer_undo_action (GtkWidget *widget, const char *name, GVariant *parameter)
 }
 
 static void
-replaced_cb (ElectorWindow *self, ElectorPlayer *player)
+replaced_cb (ElectorWindow *self)
 {
-  if (player == get_player (self) && player == ELECTOR_PLAYER (self->simulation)
-      && elector_simulation_has_replaced_work (self->simulation))
-    elector_window_offer_undo (self, _("Run replaced"), "win.undo-run");
-}
-
-static void
-can_undo_cb (ElectorWindow *self)
-{
-  update_actions (self);
-  if (!elector_player_can_undo (get_player (self)) && self->offer_toast != NULL
-      && g_str_equal (adw_toast_get_action_name (self->offer_toast), "win.undo-run"))
-    dismiss_offer (self);
+  elector_window_offer_undo (self, _("Run replaced"), "win.undo-run");
 }
 
 static void
@@ -779,9 +849,8 @@ static void
 follow_player (ElectorWindow *self, ElectorPlayer *player)
 {
   g_signal_connect_object (player, "notify::can-step-back", G_CALLBACK (update_actions), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (player, "notify::can-undo", G_CALLBACK (can_undo_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (player, "notify::can-undo", G_CALLBACK (update_actions), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (player, "notify::can-redo", G_CALLBACK (update_actions), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (player, "replaced", G_CALLBACK (replaced_cb), self, G_CONNECT_SWAPPED);
 }
 
 /* Shows a branch, by its place in the tree, beside the one that is current. */
@@ -802,14 +871,15 @@ compare_branch_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
 /* --- Files --- */
 
-/* Shows a run where it was left, which may take long to get to. */
-static void
-show_opened (ElectorWindow *self, ElectorBranches *branches, GFile *file)
+/* Opens a run where it was left, which may take long to get to. See elector_document_open() for file and recent. */
+void
+elector_window_resume_run (ElectorWindow *self, ElectorBranches *branches, GFile *file, const ElectorRecentRun *recent)
 {
   ElectorTime time = elector_branch_get_time (elector_branches_get_current (branches));
 
+  elector_window_complain (self, NULL);
   show_simulate (self);
-  elector_document_open (self->files.document, branches, file);
+  elector_document_open (self->files.document, branches, file, recent);
   if (elector_simulation_get_time (self->simulation) < time)
     gtk_widget_activate_action (GTK_WIDGET (self->simulate), "moves.go-to-time", "x", time);
   if (!elector_run_is_faithful (elector_simulation_get_run (self->simulation)))
@@ -823,11 +893,10 @@ elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, GFile *
 {
   ElectorBranch *branch = elector_branches_get_current (branches);
 
-  elector_window_complain (self, NULL);
   if (!elector_branches_have_work (branches) && elector_branch_get_time (branch) == 0)
-    run_or_complain (self, elector_run_get_scenario (elector_branch_get_run (branch)), NULL);
+    run_or_complain (self, elector_run_get_scenario (elector_branch_get_run (branch)), file, NULL);
   else
-    show_opened (self, branches, file);
+    elector_window_resume_run (self, branches, file, NULL);
 }
 
 void
@@ -844,14 +913,8 @@ elector_window_show_experiment (ElectorWindow *self, ElectorExperiment *experime
 void
 elector_window_show_logs (ElectorWindow *self, ElectorRecording *recording)
 {
-  g_autoptr (ElectorRun) run = elector_run_new_recorded (recording);
-  g_autoptr (ElectorBranches) branches = elector_branches_new (run);
-
-  elector_window_complain (self, NULL);
-  show_simulate (self);
-  elector_document_open (self->files.document, branches, NULL);
+  elector_window_visit (self, elector_visit_new (ELECTOR_VISIT_PLAIN, NULL), elector_run_new_recorded (recording));
   elector_loss_list_show_worst (self->simulation);
-  focus_page (self);
 }
 
 /* Offers to bring a run back; NULL: none is lost any more. */
@@ -867,11 +930,18 @@ elector_window_offer_lost (ElectorWindow *self, const char *text)
 static void
 document_cb (ElectorWindow *self)
 {
-  g_autofree char *title = elector_files_format_title (&self->files);
+  gboolean has_file = elector_simulation_get_context (self->simulation)->document->file != NULL;
+  g_autofree char *title = has_file || elector_document_is_worth_saving (self->files.document)
+                             ? elector_files_format_title (&self->files) : NULL;
   /* Translators: a file, and the program's name */
   g_autofree char *full = title != NULL ? g_strdup_printf (_("%s — %s"), title, "Elector") : g_strdup ("Elector");
 
   gtk_window_set_title (GTK_WINDOW (self), full);
+  /* An offer is about the document or the visit in which it was made. */
+  if (self->offer_toast != NULL
+      && !elector_context_is_same_run (g_object_get_data (G_OBJECT (self->offer_toast), "context"),
+                                       elector_simulation_get_context (self->simulation)))
+    dismiss_offer (self);
   update_titles (self);
 }
 
@@ -1131,6 +1201,8 @@ install_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "win.slower", NULL, change_speed_action);
   gtk_widget_class_install_action (klass, "win.undo", NULL, undo_action);
   gtk_widget_class_install_action (klass, "win.undo-run", NULL, undo_action);
+  gtk_widget_class_install_action (klass, "win.redo-run", NULL, undo_action);
+  gtk_widget_class_install_action (klass, "win.back", NULL, back_action);
   gtk_widget_class_install_action (klass, "win.new", NULL, new_action);
   gtk_widget_class_install_action (klass, "win.redo", NULL, undo_action);
   gtk_widget_class_install_action (klass, "win.export", NULL, export_action);
@@ -1183,9 +1255,9 @@ elector_window_class_init (ElectorWindowClass *klass)
   ELECTOR_BIND_CHILDREN (widget_class, ElectorWindow, toasts, header_fold, header, switcher, page_label, pages, simulate,
                          showdown_page, back, lab, recent_menu, scenario_button, branch_button, file_label,
                          file_subtitle, lost_bar, lost_text, error_bar, error_text, speech_bar, speech_text, main_menu,
-                         menu_button);
-  ELECTOR_BIND_CALLBACKS (widget_class, level_cb, page_cb, place_toasts_cb, show_run_cb, update_presented_page);
-  ELECTOR_BIND_CALLBACKS (widget_class, elector_window_show_logs, elector_window_complain);
+                         menu_button, back_label, history);
+  ELECTOR_BIND_CALLBACKS (widget_class, level_cb, page_cb, place_toasts_cb, update_presented_page);
+  ELECTOR_BIND_CALLBACKS (widget_class, elector_window_show_scenario, elector_window_show_logs, elector_window_complain);
   elector_compat_mend_widgets ();
   elector_accessible_tree_init ();
 }
@@ -1224,8 +1296,7 @@ elector_window_init (ElectorWindow *self)
   elector_files_init (&self->files, self, self->simulation, self->recent_menu,
                       elector_simulate_page_get_lesson_bar (self->simulate));
   g_signal_connect_object (self->files.document, "changed", G_CALLBACK (document_cb), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (elector_simulate_page_get_lesson_bar (self->simulate), "notify::visible",
-                           G_CALLBACK (update_titles), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->files.document, "replaced", G_CALLBACK (replaced_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (elector_simulate_page_get_lesson_bar (self->simulate), "changed", G_CALLBACK (lesson_cb),
                            self, 0);
 

@@ -7,6 +7,7 @@
 #include "experiments/experiment.h"
 #include "lessons/elector-lesson.h"
 #include "run/elector-recording.h"
+#include "session/elector-document.h"
 #include "session/elector-editor.h"
 
 #include <adwaita.h>
@@ -19,6 +20,7 @@ ElectorWindow *elector_window_new (GtkApplication *application);
 void elector_window_open (ElectorWindow *self, GFile **files, int n_files);
 ElectorSimulation *elector_window_get_simulation (ElectorWindow *self);
 ElectorEditor *elector_window_get_editor (ElectorWindow *self);
+void elector_window_visit (ElectorWindow *self, ElectorVisit *visit, ElectorRun *run);
 void elector_window_show_scenario (ElectorWindow *self, ElectorScenario *scenario, ElectorTime time, gboolean plays);
 
 /* What its files ask of it. */
@@ -26,6 +28,8 @@ typedef struct _ElectorFiles ElectorFiles;
 
 ElectorFiles *elector_window_get_files (ElectorWindow *self);
 void elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, GFile *file);
+void elector_window_resume_run (ElectorWindow *self, ElectorBranches *branches, GFile *file,
+                                const ElectorRecentRun *recent);
 void elector_window_show_experiment (ElectorWindow *self, ElectorExperiment *experiment);
 GtkWidget *elector_window_get_page (ElectorWindow *self);
 GtkWidget *elector_window_show_page (ElectorWindow *self, const char *name);

@@ -19,13 +19,19 @@ elector_window_get_coursework (ElectorWindow *self)
   return g_object_get_data (G_OBJECT (self), "coursework");
 }
 
+/* An assignment is bound to its draft, and is open while the run's context has that draft as its solution. */
 static void
-source_changed_cb (ElectorWindow *self)
+follow_editor (ElectorWindow *self)
 {
-  const char *name = elector_window_get_draft_name (self);
-  g_autofree char *source = name != NULL ? elector_window_dup_source (self) : NULL;
+  ElectorEditor *editor = elector_window_get_editor (self);
+  ElectorCoursework *coursework = elector_window_get_coursework (self);
+  ElectorDraft *draft = editor != NULL && elector_editor_shows_solution (editor) ? elector_editor_get_draft (editor) : NULL;
+  ElectorAssignment *assignment = draft != NULL ? g_object_get_data (G_OBJECT (draft), "assignment") : NULL;
 
-  elector_coursework_set_source (elector_window_get_coursework (self), name, source);
+  if (assignment != elector_coursework_get_assignment (coursework))
+    elector_coursework_set_assignment (coursework, assignment);
+  if (draft != NULL)
+    elector_coursework_set_source (coursework, elector_draft_get_name (draft), elector_draft_get_text (draft));
 }
 
 static void
@@ -54,7 +60,7 @@ tell_where_to_find (ElectorWindow *self, GFile *file)
   gtk_window_present (GTK_WINDOW (dialog));
 }
 
-/* The file that is saved during an assignment is the one that the assignment opens next time. */
+/* The file that the solution is saved as is the one that the assignment opens next time. */
 static void
 source_saved_cb (ElectorWindow *self, gboolean has_saved)
 {
@@ -67,7 +73,7 @@ source_saved_cb (ElectorWindow *self, gboolean has_saved)
     return;
   role = elector_coursework_name_draft (elector_coursework_get_assignment (coursework));
   elector_draft_set_role (draft, role);
-  source_changed_cb (self);
+  follow_editor (self);
   if (hands_in)
     tell_where_to_find (self, elector_draft_get_file (draft));
 }
@@ -177,7 +183,9 @@ ensure_coursework (ElectorWindow *self)
   g_signal_connect_object (coursework, "changed", G_CALLBACK (update_tab_cb), tab, G_CONNECT_SWAPPED);
   g_object_set_data (G_OBJECT (coursework), "checks", tab);
   g_signal_connect_object (coursework, "changed", G_CALLBACK (say_result_cb), self, G_CONNECT_SWAPPED);
-  g_signal_connect (self, "source-changed", G_CALLBACK (source_changed_cb), NULL);
+  g_signal_connect (self, "source-changed", G_CALLBACK (follow_editor), NULL);
+  g_signal_connect_object (elector_window_get_simulation (self), "context-changed", G_CALLBACK (follow_editor), self,
+                           G_CONNECT_SWAPPED);
   g_signal_connect (self, "source-saved", G_CALLBACK (source_saved_cb), NULL);
   g_signal_connect_object (elector_window_get_editor (self), "changed", G_CALLBACK (file_changed_cb), self,
                            G_CONNECT_SWAPPED);
@@ -186,26 +194,51 @@ ensure_coursework (ElectorWindow *self)
   return coursework;
 }
 
+static gboolean start_or_complain (ElectorWindow *self, ElectorAssignment *assignment, const GError *error);
+
+static void
+start_again (ElectorWindow *self, const char *unused)
+{
+  g_autoptr (ElectorAssignment) assignment = g_object_steal_data (G_OBJECT (self), "waiting-assignment");
+
+  start_or_complain (self, assignment, NULL);
+}
+
+/* Opens the draft of an assignment, and binds the two. If the draft is a file that needs consent, the assignment waits
+ * for the user's answer. */
+static gboolean
+open_solution (ElectorWindow *self, ElectorAssignment *assignment)
+{
+  ElectorEditor *editor = elector_window_get_editor (self);
+  g_autofree char *name = elector_coursework_name_draft (assignment);
+  g_autoptr (GError) error = NULL;
+  guint32 rules = assignment->knows_only_neighbors ? 1U << ELECTOR_SCRIPT_RULE_NEIGHBORS_ONLY : 0;
+  gboolean is_open = elector_editor_open_named (editor, name, assignment->starter, rules, &error);
+
+  g_object_set_data_full (is_open ? G_OBJECT (elector_editor_get_draft (editor)) : G_OBJECT (self),
+                          is_open ? "assignment" : "waiting-assignment", elector_assignment_ref (assignment),
+                          (GDestroyNotify) elector_assignment_unref);
+  elector_window_complain_or_ask (self, error, start_again, NULL);
+  return is_open;
+}
+
 /* Starts an assignment that was just read, or says why it could not be. */
 static gboolean
 start_or_complain (ElectorWindow *self, ElectorAssignment *assignment, const GError *error)
 {
-  g_autofree char *draft = NULL;
   ElectorCoursework *coursework = NULL;
   GtkWidget *task = NULL;
 
   elector_window_complain (self, error);
   if (assignment == NULL)
     return FALSE;
-  draft = elector_coursework_name_draft (assignment);
   coursework = ensure_coursework (self);
   g_object_set_data (G_OBJECT (coursework), "said", NULL);
   elector_speech_say (self, assignment->title);
-  elector_coursework_set_assignment (coursework, assignment);
-  elector_editor_require_rules (elector_window_get_editor (self),
-                                assignment->knows_only_neighbors ? 1U << ELECTOR_SCRIPT_RULE_NEIGHBORS_ONLY : 0);
-  elector_window_open_draft (self, draft, assignment->starter);
-  source_changed_cb (self);
+  if (!open_solution (self, assignment))
+    return FALSE;
+  follow_editor (self);
+  elector_simulate_page_show_code (ELECTOR_SIMULATE_PAGE (elector_window_get_page (self)), FALSE);
   g_object_set_data (G_OBJECT (coursework), "pauses", elector_speech_is_active () ? coursework : NULL);
   pause_first_run_cb (self);
   if (elector_coursework_is_busy (coursework))
@@ -249,11 +282,11 @@ start_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static void
 leave_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  ElectorCoursework *coursework = elector_window_get_coursework (ELECTOR_WINDOW (widget));
+  ElectorSimulation *simulation = elector_window_get_simulation (ELECTOR_WINDOW (widget));
+  g_autoptr (ElectorContext) context = elector_context_copy (elector_simulation_get_context (simulation));
 
-  elector_editor_require_rules (elector_window_get_editor (ELECTOR_WINDOW (widget)), 0);
-  if (coursework != NULL)
-    elector_coursework_set_assignment (coursework, NULL);
+  if (g_set_object (&context->solution, NULL))
+    elector_simulation_set_context (simulation, context);
 }
 
 static void
@@ -340,7 +373,9 @@ show_failure_action (GtkWidget *widget, const char *name, GVariant *parameter)
       return;
     }
   scenario = make_check_scenario (result, protocol);
-  elector_window_show_scenario (self, scenario, result->time, FALSE);
+  elector_window_visit (self, elector_visit_new (ELECTOR_VISIT_FAILURE, elector_scenario_get_title (scenario)),
+                        elector_run_new (scenario));
+  elector_simulation_seek_time (elector_window_get_simulation (self), result->time);
   elector_speech_say (self, elector_scenario_get_title (scenario));
   gtk_widget_activate_action (widget, "win.say-standing", NULL);
   elector_simulate_page_set_node (ELECTOR_SIMULATE_PAGE (elector_window_get_page (self)),

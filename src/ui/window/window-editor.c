@@ -35,23 +35,6 @@ show_code (ElectorWindow *self, gboolean starts_typing)
 
 /* --- For other views --- */
 
-/* Only a linked file needs consent, and then the draft's initial text is not used. */
-static void
-open_linked_draft (ElectorWindow *self, const char *file_name)
-{
-  elector_window_open_draft (self, file_name, "");
-}
-
-void
-elector_window_open_draft (ElectorWindow *self, const char *file_name, const char *source)
-{
-  g_autoptr (GError) error = NULL;
-
-  if (elector_editor_open_named (get_editor (self), file_name, source, &error))
-    show_code (self, FALSE);
-  elector_window_complain_or_ask (self, error, open_linked_draft, file_name);
-}
-
 char *
 elector_window_dup_source (ElectorWindow *self)
 {
@@ -305,6 +288,9 @@ elector_window_undo_text (ElectorWindow *self, gboolean redo)
   GtkWidget *focus = gtk_root_get_focus (GTK_ROOT (self));
   GtkWidget *code = focus != NULL ? gtk_widget_get_ancestor (focus, ELECTOR_TYPE_CODE_VIEW) : NULL;
 
+  /* On a page without a run, a text field keeps these keys. */
+  if (!ELECTOR_IS_SIMULATE_PAGE (elector_window_get_page (self)) && (GTK_IS_TEXT (focus) || GTK_IS_TEXT_VIEW (focus)))
+    return gtk_widget_activate_action (focus, redo ? "text.redo" : "text.undo", NULL);
   return code != NULL && elector_window_is_editing (self) && elector_code_view_undo (ELECTOR_CODE_VIEW (code), redo);
 }
 
@@ -491,10 +477,7 @@ notice_cb (ElectorWindow *self, const char *text)
 static void
 restarted_cb (ElectorWindow *self)
 {
-  if (elector_editor_get_left_actions (get_editor (self), &(guint) { 0 }) != NULL)
-    elector_window_offer (self, _ ("Run replaced"), _ ("_Repeat My Actions"), "win.repeat-actions");
-  else
-    elector_window_offer_undo (self, _ ("Run replaced"), "win.undo-run");
+  elector_window_offer (self, _ ("Started without faults"), _ ("_Repeat the Faults"), "win.repeat-actions");
 }
 
 static void

@@ -10,10 +10,6 @@
 
 #include "elector-window.h"
 
-/* Shows the draft called file_name, like "bully-assignment.py", in the editor on the Simulate page, and runs it. If
- * there is no such draft yet, it is created with source; an existing one keeps its text. */
-void elector_window_open_draft (ElectorWindow *self, const char *file_name, const char *source);
-
 /* The Python text in the editor, even if it does not compile; NULL if the algorithm has none. Owned. */
 char *elector_window_dup_source (ElectorWindow *self);
 

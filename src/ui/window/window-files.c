@@ -38,6 +38,7 @@ elector_files_init (ElectorFiles *self, ElectorWindow *window, ElectorSimulation
   self->folder = elector_document_get_standard_folder ();
   self->document = elector_document_new (simulation, self->folder);
   g_signal_connect_swapped (self->document, "failed", G_CALLBACK (autosave_failed_cb), self);
+  g_signal_connect_swapped (self->document, "recent-changed", G_CALLBACK (elector_files_fill_recent), self);
   elector_files_fill_recent (self);
   elector_files_accept_drops (self);
 }
@@ -48,6 +49,8 @@ elector_files_clear (ElectorFiles *self)
   self->closed = TRUE;
   elector_file_watch_clear (&self->lesson_watch);
   g_clear_weak_pointer (&self->lesson);
+  if (self->document != NULL) /* An autosave in progress keeps it alive. */
+    g_signal_handlers_disconnect_by_data (self->document, self);
   g_clear_object (&self->document);
   g_clear_object (&self->recent);
   g_clear_object (&self->lost);
@@ -55,15 +58,13 @@ elector_files_clear (ElectorFiles *self)
   g_clear_pointer (&self->folder, g_free);
 }
 
-/* The file's name, with a dot before it as long as it is not saved; NULL when there is neither a file nor anything
- * worth saving. Owned. */
+/* The name of the user's run, with a dot before it as long as it is worth saving; or NULL. Owned. */
 char *
 elector_files_format_title (ElectorFiles *self)
 {
-  GFile *file = elector_document_get_file (self->document);
-  gboolean modified = elector_document_get_modified (self->document)
-                      && (file != NULL || elector_document_is_worth_saving (self->document));
-  g_autofree char *name = file != NULL ? g_file_get_basename (file) : modified ? g_strdup (_("Unsaved Run")) : NULL;
+  g_autofree char *name = elector_document_dup_name (self->document);
 
-  return modified ? g_strconcat ("• ", name, NULL) : g_steal_pointer (&name);
+  if (!elector_document_is_worth_saving (self->document))
+    return g_steal_pointer (&name);
+  return g_strconcat ("• ", name != NULL ? name : _("Unsaved Run"), NULL);
 }

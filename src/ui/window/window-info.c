@@ -32,6 +32,7 @@ static const struct
   { NC_ ("shortcuts", "Reset"), "<Ctrl>r", "win.reset" },
   { NC_ ("shortcuts", "Undo"), "<Ctrl>z", "win.undo" },
   { NC_ ("shortcuts", "Redo"), "<Ctrl><Shift>z", "win.redo" },
+  { NC_ ("shortcuts", "Back to your own run"), "<Alt>Home", "win.back" },
 
   { NC_ ("shortcuts", "Nodes") },
   { NC_ ("shortcuts", "Next node, previous node"), "Tab <Shift>Tab" },

@@ -19,13 +19,12 @@
 /* Long enough to outlast a slow start of the window. */
 #define NOTICE_SECONDS 15
 
-/* Shows a run that was read from file, which may be NULL, and its notice. */
+/* Says what the user should know about a run that was read from a file. */
 void
-elector_files_show_run (ElectorFiles *self, ElectorBranches *branches, GFile *file)
+elector_files_tell_notice (ElectorFiles *self, ElectorBranches *branches)
 {
   g_autofree char *notice = elector_found_run_format_notice (branches);
 
-  elector_window_show_run (self->window, branches, file);
   if (notice != NULL)
     adw_toast_set_timeout (elector_window_tell (self->window, notice), NOTICE_SECONDS);
 }
@@ -50,7 +49,9 @@ reload_lesson (ElectorWindow *window, const char *unused)
   if (lesson == NULL)
     return;
   g_set_weak_pointer (&self->lesson, lesson);
+  elector_simulation_begin_step (player->simulation, FALSE);
   elector_lesson_player_start (player, lesson, player->step);
+  elector_simulation_end_step (player->simulation);
 }
 
 static void
@@ -96,7 +97,10 @@ open_data (ElectorFiles *self, const char *data, gssize length, const char *name
   else if (lesson != NULL)
     show_lesson (self, lesson, file);
   else if (branches != NULL)
-    elector_files_show_run (self, branches, file);
+    {
+      elector_window_show_run (self->window, branches, file);
+      elector_files_tell_notice (self, branches);
+    }
   else if (file != NULL)
     elector_window_complain_or_ask_for_file (self->window, error, file);
   else

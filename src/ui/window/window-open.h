@@ -7,7 +7,7 @@
 #include "elector-window.h"
 #include "ui/views/export/elector-slides-dialog.h"
 
-void elector_files_show_run (ElectorFiles *self, ElectorBranches *branches, GFile *file);
+void elector_files_tell_notice (ElectorFiles *self, ElectorBranches *branches);
 ElectorSlidesDialog *elector_files_show_slides (ElectorFiles *self, ElectorSlides *slides, guint step);
 void elector_window_open_pasted_text (ElectorWindow *window, const char *text);
 void elector_files_open_all (ElectorFiles *self, GFile *const *files, guint n_files);

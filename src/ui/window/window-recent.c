@@ -10,6 +10,27 @@
 
 #define RECENT_MAX 8
 
+static void
+add_unsaved_runs (ElectorFiles *self)
+{
+  g_autoptr (GArray) runs = elector_document_list_recent (self->document);
+  g_autoptr (GMenu) section = g_menu_new ();
+
+  for (guint i = 0; i < runs->len; i++)
+    {
+      const ElectorRecentRun *run = &g_array_index (runs, ElectorRecentRun, i);
+      g_autoptr (GDateTime) time = g_date_time_new_from_unix_local (run->time / G_USEC_PER_SEC);
+      g_autofree char *when = time != NULL ? g_date_time_format (time, "%x %X") : NULL;
+      g_autofree char *text = g_strjoin (", ", run->title, when, NULL), *label = elector_text_escape_mnemonics (text);
+      g_autoptr (GMenuItem) item = g_menu_item_new (label, NULL);
+
+      g_menu_item_set_action_and_target (item, "win.open-unsaved", "^ay", run->path);
+      g_menu_append_item (section, item);
+    }
+  if (runs->len > 0)
+    g_menu_append_section (self->recent, _("Unsaved Runs"), G_MENU_MODEL (section));
+}
+
 void
 elector_files_fill_recent (ElectorFiles *self)
 {
@@ -29,7 +50,9 @@ elector_files_fill_recent (ElectorFiles *self)
       g_menu_item_set_action_and_target (item, "win.open-recent", "s", uris[i]);
       g_menu_append_item (self->recent, item);
     }
-  if (uris[0] == NULL) /* An item whose action does not exist is insensitive. */
+  add_unsaved_runs (self);
+  /* An item whose action does not exist is insensitive. */
+  if (g_menu_model_get_n_items (G_MENU_MODEL (self->recent)) == 0)
     g_menu_append (self->recent, _("No Recent Files"), "win.none");
 }
 

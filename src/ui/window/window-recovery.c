@@ -47,6 +47,38 @@ elector_files_offer_lost (ElectorFiles *self)
   elector_window_offer_lost (self->window, text);
 }
 
+/* Opens unsaved work, and autosaves it at once. */
+static void
+resume (ElectorFiles *self, ElectorBranches *branches, const ElectorRecentRun *recent)
+{
+  g_autoptr (ElectorDocument) document = g_object_ref (self->document);
+
+  elector_window_resume_run (self->window, branches, NULL, recent);
+  elector_files_tell_notice (self, branches);
+  elector_document_flush (document);
+}
+
+static void
+open_unsaved (ElectorWindow *window, const char *path)
+{
+  ElectorFiles *self = elector_window_get_files (window);
+  g_autoptr (GArray) runs = elector_document_list_recent (self->document);
+  g_autoptr (GFile) file = g_file_new_for_path (path);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorBranches) branches = elector_run_file_load (file, &error);
+
+  elector_window_complain_or_ask (window, error, open_unsaved, path);
+  for (guint i = 0; i < runs->len && branches != NULL; i++)
+    if (g_str_equal (g_array_index (runs, ElectorRecentRun, i).path, g_file_peek_path (file)))
+      resume (self, branches, &g_array_index (runs, ElectorRecentRun, i));
+}
+
+static void
+open_unsaved_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  open_unsaved (ELECTOR_WINDOW (widget), g_variant_get_bytestring (parameter));
+}
+
 static void
 restore (ElectorWindow *window, const char *unused)
 {
@@ -71,10 +103,7 @@ restore (ElectorWindow *window, const char *unused)
   if (slides != NULL)
     elector_slides_dialog_rescue (elector_files_show_slides (self, slides, 0));
   else
-    {
-      elector_files_show_run (self, branches, NULL);
-      elector_document_rescue (self->document);
-    }
+    resume (self, branches, NULL);
   elector_document_discard (lost);
   elector_files_offer_lost (self);
 }
@@ -99,6 +128,7 @@ discard_action (GtkWidget *widget, const char *name, GVariant *parameter)
 void
 elector_files_install_recovery_actions (GtkWidgetClass *klass)
 {
+  gtk_widget_class_install_action (klass, "win.open-unsaved", "ay", open_unsaved_action);
   gtk_widget_class_install_action (klass, "win.restore-lost", NULL, restore_action);
   gtk_widget_class_install_action (klass, "win.discard-lost", NULL, discard_action);
 }

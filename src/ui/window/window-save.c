@@ -48,7 +48,7 @@ save_chosen_cb (GFile *file, gpointer user_data)
   g_autoptr (GtkWidget) window = user_data;
   ElectorFiles *self = elector_window_get_files (ELECTOR_WINDOW (window));
 
-  if (file != NULL && !self->closed)
+  if (file != NULL && !self->closed && elector_files_can_save (self))
     {
       g_autoptr (GFile) complete = elector_files_complete_name (file);
 

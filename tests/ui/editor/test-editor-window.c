@@ -310,7 +310,7 @@ test_other_pages (Fixture *self, gconstpointer data)
   GtkDropDown *algorithms = ui_fixture_get_child (ui_fixture_get_child (self->window, "lab"), "algorithm");
   guint index;
 
-  elector_window_open_draft (self->window, "rival.py", "class Node:\n    def start(self):\n        self.leader = 1\n");
+  ui_fixture_open_draft (self->window, "rival.py", "class Node:\n    def start(self):\n        self.leader = 1\n");
   settle (self);
   elector_window_show_page (self->window, "showdown");
   g_assert_true (gtk_widget_activate_action (page, "showdown.choose-third", "s", "rival"));
@@ -434,7 +434,7 @@ test_find_bugs (Fixture *self, gconstpointer data)
   GtkWidget *card = NULL;
 
   g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (self->code, "find_bugs")));
-  elector_window_open_draft (self->window, "half.py", source);
+  ui_fixture_open_draft (self->window, "half.py", source);
   card = find_bugs (self);
   question.config.protocol = get_protocol (self);
   g_assert_cmpuint (elector_verdicts_find_case (&question), ==, 0);

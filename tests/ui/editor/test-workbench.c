@@ -113,7 +113,7 @@ open_counter (Fixture *self)
 {
   GtkTextIter end;
 
-  elector_window_open_draft (self->window, "counter.py", counter);
+  ui_fixture_open_draft (self->window, "counter.py", counter);
   settle (self);
   gtk_text_buffer_get_end_iter (self->buffer, &end);
   gtk_text_buffer_place_cursor (self->buffer, &end);
@@ -578,7 +578,7 @@ test_continue (Fixture *self, gconstpointer data)
   g_autoptr (ElectorAssignment) assignment = elector_assignment_load ("bully", NULL);
   g_autofree char *work = NULL;
 
-  elector_window_open_draft (self->window, "bully-assignment.py", assignment->starter);
+  ui_fixture_open_draft (self->window, "bully-assignment.py", assignment->starter);
   g_assert_null (elector_editor_find_work (self->editor, "bully-assignment.py", assignment->starter));
   type (self, "#");
   work = elector_editor_find_work (self->editor, "bully-assignment.py", assignment->starter);
@@ -773,7 +773,7 @@ test_failing_run (Fixture *self, gconstpointer data)
   GtkWidget *table = ui_fixture_get_child (self->panel, "table");
 
   resize (self, 1366, 768);
-  elector_window_open_draft (self->window, "clears.py", source);
+  ui_fixture_open_draft (self->window, "clears.py", source);
   settle (self);
   ui_fixture_act (self->code, "win.find-bugs");
   wait_for_text (self, "Not checked: *");
@@ -824,7 +824,7 @@ test_next_program (Fixture *self, gconstpointer data)
   GtkWidget *header = ui_fixture_get_child (self->page, "headline");
   guint n_faults = 0;
 
-  elector_window_open_draft (self->window, "fixed.py",
+  ui_fixture_open_draft (self->window, "fixed.py",
                              "class Node:\n  def start(self): self.leader = max(self.ring)\n");
   settle (self);
   ui_fixture_act (self->code, "win.find-bugs");

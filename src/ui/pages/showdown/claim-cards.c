@@ -193,8 +193,8 @@ elector_claim_cards_add_systems (GtkBox *box, const ElectorShowdownClaim *claim)
         }
       add_label (card, _ (it->algorithm), "contestant-name");
       gtk_widget_add_css_class (button, "claim-card");
-      gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "s", it->scenario);
-      gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "win.show-scenario");
+      gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "(sxb)", it->scenario, (gint64) -1, TRUE);
+      gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "win.show-moment");
       gtk_box_append (box, button);
     }
 }

@@ -742,6 +742,11 @@ setup_action (GtkWidget *widget, const char *name, GVariant *parameter)
   ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (widget);
   gboolean was_shown = elector_side_panel_shows_setup (self->panel) && gtk_widget_get_visible (GTK_WIDGET (self->panel));
 
+  if (elector_run_get_observation (elector_simulation_get_run (elector_view_get_simulation (self))) != NULL)
+    {
+      gtk_widget_activate_action (widget, "win.tell", "s", _("This run is a recording and cannot be changed"));
+      return;
+    }
   elector_simulate_page_show_panel (self);
   elector_side_panel_show_setup (self->panel, !was_shown);
 }
@@ -753,15 +758,14 @@ setup_toggled_cb (ElectorSimulatePage *self)
   queue_place_panes (self);
 }
 
-/* Repeats what the user had done before choosing the algorithm. */
+/* Repeats the faults of the run that the algorithm has replaced. */
 void
 elector_simulate_page_repeat_actions (ElectorSimulatePage *self)
 {
-  guint n_nodes;
-  GArray *actions = elector_editor_get_left_actions (self->editor, &n_nodes);
+  ElectorRerun *inputs = elector_editor_get_left_run (self->editor);
 
-  if (actions != NULL)
-    elector_setup_panel_repeat (elector_side_panel_get_setup (self->panel), actions, n_nodes);
+  if (inputs != NULL)
+    elector_setup_panel_repeat (elector_side_panel_get_setup (self->panel), inputs);
 }
 
 static void

@@ -54,7 +54,8 @@ struct _ElectorCodeView
   ElectorCompletion *completion; /* likewise */
 
   /* Owned */
-  ElectorCodeBuffer *buffer; /* the same for every text: the view may still have to do with lines of the last one */
+  GHashTable *buffers;       /* from an ElectorDraft, or NULL for listings, to its buffer. None is freed before the view. */
+  ElectorCodeBuffer *buffer; /* the one of them that is shown */
   GArray *lights;            /* of ElectorCodeLight */
   ElectorCodeRuns runs;      /* of the step that the selected line stands for */
   ElectorNodeErrors errors;

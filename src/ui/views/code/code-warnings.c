@@ -113,12 +113,6 @@ tooltip_cb (ElectorCodeView *self, int x, int y, gboolean is_keyboard, GtkToolti
 void
 elector_code_view_init_warnings (ElectorCodeView *self)
 {
-  const char *orange = elector_color_get_hex (ELECTOR_COLOR_FOCUS, ELECTOR_THEME_LIGHT); /* It also suits the dark. */
-  GdkRGBA color;
-
-  gdk_rgba_parse (&color, orange);
-  gtk_text_buffer_create_tag (GTK_TEXT_BUFFER (self->buffer), "warning", "underline", PANGO_UNDERLINE_ERROR,
-                              "underline-rgba", &color, NULL);
   gtk_widget_set_has_tooltip (GTK_WIDGET (self->view), TRUE);
   g_signal_connect_object (self->view, "query-tooltip", G_CALLBACK (tooltip_cb), self, G_CONNECT_SWAPPED);
 }

@@ -105,7 +105,10 @@ static void
 create_tags (ElectorCodeBuffer *self)
 {
   GtkTextBuffer *buffer = GTK_TEXT_BUFFER (self);
+  GdkRGBA orange;
 
+  gdk_rgba_parse (&orange, elector_color_get_hex (ELECTOR_COLOR_FOCUS, ELECTOR_THEME_LIGHT)); /* It also suits the dark. */
+  gtk_text_buffer_create_tag (buffer, "warning", "underline", PANGO_UNDERLINE_ERROR, "underline-rgba", &orange, NULL);
   for (guint i = 0; i < N_INDENTS; i++)
     self->indents[i] = gtk_text_buffer_create_tag (buffer, NULL, "insert-hyphens", FALSE, NULL);
   self->halved = gtk_text_buffer_create_tag (buffer, NULL, "scale", 0.5, NULL);
@@ -312,7 +315,7 @@ is_continuation (char byte)
 
 /* Shows another version of the text. Only the part that differs is replaced, so the view keeps its place. */
 void
-elector_code_buffer_patch (ElectorCodeBuffer *self, const char *text, gboolean can_undo)
+elector_code_buffer_patch (ElectorCodeBuffer *self, const char *text)
 {
   GtkTextBuffer *buffer = GTK_TEXT_BUFFER (self);
   g_autofree char *old = elector_code_buffer_dup_text (self);
@@ -329,11 +332,10 @@ elector_code_buffer_patch (ElectorCodeBuffer *self, const char *text, gboolean c
     old_end++;
   gtk_text_buffer_get_iter_at_offset (buffer, &start, (int) g_utf8_strlen (old, (gssize) head));
   gtk_text_buffer_get_iter_at_offset (buffer, &end, (int) g_utf8_strlen (old, (gssize) old_end));
-  (can_undo ? gtk_text_buffer_begin_user_action : gtk_text_buffer_begin_irreversible_action) (buffer);
+  gtk_text_buffer_begin_user_action (buffer);
   gtk_text_buffer_delete (buffer, &start, &end);
   gtk_text_buffer_insert (buffer, &start, text + head, (int) (new_end - head));
-  (can_undo ? gtk_text_buffer_end_user_action : gtk_text_buffer_end_irreversible_action) (buffer);
-  highlight_all (GTK_SOURCE_BUFFER (self));
+  gtk_text_buffer_end_user_action (buffer);
 }
 
 /* Strikes out some lines, and no others. */

@@ -15,7 +15,7 @@ ElectorCodeBuffer *elector_code_buffer_new (void);
 void elector_code_buffer_set_listing (ElectorCodeBuffer *self, ElectorListing *listing);
 char *elector_code_buffer_dup_text (ElectorCodeBuffer *self);
 void elector_code_buffer_load (ElectorCodeBuffer *self, const char *text, gboolean is_python);
-void elector_code_buffer_patch (ElectorCodeBuffer *self, const char *text, gboolean can_undo);
+void elector_code_buffer_patch (ElectorCodeBuffer *self, const char *text);
 void elector_code_buffer_strike (ElectorCodeBuffer *self, guint first_line, guint n_lines);
 ElectorListing *elector_code_buffer_get_listing (ElectorCodeBuffer *self);
 void elector_code_buffer_set_char_width (ElectorCodeBuffer *self, int width);

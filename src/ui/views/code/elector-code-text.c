@@ -2,7 +2,6 @@
 
 #include "elector-code-text.h"
 
-#include "elector-code-buffer.h"
 #include "python-editing.h"
 #include "ui/widgets/helpers.h"
 
@@ -204,8 +203,8 @@ get_card_height (PangoLayout *layout)
   return height + 2 * CARD_PADDING;
 }
 
-static int
-get_cursor_line (ElectorCodeText *self)
+int
+elector_code_text_get_cursor_line (ElectorCodeText *self)
 {
   GtkTextBuffer *buffer = gtk_text_view_get_buffer (GTK_TEXT_VIEW (self));
   GtkTextIter iter;
@@ -224,8 +223,8 @@ would_move_cursor (ElectorCodeText *self, const GtkTextIter *line, int gap)
     return FALSE;
   gtk_text_view_get_visible_rect (GTK_TEXT_VIEW (self), &visible);
   gtk_text_view_get_iter_location (GTK_TEXT_VIEW (self), line, &place);
-  if (self->error_line != get_cursor_line (self))
-    return self->error_line < get_cursor_line (self);
+  if (self->error_line != elector_code_text_get_cursor_line (self))
+    return self->error_line < elector_code_text_get_cursor_line (self);
   return place.y + place.height + gap + FADE_HEIGHT > visible.y + self->height;
 }
 
@@ -273,6 +272,38 @@ fit_width_cb (gpointer user_data)
   if (self->error_line >= 0)
     update_gap (self, self->gap > 0);
   return G_SOURCE_REMOVE;
+}
+
+/* GTK caches laid-out lines beyond the change of a buffer, and would compare them with lines of the new buffer. Another
+ * margin empties that cache. */
+void
+elector_code_text_set_buffer (ElectorCodeText *self, ElectorCodeBuffer *buffer)
+{
+  GtkTextView *view = GTK_TEXT_VIEW (self);
+  int margin = gtk_text_view_get_right_margin (view);
+
+  elector_code_buffer_set_char_width (buffer, elector_code_text_measure_char (self));
+  if (gtk_text_view_get_buffer (view) == GTK_TEXT_BUFFER (buffer))
+    return;
+  g_clear_handle_id (&self->reveal_timer, g_source_remove);
+  g_clear_handle_id (&self->idle, g_source_remove);
+  gtk_text_view_set_right_margin (view, margin + 1);
+  gtk_text_view_set_right_margin (view, margin);
+  gtk_text_view_set_buffer (view, GTK_TEXT_BUFFER (buffer));
+  if (self->width > 0)
+    fit_width_cb (self);
+}
+
+/* Returns the line at the height to which elector_code_text_reveal_line() scrolls a line, counted from 0. */
+int
+elector_code_text_get_reading_line (ElectorCodeText *self)
+{
+  GdkRectangle visible;
+  GtkTextIter iter;
+
+  gtk_text_view_get_visible_rect (GTK_TEXT_VIEW (self), &visible);
+  gtk_text_view_get_line_at_y (GTK_TEXT_VIEW (self), &iter, visible.y + (int) (self->height * SCROLL_ALIGN), NULL);
+  return gtk_text_iter_get_line (&iter);
 }
 
 static gboolean
@@ -431,7 +462,7 @@ elector_code_text_size_allocate (GtkWidget *widget, int width, int height, int b
     {
       if (self->kept_line >= 0 && elector_code_text_shows_line (self, self->kept_line))
         queue_reveal (self, self->kept_line);
-      else if (elector_code_text_shows_line (self, get_cursor_line (self)))
+      else if (elector_code_text_shows_line (self, elector_code_text_get_cursor_line (self)))
         elector_code_text_reveal_cursor (self);
     }
   self->height = height;
@@ -537,7 +568,7 @@ elector_code_text_set_error (ElectorCodeText *self, int line, const char *title,
   if (self->error_line == line && g_str_equal (self->error, text->str))
     return FALSE;
   /* A card that closes above the cursor leaves its room to the lines before it. */
-  if (self->gap > 0 && self->error_line < get_cursor_line (self) && elector_code_text_get_typing (self)
+  if (self->gap > 0 && self->error_line < elector_code_text_get_cursor_line (self) && elector_code_text_get_typing (self)
       && elector_code_text_shows_line (self, self->error_line))
     gtk_adjustment_set_value (adjustment, gtk_adjustment_get_value (adjustment) - self->gap);
   self->error_line = line;

@@ -8,6 +8,7 @@
 
 #pragma once
 
+#include "elector-code-buffer.h"
 #include "elector-completion.h"
 
 #define ELECTOR_TYPE_CODE_TEXT (elector_code_text_get_type ())
@@ -29,6 +30,9 @@ gboolean elector_code_text_shows_line (ElectorCodeText *self, int line);
 gboolean elector_code_text_shows_whole_line (ElectorCodeText *self, int line);
 void elector_code_text_keep_line (ElectorCodeText *self, int line);
 void elector_code_text_reveal_line (ElectorCodeText *self, int line);
+void elector_code_text_set_buffer (ElectorCodeText *self, ElectorCodeBuffer *buffer);
+int elector_code_text_get_cursor_line (ElectorCodeText *self);
+int elector_code_text_get_reading_line (ElectorCodeText *self);
 void elector_code_text_reveal_cursor (ElectorCodeText *self);
 int elector_code_text_get_error_line (ElectorCodeText *self);
 const char *elector_code_text_get_error (ElectorCodeText *self);

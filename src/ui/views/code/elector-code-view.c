@@ -32,15 +32,44 @@ focus_cb (ElectorCodeView *self)
     elector_child_prepare_python ();
 }
 
-static void
-load_text (ElectorCodeView *self, const char *text, gboolean is_python)
+/* --- Buffers. Each draft has its own, with its typing history. Listings share one. --- */
+
+static void text_changed_cb (ElectorCodeView *self);
+
+/* draft may be NULL. Borrowed. */
+static ElectorCodeBuffer *
+ensure_buffer (ElectorCodeView *self, ElectorDraft *draft)
 {
-  elector_code_buffer_set_char_width (self->buffer, elector_code_text_measure_char (elector_code_view_get_text (self)));
-  elector_code_buffer_load (self->buffer, text, is_python);
-  gtk_adjustment_set_value (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view)), 0);
-  elector_code_text_set_typing (elector_code_view_get_text (self), FALSE);
-  self->is_at_top = self->follows = TRUE;
+  ElectorCodeBuffer *buffer = g_hash_table_lookup (self->buffers, draft);
+
+  if (buffer != NULL)
+    return buffer;
+  buffer = elector_code_buffer_new ();
+  g_hash_table_insert (self->buffers, draft != NULL ? g_object_ref (draft) : NULL, buffer);
+  g_signal_connect_object (buffer, "changed", G_CALLBACK (text_changed_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (buffer, "notify::cursor-position", G_CALLBACK (elector_code_view_select_cursor_line), self,
+                           G_CONNECT_SWAPPED);
+  return buffer;
 }
+
+static void
+unref_draft (gpointer draft)
+{
+  if (draft != NULL)
+    g_object_unref (draft);
+}
+
+/* The first key in a listing begins a draft, which takes over the buffer. */
+static void
+edited_cb (ElectorCodeView *self)
+{
+  ElectorDraft *draft = elector_editor_get_draft (self->editor);
+
+  if (self->buffer == g_hash_table_lookup (self->buffers, NULL) && g_hash_table_steal (self->buffers, NULL))
+    g_hash_table_insert (self->buffers, g_object_ref (draft), self->buffer);
+}
+
+/* --- The text --- */
 
 /* Whether draft, or else the listing of the protocol, is another version of the text that is shown. */
 static gboolean
@@ -54,22 +83,38 @@ is_related (ElectorCodeView *self, ElectorDraft *draft, const ElectorProtocol *b
          && self->protocol != NULL;
 }
 
+/* Another version of the same text keeps the scroll position, and a draft returns to its cursor. */
 static void
 put_text (ElectorCodeView *self, const char *text, ElectorDraft *draft, gboolean is_version, gboolean is_python)
 {
-  g_autofree char *shown = elector_code_buffer_dup_text (self->buffer);
+  ElectorCodeText *view = elector_code_view_get_text (self);
+  gboolean has_history = draft != NULL && g_hash_table_contains (self->buffers, draft);
+  ElectorCodeBuffer *buffer = ensure_buffer (self, draft);
+  g_autofree char *shown = elector_code_buffer_dup_text (buffer);
+  gboolean is_other = buffer != self->buffer, differs = !g_str_equal (text, shown);
+  int middle = 0;
 
-  if (g_str_equal (text, shown))
+  if (!is_other && !differs)
     return;
-  elector_code_text_set_error (elector_code_view_get_text (self), -1, NULL, NULL);
+  middle = elector_code_text_get_reading_line (view);
+  elector_code_text_set_error (view, -1, NULL, NULL);
   self->is_loading = TRUE;
-  if (is_version)
-    elector_code_buffer_patch (self->buffer, text, draft == self->draft);
-  else
-    load_text (self, text, is_python);
+  self->buffer = buffer;
+  elector_code_buffer_set_listing (buffer, NULL);
+  elector_code_text_set_buffer (view, buffer);
+  if (!has_history)
+    elector_code_buffer_load (buffer, text, is_python);
+  else if (differs)
+    elector_code_buffer_patch (buffer, text);
   self->is_loading = FALSE;
-  if (draft != self->draft)
-    elector_code_text_set_typing (elector_code_view_get_text (self), FALSE);
+  if (has_history && !is_other)
+    return;
+  elector_code_text_set_typing (view, FALSE);
+  gtk_adjustment_set_value (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (view)), 0);
+  if (is_version || has_history)
+    elector_code_text_reveal_line (view, is_version ? middle : elector_code_text_get_cursor_line (view));
+  else
+    self->is_at_top = self->follows = TRUE;
 }
 
 /* Shows the draft, or else the listing of the algorithm on the stage. The buffer has a listing only while the stage
@@ -84,9 +129,12 @@ show_text (ElectorCodeView *self)
   const ElectorProtocol *before = self->protocol;
   gboolean was_python = self->language == ELECTOR_LISTING_PYTHON, is_python;
   guint first = 1, last = 0;
-  const char *text = elector_trial_view_get_shown (self->trial, &first, &last);
+  const char *text = NULL;
   g_autoptr (ElectorListing) listing = NULL;
 
+  if (simulation != NULL && self->editor != NULL)
+    elector_trial_view_follow_context (self->trial, elector_simulation_get_context (simulation));
+  text = draft == NULL ? elector_trial_view_get_shown (self->trial, &first, &last) : NULL;
   self->protocol = config->protocol;
   self->rules = config->rules;
   is_python = gtk_toggle_button_get_active (self->python) || draft != NULL
@@ -99,9 +147,9 @@ show_text (ElectorCodeView *self)
       elector_trial_view_close (self->trial);
       text = draft != NULL ? elector_draft_get_text (draft) : listing != NULL ? elector_listing_get_text (listing) : "";
     }
-  elector_code_buffer_set_listing (self->buffer, listing);
   put_text (self, text, draft, was_python && is_python && is_related (self, draft, before),
             draft != NULL || (listing != NULL && !g_str_has_suffix (elector_listing_get_name (listing), ".c")));
+  elector_code_buffer_set_listing (self->buffer, listing);
   elector_code_buffer_strike (self->buffer, first - 1, last + 1 - first);
   self->trial_line = elector_trial_view_find_line (self->trial);
   if (self->trial_line > 0)
@@ -248,7 +296,8 @@ elector_code_view_dispose (GObject *object)
   elector_node_errors_clear (&self->errors);
   elector_view_set_simulation (self, NULL);
   G_OBJECT_CLASS (elector_code_view_parent_class)->dispose (object);
-  g_clear_object (&self->buffer);
+  self->buffer = NULL;
+  g_clear_pointer (&self->buffers, g_hash_table_unref);
   g_clear_pointer (&self->lights, g_array_unref);
   g_clear_pointer (&self->marks, g_byte_array_unref);
 }
@@ -275,16 +324,6 @@ elector_code_view_class_init (ElectorCodeViewClass *klass)
 }
 
 static void
-create_buffer (ElectorCodeView *self)
-{
-  self->buffer = elector_code_buffer_new ();
-  gtk_text_view_set_buffer (self->view, GTK_TEXT_BUFFER (self->buffer));
-  g_signal_connect_object (self->buffer, "changed", G_CALLBACK (text_changed_cb), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (self->buffer, "notify::cursor-position", G_CALLBACK (elector_code_view_select_cursor_line),
-                           self, G_CONNECT_SWAPPED);
-}
-
-static void
 elector_code_view_init (ElectorCodeView *self)
 {
   g_signal_connect (self, "map", G_CALLBACK (map_cb), NULL);
@@ -294,7 +333,9 @@ elector_code_view_init (ElectorCodeView *self)
   self->lights = g_array_new (FALSE, FALSE, sizeof (ElectorCodeLight));
   self->marks = g_byte_array_new ();
   gtk_widget_init_template (GTK_WIDGET (self));
-  create_buffer (self);
+  self->buffers = g_hash_table_new_full (NULL, NULL, unref_draft, g_object_unref);
+  self->buffer = ensure_buffer (self, NULL);
+  elector_code_text_set_buffer (elector_code_view_get_text (self), self->buffer);
   elector_find_bar_attach (self->find_bar, elector_code_view_get_text (self));
   g_signal_connect_object (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view)), "value-changed",
                            G_CALLBACK (elector_code_view_note_scroll), self, G_CONNECT_SWAPPED);
@@ -333,6 +374,7 @@ elector_code_view_set_editor (ElectorCodeView *self, ElectorEditor *editor)
 {
   self->editor = g_object_ref (editor);
   g_signal_connect_object (editor, "replaced", G_CALLBACK (show_text), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (editor, "edited", G_CALLBACK (edited_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (editor, "changed", G_CALLBACK (editor_changed_cb), self, G_CONNECT_SWAPPED);
   elector_code_view_update_bar (self);
 }
@@ -352,11 +394,12 @@ elector_code_view_start_typing (ElectorCodeView *self)
   gtk_widget_grab_focus (GTK_WIDGET (self->view));
 }
 
-/* Undoes or redoes typing, if the text can be edited. */
+/* Undoes or redoes typing, if the text can be edited and has the focus. */
 gboolean
 elector_code_view_undo (ElectorCodeView *self, gboolean redo)
 {
-  if (!elector_code_view_can_edit (self))
+  if (!elector_code_view_can_edit (self)
+      || (!gtk_widget_is_focus (GTK_WIDGET (self->view)) && !elector_code_view_is_typing (self)))
     return FALSE;
   elector_code_view_start_typing (self);
   gtk_widget_activate_action (GTK_WIDGET (self->view), redo ? "text.redo" : "text.undo", NULL);

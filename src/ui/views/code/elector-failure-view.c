@@ -79,8 +79,6 @@ static void
 put_on_stage (ElectorFailureView *self, ElectorScenario *found)
 {
   g_autoptr (ElectorScenario) scenario = NULL;
-  g_autoptr (ElectorRun) run = NULL;
-  g_autoptr (ElectorBranches) branches = NULL;
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, found);
@@ -90,9 +88,9 @@ put_on_stage (ElectorFailureView *self, ElectorScenario *found)
   parts.title = g_strdup (_ ("Run from Find Bugs"));
   parts.description = g_strdup (gtk_label_get_text (self->condition));
   scenario = elector_scenario_new (&parts);
-  run = elector_run_new (scenario);
-  branches = elector_branches_new (run);
-  elector_simulation_replace (elector_view_get_simulation (self), branches, self->time, TRUE);
+  elector_simulation_visit (elector_view_get_simulation (self),
+                            elector_visit_new (ELECTOR_VISIT_FAILURE, elector_scenario_get_title (scenario)),
+                            elector_run_new (scenario), self->time);
 }
 
 /* --- The verdict --- */

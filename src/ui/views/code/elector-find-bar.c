@@ -13,7 +13,7 @@ struct _ElectorFindBar
   GtkBox parent_instance;
 
   ElectorCodeText *text;          /* borrowed */
-  GtkTextBuffer *buffer;          /* borrowed */
+  GtkTextBuffer *buffer;          /* that is searched; borrowed */
   GtkSourceSearchContext *search; /* NULL while the bar is closed */
 
   /* Template children */
@@ -121,6 +121,7 @@ elector_find_bar_open (ElectorFindBar *self, gboolean replaces)
   GtkTextIter start, end;
 
   g_clear_object (&self->search);
+  self->buffer = gtk_text_view_get_buffer (GTK_TEXT_VIEW (self->text));
   if (gtk_text_buffer_get_selection_bounds (self->buffer, &start, &end)
       && gtk_text_iter_get_line (&start) == gtk_text_iter_get_line (&end))
     selected = gtk_text_iter_get_text (&start, &end);
@@ -168,7 +169,6 @@ elector_find_bar_attach (ElectorFindBar *self, ElectorCodeText *text)
   GtkEventController *keys = gtk_event_controller_key_new ();
 
   self->text = text;
-  self->buffer = gtk_text_view_get_buffer (GTK_TEXT_VIEW (text));
   gtk_shortcut_controller_set_scope (GTK_SHORTCUT_CONTROLLER (shortcuts), GTK_SHORTCUT_SCOPE_GLOBAL);
   for (int replaces = FALSE; replaces <= TRUE; replaces++)
     gtk_shortcut_controller_add_shortcut (
@@ -178,6 +178,7 @@ elector_find_bar_attach (ElectorFindBar *self, ElectorCodeText *text)
   gtk_widget_add_controller (GTK_WIDGET (text), shortcuts);
   g_signal_connect_swapped (keys, "key-pressed", G_CALLBACK (key_cb), self);
   gtk_widget_add_controller (GTK_WIDGET (self), keys);
+  g_signal_connect_object (text, "notify::buffer", G_CALLBACK (close_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (text, "unmap", G_CALLBACK (close_cb), self, G_CONNECT_SWAPPED);
 }
 

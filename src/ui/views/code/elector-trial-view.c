@@ -29,6 +29,13 @@ typedef struct
   GError *error;
 } TrialJob;
 
+/* What the visit of a trial keeps, so that Undo can show the card again. */
+typedef struct
+{
+  ElectorLineTrial *trial;
+  char *original;
+} Subject;
+
 struct _ElectorTrialView
 {
   ElectorView parent_instance;
@@ -36,7 +43,7 @@ struct _ElectorTrialView
   ElectorLineTrial *trial; /* or NULL */
   char *original;          /* the text before the user's changes, or NULL if a line is tried */
   AdwBin *slot;            /* where the strip is shown; a weak pointer, or NULL */
-  gboolean was_playing;
+  ElectorContext *context; /* the simulation's, when the view last followed it; or NULL */
   GtkWidget *current; /* the step that is marked, or NULL */
   guint scroll_idle;
 
@@ -51,7 +58,6 @@ struct _ElectorTrialView
   GtkWidget *buttons;
   GtkWidget *show;
   GtkWidget *again;
-  GtkWidget *back;
   GtkWidget *close;
 };
 
@@ -85,7 +91,6 @@ update_buttons (ElectorTrialView *self)
     gtk_button_set_label (GTK_BUTTON (self->show),
                           self->trial->result < ELECTOR_LINE_RESULT_UNDECIDED ? _ ("Show It") : _ ("Run Without It"));
   gtk_widget_set_visible (self->again, on_stage);
-  gtk_widget_set_visible (self->back, on_stage);
   gtk_widget_set_visible (GTK_WIDGET (self->overview), on_stage && self->slot != NULL && self->trial->steps->len > 0);
   gtk_widget_set_visible (self->close, !on_stage);
 }
@@ -276,7 +281,6 @@ elector_trial_view_start (ElectorTrialView *self, guint line)
 
   job->mutation = elector_mutation_new_without_line (run, line, &job->error);
   forget (self);
-  gtk_button_set_label (GTK_BUTTON (self->back), _ ("Put the Line Back"));
   tell (self, title, _ ("Searching for a failure that the original does not have."), NULL);
   gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
   elector_job_bar_start (self->job_bar, run_job, job, trial_job_free);
@@ -298,7 +302,6 @@ elector_trial_view_show_changes (ElectorTrialView *self, ElectorLineTrial *trial
 {
   forget (self);
   self->original = g_strdup (original);
-  gtk_button_set_label (GTK_BUTTON (self->back), _ ("Back to Editing"));
   gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
   self->trial = g_atomic_rc_box_acquire (trial);
   tell (self, trial->headline, trial->sentence, trial->note);
@@ -355,6 +358,51 @@ elector_trial_view_set_slot (ElectorTrialView *self, AdwBin *slot)
   adw_bin_set_child (slot, self->scrolled);
 }
 
+/* --- The visit --- */
+
+static void
+free_subject (gpointer data)
+{
+  Subject *subject = data;
+
+  elector_line_trial_free (subject->trial);
+  g_free (subject->original);
+  g_free (subject);
+}
+
+static const Subject *
+get_subject (const ElectorContext *context)
+{
+  return context != NULL && elector_context_is_visit (context, ELECTOR_VISIT_TRIAL) ? context->visit->subject : NULL;
+}
+
+/* Shows the card of the trial that is being visited. Any other document or visit closes the card, and discards its job. */
+void
+elector_trial_view_follow_context (ElectorTrialView *self, ElectorContext *context)
+{
+  g_autoptr (ElectorContext) before = self->context;
+  const Subject *subject = get_subject (context);
+
+  self->context = g_object_ref (context);
+  if (before != NULL && elector_context_is_same_run (before, context))
+    return;
+  if (get_subject (before) != NULL)
+    elector_script_sleep (get_protocol (get_subject (before)->trial->scenario)->script);
+  if (subject == NULL)
+    {
+      elector_trial_view_close (self);
+      return;
+    }
+  forget (self);
+  self->trial = g_atomic_rc_box_acquire (subject->trial);
+  self->original = g_strdup (subject->original);
+  tell (self, self->trial->headline, self->trial->sentence, self->trial->note);
+  gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
+  add_steps (self);
+  update_buttons (self);
+  elector_view_queue_update (self);
+}
+
 /* --- Actions --- */
 
 static void
@@ -362,40 +410,32 @@ show_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   static GSList *scripts; /* The undo history may refer to them until the process ends. */
   ElectorTrialView *self = ELECTOR_TRIAL_VIEW (widget);
-  ElectorSimulation *simulation = elector_view_get_simulation (self);
-  g_autoptr (ElectorRun) run = NULL;
-  g_autoptr (ElectorBranches) branches = NULL;
+  ElectorVisit *visit = NULL;
+  Subject subject;
 
   if (self->trial == NULL || is_on_stage (self))
     return;
   if (self->trial->script != NULL)
     scripts = g_slist_prepend (scripts, elector_line_trial_steal_script (self->trial));
-  self->was_playing = elector_simulation_get_playing (simulation);
-  elector_simulation_set_playing (simulation, FALSE);
-  run = elector_run_new (self->trial->scenario);
-  branches = elector_branches_new (run);
-  elector_simulation_replace (simulation, branches, self->trial->time, TRUE);
-  add_steps (self);
-  update_buttons (self);
+  subject = (Subject) { g_atomic_rc_box_acquire (self->trial), g_strdup (self->original) };
+  visit = elector_visit_new (ELECTOR_VISIT_TRIAL, NULL);
+  visit->title = self->original != NULL ? g_strdup (_ ("Run from Find Bugs"))
+                                        : g_strdup_printf (_ ("Run without line %u"), self->trial->first_line);
+  visit->subject = g_memdup2 (&subject, sizeof subject);
+  visit->free_subject = free_subject;
+  elector_simulation_visit (elector_view_get_simulation (self), visit, elector_run_new (self->trial->scenario),
+                            self->trial->time);
   gtk_toggle_button_set_active (self->overview, gtk_widget_get_visible (GTK_WIDGET (self->overview)));
-  elector_view_queue_update (self);
-  gtk_widget_grab_focus (self->back);
+  gtk_widget_grab_focus (self->again);
 }
 
 static void
 back_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  ElectorTrialView *self = ELECTOR_TRIAL_VIEW (widget);
-  ElectorPlayer *player = ELECTOR_PLAYER (elector_view_get_simulation (self));
-  const ElectorProtocol *mutant = is_on_stage (self) ? get_protocol (self->trial->scenario) : NULL;
-
-  while (is_on_stage (self) && elector_player_can_undo (player))
-    elector_player_undo (player);
-  elector_trial_view_close (self);
-  if (mutant == NULL)
-    return;
-  elector_script_sleep (mutant->script);
-  elector_player_set_playing (player, self->was_playing);
+  if (is_on_stage (ELECTOR_TRIAL_VIEW (widget)))
+    gtk_widget_activate_action (widget, "win.back", NULL);
+  else
+    elector_trial_view_close (ELECTOR_TRIAL_VIEW (widget));
 }
 
 static void
@@ -413,6 +453,7 @@ static void
 elector_trial_view_dispose (GObject *object)
 {
   g_clear_weak_pointer (&ELECTOR_TRIAL_VIEW (object)->slot);
+  g_clear_object (&ELECTOR_TRIAL_VIEW (object)->context);
   forget (ELECTOR_TRIAL_VIEW (object));
   G_OBJECT_CLASS (elector_trial_view_parent_class)->dispose (object);
 }
@@ -431,7 +472,7 @@ elector_trial_view_class_init (ElectorTrialViewClass *klass)
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_JOB_BAR, ELECTOR_TYPE_PICTURE_STRIP, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-trial-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorTrialView, title, sentence, note, scrolled, strip, overview, job_bar,
-                         buttons, show, again, back, close);
+                         buttons, show, again, close);
   ELECTOR_BIND_CALLBACKS (widget_class, done_cb, overview_cb);
 }
 

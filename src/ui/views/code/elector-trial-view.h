@@ -17,6 +17,7 @@ G_DECLARE_FINAL_TYPE (ElectorTrialView, elector_trial_view, ELECTOR, TRIAL_VIEW,
 void elector_trial_view_start (ElectorTrialView *self, guint line);
 ElectorMutation *elector_trial_view_plan_changes (ElectorTrialView *self, const char *original);
 void elector_trial_view_show_changes (ElectorTrialView *self, ElectorLineTrial *trial, const char *original);
+void elector_trial_view_follow_context (ElectorTrialView *self, ElectorContext *context);
 void elector_trial_view_close (ElectorTrialView *self);
 const char *elector_trial_view_get_shown (ElectorTrialView *self, guint *first_line, guint *last_line);
 

@@ -354,7 +354,7 @@ void
 elector_slides_dialog_rescue (ElectorSlidesDialog *self)
 {
   note_change (self);
-  elector_document_rescue (self->draft);
+  elector_document_flush (self->draft);
 }
 
 /* Closes the dialog, whose changes are saved or unwanted. */
@@ -510,7 +510,7 @@ elector_slides_dialog_close_request (GtkWindow *window)
 
   if (!elector_document_get_modified (self->draft))
     return FALSE;
-  elector_document_rescue (self->draft); /* At the end of a session, the question gets no answer. */
+  elector_document_flush (self->draft); /* At the end of a session, the question gets no answer. */
   ask (self, _ ("Save the Slides?"), _ ("Changes that are not saved will be lost."), "discard", "save");
   return TRUE;
 }

@@ -187,6 +187,7 @@ option_cb (ElectorStatusView *self)
   ElectorSimulation *simulation = elector_view_get_simulation (self);
   const ElectorOutlook *outlook = elector_simulation_get_outlook (simulation);
   g_autofree char *done = NULL;
+  g_autofree char *unfit = NULL;
   ElectorScenarioParts parts;
 
   if (outlook == NULL || outlook->settings.config.protocol == NULL)
@@ -194,9 +195,9 @@ option_cb (ElectorStatusView *self)
   elector_scenario_parts_copy (&parts, elector_simulation_get_scenario (simulation));
   done = elector_outlook_format_settings (outlook, &parts.config, ELECTOR_SETTINGS_DONE);
   parts.config = outlook->settings.config;
-  elector_tools_repeat_with (simulation, &parts);
+  unfit = elector_rerun_format_unfit (elector_tools_repeat_with (simulation, &parts));
   elector_simulation_set_playing (simulation, TRUE);
-  gtk_widget_activate_action (GTK_WIDGET (self), "win.offer-undo", "s", done);
+  gtk_widget_activate_action (GTK_WIDGET (self), "win.offer-undo", "s", unfit != NULL ? unfit : done);
 }
 
 static void

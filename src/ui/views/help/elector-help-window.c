@@ -577,7 +577,7 @@ elector_help_window_open_topic (GtkWindow *owner, const ElectorHelpTopic *topic)
       gtk_widget_activate_action (GTK_WIDGET (owner), "win.show-preset", "s", topic->id);
       break;
     case ELECTOR_HELP_TOPIC_SCENARIO:
-      gtk_widget_activate_action (GTK_WIDGET (owner), "win.show-scenario", "s", topic->id);
+      gtk_widget_activate_action (GTK_WIDGET (owner), "win.show-moment", "(sxb)", topic->id, (gint64) -1, TRUE);
       break;
     default:
       g_assert_not_reached ();

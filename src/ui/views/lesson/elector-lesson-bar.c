@@ -762,6 +762,8 @@ finished_cb (ElectorLessonBar *self, ElectorLesson *lesson)
       elector_lesson_bar_focus (self);
       return;
     }
+  if (next == NULL)
+    elector_simulation_go_back (self->player->simulation);
   gtk_widget_activate_action (GTK_WIDGET (self), next != NULL ? "win.start-lesson" : "win.show-page", "s",
                               next != NULL ? next->id
                               : compares   ? "showdown"

@@ -150,6 +150,7 @@ change (gpointer owner, guint id, const char *text, gboolean is_final, GError **
   if (!is_final)
     return TRUE;
   (id == STALLS ? elector_simulation_intervene : elector_tools_set_quality) (simulation, &fault);
+  g_signal_emit_by_name (owner, "applied");
   elector_view_update (owner);
   return TRUE;
 }
@@ -168,6 +169,7 @@ elector_network_rows_class_init (ElectorNetworkRowsClass *klass)
 {
   ELECTOR_VIEW_CLASS (klass)->update = elector_network_rows_update;
   gtk_widget_class_set_layout_manager_type (GTK_WIDGET_CLASS (klass), GTK_TYPE_BIN_LAYOUT);
+  g_signal_new ("applied", ELECTOR_TYPE_NETWORK_ROWS, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   g_signal_new ("previewed", ELECTOR_TYPE_NETWORK_ROWS, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
                 G_TYPE_POINTER);
 }

@@ -2,7 +2,8 @@
 
 /* The rows for delay, loss and stalls, in Setup and in Delay and Loss. A change is an intervention at the cursor.
  *
- * Signal "previewed" (const ElectorFault *): a slider has moved. With NULL, a change is about to be applied. */
+ * Signal "previewed" (const ElectorFault *): a slider has moved. With NULL, a change is about to be applied.
+ * Signal "applied" (): the change has been applied. */
 
 #pragma once
 

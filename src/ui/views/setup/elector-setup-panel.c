@@ -114,7 +114,6 @@ elector_setup_show (ElectorSetupPanel *self)
   self->is_updating = TRUE;
   elector_setup_show_algorithm (self, get_shown (self));
   elector_setup_show_cluster (self, get_shown (self));
-  gtk_widget_set_visible (self->back, self->example != NULL);
   self->is_updating = FALSE;
   queue_effect (self);
 }
@@ -126,10 +125,20 @@ scenario_cb (ElectorSetupPanel *self)
   elector_background_job_abandon (&self->job);
   g_set_object (&self->target, elector_simulation_get_scenario (elector_view_get_simulation (self)));
   g_clear_object (&self->preview);
-  if (self->target != self->example)
-    g_clear_object (&self->example);
+  self->flags = 0;
+  g_set_object (&self->context, elector_simulation_get_context (elector_view_get_simulation (self)));
+  gtk_widget_set_sensitive (GTK_WIDGET (self),
+                            elector_run_get_observation (elector_simulation_get_run (elector_view_get_simulation (self))) == NULL);
   elector_label_tell (self->notice, NULL);
   elector_setup_show (self);
+}
+
+/* So does another document or visit, even with the same scenario. */
+static void
+context_cb (ElectorSetupPanel *self, ElectorSimulation *simulation)
+{
+  if (!elector_context_is_same_run (self->context, elector_simulation_get_context (simulation)))
+    scenario_cb (self);
 }
 
 /* --- The widget --- */
@@ -144,6 +153,7 @@ elector_setup_panel_changed (ElectorView *view, ElectorSimulation *simulation)
   if (simulation == NULL)
     return;
   g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (scenario_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (simulation, "context-changed", G_CALLBACK (context_cb), self, G_CONNECT_SWAPPED);
   scenario_cb (self);
 }
 
@@ -154,7 +164,7 @@ elector_setup_panel_finalize (GObject *object)
 
   g_clear_object (&self->target);
   g_clear_object (&self->preview);
-  g_clear_object (&self->example);
+  g_clear_object (&self->context);
   g_clear_pointer (&self->conditions, g_bytes_unref);
   g_clear_pointer (&self->tunables, g_array_unref);
   g_ptr_array_unref (self->sliders);
@@ -173,9 +183,9 @@ elector_setup_panel_class_init (ElectorSetupPanelClass *klass)
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_EFFECT_VIEW, ELECTOR_TYPE_NETWORK_ROWS, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-setup-panel.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupPanel, content, nodes, main_rows, margin, warning, notice, network,
-                         back, effect);
+                         effect);
   ELECTOR_BIND_CALLBACKS (widget_class, network_moved_cb, elector_setup_restore_defaults, elector_setup_show_example,
-                          elector_setup_leave_example, elector_setup_choose_timeout);
+                          elector_setup_finish_change, elector_setup_choose_timeout);
 }
 
 static void

@@ -12,7 +12,7 @@ G_DECLARE_FINAL_TYPE (ElectorSetupPanel, elector_setup_panel, ELECTOR, SETUP_PAN
 /* In a narrow window, the plot scrolls with the rows. */
 void elector_setup_panel_set_narrow (ElectorSetupPanel *self, gboolean narrow);
 
-/* Starts the scenario again with the ElectorAction items of another run, and with its number of nodes. */
-void elector_setup_panel_repeat (ElectorSetupPanel *self, GArray *actions, guint n_nodes);
+/* Gives the algorithm on the stage the nodes, the network and the faults of another run. */
+void elector_setup_panel_repeat (ElectorSetupPanel *self, ElectorRerun *inputs);
 
 gboolean elector_setup_panel_is_replaying (ElectorSetupPanel *self);

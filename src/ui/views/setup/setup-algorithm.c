@@ -44,7 +44,7 @@ change (gpointer owner, guint id, const char *text, gboolean is_final, GError **
     return FALSE;
   if (is_final)
     {
-      elector_setup_apply (self, &parts, ELECTOR_REPLAY_ALL);
+      elector_setup_apply (self, &parts);
       return TRUE;
     }
   g_clear_object (&self->preview);
@@ -65,7 +65,7 @@ elector_setup_choose_timeout (ElectorSetupPanel *self, gint64 value)
   text = elector_tunable_format (&timeout, value);
   elector_setup_begin_change (self, &parts);
   elector_tunable_set (&timeout, &parts, FALSE, text, NULL);
-  elector_setup_apply (self, &parts, ELECTOR_REPLAY_ALL);
+  elector_setup_apply (self, &parts);
 }
 
 void
@@ -183,7 +183,7 @@ switched_cb (ElectorSetupPanel *self, GParamSpec *pspec, GtkSwitch *widget)
     return;
   elector_setup_begin_change (self, &parts);
   elector_scenario_parts_set_rule (&parts, self->protocol->rules[get_rule (widget)].id, is_on, NULL);
-  elector_setup_apply (self, &parts, ELECTOR_REPLAY_ALL);
+  elector_setup_apply (self, &parts);
 }
 
 static GtkWidget *

@@ -37,30 +37,30 @@ static const struct
 };
 
 static gboolean
-set_ids (ElectorSetupPanel *self, ElectorScenarioParts *parts, const char *text, GError **error)
+set_ids (ElectorScenarioParts *parts, const char *text, GError **error)
 {
   g_autoptr (GArray) ids = elector_ids_parse (text, error);
 
   if (ids == NULL || !elector_protocol_check_size (parts->config.protocol, ids->len, error))
     return FALSE;
-  elector_setup_resize (self, parts, ids->len);
+  elector_scenario_parts_resize (parts, ids->len);
   return elector_scenario_parts_set_ids (parts, text, error);
 }
 
 /* Ids, logs and zxids set the number of nodes. */
 static gboolean
-set_text (ElectorSetupPanel *self, ElectorScenarioParts *parts, guint id, const char *text, GError **error)
+set_text (ElectorScenarioParts *parts, guint id, const char *text, GError **error)
 {
   switch (id)
     {
     case ELECTOR_SETUP_SITES:
       return elector_config_parse_sites (&parts->config, text, error);
     case ELECTOR_SETUP_IDS:
-      return set_ids (self, parts, text, error);
+      return set_ids (parts, text, error);
     case ELECTOR_SETUP_SEED:
       return elector_parse_number (text, 0, G_MAXUINT64, &parts->seed, error);
     default:
-      elector_setup_resize (self, parts, elector_given_count_nodes (id, text));
+      elector_scenario_parts_resize (parts, elector_given_count_nodes (id, text));
       return elector_config_parse_given (&parts->config, id, text, error);
     }
 }
@@ -74,9 +74,9 @@ change (gpointer owner, guint id, const char *text, gboolean is_final, GError **
   if (self->is_updating)
     return TRUE;
   elector_setup_begin_change (self, &parts);
-  if (!set_text (self, &parts, id, text, error))
+  if (!set_text (&parts, id, text, error))
     return FALSE;
-  elector_setup_apply (self, &parts, ELECTOR_REPLAY_ALL);
+  elector_setup_apply (self, &parts);
   return TRUE;
 }
 
@@ -89,21 +89,21 @@ nodes_cb (ElectorSetupPanel *self)
   if (self->is_updating)
     return;
   elector_setup_begin_change (self, &parts);
-  elector_setup_resize (self, &parts, n_nodes);
-  elector_setup_apply (self, &parts, ELECTOR_REPLAY_ALL);
+  elector_scenario_parts_resize (&parts, n_nodes);
+  elector_setup_apply (self, &parts);
 }
 
-/* The first entry is "None": the algorithm with its own defaults. */
+/* A preset opens a new document. The first entry is "None": the algorithm with its own defaults. */
 static void
 preset_cb (ElectorSetupPanel *self)
 {
   guint selected = gtk_drop_down_get_selected (self->preset);
   g_autoptr (ElectorScenario) scenario = NULL;
-  ElectorScenarioParts parts;
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  gboolean plays = FALSE;
 
   if (self->is_updating)
     return;
-  elector_setup_leave_example (self);
   if (selected > 0)
     scenario =
         elector_scenario_new_preset (elector_preset_get (selected - 1), ELECTOR_PRESET_MEMBERS, NULL, NULL, NULL);
@@ -112,8 +112,10 @@ preset_cb (ElectorSetupPanel *self)
                                               elector_scenario_get_seed (self->target));
   if (scenario == NULL || (selected > 0 && elector_preset_get (selected - 1) == self->product))
     return;
-  elector_scenario_parts_copy (&parts, scenario);
-  elector_setup_apply (self, &parts, ELECTOR_REPLAY_NOTHING);
+  plays = elector_simulation_get_playing (simulation);
+  elector_simulation_set_scenario (simulation, scenario);
+  elector_simulation_seek_time (simulation, 0); /* Its first campaign has then begun. */
+  elector_simulation_set_playing (simulation, plays);
 }
 
 /* Returns NULL for an empty field. */

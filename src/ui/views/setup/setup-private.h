@@ -35,28 +35,19 @@ enum
   ELECTOR_SETUP_N_TEXTS
 };
 
-typedef enum
-{
-  ELECTOR_REPLAY_ALL,
-  ELECTOR_REPLAY_WITHOUT_CONDITIONS, /* see elector_fault_sets_conditions() */
-  ELECTOR_REPLAY_NOTHING,
-} ElectorReplayKind;
-
 struct _ElectorSetupPanel
 {
   ElectorView parent_instance;
 
   ElectorScenario *target; /* the simulation's scenario, or that of the job */
+  ElectorContext *context; /* to which target belongs */
   ElectorBackgroundJob *job;
-  ElectorReplayKind kind;    /* of the job */
+  ElectorRerunFlags flags;   /* of the job */
   ElectorScenario *preview;  /* what a slider that is being moved would make of target, or NULL */
   ElectorFault network_move; /* likewise for the network; its kind is NONE without one */
   GBytes *conditions;        /* the network and the stalls that the effect was last given */
   gboolean is_updating;      /* The widgets follow the scenario. */
-
-  /* The run of a figure while it is on the stage, or NULL; and whether the run before it was playing. */
-  ElectorScenario *example;
-  gboolean was_playing;
+  guint back_revision; /* of the branches after a control has left the example of a figure, or 0 */
 
   /* The rows of one algorithm and preset. */
   const ElectorProtocol *protocol;
@@ -78,7 +69,6 @@ struct _ElectorSetupPanel
   GtkLabel *warning;
   GtkLabel *notice;
   ElectorNetworkRows *network;
-  GtkWidget *back;
   ElectorEffectView *effect;
 };
 
@@ -89,8 +79,8 @@ void elector_setup_fold_show (const ElectorSetupFold *self, const GString *chang
 
 /* setup-replay.c. A change begins with the first, and is applied with the second, which takes over parts. */
 void elector_setup_begin_change (ElectorSetupPanel *self, ElectorScenarioParts *parts);
-void elector_setup_apply (ElectorSetupPanel *self, ElectorScenarioParts *parts, ElectorReplayKind kind);
-void elector_setup_resize (ElectorSetupPanel *self, ElectorScenarioParts *parts, guint n_nodes);
+void elector_setup_apply (ElectorSetupPanel *self, ElectorScenarioParts *parts);
+void elector_setup_finish_change (ElectorSetupPanel *self);
 void elector_setup_restore_defaults (ElectorSetupPanel *self);
 void elector_setup_show_example (ElectorSetupPanel *self, ElectorScenario *example, gint64 start);
 void elector_setup_leave_example (ElectorSetupPanel *self);

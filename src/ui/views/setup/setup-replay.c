@@ -6,18 +6,24 @@
 
 #include "run/actions.h"
 #include "run/scenario-preset.h"
-#include "session/fault-tools.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
 
 typedef struct
 {
   ElectorScenario *scenario;
-  GArray *actions;
-  ElectorIntervention *last; /* on the stage when the job began, or NULL */
-  ElectorRun *run;
-  const char *notice;
+  ElectorRerun *inputs;
+  ElectorRerunFlags flags;
+  guint revision; /* of the simulation's branches when the job began */
+  ElectorBranches *branches;
+  ElectorRerunReport report;
 } Job;
+
+static guint
+get_revision (ElectorSetupPanel *self)
+{
+  return elector_branches_get_revision (elector_simulation_get_branches (elector_view_get_simulation (self)));
+}
 
 /* --- The job --- */
 
@@ -25,15 +31,8 @@ static void
 run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *handle)
 {
   Job *job = data;
-  g_autoptr (ElectorScenario) scenario = NULL;
-  ElectorScenarioParts parts;
 
-  elector_scenario_parts_copy (&parts, job->scenario);
-  elector_scenario_parts_follow_leader (&parts);
-  scenario = elector_tools_make_variant (job->scenario, &parts);
-  job->run = elector_actions_repeat (job->actions, scenario, TRUE, &job->notice, cancellable);
-  if (job->actions->len == 0)
-    elector_run_advance (job->run, 0); /* The stalls that a scenario begins with are then in force. */
+  job->branches = elector_rerun_with_settings (job->inputs, job->scenario, job->flags, &job->report, cancellable);
 }
 
 static void
@@ -42,13 +41,12 @@ free_job (gpointer data)
   Job *job = data;
 
   g_object_unref (job->scenario);
-  g_array_unref (job->actions);
-  elector_intervention_unref (job->last);
-  g_clear_object (&job->run);
+  elector_rerun_unref (job->inputs);
+  g_clear_object (&job->branches);
   g_free (job);
 }
 
-static void start_job (ElectorSetupPanel *self, GArray *actions);
+static void start_job (ElectorSetupPanel *self, ElectorRerun *inputs);
 
 /* What the user has done meanwhile must not be lost, so the job then starts again. */
 static void
@@ -57,37 +55,40 @@ done_cb (gpointer owner, gpointer data)
   ElectorSetupPanel *self = owner;
   ElectorSimulation *simulation = elector_view_get_simulation (self);
   Job *job = data;
-  gboolean plays = elector_simulation_get_playing (simulation) || job->actions->len > 0;
+  g_autofree char *unfit = elector_rerun_format_unfit (job->report.n_unfit);
 
-  if (elector_run_get_last (elector_simulation_get_run (simulation)) != job->last)
+  if (get_revision (self) != job->revision)
     {
       start_job (self, NULL);
       return;
     }
-  elector_simulation_show_variant (simulation, g_steal_pointer (&job->run));
-  elector_simulation_set_playing (simulation, plays);
-  elector_label_tell (self->notice, job->notice);
+  elector_simulation_change (simulation, job->branches);
+  elector_setup_finish_change (self);
+  if (elector_run_get_last (elector_simulation_get_run (simulation)) != NULL)
+    elector_simulation_set_playing (simulation, TRUE);
+  if (unfit != NULL)
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.offer-undo", "s", unfit);
+  elector_label_tell (self->notice, job->report.notice);
   if (gtk_widget_get_mapped (GTK_WIDGET (self)))
-    elector_speech_say (self, job->notice);
-  else if (job->notice != NULL)
-    gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s", job->notice);
+    elector_speech_say (self, job->report.notice);
+  else if (job->report.notice != NULL)
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s", job->report.notice);
 }
 
-/* Without actions, it takes those on the stage. */
+/* Without inputs, it takes those on the stage. */
 static void
-start_job (ElectorSetupPanel *self, GArray *actions)
+start_job (ElectorSetupPanel *self, ElectorRerun *inputs)
 {
   static const ElectorBackgroundFuncs funcs = { run_job, NULL, done_cb, free_job };
-  ElectorSimulation *simulation = elector_view_get_simulation (self);
   Job *job = g_new0 (Job, 1);
 
   job->scenario = g_object_ref (self->target);
-  job->actions = actions != NULL ? g_array_copy (actions) : elector_simulation_copy_actions (simulation);
-  job->last = elector_intervention_ref (elector_run_get_last (elector_simulation_get_run (simulation)));
-  for (guint i = job->actions->len; i > 0 && actions == NULL && self->kind != ELECTOR_REPLAY_ALL; i--)
-    if (self->kind == ELECTOR_REPLAY_NOTHING
-        || elector_fault_sets_conditions (&g_array_index (job->actions, ElectorAction, i - 1).fault))
-      g_array_remove_index (job->actions, i - 1);
+  job->inputs = inputs != NULL ? elector_rerun_ref (inputs) : elector_simulation_copy_inputs (elector_view_get_simulation (self));
+  job->flags = self->flags | ELECTOR_RERUN_FOLLOW_LEADER;
+  job->revision = get_revision (self);
+  if ((self->flags & ELECTOR_RERUN_DROP_CONDITIONS) == 0)
+    job->report.n_unfit = (guint) MAX ((int) elector_scenario_count_own_faults (elector_rerun_get_scenario (job->inputs))
+                                           - (int) elector_scenario_count_own_faults (self->target), 0);
   elector_background_job_start (&self->job, &funcs, job, self);
 }
 
@@ -115,47 +116,39 @@ differs (const ElectorScenarioParts *parts, ElectorScenario *scenario)
 }
 
 static void
-retarget (ElectorSetupPanel *self, ElectorScenarioParts *parts, ElectorReplayKind kind, GArray *actions)
+retarget (ElectorSetupPanel *self, ElectorScenarioParts *parts, ElectorRerun *inputs)
 {
-  g_autoptr (ElectorScenario) before = self->target;
-
-  self->target =
-      kind == ELECTOR_REPLAY_NOTHING ? elector_scenario_new (parts) : elector_tools_make_variant (before, parts);
-  self->kind = self->job != NULL ? MAX (self->kind, kind) : kind;
-  start_job (self, actions);
+  g_object_unref (self->target);
+  self->target = elector_scenario_new (parts);
+  start_job (self, inputs);
 }
 
 void
-elector_setup_apply (ElectorSetupPanel *self, ElectorScenarioParts *parts, ElectorReplayKind kind)
+elector_setup_apply (ElectorSetupPanel *self, ElectorScenarioParts *parts)
 {
-  if (parts->config.n_nodes != elector_scenario_get_config (self->target)->n_nodes)
-    kind = ELECTOR_REPLAY_NOTHING;
-  if (kind != ELECTOR_REPLAY_ALL || differs (parts, self->target))
-    retarget (self, parts, kind, NULL);
+  if (self->flags != 0 || differs (parts, self->target))
+    retarget (self, parts, NULL);
   elector_scenario_parts_clear (parts);
   g_clear_object (&self->preview);
   elector_setup_show (self);
 }
 
-/* Faults name nodes, so another number of nodes keeps only the network. */
+/* The title is needed only as the reason for a scenario's faults. */
 void
-elector_setup_resize (ElectorSetupPanel *self, ElectorScenarioParts *parts, guint n_nodes)
+elector_setup_panel_repeat (ElectorSetupPanel *self, ElectorRerun *inputs)
 {
-  if (n_nodes == 0 || n_nodes == parts->config.n_nodes)
-    return;
-  elector_scenario_parts_clear (parts);
-  elector_scenario_parts_init_conditions (parts, self->target, n_nodes,
-                                          elector_simulation_get_state (elector_view_get_simulation (self)));
-}
-
-void
-elector_setup_panel_repeat (ElectorSetupPanel *self, GArray *actions, guint n_nodes)
-{
+  const ElectorProtocol *protocol = elector_scenario_get_config (self->target)->protocol;
   ElectorScenarioParts parts;
 
-  elector_setup_begin_change (self, &parts);
-  elector_setup_resize (self, &parts, n_nodes);
-  retarget (self, &parts, ELECTOR_REPLAY_NOTHING, actions);
+  elector_scenario_parts_copy (&parts, elector_rerun_get_scenario (inputs));
+  if (elector_scenario_count_own_faults (elector_rerun_get_scenario (inputs)) == 0)
+    {
+      g_clear_pointer (&parts.title, g_free);
+      g_array_set_size (parts.faults, 0);
+    }
+  elector_scenario_parts_resize (&parts, elector_protocol_clamp_size (protocol, parts.config.n_nodes));
+  elector_scenario_parts_set_protocol (&parts, protocol);
+  retarget (self, &parts, inputs);
 }
 
 /* The defaults are the product's if there is one. */
@@ -182,37 +175,52 @@ elector_setup_restore_defaults (ElectorSetupPanel *self)
   elector_setup_reset_sliders (self);
   elector_network_rows_reset (self->network);
   self->network_move.kind = ELECTOR_FAULT_NONE;
-  elector_setup_apply (self, &parts, ELECTOR_REPLAY_WITHOUT_CONDITIONS);
+  self->flags = ELECTOR_RERUN_DROP_CONDITIONS;
+  elector_setup_apply (self, &parts);
 }
 
 /* --- The run of a figure --- */
 
+/* Whether the stage shows an example for the settings and the code of the user's run. */
+static gboolean
+shows_example (ElectorSetupPanel *self)
+{
+  const ElectorContext *context = elector_simulation_get_context (elector_view_get_simulation (self));
+
+  return elector_context_is_visit (context, ELECTOR_VISIT_FIGURE)
+         && elector_scenario_get_config (elector_snapshot_get_scenario (&context->visit->run))->protocol == self->protocol;
+}
+
+/* During any other visit, the figures describe that visit and not the user's run. */
 void
 elector_setup_show_example (ElectorSetupPanel *self, ElectorScenario *example, gint64 start)
 {
   ElectorSimulation *simulation = elector_view_get_simulation (self);
-  ElectorRun *run = NULL;
+  gboolean is_own = elector_simulation_get_context (simulation)->visit == NULL || shows_example (self);
 
   if (self->job != NULL)
     return;
-  elector_setup_leave_example (self);
-  self->example = g_object_ref (example);
-  self->was_playing = elector_simulation_get_playing (simulation);
-  run = elector_run_new (example);
-  elector_run_advance (run, start);
-  elector_simulation_show_variant (simulation, run);
+  elector_simulation_visit (simulation, elector_visit_new (is_own ? ELECTOR_VISIT_FIGURE : ELECTOR_VISIT_PLAIN, NULL),
+                            elector_run_new (example), start);
+  elector_simulation_seek_time (simulation, start);
   elector_simulation_set_playing (simulation, TRUE);
 }
 
-/* Undoes the example, with all that the user has done in it. */
+/* A slider tunes the user's run, and not its example. */
 void
 elector_setup_leave_example (ElectorSetupPanel *self)
 {
-  ElectorPlayer *player = ELECTOR_PLAYER (elector_view_get_simulation (self));
-
-  if (self->example == NULL)
+  if (!shows_example (self))
     return;
-  while (self->example != NULL && elector_player_can_undo (player))
-    elector_player_undo (player);
-  elector_player_set_playing (player, self->was_playing);
+  elector_simulation_go_back (elector_view_get_simulation (self));
+  self->back_revision = get_revision (self);
+}
+
+/* Going back and the change that caused it are one step of Undo. */
+void
+elector_setup_finish_change (ElectorSetupPanel *self)
+{
+  if (self->back_revision != 0 && get_revision (self) == self->back_revision + 1)
+    elector_branches_merge_steps (elector_simulation_get_branches (elector_view_get_simulation (self)));
+  self->back_revision = 0;
 }
