@@ -12,6 +12,7 @@
 #include "core/sites.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #define WAITING_EVENTS_MAX 100000
 #define WAITING_TIMEOUTS 20
@@ -169,9 +170,10 @@ permute (const Replay *self, const ElectorNodeId *map, ElectorFault *fault, guin
   for (guint i = 0; i < self->before->n_nodes; i++)
     if (map[i + 1] != ELECTOR_NO_NODE)
       moved[map[i + 1] - 1] = fault->groups[i];
-  fault->groups = moved;
-  elector_fault_settle_isolation (fault, &self->world->network);
-  elector_groups_number (fault->groups, self->world->config.n_nodes, groups);
+  if (fault->isolates)
+    memcpy (groups, moved, sizeof moved);
+  else
+    elector_groups_number (moved, self->world->config.n_nodes, groups);
   fault->groups = groups;
   return fits;
 }

@@ -84,10 +84,12 @@
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-lab-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-open-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-pin-symbolic.svg</file>
+    <file preprocess="xml-stripblanks">icons/scalable/actions/elector-redo-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-rename-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-showdown-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-step-back-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-step-forward-symbolic.svg</file>
+    <file preprocess="xml-stripblanks">icons/scalable/actions/elector-undo-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-waiting-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-wrong-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-zoom-fit-symbolic.svg</file>

@@ -81,7 +81,7 @@ struct _ElectorWindow
   ElectorShowdownPage *showdown_page;
   GtkWidget *back;
   GtkWidget *back_label;
-  GtkWidget *history; /* the buttons Undo and Redo */
+  GtkWidget *history; /* the buttons Undo and Redo, whose room is kept so that the tabs do not move */
   GtkWidget *left_from; /* weak: what led from another page to a run, or NULL */
   ElectorLabPage *lab;
   GtkMenuButton *menu_button;
@@ -633,8 +633,7 @@ update_actions (ElectorWindow *self)
   gtk_widget_action_set_enabled (widget, "win.redo", elector_player_can_redo (player));
   gtk_widget_action_set_enabled (widget, "win.undo-run", elector_player_can_undo (player));
   gtk_widget_action_set_enabled (widget, "win.redo-run", elector_player_can_redo (player));
-  gtk_widget_set_visible (self->history, (elector_player_can_undo (player) || elector_player_can_redo (player))
-                                           && elector_fold_get_level (self->header_fold) >= NARROW);
+  elector_widget_set_shown (self->history, elector_player_can_undo (player) || elector_player_can_redo (player));
   gtk_widget_action_set_enabled (widget, "win.export",
                                  is_showdown (self) || simulates
                                    || g_strcmp0 (adw_view_stack_get_visible_child_name (self->pages), "learn") == 0);
@@ -678,6 +677,7 @@ update_titles (ElectorWindow *self)
 
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "win.back", visit != NULL);
   gtk_widget_set_visible (self->back, visit != NULL);
+  gtk_widget_set_visible (GTK_WIDGET (self->scenario_button), visit == NULL || !narrow); /* Only one of them fits. */
   gtk_widget_set_tooltip_text (self->back, back);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->back), GTK_ACCESSIBLE_PROPERTY_LABEL, back, -1);
 }
@@ -756,8 +756,7 @@ level_cb (ElectorWindow *self)
   adw_header_bar_set_centering_policy (self->header, level < WIDE ? ADW_CENTERING_POLICY_LOOSE
                                                                   : ADW_CENTERING_POLICY_STRICT);
   gtk_widget_set_visible (self->back_label, level >= NARROW);
-  if (self->showdown != NULL)
-    update_actions (self);
+  gtk_widget_set_visible (self->history, level >= NARROW);
   update_titles (self);
 }
 
