@@ -3,6 +3,7 @@ foreach name : [
   'document',
   'player',
   'recording',
+  'rerun',
   'showdown',
   'simulation',
   'simulation-undo',

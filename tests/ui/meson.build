@@ -248,7 +248,7 @@ run_target('wayland-starts',
   env: end_to_end_env,
 )
 
-foreach name : ['showdown', 'stage', 'timeline']
+foreach name : ['showdown', 'stage', 'timeline', 'visits']
   benchmark(name, xrun,
     args: ['-b',
       executable('bench-' + name, 'bench-' + name + '.c', dependencies: ui_test_dep),

@@ -111,7 +111,7 @@ test_copy_and_paste (void)
   ui_fixture_act (window, "win.copy-run");
   ui_fixture_act (other, "win.paste-run");
   ui_fixture_wait_until (has_two_branches, other);
-  g_assert_cmpstr (gtk_window_get_title (GTK_WINDOW (other)), ==, "Elector");
+  g_assert_cmpstr (gtk_window_get_title (GTK_WINDOW (other)), ==, "• Unsaved Run — Elector");
 
   gdk_clipboard_set_text (gtk_widget_get_clipboard (GTK_WIDGET (other)), "[run]\n");
   ui_fixture_act (other, "win.paste-run");

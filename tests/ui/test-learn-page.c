@@ -480,7 +480,7 @@ test_card (void)
     }
   g_assert_nonnull (strstr (gtk_window_get_title (GTK_WINDOW (window)), "Unsaved Run"));
   g_signal_emit_by_name (card, "clicked");
-  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "Run replaced"));
+  g_assert_null (ui_fixture_find_label (GTK_WIDGET (window), "Run replaced"));
   g_assert_cmpstr (elector_scenario_get_title (elector_simulation_get_scenario (simulation)), ==,
                    elector_scenario_get_title (elector_simulation_get_scenario (shown)));
   g_assert_cmpint (elector_simulation_get_time (simulation), ==, elector_simulation_get_time (shown));

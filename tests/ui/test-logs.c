@@ -412,21 +412,19 @@ test_recorded (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
-/* Setup makes a simulation of it, which may have more nodes than the logs have names. */
+/* A recording has no settings to change. */
 static void
-test_more_nodes (void)
+test_no_setup (void)
 {
   ElectorWindow *window = play_incident ();
   ElectorSimulation *simulation = ui_fixture_get_simulation (window);
-  GtkWidget *setup = NULL;
 
   ui_fixture_act (elector_window_get_page (window), "simulate.setup");
-  setup = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SETUP_PANEL);
-  gtk_spin_button_set_value (ui_fixture_get_child (setup, "nodes"), 40);
-  while (elector_setup_panel_is_replaying (ELECTOR_SETUP_PANEL (setup)))
-    g_main_context_iteration (NULL, TRUE);
-  g_assert_cmpstr (elector_config_name_node (elector_simulation_get_state (simulation)->config, 40), ==, "40");
-  ui_fixture_wait_frame (GTK_WIDGET (window));
+  g_assert_null (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SETUP_PANEL));
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "This run is a recording and cannot be changed"));
+  ui_fixture_act (window, "win.back");
+  g_assert_false (elector_run_is_recorded (elector_simulation_get_run (simulation)));
+  g_assert_true (ELECTOR_IS_LOGS_PAGE (elector_window_get_page (window)));
   ui_fixture_close (GTK_WINDOW (window));
 }
 
@@ -445,6 +443,6 @@ main (int argc, char **argv)
   g_test_add_func ("/logs/examples", test_examples);
   g_test_add_func ("/logs/failed-replay", test_failed_replay);
   g_test_add_func ("/logs/recorded", test_recorded);
-  g_test_add_func ("/logs/more-nodes", test_more_nodes);
+  g_test_add_func ("/logs/no-setup", test_no_setup);
   return g_test_run ();
 }

@@ -51,7 +51,7 @@ open_panel (gpointer unused, gconstpointer scenario)
   window = ui_fixture_open_window ();
   simulation = ui_fixture_get_simulation (window);
   state = elector_simulation_get_state (simulation);
-  elector_window_show_scenario (window, elector_simulation_get_scenario (source), 0, FALSE);
+  elector_simulation_set_scenario (simulation, elector_simulation_get_scenario (source));
   g_assert_null (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SETUP_PANEL));
   toggle ();
   panel = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SETUP_PANEL);
@@ -243,7 +243,7 @@ test_replay (gpointer unused, gconstpointer data)
   enter (TIMEOUT, "2.4s");
   assert_plays_failover ();
   choose ("kafka-partition");
-  g_assert_true (shows (window, "Repeat My Actions"));
+  g_assert_true (shows (window, "Repeat the Faults"));
   ui_fixture_act (window, "win.repeat-actions");
   settle ();
   assert_plays_failover ();
@@ -300,7 +300,7 @@ test_effect (gpointer unused, gconstpointer data)
   click ("needless elections");
   g_assert_true (elector_simulation_get_run (simulation) != own);
   ui_fixture_do (simulation, "crash 1");
-  click ("Back to My Run");
+  ui_fixture_act (window, "win.back");
   g_assert_true (elector_simulation_get_run (simulation) == own);
 }
 
@@ -326,6 +326,8 @@ test_options (gpointer unused, gconstpointer data)
       const ElectorProtocol *protocol = elector_registry_get_protocol (i);
 
       choose (protocol->id);
+      ui_fixture_act (window, "win.repeat-actions");
+      settle ();
       for (guint k = 0; k < protocol->n_rules; k++)
         {
           g_autofree char *title = elector_text_capitalize (protocol->rules[k].title);
@@ -404,7 +406,7 @@ test_texts (gpointer unused, gconstpointer data)
   resize (4);
   g_assert_cmpstr (get_text ("Initial logs"), ==, "1 2 | 1 | - | -");
   choose ("bully");
-  g_assert_true (shows (window, "This algorithm starts without the logs"));
+  g_assert_null (state->config->given);
   resize (40);
   choose ("kafka-partition");
   enter ("Node ids", "1..33");

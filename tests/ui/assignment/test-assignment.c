@@ -98,7 +98,7 @@ test_solve (void)
   elector_editor_set_text (elector_window_get_editor (window), solution);
   ui_fixture_wait_until (is_idle, window);
   g_assert_nonnull (ui_fixture_find_label (widget, "2 of 2 points\nall checks pass"));
-  g_assert_cmpstr (elector_scenario_get_title (elector_simulation_get_scenario (simulation)), ==, "Run from check 2");
+  g_assert_cmpstr (gtk_label_get_text (ui_fixture_get_child (window, "file_label")), ==, "Run from check 2");
   g_assert_cmpint (elector_simulation_get_time (simulation), ==, 6 * ELECTOR_SEC);
   g_assert_cmpuint (elector_simulation_get_state (simulation)->nodes[0].status.leader, ==, 1);
 

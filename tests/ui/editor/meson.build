@@ -24,6 +24,18 @@ test('workbench', xrun,
   timeout: test_timeout,
 )
 
+test('visits', xrun,
+  args: [
+    '-b',
+    executable('test-visits', 'test-visits.c', editor_fixture, dependencies: ui_test_dep),
+    '--tap',
+  ],
+  env: ui_test_env,
+  protocol: 'tap',
+  suite: ['ui', 'release', 'sanitized-ci'],
+  timeout: test_timeout,
+)
+
 test('consent-window', xrun,
   args: [
     '-b',

@@ -32,6 +32,14 @@ typedef struct
   char *folder;
 } Fixture;
 
+/* Each draft has its own buffer. */
+static void
+follow_buffer (Fixture *self)
+{
+  if (gtk_widget_get_root (GTK_WIDGET (self->text)) != NULL)
+    self->buffer = gtk_text_view_get_buffer (GTK_TEXT_VIEW (self->text));
+}
+
 static void
 set_up (Fixture *self, gconstpointer data)
 {
@@ -44,7 +52,8 @@ set_up (Fixture *self, gconstpointer data)
   self->code = ui_fixture_get_child (panel, "code");
   self->chooser = ui_fixture_get_child (panel, "chooser");
   self->text = ui_fixture_get_child (self->code, "view");
-  self->buffer = gtk_text_view_get_buffer (GTK_TEXT_VIEW (self->text));
+  g_signal_connect_swapped (self->text, "notify::buffer", G_CALLBACK (follow_buffer), self);
+  follow_buffer (self);
   self->folder = elector_draft_folder_get_default ();
   ui_fixture_wait_mapped (GTK_WIDGET (self->text));
 }
@@ -338,7 +347,6 @@ static void
 test_try_without (Fixture *self, gconstpointer data)
 {
   GtkWidget *trial = ui_fixture_get_child (self->code, "trial");
-  GtkTextTag *struck = gtk_text_tag_table_lookup (gtk_text_buffer_get_tag_table (self->buffer), "struck");
   const ElectorProtocol *mine;
   GtkTextIter iter;
   int line;
@@ -359,7 +367,7 @@ test_try_without (Fixture *self, gconstpointer data)
   g_assert_cmpstr (get_protocol (self)->name, ==, get_label (self->chooser, "name"));
   g_assert_true (shows (self, "self.send(sender, \"OK\")"));
   gtk_text_buffer_get_iter_at_line (self->buffer, &iter, line);
-  g_assert_true (gtk_text_iter_has_tag (&iter, struck));
+  g_assert_true (gtk_text_iter_has_tag (&iter, gtk_text_tag_table_lookup (gtk_text_buffer_get_tag_table (self->buffer), "struck")));
   g_assert_false (elector_code_text_get_can_edit (self->text));
 
   ui_fixture_act (trial, "trial.back");
@@ -368,7 +376,7 @@ test_try_without (Fixture *self, gconstpointer data)
   g_assert_cmpint (elector_simulation_get_time (self->simulation), ==, ELECTOR_SEC);
   g_assert_cmpstr (elector_window_get_draft_name (self->window), ==, "my-bully.py");
   gtk_text_buffer_get_iter_at_line (self->buffer, &iter, line);
-  g_assert_false (gtk_text_iter_has_tag (&iter, struck));
+  g_assert_false (gtk_text_iter_has_tag (&iter, gtk_text_tag_table_lookup (gtk_text_buffer_get_tag_table (self->buffer), "struck")));
   g_assert_true (gtk_text_buffer_get_can_undo (self->buffer));
 }
 

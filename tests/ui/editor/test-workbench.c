@@ -43,6 +43,14 @@ typedef struct
   GtkTextBuffer *buffer;
 } Fixture;
 
+/* Each draft has its own buffer. */
+static void
+follow_buffer (Fixture *self)
+{
+  if (gtk_widget_get_root (GTK_WIDGET (self->text)) != NULL)
+    self->buffer = gtk_text_view_get_buffer (GTK_TEXT_VIEW (self->text));
+}
+
 static void
 set_up (Fixture *self, gconstpointer data)
 {
@@ -56,7 +64,8 @@ set_up (Fixture *self, gconstpointer data)
   self->panel = ui_fixture_get_child (self->page, "panel");
   self->code = ui_fixture_get_child (self->panel, "code");
   self->text = ui_fixture_get_child (self->code, "view");
-  self->buffer = gtk_text_view_get_buffer (self->text);
+  g_signal_connect_swapped (self->text, "notify::buffer", G_CALLBACK (follow_buffer), self);
+  follow_buffer (self);
   ui_fixture_wait_mapped (GTK_WIDGET (self->text));
 }
 
@@ -706,13 +715,14 @@ assert_cell (GtkWidget *table, int row, guint node, const char *pattern)
 static void
 test_table (Fixture *self, gconstpointer data)
 {
-  g_autoptr (ElectorSimulation) large = ui_fixture_simulate ("[run]\nnodes=50\n", 0);
+  g_autoptr (ElectorScenario) large = NULL;
   GtkWidget *table = ui_fixture_get_child (self->panel, "table");
   GtkWidget *tab = NULL;
 
   resize (self, 1366, 768);
-  elector_simulation_set_scenario (self->simulation, elector_simulation_get_scenario (large));
   open_counter (self);
+  large = elector_scenario_new_resized (elector_simulation_get_scenario (self->simulation), 50);
+  elector_simulation_set_scenario (self->simulation, large);
   type (self, "        self.name = list(range(500))\n");
   settle (self);
   tab = ui_fixture_find_label (ui_fixture_get_child (self->panel, "list_switcher"), "Variables");
