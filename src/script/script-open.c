@@ -28,10 +28,14 @@ static const ElectorProtocol *
 keep (ElectorScript *script, GError **error)
 {
   g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&mutex);
+  gboolean is_unlisted = FALSE;
 
   if (script == NULL)
     return NULL;
-  if (!elector_registry_add (&script->protocol, error))
+  /* A saved run must open even if the registry has no room for its program. */
+  is_unlisted = elector_registry_get_n_protocols () == ELECTOR_REGISTRY_MAX_PROTOCOLS
+                && elector_registry_find_protocol (script->protocol.id) == NULL;
+  if (!(is_unlisted ? elector_protocol_validate : elector_registry_add) (&script->protocol, error))
     {
       elector_script_free (script);
       return NULL;

@@ -441,6 +441,30 @@ test_forecast_expires (Fixture *self, gconstpointer data)
   g_assert_nonnull (strstr (wait_for_outlook (simulation, 500 * ELECTOR_MSEC), "No timer is running"));
 }
 
+/* The registry has no room for the draft, but a saved run of that draft still opens. */
+static void
+test_full_registry (Fixture *self, gconstpointer data)
+{
+  static ElectorProtocol others[ELECTOR_REGISTRY_MAX_PROTOCOLS];
+  g_autoptr (ElectorBranches) reread = NULL;
+  g_autoptr (GError) error = NULL;
+  g_autofree char *saved = NULL;
+
+  for (guint i = elector_registry_get_n_protocols (); i < G_N_ELEMENTS (others); i++)
+    {
+      others[i] = *elector_registry_get_protocol (0);
+      others[i].id = g_strdup_printf ("other-%u", i);
+      g_assert_true (elector_registry_add (&others[i], NULL));
+    }
+  elector_editor_open_new (self->editor, "one-more.py", STARTER);
+  editor_fixture_settle (self->editor);
+  saved = elector_run_file_format (elector_simulation_get_branches (self->simulation));
+  g_assert_nonnull (strstr (saved, "one-more"));
+  reread = elector_run_file_parse (saved, -1, "saved", &error);
+  g_assert_no_error (error);
+  g_assert_nonnull (reread);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -459,5 +483,6 @@ main (int argc, char **argv)
   g_test_add ("/editor/one-document", Fixture, NULL, set_up, test_one_document, tear_down);
   g_test_add ("/editor/old-drafts", Fixture, NULL, set_up, test_old_drafts, tear_down);
   g_test_add ("/editor/neighbors", Fixture, NULL, set_up, test_neighbors, tear_down);
+  g_test_add ("/editor/full-registry", Fixture, NULL, set_up, test_full_registry, tear_down);
   return g_test_run ();
 }
