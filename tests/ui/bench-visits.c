@@ -19,6 +19,14 @@ compare (gconstpointer one, gconstpointer other)
 }
 
 static void
+report (const char *name, double *times)
+{
+  qsort (times, N_ROUNDS, sizeof *times, compare);
+  g_print ("%s: median %.0f ms, maximum %.0f ms (target: %d ms)\n", name, times[N_ROUNDS / 2], times[N_ROUNDS - 1],
+           BACK_MSEC_MAX);
+}
+
+static void
 visit (GtkWidget *window, guint round)
 {
   if (round % 2 == 0)
@@ -34,6 +42,7 @@ main (int argc, char **argv)
   GtkWidget *window = NULL;
   ElectorSimulation *simulation = NULL;
   double times[N_ROUNDS];
+  double painted[N_ROUNDS];
   struct rusage usage;
 
   ui_fixture_init (&argc, &argv);
@@ -45,22 +54,23 @@ main (int argc, char **argv)
   for (guint i = 0; i < N_ROUNDS; i++)
     {
       ElectorScenarioParts parts;
+      double start = 0;
 
       elector_scenario_parts_copy (&parts, elector_simulation_get_scenario (simulation));
       parts.seed++;
       elector_tools_repeat_with (simulation, &parts);
       ui_fixture_wait_frame (window);
       visit (window, i);
-      times[i] = -ui_fixture_get_cpu_msec ();
+      start = ui_fixture_get_cpu_msec ();
       ui_fixture_act (window, "win.back");
+      times[i] = ui_fixture_get_cpu_msec () - start;
       ui_fixture_wait_frame (window);
-      times[i] += ui_fixture_get_cpu_msec ();
+      painted[i] = ui_fixture_get_cpu_msec () - start;
       g_assert_cmpint (elector_simulation_get_time (simulation), ==, 600 * ELECTOR_SEC);
     }
-  qsort (times, N_ROUNDS, sizeof *times, compare);
+  report ("Back", times);
+  report ("Back, until the window is repainted and idle", painted);
   getrusage (RUSAGE_SELF, &usage);
-  g_print ("Back and its first frame: median %.0f ms, maximum %.0f ms (target: %d ms)\n", times[N_ROUNDS / 2],
-           times[N_ROUNDS - 1], BACK_MSEC_MAX);
   g_print ("Peak memory after %d changes and visits: %ld MB (target: %d MB)\n", 2 * N_ROUNDS,
            usage.ru_maxrss * 1024 / 1000000, MEMORY_MB_MAX);
   ui_fixture_close (GTK_WINDOW (window));

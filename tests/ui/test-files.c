@@ -151,7 +151,7 @@ has_one_branch (gpointer window)
   return elector_branches_get_n (get_branches (window)) == 1;
 }
 
-/* Every other algorithm starts at the start, and the window says how to get the old run back. After a reset, a click on
+/* Every other algorithm starts at the start, and Undo brings the old run back. After a reset, a click on
  * a node lets the run play. */
 static void
 test_new_start (void)
@@ -169,7 +169,7 @@ test_new_start (void)
                                   elector_registry_get_protocol (i)->id);
       g_assert_cmpint (elector_simulation_get_time (simulation), ==, 0);
       g_assert_false (elector_branches_have_work (get_branches (window)));
-      g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "Run replaced"));
+      g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "Started without faults"));
       ui_fixture_act (window, "win.undo-run");
       g_assert_cmpuint (elector_branches_get_n (get_branches (window)), ==, 2);
     }

@@ -288,9 +288,12 @@ test_typing_history (gpointer unused, gconstpointer data)
   act ("code.try-without", NULL);
   ui_fixture_wait_until (has_result, trial);
   ui_fixture_act (trial, "trial.show");
-  ui_fixture_do (simulation, "loss 1%");
   ui_fixture_act (trial, "trial.back");
-  g_assert_true (gtk_text_buffer_get_can_undo (get_buffer ()));
+  act ("win.focus-code", NULL);
+  act ("win.undo", NULL);
+  g_assert_true (!find_code ("# mine") && is_down (1));
+  gtk_text_buffer_redo (get_buffer ());
+  g_assert_true (find_code ("# mine"));
   g_assert_false (gtk_widget_get_visible (trial));
   act ("win.undo-run", NULL);
   g_assert_true (gtk_widget_get_visible (trial) && g_str_has_prefix (get_title (), "Run without line "));
@@ -362,6 +365,25 @@ test_late_job (gpointer unused, gconstpointer data)
   elector_window_show_scenario (window, elector_simulation_get_scenario (simulation), 0, FALSE);
   settle ();
   g_assert_false (is_tuned ());
+}
+
+/* The replay of an edit arrives while that of a setting is still running. */
+static void
+test_overtaken (gpointer unused, gconstpointer data)
+{
+  const ElectorProtocol *version = NULL;
+  g_autoptr (ElectorRerun) inputs = NULL;
+  g_autoptr (ElectorBranches) branches = NULL;
+
+  type ("  # one");
+  version = state->config->protocol;
+  type ("  # two");
+  begin_change ("Heartbeat", "123ms");
+  inputs = elector_simulation_copy_inputs (simulation);
+  branches = elector_rerun_make_branches (inputs, version, 0);
+  elector_simulation_change (simulation, branches);
+  settle ();
+  g_assert_true (is_tuned () && run_has ("# two"));
 }
 
 /* --- Opening --- */
@@ -495,6 +517,7 @@ main (int argc, char **argv)
     { "/open/assignment-nodes", test_assignment_nodes },
     { "/open/other-algorithm", test_other_algorithm },
     { "/open/recent", test_open_recent },
+    { "/change/overtaken", test_overtaken },
     { "/change/name", test_name },
     { "/change/branches", test_branches },
     { "/change/syntax-error", test_syntax_error },

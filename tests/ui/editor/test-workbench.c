@@ -813,6 +813,7 @@ test_failing_run (Fixture *self, gconstpointer data)
   wait_for_text (self, "A run fails");
   g_assert_true (shows_text (card, "At 0.667 s: *") && gtk_widget_get_mapped (table));
   gtk_widget_activate_action (card, "bugs.show", "u", 0);
+  ui_fixture_act (self->code, "win.focus-code");
   ui_fixture_act (self->code, "win.undo");
   g_assert_true (has_code (self, "0.5, 1.0"));
 

@@ -1042,7 +1042,7 @@ elector_lesson_bar_present (ElectorLessonBar *self, ElectorPresentation presenta
   elector_lesson_bar_focus (self);
 }
 
-/* Returns the row with Back and Continue, borrowed. It has no parent at first: the caller puts it at the bottom, below
+/* Returns the row with Previous and Continue, borrowed. It has no parent at first: the caller puts it at the bottom, below
  * whatever else accompanies a step. */
 GtkWidget *
 elector_lesson_bar_get_buttons (ElectorLessonBar *self)

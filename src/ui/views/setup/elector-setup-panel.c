@@ -118,10 +118,12 @@ elector_setup_show (ElectorSetupPanel *self)
   queue_effect (self);
 }
 
-/* Another scenario on the stage makes a replay obsolete. */
+/* Another scenario on the stage makes a replay obsolete, unless it only brings a new version of the user's code. */
 static void
 scenario_cb (ElectorSetupPanel *self)
 {
+  if (elector_setup_follow_code (self))
+    return;
   elector_background_job_abandon (&self->job);
   g_set_object (&self->target, elector_simulation_get_scenario (elector_view_get_simulation (self)));
   g_clear_object (&self->preview);

@@ -81,6 +81,7 @@ void elector_setup_fold_show (const ElectorSetupFold *self, const GString *chang
 void elector_setup_begin_change (ElectorSetupPanel *self, ElectorScenarioParts *parts);
 void elector_setup_apply (ElectorSetupPanel *self, ElectorScenarioParts *parts);
 void elector_setup_finish_change (ElectorSetupPanel *self);
+gboolean elector_setup_follow_code (ElectorSetupPanel *self);
 void elector_setup_restore_defaults (ElectorSetupPanel *self);
 void elector_setup_show_example (ElectorSetupPanel *self, ElectorScenario *example, gint64 start);
 void elector_setup_leave_example (ElectorSetupPanel *self);

@@ -6,6 +6,7 @@
 
 #include "run/actions.h"
 #include "run/scenario-preset.h"
+#include "run/scenario-program.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
 
@@ -131,6 +132,28 @@ elector_setup_apply (ElectorSetupPanel *self, ElectorScenarioParts *parts)
   elector_scenario_parts_clear (parts);
   g_clear_object (&self->preview);
   elector_setup_show (self);
+}
+
+/* If the replay of an edit has overtaken that of a setting, applies the setting to the new code and returns TRUE. */
+gboolean
+elector_setup_follow_code (ElectorSetupPanel *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  const ElectorConfig *config = elector_scenario_get_config (elector_simulation_get_scenario (simulation));
+  const ElectorContext *context = elector_simulation_get_context (simulation);
+  ElectorScenarioParts parts;
+
+  if (self->job == NULL || !elector_context_is_same_run (self->context, context) || config->protocol == self->protocol
+      || config->protocol->script == NULL)
+    return FALSE;
+  elector_scenario_parts_copy (&parts, self->target);
+  elector_scenario_parts_resize (&parts, elector_protocol_clamp_size (config->protocol, parts.config.n_nodes));
+  elector_scenario_parts_adopt_protocol (&parts, config->protocol);
+  parts.config.rules = config->rules;
+  retarget (self, &parts, NULL);
+  g_clear_object (&self->preview);
+  elector_setup_show (self);
+  return TRUE;
 }
 
 /* The title is needed only as the reason for a scenario's faults. */
