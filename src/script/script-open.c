@@ -2,6 +2,7 @@
 
 /* Scripts that come from the command line or from a file. They are registered, and stay until the process ends. */
 
+#include "core/protocol-validate.h"
 #include "protocols/registry.h"
 #include "script/script-private.h"
 
