@@ -112,7 +112,8 @@ follow_undone (const Replay *self, guint index, const ElectorFault *repeated, El
       const ElectorFault *earlier = &self->actions[i - 1].fault;
       gboolean is_reversed = earlier->node == fault->peer && earlier->peer == fault->node;
 
-      if (self->actions[i - 1].done != NULL && (is_reversed || (earlier->node == fault->node && earlier->peer == fault->peer))
+      if (self->actions[i - 1].done != NULL
+          && (is_reversed || (earlier->node == fault->node && earlier->peer == fault->peer))
           && elector_fault_make_undo (earlier, &self->world->network.config).kind == fault->kind)
         {
           fault->node = is_reversed ? repeated[i - 1].peer : repeated[i - 1].node;

@@ -69,7 +69,8 @@ ElectorRerun *elector_editor_get_left_run (ElectorEditor *self);
 void elector_editor_choose (ElectorEditor *self, const ElectorProtocol *protocol);
 gboolean elector_editor_open (ElectorEditor *self, const char *key, GError **error);
 gboolean elector_editor_open_file (ElectorEditor *self, GFile *file, GError **error);
-gboolean elector_editor_open_named (ElectorEditor *self, const char *name, const char *text, guint32 rules, GError **error);
+gboolean elector_editor_open_named (ElectorEditor *self, const char *name, const char *text, guint32 rules,
+                                    GError **error);
 char *elector_editor_find_work (ElectorEditor *self, const char *name, const char *text);
 void elector_editor_open_new (ElectorEditor *self, const char *name, const char *text);
 void elector_editor_run_command (ElectorEditor *self, const char *command, const char *folder);

@@ -30,7 +30,8 @@ elector_simulation_set_context (ElectorSimulation *self, ElectorContext *context
   g_signal_emit_by_name (self, "context-changed");
 }
 
-/* All that is done until elector_simulation_end_step() is one step of Undo. Without can_undo, it joins the last step. */
+/* All that is done until elector_simulation_end_step() is one step of Undo. Without can_undo, it joins the last step.
+ */
 void
 elector_simulation_begin_step (ElectorSimulation *self, gboolean can_undo)
 {
@@ -65,11 +66,13 @@ elector_simulation_copy_inputs (ElectorSimulation *self)
 {
   const ElectorContext *context = elector_simulation_get_context (self);
 
-  return elector_rerun_new (self->branches, context->visit == NULL && context->document->file != NULL
-                                                && elector_scenario_get_tag (elector_run_get_scenario (self->run)) == NULL);
+  return elector_rerun_new (self->branches,
+                            context->visit == NULL && context->document->file != NULL
+                                && elector_scenario_get_tag (elector_run_get_scenario (self->run)) == NULL);
 }
 
-/* Shows a replay of the run with other settings or other code. The document or the visit stays, and playback goes on. */
+/* Shows a replay of the run with other settings or other code. The document or the visit stays, and playback goes on.
+ */
 void
 elector_simulation_change (ElectorSimulation *self, ElectorBranches *branches)
 {
@@ -141,7 +144,8 @@ elector_simulation_visit (ElectorSimulation *self, ElectorVisit *visit, ElectorR
   replace (self, branches, context);
 }
 
-/* Sets snapshot to the user's run, which is on the stage or waits for the end of a visit. Returns its context, borrowed. */
+/* Sets snapshot to the user's run, which is on the stage or waits for the end of a visit. Returns its context,
+ * borrowed. */
 ElectorContext *
 elector_simulation_copy_own_run (ElectorSimulation *self, ElectorSnapshot *snapshot)
 {

@@ -172,7 +172,8 @@ replay_branch (Replay *self, guint number)
       elector_intervention_unref (before);
       past = i < input->n_past ? last : past;
     }
-  name = input->n_shared < actions->len && self->inputs->branches->len > 1 && !g_cancellable_is_cancelled (self->cancellable)
+  name = input->n_shared < actions->len && self->inputs->branches->len > 1
+                 && !g_cancellable_is_cancelled (self->cancellable)
              ? make_name (self, input, run, g_array_index (actions, ElectorAction, input->n_shared).done)
              : g_strdup (input->name);
   branch = number == self->inputs->current

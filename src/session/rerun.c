@@ -191,7 +191,8 @@ elector_rerun_format_unfit (guint n)
 ElectorBranches *
 elector_rerun_make_tree (ElectorRerun *self, GPtrArray *branches)
 {
-  return elector_branches_new_from_snapshot (&(ElectorSnapshot) { branches, branches->pdata[self->current], self->forked });
+  return elector_branches_new_from_snapshot (
+      &(ElectorSnapshot) { branches, branches->pdata[self->current], self->forked });
 }
 
 /* --- Applying them to another algorithm --- */
@@ -243,14 +244,16 @@ make_interventions (ElectorRerun *self, const ElectorProtocol *protocol)
 static ElectorRun *
 make_run (const ElectorRerunBranch *branch, ElectorScenario *scenario, GPtrArray *interventions)
 {
-  return elector_run_new_planned (scenario, branch->last != ELECTOR_RERUN_NONE ? interventions->pdata[branch->last] : NULL);
+  return elector_run_new_planned (scenario,
+                                  branch->last != ELECTOR_RERUN_NONE ? interventions->pdata[branch->last] : NULL);
 }
 
 /* Returns a branch's run without any change. Nothing has been simulated yet. */
 ElectorRun *
 elector_rerun_make_original (ElectorRerun *self, const ElectorRerunBranch *branch)
 {
-  g_autoptr (GPtrArray) interventions = make_interventions (self, elector_scenario_get_config (self->scenario)->protocol);
+  g_autoptr (GPtrArray) interventions =
+      make_interventions (self, elector_scenario_get_config (self->scenario)->protocol);
 
   return make_run (branch, self->scenario, interventions);
 }

@@ -133,6 +133,7 @@ ui_sources = files(
   'window/window-open.c',
   'window/window-recent.c',
   'window/window-recovery.c',
+  'window/window-runs.c',
   'window/window-save.c',
   'window/window-size.c',
   'window/window-speech.c',

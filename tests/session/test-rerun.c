@@ -78,8 +78,9 @@ do_at (ElectorSimulation *simulation, ElectorTime time, const char *fault)
 static void
 test_random_trees (void)
 {
-  static const char *const faults[] = { "crash 5", "recover 5", "crash 2", "recover 2", "pause 4", "resume 4",
-                                        "partition 1,2|3,4,5", "heal", "isolate 5", "loss 5%", "campaign 3" };
+  static const char *const faults[] = { "crash 5",   "recover 5",           "crash 2", "recover 2", "pause 4",
+                                        "resume 4",  "partition 1,2|3,4,5", "heal",    "isolate 5", "loss 5%",
+                                        "campaign 3" };
 
   for (guint32 seed = 1; seed <= 40; seed++)
     {

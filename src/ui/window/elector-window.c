@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "elector-window.h"
+#include "window-private.h"
 
 #include "protocols/registry.h"
 #include "run/elector-library.h"
@@ -10,7 +10,6 @@
 #include "ui/pages/lab/elector-lab-page.h"
 #include "ui/pages/learn/elector-learn-page.h"
 #include "ui/views/lesson/elector-lesson-bar.h"
-#include "ui/views/replay/elector-loss-list.h"
 #include "ui/pages/showdown/elector-showdown-page.h"
 #include "ui/pages/simulate/elector-branch-button.h"
 #include "ui/pages/simulate/elector-library-popover.h"
@@ -53,52 +52,6 @@
 #define WIDE 2
 #define ROOMY 3
 
-struct _ElectorWindow
-{
-  AdwApplicationWindow parent_instance;
-
-  GSettings *settings; /* borrowed */
-  ElectorSimulation *simulation;
-  gboolean is_run_held; /* the simulation is paused only because Learn is shown */
-  ElectorEditor *editor;
-  ElectorShowdown *showdown;
-  ElectorFiles files;
-  ElectorHall hall;
-
-  AdwToast *offer_toast; /* weak */
-  gboolean was_click;        /* the last input that a widget got was a click or a touch, not a key */
-  gboolean is_focus_clicked; /* no key has moved the focus since the last click */
-  gboolean was_f8;           /* the last key was the one that focuses the handle of a paned */
-
-  /* Template children */
-  AdwToastOverlay *toasts;
-  ElectorFold *header_fold;
-  AdwHeaderBar *header;
-  GtkWidget *switcher;
-  GtkLabel *page_label;
-  AdwViewStack *pages;
-  ElectorSimulatePage *simulate;
-  ElectorShowdownPage *showdown_page;
-  GtkWidget *back;
-  GtkWidget *back_label;
-  GtkWidget *history; /* the buttons Undo and Redo, whose room is kept so that the tabs do not move */
-  GtkWidget *left_from; /* weak: what led from another page to a run, or NULL */
-  ElectorLabPage *lab;
-  GtkMenuButton *menu_button;
-  GMenuModel *main_menu;
-  GMenu *recent_menu;
-  GtkMenuButton *scenario_button;
-  GtkWidget *branch_button;
-  GtkLabel *file_label;
-  GtkLabel *file_subtitle;
-  GtkRevealer *lost_bar;
-  GtkLabel *lost_text;
-  GtkRevealer *error_bar;
-  GtkLabel *error_text;
-  GtkRevealer *speech_bar;
-  GtkLabel *speech_text;
-};
-
 G_DEFINE_FINAL_TYPE (ElectorWindow, elector_window, ADW_TYPE_APPLICATION_WINDOW)
 
 /* --- What runs --- */
@@ -116,22 +69,22 @@ elector_window_complain (ElectorWindow *self, const GError *error)
 }
 
 /* Whether what one does is done to the showdown, and not to the simulation. */
-static gboolean
-is_showdown (ElectorWindow *self)
+gboolean
+elector_window_is_showdown (ElectorWindow *self)
 {
   return adw_view_stack_get_visible_child (self->pages) == GTK_WIDGET (self->showdown_page);
 }
 
 /* What the actions play, step through and undo. */
-static ElectorPlayer *
-get_player (ElectorWindow *self)
+ElectorPlayer *
+elector_window_get_player (ElectorWindow *self)
 {
-  return is_showdown (self) ? ELECTOR_PLAYER (self->showdown) : ELECTOR_PLAYER (self->simulation);
+  return elector_window_is_showdown (self) ? ELECTOR_PLAYER (self->showdown) : ELECTOR_PLAYER (self->simulation);
 }
 
 /* Puts the focus where one most likely goes on from on the page that is shown. */
-static void
-focus_page (ElectorWindow *self)
+void
+elector_window_focus_page (ElectorWindow *self)
 {
   GtkWidget *page = adw_view_stack_get_visible_child (self->pages);
 
@@ -141,18 +94,6 @@ focus_page (ElectorWindow *self)
     while (gtk_widget_child_focus (page, GTK_DIR_TAB_FORWARD)
            && gtk_widget_has_css_class (gtk_root_get_focus (GTK_ROOT (self)), "readable"))
       continue; /* past sentences, to the first control */
-}
-
-/* The page's shortcuts work only while the focus is in it. A menu, or a widget that has gone, must not keep the focus. */
-static void
-keep_focus (ElectorWindow *self)
-{
-  GtkWidget *focus = gtk_root_get_focus (GTK_ROOT (self));
-
-  if (!self->hall.on
-      && (focus == NULL || !gtk_widget_get_mapped (focus) || !gtk_widget_is_sensitive (focus)
-          || gtk_widget_is_ancestor (focus, GTK_WIDGET (self->menu_button))))
-    focus_page (self);
 }
 
 /* The tabs are centered, so a fifth one would move the other four. An equal margin on the other side prevents that. */
@@ -187,81 +128,6 @@ elector_window_get_page (ElectorWindow *self)
   return adw_view_stack_get_visible_child (self->pages);
 }
 
-/* Shows the Simulate page. Returns the interned name of the page that it has left, or NULL. */
-static const char *
-show_simulate (ElectorWindow *self)
-{
-  const char *page = g_intern_string (adw_view_stack_get_visible_child_name (self->pages));
-
-  if (g_str_equal (page, "simulate"))
-    return NULL;
-  g_set_weak_pointer (&self->left_from, gtk_root_get_focus (GTK_ROOT (self)));
-  adw_view_stack_set_visible_child_name (self->pages, "simulate");
-  return page;
-}
-
-static ElectorVisit *
-get_visit (ElectorWindow *self)
-{
-  return elector_simulation_get_context (self->simulation)->visit;
-}
-
-/* Shows a run from its start, while the user's run waits. It takes over visit and run. */
-void
-elector_window_visit (ElectorWindow *self, ElectorVisit *visit, ElectorRun *run)
-{
-  elector_window_complain (self, NULL);
-  visit->page = show_simulate (self);
-  elector_simulation_visit (self->simulation, visit, run, -1);
-  focus_page (self);
-}
-
-/* Opens a scenario, which may have come from file, and plays it. The page comes first: what is offered there, to undo
- * this, stays. */
-static void
-open_scenario (ElectorWindow *self, ElectorScenario *scenario, GFile *file)
-{
-  g_autoptr (ElectorRun) run = elector_run_new (scenario);
-  g_autoptr (ElectorBranches) branches = elector_branches_new_at (run, -1);
-  g_autoptr (ElectorContext) context = elector_context_new ();
-
-  context->document->name = file != NULL ? g_file_get_basename (file) : NULL;
-  elector_window_complain (self, NULL);
-  show_simulate (self);
-  elector_simulation_open (self->simulation, branches, context);
-  elector_simulation_set_playing (self->simulation, TRUE);
-}
-
-/* Runs a scenario that was just read, or says why it could not be; then everything stays as it is. In front of a
- * showdown it becomes the script of that, if other algorithms can play it. */
-static void
-run_or_complain (ElectorWindow *self, ElectorScenario *scenario, GFile *file, const GError *error)
-{
-  if (scenario == NULL)
-    {
-      elector_window_complain (self, error);
-      return;
-    }
-  if (is_showdown (self) && elector_showdown_can_play (scenario))
-    {
-      elector_window_complain (self, NULL);
-      elector_showdown_set_script (self->showdown, scenario);
-      elector_player_set_playing (get_player (self), TRUE);
-    }
-  else
-    open_scenario (self, scenario, file);
-  focus_page (self);
-}
-
-/* Visits a scenario at a time, and plays on from there if plays is set. */
-void
-elector_window_show_scenario (ElectorWindow *self, ElectorScenario *scenario, ElectorTime time, gboolean plays)
-{
-  elector_window_visit (self, elector_visit_new (ELECTOR_VISIT_PLAIN, NULL), elector_run_new (scenario));
-  elector_simulation_seek_time (self->simulation, time);
-  elector_simulation_set_playing (self->simulation, plays);
-}
-
 /* The simulation on the Simulate page. Borrowed. */
 ElectorSimulation *
 elector_window_get_simulation (ElectorWindow *self)
@@ -281,7 +147,7 @@ elector_window_get_editor (ElectorWindow *self)
 static void
 toggle_play_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  ElectorPlayer *player = get_player (ELECTOR_WINDOW (widget));
+  ElectorPlayer *player = elector_window_get_player (ELECTOR_WINDOW (widget));
 
   elector_player_set_playing (player, !elector_player_get_playing (player));
 }
@@ -293,7 +159,7 @@ reset_action (GtkWidget *widget, const char *name, GVariant *parameter)
   ElectorWindow *self = ELECTOR_WINDOW (widget);
   guint n_branches = elector_branches_get_n (elector_simulation_get_branches (self->simulation));
 
-  elector_player_reset (get_player (self));
+  elector_player_reset (elector_window_get_player (self));
   if (elector_branches_get_n (elector_simulation_get_branches (self->simulation)) > n_branches)
     elector_window_offer_undo (self, _("Run restarted"), "win.undo-run");
 }
@@ -301,7 +167,7 @@ reset_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static void
 move_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  ElectorPlayer *player = get_player (ELECTOR_WINDOW (widget));
+  ElectorPlayer *player = elector_window_get_player (ELECTOR_WINDOW (widget));
 
   if (g_str_equal (name, "win.step-forward"))
     elector_player_step_forward (player);
@@ -328,163 +194,16 @@ maximize_diagram_action (GtkWidget *widget, const char *name, GVariant *paramete
 static void
 change_speed_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  elector_player_change_speed (get_player (ELECTOR_WINDOW (widget)), g_str_equal (name, "win.faster") ? 1 : -1);
+  elector_player_change_speed (elector_window_get_player (ELECTOR_WINDOW (widget)), g_str_equal (name, "win.faster") ? 1 : -1);
 }
 
 /* At most one of these is shown or waits to be: offers to undo do not add up. */
-static void
-dismiss_offer (ElectorWindow *self)
+void
+elector_window_dismiss_offer (ElectorWindow *self)
 {
   if (self->offer_toast != NULL)
     adw_toast_dismiss (self->offer_toast);
   g_clear_weak_pointer (&self->offer_toast);
-}
-
-/* Undo, or redo: in the text that is being edited, or else in the run. The actions "…-run" never apply to text. */
-static void
-undo_action (GtkWidget *widget, const char *name, GVariant *parameter)
-{
-  ElectorWindow *self = ELECTOR_WINDOW (widget);
-  gboolean redoes = g_str_has_prefix (name, "win.redo");
-
-  if (!g_str_has_suffix (name, "-run") && !is_showdown (self) && elector_window_undo_text (self, redoes))
-    return;
-  dismiss_offer (self);
-  if (!is_showdown (self))
-    show_simulate (self);
-  (redoes ? elector_player_redo : elector_player_undo) (get_player (self));
-  keep_focus (self);
-}
-
-static void
-back_action (GtkWidget *widget, const char *name, GVariant *parameter)
-{
-  ElectorWindow *self = ELECTOR_WINDOW (widget);
-  const char *page = get_visit (self) != NULL ? get_visit (self)->page : NULL;
-
-  elector_simulation_go_back (self->simulation);
-  if (page != NULL)
-    {
-      adw_view_stack_set_visible_child_name (self->pages, page);
-      focus_page (self);
-    }
-  keep_focus (self);
-  elector_speech_say (self, page != NULL ? gtk_label_get_text (self->page_label) : _("You are back in your run."));
-}
-
-static void
-new_action (GtkWidget *widget, const char *name, GVariant *parameter)
-{
-  g_autoptr (ElectorScenario) scenario = elector_library_new_opening ();
-
-  run_or_complain (ELECTOR_WINDOW (widget), scenario, NULL, NULL);
-}
-
-static void
-show_scenario_action (GtkWidget *widget, const char *name, GVariant *parameter)
-{
-  g_autoptr (GError) error = NULL;
-  g_autoptr (ElectorScenario) scenario = elector_library_load (g_variant_get_string (parameter, NULL), &error);
-
-  run_or_complain (ELECTOR_WINDOW (widget), scenario, NULL, error);
-}
-
-/* Shows an algorithm with some options, and explains a line of its code. */
-static void
-show_line_action (GtkWidget *widget, const char *name, GVariant *parameter)
-{
-  ElectorWindow *self = ELECTOR_WINDOW (widget);
-  g_autoptr (ElectorScenario) standard = elector_library_new_opening ();
-  g_autoptr (ElectorScenario) scenario = NULL;
-  ElectorScenarioParts parts;
-  const char *id;
-  guint32 rules, line;
-
-  g_variant_get (parameter, "(&suu)", &id, &rules, &line);
-  elector_scenario_parts_copy (&parts, standard);
-  elector_scenario_parts_set_protocol (&parts, elector_registry_find_protocol (id));
-  elector_scenario_parts_resize (&parts, elector_protocol_get_default_size (parts.config.protocol, ELECTOR_STANDARD_NODES));
-  parts.config.rules = rules;
-  scenario = elector_scenario_new (&parts);
-  elector_window_show_scenario (self, scenario, 0, FALSE);
-  elector_simulate_page_show_line (ELECTOR_SIMULATE_PAGE (elector_window_show_page (self, "simulate")), line);
-}
-
-/* Shows a scenario that comes with the program at a time, and perhaps plays on from there. */
-static void
-show_moment_action (GtkWidget *widget, const char *name, GVariant *parameter)
-{
-  g_autoptr (ElectorScenario) scenario = NULL;
-  const char *id;
-  gboolean plays;
-  gint64 time;
-
-  g_variant_get (parameter, "(&sxb)", &id, &time, &plays);
-  scenario = elector_library_load (id, NULL);
-  /* A button acts a moment after its key was pressed, and may have lost its time by then. */
-  if (scenario != NULL && time != ELECTOR_NEVER)
-    elector_window_show_scenario (ELECTOR_WINDOW (widget), scenario, time, plays);
-}
-
-static void update_titles (ElectorWindow *self);
-
-/* The lesson player begins its own visit, and knows nothing of pages. */
-static void
-set_lesson_page (ElectorWindow *self, const char *page)
-{
-  if (page != NULL)
-    get_visit (self)->page = page;
-  update_titles (self);
-}
-
-void
-elector_window_show_lesson (ElectorWindow *self, ElectorLesson *lesson)
-{
-  const char *page = show_simulate (self);
-
-  elector_window_complain (self, NULL);
-  elector_simulate_page_start_lesson (self->simulate, lesson);
-  set_lesson_page (self, page);
-}
-
-/* Starts a lesson at a step, which counts from 0. */
-static void
-show_lesson_step_action (GtkWidget *widget, const char *name, GVariant *parameter)
-{
-  GtkWidget *bar = elector_simulate_page_get_lesson_bar (ELECTOR_WINDOW (widget)->simulate);
-  const char *id;
-  guint32 step;
-
-  g_variant_get (parameter, "(&su)", &id, &step);
-  gtk_widget_activate_action (widget, "win.start-lesson", "s", id);
-  gtk_widget_activate_action (bar, "lesson.start-at", "u", step);
-}
-
-static void
-show_course_end_action (GtkWidget *widget, const char *name, GVariant *parameter)
-{
-  ElectorLessonBar *bar = ELECTOR_LESSON_BAR (elector_simulate_page_get_lesson_bar (ELECTOR_WINDOW (widget)->simulate));
-  g_autoptr (GPtrArray) course = elector_lesson_load_all (FALSE);
-  const char *page;
-
-  if (course->len == 0)
-    return;
-  page = show_simulate (ELECTOR_WINDOW (widget));
-  elector_lesson_player_start_at_end (elector_lesson_bar_get_player (bar), course->pdata[course->len - 1]);
-  set_lesson_page (ELECTOR_WINDOW (widget), page);
-  elector_lesson_bar_focus (bar);
-}
-
-static void
-start_lesson_action (GtkWidget *widget, const char *name, GVariant *parameter)
-{
-  g_autoptr (GError) error = NULL;
-  g_autoptr (ElectorLesson) lesson = elector_lesson_load (g_variant_get_string (parameter, NULL), &error);
-
-  if (lesson != NULL)
-    elector_window_show_lesson (ELECTOR_WINDOW (widget), lesson);
-  else
-    elector_window_complain (ELECTOR_WINDOW (widget), error);
 }
 
 /* Returns what says it, borrowed. */
@@ -529,7 +248,7 @@ export_action (GtkWidget *widget, const char *name, GVariant *parameter)
   ElectorTime since = 0, until = 0;
 
   elector_simulate_page_get_seen (self->simulate, &since, &until);
-  if (is_showdown (self))
+  if (elector_window_is_showdown (self))
     elector_export_dialog_present_showdown (GTK_WINDOW (self), self->showdown);
   else if (adw_view_stack_get_visible_child (self->pages) != GTK_WIDGET (self->simulate))
     elector_lesson_export_dialog_present (GTK_WINDOW (self), NULL);
@@ -564,7 +283,7 @@ show_page_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
   adw_view_stack_set_visible_child_name (self->pages, g_variant_get_string (parameter, NULL));
   if (!elector_speech_is_active () || !focus_learn_links (self))
-    focus_page (self);
+    elector_window_focus_page (self);
   if (elector_speech_is_active ())
     elector_speech_say (self, gtk_label_get_text (self->page_label));
 }
@@ -620,7 +339,7 @@ static void
 update_actions (ElectorWindow *self)
 {
   GtkWidget *widget = GTK_WIDGET (self);
-  ElectorPlayer *player = get_player (self);
+  ElectorPlayer *player = elector_window_get_player (self);
   ElectorLesson *own = self->files.lesson;
   gboolean simulates = elector_window_get_page (self) == GTK_WIDGET (self->simulate);
   gboolean has_slides = own != NULL && own->challenge == NULL
@@ -635,7 +354,7 @@ update_actions (ElectorWindow *self)
   gtk_widget_action_set_enabled (widget, "win.redo-run", elector_player_can_redo (player));
   elector_widget_set_shown (self->history, elector_player_can_undo (player) || elector_player_can_redo (player));
   gtk_widget_action_set_enabled (widget, "win.export",
-                                 is_showdown (self) || simulates
+                                 elector_window_is_showdown (self) || simulates
                                    || g_strcmp0 (adw_view_stack_get_visible_child_name (self->pages), "learn") == 0);
 }
 
@@ -651,13 +370,13 @@ describe_back (const char *page)
 
 /* The name of the visit or the document is beside the buttons, or in a narrow window below the name of the page. On
  * another page, it would read as the title of that page. */
-static void
-update_titles (ElectorWindow *self)
+void
+elector_window_update_titles (ElectorWindow *self)
 {
   ElectorScenario *scenario = elector_simulation_get_scenario (self->simulation);
   gboolean narrow = elector_fold_get_level (self->header_fold) < NARROW;
   gboolean is_shown = elector_window_get_page (self) == GTK_WIDGET (self->simulate) && self->files.document != NULL;
-  const ElectorVisit *visit = is_shown ? get_visit (self) : NULL;
+  const ElectorVisit *visit = is_shown ? elector_simulation_get_context (self->simulation)->visit : NULL;
   const char *back = describe_back (visit != NULL ? visit->page : NULL);
   g_autofree char *title = NULL, *tooltip = NULL;
 
@@ -719,7 +438,7 @@ update_presented_page (ElectorWindow *self)
   if (page == GTK_WIDGET (self->lab) && !elector_lab_page_can_present (self->lab))
     page = NULL;
   elector_hall_set_page (&self->hall, GTK_IS_STACK (page) ? gtk_stack_get_visible_child (GTK_STACK (page)) : page,
-                         get_player (self));
+                         elector_window_get_player (self));
 }
 
 /* An offer to undo is about the page that one has left. */
@@ -736,8 +455,8 @@ page_cb (ElectorWindow *self)
     elector_lab_page_answer (self->lab);
   gtk_label_set_label (self->page_label, adw_view_stack_page_get_title (adw_view_stack_get_page (self->pages, page)));
   update_presented_page (self);
-  dismiss_offer (self);
-  update_titles (self);
+  elector_window_dismiss_offer (self);
+  elector_window_update_titles (self);
   update_actions (self);
   update_save_shortcuts (self);
 }
@@ -757,7 +476,7 @@ level_cb (ElectorWindow *self)
                                                                   : ADW_CENTERING_POLICY_STRICT);
   gtk_widget_set_visible (self->back_label, level >= NARROW);
   gtk_widget_set_visible (self->history, level >= NARROW);
-  update_titles (self);
+  elector_window_update_titles (self);
 }
 
 /* Moves place above each widget with the style class "keep-clear" that it overlaps. Returns whether it has moved. */
@@ -807,7 +526,7 @@ elector_window_offer (ElectorWindow *self, const char *text, const char *label, 
 {
   AdwToast *toast;
 
-  dismiss_offer (self);
+  elector_window_dismiss_offer (self);
   if (self->hall.on)
     return;
   toast = elector_toast_new (text);
@@ -865,38 +584,10 @@ compare_branch_action (GtkWidget *widget, const char *name, GVariant *parameter)
   elector_showdown_set_branches (self->showdown, elector_branches_get_current (branches),
                                  elector_branches_get (branches, g_variant_get_uint32 (parameter)));
   adw_view_stack_set_visible_child_name (self->pages, "showdown");
-  focus_page (self);
+  elector_window_focus_page (self);
 }
 
 /* --- Files --- */
-
-/* Opens a run where it was left, which may take long to get to. See elector_document_open() for file and recent. */
-void
-elector_window_resume_run (ElectorWindow *self, ElectorBranches *branches, GFile *file, const ElectorRecentRun *recent)
-{
-  ElectorTime time = elector_branch_get_time (elector_branches_get_current (branches));
-
-  elector_window_complain (self, NULL);
-  show_simulate (self);
-  elector_document_open (self->files.document, branches, file, recent);
-  if (elector_simulation_get_time (self->simulation) < time)
-    gtk_widget_activate_action (GTK_WIDGET (self->simulate), "moves.go-to-time", "x", time);
-  if (!elector_run_is_faithful (elector_simulation_get_run (self->simulation)))
-    elector_window_tell (self, _("Some interventions in this run could not be replayed as recorded"));
-  focus_page (self);
-}
-
-/* A scenario is played from its beginning; a run waits where it was left. file may be NULL. */
-void
-elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, GFile *file)
-{
-  ElectorBranch *branch = elector_branches_get_current (branches);
-
-  if (!elector_branches_have_work (branches) && elector_branch_get_time (branch) == 0)
-    run_or_complain (self, elector_run_get_scenario (elector_branch_get_run (branch)), file, NULL);
-  else
-    elector_window_resume_run (self, branches, file, NULL);
-}
 
 void
 elector_window_show_experiment (ElectorWindow *self, ElectorExperiment *experiment)
@@ -905,15 +596,7 @@ elector_window_show_experiment (ElectorWindow *self, ElectorExperiment *experime
   adw_view_stack_set_visible_child_name (self->pages, "lab");
   elector_lab_page_open (self->lab, experiment);
   update_presented_page (self);
-  focus_page (self);
-}
-
-/* The first picture answers why one has opened them. */
-void
-elector_window_show_logs (ElectorWindow *self, ElectorRecording *recording)
-{
-  elector_window_visit (self, elector_visit_new (ELECTOR_VISIT_PLAIN, NULL), elector_run_new_recorded (recording));
-  elector_loss_list_show_worst (self->simulation);
+  elector_window_focus_page (self);
 }
 
 /* Offers to bring a run back; NULL: none is lost any more. */
@@ -940,8 +623,8 @@ document_cb (ElectorWindow *self)
   if (self->offer_toast != NULL
       && !elector_context_is_same_run (g_object_get_data (G_OBJECT (self->offer_toast), "context"),
                                        elector_simulation_get_context (self->simulation)))
-    dismiss_offer (self);
-  update_titles (self);
+    elector_window_dismiss_offer (self);
+  elector_window_update_titles (self);
 }
 
 /* --- Setting up --- */
@@ -1012,7 +695,7 @@ static gboolean
 handle_playback_key (ElectorWindow *self, guint key, GtkWidget *focus)
 {
   if (!self->is_focus_clicked || elector_speech_is_active () || is_editable (focus)
-      || (!is_showdown (self) && elector_window_get_page (self) != GTK_WIDGET (self->simulate)))
+      || (!elector_window_is_showdown (self) && elector_window_get_page (self) != GTK_WIDGET (self->simulate)))
     return FALSE;
   if (key == GDK_KEY_space || key == GDK_KEY_KP_Space)
     elector_window_activate_focus (GTK_WINDOW (self));
@@ -1155,8 +838,8 @@ hall_action (GtkWidget *widget, const char *name, GVariant *parameter)
   if (!self->hall.on)
     update_presented_page (self); /* The Lab may show another entry by now. */
   if (self->hall.page == NULL && !elector_lab_page_open_counterexample (self->lab))
-    show_simulate (self);
-  dismiss_offer (self);
+    elector_window_show_simulate (self);
+  elector_window_dismiss_offer (self);
   elector_hall_set_on (&self->hall, !self->hall.on);
 }
 
@@ -1176,11 +859,11 @@ present_action (GtkWidget *widget, const char *name, GVariant *parameter)
   gboolean is_exercise = GTK_IS_STACK (elector_window_get_page (self)) && self->hall.page != NULL;
   gboolean is_forecast = gtk_widget_get_mapped (GTK_WIDGET (self->lab)) && elector_lab_page_can_present (self->lab);
 
-  if (!self->hall.on && is_showdown (self))
+  if (!self->hall.on && elector_window_is_showdown (self))
     gtk_widget_activate_action (GTK_WIDGET (self->showdown_page), "showdown.show-first", NULL);
   else if (!self->hall.on && !is_exercise && !is_forecast && !elector_lab_page_open_counterexample (self->lab)
            && !gtk_widget_get_visible (elector_simulate_page_get_lesson_bar (self->simulate)))
-    elector_player_seek_time (get_player (self), -1);
+    elector_player_seek_time (elector_window_get_player (self), -1);
   hall_action (widget, name, parameter);
 }
 
@@ -1198,20 +881,8 @@ install_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "win.step-back", NULL, move_action);
   gtk_widget_class_install_action (klass, "win.faster", NULL, change_speed_action);
   gtk_widget_class_install_action (klass, "win.slower", NULL, change_speed_action);
-  gtk_widget_class_install_action (klass, "win.undo", NULL, undo_action);
-  gtk_widget_class_install_action (klass, "win.undo-run", NULL, undo_action);
-  gtk_widget_class_install_action (klass, "win.redo-run", NULL, undo_action);
-  gtk_widget_class_install_action (klass, "win.back", NULL, back_action);
-  gtk_widget_class_install_action (klass, "win.new", NULL, new_action);
-  gtk_widget_class_install_action (klass, "win.redo", NULL, undo_action);
   gtk_widget_class_install_action (klass, "win.export", NULL, export_action);
   gtk_widget_class_install_action (klass, "win.export-run", NULL, export_action);
-  gtk_widget_class_install_action (klass, "win.show-scenario", "s", show_scenario_action);
-  gtk_widget_class_install_action (klass, "win.show-line", "(suu)", show_line_action);
-  gtk_widget_class_install_action (klass, "win.show-moment", "(sxb)", show_moment_action);
-  gtk_widget_class_install_action (klass, "win.start-lesson", "s", start_lesson_action);
-  gtk_widget_class_install_action (klass, "win.show-lesson-step", "(su)", show_lesson_step_action);
-  gtk_widget_class_install_action (klass, "win.show-course-end", NULL, show_course_end_action);
   gtk_widget_class_install_action (klass, "win.show-page", "s", show_page_action);
   gtk_widget_class_install_action (klass, "win.show-preset", "s", show_preset_action);
   gtk_widget_class_install_action (klass, "win.find-purpose", "(ss)", find_purpose_action);
@@ -1241,6 +912,7 @@ elector_window_class_init (ElectorWindowClass *klass)
   GTK_WINDOW_CLASS (klass)->activate_focus = elector_window_activate_focus;
   GTK_WINDOW_CLASS (klass)->close_request = elector_window_close_request;
   install_actions (widget_class);
+  elector_window_install_run_actions (widget_class);
   elector_files_install_actions (widget_class);
   elector_exercise_install_actions (widget_class);
   elector_window_install_assignment_actions (widget_class);
@@ -1304,7 +976,8 @@ elector_window_init (ElectorWindow *self)
   g_signal_connect_object (self->simulation, "moved", G_CALLBACK (release_run), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->simulation, "notify::error", G_CALLBACK (step_error_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->simulation, "notify::forgets", G_CALLBACK (forgets_cb), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (self->simulation, "notify::scenario", G_CALLBACK (update_titles), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->simulation, "notify::scenario", G_CALLBACK (elector_window_update_titles), self,
+                           G_CONNECT_SWAPPED);
   g_signal_connect_object (self->editor, "replaced", G_CALLBACK (update_save_shortcuts), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->editor, "edited", G_CALLBACK (update_save_shortcuts), self, G_CONNECT_SWAPPED);
   update_save_shortcuts (self);
@@ -1337,7 +1010,7 @@ elector_window_new (GtkApplication *application)
 {
   ElectorWindow *self = g_object_new (ELECTOR_TYPE_WINDOW, "application", application, NULL);
 
-  focus_page (self);
+  elector_window_focus_page (self);
   elector_simulation_set_unseen (self->simulation, TRUE);
   g_signal_connect (self, "map", G_CALLBACK (await_paint), NULL);
   elector_simulation_set_playing (self->simulation, TRUE);

@@ -25,7 +25,8 @@ follow_editor (ElectorWindow *self)
 {
   ElectorEditor *editor = elector_window_get_editor (self);
   ElectorCoursework *coursework = elector_window_get_coursework (self);
-  ElectorDraft *draft = editor != NULL && elector_editor_shows_solution (editor) ? elector_editor_get_draft (editor) : NULL;
+  ElectorDraft *draft =
+      editor != NULL && elector_editor_shows_solution (editor) ? elector_editor_get_draft (editor) : NULL;
   ElectorAssignment *assignment = draft != NULL ? g_object_get_data (G_OBJECT (draft), "assignment") : NULL;
 
   if (assignment != elector_coursework_get_assignment (coursework))

@@ -367,7 +367,8 @@ test_try_without (Fixture *self, gconstpointer data)
   g_assert_cmpstr (get_protocol (self)->name, ==, get_label (self->chooser, "name"));
   g_assert_true (shows (self, "self.send(sender, \"OK\")"));
   gtk_text_buffer_get_iter_at_line (self->buffer, &iter, line);
-  g_assert_true (gtk_text_iter_has_tag (&iter, gtk_text_tag_table_lookup (gtk_text_buffer_get_tag_table (self->buffer), "struck")));
+  g_assert_true (gtk_text_iter_has_tag (
+      &iter, gtk_text_tag_table_lookup (gtk_text_buffer_get_tag_table (self->buffer), "struck")));
   g_assert_false (elector_code_text_get_can_edit (self->text));
 
   ui_fixture_act (trial, "trial.back");
@@ -376,7 +377,8 @@ test_try_without (Fixture *self, gconstpointer data)
   g_assert_cmpint (elector_simulation_get_time (self->simulation), ==, ELECTOR_SEC);
   g_assert_cmpstr (elector_window_get_draft_name (self->window), ==, "my-bully.py");
   gtk_text_buffer_get_iter_at_line (self->buffer, &iter, line);
-  g_assert_false (gtk_text_iter_has_tag (&iter, gtk_text_tag_table_lookup (gtk_text_buffer_get_tag_table (self->buffer), "struck")));
+  g_assert_false (gtk_text_iter_has_tag (
+      &iter, gtk_text_tag_table_lookup (gtk_text_buffer_get_tag_table (self->buffer), "struck")));
   g_assert_true (gtk_text_buffer_get_can_undo (self->buffer));
 }
 

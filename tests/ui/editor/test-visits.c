@@ -123,7 +123,8 @@ click_failover (void)
   elector_view_update (setup);
   while (elector_effect_view_is_busy (ui_fixture_get_child (setup, "effect")))
     g_main_context_iteration (NULL, TRUE);
-  g_signal_emit_by_name (gtk_widget_get_ancestor (ui_fixture_find_label (setup, "failover"), GTK_TYPE_BUTTON), "clicked");
+  g_signal_emit_by_name (gtk_widget_get_ancestor (ui_fixture_find_label (setup, "failover"), GTK_TYPE_BUTTON),
+                         "clicked");
 }
 
 static void

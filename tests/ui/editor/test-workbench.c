@@ -835,8 +835,7 @@ test_next_program (Fixture *self, gconstpointer data)
   GtkWidget *header = ui_fixture_get_child (self->page, "headline");
   guint n_faults = 0;
 
-  ui_fixture_open_draft (self->window, "fixed.py",
-                             "class Node:\n  def start(self): self.leader = max(self.ring)\n");
+  ui_fixture_open_draft (self->window, "fixed.py", "class Node:\n  def start(self): self.leader = max(self.ring)\n");
   settle (self);
   ui_fixture_act (self->code, "win.find-bugs");
   wait_for_text (self, "A run fails");

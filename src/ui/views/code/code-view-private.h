@@ -54,7 +54,7 @@ struct _ElectorCodeView
   ElectorCompletion *completion; /* likewise */
 
   /* Owned */
-  GHashTable *buffers;       /* from an ElectorDraft, or NULL for listings, to its buffer. None is freed before the view. */
+  GHashTable *buffers; /* from an ElectorDraft, or NULL for listings, to its buffer. None is freed before the view. */
   ElectorCodeBuffer *buffer; /* the one of them that is shown */
   GArray *lights;            /* of ElectorCodeLight */
   ElectorCodeRuns runs;      /* of the step that the selected line stands for */

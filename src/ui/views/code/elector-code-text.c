@@ -568,8 +568,8 @@ elector_code_text_set_error (ElectorCodeText *self, int line, const char *title,
   if (self->error_line == line && g_str_equal (self->error, text->str))
     return FALSE;
   /* A card that closes above the cursor leaves its room to the lines before it. */
-  if (self->gap > 0 && self->error_line < elector_code_text_get_cursor_line (self) && elector_code_text_get_typing (self)
-      && elector_code_text_shows_line (self, self->error_line))
+  if (self->gap > 0 && self->error_line < elector_code_text_get_cursor_line (self)
+      && elector_code_text_get_typing (self) && elector_code_text_shows_line (self, self->error_line))
     gtk_adjustment_set_value (adjustment, gtk_adjustment_get_value (adjustment) - self->gap);
   self->error_line = line;
   g_free (self->error);

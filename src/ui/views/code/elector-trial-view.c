@@ -44,7 +44,7 @@ struct _ElectorTrialView
   char *original;          /* the text before the user's changes, or NULL if a line is tried */
   AdwBin *slot;            /* where the strip is shown; a weak pointer, or NULL */
   ElectorContext *context; /* the simulation's, when the view last followed it; or NULL */
-  GtkWidget *current; /* the step that is marked, or NULL */
+  GtkWidget *current;      /* the step that is marked, or NULL */
   guint scroll_idle;
 
   /* Template children */
@@ -376,7 +376,8 @@ get_subject (const ElectorContext *context)
   return context != NULL && elector_context_is_visit (context, ELECTOR_VISIT_TRIAL) ? context->visit->subject : NULL;
 }
 
-/* Shows the card of the trial that is being visited. Any other document or visit closes the card, and discards its job. */
+/* Shows the card of the trial that is being visited. Any other document or visit closes the card, and discards its job.
+ */
 void
 elector_trial_view_follow_context (ElectorTrialView *self, ElectorContext *context)
 {

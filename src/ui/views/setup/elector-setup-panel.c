@@ -129,8 +129,9 @@ scenario_cb (ElectorSetupPanel *self)
   g_clear_object (&self->preview);
   self->flags = 0;
   g_set_object (&self->context, elector_simulation_get_context (elector_view_get_simulation (self)));
-  gtk_widget_set_sensitive (GTK_WIDGET (self),
-                            elector_run_get_observation (elector_simulation_get_run (elector_view_get_simulation (self))) == NULL);
+  gtk_widget_set_sensitive (
+      GTK_WIDGET (self),
+      elector_run_get_observation (elector_simulation_get_run (elector_view_get_simulation (self))) == NULL);
   elector_label_tell (self->notice, NULL);
   elector_setup_show (self);
 }

@@ -84,12 +84,15 @@ start_job (ElectorSetupPanel *self, ElectorRerun *inputs)
   Job *job = g_new0 (Job, 1);
 
   job->scenario = g_object_ref (self->target);
-  job->inputs = inputs != NULL ? elector_rerun_ref (inputs) : elector_simulation_copy_inputs (elector_view_get_simulation (self));
+  job->inputs =
+      inputs != NULL ? elector_rerun_ref (inputs) : elector_simulation_copy_inputs (elector_view_get_simulation (self));
   job->flags = self->flags | ELECTOR_RERUN_FOLLOW_LEADER;
   job->revision = get_revision (self);
   if ((self->flags & ELECTOR_RERUN_DROP_CONDITIONS) == 0)
-    job->report.n_unfit = (guint) MAX ((int) elector_scenario_count_own_faults (elector_rerun_get_scenario (job->inputs))
-                                           - (int) elector_scenario_count_own_faults (self->target), 0);
+    job->report.n_unfit =
+        (guint) MAX ((int) elector_scenario_count_own_faults (elector_rerun_get_scenario (job->inputs))
+                         - (int) elector_scenario_count_own_faults (self->target),
+                     0);
   elector_background_job_start (&self->job, &funcs, job, self);
 }
 
@@ -211,7 +214,8 @@ shows_example (ElectorSetupPanel *self)
   const ElectorContext *context = elector_simulation_get_context (elector_view_get_simulation (self));
 
   return elector_context_is_visit (context, ELECTOR_VISIT_FIGURE)
-         && elector_scenario_get_config (elector_snapshot_get_scenario (&context->visit->run))->protocol == self->protocol;
+         && elector_scenario_get_config (elector_snapshot_get_scenario (&context->visit->run))->protocol
+                == self->protocol;
 }
 
 /* During any other visit, the figures describe that visit and not the user's run. */
