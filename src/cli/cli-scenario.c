@@ -549,7 +549,8 @@ elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error)
   if (last != NULL)
     elector_scenario_parts_drop_point (&parts);
   scenario = elector_scenario_new (&parts);
-  comment_on_settings (self, scenario, done);
+  if (!self->is_probe)
+    comment_on_settings (self, scenario, done);
   if (g_strcmp0 (self->until, "point") == 0 && !self->wants_point)
     {
       ElectorTime time = elector_cli_find_point (scenario, "--until", error);

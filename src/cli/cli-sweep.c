@@ -3,7 +3,6 @@
 #include "cli/cli-sweep.h"
 
 #include "base/error.h"
-#include "base/spelling.h"
 #include "base/units.h"
 #include "experiments/forecast.h"
 #include "run/scenario-preset.h"
@@ -118,20 +117,6 @@ take_list (Sweep *self, char **slot, GError **error)
   return TRUE;
 }
 
-/* A later value of the swept setting would replace each value of the list, although the results bear their names. */
-static gboolean
-check_later_settings (const Sweep *self, GError **error)
-{
-  for (char **later = self->slot + 1; *later != NULL; later++)
-    {
-      g_autofree char *name = g_strndup (*later, strcspn (*later, "="));
-
-      if (elector_spelling_is_same_name (name, self->axis))
-        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("“%s” appears twice"), self->axis);
-    }
-  return TRUE;
-}
-
 static gboolean
 find_list (Sweep *self, GError **error)
 {
@@ -139,8 +124,7 @@ find_list (Sweep *self, GError **error)
       && !take_list (self, &self->options.nodes, error))
     return FALSE;
   for (char **setting = self->options.settings; setting != NULL && *setting != NULL; setting++)
-    if (is_list_of_settings (self, *setting)
-        && !(take_list (self, setting, error) && check_later_settings (self, error)))
+    if (is_list_of_settings (self, *setting) && !take_list (self, setting, error))
       return FALSE;
   return TRUE;
 }
@@ -213,17 +197,61 @@ add_setting (Sweep *self, ElectorScenario *scenario, const char *value)
 }
 
 /* value is NULL if nothing is swept. */
-static gboolean
-add_value (Sweep *self, const char *value, GError **error)
+static ElectorRun *
+make_run (Sweep *self, const char *value, GError **error)
 {
   g_autofree char *text = value != NULL && self->slot != &self->options.nodes
                               ? g_strconcat (self->axis, "=", value, NULL)
                               : g_strdup (value);
-  g_autoptr (ElectorRun) run = NULL;
 
   if (value != NULL)
     *self->slot = text;
-  run = elector_cli_scenario_make_run (&self->options, error);
+  return elector_cli_scenario_make_run (&self->options, error);
+}
+
+/* Whether all values of the list give the same run. */
+static gboolean
+are_values_alike (Sweep *self)
+{
+  g_autoptr (ElectorRun) first = NULL;
+  gboolean are_alike = FALSE;
+
+  self->options.is_probe = TRUE;
+  first = make_run (self, self->values[0], NULL);
+  are_alike = first != NULL;
+  for (guint i = 1; are_alike && self->values[i] != NULL; i++)
+    {
+      g_autoptr (ElectorRun) run = make_run (self, self->values[i], NULL);
+
+      are_alike = run != NULL
+                  && elector_scenario_plays_run_of (elector_run_get_scenario (run), elector_run_get_scenario (first));
+    }
+  self->options.is_probe = FALSE;
+  return are_alike;
+}
+
+/* A later value of the swept setting would replace each value of the list, although the results bear their names. A
+ * setting has several names, so this compares the runs with the later settings and without them. */
+static gboolean
+check_later_settings (Sweep *self, GError **error)
+{
+  gboolean is_replaced = FALSE;
+  char *later = NULL;
+
+  if (self->values == NULL || self->slot == &self->options.nodes || self->slot[1] == NULL || !are_values_alike (self))
+    return TRUE;
+  later = g_steal_pointer (&self->slot[1]);
+  is_replaced = !are_values_alike (self);
+  self->slot[1] = later;
+  return !is_replaced
+         || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("a later --set replaces the values of “%s”"), self->axis);
+}
+
+static gboolean
+add_value (Sweep *self, const char *value, GError **error)
+{
+  g_autoptr (ElectorRun) run = make_run (self, value, error);
+
   if (run == NULL)
     return FALSE;
   if (elector_run_get_last (run) != NULL)
@@ -273,6 +301,8 @@ elector_cli_make_sweep (const ElectorCliScenario *options, char **algorithms, co
   for (guint i = 0; i < MAX (g_strv_length (algorithms), 1); i++)
     {
       self.options.algorithm = algorithms[i];
+      if (!check_later_settings (&self, error))
+        return NULL;
       for (guint k = 0; k < (self.values != NULL ? g_strv_length (self.values) : 1); k++)
         if (!add_value (&self, self.values != NULL ? g_strstrip (self.values[k]) : NULL, error))
           return NULL;

@@ -52,6 +52,7 @@ typedef struct
   gboolean keeps_operand; /* The command decides itself whether rest names an algorithm. */
   gboolean wants_point; /* The command looks for the point itself, so the scenario gets no end of ours. */
   gboolean shows_settings; /* The command prints elector_cli_describe_settings() itself. */
+  gboolean is_probe;       /* The run will not be played, so its settings get no comment. */
   gboolean prefers_preset; /* An algorithm with the name of a product means its preset. */
 } ElectorCliScenario;
 

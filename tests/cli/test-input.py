@@ -238,9 +238,13 @@ class Conventions(FileCase):
             self.assert_warning(line, warning)
 
     def test_value_after_a_sweep(self):
-        status, _, errors = call('experiment', 'raft', '--set=heartbeat=50ms,80ms', '--set=heartbeat=60ms', '--runs=1')
-        self.assertEqual(status, 2)
-        self.assertIn('“heartbeat” appears twice', errors.decode())
+        etcd = '--preset=etcd --measure=elections --set=election-timeout=1000,2000'
+        for line, is_replaced in (('raft --set=heartbeat=50ms,80ms --set=heartbeat=60ms', True),
+                                  (f'{etcd} --set=ETCD_ELECTION_TIMEOUT=3000', True),
+                                  (f'{etcd} --set=heartbeat-interval=50', False),
+                                  ('raft --set=heartbeat=50ms,0.05s --set=loss=1%', False)):
+            status, _, errors = call('experiment', *line.split(), '--runs=1')
+            self.assertEqual((status, b'a later --set' in errors), (2 * is_replaced, is_replaced), line)
 
     def test_comma_before_three_digits(self):
         for values, is_unclear in ('12,500', True), ('9000,12,250', True), ('2000,5000', False), ('900ms,800ms', False):
