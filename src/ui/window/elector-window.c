@@ -39,13 +39,16 @@
 #include <glib/gi18n.h>
 #include <math.h>
 
-/* Below these widths of the header bar its first buttons are icons, and Undo is only in the menu; and what is in its
- * middle stands where it can. */
+/* Below these widths of the header bar its first buttons are icons, and Undo is only in the menu; and the run's name
+ * stands in its middle. */
 #define TINY_WIDTH 620
-#define NARROW_WIDTH 860
+#define NARROW_WIDTH 1000
 
 /* From this width on, the Logs tab has room beside the others where they are. */
 #define ROOMY_WIDTH 1180
+
+/* The room that the run's name takes from the tabs, in characters. */
+#define NAME_CHARS 18
 
 /* The levels of the fold that begin there. */
 #define NARROW 1
@@ -368,13 +371,31 @@ describe_back (const char *page)
                                              : _("Back to My Run");
 }
 
-/* The name of the visit or the document is beside the buttons, or in a narrow window below the name of the page. On
- * another page, it would read as the title of that page. */
+/* The run's name, which may be NULL, must be legible at any width. It stands beside the buttons, and pushes the tabs
+ * aside if necessary. In a narrow window, the tabs become a menu with the name below its label. */
+static void
+arrange_header (ElectorWindow *self, const char *name, gboolean has_back)
+{
+  guint level = elector_fold_get_level (self->header_fold);
+  gboolean is_below = name != NULL && level < WIDE;
+
+  elector_label_tell (self->file_label, is_below ? NULL : name);
+  elector_label_tell (self->file_subtitle, is_below ? name : NULL);
+  gtk_label_set_width_chars (self->file_label, level == WIDE ? NAME_CHARS : NAME_CHARS / 2);
+  for (GtkWidget *tabs = self->switcher; ADW_IS_VIEW_SWITCHER (tabs); tabs = gtk_widget_get_next_sibling (tabs))
+    gtk_widget_set_visible (tabs, name == NULL || level != NARROW);
+  gtk_widget_set_visible (GTK_WIDGET (self->scenario_button), !has_back || level >= NARROW);
+  if (level < (has_back ? ROOMY : NARROW))
+    gtk_menu_button_set_icon_name (self->scenario_button, "document-open-symbolic");
+  else if (gtk_menu_button_get_label (self->scenario_button) == NULL)
+    gtk_menu_button_set_label (self->scenario_button, _("Scenarios"));
+}
+
+/* Names the visit or the document. On another page than Simulate, the name would read as the title of that page. */
 void
 elector_window_update_titles (ElectorWindow *self)
 {
   ElectorScenario *scenario = elector_simulation_get_scenario (self->simulation);
-  gboolean narrow = elector_fold_get_level (self->header_fold) < NARROW;
   gboolean is_shown = elector_window_get_page (self) == GTK_WIDGET (self->simulate) && self->files.document != NULL;
   const ElectorVisit *visit = is_shown ? elector_simulation_get_context (self->simulation)->visit : NULL;
   const char *back = describe_back (visit != NULL ? visit->page : NULL);
@@ -386,8 +407,7 @@ elector_window_update_titles (ElectorWindow *self)
                                                                       : _("Example"));
   else if (is_shown)
     title = elector_files_format_title (&self->files);
-  elector_label_tell (self->file_label, narrow ? NULL : title);
-  elector_label_tell (self->file_subtitle, narrow ? title : NULL);
+  arrange_header (self, title, visit != NULL);
   elector_css_class_set (self->file_label, "dim-label", visit == NULL);
 
   /* The label may be ellipsized. */
@@ -396,7 +416,6 @@ elector_window_update_titles (ElectorWindow *self)
 
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "win.back", visit != NULL);
   gtk_widget_set_visible (self->back, visit != NULL);
-  gtk_widget_set_visible (GTK_WIDGET (self->scenario_button), visit == NULL || !narrow); /* Only one of them fits. */
   gtk_widget_set_tooltip_text (self->back, back);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->back), GTK_ACCESSIBLE_PROPERTY_LABEL, back, -1);
 }
@@ -466,17 +485,13 @@ level_cb (ElectorWindow *self)
 {
   guint level = elector_fold_get_level (self->header_fold);
 
-  if (level < NARROW)
-    gtk_menu_button_set_icon_name (self->scenario_button, "document-open-symbolic");
-  else
-    gtk_menu_button_set_label (self->scenario_button, _("Scenarios"));
   elector_branch_button_set_compact (ELECTOR_BRANCH_BUTTON (self->branch_button), level < ROOMY);
-  balance_tabs (self);
-  adw_header_bar_set_centering_policy (self->header, level < WIDE ? ADW_CENTERING_POLICY_LOOSE
-                                                                  : ADW_CENTERING_POLICY_STRICT);
+  adw_header_bar_set_centering_policy (self->header, level < ROOMY ? ADW_CENTERING_POLICY_LOOSE
+                                                                   : ADW_CENTERING_POLICY_STRICT);
   gtk_widget_set_visible (self->back_label, level >= NARROW);
   gtk_widget_set_visible (self->history, level >= NARROW);
   elector_window_update_titles (self);
+  balance_tabs (self);
 }
 
 /* Moves place above each widget with the style class "keep-clear" that it overlaps. Returns whether it has moved. */
@@ -531,7 +546,7 @@ elector_window_offer (ElectorWindow *self, const char *text, const char *label, 
     return;
   toast = elector_toast_new (text);
   adw_toast_set_button_label (toast, label);
-  adw_toast_set_action_name (toast, action);
+  adw_toast_set_detailed_action_name (toast, action);
   g_object_set_data_full (G_OBJECT (toast), "context", g_object_ref (elector_simulation_get_context (self->simulation)),
                           g_object_unref);
   g_set_weak_pointer (&self->offer_toast, toast);

@@ -270,6 +270,11 @@ back_action (GtkWidget *widget, const char *name, GVariant *parameter)
       elector_window_focus_page (self);
     }
   keep_focus (self);
+  if (page != NULL
+      && (elector_document_get_modified (self->files.document)
+          || elector_document_get_file (self->files.document) != NULL))
+    elector_window_offer (self, _ ("Your run is back on the Simulate page"), _ ("Show My Run"),
+                          "win.show-page::simulate");
   elector_speech_say (self, page != NULL ? gtk_label_get_text (self->page_label) : _ ("You are back in your run."));
 }
 
