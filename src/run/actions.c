@@ -148,10 +148,8 @@ match_leaders (Replay *self, const ElectorAction *action)
   return TRUE;
 }
 
-/* Gives a fault the nodes of the new run. Returns FALSE if one of them is gone. In a partition, added nodes join the
- * largest group. groups has room for all nodes. */
-static gboolean
-permute (const Replay *self, const ElectorNodeId *map, ElectorFault *fault, guint16 *groups)
+gboolean
+elector_fault_map_nodes (ElectorFault *fault, const ElectorNodeId *map, guint n_before, guint n_after, guint16 *groups)
 {
   gboolean fits = (fault->node == ELECTOR_NO_NODE || map[fault->node] != ELECTOR_NO_NODE)
                   && (fault->peer == ELECTOR_NO_NODE || map[fault->peer] != ELECTOR_NO_NODE);
@@ -163,18 +161,18 @@ permute (const Replay *self, const ElectorNodeId *map, ElectorFault *fault, guin
   fault->peer = map[fault->peer];
   if (fault->groups == NULL)
     return fits;
-  for (guint i = 0; i < self->before->n_nodes && !fault->isolates; i++)
+  for (guint i = 0; i < n_before && !fault->isolates; i++)
     if (++sizes[fault->groups[i]] > sizes[largest])
       largest = fault->groups[i];
-  for (guint i = 0; i < self->world->config.n_nodes; i++)
+  for (guint i = 0; i < n_after; i++)
     moved[i] = largest;
-  for (guint i = 0; i < self->before->n_nodes; i++)
+  for (guint i = 0; i < n_before; i++)
     if (map[i + 1] != ELECTOR_NO_NODE)
       moved[map[i + 1] - 1] = fault->groups[i];
   if (fault->isolates)
     memcpy (groups, moved, sizeof moved);
   else
-    elector_groups_number (moved, self->world->config.n_nodes, groups);
+    elector_groups_number (moved, n_after, groups);
   fault->groups = groups;
   return fits;
 }
@@ -211,7 +209,8 @@ elector_actions_repeat (GArray *actions, const ElectorConfig *before, ElectorSce
           gboolean follows = follows_leader && !is_for_site (&self, i);
 
           has_missed = follows && !match_leaders (&self, action);
-          fits = permute (&self, follows ? self.map : same, &repeated[i], groups);
+          fits = elector_fault_map_nodes (&repeated[i], follows ? self.map : same, before->n_nodes, config->n_nodes,
+                                          groups);
         }
       delay = self.world->time - action->fault.time;
       if (fits && elector_run_intervene (run, &repeated[i]))

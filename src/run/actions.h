@@ -26,6 +26,12 @@ typedef struct
 ElectorRun *elector_actions_repeat (GArray *actions, const ElectorConfig *before, ElectorScenario *scenario,
                                     gboolean follows_leader, const char **notice, GCancellable *cancellable);
 
+/* Replaces each node i of a fault by map[i], in a cluster that goes from n_before to n_after nodes. Returns FALSE if
+ * its node or peer maps to none. In a partition, added nodes join the largest group. groups has room for
+ * ELECTOR_MAX_NODES, and becomes the fault's. */
+gboolean elector_fault_map_nodes (ElectorFault *fault, const ElectorNodeId *map, guint n_before, guint n_after,
+                                  guint16 *groups);
+
 /* Whether a fault sets the delay, loss or duplication of messages, or stalls. */
 gboolean elector_fault_sets_conditions (const ElectorFault *fault);
 

@@ -31,6 +31,7 @@ struct _ElectorBranches
   GQueue redo;
   GObject *context;     /* or NULL */
   guint revision;       /* counts the emissions of "changed" */
+  guint n_steps;        /* counts the steps that were made, undone and redone */
   guint n_groups;       /* that have begun and not ended */
   gboolean starts_step; /* The next change in the group begins a step of Undo. */
   ElectorRun *pinned;   /* keeps its trace beyond the memory limit; or NULL */
@@ -241,6 +242,7 @@ push_state (ElectorBranches *self, GQueue *queue)
 
   elector_snapshot_take (&state->run, self);
   g_set_object (&state->context, self->context);
+  self->n_steps++;
   g_queue_push_head (queue, state);
 }
 
@@ -557,6 +559,13 @@ guint
 elector_branches_get_revision (ElectorBranches *self)
 {
   return self->revision;
+}
+
+/* Returns a number that grows whenever Undo comes to mean another step. */
+guint
+elector_branches_count_steps (ElectorBranches *self)
+{
+  return self->n_steps;
 }
 
 /* Returns the object that each step of Undo keeps beside the branches, or NULL. Borrowed. */

@@ -43,6 +43,7 @@ ElectorBranch *elector_branches_get_current (ElectorBranches *self);
 ElectorBranch *elector_branches_find (ElectorBranches *self, const char *name);
 gboolean elector_branches_have_work (ElectorBranches *self);
 guint elector_branches_get_revision (ElectorBranches *self);
+guint elector_branches_count_steps (ElectorBranches *self);
 gpointer elector_branches_get_context (ElectorBranches *self);
 
 void elector_branches_set_context (ElectorBranches *self, gpointer context, gboolean is_change);

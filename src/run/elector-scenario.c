@@ -11,6 +11,7 @@
 #include "core/sites.h"
 #include "core/stores.h"
 #include "outlook/outlook.h"
+#include "run/actions.h"
 #include "run/scenario-names.h"
 #include "run/scenario-preset.h"
 #include "script/description.h"
@@ -328,6 +329,25 @@ elector_scenario_parts_set_n_nodes (ElectorScenarioParts *self, guint n_nodes, G
   return replace_nodes (self, &config, error);
 }
 
+/* Like carry_fault_over(), but a partition outlasts the loss of nodes as long as it still divides the others. */
+static gboolean
+resize_fault (const ElectorScenarioParts *self, const ElectorConfig *config, ElectorFault *fault)
+{
+  ElectorNodeId map[ELECTOR_MAX_NODES + 1] = { 0 };
+  guint16 groups[ELECTOR_MAX_NODES];
+  gboolean divides = FALSE;
+
+  if (fault->groups == NULL || fault->roles != 0)
+    return carry_fault_over (self, config, fault, NULL);
+  for (guint node = 1; node <= self->config.n_nodes; node++)
+    map[node] = elector_config_find_id (config, elector_config_get_id (&self->config, node));
+  elector_fault_map_nodes (fault, map, self->config.n_nodes, config->n_nodes, groups);
+  fault->groups = elector_intern (groups, config->n_nodes * sizeof *groups);
+  for (guint i = 1; i < config->n_nodes; i++)
+    divides |= groups[i] != groups[0];
+  return divides;
+}
+
 /* Adds or removes nodes at the end of the ring, and never fails. A fault whose node is gone is left out. The schedule
  * of a counterexample fits no other size, so all its faults go. An n_nodes of 0 changes nothing. */
 void
@@ -350,7 +370,7 @@ elector_scenario_parts_resize (ElectorScenarioParts *self, guint n_nodes)
       && move_faults (self, &config, (ElectorNodeId) MIN (self->leader, n_nodes)))
     self->config = config;
   for (guint i = self->faults->len; i > 0; i--)
-    if (!carry_fault_over (self, &config, &g_array_index (self->faults, ElectorFault, i - 1), NULL))
+    if (!resize_fault (self, &config, &g_array_index (self->faults, ElectorFault, i - 1)))
       g_array_remove_index (self->faults, i - 1);
   if (self->leader != ELECTOR_NO_NODE)
     self->leader = elector_config_find_id (&config, elector_config_get_id (&self->config, self->leader));

@@ -250,6 +250,34 @@ elector_editor_open_file (ElectorEditor *self, GFile *file, GError **error)
   return open_draft (self, draft, NULL, error);
 }
 
+/* A restored run carries its program as text. If a draft has that name and text, the editor shows the draft, so that
+ * the next edit does not begin a second one. */
+void
+elector_editor_reconnect (ElectorEditor *self)
+{
+  g_autoptr (GArray) entries = NULL;
+  g_autofree char *title = NULL;
+
+  if (self->draft != NULL || self->running->source == NULL || elector_script_is_shipped (self->running->script))
+    return;
+  entries = elector_editor_list_drafts (self);
+  title = elector_draft_format_title (elector_script_get_file_name (self->running->script));
+  for (guint i = 0; i < entries->len && self->draft == NULL; i++)
+    {
+      const ElectorDraftEntry *entry = &g_array_index (entries, ElectorDraftEntry, i);
+      ElectorDraft *draft = g_str_equal (entry->title, title) ? ensure_draft (self, entry->key, NULL) : NULL;
+
+      if (draft != NULL && !elector_draft_check_consent (draft, NULL))
+        g_ptr_array_remove (self->drafts, draft);
+      else if (draft != NULL && g_str_equal (elector_draft_get_text (draft), self->running->source))
+        {
+          elector_simulation_begin_step (self->simulation, FALSE);
+          elector_editor_show_draft (self, draft);
+          elector_simulation_end_step (self->simulation);
+        }
+    }
+}
+
 /* Opens a new draft. It gets a numbered name if name is taken. */
 void
 elector_editor_open_new (ElectorEditor *self, const char *name, const char *text)
@@ -455,28 +483,38 @@ elector_editor_remove (ElectorEditor *self, const char *key, GError **error)
 
   if (draft == NULL || !elector_draft_remove (draft, error))
     return NULL;
-  g_set_object (&self->removed, draft);
   origin = elector_draft_get_origin (draft, &rules);
   if (is_current && origin != NULL)
     elector_editor_return_to (self, origin, rules);
   else if (is_current)
     elector_editor_choose (self, elector_registry_get_protocol (0));
   self->removed_revision = is_current ? get_revision (self) : 0;
+  g_ptr_array_add (self->removed, g_object_ref (draft));
   g_ptr_array_remove (self->drafts, draft);
   g_signal_emit_by_name (self, "changed");
   return elector_draft_format_title (elector_draft_get_name (draft));
 }
 
+/* Puts a draft back on the list if it was removed. Returns FALSE if it could not be stored. */
+gboolean
+elector_editor_restore_draft (ElectorEditor *self, gpointer draft, GError **error)
+{
+  guint index = 0;
+
+  if (!g_ptr_array_find (self->removed, draft, &index))
+    return TRUE;
+  g_ptr_array_add (self->drafts, g_ptr_array_steal_index (self->removed, index));
+  return elector_draft_restore (draft, error);
+}
+
 gboolean
 elector_editor_undo_remove (ElectorEditor *self, GError **error)
 {
-  ElectorDraft *draft = g_steal_pointer (&self->removed);
   gboolean is_stored;
 
-  if (draft == NULL)
+  if (self->removed->len == 0)
     return TRUE;
-  g_ptr_array_add (self->drafts, draft);
-  is_stored = elector_draft_restore (draft, error);
+  is_stored = elector_editor_restore_draft (self, self->removed->pdata[self->removed->len - 1], error);
   if (self->removed_revision != 0 && self->removed_revision == get_revision (self))
     elector_player_undo (ELECTOR_PLAYER (self->simulation));
   else

@@ -43,7 +43,7 @@ struct _ElectorEditor
   /* What can be undone. */
   ElectorDraft *reverted;
   char *reverted_text;
-  ElectorDraft *removed;
+  GPtrArray *removed;     /* of ElectorDraft, the newest last */
   guint removed_revision; /* of the branches, if the removal has replaced the run; otherwise 0 */
 };
 
@@ -58,6 +58,7 @@ ElectorScenario *elector_editor_make_start (ElectorEditor *self, const ElectorPr
                                             ElectorContext *context);
 void elector_editor_start (ElectorEditor *self, const ElectorProtocol *protocol, ElectorContext *context);
 void elector_editor_leave_draft (ElectorEditor *self);
+gboolean elector_editor_restore_draft (ElectorEditor *self, gpointer draft, GError **error);
 void elector_editor_load (ElectorEditor *self);
 void elector_editor_return_to (ElectorEditor *self, const ElectorProtocol *protocol, guint32 rules);
 ElectorDraft *elector_editor_begin_draft (ElectorEditor *self);

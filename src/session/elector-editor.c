@@ -71,7 +71,9 @@ note_running (ElectorEditor *self)
 static gboolean
 is_opening (ElectorEditor *self)
 {
-  return elector_simulation_get_context (self->simulation)->awaits_draft
+  const ElectorContext *context = elector_simulation_get_context (self->simulation);
+
+  return context->awaits_draft && !context->has_settings
          && !elector_branches_have_work (elector_simulation_get_branches (self->simulation));
 }
 
@@ -413,15 +415,19 @@ find_wanted_draft (ElectorEditor *self)
   return version != NULL && g_ptr_array_find (self->drafts, version->draft, NULL) ? version->draft : NULL;
 }
 
+/* If Undo or Back returns to a run whose draft was removed, the draft comes back too. */
 static void
 follow_context (ElectorEditor *self)
 {
   ElectorContext *context = elector_simulation_get_context (self->simulation);
   gboolean is_other = !elector_context_is_same_run (context, self->context)
                       || get_config (self)->protocol != self->running || get_config (self)->rules != self->rules;
+  g_autoptr (GError) error = NULL;
   ElectorDraft *draft = NULL;
 
   g_set_object (&self->context, context);
+  if (!elector_editor_restore_draft (self, context->draft, &error))
+    g_signal_emit_by_name (self, "failed", error->message);
   note_running (self);
   draft = find_wanted_draft (self);
   if (self->is_applying || (!is_other && draft == self->draft))
@@ -589,7 +595,7 @@ elector_editor_finalize (GObject *object)
   g_clear_pointer (&self->left, elector_rerun_unref);
   g_clear_object (&self->context);
   g_clear_object (&self->reverted);
-  g_clear_object (&self->removed);
+  g_ptr_array_unref (self->removed);
   g_hash_table_unref (self->versions);
   g_ptr_array_unref (self->drafts);
   g_object_unref (self->simulation);
@@ -625,6 +631,7 @@ elector_editor_init (ElectorEditor *self)
     }
   self->shipped = shipped;
   self->drafts = g_ptr_array_new_with_free_func (g_object_unref);
+  self->removed = g_ptr_array_new_with_free_func (g_object_unref);
   self->versions = g_hash_table_new_full (NULL, NULL, NULL, free_version);
 }
 

@@ -59,16 +59,25 @@ get_config (ElectorBranch *branch)
 
 /* --- Change --- */
 
-/* Returns the inputs of all branches, to be replayed after a change. The title and the description in the user's own
- * file stay as they are, because Save would otherwise delete them. Only bundled scenarios have a tag. */
+/* A change leaves the title and the description in the user's own file alone, because saving would otherwise delete
+ * them. Only bundled scenarios have a tag. */
+static ElectorRerun *
+copy_inputs (ElectorBranches *branches, const ElectorContext *context)
+{
+  const ElectorDocumentState *document = context->document;
+  ElectorScenario *scenario =
+      elector_run_get_scenario (elector_branch_get_run (elector_branches_get_current (branches)));
+  gboolean was_read = document->file != NULL || document->name != NULL || document->is_recovered;
+
+  return elector_rerun_new (branches,
+                            context->visit == NULL && was_read && elector_scenario_get_tag (scenario) == NULL);
+}
+
+/* Returns the inputs of all branches, to be replayed after a change. */
 ElectorRerun *
 elector_simulation_copy_inputs (ElectorSimulation *self)
 {
-  const ElectorContext *context = elector_simulation_get_context (self);
-
-  return elector_rerun_new (self->branches,
-                            context->visit == NULL && context->document->file != NULL
-                                && elector_scenario_get_tag (elector_run_get_scenario (self->run)) == NULL);
+  return copy_inputs (self->branches, elector_simulation_get_context (self));
 }
 
 /* Shows a replay of the run with other settings or other code. The document or the visit stays, and playback goes on.
@@ -127,6 +136,7 @@ elector_simulation_visit (ElectorSimulation *self, ElectorVisit *visit, ElectorR
   g_autoptr (ElectorBranches) branches = elector_branches_new_at (run, time);
   g_autoptr (ElectorContext) context = NULL;
   const ElectorVisit *before = elector_simulation_get_context (self)->visit;
+  GObject *draft = elector_simulation_get_context (self)->draft;
 
   visit->was_playing = before != NULL ? before->was_playing : self->playing;
   elector_simulation_set_playing (self, FALSE);
@@ -139,7 +149,7 @@ elector_simulation_visit (ElectorSimulation *self, ElectorVisit *visit, ElectorR
     visit->page = before->page;
   context = elector_context_new_for_visit (visit);
   if (visit->shares_code)
-    g_set_object (&context->draft, elector_simulation_get_context (self)->draft);
+    g_set_object (&context->draft, draft != NULL ? draft : visit->context->draft);
   elector_branches_pin (self->branches, elector_branch_get_run (visit->run.current));
   replace (self, branches, context);
 }
@@ -173,8 +183,14 @@ elector_simulation_go_back (ElectorSimulation *self)
   branches = elector_branches_new_from_snapshot (&left->visit->run);
   context = elector_context_copy (left->visit->context);
   g_set_object (&context->solution, left->solution); /* The user may have left the assignment. */
-  if (left->visit->shares_code && left->draft != NULL)
-    g_set_object (&context->draft, left->draft);
+  if (left->visit->shares_code && g_set_object (&context->draft, left->draft) && left->draft == NULL)
+    {
+      /* The user has reverted the code, so no draft is left for the editor to replay. */
+      g_autoptr (ElectorRerun) inputs = copy_inputs (branches, context);
+
+      g_object_unref (branches);
+      branches = elector_rerun_make_branches (inputs, self->state.config->protocol, self->state.config->rules);
+    }
   elector_simulation_open (self, branches, context);
   elector_simulation_set_playing (self, left->visit->was_playing);
 }

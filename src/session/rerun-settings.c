@@ -165,7 +165,9 @@ replay_branch (Replay *self, guint number)
 
       if (action->done == NULL)
         {
-          self->is_unfit[g_array_index (indices, guint, i)] = action->fault.kind != ELECTOR_FAULT_NONE;
+          /* Until the run has forked, the user does not see the branches that Undo and Reset have left. */
+          if (self->inputs->forked || number == self->inputs->current)
+            self->is_unfit[g_array_index (indices, guint, i)] = action->fault.kind != ELECTOR_FAULT_NONE;
           continue;
         }
       last = share (self, g_array_index (indices, guint, i), before, action->done);

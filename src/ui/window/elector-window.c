@@ -547,8 +547,7 @@ elector_window_offer (ElectorWindow *self, const char *text, const char *label, 
   toast = elector_toast_new (text);
   adw_toast_set_button_label (toast, label);
   adw_toast_set_detailed_action_name (toast, action);
-  g_object_set_data_full (G_OBJECT (toast), "context", g_object_ref (elector_simulation_get_context (self->simulation)),
-                          g_object_unref);
+  self->offer_step = elector_branches_count_steps (elector_simulation_get_branches (self->simulation));
   g_set_weak_pointer (&self->offer_toast, toast);
   elector_speech_say (self, text);
   adw_toast_overlay_add_toast (self->toasts, toast);
@@ -634,10 +633,7 @@ document_cb (ElectorWindow *self)
   g_autofree char *full = title != NULL ? g_strdup_printf (_("%s — %s"), title, "Elector") : g_strdup ("Elector");
 
   gtk_window_set_title (GTK_WINDOW (self), full);
-  /* An offer is about the document or the visit in which it was made. */
-  if (self->offer_toast != NULL
-      && !elector_context_is_same_run (g_object_get_data (G_OBJECT (self->offer_toast), "context"),
-                                       elector_simulation_get_context (self->simulation)))
+  if (self->offer_step != elector_branches_count_steps (elector_simulation_get_branches (self->simulation)))
     elector_window_dismiss_offer (self);
   elector_window_update_titles (self);
 }

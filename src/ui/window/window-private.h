@@ -24,6 +24,7 @@ struct _ElectorWindow
   ElectorHall hall;
 
   AdwToast *offer_toast;     /* weak */
+  guint offer_step;          /* the step of Undo that the toast is about; the next step dismisses it */
   gboolean was_click;        /* the last input that a widget got was a click or a touch, not a key */
   gboolean is_focus_clicked; /* no key has moved the focus since the last click */
   gboolean was_f8;           /* the last key was the one that focuses the handle of a paned */

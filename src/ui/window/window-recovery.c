@@ -54,6 +54,7 @@ resume (ElectorFiles *self, ElectorBranches *branches, const ElectorRecentRun *r
   g_autoptr (ElectorDocument) document = g_object_ref (self->document);
 
   elector_window_resume_run (self->window, branches, NULL, recent);
+  elector_editor_reconnect (elector_window_get_editor (self->window));
   elector_files_tell_notice (self, branches);
   elector_document_flush (document);
 }

@@ -298,6 +298,9 @@ test_typing_history (gpointer unused, gconstpointer data)
   g_assert_false (gtk_widget_get_visible (trial));
   act ("win.undo-run", NULL);
   g_assert_true (gtk_widget_get_visible (trial) && g_str_has_prefix (get_title (), "Run without line "));
+  resize (2);
+  elector_view_update (trial);
+  g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (trial, "sentence")));
   act ("win.start-lesson", "raft-election");
   act ("win.back", NULL);
   act ("win.focus-code", NULL);
@@ -325,6 +328,17 @@ test_edit_in_failure (gpointer unused, gconstpointer data)
   g_assert_true (is_down (1) && run_has ("# later"));
   act ("win.redo-run", NULL);
   g_assert_true (has_back ());
+}
+
+static void
+test_revert_in_failure (gpointer unused, gconstpointer data)
+{
+  start_talk ();
+  elector_window_visit (window, elector_visit_new (ELECTOR_VISIT_FAILURE, NULL),
+                        elector_run_new (elector_simulation_get_scenario (simulation)));
+  act ("win.revert-algorithm", NULL);
+  act ("win.back", NULL);
+  g_assert_true (is_down (1) && !run_has ("# mine") && !find_code ("# mine"));
 }
 
 static void
@@ -407,6 +421,9 @@ test_assignment_draft (gpointer unused, gconstpointer data)
   act ("win.undo-run", NULL);
   act ("win.undo-run", NULL);
   g_assert_true (find_code ("# solution") && has_assignment ());
+  act ("win.remove-draft", "chang-roberts-assignment.py");
+  act ("win.undo-run", NULL);
+  g_assert_true (find_code ("# solution") && has_assignment ());
 }
 
 static void
@@ -455,6 +472,8 @@ test_open_recent (gpointer unused, gconstpointer data)
   target = g_menu_model_get_item_attribute_value (section, 0, G_MENU_ATTRIBUTE_TARGET, NULL);
   gtk_widget_activate_action_variant (code, "win.open-unsaved", target);
   g_assert_true (is_down (1) && run_has ("recover 5") && run_has ("# mine"));
+  g_assert_cmpstr (elector_window_get_draft_name (window), ==, "my-bully.py");
+  settle ();
 }
 
 /* --- Changes --- */
@@ -471,6 +490,21 @@ test_name (gpointer unused, gconstpointer data)
   g_assert_cmpstr (get_title (), ==, "talk.elector");
   act ("win.undo-run", NULL);
   g_assert_cmpstr (get_title (), ==, "• talk.elector");
+}
+
+static void
+test_own_texts (gpointer unused, gconstpointer data)
+{
+  g_autoptr (GFile) file = g_file_new_build_filename (folder, "own.elector", NULL);
+
+  g_assert_true (g_file_set_contents (
+      g_file_peek_path (file),
+      "[elector]\nversion=1\ntitle=Mine\ndescription=Notes\n[faults]\n1=1s partition 1,2,3|4,5\n", -1, NULL));
+  elector_window_open (window, &file, 1);
+  resize (6);
+  g_assert_true (run_has ("title=Mine\n") && run_has ("description=Notes\n") && run_has ("partition 1,2,3,6|4,5\n"));
+  resize (4);
+  g_assert_true (run_has ("partition 1,2,3|4\n"));
 }
 
 static void
@@ -511,6 +545,7 @@ main (int argc, char **argv)
     { "/visit/back", test_back },
     { "/visit/typing-history", test_typing_history },
     { "/visit/edit-in-failure", test_edit_in_failure },
+    { "/visit/revert-in-failure", test_revert_in_failure },
     { "/visit/lesson-setup", test_lesson_setup },
     { "/visit/challenge-setup", test_challenge_setup },
     { "/visit/late-job", test_late_job },
@@ -520,6 +555,7 @@ main (int argc, char **argv)
     { "/open/recent", test_open_recent },
     { "/change/overtaken", test_overtaken },
     { "/change/name", test_name },
+    { "/change/own-scenario", test_own_texts },
     { "/change/branches", test_branches },
     { "/change/syntax-error", test_syntax_error },
   };

@@ -40,11 +40,12 @@ struct _ElectorTrialView
 {
   ElectorView parent_instance;
 
-  ElectorLineTrial *trial; /* or NULL */
-  char *original;          /* the text before the user's changes, or NULL if a line is tried */
-  AdwBin *slot;            /* where the strip is shown; a weak pointer, or NULL */
-  ElectorContext *context; /* the simulation's, when the view last followed it; or NULL */
-  GtkWidget *current;      /* the step that is marked, or NULL */
+  ElectorLineTrial *trial;    /* or NULL */
+  char *original;             /* the text before the user's changes, or NULL if a line is tried */
+  AdwBin *slot;               /* where the strip is shown; a weak pointer, or NULL */
+  ElectorContext *context;    /* the simulation's, when the view last followed it; or NULL */
+  GtkWidget *current;         /* the step that is marked, or NULL */
+  ElectorScenario *described; /* for which the card was last updated, or NULL */
   guint scroll_idle;
 
   /* Template children */
@@ -78,6 +79,14 @@ is_on_stage (ElectorTrialView *self)
          && get_protocol (elector_simulation_get_scenario (simulation)) == get_protocol (self->trial->scenario);
 }
 
+/* Whether the user has changed the settings of the trial's run, so that its sentences and steps no longer apply. */
+static gboolean
+is_changed (ElectorTrialView *self)
+{
+  return is_on_stage (self)
+         && elector_simulation_get_scenario (elector_view_get_simulation (self)) != self->trial->scenario;
+}
+
 static void
 update_buttons (ElectorTrialView *self)
 {
@@ -91,7 +100,8 @@ update_buttons (ElectorTrialView *self)
     gtk_button_set_label (GTK_BUTTON (self->show),
                           self->trial->result < ELECTOR_LINE_RESULT_UNDECIDED ? _ ("Show It") : _ ("Run Without It"));
   gtk_widget_set_visible (self->again, on_stage);
-  gtk_widget_set_visible (GTK_WIDGET (self->overview), on_stage && self->slot != NULL && self->trial->steps->len > 0);
+  gtk_widget_set_visible (GTK_WIDGET (self->overview),
+                          on_stage && !is_changed (self) && self->slot != NULL && self->trial->steps->len > 0);
   gtk_widget_set_visible (self->close, !on_stage);
 }
 
@@ -105,6 +115,7 @@ forget (ElectorTrialView *self)
       gtk_toggle_button_set_active (self->overview, FALSE);
       elector_picture_strip_clear (self->strip);
     }
+  g_clear_object (&self->described);
   g_clear_pointer (&self->original, g_free);
   g_clear_pointer (&self->trial, elector_line_trial_free);
   g_clear_handle_id (&self->scroll_idle, g_source_remove);
@@ -186,7 +197,13 @@ elector_trial_view_update (ElectorView *view, ElectorSimulation *simulation)
   ElectorTrialView *self = ELECTOR_TRIAL_VIEW (view);
   GtkWidget *current = NULL, *row = elector_picture_strip_get_picture (self->strip, 0);
 
-  if (elector_simulation_get_playing (simulation))
+  if (is_on_stage (self) && g_set_object (&self->described, elector_simulation_get_scenario (simulation)))
+    {
+      elector_label_tell (self->sentence, is_changed (self) ? NULL : self->trial->sentence);
+      elector_label_tell (self->note, is_changed (self) ? NULL : self->trial->note);
+      update_buttons (self);
+    }
+  if (elector_simulation_get_playing (simulation) || is_changed (self))
     gtk_toggle_button_set_active (self->overview, FALSE);
   for (guint i = 0; row != NULL && is_on_stage (self); i++, row = gtk_widget_get_next_sibling (row))
     if (g_array_index (self->trial->steps, ElectorLineStep, i).time <= elector_simulation_get_time (simulation))

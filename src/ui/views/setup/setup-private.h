@@ -47,7 +47,7 @@ struct _ElectorSetupPanel
   ElectorFault network_move; /* likewise for the network; its kind is NONE without one */
   GBytes *conditions;        /* the network and the stalls that the effect was last given */
   gboolean is_updating;      /* The widgets follow the scenario. */
-  guint back_revision;       /* of the branches after a control has left the example of a figure, or 0 */
+  guint back_step;           /* the step of Undo in which a control has left the example of a figure, or 0 */
 
   /* The rows of one algorithm and preset. */
   const ElectorProtocol *protocol;

@@ -20,10 +20,10 @@ typedef struct
   ElectorRerunReport report;
 } Job;
 
-static guint
-get_revision (ElectorSetupPanel *self)
+static ElectorBranches *
+get_branches (ElectorSetupPanel *self)
 {
-  return elector_branches_get_revision (elector_simulation_get_branches (elector_view_get_simulation (self)));
+  return elector_simulation_get_branches (elector_view_get_simulation (self));
 }
 
 /* --- The job --- */
@@ -58,7 +58,7 @@ done_cb (gpointer owner, gpointer data)
   Job *job = data;
   g_autofree char *unfit = elector_rerun_format_unfit (job->report.n_unfit);
 
-  if (get_revision (self) != job->revision)
+  if (elector_branches_get_revision (get_branches (self)) != job->revision)
     {
       start_job (self, NULL);
       return;
@@ -87,7 +87,7 @@ start_job (ElectorSetupPanel *self, ElectorRerun *inputs)
   job->inputs =
       inputs != NULL ? elector_rerun_ref (inputs) : elector_simulation_copy_inputs (elector_view_get_simulation (self));
   job->flags = self->flags | ELECTOR_RERUN_FOLLOW_LEADER;
-  job->revision = get_revision (self);
+  job->revision = elector_branches_get_revision (get_branches (self));
   if ((self->flags & ELECTOR_RERUN_DROP_CONDITIONS) == 0)
     job->report.n_unfit =
         (guint) MAX ((int) elector_scenario_count_own_faults (elector_rerun_get_scenario (job->inputs))
@@ -240,14 +240,14 @@ elector_setup_leave_example (ElectorSetupPanel *self)
   if (!shows_example (self))
     return;
   elector_simulation_go_back (elector_view_get_simulation (self));
-  self->back_revision = get_revision (self);
+  self->back_step = elector_branches_count_steps (get_branches (self));
 }
 
 /* Going back and the change that caused it are one step of Undo. */
 void
 elector_setup_finish_change (ElectorSetupPanel *self)
 {
-  if (self->back_revision != 0 && get_revision (self) == self->back_revision + 1)
-    elector_branches_merge_steps (elector_simulation_get_branches (elector_view_get_simulation (self)));
-  self->back_revision = 0;
+  if (self->back_step != 0 && elector_branches_count_steps (get_branches (self)) == self->back_step + 1)
+    elector_branches_merge_steps (get_branches (self));
+  self->back_step = 0;
 }
