@@ -131,6 +131,21 @@ run_target('random-user',
   env: long_user_env,
 )
 
+test('random-work', xrun,
+  args: [
+    '-b',
+    executable('test-random-work', 'test-random-work.c', 'work-model.c', 'work-observation.c',
+      dependencies: ui_test_dep,
+    ),
+    '--tap',
+  ],
+  env: ui_test_env,
+  priority: 1,
+  protocol: 'tap',
+  suite: ['ui', 'ci'],
+  timeout: test_timeout,
+)
+
 # Words are longer in other languages.
 foreach language : ['', 'de']
   narrow_env = ui_test_env
@@ -271,6 +286,14 @@ run_target('kill-test',
   command: [xrun, '-w', '/usr/bin/python3', files('kill-test.py'), elector, elector_cli,
             files('../run/golden/bully.elector')],
   env: end_to_end_env,
+)
+
+test('kill-visits', xrun,
+  args: ['-w', '/usr/bin/python3', '-B', files('kill-visits.py'), elector],
+  env: end_to_end_env,
+  priority: 2,
+  suite: ['ui', 'release'],
+  timeout: test_timeout,
 )
 
 subdir('assignment')

@@ -22,6 +22,7 @@
 #include "ui/pages/lab/elector-question-view.h"
 #include "ui/pages/lab/elector-settings-view.h"
 #include "ui/views/setup/elector-setup-panel.h"
+#include "ui/views/code/elector-code-text.h"
 #include "ui/views/controls/elector-controls.h"
 #include "ui/pages/simulate/elector-log-row.h"
 #include "ui/pages/simulate/elector-log-view.h"
@@ -399,7 +400,7 @@ do_action (void)
     "win.toggle-play", "win.toggle-play", "win.reset",    "win.step-forward", "win.step-back",  "win.faster",
     "win.slower",      "win.undo",        "win.undo",     "win.redo",         "win.new",        "win.export",
     "win.save",        "win.copy-run",    "win.paste-run", "win.show-timeline", "win.show-inspector",
-    "win.toggle-side-panel",
+    "win.toggle-side-panel", "win.back", "win.undo-run", "win.redo-run",
   };
 
   gtk_widget_activate_action (GTK_WIDGET (window), actions[choose (G_N_ELEMENTS (actions))], NULL);
@@ -487,6 +488,25 @@ drag_slider (void)
     gtk_range_set_value (slider, choose ((guint) gtk_adjustment_get_upper (gtk_range_get_adjustment (slider)) + 1));
 }
 
+/* Nothing waits for the replay, so the next actions overtake it. test-random-work.c checks the results of edits. */
+static void
+edit_code (void)
+{
+  GtkTextView *view = pick (ELECTOR_TYPE_CODE_TEXT);
+  GtkTextIter end;
+
+  if (view == NULL || !elector_code_text_get_can_edit (ELECTOR_CODE_TEXT (view)))
+    return;
+  gtk_text_buffer_get_end_iter (gtk_text_view_get_buffer (view), &end);
+  gtk_text_buffer_insert_interactive (gtk_text_view_get_buffer (view), &end, choose (4) == 0 ? "\n(" : "\npass", -1, TRUE);
+}
+
+static void
+start_assignment (void)
+{
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.start-assignment", "s", "chang-roberts");
+}
+
 /* --- A day's work --- */
 
 static const struct
@@ -513,6 +533,8 @@ static const struct
   { "act", do_action, 12 },
   { "show a page", show_page, 4 },
   { "start a lesson", start_lesson, 1 },
+  { "start an assignment", start_assignment, 1 },
+  { "edit the code", edit_code, 2 },
   { "show a scenario", show_scenario, 3 },
   { "open a file", open_file, 2 },
   { "resize", resize, 3 },
