@@ -32,7 +32,7 @@ test('visits', xrun,
   ],
   env: ui_test_env,
   protocol: 'tap',
-  suite: ['ui', 'release', 'sanitized-ci'],
+  suite: ['ui', 'ci', 'sanitized-release'],
   timeout: test_timeout,
 )
 

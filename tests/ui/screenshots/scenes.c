@@ -380,8 +380,8 @@ show_setup (ElectorWindow *window)
 
   for (guint64 before = state->elections; state->elections == before;)
     pause_at (source, state->time + 5 * ELECTOR_MSEC);
-  elector_window_show_scenario (window, elector_simulation_get_scenario (source), state->time + 20 * ELECTOR_MSEC,
-                                FALSE);
+  elector_simulation_set_scenario (ui_fixture_get_simulation (window), elector_simulation_get_scenario (source));
+  pause_at (ui_fixture_get_simulation (window), state->time + 20 * ELECTOR_MSEC);
   open_setup (window);
 }
 
