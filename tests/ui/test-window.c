@@ -605,6 +605,44 @@ test_far_popover (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+static gboolean
+note_tooltip_cb (GtkWidget *widget, int x, int y, gboolean by_keyboard, GtkTooltip *tooltip, gpointer location)
+{
+  gtk_tooltip_set_text (tooltip, "A tooltip");
+  g_set_weak_pointer ((GtkTooltip **) location, tooltip);
+  return TRUE;
+}
+
+static gboolean
+shows_tooltip (gpointer popover)
+{
+  return awaits_tooltip (popover) && gtk_widget_get_visible (gtk_widget_get_last_child (popover));
+}
+
+/* The tooltip of a popover that leaves must end at once. Otherwise its timers would act on the next tooltip. */
+static void
+test_shown_tooltip (void)
+{
+  GtkWidget *button = gtk_menu_button_new (), *window = ui_fixture_show (button, 100, 50);
+  g_autoptr (GtkWidget) popover = g_object_ref_sink (gtk_popover_new ());
+  GtkWidget *content = g_object_new (GTK_TYPE_BUTTON, "has-tooltip", TRUE, NULL);
+  GtkTooltip *tooltip = NULL;
+
+  g_signal_connect (content, "query-tooltip", G_CALLBACK (note_tooltip_cb), &tooltip);
+  gtk_popover_set_child (GTK_POPOVER (popover), content);
+  gtk_widget_set_size_request (popover, 900, 600);
+  gtk_menu_button_set_popover (GTK_MENU_BUTTON (button), popover);
+  gtk_menu_button_popup (GTK_MENU_BUTTON (button));
+  ui_fixture_wait_until (shows_tooltip, popover);
+  g_assert_nonnull (tooltip);
+  gtk_menu_button_set_popover (GTK_MENU_BUTTON (button), NULL);
+  if (gtk_get_minor_version () < 18)
+    g_assert_null (tooltip);
+  g_clear_weak_pointer (&tooltip);
+  ui_fixture_close (GTK_WINDOW (window));
+  ui_fixture_wait_asleep ();
+}
+
 /* While nothing plays, there is no timer, and no frame callback that asks for another frame. GTK's own last
  * timers, like that of a scroll bar that fades, run out first. */
 static void
@@ -1198,6 +1236,7 @@ main (int argc, char **argv)
   g_test_add_func ("/window/close-while-saving", test_close_while_saving);
   g_test_add_func ("/window/closed-surface", test_closed_surface);
   g_test_add_func ("/window/late-tooltip", test_late_tooltip);
+  g_test_add_func ("/window/shown-tooltip", test_shown_tooltip);
   g_test_add_func ("/window/far-popover", test_far_popover);
   g_test_add_func ("/window/paused-costs-nothing", test_paused_costs_nothing);
   g_test_add_func ("/window/rewrapped-code", test_rewrapped_code);

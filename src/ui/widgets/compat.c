@@ -269,6 +269,18 @@ expander_mapped_cb (GSignalInvocationHint *hint, guint n_values, const GValue *v
   return TRUE;
 }
 
+/* Destroys the display's tooltip, which removes its timers. After a tooltip was shown, one of those timers holds a
+ * reference to it. That timer only loses its callback here, because the tooltip expects to find the timer. */
+static void
+destroy_tooltip (GdkDisplay *display)
+{
+  g_autoptr (GObject) tooltip = g_object_steal_data (G_OBJECT (display), "gdk-display-current-tooltip");
+  GSource *timer = tooltip != NULL ? g_main_context_find_source_by_user_data (NULL, tooltip) : NULL;
+
+  if (timer != NULL)
+    g_source_set_callback (timer, NULL, NULL, NULL);
+}
+
 /* GTK 4.8 leaves a surface connected to its window: if that closes while it is resized, the surface asks a window that
  * is gone for its size. It also goes on waiting to show a tooltip in a popover that has lost its surface.
  * GTK 4.18 does neither. */
@@ -281,7 +293,7 @@ unrealized_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values
     g_signal_handlers_disconnect_matched (gtk_native_get_surface (widget), G_SIGNAL_MATCH_ID | G_SIGNAL_MATCH_DATA,
                                           g_signal_lookup ("compute-size", GDK_TYPE_TOPLEVEL), 0, NULL, NULL, widget);
   else if (GTK_IS_POPOVER (widget) && GTK_IS_NATIVE (gtk_widget_get_last_child (widget))) /* the tooltip's window */
-    g_object_set_data (G_OBJECT (gtk_widget_get_display (widget)), "gdk-display-current-tooltip", NULL);
+    destroy_tooltip (gtk_widget_get_display (widget));
   return TRUE;
 }
 
