@@ -32,6 +32,7 @@ struct _ElectorSimulation
   ElectorBranches *branches;
   ElectorRun *run;   /* the current branch's, as soon as it is shown */
   GListStore *nodes; /* of ElectorNode, by id, as they are at the cursor */
+  guint n_switches;  /* the calls of elector_simulation_show() that are still announcing their run */
 
   /* What is the case at the cursor, which the current branch remembers. */
   ElectorState state;

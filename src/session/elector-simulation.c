@@ -321,6 +321,7 @@ elector_simulation_show (ElectorSimulation *self, guint position, ElectorTime ti
   ElectorScenario *scenario = elector_run_get_scenario (run);
   gboolean other_scenario = self->run == NULL || elector_run_get_scenario (self->run) != scenario;
 
+  self->n_switches++;
   g_set_object (&self->run, run);
   self->difference = ELECTOR_NEVER;
   self->verdict.before = NULL;
@@ -341,7 +342,15 @@ elector_simulation_show (ElectorSimulation *self, guint position, ElectorTime ti
   place (self, position, time);
   g_object_thaw_notify (G_OBJECT (self));
   g_signal_emit_by_name (self, "context-changed");
+  self->n_switches--;
   g_signal_emit_by_name (self, "moved");
+}
+
+/* Whether another run has just come, and some signal handlers may not know of it yet. "moved" follows. */
+gboolean
+elector_simulation_is_switching (ElectorSimulation *self)
+{
+  return self->n_switches > 0;
 }
 
 /* --- Starting anew --- */

@@ -89,6 +89,7 @@ const ElectorBeat *elector_simulation_get_beat (ElectorSimulation *self);
 guint elector_simulation_get_step (ElectorSimulation *self);
 ElectorTime elector_simulation_get_time (ElectorSimulation *self);
 gboolean elector_simulation_is_at_end (ElectorSimulation *self);
+gboolean elector_simulation_is_switching (ElectorSimulation *self);
 
 void elector_simulation_set_unseen (ElectorSimulation *self, gboolean is_unseen);
 void elector_simulation_seek (ElectorSimulation *self, guint position);

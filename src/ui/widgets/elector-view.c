@@ -31,7 +31,11 @@ elector_view_map (GtkWidget *widget)
 {
   ElectorViewPrivate *priv = elector_view_get_instance_private (ELECTOR_VIEW (widget));
 
-  elector_view_update (widget);
+  /* A new run can change the layout, and so map a view that still has its data about the previous run. */
+  if (priv->simulation != NULL && elector_simulation_is_switching (priv->simulation))
+    priv->due = TRUE;
+  else
+    elector_view_update (widget);
   GTK_WIDGET_CLASS (elector_view_parent_class)->map (widget);
   /* After the tick callbacks, one of which moves the simulation: what moves in a frame is shown in that frame. */
   priv->clock = g_object_ref (gtk_widget_get_frame_clock (widget));

@@ -11,6 +11,7 @@
 #include "ui/views/setup/elector-effect-view.h"
 #include "ui/views/setup/elector-setup-panel.h"
 #include "ui/widgets/elector-job-bar.h"
+#include "ui/widgets/helpers.h"
 #include "ui/window/window-assignment.h"
 #include "ui/window/window-editor.h"
 #include "ui/window/window-files.h"
@@ -437,6 +438,21 @@ test_assignment_nodes (gpointer unused, gconstpointer data)
   g_assert_cmpuint (state->config->n_nodes, ==, 5);
 }
 
+/* The task moves the inspector aside, and so uncovers the code before all views know of the new run. */
+static void
+test_uncovered_view (gpointer unused, gconstpointer data)
+{
+  act ("win.start-assignment", "chang-roberts");
+  act ("win.choose-algorithm", "ring");
+  g_settings_set_boolean (elector_settings_get (), "show-inspector", TRUE);
+  do_at (2, "crash 1");
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  g_assert_false (gtk_widget_get_mapped (code));
+  act ("win.start-assignment", "chang-roberts");
+  g_assert_true (gtk_widget_get_mapped (code));
+  g_settings_reset (elector_settings_get (), "show-inspector");
+}
+
 static void
 test_other_algorithm (gpointer unused, gconstpointer data)
 {
@@ -551,6 +567,7 @@ main (int argc, char **argv)
     { "/visit/late-job", test_late_job },
     { "/open/assignment-draft", test_assignment_draft },
     { "/open/assignment-nodes", test_assignment_nodes },
+    { "/open/uncovered-view", test_uncovered_view },
     { "/open/other-algorithm", test_other_algorithm },
     { "/open/recent", test_open_recent },
     { "/change/overtaken", test_overtaken },
