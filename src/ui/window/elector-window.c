@@ -50,6 +50,9 @@
 /* The room that the run's name takes from the tabs, in characters. */
 #define NAME_CHARS 18
 
+/* How long a toast with a button stays. The user has to read it, decide, and reach the button. */
+#define OFFER_SECONDS 15
+
 /* The levels of the fold that begin there. */
 #define NARROW 1
 #define WIDE 2
@@ -545,6 +548,7 @@ elector_window_offer (ElectorWindow *self, const char *text, const char *label, 
   if (self->hall.on)
     return;
   toast = elector_toast_new (text);
+  adw_toast_set_timeout (toast, OFFER_SECONDS);
   adw_toast_set_button_label (toast, label);
   adw_toast_set_detailed_action_name (toast, action);
   self->offer_step = elector_branches_count_steps (elector_simulation_get_branches (self->simulation));
