@@ -24,6 +24,7 @@ typedef struct
 void elector_snapshot_take (ElectorSnapshot *self, ElectorBranches *branches);
 void elector_snapshot_set (ElectorSnapshot *self, const ElectorSnapshot *other);
 void elector_snapshot_clear (ElectorSnapshot *self);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorSnapshot, elector_snapshot_clear)
 ElectorScenario *elector_snapshot_get_scenario (const ElectorSnapshot *self);
 gboolean elector_snapshot_equal (const ElectorSnapshot *self, const ElectorSnapshot *other);
 

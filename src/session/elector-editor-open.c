@@ -47,19 +47,21 @@ inherit_network (ElectorRun *run, ElectorChosen chosen, ElectorNetworkConfig *ne
   return chosen;
 }
 
-/* Returns the scenario in which protocol starts. context is that of the new run, and its field chosen is updated. */
+/* Returns the scenario in which protocol starts. context is that of the new run, and its field chosen is updated.
+ * During a visit, the settings come from the user's run. */
 ElectorScenario *
 elector_editor_make_start (ElectorEditor *self, const ElectorProtocol *protocol, ElectorContext *context)
 {
-  const ElectorContext *before = elector_simulation_get_context (self->simulation);
-  const ElectorConfig *old = elector_scenario_get_config (elector_simulation_get_scenario (self->simulation));
+  g_auto (ElectorSnapshot) own = { 0 };
+  const ElectorContext *before = elector_simulation_copy_own_run (self->simulation, &own);
+  const ElectorConfig *old = elector_scenario_get_config (elector_snapshot_get_scenario (&own));
   ElectorScenarioParts parts;
 
   elector_scenario_parts_init (&parts, protocol, elector_protocol_get_default_size (protocol, ELECTOR_STANDARD_NODES));
   if (context->solution == NULL)
     parts.seed = ELECTOR_OPENING_SEED;
   if (context->solution == NULL || context->document == before->document)
-    context->chosen = inherit_network (elector_simulation_get_run (self->simulation), before->chosen, &parts.network);
+    context->chosen = inherit_network (elector_branch_get_run (own.current), before->chosen, &parts.network);
   if ((context->chosen & ELECTOR_CHOSEN_NODES) != 0)
     elector_config_init (&parts.config, protocol, elector_protocol_clamp_size (protocol, old->n_nodes));
   if ((context->chosen & ELECTOR_CHOSEN_NODES) != 0 && parts.config.n_nodes == old->n_nodes)
@@ -69,34 +71,48 @@ elector_editor_make_start (ElectorEditor *self, const ElectorProtocol *protocol,
   return elector_scenario_new (&parts);
 }
 
-/* Whether the run has faults that another algorithm can repeat. A recording, a lesson and a counterexample are scripted
- * for one algorithm. */
+/* Whether the run has faults that another algorithm can repeat. A recording and a counterexample are scripted for one
+ * algorithm. */
 static gboolean
-can_repeat (ElectorSimulation *simulation)
+can_repeat (ElectorRun *run)
 {
-  ElectorRun *run = elector_simulation_get_run (simulation);
   gboolean has_faults = elector_scenario_count_own_faults (elector_run_get_scenario (run)) > 0;
 
   for (const ElectorIntervention *it = elector_run_get_last (run); it != NULL; it = it->before)
     has_faults |= apply_to_network (&it->fault, &(ElectorNetworkConfig) { 0 }) == 0;
-  return has_faults && !elector_run_is_recorded (run) && !elector_scenario_has_hold (elector_run_get_scenario (run))
-         && !elector_context_is_visit (elector_simulation_get_context (simulation), ELECTOR_VISIT_LESSON);
+  return has_faults && !elector_run_is_recorded (run) && !elector_scenario_has_hold (elector_run_get_scenario (run));
+}
+
+/* Returns the inputs for Repeat the Faults, or NULL. A lesson is scripted for one algorithm too. During the example of
+ * a figure, the user is still working on their own run. */
+static ElectorRerun *
+copy_faults (ElectorSimulation *simulation)
+{
+  const ElectorContext *context = elector_simulation_get_context (simulation);
+  g_autoptr (ElectorBranches) branches = elector_context_is_visit (context, ELECTOR_VISIT_FIGURE)
+                                             ? elector_branches_new_from_snapshot (&context->visit->run)
+                                             : g_object_ref (elector_simulation_get_branches (simulation));
+
+  if (elector_context_is_visit (context, ELECTOR_VISIT_LESSON)
+      || !can_repeat (elector_branch_get_run (elector_branches_get_current (branches))))
+    return NULL;
+  return elector_rerun_new (branches, FALSE);
 }
 
 /* Starts protocol from the beginning, in a context that no step of Undo holds yet. */
 void
 elector_editor_start (ElectorEditor *self, const ElectorProtocol *protocol, ElectorContext *context)
 {
-  guint n_nodes = elector_scenario_get_config (elector_simulation_get_scenario (self->simulation))->n_nodes;
+  g_auto (ElectorSnapshot) own = { 0 };
   g_autoptr (ElectorScenario) scenario = elector_editor_make_start (self, protocol, context);
   g_autoptr (ElectorRun) run = elector_run_new (scenario);
   g_autoptr (ElectorBranches) branches = elector_branches_new_at (run, -1);
   g_autoptr (ElectorRerun) left = NULL;
 
-  if (context->document == elector_simulation_get_context (self->simulation)->document)
+  if (context->document == elector_simulation_copy_own_run (self->simulation, &own)->document)
     left = g_steal_pointer (&self->left);
-  else if (context->solution == NULL && can_repeat (self->simulation))
-    left = elector_rerun_new (elector_simulation_get_branches (self->simulation), FALSE);
+  else if (context->solution == NULL)
+    left = copy_faults (self->simulation);
   g_clear_pointer (&self->inputs, elector_rerun_unref);
   elector_simulation_open (self->simulation, branches, context);
   self->left = g_steal_pointer (&left);
@@ -105,7 +121,9 @@ elector_editor_start (ElectorEditor *self, const ElectorProtocol *protocol, Elec
   elector_simulation_set_playing (self->simulation, TRUE);
   if (self->left != NULL)
     g_signal_emit_by_name (self, "restarted");
-  if ((context->chosen & ELECTOR_CHOSEN_NODES) != 0 && elector_scenario_get_config (scenario)->n_nodes != n_nodes)
+  if ((context->chosen & ELECTOR_CHOSEN_NODES) != 0
+      && elector_scenario_get_config (scenario)->n_nodes
+             != elector_scenario_get_config (elector_snapshot_get_scenario (&own))->n_nodes)
     g_signal_emit_by_name (self, "notice", _ ("This algorithm needs another number of nodes"));
 }
 
