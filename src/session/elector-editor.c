@@ -101,7 +101,7 @@ show_replay (ElectorEditor *self, ElectorRerun *inputs, ElectorBranches *branche
   elector_branch_set_cursor (elector_branches_get_current (branches), cursor, ELECTOR_POSITION_UNKNOWN);
   elector_simulation_change (self->simulation, branches);
   self->n_unfit = elector_rerun_count_unknown (inputs, self->running);
-  notice = elector_rerun_format_unfit (self->n_unfit);
+  notice = elector_rerun_format_unfit (self->n_unfit, 0);
   if (self->n_unfit > n_reported)
     g_signal_emit_by_name (self, "notice", notice);
 }

@@ -176,12 +176,19 @@ elector_rerun_mark_changed (ElectorRerun *self, ElectorScenarioParts *parts)
     parts->title = elector_rerun_format_changed (_ (title));
 }
 
-/* Returns the sentence for so many faults that a change has left out, or NULL for none. */
+/* Returns the sentence for the user's actions and the scenario's faults that a change has left out, or NULL for none.
+ */
 char *
-elector_rerun_format_unfit (guint n)
+elector_rerun_format_unfit (guint n_actions, guint n_planned)
 {
+  guint n = n_actions + n_planned;
+
   if (n == 0)
     return NULL;
+  if (n_planned > 0)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u fault no longer fits, and was left out",
+                                         "%u faults no longer fit, and were left out", n),
+                            n);
   return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u action no longer fits, and was left out",
                                        "%u actions no longer fit, and were left out", n),
                           n);

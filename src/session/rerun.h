@@ -28,7 +28,7 @@ void elector_rerun_unref (ElectorRerun *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorRerun, elector_rerun_unref)
 
 ElectorScenario *elector_rerun_get_scenario (ElectorRerun *self);
-char *elector_rerun_format_unfit (guint n);
+char *elector_rerun_format_unfit (guint n_actions, guint n_planned);
 
 ElectorBranches *elector_rerun_with_settings (ElectorRerun *self, ElectorScenario *settings, ElectorRerunFlags flags,
                                               ElectorRerunReport *report, GCancellable *cancellable);

@@ -195,7 +195,7 @@ option_cb (ElectorStatusView *self)
   elector_scenario_parts_copy (&parts, elector_simulation_get_scenario (simulation));
   done = elector_outlook_format_settings (outlook, &parts.config, ELECTOR_SETTINGS_DONE);
   parts.config = outlook->settings.config;
-  unfit = elector_rerun_format_unfit (elector_tools_repeat_with (simulation, &parts));
+  unfit = elector_rerun_format_unfit (elector_tools_repeat_with (simulation, &parts), 0);
   elector_simulation_set_playing (simulation, TRUE);
   gtk_widget_activate_action (GTK_WIDGET (self), "win.offer-undo", "s", unfit != NULL ? unfit : done);
 }

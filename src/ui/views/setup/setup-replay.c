@@ -15,7 +15,8 @@ typedef struct
   ElectorScenario *scenario;
   ElectorRerun *inputs;
   ElectorRerunFlags flags;
-  guint revision; /* of the simulation's branches when the job began */
+  guint revision;      /* of the simulation's branches when the job began */
+  guint n_lost_faults; /* of the scenario, which its new settings have no place for */
   ElectorBranches *branches;
   ElectorRerunReport report;
 } Job;
@@ -56,7 +57,7 @@ done_cb (gpointer owner, gpointer data)
   ElectorSetupPanel *self = owner;
   ElectorSimulation *simulation = elector_view_get_simulation (self);
   Job *job = data;
-  g_autofree char *unfit = elector_rerun_format_unfit (job->report.n_unfit);
+  g_autofree char *unfit = elector_rerun_format_unfit (job->report.n_unfit, job->n_lost_faults);
 
   if (elector_branches_get_revision (get_branches (self)) != job->revision)
     {
@@ -89,10 +90,9 @@ start_job (ElectorSetupPanel *self, ElectorRerun *inputs)
   job->flags = self->flags | ELECTOR_RERUN_FOLLOW_LEADER;
   job->revision = elector_branches_get_revision (get_branches (self));
   if ((self->flags & ELECTOR_RERUN_DROP_CONDITIONS) == 0)
-    job->report.n_unfit =
-        (guint) MAX ((int) elector_scenario_count_own_faults (elector_rerun_get_scenario (job->inputs))
-                         - (int) elector_scenario_count_own_faults (self->target),
-                     0);
+    job->n_lost_faults = (guint) MAX ((int) elector_scenario_count_own_faults (elector_rerun_get_scenario (job->inputs))
+                                          - (int) elector_scenario_count_own_faults (self->target),
+                                      0);
   elector_background_job_start (&self->job, &funcs, job, self);
 }
 
