@@ -20,7 +20,7 @@ typedef struct
   GFile *file;           /* where Save writes, or NULL */
   ElectorSnapshot saved; /* what was last read from that file or written to it */
   guint n_saves;         /* how often the window had written that file by then */
-  char *name;            /* of the scenario file that the document began with, or NULL */
+  char *name;            /* of the scenario file or the restored run that the document began with, or NULL */
   char *recent_path;     /* of the document's copy for Open Recent, or NULL */
   gboolean is_recovered; /* It was restored or pasted, and so is unsaved work from the start. */
   gboolean was_shown;

@@ -14,6 +14,9 @@
 #define SUFFIX ".elector"
 #define LOCK_SUFFIX ".lock"
 
+/* Begins the first line of an autosave whose run has a name. To the reader of run files, that line is a comment. */
+#define NAME_PREFIX "#name="
+
 /* Fewer are quickly made again. */
 #define INTERVENTIONS_WORTH_SAVING 10
 #define BRANCHES_WORTH_SAVING 3
@@ -102,6 +105,31 @@ format_work (ElectorDocument *self)
   return elector_run_file_format (branches);
 }
 
+static char *
+format_autosave (ElectorDocument *self)
+{
+  const ElectorDocumentState *state = self->context != NULL ? self->context->document : NULL;
+  g_autofree char *text = format_work (self), *name = NULL, *escaped = NULL;
+
+  if (state != NULL)
+    name = state->file != NULL ? g_file_get_basename (state->file) : g_strdup (state->name);
+  if (name == NULL)
+    return g_steal_pointer (&text);
+  escaped = g_uri_escape_string (name, NULL, FALSE);
+  return g_strconcat (NAME_PREFIX, escaped, "\n", text, NULL);
+}
+
+/* Returns the name that the run in an autosave had, or NULL. */
+char *
+elector_document_read_name (GFile *autosave)
+{
+  g_autofree char *text = NULL;
+
+  if (!g_file_load_contents (autosave, NULL, &text, NULL, NULL, NULL) || !g_str_has_prefix (text, NAME_PREFIX))
+    return NULL;
+  return g_uri_unescape_segment (text + strlen (NAME_PREFIX), text + strcspn (text, "\r\n"), "/");
+}
+
 /* Deletes the run's copy for Open Recent. Call this only when a newer copy exists. */
 static void
 forget_recent (ElectorDocument *self)
@@ -184,7 +212,7 @@ survive (ElectorDocument *self)
 
   if (self->modified)
     {
-      Autosave autosave = { g_object_ref (file), format_work (self) };
+      Autosave autosave = { g_object_ref (file), format_autosave (self) };
 
       ensure_lock (self); /* if that fails, so does the writing, and tells why */
       task = g_task_new (NULL, NULL, written_cb, g_object_ref (self));
@@ -349,6 +377,20 @@ elector_document_dup_name (ElectorDocument *self)
   return elector_scenario_count_own_faults (scenario) > 0 ? g_strdup (_("Untitled Scenario")) : NULL;
 }
 
+/* Returns the file name that Save As suggests, or NULL. A restored run has no file, but remembers the file's name. */
+char *
+elector_document_suggest_name (ElectorDocument *self)
+{
+  const ElectorDocumentState *state = self->context->document;
+
+  if (elector_simulation_get_context (self->simulation)->visit != NULL)
+    return NULL;
+  if (state->file != NULL)
+    return g_file_get_basename (state->file);
+  return state->is_recovered && state->name != NULL && g_str_has_suffix (state->name, SUFFIX)
+           ? g_filename_display_name (state->name) : NULL;
+}
+
 /* Keeps an unsaved run for Open Recent, because the autosave is about to belong to the next document. */
 static void
 set_aside (ElectorDocument *self, const ElectorDocumentState *next)
@@ -456,8 +498,8 @@ note_file (ElectorDocument *self, ElectorDocumentState *state, GFile *file, Elec
   elector_snapshot_take (&state->saved, branches);
 }
 
-/* Opens a run that was read from file. Without a file, the run is unsaved work. recent is its entry of Open Recent, or
- * NULL. */
+/* Opens a run that was read from file. Without a file, the run is unsaved work. recent may be NULL, or gives the run's
+ * name and the path of its copy for Open Recent, either of which may be NULL. */
 void
 elector_document_open (ElectorDocument *self, ElectorBranches *branches, GFile *file, const ElectorRecentRun *recent)
 {

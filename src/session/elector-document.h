@@ -34,6 +34,7 @@ gboolean elector_document_get_modified (ElectorDocument *self);
 gboolean elector_document_is_worth_saving (ElectorDocument *self);
 gboolean elector_document_is_simulated (ElectorDocument *self);
 char *elector_document_dup_name (ElectorDocument *self);
+char *elector_document_suggest_name (ElectorDocument *self);
 char *elector_document_format (ElectorDocument *self);
 
 void elector_document_open (ElectorDocument *self, ElectorBranches *branches, GFile *file,
@@ -44,6 +45,7 @@ void elector_document_close (ElectorDocument *self);
 
 char *elector_document_get_standard_folder (void);
 GFile *elector_document_find_lost (const char *folder);
+char *elector_document_read_name (GFile *autosave);
 void elector_document_discard (GFile *lost);
 
 GArray *elector_document_list_recent (ElectorDocument *self);

@@ -250,32 +250,51 @@ elector_editor_open_file (ElectorEditor *self, GFile *file, GError **error)
   return open_draft (self, draft, NULL, error);
 }
 
-/* A restored run carries its program as text. If a draft has that name and text, the editor shows the draft, so that
- * the next edit does not begin a second one. */
-void
-elector_editor_reconnect (ElectorEditor *self)
+/* Returns the draft with the name of the program on the stage. Of several, only one with the same text counts. */
+static ElectorDraft *
+find_draft_of_program (ElectorEditor *self)
 {
-  g_autoptr (GArray) entries = NULL;
-  g_autofree char *title = NULL;
+  g_autoptr (GArray) entries = elector_editor_list_drafts (self);
+  g_autofree char *title = elector_draft_format_title (elector_script_get_file_name (self->running->script));
+  ElectorDraft *found = NULL;
+  guint n_found = 0;
 
-  if (self->draft != NULL || self->running->source == NULL || elector_script_is_shipped (self->running->script))
-    return;
-  entries = elector_editor_list_drafts (self);
-  title = elector_draft_format_title (elector_script_get_file_name (self->running->script));
-  for (guint i = 0; i < entries->len && self->draft == NULL; i++)
+  for (guint i = 0; i < entries->len; i++)
     {
       const ElectorDraftEntry *entry = &g_array_index (entries, ElectorDraftEntry, i);
       ElectorDraft *draft = g_str_equal (entry->title, title) ? ensure_draft (self, entry->key, NULL) : NULL;
 
-      if (draft != NULL && !elector_draft_check_consent (draft, NULL))
+      if (draft == NULL)
+        continue;
+      if (!elector_draft_check_consent (draft, NULL))
         g_ptr_array_remove (self->drafts, draft);
-      else if (draft != NULL && g_str_equal (elector_draft_get_text (draft), self->running->source))
-        {
-          elector_simulation_begin_step (self->simulation, FALSE);
-          elector_editor_show_draft (self, draft);
-          elector_simulation_end_step (self->simulation);
-        }
+      else if (g_str_equal (elector_draft_get_text (draft), self->running->source))
+        return draft;
+      else if (n_found++ == 0)
+        found = draft;
     }
+  return n_found == 1 ? found : NULL;
+}
+
+/* A restored run carries its program as text. The editor shows the draft of that program, so that the next edit does
+ * not begin a second draft. If the draft was edited later, for example during a visit, its replay is a step of Undo. */
+void
+elector_editor_reconnect (ElectorEditor *self)
+{
+  ElectorDraft *draft = NULL;
+  gboolean differs = FALSE;
+
+  if (self->draft != NULL || self->running->source == NULL || elector_script_is_shipped (self->running->script))
+    return;
+  draft = find_draft_of_program (self);
+  if (draft == NULL)
+    return;
+  differs = !g_str_equal (elector_draft_get_text (draft), self->running->source);
+  elector_simulation_begin_step (self->simulation, differs);
+  elector_editor_show_draft (self, draft);
+  elector_simulation_end_step (self->simulation);
+  if (differs)
+    g_signal_emit_by_name (self, "notice", _ ("Your draft was edited later. Undo shows the run’s earlier code."));
 }
 
 /* Opens a new draft. It gets a numbered name if name is taken. */

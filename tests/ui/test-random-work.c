@@ -267,8 +267,7 @@ open_file (void)
   elector_window_open (window, &file, 1);
   ui_fixture_wait_until (has_opened, before);
   finish (OPERATION_OPEN);
-  if (shown->has_actions) /* Otherwise the file may count as a scenario, which Save does not overwrite. */
-    g_assert_cmpstr (shown->file, ==, g_file_peek_path (file));
+  g_assert_cmpstr (shown->file, ==, g_file_peek_path (file));
   return TRUE;
 }
 

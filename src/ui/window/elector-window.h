@@ -27,7 +27,7 @@ void elector_window_show_scenario (ElectorWindow *self, ElectorScenario *scenari
 typedef struct _ElectorFiles ElectorFiles;
 
 ElectorFiles *elector_window_get_files (ElectorWindow *self);
-void elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, GFile *file);
+void elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, GFile *file, gboolean is_saved_run);
 void elector_window_resume_run (ElectorWindow *self, ElectorBranches *branches, GFile *file,
                                 const ElectorRecentRun *recent);
 void elector_window_show_experiment (ElectorWindow *self, ElectorExperiment *experiment);

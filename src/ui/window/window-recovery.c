@@ -87,6 +87,7 @@ restore (ElectorWindow *window, const char *unused)
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorBranches) branches = NULL;
   g_autoptr (GFile) lost = NULL;
+  g_autofree char *name = NULL;
   ElectorSlides *slides = NULL;
 
   if (self->lost == NULL)
@@ -101,10 +102,11 @@ restore (ElectorWindow *window, const char *unused)
       elector_window_complain_or_ask (window, error, restore, NULL);
       return;
     }
+  name = elector_document_read_name (lost);
   if (slides != NULL)
     elector_slides_dialog_rescue (elector_files_show_slides (self, slides, 0));
   else
-    resume (self, branches, NULL);
+    resume (self, branches, &(ElectorRecentRun) { .title = name });
   elector_document_discard (lost);
   elector_files_offer_lost (self);
 }

@@ -44,8 +44,14 @@ open_scenario (ElectorWindow *self, ElectorScenario *scenario, GFile *file)
   elector_simulation_set_playing (self->simulation, TRUE);
 }
 
-/* Runs a scenario that was just read, or says why it could not be; then everything stays as it is. In front of a
- * showdown it becomes the script of that, if other algorithms can play it. */
+/* In front of a showdown, a scenario becomes its script if other algorithms can play the scenario. */
+static gboolean
+becomes_script (ElectorWindow *self, ElectorScenario *scenario)
+{
+  return elector_window_is_showdown (self) && elector_showdown_can_play (scenario);
+}
+
+/* Runs a scenario that was just read, or says why it could not be; then everything stays as it is. */
 static void
 run_or_complain (ElectorWindow *self, ElectorScenario *scenario, GFile *file, const GError *error)
 {
@@ -54,7 +60,7 @@ run_or_complain (ElectorWindow *self, ElectorScenario *scenario, GFile *file, co
       elector_window_complain (self, error);
       return;
     }
-  if (elector_window_is_showdown (self) && elector_showdown_can_play (scenario))
+  if (becomes_script (self, scenario))
     {
       elector_window_complain (self, NULL);
       elector_showdown_set_script (self->showdown, scenario);
@@ -98,16 +104,23 @@ elector_window_resume_run (ElectorWindow *self, ElectorBranches *branches, GFile
   elector_window_focus_page (self);
 }
 
-/* A scenario is played from its beginning; a run waits where it was left. file may be NULL. */
+/* A run waits where it was left. A scenario plays from its beginning, and so does a run that has not begun. Only a
+ * saved run keeps its file, because Save must not turn a scenario into a run. file may be NULL. */
 void
-elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, GFile *file)
+elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, GFile *file, gboolean is_saved_run)
 {
   ElectorBranch *branch = elector_branches_get_current (branches);
+  ElectorScenario *scenario = elector_run_get_scenario (elector_branch_get_run (branch));
+  gboolean is_at_start = !elector_branches_have_work (branches) && elector_branch_get_time (branch) == 0;
 
-  if (!elector_branches_have_work (branches) && elector_branch_get_time (branch) == 0)
-    run_or_complain (self, elector_run_get_scenario (elector_branch_get_run (branch)), file, NULL);
-  else
-    elector_window_resume_run (self, branches, file, NULL);
+  if (is_at_start && (!is_saved_run || file == NULL || becomes_script (self, scenario)))
+    {
+      run_or_complain (self, scenario, file, NULL);
+      return;
+    }
+  elector_window_resume_run (self, branches, file, NULL);
+  if (is_at_start)
+    elector_simulation_set_playing (self->simulation, TRUE);
 }
 
 /* --- Visit --- */

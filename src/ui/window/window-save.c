@@ -60,8 +60,8 @@ static void
 save_run_as_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorFiles *self = elector_window_get_files (ELECTOR_WINDOW (widget));
-  GFile *file = elector_document_get_file (self->document);
-  g_autofree char *suggested = file != NULL ? g_file_get_basename (file) : g_strdup (_("Run.elector"));
+  g_autofree char *own = elector_document_suggest_name (self->document);
+  const char *suggested = own != NULL ? own : _("Run.elector");
   g_autoptr (GtkFileFilter) filter = elector_files_make_filter ();
 
   if (elector_files_can_save (self))

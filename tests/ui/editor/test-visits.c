@@ -469,7 +469,27 @@ test_other_algorithm (gpointer unused, gconstpointer data)
   g_assert_true (state->config->n_nodes == 9 && state->network.config.loss == 50000);
   watch_lab_run ();
   act ("win.choose-algorithm", "ring");
-  g_assert_true (state->config->n_nodes == 5 && state->network.config.loss == 0);
+  g_assert_true (state->config->n_nodes == 9 && state->network.config.loss == 50000);
+}
+
+/* Another algorithm inherits from the user's run, and not from what Elector shows meanwhile. */
+static void
+test_algorithm_in_visit (gpointer unused, gconstpointer data)
+{
+  ElectorRange delay = state->network.config.delay;
+
+  resize (7);
+  do_at (2, "crash 1");
+  click_failover ();
+  act ("win.choose-algorithm", "raft");
+  g_assert_cmpuint (state->config->n_nodes, ==, 7);
+  act ("win.repeat-actions", NULL);
+  g_assert_true (run_has ("crash 1") && !run_has ("[faults]"));
+  act ("win.new", NULL);
+  act ("win.start-lesson", "what-breaks-bully");
+  g_assert_cmpint (state->network.config.delay.high, !=, delay.high);
+  act ("win.choose-algorithm", "bully");
+  g_assert_cmpint (state->network.config.delay.high, ==, delay.high);
 }
 
 static void
@@ -490,6 +510,38 @@ test_open_recent (gpointer unused, gconstpointer data)
   g_assert_true (is_down (1) && run_has ("recover 5") && run_has ("# mine"));
   g_assert_cmpstr (elector_window_get_draft_name (window), ==, "my-bully.py");
   settle ();
+}
+
+/* The autosave has the code from before the visit, and the draft has the edit. */
+static void
+test_restore_draft (gpointer unused, gconstpointer data)
+{
+  start_talk ();
+  elector_window_visit (window, elector_visit_new (ELECTOR_VISIT_FAILURE, NULL),
+                        elector_run_new (elector_simulation_get_scenario (simulation)));
+  type ("  # fixed");
+  restart ();
+  act ("win.restore-lost", NULL);
+  g_assert_cmpstr (get_title (), ==, "• talk.elector");
+  g_assert_cmpstr (elector_window_get_draft_name (window), ==, "my-bully.py");
+  g_assert_true (is_down (1) && find_code ("# fixed") && run_has ("# fixed"));
+  act ("win.undo-run", NULL);
+  g_assert_true (is_down (1) && run_has ("# mine") && !run_has ("# fixed"));
+}
+
+static void
+test_saved_settings (gpointer unused, gconstpointer data)
+{
+  g_autoptr (GFile) file = g_file_new_build_filename (folder, "seven.elector", NULL);
+  ElectorDocument *document = elector_window_get_files (window)->document;
+
+  resize (7);
+  g_assert_true (elector_document_save (document, file, NULL));
+  act ("win.new", NULL);
+  elector_window_open (window, &file, 1);
+  g_assert_true (elector_document_get_file (document) != NULL && !elector_document_get_modified (document));
+  act ("win.choose-algorithm", "raft");
+  g_assert_cmpuint (state->config->n_nodes, ==, 7);
 }
 
 /* --- Changes --- */
@@ -538,6 +590,14 @@ test_branches (gpointer unused, gconstpointer data)
 }
 
 static void
+test_planned_faults (gpointer unused, gconstpointer data)
+{
+  act ("win.show-scenario", "cascade");
+  resize (4);
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "1 fault no longer fits, and was left out"));
+}
+
+static void
 test_syntax_error (gpointer unused, gconstpointer data)
 {
   type (" broken(");
@@ -569,11 +629,15 @@ main (int argc, char **argv)
     { "/open/assignment-nodes", test_assignment_nodes },
     { "/open/uncovered-view", test_uncovered_view },
     { "/open/other-algorithm", test_other_algorithm },
+    { "/open/algorithm-in-visit", test_algorithm_in_visit },
     { "/open/recent", test_open_recent },
+    { "/open/restore-draft", test_restore_draft },
+    { "/open/saved-settings", test_saved_settings },
     { "/change/overtaken", test_overtaken },
     { "/change/name", test_name },
     { "/change/own-scenario", test_own_texts },
     { "/change/branches", test_branches },
+    { "/change/planned-faults", test_planned_faults },
     { "/change/syntax-error", test_syntax_error },
   };
 
