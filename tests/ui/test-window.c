@@ -835,7 +835,7 @@ test_toast_and_log (void)
       gtk_widget_activate_action (GTK_WIDGET (window), "win.choose-algorithm", "s", "raft");
       if (i % 2 == 1)
         elector_window_tell (window, "A message that is too long for the side panel of any window");
-      adw_toast_set_timeout (elector_window_tell (window, "A slow machine still finds a toast"), 0);
+      elector_window_tell_for (window, "A slow machine still finds a toast", 0);
       elector_simulation_seek_time (simulation, 3 * ELECTOR_SEC);
       wait_layout (window);
       toast = get_bounds (gtk_widget_get_last_child (ui_fixture_get_child (window, "toasts")));
@@ -909,7 +909,7 @@ test_toast_moves (void)
   static const char *const pages[] = { "simulate", "showdown" };
   ElectorWindow *window = ui_fixture_open_window ();
 
-  adw_toast_set_timeout (elector_window_tell (window, "A message that is too long for the side panel of any window"), 0);
+  elector_window_tell_for (window, "A message that is too long for the side panel of any window", 0);
   for (guint i = 0; i < G_N_ELEMENTS (sizes); i++)
     for (guint j = 0; j < G_N_ELEMENTS (pages); j++)
       {

@@ -50,8 +50,8 @@
 /* The room that the run's name takes from the tabs, in characters. */
 #define NAME_CHARS 18
 
-/* How long a toast with a button stays. The user has to read it, decide, and reach the button. */
-#define OFFER_SECONDS 15
+/* As in libadwaita. */
+#define TOAST_SECONDS 5
 
 /* The levels of the fold that begin there. */
 #define NARROW 1
@@ -212,15 +212,22 @@ elector_window_dismiss_offer (ElectorWindow *self)
   g_clear_weak_pointer (&self->offer_toast);
 }
 
-/* Returns what says it, borrowed. */
-AdwToast *
-elector_window_tell (ElectorWindow *self, const char *text)
+/* Shows a toast for so many seconds; 0 means until it is closed. libadwaita reads the timeout only when the toast
+ * appears, so a caller cannot set it afterwards. */
+void
+elector_window_tell_for (ElectorWindow *self, const char *text, guint seconds)
 {
   AdwToast *toast = elector_toast_new (text);
 
+  adw_toast_set_timeout (toast, seconds);
   adw_toast_overlay_add_toast (self->toasts, toast);
   elector_speech_say (self, text);
-  return toast;
+}
+
+void
+elector_window_tell (ElectorWindow *self, const char *text)
+{
+  elector_window_tell_for (self, text, TOAST_SECONDS);
 }
 
 /* Something that a person should know, from anywhere in the window. */
@@ -540,7 +547,7 @@ place_toasts_cb (ElectorWindow *self, GtkWidget *toasts, GdkRectangle *place, Gt
 
 /* Says what has just happened, and offers an action in place of an earlier offer; except in presentation mode. */
 void
-elector_window_offer (ElectorWindow *self, const char *text, const char *label, const char *action)
+elector_window_offer_for (ElectorWindow *self, const char *text, const char *label, const char *action, guint seconds)
 {
   AdwToast *toast;
 
@@ -548,13 +555,19 @@ elector_window_offer (ElectorWindow *self, const char *text, const char *label, 
   if (self->hall.on)
     return;
   toast = elector_toast_new (text);
-  adw_toast_set_timeout (toast, OFFER_SECONDS);
+  adw_toast_set_timeout (toast, seconds);
   adw_toast_set_button_label (toast, label);
   adw_toast_set_detailed_action_name (toast, action);
   self->offer_step = elector_branches_count_steps (elector_simulation_get_branches (self->simulation));
   g_set_weak_pointer (&self->offer_toast, toast);
   elector_speech_say (self, text);
   adw_toast_overlay_add_toast (self->toasts, toast);
+}
+
+void
+elector_window_offer (ElectorWindow *self, const char *text, const char *label, const char *action)
+{
+  elector_window_offer_for (self, text, label, action, TOAST_SECONDS);
 }
 
 void

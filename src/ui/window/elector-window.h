@@ -36,7 +36,10 @@ GtkWidget *elector_window_show_page (ElectorWindow *self, const char *name);
 void elector_window_show_lesson (ElectorWindow *self, ElectorLesson *lesson);
 void elector_window_show_logs (ElectorWindow *self, ElectorRecording *recording);
 void elector_window_complain (ElectorWindow *self, const GError *error);
-AdwToast *elector_window_tell (ElectorWindow *self, const char *text);
+void elector_window_tell (ElectorWindow *self, const char *text);
+void elector_window_tell_for (ElectorWindow *self, const char *text, guint seconds);
 void elector_window_offer (ElectorWindow *self, const char *text, const char *label, const char *action);
+void elector_window_offer_for (ElectorWindow *self, const char *text, const char *label, const char *action,
+                               guint seconds);
 void elector_window_offer_undo (ElectorWindow *self, const char *text, const char *action);
 void elector_window_offer_lost (ElectorWindow *self, const char *text);

@@ -309,7 +309,7 @@ command_response_cb (AdwMessageDialog *dialog, const char *response, ElectorWind
     return;
   g_settings_set (elector_settings_get (), "last-program", "(ss)", command, folder);
   elector_window_complain (self, NULL);
-  adw_toast_set_timeout (elector_window_tell (self, text), 2);
+  elector_window_tell_for (self, text, 2);
   elector_editor_run_command (get_editor (self), command + (g_str_has_prefix (command, "exec:") ? strlen ("exec:") : 0),
                               place != NULL ? g_file_peek_path (place) : NULL);
 }
@@ -471,7 +471,7 @@ source_changed_cb (ElectorWindow *self)
 static void
 notice_cb (ElectorWindow *self, const char *text)
 {
-  adw_toast_set_timeout (elector_window_tell (self, text), NOTICE_SECONDS);
+  elector_window_tell_for (self, text, NOTICE_SECONDS);
 }
 
 static void

@@ -26,7 +26,7 @@ elector_files_tell_notice (ElectorFiles *self, ElectorBranches *branches)
   g_autofree char *notice = elector_found_run_format_notice (branches);
 
   if (notice != NULL)
-    adw_toast_set_timeout (elector_window_tell (self->window, notice), NOTICE_SECONDS);
+    elector_window_tell_for (self->window, notice, NOTICE_SECONDS);
 }
 
 /* Reads the file of the open lesson again, and stays at its step. After an error, the lesson remains as it is. */
@@ -70,7 +70,7 @@ show_lesson (ElectorFiles *self, ElectorLesson *lesson, GFile *file)
   elector_window_show_lesson (self->window, lesson);
   elector_file_watch_set (&self->lesson_watch, file, lesson_saved_cb, self->window);
   if (notice != NULL)
-    adw_toast_set_timeout (elector_window_tell (self->window, notice), NOTICE_SECONDS);
+    elector_window_tell_for (self->window, notice, NOTICE_SECONDS);
 }
 
 /* Shows the run, the experiment or the lesson that a text is, or says what is wrong with it. file may be NULL; name is

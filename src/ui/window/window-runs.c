@@ -13,6 +13,9 @@
 
 #include <glib/gi18n.h>
 
+/* After Back to another page, only a toast says where the user's run is. */
+#define BACK_TOAST_SECONDS 15
+
 /* Shows the Simulate page. Returns the interned name of the page that it has left, or NULL. */
 const char *
 elector_window_show_simulate (ElectorWindow *self)
@@ -286,8 +289,8 @@ back_action (GtkWidget *widget, const char *name, GVariant *parameter)
   if (page != NULL
       && (elector_document_get_modified (self->files.document)
           || elector_document_get_file (self->files.document) != NULL))
-    elector_window_offer (self, _ ("Your run is back on the Simulate page"), _ ("Show My Run"),
-                          "win.show-page::simulate");
+    elector_window_offer_for (self, _ ("Your run is back on the Simulate page"), _ ("Show My Run"),
+                              "win.show-page::simulate", BACK_TOAST_SECONDS);
   elector_speech_say (self, page != NULL ? gtk_label_get_text (self->page_label) : _ ("You are back in your run."));
 }
 
