@@ -49,8 +49,9 @@ typedef struct
   GHashTable *defined; /* sets of names */
   GHashTable *methods;
   GHashTable *read;
-  GHashTable *counts;  /* of the mentions, whose names it borrows */
-  gboolean is_dynamic; /* the program computes the names of attributes */
+  GHashTable *counts;   /* of the mentions, whose names it borrows */
+  gboolean is_dynamic;  /* the program computes the names of attributes */
+  gboolean is_unclosed; /* an open bracket or string hides the definitions below it */
 } Names;
 
 static void
@@ -201,7 +202,8 @@ static void
 scan (Names *self, const char *source)
 {
   static const char *const dynamic[] = { "setattr", "__getattr", "__dict__", "vars(" };
-  g_autoptr (GArray) lines = elector_python_lines_split (source);
+  g_autofree char *terminated = g_strconcat (source, "\n", NULL); /* An empty last line belongs to no statement. */
+  g_autoptr (GArray) lines = elector_python_lines_split (terminated);
   gboolean is_in_class = FALSE, is_in_node = FALSE;
   gsize member_indentation = 0;
 
@@ -212,6 +214,7 @@ scan (Names *self, const char *source)
                     g_hash_table_new (g_str_hash, g_str_equal),
                     FALSE };
   g_array_set_clear_func (self->mentions, clear_mention);
+  self->is_unclosed = g_array_index (lines, ElectorPythonLine, lines->len - 1).statement != lines->len - 1;
   for (guint i = 0; i < lines->len; i++)
     {
       const ElectorPythonLine *line = &g_array_index (lines, ElectorPythonLine, i);
@@ -425,7 +428,8 @@ elector_python_attributes_check (const char *source)
 
   g_array_set_clear_func (warnings, clear_warning);
   scan (&names, source);
-  for (guint i = 0; i < names.mentions->len && !names.is_dynamic && warnings->len < WARNINGS_MAX; i++)
+  for (guint i = 0; i < names.mentions->len && !names.is_dynamic && !names.is_unclosed && warnings->len < WARNINGS_MAX;
+       i++)
     {
       const Mention *mention = &g_array_index (names.mentions, Mention, i);
       ElectorPythonWarning warning = { .line = mention->line };

@@ -41,6 +41,8 @@ test_warnings (void)
     { "d = self.disk; d.n = 1; print(self.disk.n)", NULL },
     { "setattr(self, 'n', 1); print(self.n)", NULL },
     { "myself.x = myself.y", NULL },
+    { "self.later()\n        print(\n    def later(self): pass", NULL },
+    { "self.later()\n        '''\n    def later(self): pass\n", NULL },
     { "self.", NULL },
     { "self.disk.", NULL },
   };
