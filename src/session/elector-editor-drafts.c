@@ -277,7 +277,7 @@ find_draft_of_program (ElectorEditor *self)
 }
 
 /* A restored run carries its program as text. The editor shows the draft of that program, so that the next edit does
- * not begin a second draft. If the draft was edited later, for example during a visit, its replay is a step of Undo. */
+ * not begin a second draft. If the draft has another text, its replay is a step of Undo. */
 void
 elector_editor_reconnect (ElectorEditor *self)
 {
@@ -294,7 +294,7 @@ elector_editor_reconnect (ElectorEditor *self)
   elector_editor_show_draft (self, draft);
   elector_simulation_end_step (self->simulation);
   if (differs)
-    g_signal_emit_by_name (self, "notice", _ ("Your draft was edited later. Undo shows the run’s earlier code."));
+    g_signal_emit_by_name (self, "notice", _ ("Your draft differs from the run’s code. Undo shows that code."));
 }
 
 /* Opens a new draft. It gets a numbered name if name is taken. */

@@ -516,6 +516,8 @@ test_open_recent (gpointer unused, gconstpointer data)
 static void
 test_restore_draft (gpointer unused, gconstpointer data)
 {
+  g_autofree char *suggested = NULL;
+
   start_talk ();
   elector_window_visit (window, elector_visit_new (ELECTOR_VISIT_FAILURE, NULL),
                         elector_run_new (elector_simulation_get_scenario (simulation)));
@@ -524,6 +526,8 @@ test_restore_draft (gpointer unused, gconstpointer data)
   act ("win.restore-lost", NULL);
   g_assert_cmpstr (get_title (), ==, "• talk.elector");
   g_assert_cmpstr (elector_window_get_draft_name (window), ==, "my-bully.py");
+  suggested = elector_document_suggest_name (elector_window_get_files (window)->document);
+  g_assert_cmpstr (suggested, ==, "talk.elector");
   g_assert_true (is_down (1) && find_code ("# fixed") && run_has ("# fixed"));
   act ("win.undo-run", NULL);
   g_assert_true (is_down (1) && run_has ("# mine") && !run_has ("# fixed"));
