@@ -11,6 +11,7 @@ core_sources = files(
   'judge.c',
   'lease-text.c',
   'lease.c',
+  'listing-converter.c',
   'logs.c',
   'needs.c',
   'network.c',

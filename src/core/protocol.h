@@ -718,6 +718,9 @@ struct _ElectorProtocol
 
   guint shutdown_revision; /* a revision that changed only what a leader does when it is shut down; or 0 */
   guint8 read_flag;        /* A reply with this flag answers a read, so the lack of consent is no refusal. */
+
+  /* With it, This Step shows the values of the listing; see core/listing-converter.h. May be NULL. */
+  const struct ElectorListingConverter *converter;
 };
 
 static inline gboolean

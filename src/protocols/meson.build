@@ -19,7 +19,7 @@ foreach algorithm, listing : algorithms
   if listing != ''
     listing_files += '<file>@0@</file><file>@1@</file>'.format(listing, fs.replace_suffix(listing, '.notes'))
   endif
-  foreach part : ['', '-log', '-protocol']
+  foreach part : ['', '-converter', '-log', '-protocol']
     if fs.exists(algorithm + part + '.c')
       protocols_sources += files(algorithm + part + '.c')
     endif

@@ -525,23 +525,32 @@ elector_listing_explain (ElectorListing *self, guint line)
   return explain_label (self, line);
 }
 
-/* What a node did when it ran a step, and as many sentences of the explanation as fit into length bytes; translated.
- * A sentence that only restates what the node did is left out. config gives the nodes their ids. */
+/* Returns why a node ran a step, as a translated sentence. For a program that is the comment of the line, or NULL. config
+ * gives the nodes their ids. */
 char *
-elector_listing_narrate (ElectorListing *self, const ElectorConfig *config, const ElectorRecord *step, gsize length)
+elector_listing_give_reason (ElectorListing *self, const ElectorConfig *config, const ElectorRecord *step)
 {
   int line = elector_listing_find_record (self, step);
-  g_autofree char *reason = elector_config_format_reason (config, step);
+  g_autofree char *reason = NULL;
+
+  if (self->source != NULL && line >= 0)
+    return g_strdup (get_comment (self, (guint) line));
+  reason = elector_config_format_reason (config, step);
+  /* Translators: a node's number, and what it does and why: "Node 3 starts an election." */
+  return g_strdup_printf (_("Node %u %s."), elector_config_get_id (config, step->node), reason);
+}
+
+/* Appends as many sentences of a step's note as fit into length bytes. A sentence that only restates the step's reason
+ * is left out. */
+static char *
+append_note (ElectorListing *self, GString *text, const ElectorRecord *step, gsize length)
+{
+  int line = elector_listing_find_record (self, step);
   g_autofree char *explanation = line >= 0 ? elector_listing_explain (self, (guint) line) : g_strdup ("");
-  guint id = elector_config_get_id (config, step->node);
-  GString *text = g_string_new (NULL);
   int restated = 0, number = 0;
 
   if (self->protocol->script == NULL && line >= 0)
     restated = g_key_file_get_integer (self->notes, "restated", self->protocol->steps[step->code].label, NULL);
-  if (self->source == NULL || line < 0)
-    /* Translators: a node's number, and what it does and why: "Node 3 starts an election." */
-    g_string_printf (text, _("Node %u %s."), id, reason);
   for (const char *from = explanation, *end; *from != '\0'; from = end)
     {
       end = strstr (from, ". ");
@@ -554,6 +563,23 @@ elector_listing_narrate (ElectorListing *self, const ElectorConfig *config, cons
       g_string_append_len (text, from, end - from - (end[-1] == ' '));
     }
   return g_string_free (text, FALSE);
+}
+
+/* Returns the note of a step's line, without a sentence that only restates the step's reason; translated. */
+char *
+elector_listing_explain_step (ElectorListing *self, const ElectorRecord *step)
+{
+  return append_note (self, g_string_new (NULL), step, G_MAXSIZE);
+}
+
+/* Returns the reason of a step, and as many sentences of its note as fit into length bytes; translated. */
+char *
+elector_listing_narrate (ElectorListing *self, const ElectorConfig *config, const ElectorRecord *step, gsize length)
+{
+  gboolean has_reason = self->source == NULL || elector_listing_find_record (self, step) < 0;
+  g_autofree char *reason = has_reason ? elector_listing_give_reason (self, config, step) : NULL;
+
+  return append_note (self, g_string_new (reason), step, length);
 }
 
 /* How a rule switch has changed a line. rule is then the switch's number, otherwise -1; it may be NULL. */

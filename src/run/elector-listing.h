@@ -47,6 +47,8 @@ char *elector_listing_quote_line (ElectorListing *self, int line);
 
 const char *elector_listing_get_label (ElectorListing *self, guint line);
 char *elector_listing_explain (ElectorListing *self, guint line); /* translated, never NULL; free with g_free() */
+char *elector_listing_give_reason (ElectorListing *self, const ElectorConfig *config, const ElectorRecord *step);
+char *elector_listing_explain_step (ElectorListing *self, const ElectorRecord *step);
 char *elector_listing_narrate (ElectorListing *self, const ElectorConfig *config, const ElectorRecord *step,
                                gsize length); /* free with g_free() */
 ElectorListingChange elector_listing_get_change (ElectorListing *self, guint line, int *rule);

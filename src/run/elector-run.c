@@ -16,9 +16,9 @@ struct _ElectorRun
   gboolean unfaithful;       /* something did not happen as planned: after as many events, and with an effect */
 
   /* All that follows from the inputs is not there, or not up to date, until somebody asks for it by a function. */
-  ElectorTrace *trace;
+  ElectorTrace *trace;       /* NULL in an observed run */
   ElectorWorld world;
-  GPtrArray *interventions;  /* up to the last one, borrowed from it; NULL like trace */
+  GPtrArray *interventions;  /* up to the last one, borrowed from it; NULL until the run begins */
   guint n_done;              /* how many of them have happened; the others are planned */
   guint start;               /* how many records it takes to start all nodes */
 };
@@ -58,7 +58,7 @@ append_cb (ElectorRecord *record, gpointer user_data)
 static void
 ensure (ElectorRun *self)
 {
-  if (self->trace != NULL)
+  if (self->interventions != NULL)
     return;
   self->trace = elector_trace_new (elector_scenario_get_config (self->scenario),
                                    elector_scenario_get_network (self->scenario));
@@ -215,6 +215,46 @@ elector_run_new_ahead (ElectorRun *other)
   return self;
 }
 
+/* Boots a new run as an observed one. Such a run has no trace: sink gets its records, and observer its steps. It can
+ * only be stepped, copied, and asked for its inputs and its world. */
+void
+elector_run_begin_observed (ElectorRun *self, ElectorSink sink, ElectorStepObserver observer, gpointer user_data)
+{
+  g_return_if_fail (self->interventions == NULL);
+
+  self->interventions = elector_intervention_list (self->last);
+  elector_scenario_prepare (self->scenario, &self->world, sink, user_data);
+  self->world.observer = observer;
+  elector_world_boot (&self->world);
+}
+
+/* Whether a run with the interventions up to last would have reached the state that this one is in. */
+gboolean
+elector_run_leads_to (ElectorRun *self, ElectorIntervention *last)
+{
+  guint n = elector_intervention_count (last);
+
+  return n >= self->n_done
+         && elector_intervention_find (last, self->n_done) == elector_intervention_find (self->last, self->n_done)
+         && (n == self->n_done || elector_intervention_find (last, self->n_done + 1)->fault.time > self->world.time);
+}
+
+/* Copies an observed run, which must have just begun or else lead to last. The copy has the same sink and observer, and
+ * the interventions up to last. */
+ElectorRun *
+elector_run_copy_observed (ElectorRun *other, ElectorIntervention *last)
+{
+  ElectorRun *self = elector_run_new_planned (other->scenario, last);
+
+  elector_world_copy (&self->world, &other->world);
+  self->world.sink = other->world.sink;
+  self->world.sink_data = other->world.sink_data;
+  self->world.observer = other->world.observer;
+  self->interventions = elector_intervention_list (last);
+  self->n_done = other->n_done;
+  return self;
+}
+
 /* Returns a new scenario that has the interventions before a place among its faults. Nothing is played. */
 ElectorScenario *
 elector_run_copy_inputs (ElectorRun *self, const ElectorPlace *place)
@@ -279,7 +319,7 @@ elector_run_make_scenario (ElectorRun *self, const ElectorPlace *place)
 void
 elector_run_rewind (ElectorRun *self)
 {
-  if (self->trace == NULL || self->source != NULL)
+  if (self->interventions == NULL || self->source != NULL)
     return;
   elector_world_clear (&self->world);
   memset (&self->world, 0, sizeof self->world);
@@ -493,7 +533,8 @@ elector_run_step (ElectorRun *self, ElectorTime until)
   if (self->source != NULL)
     return replay_event (self, until);
   happened = step_planned (self, until) || elector_world_step (&self->world, until);
-  elector_trace_advance (self->trace, self->world.time);
+  if (self->trace != NULL)
+    elector_trace_advance (self->trace, self->world.time);
   return happened;
 }
 

@@ -24,6 +24,10 @@ ElectorRun *elector_run_new_until (ElectorRun *other, const ElectorPlace *place)
 ElectorScenario *elector_run_make_scenario (ElectorRun *self, const ElectorPlace *place);
 ElectorScenario *elector_run_copy_inputs (ElectorRun *self, const ElectorPlace *place);
 
+void elector_run_begin_observed (ElectorRun *self, ElectorSink sink, ElectorStepObserver observer, gpointer user_data);
+ElectorRun *elector_run_copy_observed (ElectorRun *other, ElectorIntervention *last);
+gboolean elector_run_leads_to (ElectorRun *self, ElectorIntervention *last);
+
 gboolean elector_run_is_complete (ElectorRun *self);
 gboolean elector_run_is_recorded (ElectorRun *self);
 ElectorRecording *elector_run_get_recording (ElectorRun *self);

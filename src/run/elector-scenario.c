@@ -693,11 +693,18 @@ elector_scenario_get_fail_on (ElectorScenario *self)
 void
 elector_scenario_begin (ElectorScenario *self, ElectorWorld *world, ElectorSink sink, gpointer sink_data)
 {
+  elector_scenario_prepare (self, world, sink, sink_data);
+  elector_world_boot (world);
+}
+
+/* Like elector_scenario_begin(), but the caller boots the world. */
+void
+elector_scenario_prepare (ElectorScenario *self, ElectorWorld *world, ElectorSink sink, gpointer sink_data)
+{
   const ElectorScenarioParts *parts = &self->parts;
 
   elector_world_init (world, &parts->config, &self->network, parts->seed, sink, sink_data);
   elector_world_schedule (world, (const ElectorFault *) (gpointer) parts->faults->data, parts->faults->len);
-  elector_world_boot (world);
 }
 
 /* Describes a place in the scenario's run for the outlook. The request borrows from the scenario; world may be NULL. */

@@ -109,6 +109,7 @@ const ElectorFault *elector_scenario_get_faults (ElectorScenario *self, guint *n
 gboolean elector_scenario_has_hold (ElectorScenario *self);
 guint elector_scenario_find_leader_fault (ElectorScenario *self);
 void elector_scenario_begin (ElectorScenario *self, ElectorWorld *world, ElectorSink sink, gpointer sink_data);
+void elector_scenario_prepare (ElectorScenario *self, ElectorWorld *world, ElectorSink sink, gpointer sink_data);
 struct ElectorOutlookRequest elector_scenario_request_outlook (ElectorScenario *self, ElectorTime time, guint64 n_events,
                                                                const ElectorWorld *world);
 char *elector_scenario_format_fault (ElectorScenario *self, const ElectorFault *fault);

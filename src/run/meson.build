@@ -22,6 +22,9 @@ run_sources = files(
   'scenario-program.c',
   'scenario-sites.c',
   'source-notes.c',
+  'step-layout.c',
+  'step-outline.c',
+  'step-text.c',
   'tunable.c',
 )
 

@@ -13,6 +13,7 @@ script_sources = files(
   'lock.c',
   'log-report.c',
   'message-fields.c',
+  'probe.c',
   'reply-cache.c',
   'reply.c',
   'request.c',

@@ -90,9 +90,8 @@ elector_script_encode_given (ElectorScript *self, const ElectorConfig *config, E
   return elector_text_table_add (self->texts, members->str);
 }
 
-void
-elector_script_append_event (ElectorScript *self, GString *request, const ElectorConfig *config,
-                             const ElectorScriptKey *key)
+const char *
+elector_script_name_event (ElectorInputKind kind)
 {
   static const char *const kinds[] = {
     [ELECTOR_INPUT_BOOT] = "start",        [ELECTOR_INPUT_RECOVER] = "recover",   [ELECTOR_INPUT_MESSAGE] = "message",
@@ -100,7 +99,15 @@ elector_script_append_event (ElectorScript *self, GString *request, const Electo
     [ELECTOR_INPUT_TRANSFER] = "transfer", [ELECTOR_INPUT_SHUTDOWN] = "shutdown", [ELECTOR_INPUT_LOAD] = "load",
   };
 
-  elector_canonical_append_string (g_string_append (request, ",\"event\":{\"kind\":"), kinds[key->kind]);
+  return kinds[kind];
+}
+
+void
+elector_script_append_event (ElectorScript *self, GString *request, const ElectorConfig *config,
+                             const ElectorScriptKey *key)
+{
+  elector_canonical_append_string (g_string_append (request, ",\"event\":{\"kind\":"),
+                                   elector_script_name_event ((ElectorInputKind) key->kind));
   if (key->kind == ELECTOR_INPUT_MESSAGE)
     {
       append_id (request, "from", config, key->peer);
@@ -120,7 +127,8 @@ elector_script_append_event (ElectorScript *self, GString *request, const Electo
 static void
 append_node (GString *request, const ElectorConfig *config, ElectorNodeId node)
 {
-  gboolean is_partial = elector_config_has_rule (config, ELECTOR_SCRIPT_RULE_NEIGHBORS_ONLY);
+  gboolean is_partial =
+      config->protocol->script != NULL && elector_config_has_rule (config, ELECTOR_SCRIPT_RULE_NEIGHBORS_ONLY);
   guint n = config->n_nodes;
   guint first = 0;
 
@@ -133,6 +141,14 @@ append_node (GString *request, const ElectorConfig *config, ElectorNodeId node)
         i > 0 ? g_string_append_c (request, ',') : request,
         elector_config_get_id (config, elector_config_get_ring_node (config, (first + i) % n)));
   g_string_append (request, is_partial ? "],\"neighbors_only\":true" : "]");
+}
+
+/* Appends the members that the listing of an algorithm in C needs as well. */
+void
+elector_script_append_setup (GString *request, const ElectorConfig *config, ElectorNodeId node)
+{
+  append_node (request, config, node);
+  append_parameters (request, config);
 }
 
 void

@@ -244,8 +244,11 @@ void elector_script_init_cache (ElectorScript *self);
 void elector_script_clear_cache (ElectorScript *self);
 void elector_script_make_room_in_cache (ElectorScript *self);
 void elector_script_step (gpointer state, const ElectorInput *input, ElectorEffects *effects);
+char *elector_script_format_step (gconstpointer state, const ElectorInput *input);
 
 /* request.c */
+const char *elector_script_name_event (ElectorInputKind kind);
+void elector_script_append_setup (GString *request, const ElectorConfig *config, ElectorNodeId node);
 guint32 elector_script_encode_given (ElectorScript *self, const ElectorConfig *config, ElectorNodeId node);
 char *elector_script_format_request (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *key);
 void elector_script_append_event (ElectorScript *self, GString *request, const ElectorConfig *config,

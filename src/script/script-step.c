@@ -148,6 +148,17 @@ make_key (ElectorScript *self, const ElectorScriptState *state, const ElectorInp
   return key;
 }
 
+/* Returns the request for a step of a program that is not stateful. */
+char *
+elector_script_format_step (gconstpointer state, const ElectorInput *input)
+{
+  ElectorScript *self = input->config->protocol->script;
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
+  ElectorScriptKey key = make_key (self, state, input);
+
+  return elector_script_format_request (self, input->config, &key);
+}
+
 static char *
 describe_error (const char *text, guint line)
 {

@@ -17,6 +17,7 @@ session_sources = files(
   'elector-simulation-outlook.c',
   'elector-simulation-pace.c',
   'elector-simulation.c',
+  'elector-step-probe.c',
   'fault-tools.c',
   'file-link.c',
   'file-watch.c',

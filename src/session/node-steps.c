@@ -2,28 +2,43 @@
 
 #include "session/node-steps.h"
 
+#include "run/step-text.h"
 #include "script/script.h"
 
-#define EVENTS_PER_CALL 5000
+#include <string.h>
 
-/* When there are more entries, the older half is dropped. Going back that far repeats the run from its start. */
-#define ENTRIES_MAX 400000
+/* A step of a script is slower than one in C, even if it is cached. */
+#define SCRIPT_EVENTS_PER_CALL 5000
+#define EVENTS_PER_CALL 60000
+
+/* When there are too many checkpoints, every other one is dropped, and the interval doubles. */
+#define FIRST_INTERVAL 256
+#define CHECKPOINTS_MAX 128
+#define CHECKPOINTS_MIN 4
+#define CHECKPOINT_BYTES_MAX ((gsize) 32 << 20)
 
 typedef struct
 {
-  guint64 n_events; /* including this one */
-  ElectorNodeStep step;
+  ElectorNodeStep step; /* without its states */
+  guint64 n_events;     /* including this one */
+  gboolean has_stepped; /* in this event or an earlier one */
 } Entry;
+
+/* The repeated run after some number of events. */
+typedef struct
+{
+  ElectorRun *run;
+  guint32 n_records;
+  guint64 n_events;
+  Entry *entries; /* one for each node */
+  guint8 *before; /* the state of each node before its last step */
+} Replay;
 
 struct ElectorNodeSteps
 {
-  ElectorRun *copy; /* or NULL */
-  guint n_read;     /* the records of its trace that have entries */
-  guint64 n_copied; /* the events among them */
-  GArray *entries;  /* of Entry, in order */
-  GArray *oldest;   /* of ElectorNodeStep: that of each node before the first entry */
-  GArray *newest;   /* likewise, after the last entry */
-  guint64 n_dropped;
+  Replay current;      /* Its run is NULL before the first search. */
+  GArray *checkpoints; /* of Replay, in order; the first is at time 0 */
+  guint64 interval;    /* in events */
 
   /* The events before a position of the original's trace. */
   ElectorTrace *trace; /* weak */
@@ -31,30 +46,48 @@ struct ElectorNodeSteps
   guint64 n_events;
 };
 
+static void
+replay_clear (gpointer data)
+{
+  Replay *self = data;
+
+  g_clear_object (&self->run);
+  g_clear_pointer (&self->entries, g_free);
+  g_clear_pointer (&self->before, g_free);
+}
+
+/* The copy will do what is planned up to last. */
+static Replay
+replay_copy (const Replay *self, ElectorIntervention *last)
+{
+  const ElectorWorld *world = elector_run_get_world (self->run);
+
+  return (Replay) { elector_run_copy_observed (self->run, last), self->n_records, self->n_events,
+                    g_memdup2 (self->entries, world->config.n_nodes * sizeof (Entry)),
+                    g_memdup2 (self->before, world->config.n_nodes * world->state_size) };
+}
+
 ElectorNodeSteps *
 elector_node_steps_new (void)
 {
   ElectorNodeSteps *self = g_new0 (ElectorNodeSteps, 1);
 
-  self->entries = g_array_new (FALSE, FALSE, sizeof (Entry));
-  self->oldest = g_array_new (FALSE, TRUE, sizeof (ElectorNodeStep));
-  self->newest = g_array_new (FALSE, TRUE, sizeof (ElectorNodeStep));
+  self->checkpoints = g_array_new (FALSE, FALSE, sizeof (Replay));
+  g_array_set_clear_func (self->checkpoints, replay_clear);
   return self;
 }
 
 void
 elector_node_steps_free (ElectorNodeSteps *self)
 {
-  g_clear_object (&self->copy);
+  replay_clear (&self->current);
   g_clear_weak_pointer (&self->trace);
-  g_array_unref (self->entries);
-  g_array_unref (self->oldest);
-  g_array_unref (self->newest);
+  g_array_unref (self->checkpoints);
   g_free (self);
 }
 
 gboolean
-elector_node_steps_can_follow (ElectorRun *run)
+elector_node_steps_has_variables (ElectorRun *run)
 {
   const ElectorProtocol *protocol = elector_scenario_get_config (elector_run_get_scenario (run))->protocol;
 
@@ -84,94 +117,113 @@ count_events (ElectorNodeSteps *self, ElectorTrace *trace, guint position)
   return self->n_events;
 }
 
-/* Whether an event runs a step of its node, or erases the node's state. */
-static gboolean
-concerns_state (const ElectorRecord *head)
+/* --- Observing the repeated run --- */
+
+/* A head is emitted before its event changes the node's state. */
+static guint32
+record_cb (ElectorRecord *record, gpointer user_data)
 {
-  switch (head->kind)
+  Replay *self = user_data;
+  const ElectorWorld *world = NULL;
+
+  self->n_events += is_counted (record) ? 1 : 0;
+  if (elector_record_is_head (record) && (elector_record_may_run_code (record) || record->kind == ELECTOR_RECORD_CRASH))
     {
-    case ELECTOR_RECORD_BOOT:
-    case ELECTOR_RECORD_CRASH:
-    case ELECTOR_RECORD_RECOVER:
-    case ELECTOR_RECORD_CAMPAIGN:
-    case ELECTOR_RECORD_TRANSFER:
-    case ELECTOR_RECORD_FIRE:
-    case ELECTOR_RECORD_WRITE:
-    case ELECTOR_RECORD_DELIVER:
-    case ELECTOR_RECORD_TIMER:
-    case ELECTOR_RECORD_SHUTDOWN:
-      return head->node != ELECTOR_NO_NODE;
-    default:
-      return FALSE;
+      world = elector_run_get_world (self->run);
+      self->entries[record->node - 1] = (Entry) { { .event = *record }, self->n_events, self->entries[record->node - 1].has_stepped };
+      self->entries[record->node - 1].step.event.cause = 0;
+      memcpy (self->before + (record->node - 1) * world->state_size, elector_world_get_state (world, record->node),
+              world->state_size);
     }
+
+  /* A record without a cause can be a head, so a position must not be 0 by accident. */
+  self->n_records = self->n_records < G_MAXUINT32 ? self->n_records + 1 : 2;
+  return self->n_records - 1;
 }
 
 static void
-drop_older_half (ElectorNodeSteps *self)
+step_cb (const ElectorInput *input, gpointer user_data)
 {
-  guint n = self->entries->len / 2;
+  Replay *self = user_data;
+  Entry *entry = &self->entries[input->node - 1];
+  const ElectorTime *deadlines = elector_run_get_world (self->run)->nodes[input->node - 1].deadlines;
+  gboolean is_first = !entry->has_stepped;
 
-  for (guint i = 0; i < n; i++)
-    {
-      const Entry *entry = &g_array_index (self->entries, Entry, i);
-
-      g_array_index (self->oldest, ElectorNodeStep, entry->step.event.node - 1) = entry->step;
-      self->n_dropped = entry->n_events;
-    }
-  g_array_remove_range (self->entries, 0, n);
+  entry->has_stepped = TRUE;
+  if (entry->n_events != self->n_events || entry->step.has_input || input->kind == ELECTOR_INPUT_LOAD)
+    return;
+  entry->step.has_input = TRUE;
+  entry->step.is_first = is_first;
+  entry->step.input = *input;
+  for (guint timer = 0; timer < input->config->protocol->timers.length; timer++)
+    entry->step.timers |= (guint64) (deadlines[timer] != ELECTOR_NEVER) << timer;
 }
 
-/* Adds entries for the events that the copy has just run. */
-static void
-read_events (ElectorNodeSteps *self)
+/* --- Checkpoints --- */
+
+static Replay *
+get_checkpoint (ElectorNodeSteps *self, guint index)
 {
-  ElectorTrace *trace = elector_run_get_trace (self->copy);
-  const ElectorWorld *world = elector_run_get_world (self->copy);
+  return &g_array_index (self->checkpoints, Replay, index);
+}
 
-  for (; self->n_read < elector_trace_get_length (trace); self->n_read++)
-    {
-      const ElectorRecord *record = elector_trace_get_record (trace, self->n_read);
-      ElectorNodeStep *step = NULL;
-      Entry entry;
+static void
+add_checkpoint (ElectorNodeSteps *self)
+{
+  const ElectorWorld *world = elector_run_get_world (self->current.run);
+  gsize size = elector_world_get_memory (world) + world->config.n_nodes * (world->state_size + sizeof (Entry));
+  Replay copy = replay_copy (&self->current, elector_run_get_last (self->current.run));
 
-      self->n_copied += is_counted (record) ? 1 : 0;
-      if (!elector_record_is_head (record) || !concerns_state (record))
-        continue;
-      step = &g_array_index (self->newest, ElectorNodeStep, record->node - 1);
-      *step = (ElectorNodeStep) { *record, step->after,
-                                  elector_script_take_snapshot (elector_world_get_state (world, record->node)) };
-      entry = (Entry) { self->n_copied, *step };
-      g_array_append_val (self->entries, entry);
-    }
-  if (self->entries->len > ENTRIES_MAX)
-    drop_older_half (self);
+  g_array_append_val (self->checkpoints, copy);
+  if (self->checkpoints->len <= CLAMP (CHECKPOINT_BYTES_MAX / size, CHECKPOINTS_MIN, CHECKPOINTS_MAX))
+    return;
+  for (guint i = 1; i < self->checkpoints->len; i++)
+    g_array_remove_index (self->checkpoints, i);
+  self->interval *= 2;
 }
 
 static void
 restart (ElectorNodeSteps *self, ElectorRun *run)
 {
-  const ElectorWorld *world = NULL;
+  const ElectorConfig *config = elector_scenario_get_config (elector_run_get_scenario (run));
+  Replay *current = &self->current;
 
-  g_clear_object (&self->copy);
-  self->copy = elector_run_new_planned (elector_run_get_scenario (run), elector_run_get_last (run));
-  world = elector_run_get_world (self->copy);
-  self->n_read = 0;
-  self->n_copied = self->n_dropped = 0;
-  g_array_set_size (self->entries, 0);
-  g_array_set_size (g_array_set_size (self->oldest, 0), world->config.n_nodes);
-  g_array_set_size (g_array_set_size (self->newest, 0), world->config.n_nodes);
-  read_events (self);
+  replay_clear (current);
+  g_array_set_size (self->checkpoints, 0);
+  self->interval = FIRST_INTERVAL;
+  *current = (Replay) {
+    .run = elector_run_new_planned (elector_run_get_scenario (run), elector_run_get_last (run)),
+    .entries = g_new0 (Entry, config->n_nodes),
+    .before = g_malloc0_n (config->n_nodes, elector_protocol_get_state_size (config->protocol, config->n_nodes)),
+  };
+  elector_run_begin_observed (current->run, record_cb, step_cb, current);
+  add_checkpoint (self);
+}
 
-  /* A node that begins crashed has no event, but may have a given disk. */
-  for (guint i = 0; i < world->config.n_nodes; i++)
-    if (g_array_index (self->newest, ElectorNodeStep, i).event.kind == ELECTOR_RECORD_START)
-      {
-        ElectorScriptSnapshot given =
-            elector_script_take_snapshot (elector_world_get_state (world, (ElectorNodeId) (i + 1)));
+/* Makes the current replay one of run that has at most n_events behind it, and as few as possible to go. */
+static void
+approach (ElectorNodeSteps *self, ElectorRun *run, guint64 n_events)
+{
+  ElectorIntervention *last = elector_run_get_last (run);
+  gboolean is_same = self->current.run != NULL && elector_run_get_last (self->current.run) == last;
+  guint end = 0;
 
-        g_array_index (self->oldest, ElectorNodeStep, i) = g_array_index (self->newest, ElectorNodeStep, i) =
-            (ElectorNodeStep) { .before = given, .after = given };
-      }
+  if (self->current.run == NULL || elector_run_get_scenario (self->current.run) != elector_run_get_scenario (run))
+    {
+      restart (self, run);
+      is_same = TRUE;
+    }
+
+  /* After an action or an Undo, the checkpoints before the first difference still hold. */
+  while (!is_same && self->checkpoints->len > 1
+         && !elector_run_leads_to (get_checkpoint (self, self->checkpoints->len - 1)->run, last))
+    g_array_set_size (self->checkpoints, self->checkpoints->len - 1);
+  end = ELECTOR_BISECT (i, 1, self->checkpoints->len, get_checkpoint (self, i)->n_events <= n_events);
+  if (is_same && self->current.n_events <= n_events
+      && self->current.n_events >= get_checkpoint (self, end - 1)->n_events)
+    return;
+  replay_clear (&self->current);
+  self->current = replay_copy (get_checkpoint (self, end - 1), last);
 }
 
 gboolean
@@ -179,26 +231,27 @@ elector_node_steps_find (ElectorNodeSteps *self, ElectorRun *run, guint position
                          ElectorNodeStep *step)
 {
   guint64 n_events = count_events (self, elector_run_get_trace (run), position);
-  guint end = 0;
+  Replay *current = &self->current;
+  const ElectorWorld *world = NULL;
 
-  if (self->copy == NULL || elector_run_get_scenario (self->copy) != elector_run_get_scenario (run)
-      || elector_run_get_last (self->copy) != elector_run_get_last (run) || n_events < self->n_dropped)
-    restart (self, run);
-  for (guint i = 0; self->n_copied < n_events; i++)
+  approach (self, run, n_events);
+  world = elector_run_get_world (current->run);
+  for (guint i = 0; current->n_events < n_events; i++)
     {
-      if (i == EVENTS_PER_CALL)
+      if (i == (world->config.protocol->script != NULL ? SCRIPT_EVENTS_PER_CALL : EVENTS_PER_CALL))
         return FALSE;
-      if (!elector_run_step (self->copy, ELECTOR_NEVER))
+      if (!elector_run_step (current->run, ELECTOR_NEVER))
         break;
-      read_events (self);
+      if (current->n_events >= get_checkpoint (self, self->checkpoints->len - 1)->n_events + self->interval)
+        add_checkpoint (self);
     }
-  end = ELECTOR_BISECT (i, 0, self->entries->len, g_array_index (self->entries, Entry, i).n_events <= n_events);
-  *step = g_array_index (end == self->entries->len ? self->newest : self->oldest, ElectorNodeStep, node - 1);
-  for (guint i = end < self->entries->len ? end : 0; i-- > 0;)
-    if (g_array_index (self->entries, Entry, i).step.event.node == node)
-      {
-        *step = g_array_index (self->entries, Entry, i).step;
-        break;
-      }
+  *step = current->entries[node - 1].step;
+  step->is_latest = current->entries[node - 1].n_events == n_events;
+  step->input.config = elector_scenario_get_config (elector_run_get_scenario (run));
+  step->after = elector_world_get_state (world, node);
+
+  /* A node that begins crashed has no event, but may have a given disk. */
+  step->before =
+      step->event.kind != ELECTOR_RECORD_START ? current->before + (node - 1) * world->state_size : step->after;
   return TRUE;
 }

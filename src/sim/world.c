@@ -114,6 +114,17 @@ elector_world_copy (ElectorWorld *self, const ElectorWorld *other)
   elector_effects_init_for (&self->effects, &self->config);
   self->sink = NULL;
   self->sink_data = NULL;
+  self->observer = NULL;
+}
+
+/* Estimates the bytes that a copy takes. */
+gsize
+elector_world_get_memory (const ElectorWorld *self)
+{
+  return sizeof *self + get_nodes_size (&self->config) + self->config.n_nodes * self->state_size + get_tails_size (self)
+         + get_connections_size (&self->config) + self->network.n_cuts * sizeof (ElectorLink)
+         + self->flights_capacity * (sizeof (ElectorFlight) + sizeof (ElectorTurn) + sizeof (ElectorEvent))
+         + self->client.written->len * sizeof (ElectorWritten);
 }
 
 void
@@ -320,6 +331,8 @@ elector_world_run_step (ElectorWorld *self, ElectorInput *input, guint32 cause)
   input->config = &self->config;
   input->clock = elector_world_read_clock (self, input->node);
   self->effects.length = 0;
+  if (G_UNLIKELY (self->observer != NULL))
+    self->observer (input, self->sink_data);
   self->config.protocol->step (elector_world_get_state (self, input->node), input, &self->effects);
   if (G_UNLIKELY (self->effects.failure != NULL))
     {

@@ -91,6 +91,9 @@ typedef struct
   ElectorTime last[2]; /* when the last one was won, and the one before */
 } ElectorElections;
 
+/* Sees the input of each step, before the step runs. */
+typedef void (*ElectorStepObserver) (const ElectorInput *input, gpointer user_data);
+
 typedef struct
 {
   ElectorConfig config;
@@ -139,6 +142,7 @@ typedef struct
   ElectorPendingWrite write; /* what a leader is just being given; its number is 0 when it has taken it */
   ElectorSink sink;
   gpointer sink_data;
+  ElectorStepObserver observer; /* or NULL; it gets sink_data too */
 } ElectorWorld;
 
 void elector_world_init (ElectorWorld *self, const ElectorConfig *config, const ElectorNetworkConfig *network,
@@ -147,6 +151,7 @@ void elector_world_init (ElectorWorld *self, const ElectorConfig *config, const 
 void elector_world_schedule (ElectorWorld *self, const ElectorFault *faults, guint n_faults);
 void elector_world_copy (ElectorWorld *self, const ElectorWorld *other);
 void elector_world_clear (ElectorWorld *self);
+gsize elector_world_get_memory (const ElectorWorld *self);
 
 void elector_world_boot (ElectorWorld *self);
 gboolean elector_world_step (ElectorWorld *self, ElectorTime until);

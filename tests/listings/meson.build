@@ -1,4 +1,4 @@
-twin_lib = static_library('elector-twin', 'twin.c',
+twin_lib = static_library('elector-twin', 'scenarios.c', 'twin.c',
   dependencies: [run_dep, test_dep],
 )
 
@@ -7,10 +7,11 @@ foreach name, tiers : {
   'log-bugs': ['quick'],
   'runs': ['ci'],
   'searches': ['ci'],
+  'steps': ['ci'],
   'texts': ['quick'],
 }
   program = executable('test-' + name, 'test-@0@.c'.format(name),
-    dependencies: [run_dep, checker_dep, test_dep],
+    dependencies: [session_dep, checker_dep, test_dep],
     link_with: twin_lib,
   )
   listing_programs += {name: program}

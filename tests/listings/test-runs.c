@@ -3,6 +3,7 @@
 /* A listing gives the same run as its C twin: the same events at the same microseconds, and the same state of each node
  * after each of them. ELECTOR_TEST_RUNS sets the number of random runs for each listing. */
 
+#include "scenarios.h"
 #include "size.h"
 #include "twin.h"
 
@@ -18,189 +19,9 @@
 /* A program that reads the clock gets half as many, because its steps cannot be cached. */
 #define DEFAULT_RUNS 100
 #define MIN_RUNS 50 /* to reach nearly all steps */
-#define NODES_MAX 7
-
-/* A run lasts for so many of the algorithm's longest default timeouts. */
-#define TIMEOUTS_PER_RUN 10
-#define TIMEOUT_MAX (15 * ELECTOR_SEC)
 
 /* Some bugs cause message storms. A run ends after so many events. */
 #define EVENTS_MAX 3000
-
-/* --- Random scenarios --- */
-
-static guint
-draw (ElectorRng *rng, guint bound)
-{
-  return (guint) elector_rng_below (rng, bound);
-}
-
-/* The first runs have no option, or one each. The others have none, a few or many. */
-static guint32
-draw_rules (ElectorRng *rng, const ElectorProtocol *protocol, guint run)
-{
-  guint chance = (guint[]) { 0, 150000, 300000, 600000 }[run % 4];
-  guint32 rules = 0;
-
-  if (run < protocol->n_rules)
-    return 1U << run;
-  for (guint i = 0; i < protocol->n_rules; i++)
-    rules |= (guint32) elector_rng_chance (rng, chance) << i;
-  return rules;
-}
-
-/* Draws distinct ids in any ring order. Id 0 is likely, because Python takes it for false. */
-static void
-draw_ids (ElectorRng *rng, ElectorConfig *config)
-{
-  guint32 ids[] = { 0, 1, 2, 5, 17, 300, 4096, ELECTOR_MAX_ID };
-
-  for (guint i = G_N_ELEMENTS (ids) - 1; i > 0; i--)
-    {
-      guint other = draw (rng, i + 1);
-      guint32 id = ids[i];
-
-      ids[i] = ids[other];
-      ids[other] = id;
-    }
-  elector_config_set_ids (config, ids, config->n_nodes);
-}
-
-/* Scales each parameter, and makes some ranges fixed. The results are multiples of 128 µs, so that KRaft can halve them
- * for its backoff without rounding. */
-static void
-draw_parameters (ElectorRng *rng, ElectorConfig *config)
-{
-  for (guint i = 0; i < config->protocol->n_parameters; i++)
-    {
-      ElectorRange *range = &config->parameters[i];
-      ElectorTime percent = 60 + draw (rng, 100);
-
-      if (config->protocol->parameters[i].is_count)
-        {
-          range->low = range->high = (ElectorTime) (1 + draw (rng, 3)) * ELECTOR_PER_MILLION;
-          continue;
-        }
-      range->low = range->low * percent / 100 / 128 * 128;
-      range->high = draw (rng, 4) == 0 ? range->low : range->high * percent / 100 / 128 * 128;
-    }
-}
-
-static char *
-draw_partition (ElectorRng *rng, const ElectorConfig *config)
-{
-  guint first = draw (rng, config->n_nodes);
-  guint size = 1 + draw (rng, config->n_nodes - 1);
-  GString *text = g_string_new ("partition");
-
-  for (guint i = 0; i < config->n_nodes; i++)
-    {
-      const char *separator = i == size ? "|" : ",";
-
-      g_string_append_printf (text, "%s%u", i == 0 ? " " : separator,
-                              elector_config_get_id (config, 1 + (first + i) % config->n_nodes));
-    }
-  return g_string_free (text, FALSE);
-}
-
-static char *
-draw_fault (ElectorRng *rng, const ElectorConfig *config, ElectorTime timeout)
-{
-  static const char *const verbs[] = { "crash",  "shutdown", "recover",  "recover",  "recover", "pause",
-                                       "resume", "resume",   "campaign", "campaign", "write",   "transfer" };
-  const char *verb = verbs[draw (rng, G_N_ELEMENTS (verbs) - !config->protocol->can_transfer)];
-  guint node = 1 + draw (rng, config->n_nodes);
-  guint id = elector_config_get_id (config, node);
-  guint peer = elector_config_get_id (config, node % config->n_nodes + 1);
-  guint slow = (guint) (timeout / ELECTOR_MSEC / (2 + draw (rng, 8)));
-
-  switch (config->n_nodes > 1 ? draw (rng, 22) : G_MAXUINT)
-    {
-    case 0:
-      return g_strdup_printf ("cut %u%c%u", id, "->"[draw (rng, 2)], peer);
-    case 1:
-      return draw_partition (rng, config);
-    case 2:
-    case 3:
-      return g_strdup ("heal");
-    case 4:
-      return g_strdup_printf ("loss %u%%", draw (rng, 30));
-    case 5:
-      return g_strdup_printf ("duplicate %u%%", draw (rng, 20));
-    case 6:
-      return g_strdup_printf ("delay 1ms..%ums", slow);
-    case 7:
-      return g_strdup_printf ("writes %ums", 2 * slow);
-    default:
-      return g_strdup_printf ("%s %u", verb, id);
-    }
-}
-
-/* Each log is a prefix of one history, and then perhaps has entries of an even term that no other log has. */
-static void
-draw_logs (ElectorRng *rng, ElectorScenarioParts *parts)
-{
-  static const guint history[] = { 1, 1, 3, 3, 3, 5, 7, 7 };
-  g_autoptr (GString) text = g_string_new (NULL);
-  g_autoptr (GError) error = NULL;
-  guint used = 0;
-
-  for (guint node = 0; node < parts->config.n_nodes; node++)
-    {
-      guint length = draw (rng, G_N_ELEMENTS (history) + 1);
-      guint own = length > 0 ? history[length - 1] + 1 : 0;
-
-      g_string_append (text, node > 0 ? " |" : "");
-      g_string_append (text, length == 0 ? " -" : "");
-      for (guint i = 0; i < length; i++)
-        g_string_append_printf (text, " %u", history[i]);
-      for (guint i = draw (rng, 4); i > 0 && own > 0 && (used >> own & 1) == 0; i--)
-        g_string_append_printf (text, " %u", own);
-      used |= 1U << own;
-    }
-  elector_scenario_parts_set_given (parts, ELECTOR_GIVEN_LOGS, text->str, FALSE, &error);
-  g_assert_no_error (error);
-}
-
-static ElectorScenario *
-draw_scenario (const ElectorProtocol *protocol, guint run)
-{
-  g_auto (ElectorScenarioParts) parts = { 0 };
-  ElectorTime timeout = 0;
-  ElectorRng rng;
-
-  for (guint i = 0; i < protocol->n_parameters; i++)
-    timeout = MAX (timeout, protocol->parameters[i].standard.high);
-  timeout = MIN (timeout, TIMEOUT_MAX);
-  elector_rng_seed (&rng, run, 0);
-  elector_scenario_parts_init (&parts, protocol, elector_protocol_clamp_size (protocol, 1 + draw (&rng, NODES_MAX)));
-  parts.seed = run;
-  parts.until = TIMEOUTS_PER_RUN * timeout;
-  parts.config.rules = draw_rules (&rng, protocol, run);
-  if (draw (&rng, 2) == 0)
-    draw_ids (&rng, &parts.config);
-  if (draw (&rng, 2) == 0)
-    draw_parameters (&rng, &parts.config);
-  if (protocol->loads_log && draw (&rng, 3) == 0)
-    draw_logs (&rng, &parts);
-  if (protocol->loads_log && draw (&rng, 5) == 0)
-    g_assert_true (elector_scenario_parts_set_given (&parts, ELECTOR_GIVEN_DOWN,
-                                                     elector_config_name_node (&parts.config, 1), FALSE, NULL));
-
-  /* With a fixed delay, many events fall on the same microsecond. */
-  if (draw (&rng, 3) == 0)
-    g_assert_true (elector_scenario_parts_set (&parts, "delay", "50ms", NULL));
-  for (ElectorTime time = 0; time < parts.until; time += elector_rng_range (&rng, (ElectorRange) { 0, timeout / 2 }))
-    {
-      g_autofree char *fault = draw_fault (&rng, &parts.config, timeout);
-      g_autofree char *text = g_strdup_printf ("%" G_GINT64_FORMAT "us %s", time, fault);
-      g_autoptr (GError) error = NULL;
-
-      elector_scenario_parts_add_fault (&parts, text, &error);
-      g_assert_no_error (error);
-    }
-  return elector_scenario_new (&parts);
-}
 
 /* --- Comparing runs --- */
 
@@ -275,45 +96,13 @@ describe (ElectorRun *run, guint from, const ElectorProtocol *twin)
   return g_string_free (text, FALSE);
 }
 
-/* Two things have no counterpart in Raft's listing, so the runs cannot be compared from there on. It never compacts its
- * log. And if a bug deletes committed entries, the commit index of a script is limited to its log. */
-static gboolean
-has_left_listing (ElectorRun *run)
-{
-  const ElectorWorld *world = elector_run_get_world (run);
-
-  for (guint node = 1; world->config.protocol == &elector_raft && node <= world->config.n_nodes; node++)
-    {
-      const RaftState *state = elector_world_get_state (world, (ElectorNodeId) node);
-
-      if (state->commit > state->log_length)
-        g_assert_nonnull (elector_config_find_sacrifice (&world->config, ELECTOR_PROPERTY_LEADER_COMPLETENESS));
-      if (state->commit > state->log_length || !elector_raft_runs_know (&state->runs, 0))
-        return TRUE;
-    }
-  return FALSE;
-}
-
-/* The timers of a Python program that reads the clock fire 1 µs late. */
-static ElectorScenario *
-delay_timers (ElectorScenario *scenario)
-{
-  g_auto (ElectorScenarioParts) parts = { 0 };
-
-  elector_scenario_parts_copy (&parts, scenario);
-  for (guint i = 0; i < parts.config.protocol->n_parameters && parts.config.protocol->reads_clock; i++)
-    if (!parts.config.protocol->parameters[i].is_number)
-      parts.config.parameters[i].high = ++parts.config.parameters[i].low;
-  return elector_scenario_new (&parts);
-}
-
 /* Counts the C steps that have run in steps, unless that is NULL. */
 static void
 compare (ElectorScenario *scenario, ElectorScript *script, ElectorTime until, guint *steps)
 {
   const ElectorProtocol *protocol = elector_scenario_get_config (scenario)->protocol;
   g_autoptr (ElectorScenario) adopted = twin_adopt (scenario, script);
-  g_autoptr (ElectorScenario) delayed = delay_timers (scenario);
+  g_autoptr (ElectorScenario) delayed = twin_delay_timers (scenario);
   g_autoptr (ElectorRun) c = elector_run_new (delayed);
   g_autoptr (ElectorRun) python = elector_run_new (adopted);
   ElectorTrace *trace = elector_run_get_trace (c);
@@ -328,7 +117,7 @@ compare (ElectorScenario *scenario, ElectorScript *script, ElectorTime until, gu
       g_autofree char *actual = describe (python, python_from, protocol);
 
       g_assert_no_error (elector_run_get_error (python));
-      if (has_left_listing (c))
+      if (twin_has_left (c))
         break;
       if (strcmp (expected, actual) != 0 || c_continues != python_continues)
         g_error ("The runs differ.\nC:\n%s\nPython:\n%s\nScenario:\n%s", expected, actual,

@@ -86,8 +86,8 @@ check_positions (ElectorNodeSteps *steps, ElectorRun *run, GRand *rand)
       ElectorNodeStep step;
 
       g_assert_true (elector_node_steps_find (steps, run, position, node, &step));
-      after = format_snapshot (protocol, step.after);
-      before = format_snapshot (protocol, step.before);
+      after = format_snapshot (protocol, elector_script_take_snapshot (step.after));
+      before = format_snapshot (protocol, elector_script_take_snapshot (step.before));
       g_assert_cmpstr (after, ==, find_report (trace, &position, node));
       g_assert_cmpint (step.event.time, ==, elector_trace_get_record (trace, position)->time);
       g_assert_cmpstr (before, ==, find_report (trace, &position, node));
@@ -112,7 +112,7 @@ test_against_repr (void)
   g_assert_no_error (error);
   scenario = elector_scenario_new_standard (elector_script_get_protocol (script), N_NODES, 1);
   run = elector_run_new (scenario);
-  g_assert_true (elector_node_steps_can_follow (run));
+  g_assert_true (elector_node_steps_has_variables (run));
   for (gsize i = 0; i < G_N_ELEMENTS (faults); i++)
     {
       elector_run_advance (run, elector_run_get_time (run) + 300 * ELECTOR_MSEC);
@@ -149,7 +149,7 @@ test_long_run (void)
 
       while (!elector_node_steps_find (steps, run, position, 1, &step))
         n_calls++;
-      found = format_snapshot (elector_script_get_protocol (script), step.after);
+      found = format_snapshot (elector_script_get_protocol (script), elector_script_take_snapshot (step.after));
       g_assert_cmpstr (found, ==, expected);
     }
   g_assert_cmpuint (n_calls, >, 10);

@@ -14,6 +14,7 @@ class Comments:
         self._index = index
         self._trailing: dict[int, str] = {}
         self._alone: dict[int, str] = {}
+        self._columns: dict[int, int] = {}
 
         # The columns of the syntax tree count bytes.
         strings: dict[int, list[Span]] = {}
@@ -28,6 +29,7 @@ class Comments:
             while column >= 0 and any(start <= (number, column) < end for start, end in strings.get(number, ())):
                 column = line.find(b'#', column + 1)
             if column >= 0:
+                self._columns[number] = column
                 found = self._trailing if line[:column].strip() else self._alone
                 found[number] = ' '.join(line[column:].decode().lstrip('#').split())
 
@@ -36,6 +38,10 @@ class Comments:
         while first - 1 in self._alone:
             first -= 1
         return ' '.join(filter(None, (self._alone[number] for number in range(first, line))))
+
+    def split(self, number: int, line: bytes) -> tuple[bytes, str]:
+        """Returns the code of a line, and the comment beside that code."""
+        return line[:self._columns.get(number)], self._trailing.get(number, '')
 
     def of_parameter(self, line: int) -> str:
         return shorten(self._trailing.get(line) or self._above(line), _LENGTH_MAX)

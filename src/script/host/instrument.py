@@ -32,14 +32,15 @@ def _position(node: Any) -> dict[str, int]:
             'end_col_offset': node.col_offset}
 
 
-def _call(hook: str, model: Any, *arguments: Any) -> Any:
+def call_hook(hook: str, model: Any, *arguments: Any) -> Any:
     at = _position(model)
     nodes = [item if isinstance(item, ast.AST) else ast.Constant(item, **at) for item in arguments]
     return ast.Call(ast.Name(hook, ast.Load(), **at), nodes, [], **at)
 
 
 def _report(model: Any) -> Any:
-    return ast.Expr(_call(LINE_HOOK, model, model.lineno), **_position(model))
+    """probe_points.py may have given the statement a number."""
+    return ast.Expr(call_hook(LINE_HOOK, model, model.lineno, *getattr(model, 'probe', ())), **_position(model))
 
 
 def _may_be_builtin_set(node: Any) -> bool:
@@ -49,7 +50,7 @@ def _may_be_builtin_set(node: Any) -> bool:
     return type(node) in (ast.Set, ast.SetComp)
 
 
-def _is_docstring(statement: Any) -> bool:
+def is_docstring(statement: Any) -> bool:
     return type(statement) is ast.Expr and type(statement.value) is ast.Constant and type(statement.value.value) is str
 
 
@@ -62,7 +63,7 @@ def _rewrite(node: Any, is_counted: bool) -> Any:
         if type(child) is list:
             items = []
             for item in child:
-                if is_counted and isinstance(item, ast.stmt) and not (kind is ast.FunctionDef and _is_docstring(item)):
+                if is_counted and isinstance(item, ast.stmt) and not (kind is ast.FunctionDef and is_docstring(item)):
                     items.append(_report(item))
                 items.append(_rewrite(item, is_counted) if isinstance(item, ast.AST) else item)
             setattr(node, field, items)
@@ -70,13 +71,13 @@ def _rewrite(node: Any, is_counted: bool) -> Any:
             setattr(node, field, _rewrite(child, is_counted))
 
     if kind is ast.comprehension:
-        node.ifs.insert(0, _call(LINE_HOOK, node.iter, 0))
+        node.ifs.insert(0, call_hook(LINE_HOOK, node.iter, 0))
     elif kind is ast.ExceptHandler and is_counted:
         node.body.insert(0, _report(node))
     elif kind.__name__ == 'match_case' and is_counted:
         node.body.insert(0, _report(node.pattern))
     elif _may_be_builtin_set(node):
-        return _call(ORDER_HOOK, node, node)
+        return call_hook(ORDER_HOOK, node, node)
     return node
 
 
@@ -104,7 +105,7 @@ def _guard_annotations(index: SourceIndex) -> None:
         if is_marker or not (futures or type(node) is ast.Starred):
             no_arguments = ast.arguments([], [], None, [], [], None, [])
             function = ast.Lambda(no_arguments, head if is_marker else node, **_position(node))
-            replacement = _call(ANNOTATION_HOOK, node, function, replacement)
+            replacement = call_hook(ANNOTATION_HOOK, node, function, replacement)
         setattr(owner, field, replacement)
 
 
@@ -130,7 +131,7 @@ def instrument(index: SourceIndex, parameters: list[Parameter]) -> CodeType:
     _guard_annotations(index)
     originals = [parameter.statement.value for parameter in parameters]
     for parameter, value in zip(parameters, originals):
-        parameter.statement.value = _call(PARAMETER_HOOK, value, parameter.name, value)
+        parameter.statement.value = call_hook(PARAMETER_HOOK, value, parameter.name, value)
     code: CodeType = compile(tree, FILE_NAME, 'exec', dont_inherit=True)
     for parameter, value in zip(parameters, originals):
         parameter.statement.value = value

@@ -19,6 +19,7 @@ The host adds these members to the protocol:
                       lines: each line that ran, once, in the order of first execution
     send, timers      line, in each entry: the line of the call
     timers            values: the duration is one of so many equally spaced values of its range
+    probe request     repeats a step to show its values; see step_probe.py
 
 It writes a value that JSON lacks as an object with one member whose name begins with "$", like {"$set": [1, 2]}.
 """
@@ -44,6 +45,8 @@ TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import Any
 
+    from step_probe import StepProbe
+
 _REPLY_SIZE_MAX = 1 << 20  # ELECTOR_CHILD_LINE_MAX
 _RECURSION_LIMIT = 2000
 
@@ -51,12 +54,15 @@ _RECURSION_LIMIT = 2000
 class Host:
     def __init__(self) -> None:
         self._stepper: Stepper | WinnerFunction | None = None
+        self._step_probe: StepProbe | None = None
+        self._source = ''
         sys.setrecursionlimit(_RECURSION_LIMIT)
         # A warning would go to standard error once per process, which would make steps differ.
         __import__('_warnings').filters.insert(0, ('ignore', None, Warning, None, 0))
 
     def load(self, source: str, function: str | None = None) -> dict[str, Any]:
-        index = self._stepper = None
+        index = self._stepper = self._step_probe = None
+        self._source = source
         try:
             index = SourceIndex(source)
             program = Program(index)
@@ -77,7 +83,15 @@ class Host:
             return self.load(request['source'], request.get('function'))
         if self._stepper is None:
             return {'error': {'text': 'No algorithm is loaded.'}}
-        return self._stepper.answer(request)
+        return self._probe(request) if request['type'] == 'probe' else self._stepper.answer(request)
+
+    def _probe(self, request: dict[str, Any]) -> dict[str, Any]:
+        import step_probe  # Only the window pays for loading it.
+        try:
+            self._step_probe = self._step_probe or step_probe.StepProbe(self._source)
+            return self._step_probe.answer(request)
+        except RecursionError:
+            return {'mismatch': 'its calls or expressions are nested too deeply'}
 
 
 def _write(line: bytes) -> None:

@@ -53,6 +53,8 @@ class Step:
         self.ring = FixedList(ring)
         self.ids = ids
         self.peers: list[int] | None = None
+        self.node: Any = object.__new__(evaluation.cls)
+        self.handler = ''  # the name of the method that the event calls
         self.disk = Disk()
         self.sends: list[dict[str, Any]] = []
         self.timers: list[dict[str, Any]] = []
@@ -166,6 +168,10 @@ _step: Step
 def begin(step: Step) -> None:
     global _step
     _step = step
+
+
+def get_step() -> Step:
+    return _step
 
 
 def take_timer(node: object, timer: str) -> tuple[str, list[Any], dict[str, Any]]:

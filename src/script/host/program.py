@@ -38,6 +38,7 @@ class Module:
         module = sys.modules[MODULE_NAME] = ModuleClass(MODULE_NAME)
         self.namespace: dict[str, Any] = vars(module)
         self.builtins = self.namespace['__builtins__'] = make_builtins(self.importer, overrides)
+        self.builtins.update(program.hooks)
         # An import inside a function should not count towards the time of a step.
         for name in program.imports:
             self.importer.load(name)
@@ -81,6 +82,7 @@ class Program:
         names += [node.module for node in index.nodes('ImportFrom')]
         self.imports = [name for name in names if name in ALLOWED]
         self.code = instrument(index, self.parameters)
+        self.hooks: dict[str, Any] = {}  # These replace or add built-ins; see step_probe.py.
         self._evaluations: dict[str, Evaluation] = {}
 
     def evaluate(self, values: dict[str, Any] | None = None) -> Evaluation:

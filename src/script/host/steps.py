@@ -50,6 +50,7 @@ def _dispatch(node: Any, event: dict[str, Any], evaluation: Evaluation) -> objec
         raise Problem(f'`{name}` cannot use `yield`. To continue later, use `self.after`.', method.line)
     if name in vars(node):
         raise Problem(f'`self.{name}` is both a method and an attribute. Rename one of them.', method.line)
+    node_api.get_step().handler = name
     return getattr(node, name)(*arguments, **fields)
 
 
@@ -171,7 +172,7 @@ class Stepper:
         evaluation.watch.clear_caches()
 
         definitions = evaluation.definitions
-        node = object.__new__(evaluation.cls)
+        node = step.node
         if request.get('disk'):
             vars(step.disk).update(Decoder(definitions).decode_fields(request['disk']))
         state, event = request.get('state'), request['event']

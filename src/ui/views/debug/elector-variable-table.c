@@ -203,7 +203,7 @@ load_columns (ElectorVariableTable *self, ElectorSimulation *simulation, const E
       for (guint timer = 0; timer < protocol->timers.length; timer++)
         if (state->nodes[i].deadlines[timer] != ELECTOR_NEVER || (used_timers >> timer & 1) != 0)
           ensure_row (self, RANK_TIMER, elector_protocol_get_timer_name (protocol, timer), timer);
-      if (!elector_node_steps_can_follow (run))
+      if (!elector_node_steps_has_variables (run))
         continue;
       is_ready = is_ready && elector_node_steps_find (self->steps, run, self->position, (ElectorNodeId) (i + 1), &step);
       if (!is_ready)
@@ -213,8 +213,8 @@ load_columns (ElectorVariableTable *self, ElectorSimulation *simulation, const E
         }
       if (step.event.node != event->node || step.event.time != event->time || step.event.kind != event->kind)
         step.before = step.after;
-      load_variables (self, column, FALSE, step.before);
-      load_variables (self, column, TRUE, step.after);
+      load_variables (self, column, FALSE, elector_script_take_snapshot (step.before));
+      load_variables (self, column, TRUE, elector_script_take_snapshot (step.after));
     }
   return is_ready;
 }
@@ -360,7 +360,7 @@ elector_variable_table_update (ElectorView *view, ElectorSimulation *simulation)
       message = _ ("Replaying the run…");
       elector_view_queue_update (self);
     }
-  else if (!elector_node_steps_can_follow (elector_simulation_get_run (simulation)))
+  else if (!elector_node_steps_has_variables (elector_simulation_get_run (simulation)))
     message = config->protocol->script != NULL ? _ ("This program keeps its state itself, so Elector cannot show it.")
                                                : _ ("The simulation does not run this version of the code yet.");
   else if (self->rows->len == ROWS_MAX)

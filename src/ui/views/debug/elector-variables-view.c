@@ -14,6 +14,14 @@
 #define OLD_VALUE_LENGTH_MAX 120
 #define ROWS_MAX 300
 
+/* All that the rows depend on. */
+typedef struct
+{
+  ElectorRecord event;
+  ElectorScriptSnapshot before;
+  ElectorScriptSnapshot after;
+} Shown;
+
 struct _ElectorVariablesView
 {
   GtkBox parent_instance;
@@ -21,7 +29,7 @@ struct _ElectorVariablesView
   ElectorNodeSteps *steps;
   ElectorScenario *scenario; /* of the rows, or NULL */
   gboolean has_rows;         /* they show this step: */
-  ElectorNodeStep shown;
+  Shown shown;
 
   /* Children */
   GtkLabel *event;
@@ -89,7 +97,7 @@ add_row (ElectorVariablesView *self, const ElectorScriptVariable *variable, cons
 }
 
 static void
-show_rows (ElectorVariablesView *self, const ElectorProtocol *protocol, const ElectorNodeStep *step)
+show_rows (ElectorVariablesView *self, const ElectorProtocol *protocol, const Shown *step)
 {
   g_autoptr (GArray) before = elector_script_list_variables (protocol, step->before);
   g_autoptr (GArray) after = elector_script_list_variables (protocol, step->after);
@@ -125,6 +133,17 @@ show_event (ElectorVariablesView *self, const ElectorConfig *config, const Elect
 }
 
 static void
+show_step (ElectorVariablesView *self, const ElectorConfig *config, const Shown *step)
+{
+  if (self->has_rows && memcmp (step, &self->shown, sizeof *step) == 0)
+    return;
+  show_event (self, config, &step->event);
+  show_rows (self, config->protocol, step);
+  self->shown = *step;
+  self->has_rows = TRUE;
+}
+
+static void
 show_message (ElectorVariablesView *self, const char *message)
 {
   gtk_label_set_text (self->event, message);
@@ -141,20 +160,17 @@ elector_variables_view_show (ElectorVariablesView *self, ElectorSimulation *simu
 
   if (g_set_object (&self->scenario, elector_simulation_get_scenario (simulation)))
     self->has_rows = FALSE;
-  if (!elector_node_steps_can_follow (run))
+  if (!elector_node_steps_has_variables (run))
     show_message (self, _ ("This program keeps its state itself, so Elector cannot show it."));
   else if (!elector_node_steps_find (self->steps, run, elector_simulation_get_position (simulation), node, &step))
     {
       show_message (self, _ ("Replaying the run…"));
       return FALSE;
     }
-  else if (!self->has_rows || memcmp (&step, &self->shown, sizeof step) != 0)
-    {
-      show_event (self, state->config, &step.event);
-      show_rows (self, state->config->protocol, &step);
-      self->shown = step;
-      self->has_rows = TRUE;
-    }
+  else
+    show_step (self, state->config,
+               &(Shown) { step.event, elector_script_take_snapshot (step.before),
+                          elector_script_take_snapshot (step.after) });
   return TRUE;
 }
 

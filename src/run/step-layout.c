@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "run/step-layout.h"
+
+#include <string.h>
+
+#define COLUMNS_MIN 16
+#define GAP "  "
+#define GAP_WIDTH 2
+#define HANGING_INDENT "    "
+
+static guint
+measure_character (const char *text)
+{
+  gunichar character = g_utf8_get_char (text);
+
+  return g_unichar_iszerowidth (character) ? 0 : g_unichar_iswide (character) ? 2 : 1;
+}
+
+static guint
+measure (const char *text)
+{
+  guint width = 0;
+
+  for (; *text != '\0'; text = g_utf8_next_char (text))
+    width += measure_character (text);
+  return width;
+}
+
+/* Returns as much of *text as fits, and advances *text. It breaks at a space, or else after a bracket, if it can. */
+static char *
+take_line (const char **text, guint n_columns)
+{
+  const char *start = *text;
+  const char *end = start;
+  const char *space = NULL;
+  const char *bracket = NULL;
+
+  for (guint width = 0; *end != '\0'; end = g_utf8_next_char (end))
+    {
+      space = *end == ' ' && end > start ? end : space;
+      width += measure_character (end);
+      if (width > n_columns && end > start)
+        break;
+      bracket = *end == '(' || *end == '[' ? end + 1 : bracket;
+    }
+  if (*end != '\0' && (space != NULL || bracket != NULL))
+    end = space != NULL ? space : bracket;
+  *text = end + strspn (end, " ");
+  return g_strndup (start, (gsize) (end - start));
+}
+
+/* Deep nesting loses its outer levels, so that the code keeps two thirds of the width. */
+static char *
+make_prefix (const ElectorStepOutline *outline, const ElectorStepRow *row, guint n_columns)
+{
+  GString *prefix = g_string_new (NULL);
+  guint n_levels = n_columns / 3 / GAP_WIDTH;
+
+  while (n_levels > 0)
+    {
+      for (guint i = 0; i < row->indent && n_levels > 0; i++, n_levels--)
+        g_string_prepend (prefix, GAP);
+      if (row->parent < 0 || n_levels == 0)
+        break;
+      g_string_prepend (prefix, "│ ");
+      n_levels--;
+      row = elector_step_outline_get_row (outline, (guint) row->parent);
+    }
+  return g_string_free (prefix, FALSE);
+}
+
+static void
+clear_line (gpointer data)
+{
+  ElectorStepLine *line = data;
+
+  g_free (line->prefix);
+  g_free (line->code);
+  g_free (line->comment);
+  g_free (line->values);
+}
+
+static ElectorStepLine *
+add_line (GArray *lines, const char *prefix, const char *mark)
+{
+  ElectorStepLine line = { g_strconcat (prefix, mark, NULL), g_strdup (""), g_strdup (""), g_strdup ("") };
+
+  g_array_append_val (lines, line);
+  return &g_array_index (lines, ElectorStepLine, lines->len - 1);
+}
+
+static guint
+measure_line (const ElectorStepLine *line)
+{
+  return measure (line->prefix) + measure (line->code) + measure (line->comment) + measure (line->values);
+}
+
+static void
+append (char **text, const char *separator, const char *more)
+{
+  g_autofree char *old = *text;
+
+  *text = g_strconcat (old, separator, more, NULL);
+}
+
+/* Puts each value on the last line if it fits there, and otherwise on the next. */
+static void
+add_values (GArray *lines, const char *prefix, char *const *values, guint n_columns)
+{
+  ElectorStepLine *line = &g_array_index (lines, ElectorStepLine, lines->len - 1);
+
+  for (; *values != NULL; values++)
+    for (const char *rest = *values; *rest != '\0';)
+      {
+        g_autofree char *part = take_line (&rest, n_columns - measure (prefix) - GAP_WIDTH);
+
+        if (measure_line (line) + GAP_WIDTH + measure (part) > n_columns)
+          line = add_line (lines, prefix, "");
+        append (&line->values, GAP, part);
+      }
+}
+
+static void
+align_values (ElectorStepLine *line, guint n_columns)
+{
+  g_autofree char *values = line->values;
+  g_autofree char *padding = g_strnfill (*values != '\0' ? n_columns - MIN (measure_line (line), n_columns) : 0, ' ');
+
+  line->values = g_strconcat (padding, values, NULL);
+}
+
+/* A comment is shown where it takes no further line. After `pass`, which says nothing by itself, it is always shown. */
+GArray *
+elector_step_layout_wrap (const ElectorStepOutline *outline, guint index, guint n_columns)
+{
+  const ElectorStepRow *row = elector_step_outline_get_row (outline, index);
+  guint width = MAX (n_columns, COLUMNS_MIN);
+  g_autofree char *prefix = make_prefix (outline, row, width);
+  gboolean is_skipped = row->kind == ELECTOR_STEP_ROW_SKIPPED;
+  gboolean needs_comment = g_str_equal (row->code, "pass") && *row->comment != '\0' && !is_skipped;
+  g_autofree char *comment = g_strconcat (GAP "# ", row->comment, NULL);
+  g_autofree char *code = g_strconcat (row->code, needs_comment ? comment : "", NULL);
+  GArray *lines = g_array_new (FALSE, FALSE, sizeof (ElectorStepLine));
+  const char *rest = code;
+  ElectorStepLine *line = NULL;
+  guint last = 0;
+
+  g_array_set_clear_func (lines, clear_line);
+  do
+    {
+      g_autofree char *part = NULL;
+
+      line = add_line (lines, prefix, lines->len > 0 ? HANGING_INDENT : !row->is_call ? "" : row->is_open ? "▾ " : "▸ ");
+      part = take_line (&rest, width - measure (line->prefix) - (is_skipped ? GAP_WIDTH : 0));
+      append (&line->code, part, is_skipped && *rest != '\0' ? " …" : "");
+    }
+  while (*rest != '\0' && !is_skipped);
+  last = lines->len - 1;
+  add_values (lines, prefix, elector_step_row_get_values (row)->texts, width);
+  line = &g_array_index (lines, ElectorStepLine, last);
+  if (*row->comment != '\0' && !needs_comment && measure_line (line) + measure (comment) <= width)
+    append (&line->comment, "", comment);
+  for (guint i = last; i < lines->len; i++)
+    align_values (&g_array_index (lines, ElectorStepLine, i), width);
+  return lines;
+}
+
+/* Counting ends once it has passed limit. */
+static guint
+count_lines (const ElectorStepOutline *outline, guint n_columns, guint limit)
+{
+  guint n_lines = 0;
+
+  for (guint i = 0; i < outline->rows->len && n_lines <= limit; i++)
+    if (elector_step_outline_shows (outline, i))
+      {
+        g_autoptr (GArray) lines = elector_step_layout_wrap (outline, i, n_columns);
+
+        n_lines += lines->len;
+      }
+  return n_lines;
+}
+
+guint
+elector_step_layout_count_lines (const ElectorStepOutline *outline, guint n_columns)
+{
+  return count_lines (outline, n_columns, G_MAXUINT);
+}
+
+static void
+open_path (ElectorStepOutline *outline, int index)
+{
+  for (; index >= 0; index = elector_step_outline_get_row (outline, (guint) index)->parent)
+    elector_step_outline_get_row (outline, (guint) index)->is_open = TRUE;
+}
+
+/* A call comes after the calls around it, and those have at least its priority. One pass for each priority suffices. */
+void
+elector_step_layout_fit (ElectorStepOutline *outline, guint n_columns, guint n_lines, int wanted)
+{
+  outline->shows_skipped = FALSE;
+  for (guint i = 0; i < outline->rows->len; i++)
+    elector_step_outline_get_row (outline, i)->is_open =
+        elector_step_outline_get_row (outline, i)->priority == ELECTOR_STEP_PRIORITY_ERROR;
+  if (wanted >= 0)
+    open_path (outline, elector_step_outline_get_row (outline, (guint) wanted)->parent);
+  for (guint priority = ELECTOR_STEP_PRIORITY_SENDS; priority > ELECTOR_STEP_PRIORITY_NONE; priority--)
+    for (guint i = 0; i < outline->rows->len; i++)
+      {
+        ElectorStepRow *row = elector_step_outline_get_row (outline, i);
+
+        if (row->is_open || row->priority != priority || !elector_step_outline_shows (outline, i))
+          continue;
+        row->is_open = TRUE;
+        row->is_open = count_lines (outline, n_columns, n_lines) <= n_lines;
+      }
+  outline->shows_skipped = TRUE;
+  outline->shows_skipped = count_lines (outline, n_columns, n_lines) <= n_lines;
+}

@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* src/script/host/probe_rows.py defines the reply. It comes from the user's process, so nothing in it is trusted. */
+
+#include "run/step-outline.h"
+
+#include "base/json.h"
+#include "base/units.h"
+#include "core/node-text.h"
+#include "run/code-lights.h"
+#include "run/python-lines.h"
+#include "script/script-error.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#define ROWS_MAX 2000
+#define RECEIVERS_LISTED 8
+#define TEXT_LENGTH_MAX 400
+
+static void
+clear_row (gpointer data)
+{
+  ElectorStepRow *row = data;
+
+  g_free (row->code);
+  g_free (row->comment);
+  g_strfreev (row->values.texts);
+  g_strfreev (row->folded.texts);
+}
+
+static ElectorStepOutline *
+outline_new (gboolean has_values)
+{
+  ElectorStepOutline *self = g_new0 (ElectorStepOutline, 1);
+
+  self->rows = g_array_new (FALSE, TRUE, sizeof (ElectorStepRow));
+  g_array_set_clear_func (self->rows, clear_row);
+  self->has_values = has_values;
+  return self;
+}
+
+void
+elector_step_outline_free (ElectorStepOutline *self)
+{
+  g_array_unref (self->rows);
+  g_free (self);
+}
+
+/* Returns a text as one line of limited length. Control characters, which could reorder it, become spaces. */
+static char *
+clean_text (const char *text)
+{
+  GString *line = g_string_new (NULL);
+
+  for (guint n = 0; text != NULL && *text != '\0'; text = g_utf8_next_char (text), n++)
+    {
+      gunichar character = g_utf8_get_char (text);
+
+      if (n == TEXT_LENGTH_MAX)
+        return g_string_free (g_string_append (line, "…"), FALSE);
+      g_string_append_unichar (line, g_unichar_isgraph (character) ? character : ' ');
+    }
+  return g_string_free (line, FALSE);
+}
+
+static char *
+dup_text (const json_t *object, const char *name)
+{
+  return clean_text (json_string_value (json_object_get (object, name)));
+}
+
+static guint
+get_number (const json_t *object, const char *name)
+{
+  return (guint) CLAMP (json_integer_value (json_object_get (object, name)), 0, G_MAXUINT);
+}
+
+static char *
+format_test (const json_t *fact)
+{
+  g_autofree char *test = dup_text (fact, "test");
+  guint n_true = get_number (fact, "true");
+  guint n_tests = get_number (fact, "of");
+  /* Translators: whether a condition in the code was true */
+  const char *outcome = n_true > 0 ? C_ ("condition", "yes") : C_ ("condition", "no");
+
+  if (n_tests > 1)
+    /* Translators: how often a condition in a loop was true, and how often it was tested */
+    return g_strdup_printf (_ ("yes for %u of %u"), n_true, n_tests);
+  return *test != '\0' ? g_strconcat (test, ": ", outcome, NULL) : g_strdup (outcome);
+}
+
+static char *
+format_receivers (const json_t *ids)
+{
+  guint n = (guint) json_array_size (ids);
+  g_autoptr (GString) list = g_string_new (NULL);
+
+  if (n > RECEIVERS_LISTED)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "→ %u node", "→ %u nodes", n), n);
+  for (guint i = 0; i < n; i++)
+    g_string_append_printf (list, "%s%u", i > 0 ? ", " : "", (guint) json_integer_value (json_array_get (ids, i)));
+  /* Translators: the receivers of a message, like "4, 5" */
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "→ node %s", "→ nodes %s", n), list->str);
+}
+
+static char *
+format_send (const json_t *fact, const ElectorProtocol *protocol)
+{
+  g_autofree char *id = dup_text (fact, "send");
+  g_autofree char *receivers = format_receivers (json_object_get (fact, "to"));
+  int type = elector_words_find (&protocol->messages, id);
+
+  if (!json_is_true (json_object_get (fact, "named")))
+    return g_steal_pointer (&receivers);
+  return g_strconcat (type >= 0 ? elector_protocol_get_message_name (protocol, (guint) type) : id, " ", receivers,
+                      NULL);
+}
+
+static char *
+format_fact (const json_t *fact, const ElectorProtocol *protocol)
+{
+  guint times = get_number (fact, "times");
+
+  if (json_object_get (fact, "test") != NULL)
+    return format_test (fact);
+  if (json_object_get (fact, "send") != NULL)
+    return format_send (fact, protocol);
+  if (json_object_get (fact, "timer") != NULL)
+    return elector_format_measured (get_number (fact, "timer"));
+  if (times > 0)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u time", "%u times", times), times);
+  if (json_object_get (fact, "stopped") != NULL)
+    return g_strdup (_ ("timer stopped"));
+  if (json_object_get (fact, "unsent") != NULL)
+    return g_strdup (_ ("not sent"));
+  return json_object_get (fact, "error") != NULL ? g_strdup (C_ ("line", "error")) : dup_text (fact, "text");
+}
+
+static ElectorStepValues
+read_values (const json_t *facts, const ElectorProtocol *protocol)
+{
+  ElectorStepValues values = { .texts = g_new0 (char *, json_array_size (facts) + 1) };
+
+  for (gsize i = 0; i < json_array_size (facts); i++)
+    {
+      const json_t *fact = json_array_get (facts, i);
+
+      values.texts[i] = format_fact (fact, protocol);
+      values.sends |= json_object_get (fact, "send") != NULL;
+      values.fails |= json_object_get (fact, "error") != NULL;
+    }
+  return values;
+}
+
+static gboolean
+read_row (ElectorStepOutline *self, const json_t *object, ElectorListing *listing, const ElectorProtocol *protocol)
+{
+  static const char *const kinds[] = { "ran", "header", "clause", "skipped" };
+  json_int_t parent = json_integer_value (json_object_get (object, "parent"));
+  ElectorStepRow row = { .line = get_number (object, "line") - 1, .indent = get_number (object, "indent") };
+
+  if (row.line >= elector_listing_get_n_lines (listing) || parent < -1 || parent >= self->rows->len
+      || self->rows->len == ROWS_MAX)
+    return FALSE;
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
+    if (g_strcmp0 (json_string_value (json_object_get (object, "kind")), kinds[i]) == 0)
+      row.kind = (ElectorStepRowKind) i;
+  row.parent = (int) parent;
+  row.code = dup_text (object, "code");
+  row.comment = dup_text (object, "comment");
+  row.values = read_values (json_object_get (object, "facts"), protocol);
+  row.is_call = json_object_get (object, "folded") != NULL;
+  row.folded = read_values (json_object_get (object, "folded"), protocol);
+  row.priority = (ElectorStepPriority) MIN (get_number (object, "priority"), ELECTOR_STEP_PRIORITY_ERROR);
+  g_array_append_val (self->rows, row);
+  return TRUE;
+}
+
+ElectorStepOutline *
+elector_step_outline_new_from_reply (const char *reply, ElectorListing *listing, const ElectorProtocol *protocol,
+                                     GError **error)
+{
+  g_autoptr (json_t) root = json_loads (reply, 0, NULL);
+  g_autoptr (ElectorStepOutline) self = outline_new (TRUE);
+  const json_t *rows = json_object_get (root, "rows");
+  const char *mismatch = json_string_value (json_object_get (root, "mismatch"));
+  gboolean is_valid = json_is_array (rows);
+
+  for (gsize i = 0; i < json_array_size (rows) && is_valid; i++)
+    is_valid = read_row (self, json_array_get (rows, i), listing, protocol);
+  if (is_valid)
+    return g_steal_pointer (&self);
+  g_set_error_literal (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_PROGRAM,
+                       mismatch != NULL ? mismatch : "the reply has no valid rows");
+  return NULL;
+}
+
+/* Returns the row of the statement that a line belongs to. */
+static ElectorStepRow
+quote_statement (const GArray *lines, guint line)
+{
+  guint first = g_array_index (lines, ElectorPythonLine, line).statement;
+  g_autoptr (GString) code = g_string_new (NULL);
+  const char *comment = NULL;
+
+  for (guint i = first; i < lines->len && g_array_index (lines, ElectorPythonLine, i).statement == first; i++)
+    {
+      const ElectorPythonLine *part = &g_array_index (lines, ElectorPythonLine, i);
+
+      if (code->len > 0 && strchr ("([{", code->str[code->len - 1]) == NULL)
+        g_string_append_c (code, ' ');
+      g_string_append (code, part->code);
+      comment = part->comment;
+    }
+  return (ElectorStepRow) {
+    .line = first,
+    .parent = -1,
+    .code = g_strstrip (clean_text (code->str)),
+    .comment = g_strstrip (clean_text (comment)),
+    .values.texts = g_new0 (char *, 1),
+  };
+}
+
+ElectorStepOutline *
+elector_step_outline_new_from_labels (ElectorListing *listing, ElectorTrace *trace, guint event)
+{
+  ElectorStepOutline *self = outline_new (FALSE);
+  g_autoptr (GArray) lines = elector_python_lines_split (elector_listing_get_text (listing));
+  guint end = elector_trace_find_event_end (trace, event);
+
+  for (guint i = event; i < end && self->rows->len < ROWS_MAX; i++)
+    {
+      int line = elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_STEP
+                     ? elector_code_lights_find_line (listing, trace, i)
+                     : -1;
+      ElectorStepRow row;
+
+      if (line < 0 || (guint) line >= lines->len)
+        continue;
+      row = quote_statement (lines, (guint) line);
+      g_array_append_val (self->rows, row);
+    }
+  return self;
+}
+
+gboolean
+elector_step_outline_shows (const ElectorStepOutline *self, guint index)
+{
+  const ElectorStepRow *row = elector_step_outline_get_row (self, index);
+  gboolean shows = row->kind != ELECTOR_STEP_ROW_SKIPPED || self->shows_skipped;
+
+  while (shows && row->parent >= 0)
+    {
+      row = elector_step_outline_get_row (self, (guint) row->parent);
+      shows = row->is_open;
+    }
+  return shows;
+}
+
+int
+elector_step_outline_find_line (const ElectorStepOutline *self, guint line)
+{
+  for (guint i = 0; i < self->rows->len; i++)
+    if (elector_step_outline_get_row (self, i)->line == line
+        && elector_step_outline_get_row (self, i)->kind != ELECTOR_STEP_ROW_SKIPPED)
+      return (int) i;
+  return -1;
+}

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The code that one event ran, as the rows of This Step: the handler, with each function that it called nested at the
+ * call. The rows come from the probes of the Python host, or else from the labels in the trace. */
+
+#pragma once
+
+#include "run/elector-listing.h"
+#include "trace/elector-trace.h"
+
+typedef enum
+{
+  ELECTOR_STEP_ROW_RAN,     /* a statement that ran */
+  ELECTOR_STEP_ROW_HEADER,  /* the `def` of a function that was called */
+  ELECTOR_STEP_ROW_CLAUSE,  /* an `else:` or `finally:` whose block ran */
+  ELECTOR_STEP_ROW_SKIPPED, /* the first of one or more statements that did not run */
+} ElectorStepRowKind;
+
+/* How much a call deserves to be open. */
+typedef enum
+{
+  ELECTOR_STEP_PRIORITY_NONE,
+  ELECTOR_STEP_PRIORITY_HELD, /* A condition within the call was true. */
+  ELECTOR_STEP_PRIORITY_SENDS,
+  ELECTOR_STEP_PRIORITY_ERROR, /* The call is open even if its rows do not fit. */
+} ElectorStepPriority;
+
+/* What stands beside a line. */
+typedef struct
+{
+  GStrv texts; /* translated, like "3 == 5: no"; owned */
+  gboolean sends;
+  gboolean fails;
+} ElectorStepValues;
+
+typedef struct
+{
+  ElectorStepRowKind kind;
+  guint line;    /* in the listing, from 0 */
+  int parent;    /* the index of the earlier row whose call this row belongs to, or -1 */
+  guint indent;  /* in levels, within that call */
+  char *code;    /* the whole statement on one line; owned */
+  char *comment; /* without the "#", or ""; owned */
+  ElectorStepValues values;
+
+  /* Of a row that calls functions of the program. */
+  gboolean is_call;
+  gboolean is_open;
+  ElectorStepPriority priority;
+  ElectorStepValues folded; /* all that the call did */
+} ElectorStepRow;
+
+typedef struct
+{
+  GArray *rows; /* of ElectorStepRow; empty if no code ran */
+  gboolean has_values;
+  gboolean shows_skipped;
+} ElectorStepOutline;
+
+/* Reads the host's reply to a probe. Returns NULL if the reply has no valid rows; the error then says why. */
+ElectorStepOutline *elector_step_outline_new_from_reply (const char *reply, ElectorListing *listing,
+                                                         const ElectorProtocol *protocol, GError **error);
+
+/* Lists the lines that the trace has for the event at a position, without values. listing is in Python. */
+ElectorStepOutline *elector_step_outline_new_from_labels (ElectorListing *listing, ElectorTrace *trace, guint event);
+
+void elector_step_outline_free (ElectorStepOutline *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorStepOutline, elector_step_outline_free)
+
+static inline ElectorStepRow *
+elector_step_outline_get_row (const ElectorStepOutline *self, guint index)
+{
+  return &g_array_index (self->rows, ElectorStepRow, index);
+}
+
+static inline const ElectorStepValues *
+elector_step_row_get_values (const ElectorStepRow *self)
+{
+  return self->is_call && !self->is_open ? &self->folded : &self->values;
+}
+
+/* Whether all calls around a row are open, and the row is not a skipped one that is left out. */
+gboolean elector_step_outline_shows (const ElectorStepOutline *self, guint index);
+
+/* Returns the first row of a line that ran, or -1. */
+int elector_step_outline_find_line (const ElectorStepOutline *self, guint line);

@@ -1,0 +1,192 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Adds probes to a syntax tree, and describes its functions as they are to be shown.
+
+A probe is a call that wraps an expression in place and returns its value, so nothing is evaluated twice. Statements
+need no probe of their own: each gets a number, which instrument.py passes to the line hook.
+"""
+
+from __future__ import annotations
+
+from comments import Comments
+from instrument import call_hook, is_docstring
+from source_index import SourceIndex, ast
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from typing import Any
+
+VALUE_HOOK = '<value>'
+TRUTH_HOOK = '<truth>'
+OUTCOME_HOOK = '<outcome>'
+RETURN_HOOK = '<returned>'
+
+# The number of the probe for the whole value of a formula.
+RESULT = 0
+
+_OPERATORS = {'Eq': '==', 'NotEq': '!=', 'Lt': '<', 'LtE': '<=', 'Gt': '>', 'GtE': '>=', 'Is': 'is', 'IsNot': 'is not',
+              'In': 'in', 'NotIn': 'not in', 'And': 'and', 'Or': 'or'}
+
+
+class Formula:
+    """An expression whose operands are shown. Without operands, it is itself an operand, and its probe has a number."""
+
+    def __init__(self, operands: list[Formula], operators: list[str], number: int = -1) -> None:
+        self.operands = operands
+        self.operators = operators  # One precedes each operand; the first is "" or "not".
+        self.number = number
+
+    def fill(self, values: dict[int, str]) -> str:
+        """Returns the text with values. Operands that Python did not evaluate are left out."""
+        if not self.operands:
+            return values.get(self.number, '')
+        words = []
+        for operator, operand in zip(self.operators, self.operands):
+            if not (text := operand.fill(values)):
+                break
+            has_logic = ' and ' in text or ' or ' in text
+            is_grouped = has_logic or (operator == 'not' and any(f' {sign} ' in text for sign in _OPERATORS.values()))
+            words += [operator, f'({text})' if is_grouped and text[0] not in '\'"[{' else text]
+        return ' '.join(words).strip()
+
+
+class Statement:
+    """A statement, or the header of a compound statement or of one of its clauses."""
+
+    def __init__(self, kind: str, line: int, code: str, comment: str, function: Statement | None) -> None:
+        self.kind = kind  # the class of its syntax node, or "else" for `else:` and `finally:`
+        self.line = line
+        self.code = code
+        self.comment = comment
+        self.function = function
+        self.body: list[Statement] = []
+        self.clauses: list[Statement] = []  # elif, else, except and finally, which are indented like this statement
+        self.formula: Formula | None = None  # its condition, or the value that it assigns, returns or iterates over
+        self.fields: list[tuple[str, Formula]] = []  # the keyword arguments, if it is a call
+        self.name = ''  # of a function
+        self.parameters: list[str] = []
+
+
+class ProbePoints:
+    def __init__(self, index: SourceIndex) -> None:
+        self.statements: list[Statement] = []
+        self._n_values = 0
+        self._comments = Comments(index)
+        self._lines = index.text.encode().split(b'\n')
+        for node in index.tree.body:
+            self._describe(node, None)
+
+    def _quote(self, start: tuple[int, int], end: tuple[int, int]) -> tuple[str, str]:
+        """Returns the code between two places as one line, and the comment that follows it."""
+        code = comment = ''
+        for number in range(start[0], end[0] + 1):
+            whole, remark = self._comments.split(number, self._lines[number - 1])
+            stop = end[1] if number == end[0] else len(whole)
+            piece = whole[start[1] if number == start[0] else 0:stop].decode(errors='replace').strip().rstrip('\\')
+            if piece:
+                is_tight = not code or code[-1] in '([{' or piece[0] in ')]}'
+                code += ('' if is_tight else ' ') + piece.strip()
+                comment = '' if whole[stop:].strip() else remark
+        return code, comment
+
+    def _find_keyword(self, keyword: bytes, first: Any) -> tuple[int, int]:
+        """Returns the place of a keyword that has no syntax node, like `else`, from the node that follows it."""
+        for number in range(first.lineno, 0, -1):
+            line = self._lines[number - 1]
+            if line.lstrip().startswith(keyword) and (number < first.lineno or line[:first.col_offset].strip()):
+                return number, len(line) - len(line.lstrip())
+        return first.lineno, first.col_offset
+
+    def _start(self, node: Any) -> tuple[int, int]:
+        if type(node).__name__ == 'match_case':
+            return self._find_keyword(b'case', node.pattern)
+        decorators = getattr(node, 'decorator_list', None)
+        return (decorators[0].lineno, 0) if decorators else (node.lineno, node.col_offset)
+
+    def _describe_block(self, nodes: list[Any], function: Statement | None, owner: Any = None) -> list[Statement]:
+        has_docstrings = type(owner) is ast.FunctionDef
+        return [self._describe(node, function) for node in nodes if not (has_docstrings and is_docstring(node))]
+
+    def _describe(self, node: Any, function: Statement | None) -> Statement:
+        kind = type(node).__name__
+        reported = node.pattern if kind == 'match_case' else node
+        start = self._start(node) if kind == 'match_case' else (node.lineno, node.col_offset)
+        inner = getattr(node, 'body', None) or getattr(node, 'cases', None)
+        end = self._start(inner[0]) if inner else (node.end_lineno, node.end_col_offset)
+        statement = Statement(kind, reported.lineno, *self._quote(start, end), function)
+        if function is not None:
+            reported.probe = (len(self.statements),)
+            self.statements.append(statement)
+            self._add_probes(node, statement)
+        if kind == 'FunctionDef':
+            statement.name, given = node.name, node.args
+            every = [*given.posonlyargs, *given.args, given.vararg, *given.kwonlyargs, given.kwarg]
+            statement.parameters = [argument.arg for argument in every if argument and argument.arg != 'self']
+        statement.body = self._describe_block(inner or [], statement if kind == 'FunctionDef' else function, node)
+        statement.clauses = self._describe_block(getattr(node, 'handlers', []), function)
+        for field, keyword in (('orelse', b'else'), ('finalbody', b'finally')):
+            if block := getattr(node, field, None):
+                statement.clauses.append(self._describe_clause(block, keyword, function))
+        return statement
+
+    def _describe_clause(self, block: list[Any], keyword: bytes, function: Statement | None) -> Statement:
+        first = block[0]
+        if type(first) is ast.If and self._lines[first.lineno - 1][first.col_offset:].startswith(b'elif'):
+            return self._describe(first, function)
+        start = self._find_keyword(keyword, first)
+        clause = Statement('else', start[0], *self._quote(start, self._start(first)), function)
+        clause.body = self._describe_block(block, function)
+        return clause
+
+    def _add_probes(self, node: Any, statement: Statement) -> None:
+        kind = type(node)
+        value = getattr(node, 'value', None)
+        if kind in (ast.If, ast.While, ast.Assert):
+            test, statement.formula = self._probe(node.test, True)
+            node.test = call_hook(OUTCOME_HOOK, node.test, test)
+        elif kind is ast.For:
+            node.iter, statement.formula = self._probe(node.iter, False)
+        elif kind.__name__ == 'Match':
+            node.subject, statement.formula = self._probe(node.subject, False)
+        elif kind is ast.Expr and type(value) is ast.Call:
+            value.func = self._probe_calls(value.func)
+            value.args = [self._probe_calls(argument) for argument in value.args]
+            for keyword in value.keywords:
+                keyword.value, formula = self._probe_operand(keyword.value, VALUE_HOOK)
+                statement.fields += [(keyword.arg, formula)] if keyword.arg else []
+        elif value is not None and type(value) is not ast.Constant:
+            node.value, statement.formula = self._probe(value, False)
+            if statement.formula.operands:
+                node.value = call_hook(VALUE_HOOK, value, RESULT, False, node.value)
+
+    def _probe(self, node: Any, is_test: bool) -> tuple[Any, Formula]:
+        """In a test, each operand of `and`, `or` and `not` becomes a boolean at once, or __bool__ could run twice."""
+        kind = type(node)
+        if kind is ast.BoolOp:
+            pairs = [self._probe(value, is_test) for value in node.values]
+            node.values = [value for value, _ in pairs]
+            operator = _OPERATORS[type(node.op).__name__]
+            return node, Formula([formula for _, formula in pairs], ['', *[operator] * (len(pairs) - 1)])
+        if kind is ast.UnaryOp and type(node.op) is ast.Not:
+            node.operand, formula = self._probe(node.operand, True)
+            return node, Formula([formula], ['not'])
+        if kind is ast.Compare:
+            pairs = [self._probe_operand(value, VALUE_HOOK) for value in (node.left, *node.comparators)]
+            node.left, *node.comparators = [value for value, _ in pairs]
+            operators = [_OPERATORS[type(operator).__name__] for operator in node.ops]
+            return node, Formula([formula for _, formula in pairs], ['', *operators])
+        return self._probe_operand(node, TRUTH_HOOK if is_test else VALUE_HOOK)
+
+    def _probe_operand(self, node: Any, hook: str) -> tuple[Any, Formula]:
+        self._n_values += 1
+        number, is_call = self._n_values, type(node) is ast.Call
+        return call_hook(hook, node, number, is_call, self._probe_calls(node)), Formula([], [], number)
+
+    def _probe_calls(self, node: Any) -> Any:
+        """Marks the return from each call, so that what happens afterwards is not credited to the callee."""
+        for field in node._fields:
+            child = getattr(node, field, None)
+            if type(child) is list:
+                child[:] = [self._probe_calls(item) if isinstance(item, ast.AST) else item for item in child]
+            elif isinstance(child, ast.AST):
+                setattr(node, field, self._probe_calls(child))
+        return call_hook(RETURN_HOOK, node, node) if type(node) is ast.Call else node

@@ -1,0 +1,197 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Records what each statement does while one step runs with the probes of probe_points.py.
+
+The result is a tree of calls. All executions of a statement within one call share a record, and so do all calls of one
+function from that statement. A loop therefore appears once, with counts.
+"""
+
+from __future__ import annotations
+
+import sys
+
+import node_api
+import recorder
+from instrument import LINE_HOOK
+from probe_points import OUTCOME_HOOK, RETURN_HOOK, TRUTH_HOOK, VALUE_HOOK, Statement
+from value_copies import copy, show
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from types import FrameType
+    from typing import Any
+
+# Recording is slow, so it ends after so many statements, and the step is shown without values.
+STATEMENTS_MAX = 20_000
+
+
+class Effects:
+    def __init__(self) -> None:
+        self.changes: dict[str, tuple[Any, Any]] = {}  # the first and the last copy of each attribute
+        self.sends: list[dict[str, Any]] = []
+        self.timers: list[dict[str, Any]] = []
+        self.has_held = False  # Whether a condition was true.
+
+
+class Call:
+    def __init__(self, function: Statement, site: Execution | None, arguments: list[str]) -> None:
+        self.function = function
+        self.site = site
+        self.arguments = arguments
+        self.count = 0
+        self.executions: dict[Statement, Execution] = {}
+        self.effects = Effects()
+
+
+class Execution:
+    def __init__(self, statement: Statement, call: Call) -> None:
+        self.statement = statement
+        self.call = call
+        self.count = self.n_tests = self.n_true = 0
+        self.values: dict[int, str] = {}  # of its last execution, by the number of the probe
+        self.calls: dict[Statement, Call] = {}
+        self.own = Effects()
+        self.total = Effects()  # including its calls
+
+    def list_effects(self) -> list[Effects]:
+        """Returns all that an effect of this statement counts for."""
+        found = [self.own]
+        execution: Execution | None = self
+        while execution is not None:
+            found += [execution.total, execution.call.effects]
+            execution = execution.call.site
+        return found
+
+
+class Recording:
+    def __init__(self, statements: list[Statement]) -> None:
+        self._statements = statements
+        self.hooks = {LINE_HOOK: self._enter, VALUE_HOOK: self._note_value, TRUTH_HOOK: self._note_truth,
+                      OUTCOME_HOOK: self._note_outcome, RETURN_HOOK: self._note_return}
+        self._is_active = False
+        self._reset(None)
+
+    def _reset(self, step: node_api.Step | None) -> None:
+        self.step = step
+        self.roots: dict[Statement, Call] = {}
+        self.last_by_line: dict[int, Execution] = {}
+        self.n_statements = 0
+        self._frames: dict[FrameType, Execution] = {}
+        self._current: Execution | None = None
+        self._returned: Execution | None = None  # the last statement of the call that has just returned
+        self._attributes: dict[str, Any] = {}
+        self._n_sends = self._n_timers = 0
+
+    def begin(self) -> None:
+        self._reset(None)
+        self._is_active = True
+
+    def end(self) -> None:
+        if self._is_active:
+            self._switch(None)
+        self._frames.clear()
+        self._is_active = False
+
+    def _copy_attributes(self, step: node_api.Step) -> dict[str, Any]:
+        own = object.__getattribute__(step.node, '__dict__')
+        return {**{name: copy(value) for name, value in own.items()},
+                **{f'disk.{name}': copy(value) for name, value in vars(step.disk).items()}}
+
+    def _copy_default(self, step: node_api.Step, name: str) -> Any:
+        """Returns what an attribute read as before it was assigned, or None."""
+        for cls in type(step.node).__mro__:
+            if name in vars(cls):
+                return copy(vars(cls)[name])
+        return copy(None) if name.startswith('disk.') else None
+
+    def _switch(self, execution: Execution | None) -> None:
+        """Credits all that has happened since the last switch to the statement that was running."""
+        step = self.step
+        if step is None:
+            return
+        attributes = self._copy_attributes(step)
+        sends, timers = step.sends[self._n_sends:], step.timers[self._n_timers:]
+        if self._current is not None and (sends or timers or attributes != self._attributes):
+            changed = [(name, self._attributes.get(name) or self._copy_default(step, name), value)
+                       for name, value in attributes.items() if value != self._attributes.get(name)]
+            for effects in self._current.list_effects():
+                effects.sends += sends
+                effects.timers += timers
+                for name, before, after in changed:
+                    effects.changes[name] = effects.changes.get(name, (before,))[0], after
+        self._attributes, self._n_sends, self._n_timers = attributes, len(step.sends), len(step.timers)
+        self._current = execution
+
+    def _find_execution(self, frame: FrameType | None) -> Execution | None:
+        """A lambda or a comprehension has a frame of its own, and belongs to the statement that runs it."""
+        while frame is not None and frame not in self._frames:
+            frame = frame.f_back
+        return self._frames[frame] if frame is not None else None
+
+    def _find_call(self, frame: FrameType, function: Statement) -> Call:
+        site = self._find_execution(frame)
+        if site is not None and (frame in self._frames or frame.f_code.co_name != function.name):
+            return site.call  # The second case is the body of a class within a function.
+        calls = site.calls if site is not None else self.roots
+        if function not in calls:
+            given = frame.f_locals
+            calls[function] = Call(function, site, [f'{name} = {show(given[name])}' for name in function.parameters
+                                                    if name in given])
+        calls[function].count += 1
+        return calls[function]
+
+    def _enter(self, line: int, number: int = -1) -> bool:
+        recorder.count_line(line)
+        if number < 0 or not self._is_active:
+            return True
+        if self.step is not node_api.get_step():
+            self._reset(node_api.get_step())  # A step that draws a timeout may run a second time.
+        self.n_statements += 1
+        self._is_active = self.n_statements <= STATEMENTS_MAX
+        statement, frame = self._statements[number], sys._getframe(1)
+        assert statement.function is not None
+        call = self._find_call(frame, statement.function)
+        if statement not in call.executions:
+            call.executions[statement] = Execution(statement, call)
+        execution = self._frames[frame] = self.last_by_line[line] = call.executions[statement]
+        execution.count += 1
+        execution.values.clear()
+        self._switch(execution)
+        return True
+
+    def _resume(self) -> Execution | None:
+        """Returns the statement that a probe belongs to, and makes it the running one."""
+        execution = self._find_execution(sys._getframe(2)) if self._is_active else None
+        if execution is not None and execution is not self._current:
+            self._switch(execution)
+        return execution
+
+    def _note_return(self, value: Any) -> Any:
+        last = self._current
+        execution = self._resume()
+        self._returned = last if last is not None and last.call.site is execution else None
+        return value
+
+    def _describe(self, value: Any, is_call: bool) -> str:
+        """A predicate is shown as the comparison that it returns."""
+        last = self._returned if is_call and type(value) is bool else None
+        formula = last.statement.formula if last is not None and last.statement.kind == 'Return' else None
+        return formula.fill(last.values) if last is not None and formula is not None else show(value)
+
+    def _note_value(self, number: int, is_call: bool, value: Any) -> Any:
+        if (execution := self._resume()) is not None:
+            execution.values[number] = show(value)
+        return value
+
+    def _note_truth(self, number: int, is_call: bool, value: Any) -> bool:
+        if (execution := self._resume()) is not None:
+            execution.values[number] = self._describe(value, is_call)
+        return bool(value)
+
+    def _note_outcome(self, value: Any) -> bool:
+        outcome = bool(value)
+        if (execution := self._resume()) is not None:
+            execution.n_tests += 1
+            execution.n_true += outcome
+            for effects in execution.list_effects() if outcome else ():
+                effects.has_held = True
+        return outcome

@@ -1,0 +1,136 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Copies the program's values for display, and formats the copies.
+
+Copying runs none of the program's code: it calls no __repr__, __eq__ or __len__, and consumes no iterator. A copy is
+a string for a simple value, and a Container otherwise. Equal copies mean that no change is visible.
+"""
+
+from __future__ import annotations
+
+import sys
+
+from problems import MODULE_NAME
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from typing import Any
+
+    # The opening and closing bracket, the length, and the items as pairs of a key's text (or "") and a copy.
+    Container = tuple[str, str, int, tuple[tuple[str, Any], ...]]
+
+UNKNOWN = '…'
+
+_DEPTH_MAX = 3
+_ITEMS_COPIED = 32
+_ITEMS_SHOWN = 5
+_STRING_MAX = 24
+_INT_MAX = 10 ** 18
+_WIDTH_MAX = 36
+
+
+def _copy_simple(value: Any) -> str | None:
+    kind = type(value)
+    if kind is int:
+        return repr(value) if -_INT_MAX < value < _INT_MAX else UNKNOWN
+    if value is None or kind is bool:
+        return repr(value)
+    if kind is float:
+        return repr(round(value, 6)) if abs(value) >= 1e-4 else f'{value:.3g}'
+    if kind is str or kind is bytes:
+        return repr(value[:_STRING_MAX]) + (UNKNOWN if len(value) > _STRING_MAX else '')
+    if kind is range:
+        return repr(value) if max(map(abs, (value.start, value.stop, value.step))) < _INT_MAX else UNKNOWN
+    return None
+
+
+def _set_order(item: tuple[str, Any]) -> tuple[int, str]:
+    text = format_copy(item[1])
+    return len(text), text
+
+
+def _own_attributes(value: Any) -> dict[str, Any]:
+    """Reads only what the interpreter stores, so that no property or __getattr__ runs."""
+    found: dict[str, Any] = {}
+    for cls in type(value).__mro__[:-1]:
+        for name, member in vars(cls).items():
+            try:
+                if type(member).__name__ == 'member_descriptor':
+                    found[name] = member.__get__(value)
+                elif name == '__dict__' and type(member).__name__ == 'getset_descriptor':
+                    found.update(member.__get__(value))
+            except (AttributeError, TypeError):
+                pass  # The slot is empty.
+    return found
+
+
+def _copy_instance(value: Any, depth: int) -> Any:
+    kind = type(value)
+    if kind.__module__ != MODULE_NAME or kind.__name__ == 'Node':
+        return UNKNOWN
+    attributes = _own_attributes(value)
+    if type(attributes.get('_name_')) is str:
+        return attributes['_name_']  # It is a member of an enumeration.
+    items = list(attributes.items())[:_ITEMS_COPIED] if depth < _DEPTH_MAX else []
+    return f'{kind.__name__}(', ')', len(attributes), tuple((f'{name}=', copy(item, depth + 1)) for name, item in items)
+
+
+def copy(value: Any, depth: int = 0) -> Any:
+    """Of a long container it copies the end, which is where a log changes."""
+    simple = _copy_simple(value)
+    if simple is not None:
+        return simple
+    kind = type(value)
+    deque = getattr(sys.modules.get('collections'), 'deque', list)
+    bases: tuple[tuple[Any, str], ...] = ((list, '[]'), (dict, '{}'), (set, '{}'), (tuple, '()'), (frozenset, '{}'),
+                                          (deque, '[]'))
+    for base, (opening, closing) in bases:
+        if not issubclass(kind, base):
+            continue
+        length = base.__len__(value)
+        if length == 0 and base in (set, frozenset):
+            return 'set()'
+        if depth >= _DEPTH_MAX:
+            return opening, closing, length, ()
+        if base is dict:
+            pairs = list(dict.items(value))[-_ITEMS_COPIED:]
+            items = [(format_copy(copy(key, depth + 1)) + ': ', copy(item, depth + 1)) for key, item in pairs]
+        else:
+            last = slice(-_ITEMS_COPIED, None)
+            members = base.__getitem__(value, last) if base in (list, tuple) else list(base.__iter__(value))[last]
+            items = [('', copy(item, depth + 1)) for item in members]
+        return opening, closing, length, tuple(sorted(items, key=_set_order) if base in (set, frozenset) else items)
+    return _copy_instance(value, depth)
+
+
+def format_copy(value: Any, width: int = _WIDTH_MAX) -> str:
+    """A container that is too long shows its last items and its length, like "[…, 2, 3] len=40"."""
+    if type(value) is str:
+        return value
+    opening, closing, length, items = value
+    texts = [key + format_copy(item, width // 2) for key, item in items[-_ITEMS_SHOWN:]]
+    whole = ', '.join(texts) + (',' if opening == '(' and length == 1 else '')
+    if len(texts) == length and len(whole) <= width:
+        return f'{opening}{whole}{closing}'
+    texts = texts[-2:]
+    while texts and len(', '.join(texts)) > width // 2:
+        del texts[0]
+    size = '' if len(opening) > 1 else f' len={length}'
+    return f'{opening}{", ".join([UNKNOWN, *texts])}{closing}{size}'
+
+
+def show(value: Any) -> str:
+    return format_copy(copy(value))
+
+
+def describe_change(name: str, before: Any, after: Any) -> str:
+    """before is None for a new attribute. If one item of a dict or an object has changed, it names that item."""
+    if before is None:
+        return f'{name} = {format_copy(after)}'
+    if type(before) is tuple and type(after) is tuple and before[0] == after[0] and before[2] <= after[2]:
+        old = dict(before[3])
+        changed = [(key, item) for key, item in after[3] if old.get(key) != item]
+        is_complete = after[2] == len(after[3]) or before[2] == after[2]
+        if len(changed) == 1 and changed[0][0] and is_complete and old.keys() <= dict(after[3]).keys():
+            key, item = changed[0]
+            return describe_change(f'{name}.{key[:-1]}' if key[-1] == '=' else f'{name}[{key[:-2]}]', old.get(key), item)
+    return f'{name}: {format_copy(before)} → {format_copy(after)}'

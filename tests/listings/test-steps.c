@@ -1,0 +1,340 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* This Step for the algorithms in C. The oracle is the listing itself, run as a program from the start: its states come
+ * from Python alone, without any converter. ELECTOR_TEST_RUNS sets the number of random runs for each algorithm. */
+
+#include "scenarios.h"
+#include "size.h"
+#include "twin.h"
+
+#include "core/listing-converter.h"
+#include "core/node-ids.h"
+#include "protocols/bully.h"
+#include "protocols/raft.h"
+#include "run/scenario-preset.h"
+#include "run/step-layout.h"
+#include "session/elector-step-probe.h"
+
+#include <locale.h>
+#include <string.h>
+
+#define DEFAULT_RUNS 80
+#define EVENTS_MAX 1500
+
+/* A kind of event is probed so often in each run. Heartbeats would otherwise take nearly all the time. */
+#define SAMPLES_PER_KIND 2
+
+typedef struct
+{
+  guint n_events; /* that run code */
+  guint n_with_values;
+} Share;
+
+static ElectorStepOutline *
+find_outline (ElectorStepProbe *probe, ElectorRun *run, guint event)
+{
+  ElectorStepOutline *outline = elector_step_probe_find (probe, run, event);
+
+  while (elector_step_probe_is_busy (probe))
+    {
+      g_main_context_iteration (NULL, FALSE);
+      g_usleep (200);
+      outline = elector_step_probe_find (probe, run, event);
+    }
+  return outline;
+}
+
+/* Returns the text of all rows, with every call open. */
+static char *
+format_outline (ElectorStepOutline *outline)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < outline->rows->len; i++)
+    {
+      const ElectorStepRow *row = elector_step_outline_get_row (outline, i);
+      g_autofree char *values = g_strjoinv (" | ", row->values.texts);
+
+      g_string_append_printf (text, "%u %s%s | %s\n", row->line + 1, row->kind == ELECTOR_STEP_ROW_SKIPPED ? "· " : "",
+                              row->code, values);
+    }
+  return g_string_free (text, FALSE);
+}
+
+/* A converter may leave out a stale attribute. An assignment to it then reads "x = 2" instead of "x: 1 → 2", even if it
+ * changes nothing. Those changes are removed from the twin's row as well. */
+static void
+assert_same_row (const ElectorStepRow *row, const ElectorStepRow *twin, const char *context)
+{
+  g_autoptr (GString) omitted = g_string_new (" ");
+  g_autoptr (GString) actual = g_string_new (NULL);
+  g_autoptr (GString) expected = g_string_new (NULL);
+
+  for (char **text = row->values.texts; *text != NULL; text++)
+    if (row->kind == ELECTOR_STEP_ROW_RAN && !row->is_call && g_regex_match_simple ("^[\\w.]+ = ", *text, 0, 0))
+      g_string_append_printf (omitted, "%.*s ", (int) strcspn (*text, " "), *text);
+    else
+      g_string_append_printf (actual, "%s|", *text);
+  for (char **text = twin->values.texts; *text != NULL; text++)
+    {
+      g_autofree char *name = g_strdup_printf (" %.*s ", (int) strcspn (*text, " :["), *text);
+
+      if (strstr (omitted->str, name) == NULL)
+        g_string_append_printf (expected, "%s|", *text);
+    }
+  if (row->line != twin->line || row->kind != twin->kind
+      || (!g_str_equal (actual->str, expected->str) && (omitted->len == 1 || actual->len > 0)))
+    g_error ("Line %u differs.\n%s", row->line + 1, context);
+}
+
+static void
+assert_same_outline (ElectorStepOutline *outline, ElectorStepOutline *twin, ElectorRun *run)
+{
+  g_autofree char *actual = format_outline (outline);
+  g_autofree char *expected = format_outline (twin);
+  g_autofree char *scenario = elector_scenario_to_data (elector_run_get_scenario (run));
+  g_autofree char *context = g_strdup_printf ("C:\n%s\nPython:\n%s\n%s", actual, expected, scenario);
+
+  if (!twin->has_values || outline->rows->len != twin->rows->len)
+    g_error ("The rows differ.\n%s", context);
+  for (guint i = 0; i < outline->rows->len; i++)
+    assert_same_row (elector_step_outline_get_row (outline, i), elector_step_outline_get_row (twin, i), context);
+}
+
+/* Each receiver that the rows name counts 1 for its node, and each SEND record of the trace counts -1. */
+static void
+assert_sends_of_trace (ElectorStepOutline *outline, ElectorTrace *trace, guint event)
+{
+  const ElectorConfig *config = elector_trace_get_config (trace);
+  g_autofree int *balances = g_new0 (int, config->n_nodes + 1);
+
+  for (guint i = 0; i < outline->rows->len; i++)
+    for (char **text = elector_step_outline_get_row (outline, i)->values.texts; *text != NULL; text++)
+      {
+        const char *arrow = strstr (*text, "→ node");
+        g_auto (GStrv) ids = g_strsplit (arrow != NULL ? strchr (arrow + strlen ("→ "), ' ') : "", ",", -1);
+
+        for (char **id = ids; *id != NULL; id++)
+          balances[elector_config_find_id (config, g_ascii_strtoull (*id, NULL, 10))]++;
+      }
+  for (guint i = event; i < elector_trace_find_event_end (trace, event); i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+
+      if (record->kind == ELECTOR_RECORD_SEND
+          && (record->detail == 0 || record->detail != config->protocol->write_message))
+        balances[record->peer]--;
+    }
+  for (guint node = 0; node <= config->n_nodes; node++)
+    g_assert_cmpint (balances[node], ==, 0);
+}
+
+/* Two events are of one kind if they have the same input and labels. Returns NULL if the event has no label. */
+static char *
+classify (ElectorTrace *trace, guint event)
+{
+  const ElectorRecord *head = elector_trace_get_record (trace, event);
+  g_autoptr (GString) labels = g_string_new (NULL);
+
+  for (guint i = event; i < elector_trace_find_event_end (trace, event); i++)
+    if (elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_STEP)
+      g_string_append_printf (labels, " %u", elector_trace_get_record (trace, i)->code);
+  return labels->len > 0 ? g_strdup_printf ("%u %u%s", head->kind, head->detail, labels->str) : NULL;
+}
+
+static guint
+find_next_event (ElectorRun *run, guint event, ElectorTime until)
+{
+  ElectorTrace *trace = elector_run_get_trace (run);
+  guint end = elector_trace_find_event_end (trace, event);
+
+  if (end == elector_trace_get_length (trace) && !elector_run_step (run, until))
+    return 0;
+  return elector_trace_find_event_end (trace, event);
+}
+
+/* Probes the events of a run, and counts each event like the last sample of its kind. */
+static void
+check_run (ElectorScenario *scenario, Share *share)
+{
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  g_autoptr (ElectorScript) script = twin_new (config->protocol, config->rules);
+  g_autoptr (ElectorScenario) adopted = twin_adopt (scenario, script);
+  g_autoptr (ElectorScenario) delayed = twin_delay_timers (scenario);
+  g_autoptr (ElectorRun) c = elector_run_new (delayed);
+  g_autoptr (ElectorRun) python = elector_run_new (adopted);
+  g_autoptr (ElectorStepProbe) probe = elector_step_probe_new ();
+  g_autoptr (ElectorStepProbe) twin_probe = elector_step_probe_new ();
+  g_autoptr (GHashTable) counts = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  ElectorTrace *trace = elector_run_get_trace (c);
+  ElectorTime until = elector_scenario_get_until (scenario);
+  guint event = 0;
+  guint twin_event = 0;
+
+  for (guint i = 0; i < EVENTS_MAX && (event = find_next_event (c, event, until)) != 0 && !twin_has_left (c); i++)
+    {
+      g_autofree char *kind = classify (trace, event);
+      guint count = kind != NULL ? GPOINTER_TO_UINT (g_hash_table_lookup (counts, kind)) : 0;
+      ElectorStepOutline *outline = NULL;
+
+      twin_event = find_next_event (python, twin_event, until);
+      if (kind == NULL)
+        continue;
+      share->n_events++;
+      outline = count < SAMPLES_PER_KIND || g_test_slow () ? find_outline (probe, c, event) : NULL;
+      if (outline != NULL && !outline->has_values)
+        {
+          g_autofree char *options = twin_describe (config->protocol, config->rules);
+
+          g_test_message ("%s, event %s: %s", options, kind, elector_step_probe_get_error (probe)->message);
+          continue;
+        }
+      share->n_with_values++;
+      if (outline == NULL)
+        continue;
+      assert_sends_of_trace (outline, trace, event);
+      assert_same_outline (outline, find_outline (twin_probe, python, twin_event), c);
+      g_hash_table_insert (counts, g_steal_pointer (&kind), GUINT_TO_POINTER (count + 1));
+    }
+}
+
+static ElectorScenario *
+replace_rules (ElectorScenario *scenario, guint32 rules)
+{
+  g_auto (ElectorScenarioParts) parts = { 0 };
+
+  elector_scenario_parts_copy (&parts, scenario);
+  parts.config.rules = rules;
+  return elector_scenario_new (&parts);
+}
+
+static guint
+count_runs (void)
+{
+  const char *wanted = g_getenv ("ELECTOR_TEST_RUNS");
+
+  return wanted != NULL ? (guint) g_ascii_strtoull (wanted, NULL, 10) : elector_test_scale (DEFAULT_RUNS);
+}
+
+static void
+report (const char *what, const Share *share)
+{
+  g_test_message ("Share of %s: %u of %u events have values", what, share->n_with_values, share->n_events);
+  g_assert_cmpuint (share->n_events, >, 0);
+}
+
+/* Every fourth run has no options. */
+static void
+test_random (gconstpointer data)
+{
+  const ElectorProtocol *protocol = data;
+  Share plain = { 0 };
+  Share optional = { 0 };
+
+  if (protocol->converter == NULL)
+    {
+      g_test_skip ("The algorithm has no converter.");
+      return;
+    }
+  for (guint run = 0; run < count_runs (); run++)
+    {
+      g_autoptr (ElectorScenario) drawn = draw_scenario (protocol, run);
+      g_autoptr (ElectorScenario) scenario = run % 4 == 0 ? replace_rules (drawn, 0) : g_object_ref (drawn);
+
+      check_run (scenario, elector_scenario_get_config (scenario)->rules == 0 ? &plain : &optional);
+    }
+  report ("runs without options", &plain);
+  report ("runs with options", &optional);
+  if (protocol == &elector_bully || protocol == &elector_raft)
+    g_assert_cmpuint (plain.n_with_values, ==, plain.n_events);
+  if (protocol == &elector_bully)
+    g_assert_cmpuint (optional.n_with_values, ==, optional.n_events);
+  g_assert_cmpuint (plain.n_with_values + optional.n_with_values, >=, (plain.n_events + optional.n_events) * 9 / 10);
+}
+
+/* A preset has its own options and timeouts, and gets the faults of a random run. */
+static void
+test_preset (gconstpointer data)
+{
+  Share share = { 0 };
+
+  for (guint run = 0; run < count_runs () / 4; run++)
+    {
+      g_autoptr (ElectorScenario) preset =
+          elector_scenario_new_preset (elector_preset_find (data, NULL), 3 + run % 2 * 2, NULL, NULL, NULL);
+      g_autoptr (ElectorScenario) scenario = draw_faults (preset, run);
+
+      check_run (scenario, &share);
+    }
+  report (data, &share);
+  g_assert_cmpuint (share.n_with_values, ==, share.n_events);
+}
+
+/* --- Planted differences --- */
+
+static ElectorRecordKind planted;
+
+/* Bully with one difference from its listing, in the step that answers an ELECTION. */
+static void
+step_differently (gpointer state, const ElectorInput *input, ElectorEffects *effects)
+{
+  elector_bully_step (state, input, effects);
+  if (input->kind != ELECTOR_INPUT_MESSAGE || input->message.type != BULLY_ELECTION)
+    return;
+  if (planted == ELECTOR_RECORD_ROLE)
+    ((BullyState *) state)->settled ^= 1;
+  if (planted == ELECTOR_RECORD_STOP_TIMER)
+    elector_effects_stop_timer (effects, BULLY_TIMER_ANSWER);
+  for (ElectorRecord *effect = effects->items; effect < effects->items + effects->length; effect++)
+    if (effect->kind == ELECTOR_RECORD_SEND && planted == ELECTOR_RECORD_SEND)
+      effect->peer = effect->peer % input->config->n_nodes + 1;
+    else if (effect->kind == ELECTOR_RECORD_SEND && planted == ELECTOR_RECORD_CONTENT)
+      effect->code |= BULLY_FLAG_ANSWER;
+    else if (effect->kind == ELECTOR_RECORD_SET_TIMER && planted == ELECTOR_RECORD_SET_TIMER)
+      effect->a += 2;
+}
+
+static void
+test_planted (void)
+{
+  static const ElectorRecordKind kinds[] = { ELECTOR_RECORD_START,     ELECTOR_RECORD_SEND,       ELECTOR_RECORD_CONTENT,
+                                             ELECTOR_RECORD_SET_TIMER, ELECTOR_RECORD_STOP_TIMER, ELECTOR_RECORD_ROLE };
+  ElectorProtocol protocol = elector_bully;
+  g_autoptr (ElectorStepProbe) probe = elector_step_probe_new ();
+
+  protocol.step = step_differently;
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
+    {
+      g_autoptr (ElectorScenario) scenario = elector_scenario_new_standard (&protocol, 5, 1);
+      g_autoptr (ElectorRun) run = elector_run_new (scenario);
+      ElectorTrace *trace = elector_run_get_trace (run);
+      const ElectorRecord *head = NULL;
+      ElectorStepOutline *outline = NULL;
+      guint event = 0;
+
+      planted = kinds[i];
+      elector_run_advance (run, ELECTOR_SEC);
+      elector_run_intervene (run, &(ElectorFault) { .kind = ELECTOR_FAULT_CAMPAIGN, .node = 2 });
+      do
+        head = elector_trace_get_record (trace, event = find_next_event (run, event, ELECTOR_NEVER));
+      while (head->kind != ELECTOR_RECORD_DELIVER || head->detail != BULLY_ELECTION || head->node != 3);
+      outline = find_outline (probe, run, event);
+      g_assert_cmpint (outline->has_values, ==, planted == ELECTOR_RECORD_START);
+
+      /* Without values, the rows are the labeled lines of this very event. */
+      g_assert_cmpstr (elector_step_outline_get_row (outline, outline->has_values ? 1 : 0)->code, ==,
+                       "self.send(sender, \"OK\")");
+    }
+}
+
+int
+main (int argc, char **argv)
+{
+  setlocale (LC_CTYPE, "C.UTF-8");
+  g_test_init (&argc, &argv, NULL);
+  twin_add_tests ("/listing-steps/random", test_random);
+  g_test_add_data_func ("/listing-steps/preset/etcd", "etcd", test_preset);
+  g_test_add_data_func ("/listing-steps/preset/mongodb", "mongodb", test_preset);
+  g_test_add_func ("/listing-steps/planted", test_planted);
+  return g_test_run ();
+}
