@@ -115,6 +115,16 @@
       <summary>The last program that was run</summary>
       <description>The command and the working folder that “Run a Program” suggests. It is never started without being asked for.</description>
     </key>
+    <key name="code-view" type="s">
+      <choices>
+        <choice value=""/>
+        <choice value="step"/>
+        <choice value="all"/>
+      </choices>
+      <default>''</default>
+      <summary>The view that was chosen for the code</summary>
+      <description>“step” is This Step, and “all” is All Code. If it is empty, the first step switches to This Step.</description>
+    </key>
     <key name="show-inspector" type="b">
       <default>false</default>
       <summary>Whether the inspector is shown</summary>

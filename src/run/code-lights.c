@@ -71,6 +71,20 @@ elector_code_lights_collect (GArray *lights, ElectorListing *listing, ElectorTra
     collect_event (lights, listing, trace, elector_trace_find_event (trace, position - 1), position, step);
 }
 
+/* Adds a weak light for each line that ran in an outline, and has no light yet. */
+void
+elector_code_lights_add_outline (GArray *lights, const ElectorStepOutline *outline, ElectorNodeId node)
+{
+  for (guint i = 0; i < outline->rows->len; i++)
+    {
+      const ElectorStepRow *row = elector_step_outline_get_row (outline, i);
+      ElectorCodeLight light = { row->line, node, FALSE };
+
+      if (row->kind == ELECTOR_STEP_ROW_RAN && elector_code_lights_find (lights, row->line) == NULL)
+        g_array_append_val (lights, light);
+    }
+}
+
 void
 elector_code_runs_clear (ElectorCodeRuns *self)
 {

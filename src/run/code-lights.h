@@ -5,8 +5,7 @@
 
 #pragma once
 
-#include "run/elector-listing.h"
-#include "trace/elector-trace.h"
+#include "run/step-outline.h"
 
 typedef struct
 {
@@ -19,6 +18,7 @@ ElectorCodeLight *elector_code_lights_find (const GArray *lights, guint line);
 int elector_code_lights_find_line (ElectorListing *listing, ElectorTrace *trace, guint position);
 void elector_code_lights_collect (GArray *lights, ElectorListing *listing, ElectorTrace *trace, guint position,
                                   guint step);
+void elector_code_lights_add_outline (GArray *lights, const ElectorStepOutline *outline, ElectorNodeId node);
 
 /* When a step ran last before the cursor, and when it runs next after it. */
 typedef struct

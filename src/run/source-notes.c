@@ -2,6 +2,8 @@
 
 #include "run/source-notes.h"
 
+#include "core/parameter.h"
+
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
@@ -175,4 +177,25 @@ elector_source_notes_dup_based_on (const GArray *lines)
         return g_strndup (parts[1], strcspn (parts[1], " ,"));
     }
   return NULL;
+}
+
+/* The value has the unit of the code, which is seconds. */
+char *
+elector_source_notes_describe_override (const char *line, const ElectorConfig *config)
+{
+  gsize length = strspn (line, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_");
+  char next = line[length + strspn (line + length, " ")];
+  g_autofree char *id = length > 0 && (next == '=' || next == ':') ? g_ascii_strdown (line, (gssize) length) : NULL;
+  int i = id != NULL ? elector_protocol_find_parameter (config->protocol, g_strdelimit (id, "_", '-')) : -1;
+  const char *unit = i >= 0 && config->protocol->parameters[i].is_number ? "" : " s";
+  double low = i >= 0 ? (double) config->parameters[i].low / ELECTOR_SEC : 0;
+  double high = i >= 0 ? (double) config->parameters[i].high / ELECTOR_SEC : 0;
+
+  if (i < 0 || elector_parameter_is_default (&config->protocol->parameters[i], &config->parameters[i]))
+    return NULL;
+  if (config->parameters[i].low == config->parameters[i].high)
+    /* Translators: a number, and its unit if it has one */
+    return g_strdup_printf (_ ("in this run: %.10g%s"), low, unit);
+  /* Translators: two numbers, and their unit if they have one */
+  return g_strdup_printf (_ ("in this run: %.10g to %.10g%s"), low, high, unit);
 }

@@ -32,7 +32,7 @@ clear_row (gpointer data)
 static ElectorStepOutline *
 outline_new (gboolean has_values)
 {
-  ElectorStepOutline *self = g_new0 (ElectorStepOutline, 1);
+  ElectorStepOutline *self = g_rc_box_new0 (ElectorStepOutline);
 
   self->rows = g_array_new (FALSE, TRUE, sizeof (ElectorStepRow));
   g_array_set_clear_func (self->rows, clear_row);
@@ -40,11 +40,22 @@ outline_new (gboolean has_values)
   return self;
 }
 
-void
-elector_step_outline_free (ElectorStepOutline *self)
+ElectorStepOutline *
+elector_step_outline_ref (ElectorStepOutline *self)
 {
-  g_array_unref (self->rows);
-  g_free (self);
+  return g_rc_box_acquire (self);
+}
+
+static void
+clear_outline (gpointer data)
+{
+  g_array_unref (((ElectorStepOutline *) data)->rows);
+}
+
+void
+elector_step_outline_unref (ElectorStepOutline *self)
+{
+  g_rc_box_release_full (self, clear_outline);
 }
 
 /* Returns a text as one line of limited length. Control characters, which could reorder it, become spaces. */

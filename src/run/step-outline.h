@@ -64,8 +64,9 @@ ElectorStepOutline *elector_step_outline_new_from_reply (const char *reply, Elec
 /* Lists the lines that the trace has for the event at a position, without values. listing is in Python. */
 ElectorStepOutline *elector_step_outline_new_from_labels (ElectorListing *listing, ElectorTrace *trace, guint event);
 
-void elector_step_outline_free (ElectorStepOutline *self);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorStepOutline, elector_step_outline_free)
+ElectorStepOutline *elector_step_outline_ref (ElectorStepOutline *self);
+void elector_step_outline_unref (ElectorStepOutline *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorStepOutline, elector_step_outline_unref)
 
 static inline ElectorStepRow *
 elector_step_outline_get_row (const ElectorStepOutline *self, guint index)

@@ -27,6 +27,24 @@ elector_record_may_run_code (const ElectorRecord *head)
     }
 }
 
+/* The fields of a message stand beside its handler, so the title leaves them out. */
+char *
+elector_step_text_format_title (ElectorTrace *trace, guint event)
+{
+  const ElectorConfig *config = elector_trace_get_config (trace);
+  const ElectorRecord *head = elector_trace_get_record (trace, event);
+  char *title = NULL;
+
+  if (head->kind == ELECTOR_RECORD_DELIVER)
+    return g_strdup_printf (_ ("Node %u receives %s from node %u"), elector_config_get_id (config, head->node),
+                            elector_protocol_get_message_name (config->protocol, head->detail),
+                            elector_config_get_id (config, head->peer));
+  title = elector_record_format (head, config);
+  if (g_str_has_suffix (title, "."))
+    title[strlen (title) - 1] = '\0';
+  return title;
+}
+
 char *
 elector_step_text_explain_no_code (ElectorTrace *trace, guint event)
 {

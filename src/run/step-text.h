@@ -7,6 +7,9 @@
 #include "run/elector-listing.h"
 #include "trace/elector-trace.h"
 
+/* Names the node and the event. */
+char *elector_step_text_format_title (ElectorTrace *trace, guint event);
+
 /* Returns all reasons that the event's steps give, and then its output and its error. The note of the step at the
  * position told follows, unless told is 0, or a program has given reasons of its own. */
 char *elector_step_text_explain (ElectorListing *listing, ElectorTrace *trace, guint event, guint told);

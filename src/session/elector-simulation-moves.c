@@ -27,11 +27,12 @@ elector_simulation_step_forward (ElectorPlayer *player)
   for (head = self->state_position; head < elector_trace_get_length (trace); head++)
     if (elector_record_is_head (elector_trace_get_record (trace, head)))
       {
-        elector_simulation_move (self, get_landing (self, head), elector_trace_get_record (trace, head)->time);
+        elector_simulation_seek (self, head + 1);
         return;
       }
   elector_run_step (self->run, ELECTOR_NEVER);
   elector_simulation_move (self, elector_trace_get_length (trace), elector_run_get_time (self->run));
+  g_signal_emit_by_name (self, "event-chosen");
 }
 
 gboolean
@@ -63,6 +64,7 @@ elector_simulation_seek (ElectorSimulation *self, guint position)
   trace = elector_run_get_trace (self->run);
   position = CLAMP (position, elector_run_get_start (self->run), elector_trace_get_length (trace)) - 1;
   elector_simulation_move (self, get_landing (self, position), elector_trace_get_record (trace, position)->time);
+  g_signal_emit_by_name (self, "event-chosen");
 }
 
 /* Puts the cursor after all that happens at a time, and runs on to it if that was not reached yet; pauses. A negative

@@ -91,21 +91,41 @@ elector_simulation_get_beat (ElectorSimulation *self)
   return n > 0 ? elector_beats_get_until (beats, n - 1, self->state_position, &self->beat) : NULL;
 }
 
-/* The position of the step that is told at the cursor: that of the beat; or the last one of another event, when
- * somebody has gone to that. 0: no line runs for it. */
+/* Returns the position at which the event begins whose code is shown. While the run is paused, that is the last event
+ * before the cursor. While it plays, it is the current key event, so that heartbeats do not displace it. A lesson pauses
+ * some time after the key event that it is about. */
 guint
-elector_simulation_get_step (ElectorSimulation *self)
+elector_simulation_get_event (ElectorSimulation *self)
 {
   const ElectorBeat *beat = elector_simulation_get_beat (self);
   ElectorTrace *trace = elector_run_get_trace (self->run);
-  guint position = self->state_position, event = position > 0 ? elector_trace_find_event (trace, position - 1) : 0;
+  guint event = self->state_position > 0 ? elector_trace_find_event (trace, self->state_position - 1) : 0;
+  guint told = beat == NULL ? elector_run_get_start (self->run) - 1 : beat->step != 0 ? beat->step : beat->position;
+  gboolean is_after_lesson_event =
+      elector_context_is_visit (elector_simulation_get_context (self), ELECTOR_VISIT_LESSON)
+      && elector_trace_get_record (trace, event)->time < self->state.time;
 
-  if (!self->playing && (beat == NULL || beat->time < self->state.time)
-      && elector_trace_get_record (trace, event)->time == self->state.time)
-    for (; position > event; position--)
-      if (elector_trace_get_record (trace, position - 1)->kind == ELECTOR_RECORD_STEP)
-        return position - 1;
-  return beat != NULL && beat->step >= elector_trace_get_first (trace) ? beat->step : 0;
+  if ((self->playing || is_after_lesson_event) && told >= elector_trace_get_first (trace) && told < self->state_position)
+    return elector_trace_find_event (trace, told);
+  return event;
+}
+
+/* Returns the position of the main STEP record of that event: the one that its key event is about, or else the last.
+ * Returns 0 if the event has none. */
+guint
+elector_simulation_get_step (ElectorSimulation *self)
+{
+  ElectorTrace *trace = elector_run_get_trace (self->run);
+  guint event = elector_simulation_get_event (self);
+  guint end = self->state_position > 0 ? MIN (elector_trace_find_event_end (trace, event), self->state_position) : 0;
+  const ElectorBeat *beat = elector_simulation_get_beat (self);
+
+  if (beat != NULL && beat->step > event && beat->step < end)
+    return beat->step;
+  for (; end > event; end--)
+    if (elector_trace_get_record (trace, end - 1)->kind == ELECTOR_RECORD_STEP)
+      return end - 1;
+  return 0;
 }
 
 /* Whether there is another beat soon if nobody does anything; or it is not yet known. */

@@ -30,6 +30,7 @@ typedef gboolean (*ElectorRelay) (const ElectorFault *fault, gpointer user_data)
  * "error" (GError: of the step that has failed at the cursor, or NULL; the cursor cannot pass it),
  * "outlook" (pointer: notified when elector_simulation_get_outlook() has a new one).
  * Signal "branched" (): an intervention has made a branch.
+ * Signal "event-chosen" (): the cursor has been put at an event, by a step or by elector_simulation_seek().
  * Signal "context-changed" (): the context may be another one. It follows the notifications, and precedes "moved". */
 ElectorSimulation *elector_simulation_new (ElectorScenario *scenario);
 ElectorSimulation *elector_simulation_new_manual (ElectorScenario *scenario);
@@ -86,6 +87,7 @@ const ElectorBeats *elector_simulation_get_beats (ElectorSimulation *self);
 guint elector_simulation_count_beats (ElectorSimulation *self);
 gboolean elector_simulation_has_next_beat (ElectorSimulation *self);
 const ElectorBeat *elector_simulation_get_beat (ElectorSimulation *self);
+guint elector_simulation_get_event (ElectorSimulation *self);
 guint elector_simulation_get_step (ElectorSimulation *self);
 ElectorTime elector_simulation_get_time (ElectorSimulation *self);
 gboolean elector_simulation_is_at_end (ElectorSimulation *self);

@@ -16,7 +16,7 @@
 typedef struct
 {
   ElectorStepProbe *probe; /* NULL once the probe has no more use for the job */
-  guint serial;            /* of the outline that it is for */
+  guint serial;            /* of the probe when the job began */
   ElectorConnection *connection;
   GCancellable *cancellable;
   GString *request;
@@ -77,8 +77,15 @@ elector_step_probe_supports (ElectorRun *run)
 static void
 set_outline (ElectorStepProbe *self, ElectorStepOutline *outline)
 {
-  g_clear_pointer (&self->outline, elector_step_outline_free);
+  g_clear_pointer (&self->outline, elector_step_outline_unref);
   self->outline = outline;
+  self->serial++;
+}
+
+static void
+settle (ElectorStepProbe *self)
+{
+  self->is_busy = FALSE;
   self->serial++;
 }
 
@@ -125,7 +132,7 @@ finish_job (ElectorStepProbe *self)
   self->connection = g_steal_pointer (&job->connection);
   if (job->serial != self->serial)
     return;
-  self->is_busy = FALSE;
+  settle (self);
   self->error = g_steal_pointer (&job->error);
   if (self->error == NULL)
     outline = elector_step_outline_new_from_reply (
@@ -245,7 +252,7 @@ read_logs (ElectorStepProbe *self, guint end, ElectorProbedStep *step)
 static void
 give_up (ElectorStepProbe *self, const char *reason)
 {
-  self->is_busy = FALSE;
+  settle (self);
   g_set_error_literal (&self->error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_LIMIT, reason);
 }
 
@@ -266,7 +273,7 @@ advance (ElectorStepProbe *self, ElectorRun *run)
     }
   if (!step.is_latest || !step.has_input)
     {
-      self->is_busy = FALSE;
+      settle (self);
       return;
     }
   probed = (ElectorProbedStep) { .input = step.input, .state = step.before, .timers = step.timers, .is_first = step.is_first };

@@ -23,7 +23,8 @@ gboolean elector_step_probe_supports (ElectorRun *run);
  * the values are late or unavailable, the outline has only the labeled lines. */
 ElectorStepOutline *elector_step_probe_find (ElectorStepProbe *self, ElectorRun *run, guint event);
 
-/* These describe the outline that was returned last. The serial number changes whenever the outline does. */
+/* These describe the outline that was returned last. The serial number is never 0, and changes whenever the outline or
+ * its state does. */
 guint elector_step_probe_get_serial (ElectorStepProbe *self);
 gboolean elector_step_probe_is_busy (ElectorStepProbe *self);
 ElectorListing *elector_step_probe_get_listing (ElectorStepProbe *self);

@@ -14,6 +14,7 @@
     <file preprocess="xml-stripblanks" alias="elector-bugs-view.ui">views/code/elector-bugs-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-failure-view.ui">views/code/elector-failure-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-find-bar.ui">views/code/elector-find-bar.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-step-view.ui">views/code/elector-step-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-trial-view.ui">views/code/elector-trial-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-contestant.ui">pages/showdown/elector-contestant.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-controls.ui">views/controls/elector-controls.ui</file>

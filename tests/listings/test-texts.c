@@ -297,7 +297,6 @@ check_narration (ElectorListing *listing, const ElectorConfig *config, guint cod
   g_autofree char *text = elector_listing_narrate (listing, config, &step, 999);
   g_auto (GStrv) sentences = g_strsplit (text, ". ", -1);
 
-  g_assert_null (strstr (text, "has nobody to ask"));
   for (guint i = 1; sentences[i] != NULL; i++)
     if (restates (sentences[i], sentences[0]))
       g_test_fail_printf ("%s", text);

@@ -71,7 +71,7 @@ static const struct
   { NC_ ("shortcuts", "Next key event, answer or step"), "Page_Down Right" },
   { NC_ ("shortcuts", "Previous key event or step"), "Page_Up Left" },
   { NC_ ("shortcuts", "First or last step"), "Home End" },
-  { NC_ ("shortcuts", "Show or hide the line of code"), "F9", "win.toggle-side-panel" },
+  { NC_ ("shortcuts", "Show or hide the code"), "F9", "win.toggle-side-panel" },
   { NC_ ("shortcuts", "Blank the screen"), "b period" },
 
   { NC_ ("shortcuts", "Code Editor") },

@@ -25,6 +25,7 @@ gboolean elector_side_panel_is_folded (ElectorSidePanel *self);
 void elector_side_panel_show_inspector (ElectorSidePanel *self);
 void elector_side_panel_set_narrow (ElectorSidePanel *self, gboolean narrow, AdwBin *buttons_slot);
 void elector_side_panel_present (ElectorSidePanel *self, ElectorPresentation presentation);
+void elector_side_panel_present_step (ElectorSidePanel *self, gboolean presents);
 void elector_side_panel_set_simple (ElectorSidePanel *self, gboolean simple);
 void elector_side_panel_focus_inspector (ElectorSidePanel *self);
 void elector_side_panel_set_node (ElectorSidePanel *self, ElectorNodeId node);

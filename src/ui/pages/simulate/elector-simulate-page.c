@@ -81,6 +81,7 @@ struct _ElectorSimulatePage
   guint pause_at;   /* in presentation mode: the number of key events at which playback pauses, or 0 */
   ElectorFocus point_focus;
   gboolean hides_panel; /* the user's choice */
+  gboolean presents_step; /* F9 has shown This Step in presentation mode */
   gboolean maximized;   /* the diagram replaces the stage and the side panel */
   ElectorMoves moves;
   ElectorLessonBar *lesson_bar; /* borrowed from the panel */
@@ -268,7 +269,7 @@ get_wanted_size (ElectorSimulatePage *self, Pane *pane)
     return MAX ((int) (get_extent (pane->paned) * (self->hall ? SLIDE_DIAGRAM_SHARE : DIAGRAM_SHARE)),
                 (int) (DIAGRAM_HEIGHT * elector_get_text_scale (GTK_WIDGET (self))));
   if (pane->paned == self->side_paned && self->hall)
-    return (int) (get_extent (pane->paned) * SLIDE_SHARE);
+    return (int) (get_extent (pane->paned) * (self->presents_step ? 0.5 : SLIDE_SHARE));
   if (pane->paned == self->timeline_paned && self->hall)
     return MAX (size, (int) (get_extent (pane->paned) * SLIDE_RUN_SHARE));
   /* With large text, the names of the arrows need more room. Many nodes need it on the stage. */
@@ -392,7 +393,7 @@ is_first_start (ElectorSimulatePage *self)
                  && !elector_branches_have_work (elector_simulation_get_branches (simulation))));
 }
 
-/* A lesson's text is in the side panel, and presentation mode has the panel for nothing else. */
+/* A lesson's text is in the side panel. Presentation mode otherwise has the panel only for Setup and This Step. */
 static gboolean
 can_toggle_panel (ElectorSimulatePage *self)
 {
@@ -404,7 +405,7 @@ update_panel (ElectorSimulatePage *self)
 {
   gboolean shown = can_toggle_panel (self) ? !self->hides_panel && !self->maximized
                                            : elector_lesson_bar_get_lesson (self->lesson_bar) != NULL
-                                               || elector_side_panel_shows_setup (self->panel);
+                                               || elector_side_panel_shows_setup (self->panel) || self->presents_step;
 
   if (shown != gtk_widget_get_visible (GTK_WIDGET (self->panel)))
     queue_place_panes (self);
@@ -629,12 +630,16 @@ scenario_cb (ElectorSimulatePage *self, GParamSpec *pspec, ElectorSimulation *si
     gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s", missed->message);
 }
 
+static void present_code (ElectorSimulatePage *self, gboolean shown);
+
 /* The stage and the code show what a step of a lesson is about. */
 static void
 lesson_cb (ElectorSimulatePage *self, gboolean moved)
 {
   const ElectorLessonStep *step = elector_lesson_bar_get_step (self->lesson_bar);
 
+  if (self->presents_step && step != NULL)
+    present_code (self, FALSE);
   update_tools (self);
   update_diagram (self);
   update_focus (self);
@@ -768,28 +773,34 @@ elector_simulate_page_repeat_actions (ElectorSimulatePage *self)
     elector_setup_panel_repeat (elector_side_panel_get_setup (self->panel), inputs);
 }
 
+/* In presentation mode, This Step stands in for the side panel. Where that view is not available, the line that runs
+ * does. */
 static void
-show_line (ElectorSimulatePage *self, gboolean shown)
+present_code (ElectorSimulatePage *self, gboolean shown)
 {
-  elector_view_set_simulation (self->line, shown ? elector_view_get_simulation (self) : NULL);
-  gtk_widget_set_visible (GTK_WIDGET (self->line), shown);
-  if (shown)
+  gboolean has_line = shown && !elector_code_view_can_present (elector_side_panel_get_code (self->panel));
+
+  self->presents_step = shown && !has_line;
+  elector_side_panel_present_step (self->panel, self->presents_step);
+  update_panel (self);
+  elector_view_set_simulation (self->line, has_line ? elector_view_get_simulation (self) : NULL);
+  gtk_widget_set_visible (GTK_WIDGET (self->line), has_line);
+  if (has_line)
     elector_code_view_select_label (self->line, elector_lesson_bar_get_line (self->lesson_bar));
 }
 
-/* In presentation mode, the line of code stands in for the side panel. */
 static void
 toggle_panel_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (widget);
   gpointer parts[] = { self->panel, self->tabs_slot, self->task_slot };
   GtkWidget *focus = gtk_root_get_focus (gtk_widget_get_root (widget));
+  gboolean has_code = self->presents_step || gtk_widget_get_visible (GTK_WIDGET (self->line));
 
   if (self->hall)
     {
-      show_line (self, !gtk_widget_get_visible (GTK_WIDGET (self->line)));
-      elector_speech_say (self, gtk_widget_get_visible (GTK_WIDGET (self->line)) ? _("The line of code is shown.")
-                                                                                 : _("The line of code is hidden."));
+      present_code (self, !has_code);
+      elector_speech_say (self, has_code ? _("The code is hidden.") : _("The code is shown."));
       return;
     }
   if (!can_toggle_panel (self))
@@ -892,7 +903,7 @@ present (ElectorPresentable *page, ElectorPresentation presentation)
       self->pause_at = 0;
       adw_bin_set_child (hall ? self->controls_slot : self->bar_slot, NULL);
       adw_bin_set_child (hall ? self->bar_slot : self->controls_slot, controls);
-      show_line (self, FALSE);
+      present_code (self, FALSE);
       elector_side_panel_show_setup (self->panel, FALSE);
       level_cb (self);
     }
@@ -1126,6 +1137,8 @@ elector_simulate_page_set_editor (ElectorSimulatePage *self, ElectorEditor *edit
   elector_side_panel_set_editor (self->panel, editor);
   g_signal_connect_object (editor, "replaced", G_CALLBACK (update_tools), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (editor, "edited", G_CALLBACK (update_tools), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (elector_side_panel_get_code (self->panel), "actor-changed",
+                           G_CALLBACK (elector_stage_set_actor), self->stage, G_CONNECT_SWAPPED);
   g_signal_connect_object (elector_side_panel_get_code (self->panel), "needs-room-changed",
                            G_CALLBACK (queue_place_panes), self, G_CONNECT_SWAPPED);
 }

@@ -131,12 +131,14 @@ elector_code_view_update_bar (ElectorCodeView *self)
     name = g_strdup (elector_code_view_get_listing (self) != NULL
                          ? elector_listing_get_name (elector_code_view_get_listing (self))
                          : "");
+  elector_code_view_update_views (self);
   gtk_label_set_label (self->name, name);
   gtk_widget_set_tooltip_text (GTK_WIDGET (self->name), path);
   elector_css_class_set (self, "editing", self->draft != NULL);
-  gtk_widget_set_visible (self->languages, is_built_in && self->draft == NULL
+  gtk_widget_set_visible (self->languages, is_built_in && self->draft == NULL && !elector_code_view_shows_step (self)
                                                && (!self->is_simple || self->language == ELECTOR_LISTING_C));
-  elector_code_view_set_part_visible (self, self->draft_tools, self->draft != NULL);
+  elector_code_view_set_part_visible (self, self->draft_tools,
+                                      self->draft != NULL && !elector_code_view_shows_step (self));
   elector_code_text_set_can_edit (elector_code_view_get_text (self), editable);
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "code.try-without",
                                  editable && elector_code_view_get_listing (self) != NULL);

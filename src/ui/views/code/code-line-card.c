@@ -5,7 +5,9 @@
 #include "code-view-private.h"
 #include "ui/widgets/speech.h"
 
+#include "base/text-template.h"
 #include "mutation/line-trial.h"
+#include "run/source-notes.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n-lib.h>
@@ -20,9 +22,10 @@ rescue_focus (ElectorCodeView *self, gpointer part)
 {
   GtkRoot *root = gtk_widget_get_root (GTK_WIDGET (self));
   GtkWidget *focus = root != NULL ? gtk_root_get_focus (root) : NULL;
+  GtkWidget *heir = elector_code_view_shows_step (self) ? GTK_WIDGET (self->this_step) : GTK_WIDGET (self->view);
 
-  if (focus != NULL && gtk_widget_is_ancestor (focus, part) && gtk_widget_is_visible (GTK_WIDGET (self->view)))
-    gtk_widget_grab_focus (GTK_WIDGET (self->view));
+  if (focus != NULL && gtk_widget_is_ancestor (focus, part) && gtk_widget_is_visible (heir))
+    gtk_widget_grab_focus (heir);
 }
 
 void
@@ -90,7 +93,10 @@ go_cb (GtkWidget *widget, const char *action_name, GVariant *parameter)
   position = g_str_equal (action_name, "line.next") ? self->runs.next : elector_code_runs_find_previous (&self->runs);
   if (position == ELECTOR_NO_RECORD)
     return;
+  self->is_seeking_line = TRUE;
   elector_simulation_seek (simulation, elector_trace_find_event_end (self->runs.trace, position));
+  self->is_seeking_line = FALSE;
+  self->position = elector_simulation_get_position (simulation);
 }
 
 /* Whether a line of the program on the stage, counted from 0, can be left out. */
@@ -106,7 +112,13 @@ explain_line (ElectorCodeView *self, int line)
 {
   ElectorListing *listing = elector_code_view_get_listing (self);
   g_autofree char *source = elector_listing_quote_line (listing, line);
-  g_autofree char *explanation = elector_listing_explain (listing, (guint) line);
+  g_auto (GStrv) lines = g_strsplit (elector_listing_get_text (listing), "\n", -1);
+  const char *text = (guint) line < g_strv_length (lines) ? lines[line] : "";
+  g_autofree char *note = elector_listing_explain (listing, (guint) line);
+  g_autofree char *override = elector_source_notes_describe_override (
+      text, elector_simulation_get_state (elector_view_get_simulation (self))->config);
+  g_autofree char *sentence = override != NULL ? elector_text_capitalize (override) : NULL;
+  g_autofree char *explanation = sentence != NULL ? g_strconcat (sentence, ". ", note, NULL) : g_strdup (note);
   g_autofree char *change = elector_listing_explain_change (listing, (guint) line);
   g_autofree char *caption = g_strdup_printf (_ ("Line %d"), line + 1);
 
@@ -125,10 +137,11 @@ elector_code_view_show_pane (ElectorCodeView *self, gboolean shown)
 {
   gboolean tries = gtk_widget_get_visible (GTK_WIDGET (self->trial));
   gboolean lacks_room = !self->is_compact && gtk_widget_get_visible (GTK_WIDGET (self->bugs));
+  gboolean has_status = !shown && !tries && !lacks_room && !gtk_widget_get_visible (GTK_WIDGET (self->notice));
 
   elector_code_view_set_part_visible (self, self->pane, shown && !tries && !(lacks_room && self->is_bug_line));
-  gtk_widget_set_visible (self->status_box,
-                          !shown && !tries && !lacks_room && !gtk_widget_get_visible (GTK_WIDGET (self->notice)));
+  gtk_widget_set_visible (self->status_box, has_status && !elector_code_view_shows_step (self));
+  elector_step_view_set_explains (self->step_view, has_status);
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "code.deselect", shown);
 }
 
@@ -144,6 +157,8 @@ elector_code_view_select_line (ElectorCodeView *self, int line)
     line = -1;
   elector_trial_view_close (self->trial);
   elector_code_buffer_set_selected (self->buffer, line);
+  elector_step_view_select_line (self->step_view, line);
+  self->position = elector_simulation_get_position (elector_view_get_simulation (self));
   self->is_bug_line = FALSE;
   elector_code_view_redraw_gutter (self);
   if (line >= 0)
@@ -190,11 +205,22 @@ speak_cb (gpointer user_data)
   ElectorCodeView *self = user_data;
 
   self->speech_timer = 0;
-  if (!gtk_widget_get_mapped (self->pane) || !gtk_widget_is_focus (GTK_WIDGET (self->view)))
+  if (!gtk_widget_get_mapped (self->pane)
+      || (!gtk_widget_is_focus (GTK_WIDGET (self->view))
+          && gtk_widget_get_focus_child (GTK_WIDGET (self->step_view)) == NULL))
     return;
   if (gtk_widget_get_visible (GTK_WIDGET (self->change)))
     elector_speech_say (self, gtk_label_get_text (self->change));
   elector_speech_say (self, gtk_label_get_text (self->explanation));
+}
+
+/* Has the explanation of the selected line spoken, unless the user is typing. */
+void
+elector_code_view_queue_speech (ElectorCodeView *self)
+{
+  g_clear_handle_id (&self->speech_timer, g_source_remove);
+  if (!elector_code_view_is_typing (self))
+    self->speech_timer = g_timeout_add_once (SPEECH_MSEC, speak_cb, self);
 }
 
 /* Moving the cursor with the keys selects, too. */
@@ -210,9 +236,7 @@ elector_code_view_select_cursor_line (ElectorCodeView *self, GParamSpec *pspec, 
   if (gtk_text_iter_get_line (&iter) == elector_code_buffer_get_selected (self->buffer))
     return;
   elector_code_view_select_line (self, gtk_text_iter_get_line (&iter));
-  g_clear_handle_id (&self->speech_timer, g_source_remove);
-  if (!elector_code_view_is_typing (self))
-    self->speech_timer = g_timeout_add_once (SPEECH_MSEC, speak_cb, self);
+  elector_code_view_queue_speech (self);
 }
 
 static void
@@ -250,10 +274,11 @@ bug_shown_cb (ElectorCodeView *self, guint line)
   elector_code_view_select_line (self, -1);
   self->follows = TRUE;
   self->is_at_top = self->told = FALSE;
+  elector_code_view_show_step (self, TRUE);
   elector_view_update (self);
   select_and_reveal (self, (int) line - 1);
   self->is_bug_line = TRUE;
-  elector_view_queue_update (self);
+  elector_code_view_refit_step (self);
 }
 
 static void
@@ -297,6 +322,7 @@ elector_code_view_select_label (ElectorCodeView *self, const char *label)
 void
 elector_code_view_show_line (ElectorCodeView *self, int line)
 {
+  elector_code_view_show_step (self, FALSE);
   gtk_toggle_button_set_active (self->python, TRUE);
   elector_view_update (self);
   select_and_reveal (self, line);

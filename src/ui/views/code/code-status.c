@@ -5,6 +5,7 @@
 #include "code-view-private.h"
 
 #include "base/text-template.h"
+#include "run/step-text.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -74,7 +75,7 @@ elector_code_view_scroll_to_line (ElectorCodeView *self)
   int line = find_line_to_show (self);
   ElectorCodeText *text = elector_code_view_get_text (self);
 
-  if (line < 0 || !may_scroll (self))
+  if (line < 0 || !may_scroll (self) || elector_code_view_shows_step (self))
     return;
   /* The card of a selected line must not outlast the view of that line. */
   if (line != elector_code_buffer_get_selected (self->buffer) && !elector_code_view_is_folded (self)
@@ -146,6 +147,7 @@ update_status (ElectorCodeView *self)
   const ElectorRecord *step = get_step (self);
   int line = step != NULL ? find_step_line (self) : -1; /* The steps of a log replay have no line in the C source. */
   const ElectorConfig *config = elector_simulation_get_state (elector_view_get_simulation (self))->config;
+  ElectorTrace *trace = elector_simulation_get_trace (elector_view_get_simulation (self));
   g_autofree char *title = NULL, *text = NULL, *code = NULL, *output = NULL;
 
   self->status_line = -1;
@@ -177,6 +179,12 @@ update_status (ElectorCodeView *self)
       text = output != NULL
                  ? shorten (output)
                  : elector_listing_narrate (elector_code_view_get_listing (self), config, step, STATUS_LENGTH);
+    }
+  else if (!elector_code_view_is_folded (self) && !self->is_at_top
+           && !elector_record_may_run_code (elector_trace_get_record (trace, self->event)))
+    {
+      title = elector_step_text_format_title (trace, self->event);
+      text = elector_step_text_explain_no_code (trace, self->event);
     }
   else if (!elector_code_view_is_folded (self) && self->draft == NULL)
     {
@@ -250,17 +258,20 @@ void
 elector_code_view_follow_run (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorCodeView *self = ELECTOR_CODE_VIEW (view);
-  guint step = elector_simulation_get_step (simulation);
+  guint step = elector_simulation_get_step (simulation), event = elector_simulation_get_event (simulation);
 
+  elector_code_view_note_moves (self, simulation);
   elector_code_view_update_runs (self, simulation);
-  self->told &= self->step == step;
+  self->told &= self->step == step && self->event == event;
   self->step = step;
+  self->event = event;
   if (elector_code_view_get_listing (self) != NULL)
     elector_code_lights_collect (self->lights, elector_code_view_get_listing (self),
                                  elector_simulation_get_trace (simulation),
                                  elector_simulation_get_position (simulation), step);
-  emphasize_selected (self);
   update_top (self, simulation);
+  elector_code_view_update_step (self, simulation);
+  emphasize_selected (self);
   elector_code_view_update_error (self, simulation);
   elector_code_view_update_hint (self);
   /* Before the lights: text that has not changed since it was measured is scrolled at once, any other when it is

@@ -6,6 +6,7 @@
 
 #include "core/node-text.h"
 #include "run/code-lights.h"
+#include "session/elector-step-probe.h"
 #include "session/node-errors.h"
 #include "ui/widgets/helpers.h"
 #include "elector-bugs-view.h"
@@ -14,6 +15,7 @@
 #include "elector-code-view.h"
 #include "elector-completion.h"
 #include "elector-find-bar.h"
+#include "elector-step-view.h"
 #include "elector-trial-view.h"
 
 struct _ElectorCodeView
@@ -21,12 +23,18 @@ struct _ElectorCodeView
   ElectorView parent_instance;
 
   /* Template children */
+  GtkWidget *bar;
+  GtkWidget *views;
+  GtkToggleButton *this_step;
+  GtkToggleButton *all_code;
   GtkLabel *name;
   GtkWidget *languages;
   GtkToggleButton *python;
   GtkWidget *draft_tools;
   GtkMenuButton *changes;
   ElectorFindBar *find_bar;
+  ElectorStepView *step_view;
+  GtkWidget *lines; /* All Code */
   GtkWidget *scrolled;
   GtkTextView *view;
   GtkLabel *notice; /* why the text does not run */
@@ -59,6 +67,7 @@ struct _ElectorCodeView
   GArray *lights;            /* of ElectorCodeLight */
   ElectorCodeRuns runs;      /* of the step that the selected line stands for */
   ElectorNodeErrors errors;
+  ElectorStepProbe *probe;
   ElectorEditor *editor; /* or NULL */
   ElectorDraft *draft;   /* whose text is shown, or NULL */
   GArray *warnings;      /* of ElectorPythonWarning, or NULL */
@@ -85,6 +94,17 @@ struct _ElectorCodeView
   guint trial_line;    /* to scroll to once the text is measured, counted from 1; or 0 */
   gboolean follows;    /* the run, and not who reads a line */
   guint shown;         /* the run that last_run tells of */
+
+  /* This Step */
+  gboolean wants_step;      /* It is shown where the run has one. */
+  gboolean is_slide;        /* It is shown alone, in presentation mode. */
+  gboolean is_seeking_line; /* The card of the selected line is moving the cursor. */
+  gboolean has_paused;      /* since the last frame, at the position paused_at */
+  guint paused_at;
+  guint position;           /* of the cursor in the last frame */
+  guint event;              /* the position of the event that is told */
+  guint serial;             /* of the probe's outline that it shows, or 0 */
+  ElectorNodeId actor;      /* the node whose code it shows, or 0 */
 };
 
 static inline ElectorListing *
@@ -103,6 +123,12 @@ static inline gboolean
 elector_code_view_is_folded (ElectorCodeView *self)
 {
   return gtk_widget_get_visible (GTK_WIDGET (self->status_code));
+}
+
+static inline gboolean
+elector_code_view_shows_step (ElectorCodeView *self)
+{
+  return gtk_widget_get_visible (GTK_WIDGET (self->step_view));
 }
 
 static inline gboolean
@@ -143,6 +169,7 @@ void elector_code_view_update_runs (ElectorCodeView *self, ElectorSimulation *si
 void elector_code_view_show_pane (ElectorCodeView *self, gboolean shown);
 void elector_code_view_select_line (ElectorCodeView *self, int line);
 void elector_code_view_select_cursor_line (ElectorCodeView *self, GParamSpec *pspec, GtkTextBuffer *buffer);
+void elector_code_view_queue_speech (ElectorCodeView *self);
 void elector_code_view_install_line_actions (GtkWidgetClass *klass);
 
 /* code-status.c */
@@ -151,6 +178,15 @@ void elector_code_view_scroll_to_line (ElectorCodeView *self);
 void elector_code_view_note_scroll (ElectorCodeView *self);
 void elector_code_view_follow_run (ElectorView *view, ElectorSimulation *simulation);
 void elector_code_view_update_hint (ElectorCodeView *self);
+
+/* code-step.c */
+void elector_code_view_install_step (GtkWidgetClass *klass);
+void elector_code_view_init_step (ElectorCodeView *self);
+void elector_code_view_watch_moves (ElectorCodeView *self, ElectorSimulation *simulation);
+void elector_code_view_note_moves (ElectorCodeView *self, ElectorSimulation *simulation);
+void elector_code_view_update_views (ElectorCodeView *self);
+void elector_code_view_update_step (ElectorCodeView *self, ElectorSimulation *simulation);
+void elector_code_view_refit_step (ElectorCodeView *self);
 
 /* code-warnings.c */
 void elector_code_view_init_warnings (ElectorCodeView *self);

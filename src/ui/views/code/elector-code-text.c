@@ -4,6 +4,7 @@
 
 #include "python-editing.h"
 #include "ui/widgets/helpers.h"
+#include "ui/widgets/screen-pen.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -15,6 +16,9 @@
 #define CARD_PADDING 8
 #define CARD_MARGIN 6
 #define CARD_TEXT_MAX 300
+
+/* The room for a remark below a line, in pixels. */
+#define REMARK_HEIGHT 17
 
 /* The height of the fade at the lower edge, in pixels; see panels.css. */
 #define FADE_HEIGHT 24
@@ -36,6 +40,7 @@ struct _ElectorCodeText
   int width;        /* beside the gutter; the lines and the gap were fitted to it */
   int height;
   int gap; /* for the error's card; 0 while that would move the line being typed */
+  GPtrArray *remarks; /* a text or NULL for each line; or NULL */
   gboolean can_edit;
   int kept_line;     /* stays in view when the size changes; from 0, or -1 */
   int revealed_line; /* the target of reveal_timer; from 0, or CURSOR_LINE */
@@ -87,8 +92,8 @@ elector_code_text_get_completion (ElectorCodeText *self)
 }
 
 /* "?" is left to the page, where it asks why an event happened. */
-static gboolean
-is_editing_key (guint key)
+gboolean
+elector_code_text_is_editing_key (guint key)
 {
   return key == GDK_KEY_BackSpace || key == GDK_KEY_Delete
          || (key != GDK_KEY_question && g_unichar_isgraph (gdk_keyval_to_unicode (key)));
@@ -109,7 +114,7 @@ handle_reading_key (ElectorCodeText *self, guint key)
       elector_code_text_set_typing (self, TRUE);
       elector_code_text_reveal_cursor (self);
     }
-  else if (self->can_edit && is_editing_key (key))
+  else if (self->can_edit && elector_code_text_is_editing_key (key))
     gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s",
                                 _ ("To edit the code, double-click or press Enter"));
   else
@@ -501,6 +506,62 @@ elector_code_text_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
     self->scrollbar_idle = g_idle_add_once (update_scrollbar_cb, self);
 }
 
+/* Shows a text below some lines. remarks has a text or NULL for each line, and is referenced. */
+void
+elector_code_text_set_remarks (ElectorCodeText *self, GPtrArray *remarks)
+{
+  GtkTextBuffer *buffer = gtk_text_view_get_buffer (GTK_TEXT_VIEW (self));
+  GtkTextTag *tag = gtk_text_tag_table_lookup (gtk_text_buffer_get_tag_table (buffer), "remark");
+  GtkTextIter start, end;
+
+  if (tag == NULL)
+    {
+      tag = gtk_text_buffer_create_tag (buffer, "remark", "pixels-below-lines", REMARK_HEIGHT, NULL);
+      gtk_text_tag_set_priority (tag, 0); /* The gap for an error is larger. */
+    }
+  g_clear_pointer (&self->remarks, g_ptr_array_unref);
+  self->remarks = g_ptr_array_ref (remarks);
+  gtk_text_buffer_get_bounds (buffer, &start, &end);
+  gtk_text_buffer_remove_tag (buffer, tag, &start, &end);
+  for (guint i = 0; i < remarks->len; i++)
+    if (remarks->pdata[i] != NULL)
+      {
+        gtk_text_buffer_get_iter_at_line (buffer, &start, (int) i);
+        end = start;
+        gtk_text_iter_forward_to_line_end (&end);
+        gtk_text_buffer_apply_tag (buffer, tag, &start, &end);
+      }
+  gtk_widget_queue_draw (GTK_WIDGET (self));
+}
+
+/* Returns the text below a line, counted from 0, or NULL. */
+const char *
+elector_code_text_get_remark (ElectorCodeText *self, guint line)
+{
+  return self->remarks != NULL && line < self->remarks->len ? self->remarks->pdata[line] : NULL;
+}
+
+static void
+snapshot_remark (ElectorCodeText *self, guint line, GtkSnapshot *snapshot)
+{
+  GtkTextView *view = GTK_TEXT_VIEW (self);
+  g_autofree char *markup = g_markup_printf_escaped ("<span font=\"sans-serif bold %dpx\">↳ %s</span>",
+                                                     REMARK_HEIGHT * 3 / 4, elector_code_text_get_remark (self, line));
+  g_autoptr (PangoLayout) layout = gtk_widget_create_pango_layout (GTK_WIDGET (self), NULL);
+  GtkTextIter iter;
+  GdkRGBA color;
+  int y, height;
+
+  pango_layout_set_markup (layout, markup, -1);
+  gdk_rgba_parse (&color, elector_color_get_hex (ELECTOR_COLOR_CODE_NAME, elector_theme_get ()));
+  gtk_text_buffer_get_iter_at_line (gtk_text_view_get_buffer (view), &iter, (int) line);
+  gtk_text_view_get_line_yrange (view, &iter, &y, &height);
+  gtk_snapshot_save (snapshot);
+  gtk_snapshot_translate (snapshot, &GRAPHENE_POINT_INIT (REMARK_HEIGHT, (float) (y + height - REMARK_HEIGHT)));
+  gtk_snapshot_append_layout (snapshot, layout, &color);
+  gtk_snapshot_restore (snapshot);
+}
+
 static void
 elector_code_text_snapshot_layer (GtkTextView *view, GtkTextViewLayer layer, GtkSnapshot *snapshot)
 {
@@ -512,6 +573,9 @@ elector_code_text_snapshot_layer (GtkTextView *view, GtkTextViewLayer layer, Gtk
   int y, height;
 
   GTK_TEXT_VIEW_CLASS (elector_code_text_parent_class)->snapshot_layer (view, layer, snapshot);
+  for (guint i = 0; layer == GTK_TEXT_VIEW_LAYER_ABOVE_TEXT && self->remarks != NULL && i < self->remarks->len; i++)
+    if (self->remarks->pdata[i] != NULL && (int) i != self->error_line)
+      snapshot_remark (self, i, snapshot);
   if (layer != GTK_TEXT_VIEW_LAYER_ABOVE_TEXT || self->gap == 0)
     return;
   layout = make_layout (self);
@@ -668,6 +732,7 @@ elector_code_text_finalize (GObject *object)
   ElectorCodeText *self = ELECTOR_CODE_TEXT (object);
 
   g_free (self->error);
+  g_clear_pointer (&self->remarks, g_ptr_array_unref);
   G_OBJECT_CLASS (elector_code_text_parent_class)->finalize (object);
 }
 

@@ -2,6 +2,7 @@
 
 #include "code-view-private.h"
 
+#include "run/source-notes.h"
 #include "script/host/spare.h"
 #include "ui/widgets/compat.h"
 #include "ui/widgets/template.h"
@@ -117,6 +118,21 @@ put_text (ElectorCodeView *self, const char *text, ElectorDraft *draft, gboolean
     self->is_at_top = self->follows = TRUE;
 }
 
+/* Says below each constant that the run overrides which value the run has. */
+static void
+update_overrides (ElectorCodeView *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  g_autofree char *text = elector_code_buffer_dup_text (self->buffer);
+  g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
+  g_autoptr (GPtrArray) remarks = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; simulation != NULL && self->language == ELECTOR_LISTING_PYTHON && lines[i] != NULL; i++)
+    g_ptr_array_add (remarks, elector_source_notes_describe_override (
+                                  lines[i], elector_scenario_get_config (elector_simulation_get_scenario (simulation))));
+  elector_code_text_set_remarks (elector_code_view_get_text (self), remarks);
+}
+
 /* Shows the draft, or else the listing of the algorithm on the stage. The buffer has a listing only while the stage
  * runs exactly its text. */
 static void
@@ -156,9 +172,12 @@ show_text (ElectorCodeView *self)
     self->follows = FALSE;
   if (draft == NULL)
     elector_code_text_set_typing (elector_code_view_get_text (self), FALSE);
+  if (draft != NULL && draft != self->draft)
+    self->wants_step = FALSE;
   g_set_object (&self->draft, draft);
   g_array_set_size (self->lights, 0);
   elector_code_view_update_marks (self);
+  update_overrides (self);
   elector_code_view_update_bar (self);
   elector_code_view_show_pane (self, FALSE);
   self->status_line = -1;
@@ -186,6 +205,7 @@ text_changed_cb (ElectorCodeView *self)
   self->is_at_top = FALSE;
   self->follows = TRUE; /* once the typing has ended */
   elector_editor_set_text (self->editor, text);
+  update_overrides (self);
   elector_code_text_reveal_cursor (elector_code_view_get_text (self));
   elector_code_view_queue_warnings (self);
   elector_child_prepare_python ();
@@ -236,6 +256,9 @@ scenario_changed_cb (ElectorCodeView *self)
                                              && elector_config_has_rule (config, ELECTOR_SCRIPT_RULE_NEIGHBORS_ONLY));
   if (self->protocol != config->protocol || self->rules != config->rules)
     show_text (self);
+  else
+    elector_code_view_update_bar (self);
+  update_overrides (self);
 }
 
 static void
@@ -260,6 +283,7 @@ elector_code_view_changed (ElectorView *view, ElectorSimulation *simulation)
   scenario_changed_cb (self);
   if (simulation == NULL)
     return;
+  elector_code_view_watch_moves (self, simulation);
   g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (scenario_changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (simulation, "notify::playing", G_CALLBACK (playing_changed_cb), self, G_CONNECT_SWAPPED);
 }
@@ -290,6 +314,7 @@ elector_code_view_dispose (GObject *object)
     g_signal_handlers_disconnect_by_data (self->editor, self);
   g_clear_object (&self->editor);
   g_clear_object (&self->draft);
+  g_clear_object (&self->probe);
   g_clear_handle_id (&self->warning_timer, g_source_remove);
   g_clear_handle_id (&self->speech_timer, g_source_remove);
   g_clear_pointer (&self->warnings, g_array_unref);
@@ -313,14 +338,17 @@ elector_code_view_class_init (ElectorCodeViewClass *klass)
 
   g_signal_new ("needs-room-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE,
                 0);
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_BUGS_VIEW, ELECTOR_TYPE_CODE_TEXT, ELECTOR_TYPE_FIND_BAR, ELECTOR_TYPE_TRIAL_VIEW);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_BUGS_VIEW, ELECTOR_TYPE_CODE_TEXT, ELECTOR_TYPE_FIND_BAR, ELECTOR_TYPE_STEP_VIEW,
+                        ELECTOR_TYPE_TRIAL_VIEW);
   elector_view_class_set_template (widget_class, "/org/elector/Elector/elector-code-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorCodeView, name, status_box, python, scrolled, view, status_title,
                          status_code, status, pane, caption, heading, change, explanation, runs_box, last_run,
                          languages, draft_tools, changes, notice, trial, hint, try_button, warning, status_row,
                          find_bugs, bugs, find_bar);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorCodeView, bar, views, this_step, all_code, step_view, lines);
   ELECTOR_BIND_CALLBACKS (widget_class, language_changed_cb, typing_cb, focus_cb);
   elector_code_view_install_line_actions (widget_class);
+  elector_code_view_install_step (widget_class);
 }
 
 static void
@@ -351,6 +379,7 @@ elector_code_view_init (ElectorCodeView *self)
   elector_code_view_init_gutter (self);
   elector_compat_own_source_view (self, self->view);
   elector_code_view_init_warnings (self);
+  elector_code_view_init_step (self);
   elector_code_view_init_bar (self);
 }
 
@@ -390,6 +419,7 @@ elector_code_view_set_steps_slot (ElectorCodeView *self, AdwBin *slot)
 void
 elector_code_view_start_typing (ElectorCodeView *self)
 {
+  elector_code_view_show_step (self, FALSE);
   elector_code_text_set_typing (elector_code_view_get_text (self), TRUE);
   gtk_widget_grab_focus (GTK_WIDGET (self->view));
 }

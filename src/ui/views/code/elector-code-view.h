@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The program that runs. The lines that just ran are highlighted and marked with their node. Below the text is an
- * explanation of the current or the selected line. With an editor, the Python text can be changed. */
+/* The program that runs, in two views. This Step has the lines of the current event with their values. All Code has the
+ * whole text, in which those lines are highlighted and marked with their node. Below either view is an explanation of
+ * the event or of the selected line. With an editor, the Python text can be changed.
+ *
+ * Signal "actor-changed" (guint node): This Step shows the code of another node; 0 stands for none. */
 
 #pragma once
 
@@ -15,6 +18,12 @@ G_DECLARE_FINAL_TYPE (ElectorCodeView, elector_code_view, ELECTOR, CODE_VIEW, El
 
 void elector_code_view_select_label (ElectorCodeView *self, const char *label);
 void elector_code_view_show_line (ElectorCodeView *self, int line);
+void elector_code_view_show_step (ElectorCodeView *self, gboolean shows);
+
+/* Presentation mode can show This Step alone, if the run has that view, and the user has not chosen All Code. */
+gboolean elector_code_view_can_present (ElectorCodeView *self);
+void elector_code_view_present (ElectorCodeView *self, gboolean is_slide);
+
 void elector_code_view_set_folded (ElectorCodeView *self, gboolean folded);
 void elector_code_view_set_compact (ElectorCodeView *self, gboolean compact);
 void elector_code_view_set_editor (ElectorCodeView *self, ElectorEditor *editor);

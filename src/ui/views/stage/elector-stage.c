@@ -74,6 +74,7 @@ struct _ElectorStage
   gboolean is_tabbing; /* Tab is moving the focus */
   const ElectorFocus *step_focus; /* borrowed, or NULL */
   ElectorFocus beat_focus;
+  ElectorNodeId actor; /* the node whose code is shown, or 0 */
 
   ElectorStageScene scene; /* n_nodes is 0 before the first layout */
   GtkWidget *first;        /* the first of those beside each other, maybe this one; NULL: it is alone */
@@ -961,6 +962,8 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
       append_links (self, snapshot, state, &pen->palette);
       elector_stage_pointer_snapshot_ground (&self->pointer, pen);
       elector_focus_paint_halos (self->step_focus, pen, &self->scene);
+      if (self->actor != ELECTOR_NO_NODE && self->actor <= self->scene.n_nodes)
+        elector_focus_paint_halo (pen, &self->scene, self->actor, ELECTOR_COLOR_SLATE);
       elector_stage_paint_timers (pen, &self->scene, state, self->step_focus, time);
       elector_stage_paint_messages (pen, &self->scene, state, get_focus (self), time, !elector_has_motion (widget));
       if (get_evidence (self) != NULL)
@@ -1306,4 +1309,12 @@ void
 elector_stage_extend_to (ElectorStage *self, GtkWidget *ancestor)
 {
   elector_stage_pointer_add_drag (&self->pointer, ancestor);
+}
+
+/* Marks the node whose code is shown; 0 marks none. */
+void
+elector_stage_set_actor (ElectorStage *self, guint node)
+{
+  self->actor = (ElectorNodeId) node;
+  gtk_widget_queue_draw (GTK_WIDGET (self));
 }

@@ -1,0 +1,319 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Chooses between This Step and All Code, and gives both the lines that the current event ran. */
+
+#include "code-view-private.h"
+
+#include "run/step-text.h"
+#include "script/script-error.h"
+#include "ui/widgets/speech.h"
+#include "ui/widgets/template.h"
+
+#include <glib/gi18n-lib.h>
+
+/* It holds "step" or "all" once the user has chosen a view, and "" before. */
+#define VIEW_KEY "code-view"
+
+static gboolean
+has_chosen (const char *view)
+{
+  g_autofree char *chosen = g_settings_get_string (elector_settings_get (), VIEW_KEY);
+
+  return g_str_equal (chosen, view);
+}
+
+/* A lesson shows only one line, and a trial shows the text with its change. */
+static gboolean
+offers_step (ElectorCodeView *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  guint first = 0, last = 0;
+
+  return simulation != NULL && !elector_code_view_is_folded (self)
+         && elector_trial_view_get_shown (self->trial, &first, &last) == NULL
+         && elector_step_probe_supports (elector_simulation_get_run (simulation));
+}
+
+static void
+set_actor (ElectorCodeView *self, ElectorNodeId actor)
+{
+  if (self->actor == actor)
+    return;
+  self->actor = actor;
+  g_signal_emit_by_name (self, "actor-changed", (guint) actor);
+}
+
+/* --- Choosing the view --- */
+
+void
+elector_code_view_update_views (ElectorCodeView *self)
+{
+  gboolean shows = (self->wants_step || self->is_slide) && offers_step (self);
+  gboolean changes = shows != elector_code_view_shows_step (self);
+  GtkWidget *old = shows ? self->lines : GTK_WIDGET (self->step_view);
+  gboolean has_focus = changes && gtk_widget_get_focus_child (old) != NULL;
+
+  gtk_widget_set_visible (self->views, offers_step (self));
+  gtk_toggle_button_set_active (shows ? self->this_step : self->all_code, TRUE);
+  gtk_widget_set_visible (self->bar, !elector_code_view_is_folded (self) && !self->is_slide);
+  gtk_widget_set_visible (GTK_WIDGET (self->step_view), shows);
+  gtk_widget_set_visible (self->lines, !shows && !elector_code_view_is_folded (self));
+  if (!changes)
+    return;
+  if (has_focus)
+    gtk_widget_grab_focus (shows ? GTK_WIDGET (self->this_step) : GTK_WIDGET (self->view));
+  if (shows)
+    gtk_toggle_button_set_active (self->python, TRUE);
+  if (shows)
+    elector_code_text_set_typing (elector_code_view_get_text (self), FALSE);
+  else
+    set_actor (self, ELECTOR_NO_NODE);
+  self->serial = 0;
+  self->told = FALSE;
+  self->is_at_top &= !shows;
+  elector_code_view_show_pane (self, elector_code_buffer_get_selected (self->buffer) >= 0);
+  elector_view_queue_update (self);
+}
+
+void
+elector_code_view_show_step (ElectorCodeView *self, gboolean shows)
+{
+  self->wants_step = shows;
+  elector_code_view_update_bar (self);
+}
+
+/* The author of a draft changes the view all the time, so that is no lasting choice. */
+static void
+view_clicked_cb (ElectorCodeView *self, GtkToggleButton *button)
+{
+  if (self->draft == NULL)
+    g_settings_set_string (elector_settings_get (), VIEW_KEY, button == self->this_step ? "step" : "all");
+  elector_code_view_show_step (self, button == self->this_step);
+}
+
+/* A user who reads C, or works on a draft, has a reason to see all code. */
+static void
+suggest_step (ElectorCodeView *self)
+{
+  if (!has_chosen ("all") && offers_step (self) && self->draft == NULL && self->language == ELECTOR_LISTING_PYTHON
+      && !elector_code_view_is_typing (self))
+    elector_code_view_show_step (self, TRUE);
+}
+
+/* Ends the explanation of a line that the user has selected. A lesson's line stays, and so does that of a trial. */
+static void
+unpin (ElectorCodeView *self)
+{
+  if (elector_code_view_is_folded (self) || gtk_widget_get_visible (GTK_WIDGET (self->trial)))
+    return;
+  elector_code_view_select_line (self, -1);
+  self->follows = TRUE;
+}
+
+static void
+event_chosen_cb (ElectorCodeView *self)
+{
+  if (self->is_seeking_line)
+    return;
+  unpin (self);
+  suggest_step (self);
+}
+
+static gboolean
+is_electing (const ElectorState *state)
+{
+  gboolean has_candidate = FALSE;
+
+  for (guint i = 0; i < state->n_nodes; i++)
+    has_candidate |= elector_status_is_up (&state->nodes[i].status)
+                     && (state->nodes[i].status.role == ELECTOR_ROLE_CANDIDATE
+                         || state->nodes[i].status.role == ELECTOR_ROLE_PRE_CANDIDATE);
+  return state->time > 0 && (has_candidate || state->n_leaders == 0);
+}
+
+/* Elector also pauses a run while it replaces it. */
+static void
+paused_cb (ElectorCodeView *self, GParamSpec *pspec, ElectorSimulation *simulation)
+{
+  self->has_paused = !elector_simulation_get_playing (simulation) && !elector_simulation_is_switching (simulation);
+  self->paused_at = elector_simulation_get_position (simulation);
+  elector_view_queue_update (self);
+}
+
+void
+elector_code_view_watch_moves (ElectorCodeView *self, ElectorSimulation *simulation)
+{
+  g_signal_connect_object (simulation, "event-chosen", G_CALLBACK (event_chosen_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (simulation, "notify::playing", G_CALLBACK (paused_cb), self, G_CONNECT_SWAPPED);
+}
+
+/* Reacts to what has happened since the last frame: a fault ends a selection, and a pause may change the view. */
+void
+elector_code_view_note_moves (ElectorCodeView *self, ElectorSimulation *simulation)
+{
+  ElectorTrace *trace = elector_simulation_get_trace (simulation);
+  guint position = elector_simulation_get_position (simulation);
+
+  for (guint i = self->position; i < position && elector_code_buffer_get_selected (self->buffer) >= 0; i++)
+    if (elector_record_is_fault (elector_trace_get_record (trace, i))
+        && (elector_trace_get_record (trace, i)->code & ELECTOR_RECORD_STALLED) == 0)
+      {
+        unpin (self);
+        break;
+      }
+  self->position = position;
+  if (self->has_paused && self->paused_at == position && is_electing (elector_simulation_get_state (simulation)))
+    suggest_step (self);
+  self->has_paused = FALSE;
+}
+
+/* --- Showing the event --- */
+
+static const char *
+explain_missing_values (ElectorCodeView *self, const ElectorStepOutline *outline)
+{
+  const GError *error = elector_step_probe_get_error (self->probe);
+
+  if (outline->has_values || error == NULL)
+    return NULL;
+  return g_error_matches (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_UNAVAILABLE)
+             ? _ ("These are the main lines that ran. Showing their values needs Python 3.")
+             : _ ("These are the main lines that ran. Elector cannot show the values of this event.");
+}
+
+static void
+show_event (ElectorCodeView *self, ElectorSimulation *simulation, ElectorStepOutline *outline)
+{
+  ElectorTrace *trace = elector_simulation_get_trace (simulation);
+  ElectorListing *listing = elector_step_probe_get_listing (self->probe);
+  guint event = elector_simulation_get_event (simulation);
+  gboolean is_settled = !elector_step_probe_is_busy (self->probe) && elector_step_probe_get_error (self->probe) == NULL;
+  gboolean runs_code = outline->rows->len > 0 || !is_settled;
+  g_autofree char *title = elector_step_text_format_title (trace, event);
+  g_autofree char *explanation =
+      runs_code ? elector_step_text_explain (listing, trace, event, elector_simulation_get_step (simulation))
+                : elector_step_text_explain_no_code (trace, event);
+  int selected = elector_code_buffer_get_selected (self->buffer);
+
+  elector_step_view_show (self->step_view, outline,
+                          &(ElectorStepContent) { title, explain_missing_values (self, outline), explanation,
+                                                  elector_listing_get_n_lines (listing), selected });
+  elector_step_view_select_line (self->step_view, selected);
+  set_actor (self, runs_code ? elector_trace_get_record (trace, event)->node : ELECTOR_NO_NODE);
+}
+
+/* A program reports each of its lines by itself. The first screen does not start Python. */
+static gboolean
+needs_probe_for_lights (ElectorCodeView *self)
+{
+  return self->protocol != NULL && self->protocol->script == NULL && self->language == ELECTOR_LISTING_PYTHON
+         && elector_code_view_get_listing (self) != NULL && self->draft == NULL && !self->is_at_top
+         && offers_step (self);
+}
+
+/* Updates This Step, or else adds the lines without a label to the lights of All Code. */
+void
+elector_code_view_update_step (ElectorCodeView *self, ElectorSimulation *simulation)
+{
+  guint event = elector_simulation_get_event (simulation);
+  ElectorNodeId node = elector_trace_get_record (elector_simulation_get_trace (simulation), event)->node;
+  ElectorStepOutline *outline = NULL;
+
+  if (!elector_code_view_shows_step (self) && !needs_probe_for_lights (self))
+    return;
+  outline = elector_step_probe_find (self->probe, elector_simulation_get_run (simulation), event);
+  if (!elector_code_view_shows_step (self))
+    elector_code_lights_add_outline (self->lights, outline, node);
+  else if (self->serial != elector_step_probe_get_serial (self->probe))
+    show_event (self, simulation, outline);
+  self->serial = elector_step_probe_get_serial (self->probe);
+}
+
+void
+elector_code_view_refit_step (ElectorCodeView *self)
+{
+  self->serial = 0;
+  elector_view_queue_update (self);
+}
+
+/* --- Input --- */
+
+static void
+step_line_selected_cb (ElectorCodeView *self, int line)
+{
+  elector_code_view_select_line (self, line);
+  elector_code_view_queue_speech (self);
+}
+
+static void
+edit_line (ElectorCodeView *self, int line)
+{
+  GtkTextIter iter;
+
+  if (!elector_code_view_can_edit (self) || self->is_slide)
+    return;
+  elector_code_view_start_typing (self);
+  if (line < 0)
+    return;
+  gtk_text_buffer_get_iter_at_line_offset (GTK_TEXT_BUFFER (self->buffer), &iter, line, G_MAXINT);
+  gtk_text_buffer_place_cursor (GTK_TEXT_BUFFER (self->buffer), &iter);
+  elector_code_view_select_line (self, line);
+  elector_code_text_reveal_line (elector_code_view_get_text (self), line);
+}
+
+/* The keys are those of All Code, except that Enter opens a call, and that typing into a draft begins at once. */
+static gboolean
+step_key_cb (ElectorCodeView *self, guint key, guint code, GdkModifierType state, GtkEventControllerKey *keys)
+{
+  gboolean is_enter = key == GDK_KEY_Return || key == GDK_KEY_KP_Enter;
+  gboolean is_plain = (state & gtk_accelerator_get_default_mod_mask () & ~GDK_SHIFT_MASK) == 0;
+  gboolean types = is_plain && self->draft != NULL && elector_code_text_is_editing_key (key);
+
+  if (is_enter && elector_step_view_toggle_call (self->step_view))
+    return TRUE;
+  if (self->is_slide)
+    return FALSE;
+  if (!is_enter && !types)
+    return elector_code_text_handle_key (elector_code_view_get_text (self), key, state);
+  edit_line (self, elector_step_view_get_line (self->step_view));
+  if (types && elector_code_view_is_typing (self))
+    gtk_event_controller_key_forward (keys, GTK_WIDGET (self->view));
+  return TRUE;
+}
+
+static void
+step_unmapped_cb (ElectorCodeView *self)
+{
+  set_actor (self, ELECTOR_NO_NODE);
+  self->serial = 0;
+}
+
+void
+elector_code_view_install_step (GtkWidgetClass *klass)
+{
+  g_signal_new ("actor-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
+                G_TYPE_UINT);
+  ELECTOR_BIND_CALLBACKS (klass, view_clicked_cb, step_line_selected_cb, edit_line, step_key_cb, step_unmapped_cb,
+                          elector_code_view_refit_step);
+}
+
+void
+elector_code_view_init_step (ElectorCodeView *self)
+{
+  self->wants_step = has_chosen ("step");
+  self->probe = elector_step_probe_new ();
+  g_signal_connect_object (self->probe, "progressed", G_CALLBACK (elector_view_queue_update), self, G_CONNECT_SWAPPED);
+}
+
+gboolean
+elector_code_view_can_present (ElectorCodeView *self)
+{
+  return offers_step (self) && !has_chosen ("all");
+}
+
+void
+elector_code_view_present (ElectorCodeView *self, gboolean is_slide)
+{
+  self->is_slide = is_slide;
+  elector_code_view_update_bar (self);
+}

@@ -1,0 +1,375 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Each row is one label in a fixed-width font, which run/step-layout.h has wrapped and aligned. The rows of the list are
+ * reused, so a step creates no widgets, and the focus stays in the list. */
+
+#include "elector-step-view.h"
+
+#include "run/step-layout.h"
+#include "ui/widgets/helpers.h"
+#include "ui/widgets/screen-pen.h"
+#include "ui/widgets/speech.h"
+#include "ui/widgets/template.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* The height that it asks for, in lines of code. The title and the explanation take about six of them. */
+#define NATURAL_LINES 24
+
+/* The horizontal padding of a row, in pixels; see panels.css. */
+#define ROW_PADDING 14
+
+#define MEASURED_COLUMNS 100
+
+struct _ElectorStepView
+{
+  GtkWidget parent_instance;
+
+  /* Template children */
+  GtkWidget *box;
+  GtkScrolledWindow *scrolled;
+  GtkLabel *title;
+  GtkListBox *list;
+  GtkLabel *notice;
+  GtkScrolledWindow *card;
+  GtkLabel *explanation;
+
+  ElectorStepOutline *outline; /* or NULL */
+  GArray *indices;             /* of guint: for each visible row of the list, its row in the outline */
+  guint n_digits;              /* of the line numbers */
+  guint n_columns;             /* beside the line numbers */
+  int width;                   /* as last allocated */
+  int height;                  /* of the rows and their title, while the explanation is shown */
+  gboolean is_filling;
+};
+
+G_DEFINE_FINAL_TYPE (ElectorStepView, elector_step_view, GTK_TYPE_WIDGET)
+
+/* Returns NULL for a list row that is NULL or unused. */
+static ElectorStepRow *
+get_row (ElectorStepView *self, gpointer list_row)
+{
+  guint position = GTK_IS_LIST_BOX_ROW (list_row) ? (guint) gtk_list_box_row_get_index (list_row) : G_MAXUINT;
+
+  return position < self->indices->len
+             ? elector_step_outline_get_row (self->outline, g_array_index (self->indices, guint, position))
+             : NULL;
+}
+
+/* --- Filling the list --- */
+
+static void
+append_span (GString *markup, const char *text, ElectorColor color, gboolean is_bold)
+{
+  g_autofree char *escaped = g_markup_escape_text (text, -1);
+
+  if (*text != '\0')
+    g_string_append_printf (markup, "<span color=\"%s\"%s>%s</span>",
+                            elector_color_get_hex (color, elector_theme_get ()), is_bold ? " weight=\"bold\"" : "",
+                            escaped);
+}
+
+static char *
+format_markup (ElectorStepView *self, guint index)
+{
+  const ElectorStepRow *row = elector_step_outline_get_row (self->outline, index);
+  const ElectorStepValues *values = elector_step_row_get_values (row);
+  g_autoptr (GArray) lines = elector_step_layout_wrap (self->outline, index, self->n_columns);
+  gboolean is_skipped = row->kind == ELECTOR_STEP_ROW_SKIPPED;
+  GString *markup = g_string_new (is_skipped ? "<i>" : "");
+
+  for (guint i = 0; i < lines->len; i++)
+    {
+      const ElectorStepLine *line = &g_array_index (lines, ElectorStepLine, i);
+      g_autofree char *margin = i == 0 ? g_strdup_printf ("%*u %s", (int) self->n_digits, row->line + 1, line->prefix)
+                                       : g_strdup_printf ("\n%*s %s", (int) self->n_digits, "", line->prefix);
+
+      append_span (markup, margin, ELECTOR_COLOR_CODE_COMMENT, FALSE);
+      append_span (markup, line->code, is_skipped ? ELECTOR_COLOR_DIM : ELECTOR_COLOR_CODE_TEXT,
+                   row->kind == ELECTOR_STEP_ROW_HEADER);
+      append_span (markup, line->comment, ELECTOR_COLOR_CODE_COMMENT, FALSE);
+      append_span (markup, line->values, values->fails ? ELECTOR_COLOR_CODE_KEYWORD : ELECTOR_COLOR_CODE_NAME,
+                   values->sends || values->fails);
+    }
+  return g_string_free (g_string_append (markup, is_skipped ? "</i>" : ""), FALSE);
+}
+
+/* A screen reader would skip the arrows, and cannot see that a row is dimmed or folded. */
+static char *
+format_speech (const ElectorStepRow *row)
+{
+  const ElectorStepValues *values = elector_step_row_get_values (row);
+  GString *text = g_string_new (NULL);
+
+  g_string_printf (text, row->kind == ELECTOR_STEP_ROW_SKIPPED ? _ ("Line %u did not run: %s") : _ ("Line %u: %s"),
+                   row->line + 1, row->code);
+  for (char **value = values->texts; *value != NULL; value++)
+    g_string_append (g_string_append (text, "; "), *value);
+  /* Translators: an arrow, as a screen reader speaks it: "leader: 5 to None", "OK to node 2" */
+  g_string_replace (text, "→", C_ ("arrow", "to"), 0);
+  if (row->is_call)
+    elector_speech_append (text, row->is_open ? _ ("Enter folds this call.") : _ ("Enter opens this call."));
+  return g_string_free (text, FALSE);
+}
+
+static GtkWidget *
+ensure_list_row (ElectorStepView *self, guint position)
+{
+  if (gtk_list_box_get_row_at_index (self->list, (int) position) == NULL)
+    gtk_list_box_append (self->list, g_object_new (GTK_TYPE_LABEL, "xalign", 0.0, "accessible-role",
+                                                   GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL));
+  return GTK_WIDGET (gtk_list_box_get_row_at_index (self->list, (int) position));
+}
+
+static void
+fill_row (ElectorStepView *self, guint index)
+{
+  const ElectorStepRow *row = elector_step_outline_get_row (self->outline, index);
+  GtkWidget *list_row = ensure_list_row (self, self->indices->len);
+  g_autofree char *markup = format_markup (self, index);
+  g_autofree char *speech = format_speech (row);
+
+  g_array_append_val (self->indices, index);
+  gtk_label_set_markup (GTK_LABEL (gtk_widget_get_first_child (list_row)), markup);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (list_row), GTK_ACCESSIBLE_PROPERTY_LABEL, speech, -1);
+  elector_css_class_set (list_row, "sends", elector_step_row_get_values (row)->sends);
+  elector_css_class_set (list_row, "fails", elector_step_row_get_values (row)->fails);
+  gtk_widget_set_visible (list_row, TRUE);
+}
+
+/* If the row with the focus disappears, the focus goes to the first row, or else to the explanation. */
+static void
+fill (ElectorStepView *self)
+{
+  GtkWidget *focus = gtk_widget_get_focus_child (GTK_WIDGET (self->list));
+  GtkWidget *unused = NULL;
+
+  self->is_filling = TRUE;
+  g_array_set_size (self->indices, 0);
+  for (guint i = 0; i < self->outline->rows->len; i++)
+    if (elector_step_outline_shows (self->outline, i))
+      fill_row (self, i);
+  if (focus != NULL && get_row (self, focus) == NULL)
+    gtk_widget_grab_focus (self->indices->len > 0 ? ensure_list_row (self, 0) : GTK_WIDGET (self->card));
+  unused = GTK_WIDGET (gtk_list_box_get_row_at_index (self->list, (int) self->indices->len));
+  for (; unused != NULL; unused = gtk_widget_get_next_sibling (unused))
+    gtk_widget_set_visible (unused, FALSE);
+  self->is_filling = FALSE;
+}
+
+/* The size of one character of the code, in pixels. */
+static void
+measure_character (ElectorStepView *self, double *width, int *height)
+{
+  g_autofree char *text = g_strnfill (MEASURED_COLUMNS, '0');
+  g_autoptr (PangoLayout) layout = gtk_widget_create_pango_layout (GTK_WIDGET (self->list), text);
+  int total = 0;
+
+  pango_layout_get_pixel_size (layout, &total, height);
+  *width = MAX (total, 1) / (double) MEASURED_COLUMNS;
+  *height = MAX (*height, 1) + 1; /* for the padding of a row */
+}
+
+static int
+measure_label (ElectorStepView *self, GtkLabel *label)
+{
+  int minimum = 0;
+  int height = 0;
+
+  gtk_widget_measure (GTK_WIDGET (label), GTK_ORIENTATION_HORIZONTAL, -1, &minimum, NULL, NULL, NULL);
+  gtk_widget_measure (GTK_WIDGET (label), GTK_ORIENTATION_VERTICAL, MAX (self->width, minimum), NULL, &height, NULL,
+                      NULL);
+  return height;
+}
+
+static void
+show_texts (ElectorStepView *self, const ElectorStepContent *content)
+{
+  gtk_label_set_text (self->title, content->title);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->list), GTK_ACCESSIBLE_PROPERTY_LABEL, content->title, -1);
+  elector_label_tell (self->notice, content->notice);
+  if (!g_str_equal (gtk_label_get_text (self->explanation), content->explanation))
+    gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->card), 0);
+  gtk_label_set_text (self->explanation, content->explanation);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->card), GTK_ACCESSIBLE_PROPERTY_LABEL, content->explanation, -1);
+}
+
+void
+elector_step_view_show (ElectorStepView *self, ElectorStepOutline *outline, const ElectorStepContent *content)
+{
+  g_autoptr (ElectorStepOutline) old = self->outline;
+  double char_width = 0;
+  int line_height = 0;
+  int room = 0;
+
+  self->outline = elector_step_outline_ref (outline);
+  show_texts (self, content);
+  measure_character (self, &char_width, &line_height);
+  room = self->height - measure_label (self, self->title) - measure_label (self, self->notice);
+  self->n_digits = content->n_lines < 100 ? 2 : content->n_lines < 1000 ? 3 : 4;
+  self->n_columns = (guint) MAX ((self->width - ROW_PADDING) / char_width - self->n_digits - 1, 0);
+  elector_step_layout_fit (
+      outline, self->n_columns, (guint) MAX (room / line_height, 0),
+      content->wanted_line >= 0 ? elector_step_outline_find_line (outline, (guint) content->wanted_line) : -1);
+  fill (self);
+  if (old != outline)
+    gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->scrolled), 0);
+}
+
+/* --- Selecting --- */
+
+void
+elector_step_view_select_line (ElectorStepView *self, int line)
+{
+  GtkListBoxRow *found = gtk_list_box_get_selected_row (self->list);
+
+  for (int i = 0; get_row (self, found) == NULL || (int) get_row (self, found)->line != line; i++)
+    if ((found = gtk_list_box_get_row_at_index (self->list, i)) == NULL)
+      break;
+  self->is_filling = TRUE;
+  gtk_list_box_select_row (self->list, found);
+  self->is_filling = FALSE;
+}
+
+int
+elector_step_view_get_line (ElectorStepView *self)
+{
+  gpointer candidates[] = { gtk_widget_get_focus_child (GTK_WIDGET (self->list)),
+                            gtk_list_box_get_selected_row (self->list), gtk_list_box_get_row_at_index (self->list, 0) };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (candidates); i++)
+    if (get_row (self, candidates[i]) != NULL)
+      return (int) get_row (self, candidates[i])->line;
+  return -1;
+}
+
+static void
+row_selected_cb (ElectorStepView *self, GtkListBoxRow *list_row)
+{
+  if (!self->is_filling && get_row (self, list_row) != NULL)
+    g_signal_emit_by_name (self, "line-selected", (int) get_row (self, list_row)->line);
+}
+
+static gboolean
+toggle (ElectorStepView *self, ElectorStepRow *row)
+{
+  if (row == NULL || !row->is_call)
+    return FALSE;
+  row->is_open = !row->is_open;
+  fill (self);
+  return TRUE;
+}
+
+gboolean
+elector_step_view_toggle_call (ElectorStepView *self)
+{
+  return toggle (self, get_row (self, gtk_widget_get_focus_child (GTK_WIDGET (self->list))));
+}
+
+static void
+row_activated_cb (ElectorStepView *self, GtkListBoxRow *list_row)
+{
+  toggle (self, get_row (self, list_row));
+}
+
+/* The first click has selected the row, and may have moved it by showing the line's card. */
+static void
+pressed_cb (ElectorStepView *self, int n_press, double x, double y, GtkGesture *click)
+{
+  if (n_press != 2 || elector_step_view_get_line (self) < 0)
+    return;
+  gtk_gesture_set_state (click, GTK_EVENT_SEQUENCE_CLAIMED);
+  g_signal_emit_by_name (self, "line-edited", elector_step_view_get_line (self));
+}
+
+void
+elector_step_view_set_explains (ElectorStepView *self, gboolean explains)
+{
+  gtk_widget_set_visible (GTK_WIDGET (self->card), explains);
+}
+
+/* --- The widget --- */
+
+static void
+elector_step_view_measure (GtkWidget *widget, GtkOrientation orientation, int for_size, int *minimum, int *natural,
+                           int *minimum_baseline, int *natural_baseline)
+{
+  ElectorStepView *self = ELECTOR_STEP_VIEW (widget);
+  double char_width = 0;
+  int line_height = 0;
+
+  gtk_widget_measure (self->box, orientation, -1, minimum, NULL, NULL, NULL);
+  measure_character (self, &char_width, &line_height);
+  *natural = MAX (*minimum, orientation == GTK_ORIENTATION_VERTICAL ? NATURAL_LINES * line_height : 0);
+}
+
+/* While another card replaces the explanation, the rows keep their layout, so that none moves under the pointer. */
+static void
+elector_step_view_size_allocate (GtkWidget *widget, int width, int height, int baseline)
+{
+  ElectorStepView *self = ELECTOR_STEP_VIEW (widget);
+  gboolean keeps_height = !gtk_widget_get_visible (GTK_WIDGET (self->card)) && self->height > 0
+                          && gtk_list_box_get_selected_row (self->list) != NULL && self->width == width;
+
+  gtk_widget_allocate (self->box, width, height, baseline, NULL);
+  height = keeps_height ? self->height : gtk_widget_get_height (GTK_WIDGET (self->scrolled));
+  if (self->width == width && self->height == height)
+    return;
+  self->width = width;
+  self->height = height;
+  g_signal_emit_by_name (self, "resized");
+}
+
+static void
+restyled_cb (ElectorStepView *self)
+{
+  g_signal_emit_by_name (self, "resized");
+}
+
+static void
+elector_step_view_dispose (GObject *object)
+{
+  ELECTOR_STEP_VIEW (object)->is_filling = TRUE;
+  gtk_widget_dispose_template (GTK_WIDGET (object), ELECTOR_TYPE_STEP_VIEW);
+  G_OBJECT_CLASS (elector_step_view_parent_class)->dispose (object);
+}
+
+static void
+elector_step_view_finalize (GObject *object)
+{
+  ElectorStepView *self = ELECTOR_STEP_VIEW (object);
+
+  g_clear_pointer (&self->outline, elector_step_outline_unref);
+  g_array_unref (self->indices);
+  G_OBJECT_CLASS (elector_step_view_parent_class)->finalize (object);
+}
+
+static void
+elector_step_view_class_init (ElectorStepViewClass *klass)
+{
+  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
+  GType type = G_TYPE_FROM_CLASS (klass);
+
+  G_OBJECT_CLASS (klass)->dispose = elector_step_view_dispose;
+  G_OBJECT_CLASS (klass)->finalize = elector_step_view_finalize;
+  widget_class->measure = elector_step_view_measure;
+  widget_class->size_allocate = elector_step_view_size_allocate;
+  g_signal_new ("line-selected", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_INT);
+  g_signal_new ("line-edited", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_INT);
+  g_signal_new ("resized", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+  gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-step-view.ui");
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorStepView, box, scrolled, title, list, notice, card, explanation);
+  ELECTOR_BIND_CALLBACKS (widget_class, row_selected_cb, row_activated_cb, pressed_cb);
+}
+
+static void
+elector_step_view_init (ElectorStepView *self)
+{
+  AdwStyleManager *manager = adw_style_manager_get_default ();
+
+  self->indices = g_array_new (FALSE, FALSE, sizeof (guint));
+  gtk_widget_init_template (GTK_WIDGET (self));
+  g_signal_connect_object (manager, "notify::dark", G_CALLBACK (restyled_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (manager, "notify::high-contrast", G_CALLBACK (restyled_cb), self, G_CONNECT_SWAPPED);
+}
