@@ -2338,8 +2338,8 @@ N_("Runs when the leader falls silent, when this node recovers, and when a lower
 /* Translators: if-electing of the listing bully_algorithm */
 N_("Is this node already waiting for an OK or a VICTORY?")
 /* Translators: already-running of the listing bully_algorithm */
-N_("A node holds one election at a time. Otherwise every ELECTION would start another one, and n nodes "
-   "would send 2ⁿ⁻¹ − 1 ELECTION messages instead of n(n−1)/2.")
+N_("Returns without starting a second election. Without this line every ELECTION would start another "
+   "one, and n nodes would send 2ⁿ⁻¹ − 1 ELECTION messages instead of n(n−1)/2.")
 /* Translators: if-leader of the listing bully_algorithm */
 N_("Is this node the leader already?")
 /* Translators: announce-again of the listing bully_algorithm */
@@ -2349,11 +2349,11 @@ N_("A leader that is challenged simply repeats its announcement. Becoming a cand
 N_("Does this node have the highest of all configured ids? It knows every id, but not which nodes are "
    "alive.")
 /* Translators: highest of the listing bully_algorithm */
-N_("The highest node has nobody to ask, so it wins at once. If that node is down, this line cannot "
-   "replace it: that takes the timeout below.")
+N_("Makes this node the leader at once, because no higher node exists to ask. If the highest node is "
+   "down, another node can win only through the answer timeout below.")
 /* Translators: highest-counts of the listing bully_algorithm */
-N_("There is no higher node to ask. But this node may be cut off from the others, so it counts them "
-   "first.")
+N_("Starts to count the reachable nodes, because no higher node exists to ask. This node may be cut off "
+   "from the others, so it needs a majority before it leads.")
 /* Translators: else-ask of the listing bully_algorithm */
 N_("Every other node must first find out whether a higher node is alive.")
 /* Translators: forget-leader of the listing bully_algorithm */
@@ -2361,9 +2361,10 @@ N_("The node stops trusting its old leader, if it had one.")
 /* Translators: become-candidate of the listing bully_algorithm */
 N_("The node becomes a candidate. It will lead unless a higher node answers.")
 /* Translators: for-higher of the listing bully_algorithm */
-N_("The peers are all the other configured nodes, alive or not.")
+N_("Loops over all other configured nodes, alive or not.")
 /* Translators: if-higher of the listing bully_algorithm */
-N_("Lower nodes cannot win against this one, so there is no need to ask them.")
+N_("Does this peer have a higher id? Lower nodes cannot win against this one, so there is no need to ask"
+   " them.")
 /* Translators: ask-higher of the listing bully_algorithm */
 N_("ELECTION goes to every node with a higher id. A node cannot see which of them are alive; it can only"
    " ask and wait.")
@@ -2376,63 +2377,67 @@ N_("This is a deliberate bug: the node takes the lead before any OK can arrive. 
 /* Translators: def-on-election of the listing bully_algorithm */
 N_("Handles ELECTION: another node wants to know whether this one is alive.")
 /* Translators: if-count of the listing bully_algorithm */
-N_("An ELECTION from a higher node means that it is counting the nodes that it can reach.")
+N_("Is the sender higher than this node? An ELECTION from a higher node means that it is counting the "
+   "nodes that it can reach.")
 /* Translators: call-be-counted of the listing bully_algorithm */
 N_("This node decides whether to support the higher one.")
 /* Translators: return-counted of the listing bully_algorithm */
-N_("There is no point in competing with a higher node.")
+N_("Returns without starting an election. There is no point in competing with a higher node.")
 /* Translators: answer-ok of the listing bully_algorithm */
 N_("OK tells the lower node: I am alive, so leave the election to me.")
 /* Translators: if-settled of the listing bully_algorithm */
 N_("Has this node only just sent or accepted a VICTORY?")
 /* Translators: late-election of the listing bully_algorithm */
-N_("This ELECTION was sent before its sender could have heard the result, so an OK is enough. Without "
-   "this line, late messages would start one election after another.")
+N_("Returns without starting an election. This ELECTION was probably sent before its sender heard the "
+   "result, so an OK is enough. Without this line, late messages would start one election after another.")
 /* Translators: take-over of the listing bully_algorithm */
-N_("Having silenced the lower node, this node must see the election through. It asks the nodes above it "
-   "in turn.")
+N_("Takes over the election by starting this node’s own. The OK makes the lower node stand down, so this"
+   " node must see the election through and ask the nodes above it in turn.")
 /* Translators: def-on-ok of the listing bully_algorithm */
 N_("Handles OK: the sender is alive.")
 /* Translators: if-counted of the listing bully_algorithm */
-N_("An OK from a lower node answers this node’s count.")
+N_("Is the sender lower than this node? An OK from a lower node answers this node’s count.")
 /* Translators: count-ok of the listing bully_algorithm */
-N_("The sender is within reach and supports this node.")
+N_("Counts the sender, which is within reach and supports this node.")
 /* Translators: return-count-ok of the listing bully_algorithm */
-N_("Only a higher node can make this one stand down.")
+N_("Returns without standing down. Only an OK from a higher node ends the candidacy.")
 /* Translators: if-not-candidate of the listing bully_algorithm */
 N_("Has this node stopped waiting for an OK?")
 /* Translators: late-ok of the listing bully_algorithm */
-N_("Only an OK that reaches a candidate matters. Later ones change nothing.")
+N_("Ignores the OK. Only an OK that reaches a candidate matters. Later ones change nothing.")
 /* Translators: stand-down of the listing bully_algorithm */
 N_("A higher node is alive, so this node cannot win. It stands down and waits for the winner to announce"
    " itself.")
 /* Translators: cancel-no-ok of the listing bully_algorithm */
-N_("The answer has arrived, so the timeout must not make this node the leader.")
+N_("Stops the answer timer. An OK has arrived, so the timeout must not make this node the leader.")
 /* Translators: cancel-count of the listing bully_algorithm */
-N_("An OK that arrives during the count is late, but still ends the candidacy.")
+N_("Stops the count of reachable nodes, if one is running. An OK that arrives during the count is late, "
+   "but still ends the candidacy.")
 /* Translators: wait-for-victory of the listing bully_algorithm */
-N_("The node that answered may crash before anyone wins. Without this timeout, this node would then wait"
-   " forever.")
+N_("Starts the timer for a VICTORY. The node that answered may crash before anyone wins. Without this "
+   "timeout, this node would then wait forever.")
 /* Translators: def-no-ok of the listing bully_algorithm */
 N_("Runs when the answer timeout expires without an OK.")
 /* Translators: no-answer of the listing bully_algorithm */
 N_("No node objects, so this one leads. That is how a crashed leader is replaced. It relies on every "
    "answer arriving within the timeout: if one is merely late, two nodes lead.")
 /* Translators: no-answer-counts of the listing bully_algorithm */
-N_("The higher nodes have crashed, or they are beyond a partition. This node may lead only if it can "
-   "reach a majority.")
+N_("Starts to count the reachable nodes, because no higher node has answered. The higher nodes have "
+   "crashed, or they are beyond a partition. This node may lead only if it can reach a majority.")
 /* Translators: def-become-leader of the listing bully_algorithm */
 N_("Runs when this node has won the election.")
 /* Translators: become-leader of the listing bully_algorithm */
-N_("From now on this node does whatever the system needs a leader for.")
+N_("Records this node as the leader, which ends its election. From now on this node does whatever the "
+   "system needs a leader for.")
 /* Translators: call-announce of the listing bully_algorithm */
-N_("So far only the winner knows the result.")
+N_("Sends VICTORY to the lower nodes, which do not know the result yet.")
 /* Translators: first-heartbeat of the listing bully_algorithm */
-N_("A leader keeps proving that it is alive.")
+N_("Schedules the first heartbeat. A leader must keep proving that it is alive.")
 /* Translators: def-on-victory of the listing bully_algorithm */
 N_("Handles VICTORY, which many textbooks call COORDINATOR: the sender claims to lead.")
 /* Translators: if-lower-claim of the listing bully_algorithm */
-N_("A lower node can only have won because it did not hear from this one.")
+N_("Is the sender lower than this node? A lower node can only have won because it did not hear from this"
+   " one.")
 /* Translators: lower-claim of the listing bully_algorithm */
 N_("A lower node must not lead while this one is alive, so this node forces a new election. That is "
    "where the algorithm gets its name.")
@@ -2456,13 +2461,14 @@ N_("Tells the lower nodes that this node leads.")
 /* Translators: announce of the listing bully_algorithm */
 N_("The leader sends VICTORY to every lower node, which ends the election for them.")
 /* Translators: if-lower of the listing bully_algorithm */
-N_("As far as this node knows, all higher nodes are down. If one is alive after all, the heartbeats will"
-   " reach it.")
+N_("Does this peer have a lower id? As far as this node knows, all higher nodes are down. If one is "
+   "alive after all, the heartbeats will reach it.")
 /* Translators: send-victory of the listing bully_algorithm */
 N_("VICTORY tells a lower node who has won. That takes n − 2 messages when the second highest node takes"
    " over.")
 /* Translators: announce-settles of the listing bully_algorithm */
-N_("ELECTION messages that crossed this announcement must not start another election.")
+N_("Marks this node as settled for one answer timeout. ELECTION messages that crossed this announcement "
+   "must not start another election.")
 /* Translators: def-follow of the listing bully_algorithm */
 N_("Runs when this node accepts another one as its leader.")
 /* Translators: follow of the listing bully_algorithm */
@@ -2472,34 +2478,36 @@ N_("The node follows the sender, and steps down if it was leading. Elections are
 N_("The node follows the sender even if the sender is lower. The highest live node may therefore end up "
    "as a follower.")
 /* Translators: follow-watches of the listing bully_algorithm */
-N_("From now on the node expects heartbeats from this leader.")
+N_("Starts the leader timer, because the node now expects heartbeats from this leader.")
 /* Translators: answer-new-leader of the listing bully_algorithm */
-N_("The leader counts its followers, so this node reports to it.")
+N_("Sends the new leader a heartbeat reply, because the leader counts its followers.")
 /* Translators: follow-settles of the listing bully_algorithm */
-N_("Messages from the election that has just ended may still be in flight.")
+N_("Marks this node as settled for one answer timeout. ELECTION messages from the election that has just"
+   " ended may still be in flight, and must not start another one.")
 /* Translators: section-majority of the listing bully_algorithm */
 N_("These methods let a node lead only while it can reach more than half of all nodes.")
 /* Translators: def-init of the listing bully_algorithm */
 N_("Runs before the first event and after each crash.")
 /* Translators: first-reached of the listing bully_algorithm */
-N_("These are the nodes that this one is known to reach, including itself.")
+N_("Creates the set of nodes that this one is known to reach. At first the set contains only this node.")
 /* Translators: def-count-nodes of the listing bully_algorithm */
 N_("Runs when no higher node objects. The node now finds out how many lower nodes it can reach.")
 /* Translators: count-forgets-leader of the listing bully_algorithm */
 N_("The node knows no leader while it counts.")
 /* Translators: count-candidate of the listing bully_algorithm */
-N_("It is still a candidate, so an OK from a higher node still makes it stand down.")
+N_("Marks the node as a candidate during the count, so that an OK from a higher node still makes it "
+   "stand down.")
 /* Translators: count-afresh of the listing bully_algorithm */
-N_("Earlier answers may be out of date.")
+N_("Resets the count to this node alone, because earlier answers may be out of date.")
 /* Translators: count of the listing bully_algorithm */
-N_("This node may be the one that is cut off. It therefore asks the lower nodes too, and leads only if "
-   "it reaches a majority. At most one side of a partition has one.")
+N_("Loops over the peers to ask the lower ones whether they are within reach. This node may be the one "
+   "that is cut off, so it leads only if it reaches a majority. At most one side of a partition has one.")
 /* Translators: if-count-lower of the listing bully_algorithm */
-N_("Any higher nodes have been asked already.")
+N_("Does this peer have a lower id? Any higher nodes have been asked already.")
 /* Translators: send-count of the listing bully_algorithm */
-N_("Sent to a lower node, ELECTION only asks it to confirm that it is within reach.")
+N_("Sends ELECTION to a lower node, which only asks that node to confirm that it is within reach.")
 /* Translators: wait-for-count of the listing bully_algorithm */
-N_("Every node within reach has one round trip to answer.")
+N_("Starts the timer that ends the count. Every node within reach has one round trip to answer.")
 /* Translators: def-be-counted of the listing bully_algorithm */
 N_("Runs when a higher node counts the nodes that it can reach.")
 /* Translators: counted-leader of the listing bully_algorithm */
@@ -2513,39 +2521,43 @@ N_("The node stays with its leader. If that leader has crashed, this node will s
 N_("OK tells the higher node that it can reach this one. A node stops leading when it says so, and the "
    "new leader therefore has no rival among the nodes that it has counted.")
 /* Translators: counted-forgets-leader of the listing bully_algorithm */
-N_("The old leader is about to be replaced, even if it is this node.")
+N_("Forgets the old leader, and steps down if this node was leading. The sender is about to replace that"
+   " leader.")
 /* Translators: counted-waits of the listing bully_algorithm */
 N_("The node now waits for a VICTORY.")
 /* Translators: counted-timeout of the listing bully_algorithm */
-N_("If the higher node does not win in time, this node starts an election.")
+N_("Starts the timer for a VICTORY. If the higher node does not win in time, this node starts an "
+   "election.")
 /* Translators: def-count of the listing bully_algorithm */
 N_("Runs when another node confirms that it is within reach.")
 /* Translators: count-node of the listing bully_algorithm */
-N_("One more node is within reach. A set counts nodes rather than messages, so a duplicate does no harm.")
+N_("Records that one more node is within reach. A set prevents counting a node twice.")
 /* Translators: def-check-majority of the listing bully_algorithm */
 N_("Runs when all nodes within reach have had time to answer.")
 /* Translators: if-majority of the listing bully_algorithm */
 N_("Has this node reached more than half of all nodes?")
 /* Translators: majority of the listing bully_algorithm */
-N_("The node reaches a majority, so no node beyond a partition can. An old leader can still act "
-   "alongside the new one if messages are slow or it was paused.")
+N_("Makes this node the leader, because it has reached a majority. No node beyond a partition can reach "
+   "one too. An old leader can still act alongside the new one if messages are slow or it was paused.")
 /* Translators: else-no-majority of the listing bully_algorithm */
 N_("Too few nodes have answered.")
 /* Translators: no-majority of the listing bully_algorithm */
-N_("The other nodes may have crashed, or they may have a leader of their own beyond a partition. This "
-   "side stays without a leader and tries again later.")
+N_("Gives up the candidacy for lack of a majority. The other nodes may have crashed, or they may have a "
+   "leader of their own beyond a partition. This side stays without a leader and tries again later.")
 /* Translators: def-has-majority of the listing bully_algorithm */
 N_("Tells whether this node reaches more than half of all nodes.")
 /* Translators: half of the listing bully_algorithm */
-N_("All configured nodes count, whether or not they are alive.")
+N_("Computes half of the number of nodes. All configured nodes count, whether or not they are alive.")
 /* Translators: more-than-half of the listing bully_algorithm */
-N_("Exactly half is not enough: with four nodes it takes three.")
+N_("Returns whether this node has reached more than half of all nodes. Exactly half is not enough: with "
+   "four nodes it takes three.")
 /* Translators: def-step-back of the listing bully_algorithm */
 N_("Runs when this node lacks a majority.")
 /* Translators: step-back-leader of the listing bully_algorithm */
 N_("The node neither leads nor competes.")
 /* Translators: step-back-waits of the listing bully_algorithm */
-N_("It tries again unless it hears from a leader first.")
+N_("Starts the leader timer. The node tries again when the timer expires, unless it hears from a leader "
+   "first.")
 /* Translators: section-detector of the listing bully_algorithm */
 N_("The election needs something to trigger it. Here the leader sends heartbeats, and the followers time"
    " out when they stop.")
@@ -2554,8 +2566,8 @@ N_("Runs at regular intervals for as long as this node leads.")
 /* Translators: if-lost-majority of the listing bully_algorithm */
 N_("Have too few nodes answered the last heartbeat?")
 /* Translators: lost-majority of the listing bully_algorithm */
-N_("A leader without a majority cannot know whether it has been replaced, so it steps down. The price is"
-   " that a few lost messages can depose a healthy leader.")
+N_("Steps down, because too few nodes have answered. A leader without a majority cannot know whether it "
+   "has been replaced. The price is that a few lost messages can depose a healthy leader.")
 /* Translators: return-lost-majority of the listing bully_algorithm */
 N_("The node sends no more heartbeats.")
 /* Translators: recount of the listing bully_algorithm */
@@ -2568,8 +2580,9 @@ N_("Each heartbeat schedules the next one.")
 /* Translators: def-schedule-heartbeat of the listing bully_algorithm */
 N_("Starts the timer for the next heartbeat.")
 /* Translators: heartbeat-timer of the listing bully_algorithm */
-N_("The interval must be well below the leader timeout. A routine timer belongs to the failure detector,"
-   " and never fires in a textbook exercise.")
+N_("Starts the timer for the next heartbeat, whose interval must be well below the leader timeout. The "
+   "timer is marked as routine: it belongs to the failure detector, and never fires in a textbook "
+   "exercise.")
 /* Translators: def-on-heartbeat of the listing bully_algorithm */
 N_("Handles HEARTBEAT: the sender believes that it leads.")
 /* Translators: def-on-heartbeat-or-reply of the listing bully_algorithm */
@@ -2577,25 +2590,25 @@ N_("Handles HEARTBEAT, which comes from a leader, or from a follower as a reply.
 /* Translators: if-reply of the listing bully_algorithm */
 N_("Is a follower answering this node’s heartbeat?")
 /* Translators: count-reply of the listing bully_algorithm */
-N_("The follower is still within reach.")
+N_("Counts the follower, which is still within reach.")
 /* Translators: return-reply of the listing bully_algorithm */
-N_("A reply is not a claim to lead.")
+N_("Returns here, because a reply is not a claim to lead.")
 /* Translators: if-still-electing of the listing bully_algorithm */
 N_("Is this node in the middle of an election?")
 /* Translators: still-electing of the listing bully_algorithm */
-N_("The heartbeat may predate the election, and its sender may have crashed since. So only a VICTORY "
-   "ends an election.")
+N_("Ignores the heartbeat. The heartbeat may predate the election, and its sender may have crashed "
+   "since. So only a VICTORY ends an election.")
 /* Translators: if-my-leader of the listing bully_algorithm */
 N_("Does the heartbeat come from this node’s leader?")
 /* Translators: hear-leader of the listing bully_algorithm */
 N_("The leader was alive a moment ago, so the timeout starts again.")
 /* Translators: answer-heartbeat of the listing bully_algorithm */
-N_("The leader must keep hearing from a majority, or it steps down.")
+N_("Replies to the heartbeat. The leader must keep hearing from a majority, or it steps down.")
 /* Translators: if-lower-leader of the listing bully_algorithm */
 N_("Does this node know a higher leader than the sender?")
 /* Translators: lower-leader of the listing bully_algorithm */
-N_("The sender wrongly believes that it leads. It will step down when a heartbeat of the higher leader "
-   "reaches it.")
+N_("Ignores the heartbeat, because this node knows a higher leader. The sender wrongly believes that it "
+   "leads. It will step down when a heartbeat of the higher leader reaches it.")
 /* Translators: else-heartbeat of the listing bully_algorithm */
 N_("The sender is a leader that this node did not know of.")
 /* Translators: heartbeat-as-victory of the listing bully_algorithm */
@@ -2606,8 +2619,8 @@ N_("The node follows the sender without comparing their ids.")
 /* Translators: def-watch-leader of the listing bully_algorithm */
 N_("Starts or restarts the wait for a heartbeat.")
 /* Translators: leader-timer of the listing bully_algorithm */
-N_("The timeout is drawn at random each time, so that the followers do not all start an election at the "
-   "same instant.")
+N_("Starts or restarts the leader timer. The timeout is drawn at random each time, so that the followers"
+   " do not all start an election at the same instant.")
 /* Translators: def-no-leader of the listing bully_algorithm */
 N_("Runs when no heartbeat has arrived for a whole leader timeout.")
 /* Translators: leader-silent of the listing bully_algorithm */
@@ -2622,7 +2635,8 @@ N_("Every node knows all configured ids, so it can tell whether it is the highes
 /* Translators: boot-announce of the listing bully_algorithm */
 N_("The highest node is evidently alive, so it takes the lead without asking.")
 /* Translators: boot-counts of the listing bully_algorithm */
-N_("No higher node could object, but this one leads only if it can reach a majority.")
+N_("Starts to count the reachable nodes. No higher node could object, but this one leads only if it can "
+   "reach a majority.")
 /* Translators: boot-else of the listing bully_algorithm */
 N_("All other nodes start as followers.")
 /* Translators: boot-wait of the listing bully_algorithm */
@@ -2638,7 +2652,7 @@ N_("The node follows the first leader that it hears from. That avoids the ping-p
 /* Translators: def-set-leader of the listing bully_algorithm */
 N_("Records the new leader, or None, and ends whatever the node was doing before.")
 /* Translators: set-leader of the listing bully_algorithm */
-N_("This is the node that this one believes to lead. Its own id means that it leads.")
+N_("Records which node this one regards as the leader, or None. The node’s own id means that it leads.")
 /* Translators: end-election of the listing bully_algorithm */
 N_("Any election that was in progress is over.")
 /* Translators: end-wait-for-ok of the listing bully_algorithm */
@@ -2654,15 +2668,19 @@ N_("If the node was leading, its heartbeats stop.")
 /* Translators: def-settle of the listing bully_algorithm */
 N_("Runs when this node sends or accepts a VICTORY.")
 /* Translators: settle-flag of the listing bully_algorithm */
-N_("An ELECTION that arrives in the next moment was probably sent before its sender knew the result.")
+N_("Sets the settled flag, which marks the short time after a VICTORY. An ELECTION that arrives now was "
+   "probably sent before its sender knew the result, so it needs only an OK.")
 /* Translators: settle-timer of the listing bully_algorithm */
-N_("After one round trip, no such message should still be in flight.")
+N_("Starts the timer that clears the settled flag. After one round trip, no ELECTION from the last "
+   "election should still be in flight.")
 /* Translators: def-unsettle of the listing bully_algorithm */
 N_("Runs one round trip after a VICTORY.")
 /* Translators: settled of the listing bully_algorithm */
-N_("Messages from the last election should have arrived by now. Any further ELECTION is a new request.")
+N_("Clears the settled flag, so that any further ELECTION counts as a new request. Messages from the "
+   "last election should have arrived by now.")
 /* Translators: based-on of the listing bully_algorithm */
-N_("An edited copy of this program is checked against the guarantees of the bully algorithm.")
+N_("Names the built-in algorithm that this program is based on. An edited copy of this program is "
+   "checked against the guarantees of the bully algorithm.")
 /* Translators: based-on-option of the listing bully_algorithm */
 N_("This names an option that is built into this text, and that may change the guarantees. It does not "
    "switch any code on or off.")
@@ -2670,11 +2688,14 @@ N_("This names an option that is built into this text, and that may change the g
 N_("This is the default time between two heartbeats, in seconds. A scenario can override each of these "
    "constants.")
 /* Translators: leader-timeout of the listing bully_algorithm */
-N_("A follower suspects its leader after a random time in this range, in seconds.")
+N_("Sets the default range of the leader timeout, in seconds. A follower draws its timeout at random, "
+   "and suspects its leader after that long without a heartbeat.")
 /* Translators: answer-timeout of the listing bully_algorithm */
-N_("This must cover a round trip, that is, twice the longest message delay.")
+N_("Sets how many seconds a candidate waits for an OK by default. The timeout must cover a round trip, "
+   "that is, twice the longest message delay.")
 /* Translators: victory-timeout of the listing bully_algorithm */
-N_("This must give the highest live node time to ask, to wait in vain and to announce itself.")
+N_("Sets how many seconds a node waits for a VICTORY after an OK by default. The timeout must give the "
+   "highest live node time to ask, to wait in vain and to announce itself.")
 /* Translators: import-time of the listing kafka_partition */
 N_("Deadlines are kept by the node’s clock.")
 /* Translators: class of the listing kafka_partition */
@@ -3925,8 +3946,9 @@ N_("This is a deliberate bug: it counts only the nodes that have answered, as if
 /* Translators: if-live-majority of the listing raft_election */
 N_("Is this node a candidate with the votes of more than half of the nodes that answered?")
 /* Translators: live-majority of the listing raft_election */
-N_("This is a deliberate bug. A node that does not answer may merely be out of reach. Beyond a "
-   "partition, another candidate can count in the same way and win the same term.")
+N_("Makes this node the leader without a real majority, which is a deliberate bug. A node that does not "
+   "answer may merely be out of reach. Beyond a partition, another candidate can count in the same way "
+   "and win the same term.")
 /* Translators: return-live-majority of the listing raft_election */
 N_("The node believes that it has won, so it starts no new election.")
 /* Translators: if-candidate of the listing raft_election */
@@ -3936,8 +3958,9 @@ N_("The vote was split, or too few nodes answered. The node discards its votes a
 /* Translators: else-follower of the listing raft_election */
 N_("The node is a follower.")
 /* Translators: no-leader of the listing raft_election */
-N_("The follower has neither heard from a leader nor granted a vote for a whole timeout. The timeouts "
-   "are random, so one node usually times out first and wins before another one starts.")
+N_("Forgets the leader, because the follower has neither heard from one nor granted a vote for a whole "
+   "timeout. The timeouts are random, so one node usually times out first and wins before another one "
+   "starts.")
 /* Translators: call-become-candidate of the listing raft_election */
 N_("The node stands for election.")
 /* Translators: call-ask-pre-votes of the listing raft_election */
@@ -3947,29 +3970,29 @@ N_("Starts an election in a new term.")
 /* Translators: def-become-candidate-forced of the listing raft_election */
 N_("Starts an election in a new term. It is forced if the leader itself has asked for it.")
 /* Translators: start-election of the listing raft_election */
-N_("Every election has a new term. Terms act as a logical clock, by which nodes recognize old messages "
-   "and old leaders.")
+N_("Increments the term, because every election has a new one. Terms act as a logical clock, by which "
+   "nodes recognize old messages and old leaders.")
 /* Translators: vote-for-itself of the listing raft_election */
 N_("The candidate votes for itself. Term and vote reach the disk before any message is sent.")
 /* Translators: become-candidate of the listing raft_election */
-N_("The new term has no leader yet.")
+N_("Makes this node a candidate and clears its leader, because the new term has no leader yet.")
 /* Translators: own-vote of the listing raft_election */
-N_("Votes from earlier terms no longer count.")
+N_("Starts a new count with the candidate’s own vote. Votes from earlier terms no longer count.")
 /* Translators: own-answer of the listing raft_election */
 N_("The node notes which nodes answer in this election.")
 /* Translators: election-ends-lease of the listing raft_election */
 N_("The node no longer defends its old leader.")
 /* Translators: election-cancels-lease of the listing raft_election */
-N_("The lease has ended early, so its timer is no longer needed.")
+N_("Stops the lease timer, because the lease has ended early.")
 /* Translators: candidate-timer of the listing raft_election */
-N_("If nobody wins before this timer expires, the node tries again.")
+N_("Restarts the election timer. If nobody wins before this timer expires, the node tries again.")
 /* Translators: ask-votes of the listing raft_election */
 N_("This is RequestVote. It says how up to date the candidate’s log is: the term of the last entry, and "
    "the number of entries.")
 /* Translators: if-alone of the listing raft_election */
 N_("Is the node’s own vote already a majority?")
 /* Translators: alone-leads of the listing raft_election */
-N_("A cluster of one node needs no further votes.")
+N_("Makes this node the leader at once, because a cluster of one node needs no further votes.")
 /* Translators: def-on-vote of the listing raft_election */
 N_("Handles RequestVote: a candidate asks for this node’s vote.")
 /* Translators: def-on-vote-forced of the listing raft_election */
@@ -3978,8 +4001,9 @@ N_("Handles RequestVote: a candidate asks for this node’s vote. The request is
 /* Translators: if-stands-by-leader of the listing raft_election */
 N_("Does the candidate want to replace a leader that is evidently working?")
 /* Translators: stand-by-leader of the listing raft_election */
-N_("With leader stickiness, a node that leads or has just heard from its leader does not even look at "
-   "the term. A node that can send but not receive therefore cannot depose the leader.")
+N_("Ignores the request, because this node leads or has just heard from its leader. With leader "
+   "stickiness the node does not even look at the term, so a node that can send but not receive cannot "
+   "depose the leader.")
 /* Translators: vote-observes of the listing raft_election */
 N_("A request from a later term first moves this node to that term, in which it has not voted yet.")
 /* Translators: not-granted of the listing raft_election */
@@ -3987,20 +4011,22 @@ N_("The answer is no unless the candidate passes all checks.")
 /* Translators: if-old-candidate of the listing raft_election */
 N_("Is the request from an earlier term?")
 /* Translators: old-candidate of the listing raft_election */
-N_("That election is over. The rejection carries the current term, which makes the candidate give up.")
+N_("Rejects the candidate, because its election is over. The rejection carries the current term, which "
+   "makes the candidate give up.")
 /* Translators: if-already-voted of the listing raft_election */
 N_("Has this node voted for another candidate in this term? The same candidate may ask twice, because "
    "messages can be duplicated.")
 /* Translators: if-voted-ever of the listing raft_election */
 N_("Has this node voted in this term? MongoDB rejects even a repeated request from the same candidate.")
 /* Translators: already-voted of the listing raft_election */
-N_("A node has one vote per term, so no term can have two majorities.")
+N_("Rejects the candidate, because this node has already voted. A node has one vote per term, so no term"
+   " can have two majorities.")
 /* Translators: if-stale-log of the listing raft_election */
 N_("Is the candidate’s log less up to date than this node’s? The last terms are compared first, and then"
    " the lengths.")
 /* Translators: stale-log of the listing raft_election */
-N_("This is the election restriction. A committed entry is on a majority of nodes, so a candidate that "
-   "lacks it cannot win.")
+N_("Rejects the candidate, because its log is less up to date than this node’s. This is the election "
+   "restriction. A committed entry is on a majority of nodes, so a candidate that lacks it cannot win.")
 /* Translators: ignore-log of the listing raft_election */
 N_("This is a deliberate bug: the election restriction is missing. A candidate that lacks a committed "
    "entry can win, and then overwrites that entry everywhere.")
@@ -4008,11 +4034,13 @@ N_("This is a deliberate bug: the election restriction is missing. A candidate t
 N_("The vote goes to the first candidate of the term whose log is sufficiently up to date. It reaches "
    "the disk before the reply is sent.")
 /* Translators: grant-waits of the listing raft_election */
-N_("The candidate needs time to win. Otherwise its own voters might start elections against it.")
+N_("Restarts the election timer, to give the candidate time to win. Otherwise the candidate’s own voters"
+   " might start elections against it.")
 /* Translators: if-refused of the listing raft_election */
 N_("Has this node rejected the candidate, and is it running an election timer?")
 /* Translators: refusal-waits of the listing raft_election */
-N_("This is a deliberate bug: a candidate that cannot win keeps delaying those that could.")
+N_("Restarts the election timer although the candidate was rejected. This is a deliberate bug: a "
+   "candidate that cannot win keeps delaying those that could.")
 /* Translators: send-vote-reply of the listing raft_election */
 N_("The reply carries this node’s term, from which an outdated candidate learns that it is behind.")
 /* Translators: def-on-vote-reply of the listing raft_election */
@@ -4020,18 +4048,19 @@ N_("Handles Vote, the reply to a RequestVote.")
 /* Translators: vote-reply-observes of the listing raft_election */
 N_("A reply from a later term ends this node’s candidacy.")
 /* Translators: stale of the listing raft_election */
-N_("A vote is valid only in the term in which it was cast.")
+N_("Checks whether the reply is from an earlier term. A vote is valid only in the term in which it was "
+   "cast.")
 /* Translators: never-stale of the listing raft_election */
-N_("This is a deliberate bug: votes from different terms can add up to a majority that no single term "
-   "has.")
+N_("Treats a reply from any term as current. This is a deliberate bug: votes from different terms can "
+   "add up to a majority that no single term has.")
 /* Translators: call-count of the listing raft_election */
-N_("A real vote counts only for a real candidate.")
+N_("Passes the reply on to be counted as a real vote, which counts only for a real candidate.")
 /* Translators: def-count of the listing raft_election */
 N_("Counts a vote or a pre-vote. The role is True for a vote, and “pre” for a pre-vote.")
 /* Translators: if-late-either-vote of the listing raft_election */
 N_("Does the reply belong to an election or a trial election that is over?")
 /* Translators: late-vote of the listing raft_election */
-N_("The election that this reply belongs to has already been won or abandoned.")
+N_("Ignores the reply. The election that this reply belongs to has already been won or abandoned.")
 /* Translators: add-live of the listing raft_election */
 N_("The sender counts as alive, whatever its answer.")
 /* Translators: if-not-granted of the listing raft_election */
@@ -4039,24 +4068,26 @@ N_("Has the sender rejected this candidate?")
 /* Translators: refused of the listing raft_election */
 N_("A rejection does not end the election. Only the granted votes are counted.")
 /* Translators: call-count-pre-vote of the listing raft_election */
-N_("Pre-votes decide only whether an election is worth holding.")
+N_("Counts the pre-vote. Pre-votes decide only whether an election is worth holding.")
 /* Translators: return-pre-vote of the listing raft_election */
-N_("They never make a leader.")
+N_("Returns before the real votes are counted, because pre-votes never make a leader.")
+/* Translators: count-vote of the listing raft_election */
+N_("Records the sender’s vote. A set prevents counting a vote twice.")
 /* Translators: if-majority of the listing raft_election */
 N_("Have more than half of all nodes voted for this one?")
 /* Translators: majority of the listing raft_election */
-N_("A majority is more than half of all configured nodes, alive or not. It takes three out of four, and "
-   "also three out of five.")
+N_("Makes this node the leader, because a majority has voted for it. A majority is more than half of all"
+   " configured nodes, alive or not. It takes three out of four, and also three out of five.")
 /* Translators: become-leader of the listing raft_election */
-N_("Any two majorities share a node, and that node votes only once per term. No other node can therefore"
-   " win this term by a majority.")
+N_("Records this node as the leader, and ends its candidacy. Any two majorities share a node, and that "
+   "node votes only once per term. No other node can therefore win this term by a majority.")
 /* Translators: leader-stops-timer of the listing raft_election */
-N_("A leader does not wait for heartbeats.")
+N_("Stops the election timer, because a leader does not wait for heartbeats.")
 /* Translators: append-noop of the listing raft_election */
 N_("A new leader first appends a no-op entry of its own term. Committing that entry also commits all "
    "earlier ones.")
 /* Translators: votes-done of the listing raft_election */
-N_("The votes have served their purpose.")
+N_("Clears the votes, because the election is over.")
 /* Translators: first-match of the listing raft_election */
 N_("This is matchIndex: how many of the leader’s entries each follower is known to have. So far the "
    "leader knows of none.")
@@ -4067,6 +4098,8 @@ N_("This is nextIndex: the first entry to send to each follower. The leader star
 N_("The first heartbeat announces the new leader, before another node times out.")
 /* Translators: first-quorum of the listing raft_election */
 N_("From now on the leader checks that it still reaches a majority.")
+/* Translators: commit-noop of the listing raft_election */
+N_("Tries to commit the no-op entry. That succeeds at once only in a cluster of one node.")
 /* Translators: def-observe of the listing raft_election */
 N_("Compares the term of a message with this node’s own.")
 /* Translators: if-higher-term of the listing raft_election */
@@ -4075,39 +4108,42 @@ N_("Has a later term begun?")
 N_("A node that sees a later term adopts it and becomes a follower. That is how a leader that was cut "
    "off or paused learns that its term is over.")
 /* Translators: new-vote of the listing raft_election */
-N_("The node has not voted in the new term.")
+N_("Clears the node’s vote, because it has not voted in the new term.")
 /* Translators: observe-follows of the listing raft_election */
-N_("It does not know yet whether the new term has a leader.")
+N_("Makes this node a follower without a leader. The node does not know yet whether the new term has "
+   "one.")
 /* Translators: term-ends-lease of the listing raft_election */
-N_("The leader of the old term is no longer worth defending.")
+N_("Ends the lease, so that the node no longer defends the leader of the old term.")
 /* Translators: def-become-follower of the listing raft_election */
 N_("Makes this node a follower of the given leader, or of nobody.")
 /* Translators: if-deposed of the listing raft_election */
-N_("A leader has no election timer running.")
+N_("Was this node the leader? A leader has no election timer running, so it must start one now.")
 /* Translators: deposed-waits of the listing raft_election */
 N_("The former leader now waits for its successor like any other follower.")
 /* Translators: follower-state of the listing raft_election */
 N_("Any leadership or candidacy of this node is over.")
 /* Translators: follower-forgets of the listing raft_election */
-N_("A follower has no votes, and no leadership to transfer.")
+N_("Clears the collected votes and the chosen successor. A follower has no votes, and no leadership to "
+   "transfer.")
 /* Translators: follower-commit of the listing raft_election */
-N_("Without log-repair, only the leader tracks which entries are replicated and committed.")
+N_("Resets matchIndex and the commit index. Unless the option log-repair is on, only the leader tracks "
+   "which entries are replicated and committed.")
 /* Translators: follower-indexes of the listing raft_election */
-N_("Only a leader tracks the other nodes’ logs. The commit index stays: a committed entry remains "
-   "committed.")
+N_("Clears matchIndex and nextIndex, because only a leader tracks the other nodes’ logs. The commit "
+   "index stays: a committed entry remains committed.")
 /* Translators: stop-heartbeats of the listing raft_election */
-N_("Only a leader sends heartbeats.")
+N_("Stops the heartbeat timer, because only a leader sends heartbeats.")
 /* Translators: stop-transfer of the listing raft_election */
-N_("Only a leader waits for a successor.")
+N_("Stops the timer of any leadership transfer, because only a leader waits for a successor.")
 /* Translators: stop-quorum of the listing raft_election */
-N_("Only a leader checks its quorum.")
+N_("Stops the quorum timer, because only a leader checks its quorum.")
 /* Translators: def-reset-election-timer of the listing raft_election */
 N_("Starts or restarts the election timer.")
 /* Translators: random-timeout of the listing raft_election */
 N_("The timeout is drawn at random each time, which makes split votes rare and resolves them quickly.")
 /* Translators: kept-timeout of the listing raft_election */
-N_("As in etcd, the timeout is random, but stays the same until the term or role changes. Followers that"
-   " have drawn long timeouts therefore tolerate every short stall of their leader.")
+N_("Restarts the election timer with the same random timeout until the term or role changes, as etcd "
+   "does. Followers that have drawn long timeouts therefore tolerate every short stall of their leader.")
 /* Translators: timeout-drawn of the listing raft_election */
 N_("Further restarts of the timer use the same timeout.")
 /* Translators: term-redraws of the listing raft_election */
@@ -4117,36 +4153,38 @@ N_("Was this node a candidate or the leader?")
 /* Translators: role-redraws of the listing raft_election */
 N_("A node that returns to the follower role draws a new timeout.")
 /* Translators: first-redraw of the listing raft_election */
-N_("The node has not drawn a timeout yet.")
+N_("Makes the first start of the election timer draw a timeout, because the node has none yet.")
 /* Translators: equal-timeout of the listing raft_election */
-N_("This is a deliberate bug: nodes that start waiting together become candidates together, again and "
-   "again.")
+N_("Starts the election timer with the shortest timeout instead of a random one. This is a deliberate "
+   "bug: nodes that start waiting together become candidates together, again and again.")
 /* Translators: more-than-half of the listing raft_election */
-N_("All configured nodes count, because a silent node may merely be out of reach. Exactly half is not "
-   "enough: the other half could elect a leader too.")
+N_("Returns whether the count is more than half of all nodes. All configured nodes count, because a "
+   "silent node may merely be out of reach. Exactly half is not enough: the other half could elect a "
+   "leader too.")
 /* Translators: section-pre-vote of the listing raft_election */
 N_("These methods hold a trial election, which changes no node’s term.")
 /* Translators: def-ask-pre-votes of the listing raft_election */
 N_("Asks the other nodes whether they would vote for this one.")
 /* Translators: become-pre-candidate of the listing raft_election */
-N_("A pre-candidate keeps its term and its vote.")
+N_("Makes this node a pre-candidate without a leader. A pre-candidate keeps its term and its vote.")
 /* Translators: own-pre-vote of the listing raft_election */
 N_("The node would vote for itself, and no longer defends its old leader.")
 /* Translators: pre-vote-timer of the listing raft_election */
-N_("If too few nodes agree before this timer expires, the node asks again.")
+N_("Restarts the election timer. If too few nodes agree before this timer expires, the node asks again.")
 /* Translators: ask-pre-votes of the listing raft_election */
 N_("The node asks about the next term without starting it. A node that cannot win therefore does not "
    "depose a healthy leader.")
 /* Translators: if-alone-pre-vote of the listing raft_election */
 N_("Is the node’s own pre-vote already a majority?")
 /* Translators: alone-starts of the listing raft_election */
-N_("A cluster of one node need not wait for answers.")
+N_("Starts the real election at once, because a cluster of one node need not wait for answers.")
 /* Translators: def-on-pre-vote of the listing raft_election */
 N_("Handles a pre-vote request. It changes nothing on this node, whatever the answer.")
 /* Translators: loyal of the listing raft_election */
-N_("A node with a working leader sees no need for an election.")
+N_("Checks whether this node has a working leader. If so, it sees no need for an election.")
 /* Translators: not-loyal of the listing raft_election */
-N_("With priorities, a higher node must be able to replace a working leader.")
+N_("Disregards whether this node has a working leader. With priorities, a higher node must be able to "
+   "replace a working leader.")
 /* Translators: if-pre-vote-leader of the listing raft_election */
 N_("Does this node defend its leader?")
 /* Translators: pre-vote-leader of the listing raft_election */
@@ -4154,16 +4192,18 @@ N_("A node that leads, or has just heard from its leader, supports no other cand
 /* Translators: if-pre-vote-term of the listing raft_election */
 N_("Has the term that the sender wants to start already begun?")
 /* Translators: pre-vote-term of the listing raft_election */
-N_("The sender is behind. The rejection tells it the current term.")
+N_("Rejects the pre-vote, because that term has already begun. The sender is behind. The rejection tells"
+   " it the current term.")
 /* Translators: if-pre-vote-log of the listing raft_election */
 N_("Is the sender’s log less up to date than this node’s?")
 /* Translators: pre-vote-log of the listing raft_election */
-N_("A real vote would be refused for the same reason.")
+N_("Rejects the pre-vote, because the sender’s log is out of date. A real vote would be refused for the "
+   "same reason.")
 /* Translators: else-grant-pre-vote of the listing raft_election */
 N_("The sender has passed all checks.")
 /* Translators: grant-pre-vote of the listing raft_election */
-N_("A pre-vote is not binding. The node keeps its vote and its timer, and may give the same answer to "
-   "others.")
+N_("Grants the pre-vote. A pre-vote is not binding. The node keeps its vote and its timer, and may give "
+   "the same answer to others.")
 /* Translators: pre-vote-reply-term of the listing raft_election */
 N_("A yes repeats the term that was asked about. A no carries this node’s own term.")
 /* Translators: send-pre-vote-reply of the listing raft_election */
@@ -4171,15 +4211,19 @@ N_("The node answers either way.")
 /* Translators: def-on-pre-vote-reply of the listing raft_election */
 N_("Handles the reply to a pre-vote request.")
 /* Translators: if-pre-vote-refused of the listing raft_election */
-N_("Only a rejection carries the sender’s real term.")
+N_("Has the sender rejected the pre-vote? Only a rejection carries the sender’s real term.")
 /* Translators: pre-vote-reply-observes of the listing raft_election */
-N_("If that term is later, this node adopts it and gives up.")
+N_("Compares the sender’s term with this node’s own. If the sender’s term is later, this node adopts it "
+   "and gives up.")
 /* Translators: stale-pre-vote of the listing raft_election */
-N_("A yes counts only if it is about the next term.")
+N_("Checks whether the reply grants a pre-vote for a term that has already begun. A yes counts only if "
+   "it is about the next term.")
 /* Translators: call-count-pre of the listing raft_election */
-N_("A pre-vote counts only for a pre-candidate.")
+N_("Passes the reply on to be counted as a pre-vote, which counts only for a pre-candidate.")
 /* Translators: def-count-pre-vote of the listing raft_election */
 N_("Runs when another node would vote for this one.")
+/* Translators: count-pre-vote of the listing raft_election */
+N_("Records the sender’s pre-vote. A set prevents counting a pre-vote twice.")
 /* Translators: if-pre-majority of the listing raft_election */
 N_("Would more than half of all nodes vote for this one?")
 /* Translators: pre-majority of the listing raft_election */
@@ -4187,7 +4231,7 @@ N_("A majority would vote for this node, so it starts the real election.")
 /* Translators: def-has-leader of the listing raft_election */
 N_("Tells whether this node has evidence of a working leader.")
 /* Translators: return-has-leader of the listing raft_election */
-N_("Either it leads, or it has heard from a leader within the shortest election timeout.")
+N_("Returns whether this node leads, or has heard from a leader within the shortest election timeout.")
 /* Translators: def-end-lease of the listing raft_election */
 N_("Runs when the leader has been silent for the shortest election timeout.")
 /* Translators: lease-ends of the listing raft_election */
@@ -4197,28 +4241,30 @@ N_("Each log entry is just its term. Indexes count from 1, as in the paper, so e
 /* Translators: def-heartbeat of the listing raft_election */
 N_("Runs at regular intervals for as long as this node leads, and after each write.")
 /* Translators: heartbeat of the listing raft_election */
-N_("This is AppendEntries, which doubles as the heartbeat. While it arrives in time, no follower times "
-   "out. It carries the whole log or, with log-repair, what the follower may lack.")
+N_("Sends AppendEntries, which doubles as the heartbeat, to all other nodes. While heartbeats arrive in "
+   "time, no follower times out. Each carries the whole log or, with the option log-repair, what the "
+   "follower may lack.")
 /* Translators: call-replicate of the listing raft_election */
 N_("Each follower gets its own part of the log. For one that is up to date, that part is empty.")
 /* Translators: next-heartbeat of the listing raft_election */
-N_("The interval must be well below the shortest election timeout.")
+N_("Schedules the next heartbeat. The interval must be well below the shortest election timeout.")
 /* Translators: def-replicate of the listing raft_election */
 N_("Sends one AppendEntries to a follower.")
 /* Translators: own-log of the listing raft_election */
-N_("A leader only ever appends to its log.")
+N_("Reads the leader’s log. A leader only ever appends to its log.")
 /* Translators: previous-index of the listing raft_election */
-N_("The entry before nextIndex is the one that the follower must already have.")
+N_("Computes prevLogIndex, the index just before nextIndex. The follower must already have that entry.")
 /* Translators: missing-entries of the listing raft_election */
 N_("These are the entries from nextIndex on.")
 /* Translators: if-entries of the listing raft_election */
 N_("Is there anything to send? If not, the message is only a heartbeat.")
 /* Translators: one-term of the listing raft_election */
-N_("One message carries entries of one term. Real implementations limit a message by size instead. "
-   "Either way, an old entry can reach a follower before the leader’s own.")
+N_("Cuts the entries off after the first term, so that a message carries entries of one term only. Real "
+   "implementations limit a message by size instead. Either way, an old entry can reach a follower "
+   "before the leader’s own.")
 /* Translators: send-entries of the listing raft_election */
-N_("These are the arguments of AppendEntries in Figure 2 of the paper: prevLogIndex and prevLogTerm for "
-   "the consistency check, the entries, and leaderCommit.")
+N_("Sends AppendEntries to the follower, with the arguments from Figure 2 of the paper: prevLogIndex and"
+   " prevLogTerm for the consistency check, the entries, and leaderCommit.")
 /* Translators: def-on-append of the listing raft_election */
 N_("Handles AppendEntries: the sender leads the given term.")
 /* Translators: append-observes of the listing raft_election */
@@ -4226,7 +4272,8 @@ N_("A message from a later term first moves this node to that term.")
 /* Translators: if-old-leader of the listing raft_election */
 N_("Is the sender the leader of an earlier term?")
 /* Translators: old-leader of the listing raft_election */
-N_("The rejection carries the current term, which makes the old leader step down.")
+N_("Rejects the AppendEntries of the old leader. The rejection carries the current term, which makes the"
+   " old leader step down.")
 /* Translators: return-old-leader of the listing raft_election */
 N_("The log of an old leader is ignored.")
 /* Translators: if-same-leader of the listing raft_election */
@@ -4236,51 +4283,55 @@ N_("The leader was alive a moment ago, so the election timer starts again.")
 /* Translators: else-new-leader of the listing raft_election */
 N_("This is the first that the node hears of this leader.")
 /* Translators: follow of the listing raft_election */
-N_("Only the winner of a term sends AppendEntries in it. Any other candidate of that term has lost.")
+N_("Makes this node a follower of the sender. Only the winner of a term sends AppendEntries in it. Any "
+   "other candidate of that term has lost.")
 /* Translators: call-schedule-takeover of the listing raft_election */
-N_("If the new leader ranks below this node, this node will challenge it.")
+N_("Schedules a priority takeover. If the new leader ranks below this node, this node will challenge it.")
+/* Translators: follow-waits of the listing raft_election */
+N_("Restarts the election timer, because the node now expects heartbeats from this leader.")
 /* Translators: start-lease of the listing raft_election */
-N_("The node will defend this leader for a while.")
+N_("Starts or renews the lease, during which this node defends its leader against candidates.")
 /* Translators: lease-timer of the listing raft_election */
-N_("The lease lasts for the shortest election timeout. No follower that hears the same heartbeats can "
-   "time out sooner.")
+N_("Starts the timer that ends the lease after the shortest election timeout. No follower that hears the"
+   " same heartbeats can time out sooner.")
 /* Translators: if-newer-log of the listing raft_election */
 N_("Is the leader’s log more up to date? If not, the message brings nothing new, or was overtaken by a "
    "later one.")
 /* Translators: copy-log of the listing raft_election */
-N_("The leader’s log is authoritative. Entries that conflict with it are discarded; in correct Raft, "
-   "none of them was committed.")
+N_("Replaces this node’s log with the leader’s. The leader’s log is authoritative. Entries that conflict"
+   " with it are discarded; in correct Raft, none of them was committed.")
 /* Translators: acknowledge-log of the listing raft_election */
 N_("The leader learns that this node is within reach, and how much of the log it has.")
 /* Translators: log-and-previous of the listing raft_election */
-N_("The consistency check follows: this log must contain the entry that precedes the new ones.")
+N_("Reads the log and prevLogIndex for the consistency check. This log must contain the entry that "
+   "precedes the new ones.")
 /* Translators: if-missing-entry of the listing raft_election */
 N_("Does this log end before prevLogIndex?")
 /* Translators: missing-entry of the listing raft_election */
-N_("The consistency check fails, because the new entries would leave a gap. The rejection tells the "
-   "leader where this log ends.")
+N_("Rejects the AppendEntries. The consistency check fails, because the new entries would leave a gap. "
+   "The rejection tells the leader where this log ends.")
 /* Translators: if-wrong-term of the listing raft_election */
 N_("Is the entry at prevLogIndex from another term than the leader’s entry there?")
 /* Translators: skip-term of the listing raft_election */
 N_("This is the number of entries before the conflicting term. The leader skips that whole term instead "
    "of one entry at a time, as section 5.3 of the paper suggests.")
 /* Translators: wrong-term of the listing raft_election */
-N_("The consistency check fails, because the logs diverge at or before prevLogIndex. The leader will try"
-   " an earlier entry.")
+N_("Rejects the AppendEntries. The consistency check fails, because the logs diverge at or before "
+   "prevLogIndex. The leader will try an earlier entry.")
 /* Translators: else-consistent of the listing raft_election */
 N_("The entry at prevLogIndex matches. By the Log Matching Property, so do all entries before it.")
 /* Translators: call-store of the listing raft_election */
 N_("The node takes the new entries.")
 /* Translators: acknowledge-entries of the listing raft_election */
-N_("The logs now match up to the last entry of this message. Any later entries have not been checked, so"
-   " the reply does not count them.")
+N_("Reports success to the leader. The logs now match up to the last entry of this message. Any later "
+   "entries have not been checked, so the reply does not count them.")
 /* Translators: def-store of the listing raft_election */
 N_("Stores entries that have passed the consistency check.")
 /* Translators: install-snapshot of the listing raft_election */
 N_("This listing keeps every entry. The C code keeps the terms of the last 16 runs of equal terms, and "
    "installs a snapshot of the leader’s log if the logs diverge before those.")
 /* Translators: follower-log of the listing raft_election */
-N_("Changes to this list reach the disk before the reply is sent.")
+N_("Reads this node’s log. Changes to this list reach the disk before the reply is sent.")
 /* Translators: last-new-entry of the listing raft_election */
 N_("This is the index of the last entry in the message.")
 /* Translators: own-entries of the listing raft_election */
@@ -4296,49 +4347,52 @@ N_("Does the message reach beyond this log?")
 /* Translators: append-entries of the listing raft_election */
 N_("The node appends the entries that it does not have yet.")
 /* Translators: known-commit of the listing raft_election */
-N_("The leader’s commit index applies only to entries that are known to match the leader’s.")
+N_("Limits the leader’s commit index to the last entry of this message. Only the entries up to there are"
+   " known to match the leader’s.")
 /* Translators: if-leader-commit of the listing raft_election */
 N_("Has the leader committed more than this node knows of?")
 /* Translators: learn-commit of the listing raft_election */
-N_("This is how a follower learns that entries are committed. It could now apply them to its state "
-   "machine.")
+N_("Advances the follower’s commit index, which is how it learns that entries are committed. It could "
+   "now apply them to its state machine.")
 /* Translators: def-acknowledge of the listing raft_election */
 N_("Replies to an AppendEntries.")
 /* Translators: send-append-reply of the listing raft_election */
 N_("The reply carries this node’s term and the length of its log.")
 /* Translators: send-entries-reply of the listing raft_election */
-N_("The length is the number of entries that match the leader’s. In a rejection, it is the number that "
-   "may still match.")
+N_("Sends the reply, with this node’s term, the result and a length. The length is the number of entries"
+   " that match the leader’s. In a rejection, it is the number that may still match.")
 /* Translators: def-on-append-reply of the listing raft_election */
 N_("Handles the reply to an AppendEntries.")
 /* Translators: append-reply-observes of the listing raft_election */
 N_("A reply from a later term makes this leader step down.")
 /* Translators: stale-reply of the listing raft_election */
-N_("A reply from an earlier term says nothing about the current log.")
+N_("Checks whether the reply is from an earlier term. Such a reply says nothing about the current log.")
 /* Translators: if-late-reply of the listing raft_election */
 N_("Is the reply from a term that this node no longer leads?")
 /* Translators: late-reply of the listing raft_election */
-N_("The reply belongs to a term that this node does not lead.")
+N_("Ignores the reply, because it belongs to a term that this node does not lead.")
 /* Translators: add-active of the listing raft_election */
 N_("The follower counts towards the next quorum check.")
 /* Translators: if-success of the listing raft_election */
 N_("Has the follower accepted the AppendEntries?")
 /* Translators: call-record-match of the listing raft_election */
-N_("Only a success shows that the follower has the leader’s entries.")
+N_("Records how much of the log the follower has. Only a success shows that the follower has the "
+   "leader’s entries.")
 /* Translators: else-rejected of the listing raft_election */
 N_("The follower has rejected it.")
 /* Translators: rejected of the listing raft_election */
-N_("Even a rejection with the current term proves nothing: it may answer a message that this node sent "
-   "in an earlier term.")
+N_("Leaves matchIndex unchanged, because a rejection confirms no entries. Even a rejection with the "
+   "current term may answer a message that this node sent in an earlier term.")
 /* Translators: count-rejection of the listing raft_election */
-N_("This is a deliberate bug. The follower may have that many entries, but not the leader’s. The leader "
-   "can then commit an entry that no majority has.")
+N_("Records the rejection as a success. This is a deliberate bug: the follower may have that many "
+   "entries, but not the leader’s. The leader can then commit an entry that no majority has.")
 /* Translators: call-back-up of the listing raft_election */
 N_("The leader looks for the last entry that both logs share.")
 /* Translators: def-back-up of the listing raft_election */
 N_("Runs when a follower has rejected an AppendEntries.")
 /* Translators: lower-previous of the listing raft_election */
-N_("The logs match at most up to the reported length, and at least up to matchIndex.")
+N_("Chooses the next prevLogIndex to try: the reported length, but no less than matchIndex. The logs are"
+   " known to match up to matchIndex.")
 /* Translators: if-lower-next of the listing raft_election */
 N_("Does the rejection bring news? A duplicated or delayed one does not, and causes no retry.")
 /* Translators: back-up of the listing raft_election */
@@ -4350,17 +4404,20 @@ N_("Runs when a follower reports how much of the leader’s log it has.")
 /* Translators: last-index of the listing raft_election */
 N_("This is the index of the leader’s last entry.")
 /* Translators: hear-follower of the listing raft_election */
-N_("The follower has this many of the leader’s entries. It cannot have more of them than the leader.")
+N_("Computes how many of the leader’s entries the follower has. The follower cannot have more of them "
+   "than the leader.")
 /* Translators: if-higher-match of the listing raft_election */
 N_("Is that more than the leader knew of? Replies can be reordered, so matchIndex only grows.")
 /* Translators: raise-match of the listing raft_election */
 N_("The leader records the follower’s progress.")
+/* Translators: call-try-commit of the listing raft_election */
+N_("Tries to commit more entries, because this follower may complete a majority for them.")
 /* Translators: raise-next of the listing raft_election */
 N_("The next message starts after the entries that match.")
 /* Translators: if-more-entries of the listing raft_election */
 N_("Does the follower still lack entries?")
 /* Translators: send-more of the listing raft_election */
-N_("The leader sends them at once, without waiting for the next heartbeat.")
+N_("Sends the follower the next entries that it lacks. The leader does not wait for the next heartbeat.")
 /* Translators: if-successor-ready of the listing raft_election */
 N_("Is this the chosen successor, and does it have the whole log?")
 /* Translators: hand-over of the listing raft_election */
@@ -4371,12 +4428,19 @@ N_("Is a leadership transfer in progress?")
 /* Translators: no-writes of the listing raft_election */
 N_("The leader takes no writes during a transfer, so that its successor can catch up.")
 /* Translators: accept-alone of the listing raft_election */
-N_("This is a deliberate bug. A leader that was cut off or paused accepts writes that no other node will"
-   " ever see. A resource that checks terms can reject them.")
+N_("Accepts the write without replicating it. This is a deliberate bug: a leader that was cut off or "
+   "paused accepts writes that no other node will ever see. A resource that checks terms can reject "
+   "them.")
+/* Translators: append-write of the listing raft_election */
+N_("Appends the write to the leader’s log. The entry is not committed yet. The leader’s log determines "
+   "the order of all writes.")
 /* Translators: replicate of the listing raft_election */
 N_("The followers get the entry at once, without waiting for the next heartbeat.")
+/* Translators: commit-write of the listing raft_election */
+N_("Tries to commit the new entry. That succeeds at once only in a cluster of one node.")
 /* Translators: log-and-match of the listing raft_election */
-N_("The leader counts replicas by matchIndex.")
+N_("Reads the leader’s log and matchIndex, which records how many entries each follower is known to "
+   "have.")
 /* Translators: sort-matches of the listing raft_election */
 N_("This lists how many entries each node has, including the leader, from fewest to most.")
 /* Translators: if-committed of the listing raft_election */
@@ -4384,20 +4448,21 @@ N_("Is that entry committed already? The commit index only moves forward.")
 /* Translators: if-old-entry of the listing raft_election */
 N_("Is the entry from an earlier term?")
 /* Translators: old-entry of the listing raft_election */
-N_("An entry from an earlier term can still be overwritten even if a majority has it, as Figure 8 of the"
-   " paper shows. It is committed only together with an entry of the current term.")
+N_("Returns without committing. An entry from an earlier term can still be overwritten even if a "
+   "majority has it, as Figure 8 of the paper shows. It is committed only together with an entry of the "
+   "current term.")
 /* Translators: commit-old of the listing raft_election */
-N_("This is a deliberate bug, shown in Figure 8 of the paper. A node whose last entry has a later term "
-   "can still win an election, and overwrite this entry.")
+N_("Goes on to commit an entry from an earlier term. This is a deliberate bug, shown in Figure 8 of the "
+   "paper. A node whose last entry has a later term can still win an election, and overwrite this entry.")
 /* Translators: commit of the listing raft_election */
 N_("The entry is committed, and the client learns that its write is accepted. Every later leader needs a"
    " vote from a node that has this entry, and so must have it too.")
 /* Translators: def-watch-quorum of the listing raft_election */
 N_("Starts a period in which the leader must hear from a majority.")
 /* Translators: first-active of the listing raft_election */
-N_("These are the nodes that the leader has heard from in this period.")
+N_("Resets the set of nodes that the leader has heard from in this period to the leader alone.")
 /* Translators: quorum-timer of the listing raft_election */
-N_("The period lasts for the shortest election timeout.")
+N_("Starts the timer for the next quorum check. The period lasts for the shortest election timeout.")
 /* Translators: def-check-quorum of the listing raft_election */
 N_("Runs at the end of each such period.")
 /* Translators: if-quorum of the listing raft_election */
@@ -4407,8 +4472,8 @@ N_("The leader still reaches a majority, so it carries on and starts a new perio
 /* Translators: else-no-quorum of the listing raft_election */
 N_("Too few followers have replied.")
 /* Translators: no-quorum of the listing raft_election */
-N_("A leader without a majority can commit nothing, and may already have been replaced. It steps down of"
-   " its own accord.")
+N_("Steps down, because the leader has not heard from a majority. A leader without a majority can commit"
+   " nothing, and may already have been replaced.")
 /* Translators: section-transfer of the listing raft_election */
 N_("A leader can pass its role to another node, for example before maintenance, without waiting for a "
    "timeout.")
@@ -4417,74 +4482,82 @@ N_("Runs when an operator asks the leader to transfer its leadership.")
 /* Translators: if-same-successor of the listing raft_election */
 N_("Is a transfer to this node already in progress?")
 /* Translators: same-successor of the listing raft_election */
-N_("Repeating the request does not extend the deadline. Otherwise an unreachable successor could block "
-   "writes indefinitely.")
+N_("Ignores the repeated request. Repeating the request does not extend the deadline. Otherwise an "
+   "unreachable successor could block writes indefinitely.")
 /* Translators: if-stay of the listing raft_election */
 N_("Is the leader asked to transfer to itself?")
 /* Translators: stay of the listing raft_election */
 N_("The leader keeps its role. It abandons any transfer, and takes writes again.")
 /* Translators: stay-stops-timer of the listing raft_election */
-N_("There is no successor to wait for.")
+N_("Stops the transfer timer, because there is no successor to wait for.")
 /* Translators: return-stay of the listing raft_election */
 N_("Nothing needs to be sent.")
 /* Translators: transfer of the listing raft_election */
 N_("The transfer begins. The successor first needs the whole log.")
 /* Translators: transfer-timer of the listing raft_election */
-N_("The successor has one election timeout to take over.")
+N_("Starts the timer that aborts the transfer. The successor has the shortest election timeout to take "
+   "over.")
 /* Translators: send-successor of the listing raft_election */
-N_("Without the latest entries, the successor could be refused votes.")
+N_("Sends AppendEntries to the successor at once. Without the latest entries, the successor could be "
+   "refused votes.")
 /* Translators: def-abort-transfer of the listing raft_election */
 N_("Runs when the successor has not taken over in time.")
 /* Translators: transfer-failed of the listing raft_election */
-N_("The successor may be down. This node remains the leader, and takes writes again.")
+N_("Aborts the transfer, so this node remains the leader. The successor may be down. The leader takes "
+   "writes again.")
 /* Translators: if-can-transfer of the listing raft_election */
 N_("Does this node lead, and is there another one to take over?")
 /* Translators: shut-down of the listing raft_election */
-N_("The cluster need not wait for an election timeout. A real leader first waits until its successor has"
-   " the whole log.")
+N_("Sends TimeoutNow to the best successor. The cluster need not wait for an election timeout. A real "
+   "leader first waits until its successor has the whole log.")
 /* Translators: def-rank of the listing raft_election */
 N_("Keeps track of the follower that is best suited to take over.")
 /* Translators: rank-by-log of the listing raft_election */
 N_("Has this follower confirmed as many entries as the best one? The most up-to-date follower can get "
    "the most votes.")
 /* Translators: rank-by-answer of the listing raft_election */
-N_("Among equals, the one that answered most recently is the most likely to be up.")
+N_("Makes this follower the best successor. Among equals, the one that answered most recently is the "
+   "most likely to be up.")
 /* Translators: rank-voter of the listing raft_election */
-N_("Until a follower confirms an entry, the last voter is the best successor.")
+N_("Records the voter as the best successor. Until a follower answers an AppendEntries, the last voter "
+   "is the best choice.")
 /* Translators: call-rank of the listing raft_election */
-N_("The follower is evidently up, so it may be the best successor.")
+N_("Checks whether this follower is now the best successor. Its reply shows that it is up.")
 /* Translators: first-best of the listing raft_election */
-N_("No follower has answered this leader yet.")
+N_("Clears the best successor, because no follower has answered this leader yet.")
 /* Translators: no-best of the listing raft_election */
-N_("Only a leader chooses a successor.")
+N_("Starts without a best successor. Only a leader chooses a successor.")
 /* Translators: def-on-timeout-now of the listing raft_election */
 N_("Handles TimeoutNow: the leader wants this node to take over.")
 /* Translators: busy of the listing raft_election */
-N_("Only a follower obeys.")
+N_("Checks whether this node is a candidate or the leader. Only a follower obeys TimeoutNow.")
 /* Translators: if-late-timeout-now of the listing raft_election */
-N_("Has the request been overtaken by events?")
+N_("Is this node a candidate or the leader, or is the TimeoutNow from an earlier term?")
 /* Translators: late-timeout-now of the listing raft_election */
-N_("A later term has begun, or this node is no longer a follower.")
+N_("Ignores the TimeoutNow. A later term has begun, or this node is no longer a follower.")
 /* Translators: if-behind of the listing raft_election */
 N_("Does a leader that has shut down send entries that this node lacks?")
 /* Translators: catch-up of the listing raft_election */
-N_("Without them, the node could be refused votes. This stands for a real leader’s wait until its "
-   "successor has caught up.")
+N_("Copies the leader’s log. Without its latest entries, the node could be refused votes. The copy "
+   "stands for a real leader’s wait until its successor has caught up.")
 /* Translators: timeout-now of the listing raft_election */
 N_("The leader itself wants this election, so the node starts it at once, without waiting for a timeout "
    "or for pre-votes.")
 /* Translators: def-schedule-takeover of the listing raft_election */
 N_("Runs when this node starts to follow a new leader.")
 /* Translators: priority-rank of the listing raft_election */
-N_("In MongoDB each node has a priority. Here it is the id, and the highest node has rank 1.")
+N_("Computes this node’s rank by priority. In MongoDB each node has a priority. Here it is the id, and "
+   "the highest node has rank 1.")
 /* Translators: priority-timer of the listing raft_election */
-N_("Higher nodes wait less, so the highest live node challenges the leader first.")
+N_("Starts the takeover timer, for the node’s rank times the longest election timeout. Higher nodes wait"
+   " less, so the highest live node challenges the leader first.")
 /* Translators: def-take-over of the listing raft_election */
 N_("Runs when it is this node’s turn to challenge the leader.")
 /* Translators: if-ranks-higher of the listing raft_election */
 N_("Does this node follow a leader of lower priority?")
 /* Translators: take-over of the listing raft_election */
-N_("The leader is healthy, but this node has a higher priority. MongoDB calls this a priority takeover.")
+N_("Starts an election against a healthy leader, because this node has a higher priority. MongoDB calls "
+   "this a priority takeover.")
 /* Translators: section-housekeeping of the listing raft_election */
 N_("The remaining methods start a node, and let you trigger an election.")
 /* Translators: def-init of the listing raft_election */
@@ -4494,31 +4567,36 @@ N_("Every node starts as a follower.")
 /* Translators: first-leader-state of the listing raft_election */
 N_("The node knows of no committed entry, and has no successor.")
 /* Translators: no-match of the listing raft_election */
-N_("Only a leader tracks how much of the log each follower has.")
+N_("Starts with an empty matchIndex. Only a leader tracks how much of the log each follower has.")
 /* Translators: no-next of the listing raft_election */
-N_("Only a leader tracks which entry each follower needs next.")
+N_("Starts with an empty nextIndex. Only a leader tracks which entry each follower needs next.")
 /* Translators: first-lease of the listing raft_election */
-N_("The node has not heard from any leader yet.")
+N_("Starts without a lease, because the node has not heard from any leader yet.")
 /* Translators: first-live of the listing raft_election */
-N_("No node has answered this one yet.")
+N_("Creates the empty set of nodes that have answered this one.")
+/* Translators: if-first-boot of the listing raft_election */
+N_("Is the disk empty? It is empty only when the node starts for the first time.")
 /* Translators: first-disk of the listing raft_election */
-N_("Term, vote and log are Raft’s persistent state. Everything else may be lost in a crash.")
+N_("Stores term 0 and an empty log on the disk. Term, vote and log are Raft’s persistent state. "
+   "Everything else may be lost in a crash.")
 /* Translators: boot of the listing raft_election */
 N_("All nodes start as followers and wait for a leader. The first one to time out starts an election.")
 /* Translators: if-voted of the listing raft_election */
 N_("Had the node voted in this term before the crash?")
 /* Translators: forget-vote of the listing raft_election */
-N_("This is a deliberate bug. A node that forgets its vote can vote twice in one term, and that term can"
-   " then have two leaders.")
+N_("Erases the vote from the disk. This is a deliberate bug. A node that forgets its vote can vote twice"
+   " in one term, and that term can then have two leaders.")
 /* Translators: recover of the listing raft_election */
-N_("Term, vote and log are on disk, and have survived the crash. The node has forgotten the leader, so "
-   "it waits as a follower.")
+N_("Starts the election timer, with the term, vote and log that have survived the crash on disk. The "
+   "node has forgotten the leader, so it waits as a follower.")
 /* Translators: def-start-election of the listing raft_election */
 N_("Runs when this node is asked to start an election without waiting for its timeout.")
 /* Translators: still-leading of the listing raft_election */
-N_("There is nothing to win, so it just asserts its leadership again.")
+N_("Sends a heartbeat at once. A leader has nothing to win, so it just asserts its leadership again.")
 /* Translators: campaign of the listing raft_election */
-N_("It stands for election at once.")
+N_("Starts an election at once.")
+/* Translators: campaign-pre-vote of the listing raft_election */
+N_("Asks for pre-votes, to find out first whether this node could win.")
 /* Translators: def-tail-of of the listing raft_election */
 N_("Summarizes how up to date a log is.")
 /* Translators: term-and-length of the listing raft_election */
@@ -4527,12 +4605,17 @@ N_("The result is the term of the last entry and the number of entries. Python c
 /* Translators: def-term-at of the listing raft_election */
 N_("Returns the term of the entry at an index.")
 /* Translators: entry-term of the listing raft_election */
-N_("Index 0 is the position before the first entry. It has term 0 in every log, so it always matches.")
+N_("Returns the entry’s term, or 0 for index 0. Index 0 is the position before the first entry, so it "
+   "matches in every log.")
 /* Translators: based-on of the listing raft_election */
-N_("An edited copy of this program is checked against the guarantees of Raft.")
+N_("Names the built-in algorithm that this program is based on. An edited copy of this program is "
+   "checked against the guarantees of Raft.")
 /* Translators: election-timeout of the listing raft_election */
-N_("A node starts an election after a random time in this range, in seconds. The range should be much "
-   "wider than a round trip.")
+N_("Sets the default range of the election timeout, in seconds. A node draws its timeout at random, and "
+   "starts an election when the timeout expires. The range should be much wider than a round trip.")
+/* Translators: message-ids of the listing raft_election */
+N_("Maps each message’s name to its id. The code and the stage use the name on the left; scenarios, "
+   "faults and JSON use the id on the right.")
 /* Translators: class of the listing ring_election */
 N_("Every node runs this same program, and sends only to its successor on the ring. The highest id "
    "should win.")
@@ -4605,9 +4688,13 @@ N_("The id was duplicated or delayed, and no longer decides anything.")
 /* Translators: own-id of the listing ring_election */
 N_("The id has passed every node, and only lower nodes let an id pass. So this node is the highest, and "
    "it did not need to know the size of the ring.")
+/* Translators: become-leader of the listing ring_election */
+N_("From now on this node does whatever the system needs a leader for.")
 /* Translators: announce of the listing ring_election */
 N_("Only the winner knows that its id has returned. ELECTED goes once round the ring to tell the others,"
    " which takes n messages.")
+/* Translators: first-heartbeat of the listing ring_election */
+N_("A leader keeps proving that it is alive.")
 /* Translators: def-on-elected of the listing ring_election */
 N_("Handles ELECTED: the node with this id has won.")
 /* Translators: if-own-announcement of the listing ring_election */
@@ -4630,6 +4717,10 @@ N_("The node follows the winner, and steps down if it was leading. Elections are
    "cannot tell a late announcement from a new one.")
 /* Translators: follow-ends-election of the listing ring_election */
 N_("The election is over for this node.")
+/* Translators: follow-stops-heartbeat of the listing ring_election */
+N_("Only a leader sends heartbeats.")
+/* Translators: follow-watches of the listing ring_election */
+N_("From now on the node expects heartbeats from this leader.")
 /* Translators: def-pass-on of the listing ring_election */
 N_("Sends a message to the successor. The id names the node where the message began.")
 /* Translators: successor of the listing ring_election */
@@ -4928,6 +5019,8 @@ N_("The nearest remaining node gets the message. If all others are skipped, that
 N_("Accepts a node as the leader, which may be this one.")
 /* Translators: line-82 of the listing hirschberg-sinclair */
 N_("Has this node just won? A node that already leads is sending heartbeats anyway.")
+/* Translators: line-84 of the listing hirschberg-sinclair */
+N_("This is the node that this one believes to lead. Its own id means that it leads.")
 /* Translators: line-85 of the listing hirschberg-sinclair */
 N_("The result is known, so the node is no longer a candidate.")
 /* Translators: line-86 of the listing hirschberg-sinclair */
@@ -5008,6 +5101,8 @@ N_("The node has not heard from a leader in time, so it starts an election. The 
 N_("An edited copy of this program is checked against the guarantees of this algorithm.")
 /* Translators: line-144 of the listing hirschberg-sinclair */
 N_("These messages only detect failures, so the event log hides them and election counts leave them out.")
+/* Translators: line-146 of the listing hirschberg-sinclair */
+N_("A follower suspects its leader after a random time in this range, in seconds.")
 /* Translators: line-147 of the listing hirschberg-sinclair */
 N_("Multiplied by the number of nodes, this must cover all phases and the announcement.")
 /* Translators: line-148 of the listing hirschberg-sinclair */

@@ -299,7 +299,8 @@ test_main_window (void)
   ui_fixture_wait_frame (GTK_WIDGET (window));
   code = ui_fixture_find (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SIDE_PANEL), ELECTOR_TYPE_CODE_VIEW);
   g_assert_cmpstr (gtk_label_get_text (ui_fixture_get_child (code, "explanation")), ==,
-                   "The candidate needs time to win. Otherwise its own voters might start elections against it.");
+                   "Restarts the election timer, to give the candidate time to win. Otherwise the candidate’s own "
+                   "voters might start elections against it.");
   ui_fixture_close (GTK_WINDOW (window));
   g_assert_false (gtk_widget_get_visible (GTK_WIDGET (help)));
 }
