@@ -2697,7 +2697,7 @@ N_("Sets how many seconds a candidate waits for an OK by default. The timeout mu
 N_("Sets how many seconds a node waits for a VICTORY after an OK by default. The timeout must give the "
    "highest live node time to ask, to wait in vain and to announce itself.")
 /* Translators: import-time of the listing kafka_partition */
-N_("Deadlines are kept by the node’s clock.")
+N_("Imports the time module, because deadlines are kept by the node’s clock.")
 /* Translators: class of the listing kafka_partition */
 N_("The lowest id runs this program as the controller, and all other nodes as brokers. Kafka’s leader "
    "epoch is stored as the term.")
@@ -2706,161 +2706,172 @@ N_("The controller decides who leads. It stores no writes.")
 /* Translators: def-choose-leader of the listing kafka_partition */
 N_("Runs whenever a broker is fenced or unfenced. Nobody votes, and no logs are compared.")
 /* Translators: choose-disk of the listing kafka_partition */
-N_("Only an unfenced broker can lead.")
+N_("Reads the disk and the set of unfenced brokers. Only an unfenced broker can lead.")
 /* Translators: if-leader-stays of the listing kafka_partition */
 N_("Is the leader still unfenced?")
 /* Translators: leader-stays of the listing kafka_partition */
-N_("A working leader is not replaced.")
+N_("Returns without a change, because a working leader is not replaced.")
 /* Translators: if-in-sync of the listing kafka_partition */
 N_("Is any replica in sync?")
 /* Translators: appoint-in-sync of the listing kafka_partition */
-N_("Each member of the ISR has every committed write, so any of them will do.")
+N_("Appoints the in-sync replica with the lowest id. Each member of the ISR has every committed write, "
+   "so any of them will do.")
 /* Translators: if-eligible of the listing kafka_partition */
 N_("Is an eligible leader replica (ELR) available?")
 /* Translators: appoint-eligible of the listing kafka_partition */
-N_("Nothing has been committed since this broker left the ISR.")
+N_("Appoints the available eligible replica with the lowest id. Nothing has been committed since this "
+   "broker left the ISR.")
 /* Translators: if-last of the listing kafka_partition */
 N_("Have all eligible replicas crashed, and is the last leader back?")
 /* Translators: appoint-last of the listing kafka_partition */
-N_("It is the most likely to have every write.")
+N_("Appoints the last leader. That broker is the most likely to have every write.")
 /* Translators: if-unclean of the listing kafka_partition */
 N_("Is any broker available?")
 /* Translators: clear-elr of the listing kafka_partition */
-N_("From now on, the new leader’s log counts.")
+N_("Empties the ELR, because from now on only the new leader’s log counts.")
 /* Translators: appoint-unclean of the listing kafka_partition */
-N_("The partition works again, but any write that this broker lacks is lost.")
+N_("Appoints the available broker with the lowest id, although it is out of sync. The partition works "
+   "again, but any write that this broker lacks is lost.")
 /* Translators: else-nobody of the listing kafka_partition */
 N_("No available broker may lead.")
 /* Translators: no-leader of the listing kafka_partition */
-N_("The partition stays offline until a suitable replica returns.")
+N_("Leaves the partition without a leader. The partition stays offline until a suitable replica returns.")
 /* Translators: def-appoint of the listing kafka_partition */
 N_("Changes the leader, which may be none.")
 /* Translators: own-disk of the listing kafka_partition */
-N_("The disk survives a crash.")
+N_("Reads the node’s disk, which survives a crash.")
 /* Translators: if-other-leader of the listing kafka_partition */
-N_("Is this a change?")
+N_("Does the new leader differ from the stored one?")
 /* Translators: store-leader of the listing kafka_partition */
-N_("The brokers learn it from the next metadata.")
+N_("Stores the new leader. The brokers learn of the change from the next metadata.")
 /* Translators: next-epoch of the listing kafka_partition */
-N_("Each change starts a new leader epoch, so that brokers can recognize an old leader.")
+N_("Increments the leader epoch, so that brokers can recognize an old leader.")
 /* Translators: if-has-leader of the listing kafka_partition */
 N_("Is there a leader?")
 /* Translators: leader-in-isr of the listing kafka_partition */
-N_("The leader is in sync by definition.")
+N_("Adds the leader to the ISR, because a leader is in sync by definition.")
 /* Translators: last-leader of the listing kafka_partition */
-N_("The controller remembers it in case all replicas crash.")
+N_("Remembers this broker as the last leader, in case all replicas crash.")
 /* Translators: def-set-isr of the listing kafka_partition */
 N_("Changes the in-sync replicas (ISR).")
 /* Translators: grow-elr of the listing kafka_partition */
-N_("Below the minimum nothing is committed, so a broker that leaves the ISR stays eligible.")
+N_("Adds the brokers that leave the ISR to the ELR, and removes those that join the ISR. Below the "
+   "minimum nothing is committed, so a broker that leaves the ISR stays eligible.")
 /* Translators: if-enough of the listing kafka_partition */
 N_("Does the ISR have its minimum?")
 /* Translators: empty-elr of the listing kafka_partition */
-N_("Writes are committed without the other brokers, so those may not lead.")
+N_("Empties the ELR. Writes are now committed without the brokers outside the ISR, so those may not "
+   "lead.")
 /* Translators: store-isr of the listing kafka_partition */
-N_("Only the controller changes the ISR.")
+N_("Stores the new ISR. Only the controller changes the ISR.")
 /* Translators: def-expire of the listing kafka_partition */
 N_("Runs when a broker has sent no heartbeat for a whole session timeout.")
 /* Translators: timer-done of the listing kafka_partition */
-N_("The timer is free for the next broker.")
+N_("Records that the session timer is no longer set, so that it can be set for the next broker.")
 /* Translators: fence of the listing kafka_partition */
-N_("The controller cannot tell a crash from a pause or a cut link.")
+N_("Fences the broker that has been silent for longest. The controller cannot tell a crash from a pause "
+   "or a cut link.")
 /* Translators: def-on-shutdown of the listing kafka_partition */
 N_("Handles a broker’s notice that it stops.")
 /* Translators: if-registered of the listing kafka_partition */
 N_("Is the message from the process that is registered?")
 /* Translators: note-stopped of the listing kafka_partition */
-N_("A late heartbeat of that process must not unfence it.")
+N_("Records that the broker’s process has stopped. A late heartbeat of that process must not unfence it.")
 /* Translators: keep-session of the listing kafka_partition */
-N_("As in Kafka 4.4, the notice counts as a heartbeat. So the broker cannot register again for one "
-   "session timeout.")
+N_("Keeps the broker’s session for one more session timeout, during which the broker cannot register "
+   "again. As in Kafka 4.4, the notice counts as a heartbeat.")
 /* Translators: if-has-session of the listing kafka_partition */
 N_("Is the broker still unfenced?")
 /* Translators: let-go of the listing kafka_partition */
-N_("Nobody waits for a timeout, so this failover is quick.")
+N_("Fences the broker at once. Nobody waits for a timeout, so this failover is quick.")
 /* Translators: def-fence of the listing kafka_partition */
 N_("Takes a broker out of service.")
 /* Translators: mark-fenced of the listing kafka_partition */
-N_("A fenced broker can neither lead nor join the ISR.")
+N_("Marks the broker as fenced. A fenced broker can neither lead nor join the ISR.")
 /* Translators: leave-isr of the listing kafka_partition */
-N_("The leader need no longer wait for it.")
+N_("Removes the broker from the ISR, so that the leader need no longer wait for it.")
 /* Translators: call-publish of the listing kafka_partition */
-N_("The brokers have to learn of the change.")
+N_("Publishes the change to the brokers, after choosing a new leader if one is needed.")
 /* Translators: def-on-heartbeat of the listing kafka_partition */
 N_("Handles a heartbeat. The incarnation counts the broker’s restarts.")
 /* Translators: if-restarted of the listing kafka_partition */
 N_("Has the broker restarted?")
 /* Translators: call-admit of the listing kafka_partition */
-N_("A new process has to register first.")
+N_("Tries to register the broker’s new process, whose heartbeats do not count until then.")
 /* Translators: if-unregistered of the listing kafka_partition */
 N_("Is the sender’s process unregistered, or has it stopped?")
 /* Translators: ignore of the listing kafka_partition */
 N_("The message is ignored.")
 /* Translators: hear-broker of the listing kafka_partition */
-N_("The timeout starts again.")
+N_("Records the time of this heartbeat. The broker’s session timeout starts again.")
 /* Translators: if-fenced of the listing kafka_partition */
 N_("Was the broker fenced?")
 /* Translators: unfence of the listing kafka_partition */
-N_("It still has to catch up before it is in sync again.")
+N_("Unfences the broker. The broker still has to catch up before it is in sync again.")
 /* Translators: if-old-version of the listing kafka_partition */
 N_("Does the sender have outdated metadata?")
 /* Translators: resend-metadata of the listing kafka_partition */
-N_("The last update may have been lost.")
+N_("Sends the broker the metadata again, because the last update may have been lost.")
 /* Translators: watch-sessions of the listing kafka_partition */
-N_("The timer runs for the session that expires next.")
+N_("Sets the timer for the session that expires next.")
 /* Translators: def-admit of the listing kafka_partition */
 N_("Registers a broker that has restarted.")
 /* Translators: session-end of the listing kafka_partition */
-N_("A session outlasts a graceful shutdown.")
+N_("Looks up when the session from the broker’s last graceful shutdown ends. A session outlasts a "
+   "graceful shutdown.")
 /* Translators: if-old-session of the listing kafka_partition */
 N_("Does the previous process still have a session?")
 /* Translators: duplicate of the listing kafka_partition */
-N_("The previous process might still be running, so even a quick restart of the leader causes a "
-   "failover. The broker still gets the metadata.")
+N_("Refuses the registration, and only sends the broker the metadata. The previous process might still "
+   "be running, so even a quick restart of the leader causes a failover.")
 /* Translators: register of the listing kafka_partition */
-N_("Messages of earlier processes no longer count.")
+N_("Registers the broker’s new incarnation. Messages of earlier processes no longer count.")
 /* Translators: not-stopped of the listing kafka_partition */
-N_("The new process is running.")
+N_("Removes the broker from the stopped ones, because its new process is running.")
 /* Translators: if-crashed of the listing kafka_partition */
 N_("Did an eligible replica start without its clean-shutdown file?")
 /* Translators: distrust of the listing kafka_partition */
-N_("Kafka does not flush each write to disk, so a real broker may have lost some.")
+N_("Removes the broker from the ELR. Kafka does not flush each write to disk, so a real broker may have "
+   "lost some.")
 /* Translators: def-on-alter of the listing kafka_partition */
 N_("Handles the leader’s request to change the ISR.")
 /* Translators: old-request of the listing kafka_partition */
-N_("This stops a replaced leader from shrinking the ISR and committing alone.")
+N_("Ignores the outdated request. This stops a replaced leader from shrinking the ISR and committing "
+   "alone.")
 /* Translators: if-grows of the listing kafka_partition */
 N_("Does the ISR grow?")
 /* Translators: add-to-isr of the listing kafka_partition */
-N_("From now on, that follower may lead.")
+N_("Stores the larger ISR. From now on, the added follower may lead.")
 /* Translators: else-shrinks of the listing kafka_partition */
 N_("The ISR shrinks.")
 /* Translators: remove-from-isr of the listing kafka_partition */
-N_("The leader stops waiting for that follower.")
+N_("Stores the smaller ISR. The leader stops waiting for the followers that were removed.")
 /* Translators: def-rebalance of the listing kafka_partition */
-N_("Runs every five minutes by default.")
+N_("Checks whether the preferred replica should lead. Runs once per rebalance interval (five minutes by "
+   "default), and when you ask the controller for an election.")
 /* Translators: rebalance-timer of the listing kafka_partition */
 N_("Schedules the next check for the preferred replica.")
 /* Translators: preferred of the listing kafka_partition */
-N_("The first replica is the preferred leader.")
+N_("Finds the first replica, which is the preferred leader.")
 /* Translators: if-preferred of the listing kafka_partition */
-N_("Is it an in-sync follower?")
+N_("Is the preferred replica an in-sync follower?")
 /* Translators: appoint-preferred of the listing kafka_partition */
-N_("With many partitions, this spreads the leaders evenly over the brokers.")
+N_("Appoints the preferred replica. With many partitions, this spreads the leaders evenly over the "
+   "brokers.")
 /* Translators: def-publish of the listing kafka_partition */
 N_("Completes a change of the metadata.")
 /* Translators: call-choose of the listing kafka_partition */
-N_("The change may call for a new leader.")
+N_("Chooses a new leader if the change calls for one.")
 /* Translators: next-version of the listing kafka_partition */
-N_("Each change has a higher version.")
+N_("Increments the version of the metadata, so that an outdated copy can be recognized.")
 /* Translators: for-unfenced of the listing kafka_partition */
-N_("A fenced broker learns of it after its next heartbeat.")
+N_("Loops over the unfenced brokers. A fenced broker learns of the change after its next heartbeat.")
 /* Translators: call-send-metadata of the listing kafka_partition */
-N_("Real brokers fetch this from the controller’s log.")
+N_("Sends the broker the new metadata. Real brokers fetch the metadata from the controller’s log.")
 /* Translators: def-send-metadata of the listing kafka_partition */
 N_("Tells one broker the state of the partition.")
 /* Translators: send-metadata of the listing kafka_partition */
-N_("The message is complete, so it does not matter if an earlier one was lost.")
+N_("Sends the whole state of the partition, so it does not matter if an earlier message was lost.")
 /* Translators: section-leader of the listing kafka_partition */
 N_("The leader takes the writes, and tracks which followers keep up.")
 /* Translators: def-client-write of the listing kafka_partition */
@@ -2868,159 +2879,172 @@ N_("Handles a producer’s write.")
 /* Translators: if-too-few of the listing kafka_partition */
 N_("Is the ISR below its minimum?")
 /* Translators: too-few of the listing kafka_partition */
-N_("The producer gets the error NOT_ENOUGH_REPLICAS.")
+N_("Refuses the write. The producer gets the error NOT_ENOUGH_REPLICAS.")
 /* Translators: append-write of the listing kafka_partition */
-N_("So far, only the leader has it.")
+N_("Appends the write to the leader’s log. So far, only the leader has the entry.")
 /* Translators: for-fetchers of the listing kafka_partition */
-N_("These followers have fetched in this epoch.")
+N_("Loops over the followers that have fetched in this epoch with a log that agrees with the leader’s.")
 /* Translators: if-waits of the listing kafka_partition */
-N_("Is its fetch still waiting for new entries?")
+N_("Is this follower’s fetch still waiting for new entries?")
 /* Translators: call-answer of the listing kafka_partition */
-N_("The follower gets what it lacks.")
+N_("Answers the follower’s fetch, so that the follower gets what it lacks.")
 /* Translators: call-review of the listing kafka_partition */
-N_("This may change what is committed.")
+N_("Checks whether more entries can be committed now.")
 /* Translators: acknowledge of the listing kafka_partition */
-N_("If the leader fails before a follower has fetched it, it can be lost.")
+N_("Acknowledges the write at once. If the leader fails before a follower has fetched the write, the "
+   "write can be lost.")
 /* Translators: def-on-fetch of the listing kafka_partition */
 N_("Handles a fetch, which also says where the follower’s log ends.")
 /* Translators: if-not-leading of the listing kafka_partition */
 N_("Is the fetch meant for another epoch or leader?")
 /* Translators: hear-follower of the listing kafka_partition */
-N_("A fetch confirms all entries before it.")
+N_("Reads from the fetch where the follower’s log ends. A fetch confirms all entries before it.")
 /* Translators: agrees of the listing kafka_partition */
 N_("The logs agree if the follower’s ends in this epoch, or where this epoch began.")
 /* Translators: if-agrees of the listing kafka_partition */
 N_("Does the follower have only entries that the leader has?")
 /* Translators: call-note-fetch of the listing kafka_partition */
-N_("Then its length counts.")
+N_("Records the follower’s progress. The length of its log counts only because the logs agree.")
 /* Translators: set-target of the listing kafka_partition */
-N_("The follower should have this much by its next fetch.")
+N_("Records the length of the leader’s log as the follower’s target. The follower should have this much "
+   "by its next fetch.")
 /* Translators: hold-fetch of the listing kafka_partition */
-N_("The fetch waits a little for new entries.")
+N_("Records until when this fetch may wait for new entries.")
 /* Translators: if-differs of the listing kafka_partition */
 N_("Do the two logs differ?")
 /* Translators: def-note-fetch of the listing kafka_partition */
 N_("Tracks the progress of a follower.")
 /* Translators: own-match of the listing kafka_partition */
-N_("The leader knows how many entries each follower has.")
+N_("Reads the disk, and the table of how many entries each follower has.")
 /* Translators: set-match of the listing kafka_partition */
-N_("Fetches can arrive out of order.")
+N_("Records how many entries the follower has. The number never shrinks, because fetches can arrive out "
+   "of order.")
 /* Translators: if-behind of the listing kafka_partition */
-N_("Does it lack entries that the leader had at its previous fetch?")
+N_("Does the follower lack entries that the leader had at the follower’s previous fetch?")
 /* Translators: still-behind of the listing kafka_partition */
-N_("Its lag keeps growing.")
+N_("Returns without counting the follower as caught up, so its lag keeps growing.")
 /* Translators: caught-up of the listing kafka_partition */
-N_("The follower has caught up, so its lag is zero.")
+N_("Records that the follower has caught up just now, so its lag is zero.")
 /* Translators: if-may-join of the listing kafka_partition */
-N_("Is it outside the ISR, unfenced, and does it have all committed entries? Only one request may be "
-   "open.")
+N_("Is the follower unfenced and outside the ISR, does it have all committed entries, and is no other "
+   "request open?")
 /* Translators: ask-to-expand of the listing kafka_partition */
-N_("Commits wait for this follower from now on.")
+N_("Asks the controller to add the follower to the ISR. Commits wait for this follower from now on.")
 /* Translators: def-review of the listing kafka_partition */
 N_("Commits what the whole ISR has.")
 /* Translators: own-isr of the listing kafka_partition */
-N_("This is the ISR as the controller last reported it.")
+N_("Reads the ISR as the controller last reported it, and the length of the leader’s log.")
 /* Translators: def-lag of the listing kafka_partition */
-N_("Runs twice in each lag time, so a follower is dropped after 30 to 45 seconds by default.")
+N_("Checks for followers that lag. Runs twice per REPLICA_LAG_TIME, so a follower is dropped after 1 to "
+   "1.5 times that long (30 to 45 seconds by default).")
 /* Translators: lag-timer of the listing kafka_partition */
 N_("Schedules the next check for followers that lag.")
 /* Translators: if-no-check of the listing kafka_partition */
 N_("Is this broker a follower, or is a request open?")
 /* Translators: no-check of the listing kafka_partition */
-N_("Only the leader shrinks the ISR, with one request at a time.")
+N_("Skips the check. Only the leader shrinks the ISR, with one request at a time.")
 /* Translators: lag-limit of the listing kafka_partition */
-N_("A follower must have caught up since then.")
+N_("Computes the time one REPLICA_LAG_TIME ago. A follower must have caught up since then.")
 /* Translators: late of the listing kafka_partition */
-N_("A silent follower lags only if it may lack an entry.")
+N_("Collects the in-sync followers that have not caught up in time. A silent follower lags only if it "
+   "may lack an entry.")
 /* Translators: if-late of the listing kafka_partition */
 N_("Do any followers lag? They leave the ISR together.")
 /* Translators: ask-to-shrink of the listing kafka_partition */
-N_("The leader must not decide alone, or a broker without the latest writes could be appointed.")
+N_("Asks the controller to remove the lagging followers from the ISR. The leader must not decide alone, "
+   "or a broker without the latest writes could be appointed.")
 /* Translators: for-isr of the listing kafka_partition */
-N_("A proposed member may already be in the ISR, so it counts.")
+N_("Loops over the members of the ISR and of any proposed ISR. A proposed member may already be in the "
+   "ISR, so it counts.")
 /* Translators: if-follower of the listing kafka_partition */
-N_("Is it a follower?")
+N_("Is this member a follower?")
 /* Translators: lowest-match of the listing kafka_partition */
-N_("The slowest in-sync replica sets the limit.")
+N_("Lowers the limit to the number of entries that this follower has. The slowest in-sync replica sets "
+   "the limit.")
 /* Translators: if-commits of the listing kafka_partition */
 N_("Is there more to commit, and does the ISR have its minimum?")
 /* Translators: commit of the listing kafka_partition */
-N_("Kafka calls this the high watermark. With acks=all, the producer gets its acknowledgment now.")
+N_("Advances the commit index to the last entry that the whole ISR has. Kafka calls this index the high "
+   "watermark. With acks=all, the producer gets its acknowledgment now.")
 /* Translators: def-propose of the listing kafka_partition */
 N_("Asks the controller for another ISR.")
 /* Translators: note-proposal of the listing kafka_partition */
-N_("The request stays open until new metadata arrives.")
+N_("Records the proposed ISR. The request stays open until new metadata arrives.")
 /* Translators: send-alter of the listing kafka_partition */
-N_("The version shows the controller what the leader knew.")
+N_("Sends AlterPartition with the proposed ISR to the controller. The version shows the controller what "
+   "the leader knew.")
 /* Translators: def-answer of the listing kafka_partition */
 N_("Answers a fetch.")
 /* Translators: fetch-done of the listing kafka_partition */
-N_("Each fetch gets at most one response.")
+N_("Marks the follower’s fetch as answered. Each fetch gets at most one response.")
 /* Translators: send-log of the listing kafka_partition */
-N_("The model sends the whole log, and Kafka only the difference.")
+N_("Sends the follower the leader’s whole log. Real Kafka sends only the difference.")
 /* Translators: section-broker of the listing kafka_partition */
 N_("A broker does what the metadata says.")
 /* Translators: def-heartbeat of the listing kafka_partition */
 N_("Runs every two seconds by default.")
 /* Translators: heartbeat of the listing kafka_partition */
-N_("This keeps the broker’s session alive.")
+N_("Sends a heartbeat to the controller. This keeps the broker’s session alive.")
 /* Translators: heartbeat-timer of the listing kafka_partition */
 N_("Schedules the next heartbeat.")
 /* Translators: if-open of the listing kafka_partition */
 N_("Is a request for another ISR unanswered?")
 /* Translators: repeat-proposal of the listing kafka_partition */
-N_("It may have been lost.")
+N_("Sends the request again, because it may have been lost.")
 /* Translators: def-on-metadata of the listing kafka_partition */
 N_("Handles the controller’s decisions.")
 /* Translators: load-log of the listing kafka_partition */
-N_("A broker that reaches the controller loads its log, even if it is refused. That deletes its clean-"
-   "shutdown file.")
+N_("Deletes the clean-shutdown file. A broker that reaches the controller loads its log, even if it is "
+   "refused, and loading deletes that file.")
 /* Translators: if-old-metadata of the listing kafka_partition */
 N_("Is the message outdated, or is this process not yet registered?")
 /* Translators: is-registered of the listing kafka_partition */
-N_("The controller has accepted this process.")
+N_("Records that the controller has accepted this process.")
 /* Translators: adopt-isr of the listing kafka_partition */
 N_("The broker adopts the controller’s view.")
 /* Translators: adopt-unfenced of the listing kafka_partition */
-N_("Only these brokers may join the ISR.")
+N_("Stores which brokers are unfenced. Only these brokers may join the ISR.")
 /* Translators: close-proposal of the listing kafka_partition */
-N_("No request for another ISR is open.")
+N_("Records that no request for another ISR is open.")
 /* Translators: if-new-epoch of the listing kafka_partition */
 N_("Is there a new epoch or leader?")
 /* Translators: call-take-role of the listing kafka_partition */
-N_("An old leader steps down here.")
+N_("Takes the role that the metadata gives this broker. An old leader steps down here.")
 /* Translators: if-leads of the listing kafka_partition */
 N_("Is this broker the leader?")
 /* Translators: def-take-role of the listing kafka_partition */
 N_("Makes the broker the leader or a follower.")
 /* Translators: enter-epoch of the listing kafka_partition */
-N_("Messages of other epochs no longer count.")
+N_("Stores the new leader epoch. Messages of other epochs no longer count.")
 /* Translators: call-reset of the listing kafka_partition */
-N_("The node knows nothing about the others yet.")
+N_("Resets what this node knows about the other nodes.")
 /* Translators: stop-fetching of the listing kafka_partition */
-N_("It stops fetching from the old leader.")
+N_("Stops fetching from the old leader.")
 /* Translators: become-leader of the listing kafka_partition */
-N_("It needs no consent from the other brokers.")
+N_("Records this broker as the leader. The broker needs no consent from the other brokers.")
 /* Translators: follow of the listing kafka_partition */
-N_("It will make its log equal to that broker’s.")
+N_("Follows the leader that the controller has appointed. This broker will make its log equal to the "
+   "leader’s.")
 /* Translators: call-fetch of the listing kafka_partition */
 N_("The follower fetches at once.")
 /* Translators: wait of the listing kafka_partition */
-N_("A broker cannot take over by itself.")
+N_("Records that the partition has no leader. A broker cannot take over by itself.")
 /* Translators: def-fetch of the listing kafka_partition */
 N_("Asks the leader for new entries.")
 /* Translators: fetch of the listing kafka_partition */
-N_("Followers pull; the leader sends nothing unasked.")
+N_("Sends the leader a fetch that says where this log ends. Followers pull; the leader sends nothing "
+   "unasked.")
 /* Translators: fetch-timer of the listing kafka_partition */
-N_("Without a response, the follower asks again.")
+N_("Schedules the next fetch. Without a response, the follower asks again.")
 /* Translators: def-on-fetch-response of the listing kafka_partition */
 N_("Handles the leader’s entries.")
 /* Translators: own-log of the listing kafka_partition */
-N_("The log lists the epoch of each entry.")
+N_("This is the node’s log, which lists the epoch of each entry.")
 /* Translators: if-nothing-new of the listing kafka_partition */
 N_("Is the response from an old leader, or does it bring nothing new?")
 /* Translators: copy-log of the listing kafka_partition */
-N_("Entries that the leader lacks are discarded, even if they were acknowledged.")
+N_("Replaces this broker’s log with the leader’s. Entries that the leader lacks are discarded, even if "
+   "they were acknowledged.")
 /* Translators: def-shutdown of the listing kafka_partition */
 N_("Runs when the node is shut down gracefully.")
 /* Translators: if-broker of the listing kafka_partition */
@@ -3028,57 +3052,62 @@ N_("Is this node a broker?")
 /* Translators: if-may-mark of the listing kafka_partition */
 N_("Is this process registered? Otherwise its shutdown does not count as clean.")
 /* Translators: mark-clean of the listing kafka_partition */
-N_("The clean-shutdown file tells the next process that the log is complete.")
+N_("Writes the clean-shutdown file, which tells the next process that the log is complete.")
 /* Translators: shut-down of the listing kafka_partition */
-N_("In Kafka this is a heartbeat with a flag, and the broker waits for the answer.")
+N_("Sends ControlledShutdown to the controller. In Kafka this is a heartbeat with a flag, and the broker"
+   " waits for the answer.")
 /* Translators: section-housekeeping of the listing kafka_partition */
 N_("The rest starts the node, and keeps its deadlines.")
 /* Translators: def-start of the listing kafka_partition */
 N_("Runs at boot and after each recovery.")
 /* Translators: is-new of the listing kafka_partition */
-N_("The disk is empty at the first start.")
+N_("Checks whether the disk is empty, which it is only at the first start.")
 /* Translators: if-new of the listing kafka_partition */
 N_("Is this the first start?")
 /* Translators: call-format of the listing kafka_partition */
-N_("Kafka’s storage has to be formatted once.")
+N_("Formats the disk, which Kafka’s storage needs once.")
 /* Translators: if-controller of the listing kafka_partition */
 N_("Is this node the controller?")
 /* Translators: call-start-controller of the listing kafka_partition */
-N_("It stands for a whole KRaft quorum.")
+N_("Starts this node as the controller, which stands for a whole KRaft quorum.")
 /* Translators: else-broker of the listing kafka_partition */
 N_("This node is a broker.")
 /* Translators: call-start-broker of the listing kafka_partition */
-N_("It stores a replica of the partition.")
+N_("Starts this node as a broker, which stores a replica of the partition.")
 /* Translators: def-start-broker of the listing kafka_partition */
 N_("Starts a broker.")
 /* Translators: not-registered of the listing kafka_partition */
-N_("The controller has not accepted this process yet.")
+N_("Records that the controller has not accepted this process yet.")
 /* Translators: if-boot of the listing kafka_partition */
 N_("Does the broker start together with the cluster?")
 /* Translators: first-clean of the listing kafka_partition */
-N_("An empty log cannot have lost anything.")
+N_("Counts the first start as clean, because an empty log cannot have lost anything.")
 /* Translators: read-clean of the listing kafka_partition */
-N_("Each heartbeat of this process says whether it found the clean-shutdown file.")
+N_("Checks whether the clean-shutdown file exists. Each heartbeat of this process reports the result.")
 /* Translators: else-restart of the listing kafka_partition */
 N_("The node has restarted.")
 /* Translators: recover of the listing kafka_partition */
-N_("It neither leads nor follows until the controller answers.")
+N_("Counts the restart, which gives this process a new incarnation. The broker neither leads nor follows"
+   " until the controller answers.")
 /* Translators: first-heartbeat of the listing kafka_partition */
-N_("The first heartbeat stands for the registration.")
+N_("Sends the first heartbeat at once, which stands for the registration.")
 /* Translators: def-start-controller of the listing kafka_partition */
 N_("Starts the controller.")
 /* Translators: all-unfenced of the listing kafka_partition */
-N_("All brokers begin with a session.")
+N_("Marks all brokers as unfenced, so that each begins with a session.")
 /* Translators: create of the listing kafka_partition */
-N_("Their logs are empty, and so equal.")
+N_("Puts all brokers into the ISR. Their logs are empty, and so equal.")
 /* Translators: new-sessions of the listing kafka_partition */
-N_("The metadata has survived, but the times of the heartbeats have not.")
+N_("Restores the leader from the disk. The metadata has survived, but the times of the heartbeats have "
+   "not.")
 /* Translators: def-start-election of the listing kafka_partition */
 N_("Runs when you ask this node for an election.")
 /* Translators: no-campaign of the listing kafka_partition */
-N_("There are no candidates here.")
+N_("Returns without doing anything, because a broker cannot start an election. There are no candidates "
+   "here.")
 /* Translators: call-rebalance of the listing kafka_partition */
-N_("Kafka calls this a preferred leader election.")
+N_("Makes the preferred replica the leader if it is an in-sync follower. Kafka calls this a preferred "
+   "leader election.")
 /* Translators: def-format-disk of the listing kafka_partition */
 N_("Gives the disk its first values.")
 /* Translators: first-numbers of the listing kafka_partition */
@@ -3086,78 +3115,91 @@ N_("All counters begin at zero.")
 /* Translators: first-isr of the listing kafka_partition */
 N_("The ISR and the ELR are empty.")
 /* Translators: first-sessions of the listing kafka_partition */
-N_("No broker has a session yet.")
+N_("Starts with no unfenced and no stopped brokers. No broker has a session yet.")
 /* Translators: first-registered of the listing kafka_partition */
 N_("The first process of each broker is registered.")
 /* Translators: def-reset of the listing kafka_partition */
 N_("Forgets what the node knew about the others.")
 /* Translators: reset-heard of the listing kafka_partition */
-N_("Each node gets a full timeout from now.")
+N_("Treats every node as heard from just now, so that each gets a full timeout.")
 /* Translators: reset-match of the listing kafka_partition */
-N_("No follower has fetched yet.")
+N_("Forgets the followers’ progress and targets. No follower has fetched yet.")
 /* Translators: reset-waits of the listing kafka_partition */
-N_("No fetch is waiting.")
+N_("Forgets all waiting fetches.")
 /* Translators: reset-commit of the listing kafka_partition */
-N_("A leader learns from the fetches what is committed.")
+N_("Resets the commit index and the deadline of the session timer. A leader learns from the fetches what"
+   " is committed.")
 /* Translators: epoch-start of the listing kafka_partition */
-N_("The epoch begins at the end of this log.")
+N_("Records where this log ends, because the epoch begins there.")
 /* Translators: def-watch of the listing kafka_partition */
 N_("Keeps one timer for the deadlines of all brokers.")
 /* Translators: next-node of the listing kafka_partition */
-N_("Only the earliest deadline needs a timer.")
+N_("Finds the unfenced broker that has been silent for longest. Only the earliest deadline needs a "
+   "timer.")
 /* Translators: if-nobody of the listing kafka_partition */
 N_("Is there nobody to watch?")
 /* Translators: stop-timer of the listing kafka_partition */
-N_("Then no timer runs.")
+N_("Stops the session timer, because no broker has a session to watch.")
 /* Translators: else-watch of the listing kafka_partition */
 N_("A deadline is ahead.")
 /* Translators: due of the listing kafka_partition */
-N_("It counts from that node’s last sign of life.")
+N_("Computes when that broker’s session expires: one session timeout after its last heartbeat.")
 /* Translators: if-moved of the listing kafka_partition */
 N_("Has the deadline moved?")
 /* Translators: time-left of the listing kafka_partition */
-N_("After a pause, it may have passed.")
+N_("Computes the time until the deadline, but no less than zero. After a pause, the deadline may have "
+   "passed.")
 /* Translators: set-timer of the listing kafka_partition */
-N_("The timer fires at the deadline.")
+N_("Sets the session timer to fire at the deadline.")
 /* Translators: store-due of the listing kafka_partition */
 N_("The node remembers what the timer is set to.")
 /* Translators: def-oldest of the listing kafka_partition */
 N_("Returns the node that has been silent for longest.")
 /* Translators: return-oldest of the listing kafka_partition */
-N_("The lower id breaks a tie.")
+N_("Returns the unfenced broker with the oldest heartbeat, or None. The lower id breaks a tie.")
 /* Translators: def-log-end of the listing kafka_partition */
 N_("Returns the epoch of the last entry, and the length of the log.")
 /* Translators: return-end of the listing kafka_partition */
-N_("These two numbers identify the whole log.")
+N_("Returns the epoch of the last entry and the number of entries. These two numbers identify the whole "
+   "log.")
 /* Translators: def-leads of the listing kafka_partition */
 N_("Does this node lead that epoch?")
 /* Translators: return-leads of the listing kafka_partition */
-N_("The controller may have replaced it without its knowing.")
+N_("Returns whether this broker regards itself as the leader of that epoch. The controller may have "
+   "replaced it without its knowing.")
 /* Translators: def-min-isr of the listing kafka_partition */
 N_("Returns how many replicas must be in sync.")
 /* Translators: return-min-isr of the listing kafka_partition */
-N_("Kafka never demands more replicas than there are.")
+N_("Returns MIN_INSYNC_REPLICAS, or the number of brokers if that is smaller. Kafka never demands more "
+   "replicas than there are.")
 /* Translators: def-brokers of the listing kafka_partition */
 N_("Returns the ids of the brokers.")
 /* Translators: return-brokers of the listing kafka_partition */
-N_("Each has a replica of the partition.")
+N_("Returns all ids except the lowest, which is the controller’s. Each broker has a replica of the "
+   "partition.")
 /* Translators: based-on of the listing kafka_partition */
-N_("Elector expects this algorithm’s guarantees of a copy, and draws disk.isr, disk.elr and "
-   "disk.last_leader.")
+N_("Names the built-in algorithm that this program is based on. An edited copy is checked against the "
+   "guarantees of that algorithm, and Elector draws its disk.isr, disk.elr and disk.last_leader.")
 /* Translators: based-on-option of the listing kafka_partition */
-N_("This option gives up a guarantee.")
+N_("Names an option that is built into this text, and that gives up a guarantee. The line does not "
+   "switch any code on or off.")
 /* Translators: heartbeat-interval of the listing kafka_partition */
-N_("Kafka’s setting is broker.heartbeat.interval.ms.")
+N_("Sets the default time between two heartbeats of a broker, in seconds. Kafka’s setting is "
+   "broker.heartbeat.interval.ms.")
 /* Translators: session-timeout of the listing kafka_partition */
-N_("Kafka’s setting is broker.session.timeout.ms.")
+N_("Sets how many seconds the controller waits for a heartbeat by default before it fences the broker. "
+   "Kafka’s setting is broker.session.timeout.ms.")
 /* Translators: fetch-wait of the listing kafka_partition */
-N_("Kafka’s setting is replica.fetch.wait.max.ms.")
+N_("Sets the default time between two fetches, in seconds. Kafka’s setting is replica.fetch.wait.max.ms.")
 /* Translators: replica-lag-time of the listing kafka_partition */
-N_("Kafka’s setting is replica.lag.time.max.ms.")
+N_("Sets how many seconds a follower may lag by default before it leaves the ISR. Kafka’s setting is "
+   "replica.lag.time.max.ms.")
 /* Translators: rebalance-interval of the listing kafka_partition */
-N_("Kafka’s setting is leader.imbalance.check.interval.seconds.")
+N_("Sets the default time between two checks for the preferred replica, in seconds. Kafka’s setting is "
+   "leader.imbalance.check.interval.seconds.")
 /* Translators: min-insync-replicas of the listing kafka_partition */
-N_("Kafka’s setting is min.insync.replicas.")
+N_("Sets how many replicas must be in sync by default for a write to commit. Kafka’s setting is "
+   "min.insync.replicas.")
 /* Translators: message-ids of the listing kafka_partition */
 N_("Scenario files and JSON use these short names for the messages.")
 /* Translators: class of the listing kraft_election */
@@ -3166,36 +3208,39 @@ N_("Every Kafka controller runs this same program. It is Raft with the direction
 /* Translators: def-fetch-timeout of the listing kraft_election */
 N_("Runs when the leader has not answered for a whole fetch timeout.")
 /* Translators: no-fetch of the listing kraft_election */
-N_("KRaft has no heartbeats: a follower suspects a leader that stops answering. All followers wait "
-   "equally long, so several often notice at once.")
+N_("Starts a trial election, because the leader has stopped answering. KRaft has no heartbeats: a "
+   "follower suspects a leader that stops answering. All followers wait equally long, so several often "
+   "notice at once.")
 /* Translators: def-ask-pre-votes of the listing kraft_election */
 N_("Holds a trial election.")
 /* Translators: ask-pre-votes of the listing kraft_election */
-N_("The node stays in its epoch, so it cannot depose a healthy leader unless a majority agrees. Kafka "
-   "has had this Prospective state since version 4.0.")
+N_("Makes this node a pre-candidate. The node stays in its epoch, so it cannot depose a healthy leader "
+   "unless a majority agrees. Kafka has had this Prospective state since version 4.0.")
 /* Translators: send-pre-votes of the listing kraft_election */
-N_("The question is the same as in a real election, but the answers are not binding.")
+N_("Asks all other nodes for a pre-vote. The question is the same as in a real election, but the answers"
+   " are not binding.")
 /* Translators: def-become-candidate of the listing kraft_election */
 N_("Runs when a majority would vote for this node.")
 /* Translators: start-election of the listing kraft_election */
-N_("Every real election has a new epoch.")
+N_("Moves this node to the next epoch, because every real election has a new one.")
 /* Translators: become-candidate of the listing kraft_election */
 N_("The node is now a candidate, and the new epoch has no leader yet.")
 /* Translators: vote-for-itself of the listing kraft_election */
 N_("The candidate uses its one vote of this epoch for itself.")
 /* Translators: send-votes of the listing kraft_election */
-N_("This time the votes are binding.")
+N_("Asks all other nodes for their vote. This time the votes are binding.")
 /* Translators: def-ask-votes of the listing kraft_election */
 N_("Asks all other nodes for a vote or a pre-vote.")
 /* Translators: own-vote of the listing kraft_election */
-N_("The first vote is the node’s own.")
+N_("Starts a new count with the node’s own vote.")
 /* Translators: election-timer of the listing kraft_election */
-N_("The answers must arrive within a random timeout.")
+N_("Starts the election timer. The answers must arrive within a random timeout.")
 /* Translators: send-vote of the listing kraft_election */
-N_("The request says how up to date the node’s log is: the epoch of the last entry, and the number of "
-   "entries.")
+N_("Sends VoteRequest to all other nodes. The request says how up to date the node’s log is: the epoch "
+   "of the last entry, and the number of entries.")
 /* Translators: tally-alone of the listing kraft_election */
-N_("In a cluster of one node, the node’s own vote is already a majority.")
+N_("Checks whether this node has already won. In a cluster of one node, the node’s own vote is already a"
+   " majority.")
 /* Translators: def-on-vote of the listing kraft_election */
 N_("Handles a request for a vote or a pre-vote.")
 /* Translators: vote-observes of the listing kraft_election */
@@ -3205,58 +3250,65 @@ N_("The answer is no unless the sender passes all checks.")
 /* Translators: if-old-candidate of the listing kraft_election */
 N_("Is the request from an earlier epoch?")
 /* Translators: old-candidate of the listing kraft_election */
-N_("The rejection carries the current epoch, which the sender will adopt.")
+N_("Rejects the request, because its epoch is over. The rejection carries the current epoch, which the "
+   "sender will adopt.")
 /* Translators: if-has-fetched of the listing kraft_election */
 N_("Is this a pre-vote, while this node leads or has had an answer from its leader?")
 /* Translators: has-fetched of the listing kraft_election */
-N_("The leader was working a moment ago. Perhaps only the sender cannot reach it.")
+N_("Rejects the pre-vote, because this node has a working leader. The leader was working a moment ago. "
+   "Perhaps only the sender cannot reach it.")
 /* Translators: if-already-voted of the listing kraft_election */
 N_("Is this a real vote, which this node can no longer give?")
 /* Translators: already-voted of the listing kraft_election */
-N_("If a node could vote twice, two candidates could win the same epoch.")
+N_("Rejects the candidate, because this node has already voted or found a leader in this epoch. If a "
+   "node could vote twice, two candidates could win the same epoch.")
 /* Translators: if-stale-log of the listing kraft_election */
 N_("Is the sender’s log less up to date than this node’s? The last epochs are compared first, and then "
    "the lengths.")
 /* Translators: stale-log of the listing kraft_election */
-N_("A leader must have every committed entry, because the others will copy its log.")
+N_("Rejects the sender, because its log is less up to date than this node’s. A leader must have every "
+   "committed entry, because the others will copy its log.")
 /* Translators: if-only-asked of the listing kraft_election */
 N_("Is this only a pre-vote?")
 /* Translators: grant-pre-vote of the listing kraft_election */
-N_("A pre-vote is not binding. The node may give the same answer to others.")
+N_("Grants the pre-vote. A pre-vote is not binding. The node may give the same answer to others.")
 /* Translators: else-grant of the listing kraft_election */
 N_("The candidate has passed all checks.")
 /* Translators: grant-waits of the listing kraft_election */
-N_("The candidate gets time to win.")
+N_("Makes this node wait for a leader with a new election timeout, so that the candidate gets time to "
+   "win.")
 /* Translators: grant-vote of the listing kraft_election */
 N_("The node votes for the candidate. The vote reaches the disk before the reply is sent.")
 /* Translators: granted of the listing kraft_election */
 N_("The answer is yes.")
 /* Translators: send-vote-reply of the listing kraft_election */
-N_("The reply says which kind of request it answers.")
+N_("Sends the answer in a VoteResponse. The reply says which kind of request it answers.")
 /* Translators: def-on-vote-reply of the listing kraft_election */
 N_("Handles the reply to a request for a vote or a pre-vote.")
 /* Translators: vote-reply-observes of the listing kraft_election */
 N_("A reply from a later epoch ends this node’s candidacy.")
 /* Translators: stale-vote of the listing kraft_election */
-N_("A vote is valid only in the epoch in which it was cast.")
+N_("Checks whether the reply is from an earlier epoch. A vote is valid only in the epoch in which it was"
+   " cast.")
 /* Translators: asked of the listing kraft_election */
-N_("Pre-votes count only for a pre-candidate, and votes only for a candidate.")
+N_("Determines the role that this reply is meant for. Pre-votes count only for a pre-candidate, and "
+   "votes only for a candidate.")
 /* Translators: if-late-vote of the listing kraft_election */
 N_("Does the reply belong to an election that is over?")
 /* Translators: late-vote of the listing kraft_election */
-N_("An old reply says nothing about the current election.")
+N_("Ignores the reply. An old reply says nothing about the current election.")
 /* Translators: if-granted of the listing kraft_election */
 N_("Has the sender said yes?")
 /* Translators: count-vote of the listing kraft_election */
-N_("A set counts voters rather than messages, so a duplicated reply does no harm.")
+N_("Records the sender’s vote. A set prevents counting a vote twice.")
 /* Translators: call-tally of the listing kraft_election */
-N_("This vote may complete a majority.")
+N_("Checks whether this vote completes a majority.")
 /* Translators: else-refused of the listing kraft_election */
 N_("The sender has said no.")
 /* Translators: refused of the listing kraft_election */
 N_("The node notes the rejection. Others may still say yes.")
 /* Translators: who-is-left of the listing kraft_election */
-N_("This many nodes have not said no.")
+N_("Counts the nodes that have not said no.")
 /* Translators: if-no-chance of the listing kraft_election */
 N_("Can the trial election no longer be won?")
 /* Translators: call-give-up of the listing kraft_election */
@@ -3270,86 +3322,90 @@ N_("The node goes on waiting.")
 /* Translators: if-pre-majority of the listing kraft_election */
 N_("Was this only the trial election?")
 /* Translators: pre-majority of the listing kraft_election */
-N_("A majority would vote for this node, so an election is worth a new epoch.")
+N_("Starts the real election. A majority would vote for this node, so an election is worth a new epoch.")
 /* Translators: else-majority of the listing kraft_election */
 N_("These are real votes.")
 /* Translators: majority of the listing kraft_election */
-N_("A majority is more than half of all configured nodes, alive or not.")
+N_("Makes this node the leader, because a majority has voted for it. A majority is more than half of all"
+   " configured nodes, alive or not.")
 /* Translators: become-leader of the listing kraft_election */
-N_("Any two majorities share a node, and that node votes only once per epoch. No other node can "
-   "therefore win this epoch.")
+N_("Records this node as the leader, and ends its candidacy. Any two majorities share a node, and that "
+   "node votes only once per epoch. No other node can therefore win this epoch.")
 /* Translators: has-led of the listing kraft_election */
 N_("The node stores that this epoch has had its leader.")
 /* Translators: append-first of the listing kraft_election */
 N_("A new leader first appends an entry of its own epoch.")
 /* Translators: call-announce of the listing kraft_election */
-N_("The other nodes cannot fetch until they know from whom.")
+N_("Announces the new leader to the other nodes, which cannot fetch until they know from whom.")
 /* Translators: if-has-peers of the listing kraft_election */
-N_("A cluster of one node has no followers to wait for.")
+N_("Are there any other nodes? A cluster of one node has no followers to wait for.")
 /* Translators: first-quorum of the listing kraft_election */
-N_("From now on a majority must keep fetching.")
+N_("Starts the quorum timer. From now on a majority must keep fetching.")
 /* Translators: commit-first of the listing kraft_election */
-N_("In a cluster of one node, the entry is committed at once.")
+N_("Tries to commit the new entry. That succeeds at once only in a cluster of one node.")
 /* Translators: def-announce of the listing kraft_election */
 N_("Runs after winning, and then twice per fetch timeout.")
 /* Translators: announce of the listing kraft_election */
-N_("A node that fetches already knows its leader. Only the others have to be told.")
+N_("Loops over the peers to announce this leader to those that do not fetch. A node that fetches already"
+   " knows its leader.")
 /* Translators: if-not-fetching of the listing kraft_election */
 N_("Has this node failed to fetch since the last round?")
 /* Translators: send-begin of the listing kraft_election */
-N_("This is BeginQuorumEpoch. The receiver may have missed the election, or have just restarted.")
+N_("Sends BeginQuorumEpoch to the peer, which may have missed the election or have just restarted.")
 /* Translators: count-fetching-anew of the listing kraft_election */
-N_("The next round starts afresh.")
+N_("Forgets which nodes have fetched, so that the next round starts afresh.")
 /* Translators: next-announce of the listing kraft_election */
-N_("The leader keeps looking for nodes that do not fetch.")
+N_("Schedules the next round of announcements. The leader keeps looking for nodes that do not fetch.")
 /* Translators: def-on-begin-epoch of the listing kraft_election */
 N_("Handles BeginQuorumEpoch: the sender leads this epoch.")
 /* Translators: if-old-leader of the listing kraft_election */
 N_("Is the sender the leader of an earlier epoch?")
 /* Translators: return-old-leader of the listing kraft_election */
-N_("It has been told so, and is otherwise ignored.")
+N_("Ignores the announcement. The sender has just been told that its epoch is over.")
 /* Translators: if-news of the listing kraft_election */
 N_("Is this node not following the sender yet?")
 /* Translators: follow of the listing kraft_election */
-N_("An epoch has at most one leader, so there is nothing to dispute.")
+N_("Makes this node a follower of the sender. An epoch has at most one leader, so there is nothing to "
+   "dispute.")
 /* Translators: def-time-out of the listing kraft_election */
 N_("Runs when the election timer expires.")
 /* Translators: knows-leader of the listing kraft_election */
-N_("A pre-candidate remembers the leader that stopped answering it.")
+N_("Checks whether this node knows a leader. A pre-candidate remembers the leader that stopped answering"
+   " it.")
 /* Translators: if-pre-candidate of the listing kraft_election */
 N_("Was this node holding a trial election, and has it a leader to return to?")
 /* Translators: pre-vote-times-out of the listing kraft_election */
-N_("Too few nodes have agreed in time.")
+N_("Gives up the trial election, because too few nodes have agreed in time.")
 /* Translators: if-has-led of the listing kraft_election */
-N_("Has it led this epoch, and then resigned or restarted? Kafka calls this state Resigned.")
+N_("Has this node led this epoch, and then resigned or restarted? Kafka calls this state Resigned.")
 /* Translators: leave-epoch of the listing kraft_election */
-N_("No successor has appeared. The node ends its epoch, so that its old followers give it up when they "
-   "hear from it.")
+N_("Moves this node to the next epoch, because no successor has appeared. Its old followers give up the "
+   "old epoch when they hear from it.")
 /* Translators: former-leader-asks of the listing kraft_election */
-N_("It may lead again, but only if a majority would vote for it.")
+N_("Starts a trial election. The former leader may lead again, but only if a majority would vote for it.")
 /* Translators: if-candidate of the listing kraft_election */
-N_("Was it holding an election, or a trial election?")
+N_("Was this node holding an election, or a trial election?")
 /* Translators: no-majority of the listing kraft_election */
 N_("The node starts a new trial election, instead of starting another epoch at once.")
 /* Translators: else-no-leader of the listing kraft_election */
-N_("It was waiting for a leader.")
+N_("The node was waiting for a leader.")
 /* Translators: no-leader of the listing kraft_election */
 N_("No leader has announced itself, so this node tries to become one.")
 /* Translators: def-no-successor of the listing kraft_election */
 N_("Runs when the backoff has expired.")
 /* Translators: no-successor of the listing kraft_election */
-N_("No node of a better rank has won in time, so this one tries.")
+N_("Starts a trial election, because no node of a better rank has won in time.")
 /* Translators: def-give-up of the listing kraft_election */
 N_("Runs when a trial election has failed.")
 /* Translators: no-chance of the listing kraft_election */
-N_("The node would not win, so it goes back to waiting. Its epoch has not changed, and it has disturbed "
-   "nobody.")
+N_("Checks whether the node has no leader to return to after its lost trial election. The node goes back"
+   " to waiting either way. Its epoch has not changed, and it has disturbed nobody.")
 /* Translators: waits-again of the listing kraft_election */
-N_("It has no leader to return to.")
+N_("Waits for a leader again, because the node has none to return to.")
 /* Translators: else-had-leader of the listing kraft_election */
-N_("It still remembers a leader of this epoch.")
+N_("The node still remembers a leader of this epoch.")
 /* Translators: back-to-leader of the listing kraft_election */
-N_("It tries fetching from that leader again.")
+N_("Follows the remembered leader again, and tries to fetch from it.")
 /* Translators: section-fetching of the listing kraft_election */
 N_("Fetching replicates the log, and also tells leader and follower that the other is alive. Each entry "
    "of the log is just its epoch.")
@@ -3358,69 +3414,73 @@ N_("Runs when this node has found its leader.")
 /* Translators: become-follower of the listing kraft_election */
 N_("Whatever the node was before, it is now a follower.")
 /* Translators: store-leader of the listing kraft_election */
-N_("Kafka keeps the leader in its quorum-state file, where it survives a crash.")
+N_("Writes the leader to the disk. Kafka keeps the leader in its quorum-state file, where it survives a "
+   "crash.")
 /* Translators: follow-watches of the listing kraft_election */
-N_("From now on the node expects answers from this leader.")
+N_("Starts the fetch timeout, because the node now expects answers from this leader.")
 /* Translators: call-fetch of the listing kraft_election */
-N_("The first fetch also tells the leader that this node follows it.")
+N_("Sends the first fetch, which also tells the leader that this node follows it.")
 /* Translators: def-watch-leader of the listing kraft_election */
 N_("Starts or restarts the wait for the leader’s answer.")
 /* Translators: stop-backoff of the listing kraft_election */
-N_("This wait replaces any backoff after a resignation.")
+N_("Stops any backoff after a resignation, because the fetch timeout replaces it.")
 /* Translators: fetch-timer of the listing kraft_election */
-N_("Unlike Raft’s election timeout, the fetch timeout is not random.")
+N_("Starts or restarts the timer for the leader’s answer. Unlike Raft’s election timeout, the fetch "
+   "timeout is not random.")
 /* Translators: def-fetch of the listing kraft_election */
 N_("Runs at regular intervals for as long as this node follows.")
 /* Translators: fetch of the listing kraft_election */
 N_("The follower asks what comes after its last entry. From the request and the answer, each side learns"
    " that the other is alive.")
 /* Translators: next-fetch of the listing kraft_election */
-N_("In Kafka, the leader holds the request for this long if it has nothing new. Here the follower waits "
-   "instead.")
+N_("Schedules the next fetch. In Kafka, the leader holds the request for this long if it has nothing "
+   "new. Here the follower waits instead.")
 /* Translators: def-on-fetch of the listing kraft_election */
 N_("Handles Fetch: a follower asks for new entries.")
 /* Translators: if-old-follower of the listing kraft_election */
 N_("Is the sender still in an earlier epoch?")
 /* Translators: return-old-follower of the listing kraft_election */
-N_("It has been told so, and gets no entries.")
+N_("Returns without sending entries. The sender has just been told that its epoch is over.")
 /* Translators: if-not-leader of the listing kraft_election */
 N_("Has this node resigned or restarted?")
 /* Translators: not-leader of the listing kraft_election */
-N_("The sender will notice that it gets no answer.")
+N_("Ignores the fetch. The sender will notice that it gets no answer.")
 /* Translators: add-fetching of the listing kraft_election */
-N_("The sender evidently knows its leader.")
+N_("Records that the sender fetches. It evidently knows its leader, and needs no announcement.")
 /* Translators: add-active of the listing kraft_election */
-N_("It also counts towards the leader’s quorum.")
+N_("Counts the sender towards the leader’s quorum.")
 /* Translators: if-quorum of the listing kraft_election */
 N_("Has a majority fetched, counting the leader itself?")
 /* Translators: quorum of the listing kraft_election */
-N_("The leader may carry on for another period.")
+N_("Restarts the quorum timer, so the leader may carry on for another period.")
 /* Translators: unpack-tail of the listing kraft_election */
 N_("The request says where the follower’s log ends.")
 /* Translators: if-same-epoch of the listing kraft_election */
 N_("Does the follower have an entry of this epoch? Then it has all earlier entries too.")
 /* Translators: known-match of the listing kraft_election */
-N_("Fetches can be reordered, so the leader may already know of a longer log.")
+N_("Looks up how many entries the follower is known to have. Fetches can be reordered, so the leader may"
+   " already know of a longer log.")
 /* Translators: note-match of the listing kraft_election */
 N_("The leader records how much of the log this follower has.")
 /* Translators: answer-fetch of the listing kraft_election */
 N_("The leader answers with its log. Real Kafka sends only the entries that are missing.")
 /* Translators: call-try-commit of the listing kraft_election */
-N_("This follower may complete a majority for these entries.")
+N_("Tries to commit more entries, because this follower may complete a majority for them.")
 /* Translators: def-on-fetch-reply of the listing kraft_election */
 N_("Handles the leader’s answer to a Fetch.")
 /* Translators: fetch-reply-observes of the listing kraft_election */
 N_("A message from a later epoch first moves this node to that epoch.")
 /* Translators: stale-reply of the listing kraft_election */
-N_("An answer from an earlier epoch is out of date.")
+N_("Checks whether the answer is from an earlier epoch, and so out of date.")
 /* Translators: other-leader of the listing kraft_election */
-N_("The node may have stopped following the sender in the meantime.")
+N_("Checks whether this node has stopped following the sender in the meantime.")
 /* Translators: if-other-leader of the listing kraft_election */
 N_("Does the answer come too late?")
 /* Translators: return-other-leader of the listing kraft_election */
-N_("The node ignores it.")
+N_("Ignores the late answer.")
 /* Translators: hear-leader of the listing kraft_election */
-N_("The leader is working. From now on this node grants no pre-votes, until it loses the leader itself.")
+N_("Records that the leader has answered. From now on this node grants no pre-votes, until it loses the "
+   "leader itself.")
 /* Translators: fetch-timer-anew of the listing kraft_election */
 N_("The fetch timeout starts again.")
 /* Translators: if-newer-log of the listing kraft_election */
@@ -3432,30 +3492,33 @@ N_("The next fetch doubles as the acknowledgment, so it is sent at once.")
 /* Translators: def-client-write of the listing kraft_election */
 N_("Runs when a client’s write reaches the leader.")
 /* Translators: append-write of the listing kraft_election */
-N_("The leader’s log determines the order of all writes. This one is not committed yet.")
+N_("Appends the write to the leader’s log. The entry is not committed yet. The leader’s log determines "
+   "the order of all writes.")
 /* Translators: for-waiting of the listing kraft_election */
-N_("These followers have fetched in this epoch, and are waiting for something new.")
+N_("Loops over the followers that are known to have an entry of this epoch. They are waiting for "
+   "something new.")
 /* Translators: answer-waiting of the listing kraft_election */
-N_("They get the new entry at once.")
+N_("Sends the follower the log with the new entry at once.")
 /* Translators: def-try-commit of the listing kraft_election */
 N_("Commits as much of the log as is safe.")
 /* Translators: own-log of the listing kraft_election */
-N_("Each entry is the epoch in which it was written.")
+N_("Reads this node’s log. Each entry is the epoch in which it was written.")
 /* Translators: sort-matches of the listing kraft_election */
 N_("This lists how many entries each follower has, from fewest to most.")
 /* Translators: own-size of the listing kraft_election */
-N_("The leader has the most.")
+N_("Adds the length of the leader’s log at the end, because the leader has the most entries.")
 /* Translators: majority-index of the listing kraft_election */
 N_("This is the highest index that more than half of all nodes have.")
 /* Translators: if-committed of the listing kraft_election */
 N_("Is that entry committed already? The commit index, which Kafka calls the high watermark, only moves "
    "forward.")
 /* Translators: return-committed of the listing kraft_election */
-N_("No new entry has reached a majority.")
+N_("Returns without committing, because no new entry has reached a majority.")
 /* Translators: if-old-entry of the listing kraft_election */
 N_("Is the entry from an earlier epoch?")
 /* Translators: old-entry of the listing kraft_election */
-N_("Such an entry is committed only together with an entry of the current epoch.")
+N_("Returns without committing. An entry from an earlier epoch is committed only together with an entry "
+   "of the current epoch.")
 /* Translators: commit of the listing kraft_election */
 N_("The entry is committed: a majority has it, so no later leader can win without it.")
 /* Translators: section-resigning of the listing kraft_election */
@@ -3463,21 +3526,23 @@ N_("A leader that gives up tells its followers, so that they need not wait for t
 /* Translators: def-watch-quorum of the listing kraft_election */
 N_("Starts a period in which a majority must fetch.")
 /* Translators: first-active of the listing kraft_election */
-N_("These are the followers that have fetched in this period.")
+N_("Empties the set of followers that have fetched in this period.")
 /* Translators: quorum-timer of the listing kraft_election */
-N_("The period lasts for one and a half fetch timeouts.")
+N_("Starts the timer that makes the leader resign after one and a half fetch timeouts.")
 /* Translators: def-resign of the listing kraft_election */
 N_("Runs when too few followers have fetched for a whole period.")
 /* Translators: resign of the listing kraft_election */
-N_("The leader has lost touch with the majority, which may already have elected another leader.")
+N_("Tells the other nodes that this leader resigns. The leader has lost touch with the majority, which "
+   "may already have elected another leader.")
 /* Translators: resign-waits of the listing kraft_election */
-N_("It never leads this epoch again.")
+N_("Steps down and waits for a new leader. The node never leads this epoch again.")
 /* Translators: def-shutdown of the listing kraft_election */
 N_("Runs on a graceful shutdown. The node stops afterwards.")
 /* Translators: if-leads of the listing kraft_election */
-N_("Only a leader has anything to announce.")
+N_("Is this node the leader? Only a leader has anything to announce.")
 /* Translators: shut-down of the listing kraft_election */
-N_("The followers can elect a successor at once, without waiting for their fetch timeout.")
+N_("Tells the other nodes that this leader resigns. The followers can elect a successor at once, without"
+   " waiting for their fetch timeout.")
 /* Translators: def-end-epoch of the listing kraft_election */
 N_("Tells all other nodes that this leader resigns.")
 /* Translators: rank-successors of the listing kraft_election */
@@ -3485,41 +3550,43 @@ N_("Followers with more of the log rank first, because they can get the most vot
 /* Translators: for-successors of the listing kraft_election */
 N_("Every other node is told its rank.")
 /* Translators: send-end of the listing kraft_election */
-N_("This is EndQuorumEpoch. Kafka repeats it until it is acknowledged; here it is sent once.")
+N_("Sends EndQuorumEpoch with the peer’s rank. Kafka repeats the message until it is acknowledged; here "
+   "it is sent once.")
 /* Translators: def-on-end-epoch of the listing kraft_election */
 N_("Handles EndQuorumEpoch: the leader resigns.")
 /* Translators: if-old-end of the listing kraft_election */
 N_("Is the resignation from an earlier epoch?")
 /* Translators: old-end of the listing kraft_election */
-N_("It no longer matters.")
+N_("Ignores the resignation, because its epoch is over.")
 /* Translators: if-no-leader of the listing kraft_election */
 N_("Had this node not heard who leads this epoch?")
 /* Translators: learn-leader of the listing kraft_election */
-N_("Now it knows.")
+N_("Follows the sender, because only the leader of this epoch can resign from it.")
 /* Translators: if-asks-already of the listing kraft_election */
 N_("Is the node already holding a trial election?")
 /* Translators: asks-already of the listing kraft_election */
-N_("It carries on with that.")
+N_("Returns, so the node continues its trial election.")
 /* Translators: if-preferred of the listing kraft_election */
 N_("Is this node the preferred successor?")
 /* Translators: succeed of the listing kraft_election */
-N_("The preferred successor does not wait at all.")
+N_("Starts a trial election at once. The preferred successor does not wait at all.")
 /* Translators: if-no-preference of the listing kraft_election */
 N_("Has the leader ranked no successors? That is so after it has restarted.")
 /* Translators: no-preference of the listing kraft_election */
-N_("No follower backs off, so they may split the vote.")
+N_("Starts a trial election at once. No follower backs off, so they may split the vote.")
 /* Translators: else-back-off of the listing kraft_election */
 N_("Another node should try first.")
 /* Translators: back-off of the listing kraft_election */
 N_("The node no longer defends the old leader, and will grant pre-votes.")
 /* Translators: stop-fetch-timer of the listing kraft_election */
-N_("The backoff replaces the fetch timeout.")
+N_("Stops the fetch timeout, because the backoff replaces it.")
 /* Translators: backoff-share of the listing kraft_election */
-N_("The backoff doubles with each rank, so that the successors do not split the vote.")
+N_("Computes this node’s backoff as a share of the shortest election timeout. The backoff doubles with "
+   "each rank, so that the successors do not split the vote.")
 /* Translators: backoff of the listing kraft_election */
-N_("The last successor waits for half of the shortest election timeout.")
+N_("Converts the share to seconds. The last successor waits for half of the shortest election timeout.")
 /* Translators: start-backoff of the listing kraft_election */
-N_("The node stands for election itself unless a new leader appears in time.")
+N_("Starts the backoff timer. The node stands for election itself unless a new leader appears in time.")
 /* Translators: section-epochs of the listing kraft_election */
 N_("The remaining methods start a node, and keep its epoch, role and timers consistent.")
 /* Translators: def-observe of the listing kraft_election */
@@ -3530,13 +3597,14 @@ N_("Has a later epoch begun?")
 N_("A node that sees a later epoch adopts it, whatever its role was. Even a pre-vote request can have "
    "that effect.")
 /* Translators: higher-epoch-waits of the listing kraft_election */
-N_("It does not know yet whether the new epoch has a leader.")
+N_("Makes this node wait for a leader. The node does not know yet whether the new epoch has one.")
 /* Translators: def-fence of the listing kraft_election */
 N_("Rejects a request from an earlier epoch, and tells whether it did so.")
 /* Translators: fence of the listing kraft_election */
-N_("That is how a leader or follower that was cut off learns that its epoch is over.")
+N_("Sends FencedLeaderEpoch to the sender. That is how a leader or follower that was cut off learns that"
+   " its epoch is over.")
 /* Translators: return-fenced of the listing kraft_election */
-N_("The caller ignores a request that was rejected.")
+N_("Returns whether the request was rejected, so that the caller can ignore it.")
 /* Translators: def-on-fenced of the listing kraft_election */
 N_("Handles the rejection of a request from an earlier epoch.")
 /* Translators: fenced-observes of the listing kraft_election */
@@ -3544,27 +3612,29 @@ N_("The node adopts the later epoch, unless it has done so already.")
 /* Translators: def-enter of the listing kraft_election */
 N_("Moves this node to a new epoch.")
 /* Translators: new-epoch of the listing kraft_election */
-N_("Kafka’s epoch is Raft’s term. It reaches the disk before any message is sent.")
+N_("Writes the new epoch to the disk, before any message is sent. Kafka’s epoch is Raft’s term.")
 /* Translators: new-vote of the listing kraft_election */
-N_("The node has not voted in the new epoch.")
+N_("Clears the node’s vote, because it has not voted in the new epoch.")
 /* Translators: no-stored-leader of the listing kraft_election */
-N_("It knows no leader of the new epoch.")
+N_("Clears the stored leader, because the node knows no leader of the new epoch.")
 /* Translators: def-become of the listing kraft_election */
 N_("Changes this node’s role, and discards everything that belonged to the old one.")
 /* Translators: new-role of the listing kraft_election */
-N_("This is True for a candidate, “pre” for a pre-candidate, and otherwise False.")
+N_("Records the role: True for a candidate, “pre” for a pre-candidate, and otherwise False.")
 /* Translators: new-leader of the listing kraft_election */
-N_("This is the node that this one believes to lead, or None.")
+N_("Records which node this one regards as the leader, or None.")
 /* Translators: no-votes of the listing kraft_election */
-N_("These are the nodes that have said yes to this one, and those that have said no.")
+N_("Empties the sets of nodes that have said yes and no to this one.")
 /* Translators: no-followers of the listing kraft_election */
-N_("A leader counts its fetching followers twice: for its announcements, and for its quorum.")
+N_("Empties both sets of fetching followers. A leader keeps one set for its announcements, and one for "
+   "its quorum.")
 /* Translators: no-match of the listing kraft_election */
-N_("A leader tracks how much of the log each follower has, and how much is committed.")
+N_("Resets the followers’ progress and the commit index. A leader tracks how much of the log each "
+   "follower has, and how much is committed.")
 /* Translators: not-fetched of the listing kraft_election */
-N_("No leader has answered the node in its new role.")
+N_("Records that no leader has answered the node in its new role.")
 /* Translators: stop-timers of the listing kraft_election */
-N_("Each role has its own timers, so those of the old role are stopped.")
+N_("Stops the election timer. Each role has its own timers, so all those of the old role are stopped.")
 /* Translators: stop-fetch-timeout of the listing kraft_election */
 N_("The node no longer waits for its old leader.")
 /* Translators: stop-no-successor of the listing kraft_election */
@@ -3580,44 +3650,48 @@ N_("Runs when the node has no leader. Kafka calls this state Unattached.")
 /* Translators: unattached of the listing kraft_election */
 N_("The node follows nobody, and is not a candidate.")
 /* Translators: wait-timer of the listing kraft_election */
-N_("If no leader appears within a random timeout, the node tries to become one.")
+N_("Starts the election timer. If no leader appears within a random timeout, the node tries to become "
+   "one.")
 /* Translators: if-first-boot of the listing kraft_election */
-N_("The disk is empty only when the node starts for the first time.")
+N_("Is the disk empty? It is empty only when the node starts for the first time.")
 /* Translators: first-disk of the listing kraft_election */
-N_("Epoch, vote, leader and log are the persistent state.")
+N_("Stores epoch 0 and an empty log on the disk. Epoch, vote, leader and log are the persistent state.")
 /* Translators: boot of the listing kraft_election */
-N_("There is no leader to fetch from yet.")
+N_("Waits for a leader, because there is none to fetch from yet.")
 /* Translators: def-recover of the listing kraft_election */
 N_("Runs when the node restarts after a crash.")
 /* Translators: recover of the listing kraft_election */
-N_("Epoch, vote and log are on disk, and so is the leader of that epoch.")
+N_("Reads the stored leader from the disk. Epoch, vote and log are on disk, and so is the leader of that"
+   " epoch.")
 /* Translators: if-led of the listing kraft_election */
 N_("Did this node lead that epoch?")
 /* Translators: start-resigned of the listing kraft_election */
-N_("It starts as a leader that has resigned, and says so in its next step.")
+N_("Schedules a call of announce for the node’s next step. That call tells the other nodes that this "
+   "former leader has resigned.")
 /* Translators: if-resigned of the listing kraft_election */
 N_("Has this node just restarted in an epoch that it led?")
 /* Translators: return-resigned of the listing kraft_election */
-N_("A node that has resigned does not announce itself as the leader.")
+N_("Returns here, because a node that has resigned does not announce itself as the leader.")
 /* Translators: announce-end of the listing kraft_election */
-N_("Its followers need not wait for their fetch timeout. It has forgotten how much of the log they have,"
-   " and so ranks none of them.")
+N_("Sends EndQuorumEpoch to all other nodes. The followers need not wait for their fetch timeout. This "
+   "node has forgotten how much of the log they have, and so ranks none of them.")
 /* Translators: if-no-stored-leader of the listing kraft_election */
 N_("Did the node know no leader, or was it the leader itself?")
 /* Translators: recover-waits of the listing kraft_election */
-N_("It waits for a leader. A former leader never resumes its old epoch.")
+N_("Waits for a leader. A former leader never resumes its old epoch.")
 /* Translators: else-stored-leader of the listing kraft_election */
 N_("The node was following another one.")
 /* Translators: rejoin of the listing kraft_election */
-N_("It fetches from that leader at once. If the leader is gone, the fetch timeout will tell.")
+N_("Follows the stored leader. The node fetches at once. If the leader is gone, the fetch timeout will "
+   "expire.")
 /* Translators: def-start-election of the listing kraft_election */
 N_("Runs when you ask this node to start an election.")
 /* Translators: still-leading of the listing kraft_election */
-N_("There is nothing to win, so it just announces itself again.")
+N_("Announces this leader again to the nodes that do not fetch. A leader has nothing to win.")
 /* Translators: else-campaign of the listing kraft_election */
 N_("The node does not lead.")
 /* Translators: campaign of the listing kraft_election */
-N_("It first finds out whether it could win.")
+N_("Asks for pre-votes, to find out first whether this node could win.")
 /* Translators: def-has-chosen of the listing kraft_election */
 N_("Tells whether this node must refuse its vote to the candidate.")
 /* Translators: own-choice of the listing kraft_election */
@@ -3627,7 +3701,8 @@ N_("The node has chosen if it has voted for another candidate, or knows that the
 /* Translators: def-tell of the listing kraft_election */
 N_("Sends a message to one node.")
 /* Translators: send of the listing kraft_election */
-N_("Every message carries its sender’s epoch. That is how news of a later epoch spreads.")
+N_("Sends the message with this node’s epoch. Every message carries an epoch, which is how news of a "
+   "later one spreads.")
 /* Translators: def-tail of the listing kraft_election */
 N_("Summarizes how up to date this node’s log is.")
 /* Translators: epoch-and-length of the listing kraft_election */
@@ -3636,22 +3711,27 @@ N_("The result is the epoch of the last entry and the number of entries. Python 
 /* Translators: def-is-majority of the listing kraft_election */
 N_("Tells whether this many nodes are a majority.")
 /* Translators: more-than-half of the listing kraft_election */
-N_("All configured nodes count. Exactly half is not enough: the other half could elect a leader too.")
+N_("Returns whether the count is more than half of all nodes. All configured nodes count. Exactly half "
+   "is not enough: the other half could elect a leader too.")
 /* Translators: def-leads of the listing kraft_election */
 N_("Tells whether this node acts as the leader.")
 /* Translators: return-leads of the listing kraft_election */
-N_("That is its own belief, which may be out of date.")
+N_("Returns whether this node regards itself as the leader. That belief may be out of date.")
 /* Translators: based-on of the listing kraft_election */
-N_("An edited copy of this program is checked against the guarantees of KRaft.")
+N_("Names the built-in algorithm that this program is based on. An edited copy of this program is "
+   "checked against the guarantees of KRaft.")
 /* Translators: election-timeout of the listing kraft_election */
-N_("These constants are the defaults of Kafka, in seconds. A scenario can override each of them.")
+N_("Sets the default range of the election timeout, in seconds. The three durations here are the "
+   "defaults of Kafka, and a scenario can override each of them.")
 /* Translators: fetch-timeout of the listing kraft_election */
-N_("A follower suspects its leader after this long without an answer.")
+N_("Sets the default fetch timeout, in seconds. A follower suspects its leader after one fetch timeout "
+   "without an answer.")
 /* Translators: fetch-wait of the listing kraft_election */
-N_("This must be well below the fetch timeout.")
+N_("Sets the default time between two fetches, in seconds. The interval must be well below the fetch "
+   "timeout.")
 /* Translators: message-ids of the listing kraft_election */
-N_("Scenarios, faults and JSON know each message by the id on the right. The code and the stage use the "
-   "name on the left.")
+N_("Maps each message’s name to its id. The code and the stage use the name on the left; scenarios, "
+   "faults and JSON use the id on the right.")
 /* Translators: class of the listing lease_lock */
 N_("The node with the lowest id is the API server, which stores the lease. All others are controllers, "
    "such as Kubernetes schedulers, and only the holder of the lease does any work.")
@@ -3668,24 +3748,27 @@ N_("Runs on every controller at regular intervals.")
 /* Translators: if-awaits-release of the listing lease_lock */
 N_("Is this leader trying to release the lease?")
 /* Translators: await-release of the listing lease_lock */
-N_("The timer keeps running, for the time after the node has stepped down.")
+N_("Schedules the next poll without renewing the lease. The timer keeps running, for the time after the "
+   "node has stepped down.")
 /* Translators: no-poll of the listing lease_lock */
-N_("A leader that has missed its deadline makes no further attempt to renew.")
+N_("Returns without sending a request. A leader that has missed its deadline makes no further attempt to"
+   " renew.")
 /* Translators: if-holder of the listing lease_lock */
 N_("Does this node lead and hold the lease?")
 /* Translators: call-renew of the listing lease_lock */
-N_("The leader must keep renewing the lease.")
+N_("Asks the API server to renew the lease, which the leader must keep doing.")
 /* Translators: else-look of the listing lease_lock */
 N_("Every other controller watches the lease.")
 /* Translators: look of the listing lease_lock */
-N_("A standby never asks the leader whether it is alive. It only checks whether the lease keeps "
-   "changing.")
+N_("Sends GET to the API server to read the lease. A standby never asks the leader whether it is alive. "
+   "It only checks whether the lease keeps changing.")
 /* Translators: if-first-try of the listing lease_lock */
 N_("Is this the leader’s first attempt since its last successful renewal?")
 /* Translators: set-renewing of the listing lease_lock */
-N_("Further attempts do not extend the deadline.")
+N_("Records that a renewal is in progress, so that further attempts do not extend the deadline.")
 /* Translators: renewal-timer of the listing lease_lock */
-N_("The leader must succeed within this time, or stop leading.")
+N_("Starts the timer for the renew deadline. The leader must renew the lease before the timer expires, "
+   "or stop leading.")
 /* Translators: next-poll of the listing lease_lock */
 N_("Each poll schedules the next one.")
 /* Translators: def-on-lease of the listing lease_lock */
@@ -3693,137 +3776,149 @@ N_("Handles the API server’s reply to any request. It always contains the curr
 /* Translators: changed of the listing lease_lock */
 N_("Has the lease been updated since this node last saw it?")
 /* Translators: current of the listing lease_lock */
-N_("A reply with an older version has been overtaken by a later one, and is ignored.")
+N_("Checks whether the reply is at least as new as the version that this node knows. A reply with an "
+   "older version has been overtaken by a later one, and is ignored.")
 /* Translators: mine of the listing lease_lock */
-N_("A restarted controller has a new identity. Its id in the lease counts only if it has asked for the "
-   "lease since then.")
+N_("Checks whether the lease names this node as its holder. A restarted controller has a new identity. "
+   "Its id in the lease counts only if it has asked for the lease since then.")
 /* Translators: if-still-mine of the listing lease_lock */
 N_("Is this node trying to release a lease that still names it?")
 /* Translators: release-late of the listing lease_lock */
-N_("The release names the version that the node has just read. If that is outdated, the reply causes "
-   "another attempt.")
+N_("Asks the API server to release the lease. The release names the version that the node has just read."
+   " If that is outdated, the reply causes another attempt.")
 /* Translators: if-not-mine of the listing lease_lock */
 N_("Has the lease been released, or taken by another node?")
 /* Translators: end-release of the listing lease_lock */
-N_("Nothing is left to release, so the node need not wait for the second deadline.")
+N_("Stops the release timer. Nothing is left to release, so the node need not wait for the second "
+   "deadline.")
 /* Translators: call-give-up of the listing lease_lock */
 N_("Only now does the leader stop its work.")
 /* Translators: if-reply-lost of the listing lease_lock */
 N_("Does this node hold the lease without having been told?")
 /* Translators: reply-lost of the listing lease_lock */
-N_("The node does not know how old this update is, so it renews the lease before it relies on it.")
+N_("Renews the lease before relying on it, because the node does not know how old this update is.")
 /* Translators: if-free of the listing lease_lock */
 N_("Is the lease free? It is before its first holder, and after a release.")
 /* Translators: see-free of the listing lease_lock */
 N_("The node notes the version that its request must name.")
 /* Translators: no-holder of the listing lease_lock */
-N_("Nobody holds the lease.")
+N_("Records that the lease has no holder.")
 /* Translators: if-stands-by of the listing lease_lock */
 N_("Is this node a standby?")
 /* Translators: free-leader of the listing lease_lock */
-N_("The previous holder no longer leads.")
+N_("Forgets the leader, because the previous holder no longer leads.")
 /* Translators: acquire of the listing lease_lock */
-N_("A free lease can be taken at once. The first request to arrive gets it.")
+N_("Requests the free lease. A free lease can be taken at once. The first request to arrive gets it.")
 /* Translators: if-changed of the listing lease_lock */
 N_("Has the lease been acquired or renewed?")
 /* Translators: see-version of the listing lease_lock */
 N_("The node notes the new version.")
 /* Translators: see-holder of the listing lease_lock */
-N_("It also notes who holds the lease.")
+N_("Records who holds the lease.")
 /* Translators: if-mine of the listing lease_lock */
 N_("Did this node make the update itself?")
 /* Translators: call-lead of the listing lease_lock */
-N_("It takes the lead, or keeps it.")
+N_("Makes this node the leader, or keeps it leading after a renewal.")
 /* Translators: if-lost of the listing lease_lock */
 N_("Does this node still lead, although another node holds the lease?")
 /* Translators: lost of the listing lease_lock */
-N_("To client-go this is just a failed renewal, which it retries until the renew deadline. Until then "
-   "there are two leaders.")
+N_("Does nothing, so the node keeps leading although another node holds the lease. To client-go this is "
+   "just a failed renewal, which it retries until the renew deadline. Until then there are two leaders.")
 /* Translators: else-follow of the listing lease_lock */
 N_("This node is a standby.")
 /* Translators: call-follow of the listing lease_lock */
-N_("It goes on waiting.")
+N_("Accepts the updated lease, and goes on waiting as a standby.")
 /* Translators: if-expired of the listing lease_lock */
 N_("Is the lease still unchanged after its whole duration?")
 /* Translators: take-over of the listing lease_lock */
-N_("The node does not know what has become of the old leader. It relies on that leader having stopped at"
-   " its own deadline.")
+N_("Requests the expired lease. The node does not know what has become of the old leader. It relies on "
+   "that leader having stopped at its own deadline.")
 /* Translators: def-acquire of the listing lease_lock */
 N_("Asks the API server for the lease.")
 /* Translators: set-asked of the listing lease_lock */
-N_("From now on, this node’s id in the lease refers to this incarnation of it.")
+N_("Records that this node has asked for the lease. From now on, this node’s id in the lease refers to "
+   "this incarnation of it.")
 /* Translators: send-acquire of the listing lease_lock */
-N_("If two nodes ask, the version decides: the second request names an outdated one.")
+N_("Sends ACQUIRE with the version that this node last saw. If two nodes ask, the version decides: the "
+   "second request names an outdated one.")
 /* Translators: def-renew of the listing lease_lock */
 N_("Asks the API server to extend the lease.")
 /* Translators: renew of the listing lease_lock */
-N_("A renewal changes only the version. As long as the lease keeps changing, no standby takes it.")
+N_("Sends RENEW to the API server. A renewal changes only the version. As long as the lease keeps "
+   "changing, no standby takes it.")
 /* Translators: def-lead of the listing lease_lock */
 N_("Runs when the API server has recorded this node as the holder.")
 /* Translators: not-renewing of the listing lease_lock */
-N_("No renewal is outstanding.")
+N_("Records that no renewal is outstanding.")
 /* Translators: stop-renewal-timer of the listing lease_lock */
-N_("The next renewal gets a deadline of its own.")
+N_("Stops the timer for the renew deadline. The next renewal gets a deadline of its own.")
 /* Translators: if-leads-already of the listing lease_lock */
 N_("Was this a renewal?")
 /* Translators: renewed of the listing lease_lock */
-N_("The leader may carry on until its next deadline.")
+N_("Returns, because this node already leads. The leader may carry on until its next deadline.")
 /* Translators: lead of the listing lease_lock */
-N_("This controller now does the work, and all others stand by.")
+N_("Records this node as the leader. This controller now does the work, and all others stand by.")
 /* Translators: lead-stops-lease-timer of the listing lease_lock */
-N_("A leader does not wait for its own lease to run out.")
+N_("Stops the lease timer, because a leader does not wait for its own lease to run out.")
 /* Translators: first-renewal of the listing lease_lock */
-N_("From now on the node polls in order to renew.")
+N_("Schedules the next poll, which will renew the lease.")
 /* Translators: def-follow of the listing lease_lock */
 N_("Runs when a standby sees that the lease has changed.")
 /* Translators: if-old-name of the listing lease_lock */
 N_("Was the lease taken by this node before it restarted?")
 /* Translators: old-name of the listing lease_lock */
-N_("A leader that crashes and restarts at once has a new identity, and must wait like every other "
-   "standby.")
+N_("Records no leader, although the lease names this node. A leader that crashes and restarts at once "
+   "has a new identity, and must wait like every other standby.")
 /* Translators: if-new-leader of the listing lease_lock */
 N_("Is the holder a different node from the known leader?")
 /* Translators: follow of the listing lease_lock */
-N_("This node stands by, and leaves the work to the holder.")
+N_("Records the holder as the leader. This node stands by, and leaves the work to the holder.")
 /* Translators: else-same-leader of the listing lease_lock */
 N_("The holder is the same as before.")
 /* Translators: see-renewal of the listing lease_lock */
-N_("The leader was alive when it made this update.")
+N_("Keeps the same leader, which has renewed the lease. The leader was alive when it made this update.")
 /* Translators: follow-not-expired of the listing lease_lock */
 N_("The lease is valid again for its whole duration.")
 /* Translators: lease-timer of the listing lease_lock */
-N_("The node measures from the moment it sees the change, by its own clock. Clocks may therefore show "
-   "different times, but must run at about the same rate.")
+N_("Restarts the timer for the lease duration. The node measures from the moment it sees the change, by "
+   "its own clock. Clocks may therefore show different times, but must run at about the same rate.")
 /* Translators: def-expire of the listing lease_lock */
 N_("Runs when a standby has seen no change for the whole lease duration.")
 /* Translators: expire of the listing lease_lock */
-N_("The holder no longer counts as the leader. A crash is never noticed sooner than this.")
+N_("Marks the lease as expired. The holder no longer counts as the leader. A crash is never noticed "
+   "sooner than this.")
 /* Translators: def-give-up of the listing lease_lock */
 N_("Runs when the leader has failed to renew the lease before its deadline.")
 /* Translators: if-first-deadline of the listing lease_lock */
 N_("Has the renewal just failed? With ReleaseOnCancel, client-go then tries to release the lease.")
 /* Translators: begin-release of the listing lease_lock */
-N_("The release comes first, and the leader’s work is cancelled after it.")
+N_("Records that the leader is now trying to release the lease. The release comes first, and the "
+   "leader’s work is cancelled after it.")
 /* Translators: read-to-release of the listing lease_lock */
-N_("A release needs the current version. A server that did not answer the renewals may not answer this "
-   "either.")
+N_("Sends GET to the API server, because a release needs the current version. A server that did not "
+   "answer the renewals may not answer this either.")
 /* Translators: release-timer of the listing lease_lock */
-N_("The release may take as long as the renewal, so the margin shrinks by one renew deadline.")
+N_("Starts a second renew deadline for the release. The release may take as long as the renewal, so the "
+   "margin shrinks by one renew deadline.")
 /* Translators: still-leads of the listing lease_lock */
-N_("With the default settings, the lease expires meanwhile, and two nodes lead.")
+N_("Returns without stepping down. With the default settings, the lease can expire during the release, "
+   "and then two nodes lead.")
 /* Translators: not-releasing of the listing lease_lock */
 N_("The release has ended, whether or not it succeeded.")
 /* Translators: give-up of the listing lease_lock */
-N_("The leader must stop before the standbys consider the lease expired. The deadline counts from the "
-   "first failed attempt, so a leader that wakes from a long pause leads for one more deadline.")
+N_("Steps down. The leader must stop before the standbys consider the lease expired. The deadline counts"
+   " from the first failed attempt, so a leader that wakes from a long pause leads for one more "
+   "deadline.")
 /* Translators: forget-lease of the listing lease_lock */
-N_("In Kubernetes the process exits and is restarted, so it forgets the lease.")
+N_("Forgets the lease, because in Kubernetes the process exits and is restarted.")
 /* Translators: forget-identity of the listing lease_lock */
-N_("It comes back with a new identity.")
+N_("Forgets that the node has asked for the lease or was renewing it. The restarted process has a new "
+   "identity.")
 /* Translators: if-can-release of the listing lease_lock */
-N_("Only the holder has a lease to release.")
+N_("Does this node lead and hold the lease? Only the holder has a lease to release.")
 /* Translators: release of the listing lease_lock */
-N_("The next standby that polls can take the lease, instead of waiting for it to expire.")
+N_("Asks the API server to release the lease. The next standby that polls can take the lease, instead of"
+   " waiting for it to expire.")
 /* Translators: keep-lease of the listing lease_lock */
 N_("Without ReleaseOnCancel, client-go leaves the lease as it is. The standbys wait as long as after a "
    "crash.")
@@ -3833,55 +3928,62 @@ N_("Only the API server runs these methods. Here it is a single node; in Kuberne
 /* Translators: def-on-get of the listing lease_lock */
 N_("Handles GET: a controller wants to see the lease.")
 /* Translators: show of the listing lease_lock */
-N_("Reading the lease does not change it, so nothing is granted or refused.")
+N_("Replies with the current lease. Reading the lease does not change it, so nothing is granted or "
+   "refused.")
 /* Translators: def-on-acquire of the listing lease_lock */
 N_("Handles ACQUIRE: a controller wants the lease.")
 /* Translators: update-acquire of the listing lease_lock */
-N_("The sender asks to be recorded as the holder.")
+N_("Tries to record the sender as the holder.")
 /* Translators: def-on-renew of the listing lease_lock */
 N_("Handles RENEW: the holder wants to keep the lease.")
 /* Translators: update-renew of the listing lease_lock */
-N_("To the server, a renewal is the same update as an acquisition.")
+N_("Tries to record the sender as the holder again. To the server, a renewal is the same update as an "
+   "acquisition.")
 /* Translators: def-on-release of the listing lease_lock */
 N_("Handles RELEASE: the holder gives the lease up.")
 /* Translators: update-release of the listing lease_lock */
-N_("The sender asks for the holder to be cleared.")
+N_("Tries to clear the holder, as the sender asks.")
 /* Translators: def-update of the listing lease_lock */
 N_("This is a compare-and-swap: the lease changes only if the request names its current version.")
 /* Translators: server-disk of the listing lease_lock */
-N_("The lease is on the server’s disk, and survives a crash.")
+N_("Reads the server’s disk, where the lease survives a crash.")
 /* Translators: stale of the listing lease_lock */
 N_("Has the lease changed since the sender saw it?")
 /* Translators: taken of the listing lease_lock */
-N_("Does another controller hold it?")
+N_("Does a controller other than the sender hold the lease?")
 /* Translators: if-conflict of the listing lease_lock */
 N_("Has another controller got there first?")
 /* Translators: conflict of the listing lease_lock */
-N_("This is the whole election: the first request wins, and all others are rejected.")
+N_("Rejects the request, because another controller was faster. This is the whole election: the first "
+   "request wins, and all others are rejected.")
 /* Translators: if-outdated of the listing lease_lock */
 N_("Is the version outdated for another reason?")
 /* Translators: outdated of the listing lease_lock */
-N_("An earlier request from the same node has changed the lease, or the lease has been released.")
+N_("Rejects the request, because its version is outdated. An earlier request from the same node has "
+   "changed the lease, or the lease has been released.")
 /* Translators: if-release of the listing lease_lock */
 N_("Is this a release?")
 /* Translators: clear of the listing lease_lock */
-N_("A release is an update like any other, and needs the current version.")
+N_("Stores the lease without a holder. A release is an update like any other, and needs the current "
+   "version.")
 /* Translators: else-grant of the listing lease_lock */
 N_("The request names the current version.")
 /* Translators: grant of the listing lease_lock */
-N_("The server does not check whether the old lease has expired. It leaves that to the controllers.")
+N_("Stores the sender as the holder. The server does not check whether the old lease has expired. It "
+   "leaves that to the controllers.")
 /* Translators: reply-update of the listing lease_lock */
 N_("The sender learns whether its update was applied.")
 /* Translators: def-store of the listing lease_lock */
 N_("Writes a new version of the lease.")
 /* Translators: next-version of the listing lease_lock */
-N_("Every request that is based on an earlier version will now fail.")
+N_("Increments the version of the lease. Every request that is based on an earlier version will now "
+   "fail.")
 /* Translators: write-holder of the listing lease_lock */
-N_("For the server, the leader is whoever holds the lease.")
+N_("Writes the holder to the disk. For the server, the leader is whoever holds the lease.")
 /* Translators: def-reply of the listing lease_lock */
 N_("Answers a controller.")
 /* Translators: answer of the listing lease_lock */
-N_("Every reply contains the lease as it is now.")
+N_("Sends LEASE to the controller. Every reply contains the lease as it is now.")
 /* Translators: section-housekeeping of the listing lease_lock */
 N_("The remaining methods start a node, and give names to some recurring expressions.")
 /* Translators: def-start of the listing lease_lock */
@@ -3889,19 +3991,19 @@ N_("Runs at boot, and when the node restarts after a crash.")
 /* Translators: if-server of the listing lease_lock */
 N_("Is this node the API server?")
 /* Translators: start-disk of the listing lease_lock */
-N_("Only the server keeps anything on disk.")
+N_("Reads the server’s disk. Only the server keeps anything on disk.")
 /* Translators: first-version of the listing lease_lock */
-N_("A new lease has version 0 and no holder.")
+N_("Keeps the stored version, or sets it to 0 on the first start. A new lease has no holder.")
 /* Translators: stored-holder of the listing lease_lock */
-N_("After a crash, the server still knows who holds the lease.")
+N_("Takes the stored holder as the leader. After a crash, the server still knows who holds the lease.")
 /* Translators: boot of the listing lease_lock */
 N_("A controller starts by looking at the lease, which may be free.")
 /* Translators: def-start-election of the listing lease_lock */
 N_("Runs when the node starts, and when you ask it to start an election.")
 /* Translators: if-controller of the listing lease_lock */
-N_("The API server never competes.")
+N_("Is this node a controller? The API server never competes.")
 /* Translators: call-poll of the listing lease_lock */
-N_("All that a controller can do is to poll at once.")
+N_("Polls the lease at once, which is all that a controller can do to compete.")
 /* Translators: def-schedule-poll of the listing lease_lock */
 N_("Starts the timer for the next poll.")
 /* Translators: if-polls-as-leader of the listing lease_lock */
@@ -3909,35 +4011,42 @@ N_("Is this node the leader?")
 /* Translators: leader-period of the listing lease_lock */
 N_("The leader renews at a fixed interval.")
 /* Translators: standby-period of the listing lease_lock */
-N_("Standbys add random jitter, so that they do not all ask at once.")
+N_("Schedules the next poll after a random time. Standbys add random jitter, so that they do not all ask"
+   " at once.")
 /* Translators: def-request of the listing lease_lock */
 N_("Sends an update to the API server.")
 /* Translators: send-request of the listing lease_lock */
-N_("The request names the version that it is based on. It may be lost, and so may the reply.")
+N_("Sends the request to the API server, with the version that it is based on. The request may be lost, "
+   "and so may the reply.")
 /* Translators: def-holds-lease of the listing lease_lock */
 N_("Tells whether this node may renew or release the lease.")
 /* Translators: holds of the listing lease_lock */
 N_("Was this node the holder when it last saw the lease?")
 /* Translators: leads-and-holds of the listing lease_lock */
-N_("A leader that has seen another holder still leads, but must not overwrite that holder.")
+N_("Returns whether this node both holds the lease and leads. A leader that has seen another holder "
+   "still leads, but must not overwrite that holder.")
 /* Translators: def-server of the listing lease_lock */
 N_("Returns the id of the API server.")
 /* Translators: return-server of the listing lease_lock */
-N_("Controllers need to know only the server, and not each other.")
+N_("Returns the lowest id, which is the API server’s. Controllers need to know only the server, and not "
+   "each other.")
 /* Translators: based-on of the listing lease_lock */
-N_("An edited copy of this program is checked against the guarantees of the lease lock.")
-/* Translators: based-on-option of the listing lease_lock */
-N_("The option is named too, because it reduces the margin.")
+N_("Names the built-in algorithm that this program is based on. An edited copy of this program is "
+   "checked against the guarantees of the lease lock.")
 /* Translators: timely-answers of the listing lease_lock */
-N_("The renew deadline counts from an answer, so a late answer keeps a leader beyond its lease.")
+N_("Declares that this lock relies on timely answers. The renew deadline counts from an answer, so a "
+   "late answer keeps a leader beyond its lease.")
 /* Translators: stores of the listing lease_lock */
 N_("One node stores the lease: the API server.")
 /* Translators: retry-period of the listing lease_lock */
-N_("These constants are the defaults of Kubernetes, in seconds. A scenario can override each of them.")
+N_("Sets the default range of the time between two polls, in seconds. The three durations here are the "
+   "defaults of Kubernetes, and a scenario can override each of them.")
 /* Translators: lease-duration of the listing lease_lock */
-N_("A standby takes the lease after it has seen no change for this long.")
+N_("Sets the default lease duration, in seconds. A standby requests the lease after it has seen no "
+   "change for one lease duration.")
 /* Translators: renew-deadline of the listing lease_lock */
-N_("This must be shorter than the lease duration, so that the old leader stops before a new one starts.")
+N_("Sets how many seconds the leader has by default to renew the lease. The deadline must be shorter "
+   "than the lease duration, so that the old leader stops before a new one starts.")
 /* Translators: class of the listing raft_election */
 N_("Every node runs this same program. No node ranks above another, and any of them can become the "
    "leader.")
@@ -4071,8 +4180,6 @@ N_("A rejection does not end the election. Only the granted votes are counted.")
 N_("Counts the pre-vote. Pre-votes decide only whether an election is worth holding.")
 /* Translators: return-pre-vote of the listing raft_election */
 N_("Returns before the real votes are counted, because pre-votes never make a leader.")
-/* Translators: count-vote of the listing raft_election */
-N_("Records the sender’s vote. A set prevents counting a vote twice.")
 /* Translators: if-majority of the listing raft_election */
 N_("Have more than half of all nodes voted for this one?")
 /* Translators: majority of the listing raft_election */
@@ -4410,8 +4517,6 @@ N_("Computes how many of the leader’s entries the follower has. The follower c
 N_("Is that more than the leader knew of? Replies can be reordered, so matchIndex only grows.")
 /* Translators: raise-match of the listing raft_election */
 N_("The leader records the follower’s progress.")
-/* Translators: call-try-commit of the listing raft_election */
-N_("Tries to commit more entries, because this follower may complete a majority for them.")
 /* Translators: raise-next of the listing raft_election */
 N_("The next message starts after the entries that match.")
 /* Translators: if-more-entries of the listing raft_election */
@@ -4431,13 +4536,8 @@ N_("The leader takes no writes during a transfer, so that its successor can catc
 N_("Accepts the write without replicating it. This is a deliberate bug: a leader that was cut off or "
    "paused accepts writes that no other node will ever see. A resource that checks terms can reject "
    "them.")
-/* Translators: append-write of the listing raft_election */
-N_("Appends the write to the leader’s log. The entry is not committed yet. The leader’s log determines "
-   "the order of all writes.")
 /* Translators: replicate of the listing raft_election */
 N_("The followers get the entry at once, without waiting for the next heartbeat.")
-/* Translators: commit-write of the listing raft_election */
-N_("Tries to commit the new entry. That succeeds at once only in a cluster of one node.")
 /* Translators: log-and-match of the listing raft_election */
 N_("Reads the leader’s log and matchIndex, which records how many entries each follower is known to "
    "have.")
@@ -4445,6 +4545,8 @@ N_("Reads the leader’s log and matchIndex, which records how many entries each
 N_("This lists how many entries each node has, including the leader, from fewest to most.")
 /* Translators: if-committed of the listing raft_election */
 N_("Is that entry committed already? The commit index only moves forward.")
+/* Translators: return-committed of the listing raft_election */
+N_("No new entry has reached a majority.")
 /* Translators: if-old-entry of the listing raft_election */
 N_("Is the entry from an earlier term?")
 /* Translators: old-entry of the listing raft_election */
@@ -4574,8 +4676,6 @@ N_("Starts with an empty nextIndex. Only a leader tracks which entry each follow
 N_("Starts without a lease, because the node has not heard from any leader yet.")
 /* Translators: first-live of the listing raft_election */
 N_("Creates the empty set of nodes that have answered this one.")
-/* Translators: if-first-boot of the listing raft_election */
-N_("Is the disk empty? It is empty only when the node starts for the first time.")
 /* Translators: first-disk of the listing raft_election */
 N_("Stores term 0 and an empty log on the disk. Term, vote and log are Raft’s persistent state. "
    "Everything else may be lost in a crash.")
@@ -4595,8 +4695,6 @@ N_("Runs when this node is asked to start an election without waiting for its ti
 N_("Sends a heartbeat at once. A leader has nothing to win, so it just asserts its leadership again.")
 /* Translators: campaign of the listing raft_election */
 N_("Starts an election at once.")
-/* Translators: campaign-pre-vote of the listing raft_election */
-N_("Asks for pre-votes, to find out first whether this node could win.")
 /* Translators: def-tail-of of the listing raft_election */
 N_("Summarizes how up to date a log is.")
 /* Translators: term-and-length of the listing raft_election */
@@ -4613,14 +4711,11 @@ N_("Names the built-in algorithm that this program is based on. An edited copy o
 /* Translators: election-timeout of the listing raft_election */
 N_("Sets the default range of the election timeout, in seconds. A node draws its timeout at random, and "
    "starts an election when the timeout expires. The range should be much wider than a round trip.")
-/* Translators: message-ids of the listing raft_election */
-N_("Maps each message’s name to its id. The code and the stage use the name on the left; scenarios, "
-   "faults and JSON use the id on the right.")
 /* Translators: class of the listing ring_election */
 N_("Every node runs this same program, and sends only to its successor on the ring. The highest id "
    "should win.")
 /* Translators: first-candidate of the listing ring_election */
-N_("A node is a candidate while it can still hope to win.")
+N_("Starts the node as a non-candidate. A node is a candidate while it can still hope to win.")
 /* Translators: first-phase of the listing ring_election */
 N_("The phase is None outside an election. It is “running” while the node’s own id travels, “lost” once "
    "a higher id has passed, and “won” while its announcement travels.")
@@ -4629,72 +4724,73 @@ N_("Runs at boot, after a crash, when the leader falls silent, and when an elect
 /* Translators: if-running of the listing ring_election */
 N_("Is this node already a participant in an election?")
 /* Translators: already-running of the listing ring_election */
-N_("Its own id or a higher one is already in flight. Another one would only cost messages.")
+N_("Returns without starting a second election. The node’s own id or a higher one is already in flight. "
+   "Another one would only cost messages.")
 /* Translators: start-election of the listing ring_election */
 N_("The node sends its id on a trip round the ring. It needs to know only its successor.")
 /* Translators: def-compete of the listing ring_election */
 N_("Enters this node’s own id into the election.")
 /* Translators: if-not-leader of the listing ring_election */
-N_("A leader keeps leading until another node is elected.")
+N_("Is this node not the leader? A leader keeps leading until another node is elected.")
 /* Translators: become-candidate of the listing ring_election */
 N_("The node becomes a candidate, and stops trusting its old leader.")
 /* Translators: running of the listing ring_election */
-N_("From now on the node discards lower ids.")
+N_("Makes this node a participant with its own id. From now on the node discards lower ids.")
 /* Translators: send-id of the listing ring_election */
-N_("ELECTION carries the id of a candidate.")
+N_("Sends ELECTION with this node’s id to the successor.")
 /* Translators: def-on-election of the listing ring_election */
 N_("Handles ELECTION. The heart of the algorithm is to compare the id in the message with the node’s "
    "own.")
 /* Translators: acknowledge-election of the listing ring_election */
-N_("The sender learns that this node is alive.")
+N_("Acknowledges the message, so that the sender knows that this node is alive.")
 /* Translators: if-own-id of the listing ring_election */
 N_("Has this node’s own id come back?")
 /* Translators: call-win of the listing ring_election */
-N_("No node has discarded it on the way.")
+N_("Claims victory, because no node has discarded this node’s id on the way.")
 /* Translators: if-takes-no-part of the listing ring_election */
 N_("Is this node a mere bystander?")
 /* Translators: pass-on of the listing ring_election */
-N_("With this option, only nodes that start an election are candidates. The winner is therefore the "
-   "highest initiator, which need not be the highest node.")
+N_("Forwards the id unchanged, without joining the election. With this option, only nodes that start an "
+   "election are candidates. The winner is therefore the highest initiator, which need not be the "
+   "highest node.")
 /* Translators: if-higher of the listing ring_election */
 N_("Is the candidate higher than this node?")
 /* Translators: if-candidate of the listing ring_election */
 N_("Was this node still hoping to win?")
 /* Translators: give-up of the listing ring_election */
-N_("A higher node exists and will not let this node’s id pass, so this node cannot win.")
+N_("Ends this node’s candidacy. A higher node exists and will not let this node’s id pass, so this node "
+   "cannot win.")
 /* Translators: lost of the listing ring_election */
-N_("All that remains for this node is to wait for the announcement.")
+N_("Makes this node a participant that has lost. It now waits for the announcement.")
 /* Translators: forward of the listing ring_election */
 N_("A higher id travels on. Without this line no id would ever return, and nobody would win.")
 /* Translators: if-takes-part of the listing ring_election */
-N_("The candidate is lower. Is this node already a participant?")
+N_("Is this node already a participant? The id in the message is lower than its own.")
 /* Translators: swallow of the listing ring_election */
 N_("A lower id cannot win, so the node discards it. If all nodes start at once on a random ring, this "
    "cuts the ELECTION messages from n² to n(1 + 1/2 + … + 1/n) on average.")
 /* Translators: else-lower of the listing ring_election */
 N_("The candidate is lower than this node.")
 /* Translators: replace of the listing ring_election */
-N_("A node joins in as soon as it hears of an election that it could win. The highest node therefore "
-   "wins, no matter who started.")
+N_("Sends this node’s own id in place of the lower one. A node joins in as soon as it hears of an "
+   "election that it could win. The highest node therefore wins, no matter who started.")
 /* Translators: forward-lower of the listing ring_election */
-N_("This is a deliberate bug. Every id now returns, and its owner takes that for victory. If all nodes "
-   "start, all of them win, after n² messages.")
+N_("Forwards the lower id. This is a deliberate bug: every id now returns, and its owner takes that for "
+   "victory. If all nodes start, all of them win, after n² messages.")
 /* Translators: def-win of the listing ring_election */
 N_("Runs when this node’s own id has returned.")
 /* Translators: if-late of the listing ring_election */
 N_("Is the election already decided?")
 /* Translators: late-id of the listing ring_election */
-N_("The id was duplicated or delayed, and no longer decides anything.")
+N_("Ignores the id. The id was duplicated or delayed, and no longer decides anything.")
 /* Translators: own-id of the listing ring_election */
-N_("The id has passed every node, and only lower nodes let an id pass. So this node is the highest, and "
-   "it did not need to know the size of the ring.")
+N_("Records that this node has won. The id has passed every node, and only lower nodes let an id pass. "
+   "So this node is the highest, and it did not need to know the size of the ring.")
 /* Translators: become-leader of the listing ring_election */
-N_("From now on this node does whatever the system needs a leader for.")
+N_("Records this node as the leader. From now on this node does whatever the system needs a leader for.")
 /* Translators: announce of the listing ring_election */
-N_("Only the winner knows that its id has returned. ELECTED goes once round the ring to tell the others,"
-   " which takes n messages.")
-/* Translators: first-heartbeat of the listing ring_election */
-N_("A leader keeps proving that it is alive.")
+N_("Sends ELECTED to the successor. Only the winner knows that its id has returned. ELECTED goes once "
+   "round the ring to tell the others, which takes n messages.")
 /* Translators: def-on-elected of the listing ring_election */
 N_("Handles ELECTED: the node with this id has won.")
 /* Translators: if-own-announcement of the listing ring_election */
@@ -4704,76 +4800,76 @@ N_("The announcement has been round the ring, and ends here. Otherwise it would 
 /* Translators: if-lower-claim of the listing ring_election */
 N_("Has a lower node been elected?")
 /* Translators: lower-claim of the listing ring_election */
-N_("In an intact ring a lower node cannot win, because its id has to pass this node. This node must have"
-   " been skipped or have let it pass. A new election corrects the result.")
+N_("Rejects the lower winner and starts a new election. In an intact ring a lower node cannot win, "
+   "because its id has to pass this node. This node must have been skipped or have let that id pass.")
 /* Translators: else-follow of the listing ring_election */
 N_("Another node has won.")
 /* Translators: call-follow of the listing ring_election */
 N_("This node accepts the result.")
 /* Translators: pass-elected of the listing ring_election */
-N_("The successor needs to hear it too.")
+N_("Forwards ELECTED to the successor, which needs to hear the result too.")
 /* Translators: follow of the listing ring_election */
 N_("The node follows the winner, and steps down if it was leading. Elections are not numbered, so it "
    "cannot tell a late announcement from a new one.")
 /* Translators: follow-ends-election of the listing ring_election */
 N_("The election is over for this node.")
-/* Translators: follow-stops-heartbeat of the listing ring_election */
-N_("Only a leader sends heartbeats.")
-/* Translators: follow-watches of the listing ring_election */
-N_("From now on the node expects heartbeats from this leader.")
 /* Translators: def-pass-on of the listing ring_election */
 N_("Sends a message to the successor. The id names the node where the message began.")
 /* Translators: successor of the listing ring_election */
-N_("All messages travel in the same direction. The order of the ids affects the number of messages, but "
-   "not the winner.")
+N_("Chooses the next node in the ring as the receiver. All messages travel in the same direction. The "
+   "order of the ids affects the number of messages, but not the winner.")
 /* Translators: predecessor of the listing ring_election */
-N_("All messages travel against the order of the ring. If the ids ascend in that order, this is the "
-   "worst case: each id travels as far as it possibly can.")
+N_("Chooses the previous node in the ring as the receiver. All messages travel against the order of the "
+   "ring. If the ids ascend in that order, this is the worst case: each id travels as far as it possibly"
+   " can.")
 /* Translators: if-alone of the listing ring_election */
 N_("Is this node the whole ring?")
 /* Translators: call-short-circuit of the listing ring_election */
-N_("There is nobody to send to.")
+N_("Handles the message locally, because there is no other node to send to.")
 /* Translators: else-send of the listing ring_election */
 N_("The ring has other nodes.")
 /* Translators: if-not-pending of the listing ring_election */
-N_("If the same message still awaits its acknowledgment, one copy is enough.")
+N_("Is no copy of this message pending? If the same message still awaits its acknowledgment, one copy is"
+   " enough.")
 /* Translators: call-expect-ack of the listing ring_election */
 N_("The node remembers the message until it is acknowledged.")
 /* Translators: send of the listing ring_election */
-N_("Chang and Roberts assume that messages arrive, and arrive in order. If they overtake each other, an "
-   "election may take longer or be held twice, but the same node wins.")
+N_("Sends the message one hop along the ring. Chang and Roberts assume that messages arrive, and arrive "
+   "in order. If they overtake each other, an election may take longer or be held twice, but the same "
+   "node wins.")
 /* Translators: def-short-circuit of the listing ring_election */
 N_("Runs instead of sending when this node is the only one left in the ring.")
 /* Translators: if-own-election of the listing ring_election */
 N_("Was the node about to send its own id?")
 /* Translators: alone of the listing ring_election */
-N_("In a ring of one node, an id is back at once.")
+N_("Claims victory without sending anything. In a ring of one node, an id is back at once.")
 /* Translators: if-own-elected of the listing ring_election */
 N_("Was the node about to announce its victory?")
 /* Translators: told-nobody of the listing ring_election */
-N_("There is nobody to tell.")
+N_("Finishes the election at once, because there is no other node to tell.")
 /* Translators: def-take-part of the listing ring_election */
 N_("Makes this node a participant, either with its own id or by passing on a higher one.")
 /* Translators: set-phase of the listing ring_election */
-N_("The node remains a participant until the announcement arrives.")
+N_("Records the node’s phase in this election. The node remains a participant until the announcement "
+   "arrives.")
 /* Translators: stop-watching of the listing ring_election */
-N_("There is no need to watch the leader during an election.")
+N_("Stops the leader timer, because there is no need to watch the leader during an election.")
 /* Translators: election-timer of the listing ring_election */
-N_("The timeout grows with the ring, and allows for three rounds: one to reach the highest node, one for"
-   " its id, and one for the announcement.")
+N_("Starts or restarts the election timer. The timeout grows with the ring, and allows for three rounds:"
+   " one to reach the highest node, one for its id, and one for the announcement.")
 /* Translators: def-finish of the listing ring_election */
 N_("Runs when this node’s announcement has been round the ring.")
 /* Translators: if-won of the listing ring_election */
 N_("Does the announcement belong to the current election?")
 /* Translators: finish-election of the listing ring_election */
-N_("The winner has stayed a participant until now, so that lower ids that were still in flight could not"
-   " start another election.")
+N_("Ends the election for the winner. The winner has stayed a participant until now, so that lower ids "
+   "that were still in flight could not start another election.")
 /* Translators: def-end-election of the listing ring_election */
 N_("Runs when the election is over for this node.")
 /* Translators: no-phase of the listing ring_election */
-N_("The node is free to take part in the next election.")
+N_("Clears the phase, so that the node is free to take part in the next election.")
 /* Translators: stop-election-timer of the listing ring_election */
-N_("There is a result, so the node need not try again.")
+N_("Stops the election timer. There is a result, so the node need not try again.")
 /* Translators: section-detector of the listing ring_election */
 N_("The original algorithm assumes that nothing fails. Here a heartbeat travels round the ring, and the "
    "followers time out when it stops.")
@@ -4781,7 +4877,8 @@ N_("The original algorithm assumes that nothing fails. Here a heartbeat travels 
 N_("The leader sends a heartbeat round the ring. Only its absence tells the other nodes that something "
    "is wrong.")
 /* Translators: heartbeat-timer of the listing ring_election */
-N_("A routine timer belongs to the failure detector, and never fires in a textbook exercise.")
+N_("Starts the timer for the next heartbeat. The timer is marked as routine: it belongs to the failure "
+   "detector, and never fires in a textbook exercise.")
 /* Translators: def-on-heartbeat of the listing ring_election */
 N_("Handles HEARTBEAT: the node with this id believes that it leads.")
 /* Translators: if-own-heartbeat of the listing ring_election */
@@ -4793,8 +4890,8 @@ N_("Is this node a participant in an election?")
 /* Translators: still-electing of the listing ring_election */
 N_("The heartbeat may predate the election, so the node only passes it on.")
 /* Translators: hear-leader of the listing ring_election */
-N_("The leader was alive a moment ago, and so were the nodes that passed this on. The timeout starts "
-   "again.")
+N_("Restarts the leader timer. The leader was alive a moment ago, and so were the nodes that passed the "
+   "heartbeat on.")
 /* Translators: if-higher-leader of the listing ring_election */
 N_("Does the heartbeat come from a higher leader than this node knew of?")
 /* Translators: follow-heartbeat of the listing ring_election */
@@ -4803,17 +4900,21 @@ N_("The heartbeat counts as an announcement. That reunites two rings when a part
 N_("The heartbeat comes from a rival of this node’s leader.")
 /* Translators: other-leader of the listing ring_election */
 N_("The node discards the heartbeat, and stays with the leader that it knows.")
+/* Translators: pass-heartbeat of the listing ring_election */
+N_("Forwards the heartbeat to the successor, which needs to hear it too.")
 /* Translators: leader-timer of the listing ring_election */
-N_("The timeout grows with the ring. It is drawn at random each time, so that the followers do not all "
-   "start an election at the same instant.")
+N_("Starts or restarts the leader timer. The timeout grows with the ring. It is drawn at random each "
+   "time, so that the followers do not all start an election at the same instant.")
 /* Translators: leader-silent of the listing ring_election */
-N_("Either the leader has crashed, or a node on the way from it has: both look the same from here. "
-   "Unless the ring is repaired, the election cannot end until all nodes are back.")
+N_("Starts an election, because no heartbeat has arrived in time. Either the leader has crashed, or a "
+   "node on the way from it has: both look the same from here. Unless the ring is repaired, the election"
+   " cannot end until all nodes are back.")
 /* Translators: def-no-result of the listing ring_election */
 N_("Runs when an election has not ended in time.")
 /* Translators: no-result of the listing ring_election */
-N_("A message was lost, or has reached a node that is down. The original algorithm assumes that this "
-   "never happens, and would be stuck forever.")
+N_("Abandons the election, so that the node can start a new one. A message may have been lost, or have "
+   "reached a node that is down. The original algorithm assumes that this never happens, and would be "
+   "stuck forever.")
 /* Translators: start-again of the listing ring_election */
 N_("The node sends its id again. If the election was merely slow, that only costs messages.")
 /* Translators: section-repair of the listing ring_election */
@@ -4824,80 +4925,88 @@ N_("For each unacknowledged message, the node remembers where it went. A message
 /* Translators: def-acknowledge of the listing ring_election */
 N_("Runs for every message that travels round the ring.")
 /* Translators: acknowledge of the listing ring_election */
-N_("A node that is down acknowledges nothing. That is how its predecessor finds out.")
+N_("Sends ACK to the sender. A node that is down acknowledges nothing. That is how its predecessor finds"
+   " out.")
 /* Translators: def-expect-ack of the listing ring_election */
 N_("Records which node has to acknowledge which message.")
 /* Translators: if-first-pending of the listing ring_election */
-N_("One timer serves all pending messages. Is it idle?")
+N_("Is no message pending yet? One timer serves all pending messages, so only the first message starts "
+   "it.")
 /* Translators: ack-timer of the listing ring_election */
-N_("The timeout covers a message and its acknowledgment.")
+N_("Starts the acknowledgment timer. The timeout covers a message and its acknowledgment.")
 /* Translators: set-pending of the listing ring_election */
-N_("The message is pending until this node acknowledges it.")
+N_("Records the message as pending until its receiver acknowledges it.")
 /* Translators: def-on-ack of the listing ring_election */
 N_("Handles ACK: the sender has received a message.")
 /* Translators: acknowledged of the listing ring_election */
-N_("The sender is alive and has the message. That settles it, unless this node has already bypassed the "
-   "sender.")
+N_("Checks whether this node is waiting for this ACK from the sender. The sender is alive and has the "
+   "message. That settles it, unless this node has already bypassed the sender.")
 /* Translators: delete-pending of the listing ring_election */
 N_("The message is no longer pending.")
 /* Translators: not-late of the listing ring_election */
-N_("A later message of the same kind gets its full time.")
+N_("Removes the message from the late ones, so that a later message of the same kind gets its full time.")
 /* Translators: if-all-acknowledged of the listing ring_election */
 N_("Was that the last pending message?")
 /* Translators: stop-ack-timer of the listing ring_election */
-N_("There is nothing left to wait for.")
+N_("Stops the acknowledgment timer, because there is nothing left to wait for.")
 /* Translators: def-check-acks of the listing ring_election */
 N_("Runs at regular intervals while messages are pending.")
 /* Translators: for-late of the listing ring_election */
-N_("These messages have been pending for at least one whole timeout.")
+N_("Loops over the messages that have been pending for at least one whole timeout.")
 /* Translators: skip of the listing ring_election */
 N_("The node bypasses its silent neighbor, for these messages only: the next ones try it again. If the "
    "neighbor was merely slow or cut off, a lower node may win.")
 /* Translators: all-late of the listing ring_election */
-N_("Whatever is pending now must be acknowledged before the next check.")
+N_("Marks all pending messages as late. They must be acknowledged before the next check.")
 /* Translators: if-still-pending of the listing ring_election */
 N_("Is any message still pending?")
 /* Translators: next-ack-timer of the listing ring_election */
-N_("The checks go on until everything is acknowledged.")
+N_("Schedules the next check. The checks go on until everything is acknowledged.")
 /* Translators: def-skip of the listing ring_election */
 N_("Sends a message past the node that has not acknowledged it.")
 /* Translators: silent of the listing ring_election */
-N_("This node has failed to answer.")
+N_("Removes the message from the pending ones, and notes which node has failed to acknowledge it.")
 /* Translators: if-origin-gone of the listing ring_election */
 N_("Did the message begin at the very node that is now silent?")
 /* Translators: origin-gone of the listing ring_election */
-N_("A message normally ends at the node where it began. If that node is down, its predecessor has to "
-   "discard it.")
+N_("Discards the message. A message normally ends at the node where it began. If that node is down, its "
+   "predecessor has to discard it.")
 /* Translators: place of the listing ring_election */
-N_("To repair the ring, a node has to know more of it than its successor.")
+N_("Finds the position that follows the silent node in the direction of travel. To repair the ring, a "
+   "node has to know more of it than its successor.")
 /* Translators: next-in-line of the listing ring_election */
 N_("This is the node after the silent one.")
 /* Translators: if-nobody-left of the listing ring_election */
 N_("Have all other nodes been tried?")
 /* Translators: nobody-left of the listing ring_election */
-N_("As far as this node can tell, it is alone.")
+N_("Handles the message locally. As far as this node can tell, it is alone.")
 /* Translators: else-skip of the listing ring_election */
 N_("There is another node to try.")
 /* Translators: ask-next of the listing ring_election */
-N_("Now that node has to acknowledge the message.")
+N_("Records the message as pending again, now until the new receiver acknowledges it.")
 /* Translators: send-next of the listing ring_election */
-N_("The ring is closed again, without the silent node.")
+N_("Sends the message to the node after the silent one. The ring is closed again, without the silent "
+   "node.")
 /* Translators: section-start of the listing ring_election */
 N_("A node starts the same way at boot and after a crash.")
 /* Translators: boot of the listing ring_election */
 N_("At boot, all nodes start an election at once. That is the case for which the paper counts messages.")
 /* Translators: recover of the listing ring_election */
-N_("This node may be the highest, and the others may be waiting for the ring to close again. So it "
-   "starts an election.")
+N_("Starts an election. This node may be the highest, and the others may be waiting for the ring to "
+   "close again.")
 /* Translators: based-on of the listing ring_election */
-N_("An edited copy of this program is checked against the guarantees of the ring election.")
+N_("Names the built-in algorithm that this program is based on. An edited copy of this program is "
+   "checked against the guarantees of the ring election.")
 /* Translators: leader-timeout of the listing ring_election */
-N_("A follower suspects its leader after a random time in this range, in seconds, multiplied by the "
-   "number of nodes.")
+N_("Sets the default range of the leader timeout, in seconds per node. A follower draws a time at "
+   "random, multiplies it by the number of nodes, and suspects its leader after that long without a "
+   "heartbeat.")
 /* Translators: election-timeout of the listing ring_election */
-N_("An election may take this many seconds, multiplied by the number of nodes.")
+N_("Sets how long an election may take by default, in seconds per node. The timeout is multiplied by the"
+   " number of nodes.")
 /* Translators: ack-timeout of the listing ring_election */
-N_("This must cover a round trip. A silent node is bypassed after one to two of these timeouts.")
+N_("Sets how many seconds a node waits for an ACK by default. The timeout must cover a round trip. A "
+   "silent node is bypassed after one to two such timeouts.")
 /* Translators: line-3 of the listing hirschberg-sinclair */
 N_("Candidates probe both ways around the ring, twice as far in each phase, until they meet a higher id."
    " Few get far, so an election takes O(n log n) messages.")
@@ -5019,6 +5128,8 @@ N_("The nearest remaining node gets the message. If all others are skipped, that
 N_("Accepts a node as the leader, which may be this one.")
 /* Translators: line-82 of the listing hirschberg-sinclair */
 N_("Has this node just won? A node that already leads is sending heartbeats anyway.")
+/* Translators: line-83 of the listing hirschberg-sinclair */
+N_("A leader keeps proving that it is alive.")
 /* Translators: line-84 of the listing hirschberg-sinclair */
 N_("This is the node that this one believes to lead. Its own id means that it leads.")
 /* Translators: line-85 of the listing hirschberg-sinclair */
