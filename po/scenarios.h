@@ -5015,18 +5015,19 @@ N_("Makes this node a candidate. Any number of nodes may start at once.")
 /* Translators: line-8 of the listing hirschberg-sinclair */
 N_("Is this node already a candidate, or the leader?")
 /* Translators: line-9 of the listing hirschberg-sinclair */
-N_("Starting again would throw away the phases that the node has already won.")
+N_("Returns without starting again, which would throw away the phases that the node has already won.")
 /* Translators: line-10 of the listing hirschberg-sinclair */
 N_("Do all other nodes seem to be down?")
 /* Translators: line-11 of the listing hirschberg-sinclair */
 N_("With no other node to ask, this one leads. If the others are only cut off, they elect a leader of "
    "their own.")
 /* Translators: line-12 of the listing hirschberg-sinclair */
-N_("A ring of one node needs no messages.")
+N_("Returns without probing, because a ring of one node needs no messages.")
 /* Translators: line-14 of the listing hirschberg-sinclair */
 N_("The node enters the race. It is never told that it has lost: one of its probes just gets no reply.")
 /* Translators: line-15 of the listing hirschberg-sinclair */
-N_("A beaten candidate waits for the winner’s announcement, but not forever.")
+N_("Starts the timer for the result. A beaten candidate waits for the winner’s announcement, but not "
+   "forever.")
 /* Translators: line-17 of the listing hirschberg-sinclair */
 N_("Phase 0 probes only the two neighbors. Of two adjacent nodes only the higher can advance, so at "
    "least half of the nodes drop out.")
@@ -5036,12 +5037,12 @@ N_("Begins a phase. In phase k, the node finds out whether its id is the highest
 /* Translators: line-20 of the listing hirschberg-sinclair */
 N_("The node remembers its phase, so that it can ignore replies from other phases.")
 /* Translators: line-21 of the listing hirschberg-sinclair */
-N_("Each phase needs two new replies, one from each side.")
+N_("Forgets earlier replies. Each phase needs two new replies, one from each side.")
 /* Translators: line-22 of the listing hirschberg-sinclair */
 N_("A higher id may be on either side, so one probe goes each way.")
 /* Translators: line-23 of the listing hirschberg-sinclair */
-N_("PROBE carries the candidate’s id, its phase and a hop count. From these, each receiver can tell "
-   "whether the probe has gone far enough.")
+N_("Sends a PROBE with the candidate’s id, its phase and a hop count. From these, each receiver can tell"
+   " whether the probe has gone far enough.")
 /* Translators: line-26 of the listing hirschberg-sinclair */
 N_("Handles PROBE. The origin is the candidate; the sender is only the neighbor that passed the probe "
    "on.")
@@ -5058,7 +5059,8 @@ N_("The node discards the probe of a lower id. Without a reply from this side, t
 /* Translators: line-32 of the listing hirschberg-sinclair */
 N_("Is this the node’s own probe? Then it has gone all the way around.")
 /* Translators: line-33 of the listing hirschberg-sinclair */
-N_("Both probes come back, one from each side. Only the first should announce the win.")
+N_("Is this node still a candidate? Both probes come back, one from each side. Only the first should "
+   "announce the win.")
 /* Translators: line-35 of the listing hirschberg-sinclair */
 N_("Any higher node on the way would have discarded the probe. None did, so this node wins.")
 /* Translators: line-36 of the listing hirschberg-sinclair */
@@ -5078,7 +5080,8 @@ N_("Is the reply meant for another node?")
 /* Translators: line-48 of the listing hirschberg-sinclair */
 N_("The node passes the reply back. The ids were already compared on the way out.")
 /* Translators: line-50 of the listing hirschberg-sinclair */
-N_("A reply counts only while the node is a candidate, and only for its current phase.")
+N_("Is this node still a candidate, and is the reply for its current phase? Only then does the reply "
+   "count.")
 /* Translators: line-51 of the listing hirschberg-sinclair */
 N_("The node records which side has replied, so a duplicate cannot count twice.")
 /* Translators: line-52 of the listing hirschberg-sinclair */
@@ -5105,20 +5108,22 @@ N_("The announcement continues to the next node.")
 /* Translators: line-66 of the listing hirschberg-sinclair */
 N_("Sends a message one hop around the ring, in either direction.")
 /* Translators: line-67 of the listing hirschberg-sinclair */
-N_("Election messages go only to a neighbor, however far they have to travel.")
+N_("Finds the neighbor in this direction. Election messages go only to a neighbor, however far they have"
+   " to travel.")
 /* Translators: line-68 of the listing hirschberg-sinclair */
-N_("If all other nodes are skipped, there is no one to send to.")
+N_("Is that neighbor another node? If all other nodes are skipped, there is no one to send to.")
 /* Translators: line-69 of the listing hirschberg-sinclair */
-N_("Each message names its candidate and its direction, so the nodes on the way need not remember it.")
+N_("Sends the message to the neighbor. Each message names its candidate and its direction, so the nodes "
+   "on the way need not remember it.")
 /* Translators: line-72 of the listing hirschberg-sinclair */
 N_("Finds the nearest node in one direction that seems to be alive.")
 /* Translators: line-73 of the listing hirschberg-sinclair */
 N_("A message stops at the node that started it. If that node were skipped, the message could circle "
    "forever.")
 /* Translators: line-75 of the listing hirschberg-sinclair */
-N_("Direction 1 follows the ring order, and −1 reverses it.")
+N_("Lists the ring in the direction of travel. Direction 1 follows the ring order, and −1 reverses it.")
 /* Translators: line-76 of the listing hirschberg-sinclair */
-N_("The search begins just after this node’s own place in the ring.")
+N_("Finds the position just after this node in the ring, where the search begins.")
 /* Translators: line-77 of the listing hirschberg-sinclair */
 N_("Nodes that seem to be down are skipped, so a crash does not break the ring. The node that started "
    "the message is never skipped.")
@@ -5128,10 +5133,8 @@ N_("The nearest remaining node gets the message. If all others are skipped, that
 N_("Accepts a node as the leader, which may be this one.")
 /* Translators: line-82 of the listing hirschberg-sinclair */
 N_("Has this node just won? A node that already leads is sending heartbeats anyway.")
-/* Translators: line-83 of the listing hirschberg-sinclair */
-N_("A leader keeps proving that it is alive.")
 /* Translators: line-84 of the listing hirschberg-sinclair */
-N_("This is the node that this one believes to lead. Its own id means that it leads.")
+N_("Records which node this one regards as the leader. The node’s own id means that it leads.")
 /* Translators: line-85 of the listing hirschberg-sinclair */
 N_("The result is known, so the node is no longer a candidate.")
 /* Translators: line-86 of the listing hirschberg-sinclair */
@@ -5140,14 +5143,17 @@ N_("The node waits for the next heartbeat. The timeout is drawn at random, so th
 /* Translators: line-89 of the listing hirschberg-sinclair */
 N_("Starts or restarts the wait for the result of an election.")
 /* Translators: line-90 of the listing hirschberg-sinclair */
-N_("Messages travel from node to node, so a larger ring gets more time.")
+N_("Multiplies the election timeout by the number of nodes. Messages travel from node to node, so a "
+   "larger ring gets more time.")
 /* Translators: line-91 of the listing hirschberg-sinclair */
-N_("A crash or a lost message can stall the election. Without this timeout, the node could wait forever.")
+N_("Starts the timer for the result. A crash or a lost message can stall the election. Without this "
+   "timeout, the node could wait forever.")
 /* Translators: line-94 of the listing hirschberg-sinclair */
 N_("The election needs to know which nodes are down. The remaining methods find that out with pings and "
    "heartbeats.")
 /* Translators: line-97 of the listing hirschberg-sinclair */
-N_("A node is not in the race until it starts an election or a probe wakes it.")
+N_("Starts the node as a non-candidate. A node is not in the race until it starts an election or a probe"
+   " wakes it.")
 /* Translators: line-98 of the listing hirschberg-sinclair */
 N_("These are the nodes to skip. At first, every node is assumed to be alive.")
 /* Translators: line-99 of the listing hirschberg-sinclair */
@@ -5164,17 +5170,18 @@ N_("A node that has not answered the last PING counts as down. This is only a gu
 /* Translators: line-108 of the listing hirschberg-sinclair */
 N_("Messages travel both ways, so the node watches both neighbors.")
 /* Translators: line-110 of the listing hirschberg-sinclair */
-N_("A node that is alone has no need to ping itself.")
+N_("Removes this node from the nodes to ping. A node that is alone has no need to ping itself.")
 /* Translators: line-111 of the listing hirschberg-sinclair */
-N_("Skipped nodes are pinged too, so that they can rejoin the ring.")
+N_("Loops over the watched nodes and the skipped ones. Skipped nodes are pinged too, so that they can "
+   "rejoin the ring.")
 /* Translators: line-112 of the listing hirschberg-sinclair */
 N_("PING asks whether a node is alive. It does not count as an election message.")
 /* Translators: line-113 of the listing hirschberg-sinclair */
-N_("The answers have until the next check to arrive.")
+N_("Schedules the next check. The answers have until then to arrive.")
 /* Translators: line-116 of the listing hirschberg-sinclair */
 N_("Handles PING: another node wants to know whether this one is alive.")
 /* Translators: line-117 of the listing hirschberg-sinclair */
-N_("PONG keeps the sender from skipping this node.")
+N_("Answers with PONG, which keeps the sender from skipping this node.")
 /* Translators: line-119 of the listing hirschberg-sinclair */
 N_("Handles PONG: the sender is alive.")
 /* Translators: line-120 of the listing hirschberg-sinclair */
@@ -5189,9 +5196,10 @@ N_("Does this node still lead? If not, its heartbeats end here.")
 N_("HEARTBEAT goes directly to every node, not around the ring. It keeps the followers from starting an "
    "election.")
 /* Translators: line-126 of the listing hirschberg-sinclair */
-N_("The heartbeats continue for as long as this node leads.")
+N_("Schedules the next heartbeat. The heartbeats continue for as long as this node leads.")
 /* Translators: line-129 of the listing hirschberg-sinclair */
-N_("The interval must be well below the leader timeout, or followers would suspect a healthy leader.")
+N_("Starts the heartbeat timer. The interval must be well below the leader timeout, or followers would "
+   "suspect a healthy leader.")
 /* Translators: line-132 of the listing hirschberg-sinclair */
 N_("Handles HEARTBEAT: the sender claims to lead.")
 /* Translators: line-133 of the listing hirschberg-sinclair */
@@ -5202,35 +5210,40 @@ N_("The node follows the sender. That is how the lower of two leaders steps down
 /* Translators: line-136 of the listing hirschberg-sinclair */
 N_("Runs when the leader has been silent, or an election has had no result, for too long.")
 /* Translators: line-137 of the listing hirschberg-sinclair */
-N_("A leader gets no heartbeats from itself, so it ignores this timeout.")
+N_("Is this node not the leader? A leader gets no heartbeats from itself, so it ignores this timeout.")
 /* Translators: line-138 of the listing hirschberg-sinclair */
 N_("The node abandons any stalled candidacy, so that it can start again from phase 0.")
 /* Translators: line-140 of the listing hirschberg-sinclair */
 N_("The node has not heard from a leader in time, so it starts an election. The leader may have crashed,"
    " or may only be slow or cut off.")
 /* Translators: line-143 of the listing hirschberg-sinclair */
-N_("An edited copy of this program is checked against the guarantees of this algorithm.")
+N_("Names the built-in algorithm that this program is based on. An edited copy of this program is "
+   "checked against the guarantees of this algorithm.")
 /* Translators: line-144 of the listing hirschberg-sinclair */
-N_("These messages only detect failures, so the event log hides them and election counts leave them out.")
-/* Translators: line-146 of the listing hirschberg-sinclair */
-N_("A follower suspects its leader after a random time in this range, in seconds.")
+N_("Declares the routine messages. These messages only detect failures, so the event log hides them and "
+   "election counts leave them out.")
 /* Translators: line-147 of the listing hirschberg-sinclair */
-N_("Multiplied by the number of nodes, this must cover all phases and the announcement.")
+N_("Sets how long an election may take by default, in seconds per node. Multiplied by the number of "
+   "nodes, this must cover all phases and the announcement.")
 /* Translators: line-148 of the listing hirschberg-sinclair */
-N_("This must cover a round trip, or live nodes are skipped.")
+N_("Sets the default time between two pings, in seconds. This must cover a round trip, or live nodes are"
+   " skipped.")
 /* Translators: line-2 of the listing ring-list */
 N_("One message goes around the ring and collects the ids of the live nodes. A second one announces the "
    "highest. With one initiator, that takes 2n messages.")
 /* Translators: line-6 of the listing ring-list */
 N_("Makes this node an initiator. Several nodes may start at once; each one’s list then goes around "
    "separately.")
+/* Translators: line-9 of the listing ring-list */
+N_("Returns without sending a list, because a ring of one node needs no messages.")
 /* Translators: line-10 of the listing ring-list */
-N_("A leader stays in charge while its own list goes around.")
+N_("Is this node not the leader? A leader stays in charge while its own list goes around.")
 /* Translators: line-12 of the listing ring-list */
 N_("The initiator counts as a candidate until it learns the result. Starting the election gives it no "
    "advantage.")
 /* Translators: line-14 of the listing ring-list */
-N_("The list begins with the initiator’s id. That is how the initiator recognizes it when it comes back.")
+N_("Sends a new list that holds only the initiator’s id. The initiator recognizes the list by that first"
+   " id when it comes back.")
 /* Translators: line-16 of the listing ring-list */
 N_("Handles ELECTION, which lists the nodes that it has visited, in order.")
 /* Translators: line-17 of the listing ring-list */
@@ -5257,8 +5270,8 @@ N_("Sends the list one step further around the ring.")
 /* Translators: line-31 of the listing ring-list */
 N_("The list goes to the next node that seems to be alive. Its first id names the initiator.")
 /* Translators: line-32 of the listing ring-list */
-N_("ELECTION carries the whole list, so it grows by one id with each hop. One trip around n live nodes "
-   "takes n messages.")
+N_("Sends ELECTION with the whole list, which grows by one id with each hop. One trip around n live "
+   "nodes takes n messages.")
 /* Translators: line-33 of the listing ring-list */
 N_("The node now expects a result, and starts an election itself if none comes.")
 /* Translators: line-35 of the listing ring-list */
@@ -5267,11 +5280,13 @@ N_("Accepts the result, and sends it one step further.")
 N_("The node accepts the highest id on the list as the leader. Elections are not numbered, so a late "
    "result can displace a newer one.")
 /* Translators: line-37 of the listing ring-list */
-N_("The result takes the same route as the list did. After the last id comes the initiator again.")
+N_("Finds the node that follows this one on the list. The result takes the same route as the list did. "
+   "After the last id comes the initiator again.")
 /* Translators: line-38 of the listing ring-list */
 N_("COORDINATOR tells the next node who has won. This second trip takes another n messages.")
 /* Translators: line-40 of the listing ring-list */
-N_("The winner may have crashed since it added its id. If no heartbeat comes, this node starts again.")
+N_("Restarts the election timer. The winner may have crashed since it added its id. If no heartbeat "
+   "comes, this node starts again.")
 /* Translators: line-48 of the listing ring-list */
 N_("Finds the next node in the ring that seems to be alive.")
 /* Translators: line-52 of the listing ring-list */
@@ -5279,21 +5294,22 @@ N_("These are all nodes in the order in which a message would reach them, ending
 /* Translators: line-69 of the listing ring-list */
 N_("The node begins to check whether its successor is alive.")
 /* Translators: line-70 of the listing ring-list */
-N_("The first node of the ring may be down, so every node is prepared to start an election itself.")
+N_("Starts the election timer. The first node of the ring may be down, so every node is prepared to "
+   "start an election itself.")
 /* Translators: line-71 of the listing ring-list */
 N_("Is this the first node of the ring? One initiator is enough.")
 /* Translators: line-72 of the listing ring-list */
 N_("This starts the first election. Any other initiator would collect the same ids.")
 /* Translators: line-75 of the listing ring-list */
-N_("The node has to find out again which nodes are down.")
+N_("Starts to ping, because the node has to find out again which nodes are down.")
 /* Translators: line-76 of the listing ring-list */
 N_("A node that recovers may be the highest one alive, so it starts an election. If it wins, it "
    "displaces a healthy leader.")
 /* Translators: line-80 of the listing ring-list */
 N_("The node watches its successor, because that is where it sends a list.")
 /* Translators: line-119 of the listing ring-list */
-N_("Multiplied by the number of nodes, this must cover a trip around the ring and the wait for the first"
-   " heartbeat.")
+N_("Sets how long an election may take by default, in seconds per node. Multiplied by the number of "
+   "nodes, this must cover a trip around the ring and the wait for the first heartbeat.")
 /* Translators: line-3 of the listing zookeeper */
 N_("Each node votes for itself, and then switches to any better vote that it hears, until a quorum "
    "agrees. The higher epoch is better, then the higher zxid, then the higher id.")
@@ -5303,30 +5319,31 @@ N_("Every node runs this same program. The node with the newest data should lead
 N_("Runs when the node starts, when a follower loses its leader, and when a leader loses its quorum. "
    "ZooKeeper calls it lookForLeader.")
 /* Translators: line-8 of the listing zookeeper */
-N_("LOOKING means that the node is taking part in an election. The other states are FOLLOWING and "
-   "LEADING.")
+N_("Sets the state to LOOKING, which means that the node is taking part in an election. The other states"
+   " are FOLLOWING and LEADING.")
 /* Translators: line-9 of the listing zookeeper */
 N_("The node gives up its old leader, or steps down if it was leading.")
 /* Translators: line-10 of the listing zookeeper */
-N_("A new round keeps votes from earlier elections out of the count. ZooKeeper calls this counter "
-   "logicalclock.")
+N_("Starts a new round, which keeps votes from earlier elections out of the count. ZooKeeper calls this "
+   "counter logicalclock.")
 /* Translators: line-11 of the listing zookeeper */
-N_("What other nodes said earlier about their leader may be out of date.")
+N_("Forgets what other nodes said earlier about their leader, because it may be out of date.")
 /* Translators: line-12 of the listing zookeeper */
 N_("Each election begins with the shortest wait before a vote is repeated.")
 /* Translators: line-14 of the listing zookeeper */
-N_("During an election there is no leader or quorum to watch.")
+N_("Stops the leader timer, because during an election there is no leader or quorum to watch.")
 /* Translators: line-16 of the listing zookeeper */
 N_("The node votes for itself, with its own epoch and zxid. Unlike in Raft, it may change that vote "
    "within the round.")
 /* Translators: line-18 of the listing zookeeper */
 N_("Handles NOTIFICATION, the election’s only message. It carries the sender’s state, round and vote.")
 /* Translators: line-20 of the listing zookeeper */
-N_("A node that has restarted connects again with its first vote.")
+N_("Marks the connection to the sender as open. A node that has restarted connects again with its first "
+   "vote.")
 /* Translators: line-21 of the listing zookeeper */
 N_("Has this node already decided? Then no vote changes its mind, however good.")
 /* Translators: line-22 of the listing zookeeper */
-N_("Only a sender that is still looking needs an answer.")
+N_("Is the sender still looking? Only then does it need an answer.")
 /* Translators: line-24 of the listing zookeeper */
 N_("The node tells the sender who was elected. That is how a node that recovers finds the leader without"
    " displacing it.")
@@ -5337,7 +5354,8 @@ N_("The sender reports a result, not a proposal. This node checks whether enough
 /* Translators: line-27 of the listing zookeeper */
 N_("Both nodes are looking. Is the sender in an older round?")
 /* Translators: line-29 of the listing zookeeper */
-N_("A vote from an old round does not count. The answer lets the sender catch up with this round.")
+N_("Answers with this node’s vote, so that the sender can catch up with this round. A vote from an old "
+   "round does not count.")
 /* Translators: line-30 of the listing zookeeper */
 N_("The vote belongs to this round or a newer one, so it has to be compared.")
 /* Translators: line-31 of the listing zookeeper */
@@ -5348,52 +5366,55 @@ N_("The node joins the newer round. The votes of its old round no longer count."
 N_("The node compares the sender’s vote with its own epoch, zxid and id, and not with its vote from the "
    "old round.")
 /* Translators: line-35 of the listing zookeeper */
-N_("The better of the two becomes its first vote in this round.")
+N_("Casts the better of the two votes as the node’s first vote in this round.")
 /* Translators: line-36 of the listing zookeeper */
-N_("This comparison decides the election: the higher epoch wins, then the higher zxid, then the higher "
-   "id. ZooKeeper calls it totalOrderPredicate.")
+N_("Is the sender’s vote better than this node’s? This comparison decides the election: the higher epoch"
+   " wins, then the higher zxid, then the higher id. ZooKeeper calls it totalOrderPredicate.")
 /* Translators: line-38 of the listing zookeeper */
 N_("The node switches to the better vote and tells all others. The best vote thus spreads until a quorum"
    " shares it.")
 /* Translators: line-39 of the listing zookeeper */
 N_("Does the sender vote as this node now does? A worse vote is not counted.")
 /* Translators: line-40 of the listing zookeeper */
-N_("The sender is one more supporter of this node’s choice.")
+N_("Counts the sender as one more supporter of this node’s choice.")
 /* Translators: line-42 of the listing zookeeper */
 N_("Casts a vote, which replaces the node’s previous one.")
 /* Translators: line-43 of the listing zookeeper */
-N_("A vote holds the epoch, zxid and id of the proposed leader, and not those of the voter.")
+N_("Stores the new vote. A vote holds the epoch, zxid and id of the proposed leader, and not those of "
+   "the voter.")
 /* Translators: line-44 of the listing zookeeper */
-N_("Supporters of the previous vote do not count for this one.")
+N_("Forgets the supporters of the previous vote, because they do not count for this one.")
 /* Translators: line-45 of the listing zookeeper */
 N_("The node is a candidate only while it votes for itself.")
 /* Translators: line-46 of the listing zookeeper */
-N_("If the previous vote had a quorum, the node no longer acts on it.")
+N_("Stops the timer for the decision. If the previous vote had a quorum, the node no longer acts on it.")
 /* Translators: line-47 of the listing zookeeper */
-N_("Every node keeps its own count, so all must hear of the change.")
+N_("Sends the new vote to all other nodes. Every node keeps its own count, so all must hear of the "
+   "change.")
 /* Translators: line-48 of the listing zookeeper */
 N_("The node’s own vote counts toward the quorum.")
 /* Translators: line-50 of the listing zookeeper */
 N_("Counts a node that votes as this one does.")
 /* Translators: line-51 of the listing zookeeper */
-N_("The supporters form a set, so a repeated vote counts only once.")
+N_("Records the voter as a supporter. A set prevents counting a vote twice.")
 /* Translators: line-52 of the listing zookeeper */
 N_("Do more than half of all nodes share this vote?")
 /* Translators: line-53 of the listing zookeeper */
-N_("With a quorum, there is no need to ask for more votes.")
+N_("Stops repeating the vote, because with a quorum there is no need to ask for more votes.")
 /* Translators: line-55 of the listing zookeeper */
 N_("The node has a quorum, but a better vote may still be in flight. It waits briefly before it decides.")
 /* Translators: line-57 of the listing zookeeper */
 N_("Ends the election for this node. Each node decides by itself; no message announces the winner.")
 /* Translators: line-58 of the listing zookeeper */
-N_("A node that joins an elected leader may still be waiting to decide, and must not decide twice.")
+N_("Stops the timer for the decision. A node that joins an elected leader may still be waiting to "
+   "decide, and must not decide twice.")
 /* Translators: line-59 of the listing zookeeper */
 N_("The node stops repeating its vote.")
 /* Translators: line-61 of the listing zookeeper */
 N_("The node named in the final vote is the leader.")
 /* Translators: line-62 of the listing zookeeper */
-N_("The choice must now prove itself: a follower expects heartbeats, and a leader expects a quorum to "
-   "answer them.")
+N_("Starts the leader timer. The choice must now prove itself: a follower expects heartbeats, and a "
+   "leader expects a quorum to answer them.")
 /* Translators: line-63 of the listing zookeeper */
 N_("Did the quorum vote for this node?")
 /* Translators: line-64 of the listing zookeeper */
@@ -5402,9 +5423,10 @@ N_("The node has won: none of its voters had a better epoch, zxid and id. A real
 /* Translators: line-65 of the listing zookeeper */
 N_("The leader begins to count the nodes that follow it, starting with itself.")
 /* Translators: line-66 of the listing zookeeper */
-N_("The leader does not know yet which writes each node has stored.")
+N_("Empties the record of which writes each node has stored, because the leader does not know that yet.")
 /* Translators: line-67 of the listing zookeeper */
-N_("Only writes after this zxid have a client that waits for this leader.")
+N_("Starts the count of committed writes at this node’s own zxid. Only writes after this zxid have a "
+   "client that waits for this leader.")
 /* Translators: line-68 of the listing zookeeper */
 N_("The first heartbeat goes out at once.")
 /* Translators: line-69 of the listing zookeeper */
@@ -5421,21 +5443,21 @@ N_("The node remembers each sender’s leader, whatever the round. ZooKeeper kee
 /* Translators: line-76 of the listing zookeeper */
 N_("These nodes report the same leader as the sender does.")
 /* Translators: line-78 of the listing zookeeper */
-N_("The leader itself must be among them. Otherwise the node could keep joining a leader that has "
-   "crashed.")
+N_("Checks whether the leader itself is among the nodes that report it. Without this check, the node "
+   "could keep joining a leader that has crashed.")
 /* Translators: line-79 of the listing zookeeper */
 N_("Did the sender decide on this node’s own vote, in the same round?")
 /* Translators: line-80 of the listing zookeeper */
-N_("Then the votes that this node has already counted support the same result.")
+N_("Adds the votes that this node has already counted, because they support the same result.")
 /* Translators: line-81 of the listing zookeeper */
-N_("If that vote names this node, it needs no report from the leader.")
+N_("Counts the result as confirmed if the vote names this node, which needs no report from itself.")
 /* Translators: line-82 of the listing zookeeper */
-N_("Joining takes both the leader’s own word and a quorum.")
+N_("Has the leader itself confirmed the result, and does a quorum agree? Joining takes both.")
 /* Translators: line-84 of the listing zookeeper */
 N_("The node accepts the result, even if its own vote was better. A working leader therefore stays in "
    "charge.")
 /* Translators: line-85 of the listing zookeeper */
-N_("The election is already over, so there is no better vote to wait for.")
+N_("Decides at once. The election is already over, so there is no better vote to wait for.")
 /* Translators: line-87 of the listing zookeeper */
 N_("Runs when the node has waited in vain for a quorum.")
 /* Translators: line-89 of the listing zookeeper */
@@ -5446,33 +5468,36 @@ N_("The node repeats its vote, because messages may have been lost, or nodes may
 /* Translators: line-93 of the listing zookeeper */
 N_("Sends this node’s vote to all others, and waits for theirs.")
 /* Translators: line-94 of the listing zookeeper */
-N_("Each new vote costs n − 1 messages, so a round in which all nodes vote takes at least n(n − 1).")
+N_("Sends the vote to all other nodes. Each new vote costs n − 1 messages, so a round in which all nodes"
+   " vote takes at least n(n − 1).")
 /* Translators: line-95 of the listing zookeeper */
-N_("If no quorum forms in time, the node sends its vote again.")
+N_("Starts the timer for repeating the vote. If no quorum forms in time, the node sends its vote again.")
 /* Translators: line-98 of the listing zookeeper */
 N_("Tells some nodes how this one votes.")
 /* Translators: line-99 of the listing zookeeper */
-N_("These are either all other nodes, or the one that needs an answer.")
+N_("Loops over the receivers: either all other nodes, or the one that needs an answer.")
 /* Translators: line-100 of the listing zookeeper */
-N_("NOTIFICATION carries the vote and its round. The state tells the receiver whether that vote is a "
-   "proposal or a result.")
+N_("Sends NOTIFICATION with the node’s state, round and vote. The state tells the receiver whether that "
+   "vote is a proposal or a result.")
 /* Translators: line-105 of the listing zookeeper */
 N_("Builds the vote with which this node proposes itself.")
 /* Translators: line-106 of the listing zookeeper */
-N_("The order sets the priority: epoch, then zxid, then id. The epoch numbers the leaders, and the zxid "
-   "identifies the node’s last write.")
+N_("Returns this node’s epoch, zxid and id, in the order in which votes are compared. The epoch numbers "
+   "the leaders, and the zxid identifies the node’s last write.")
 /* Translators: line-109 of the listing zookeeper */
 N_("Checks whether these nodes are enough to elect or keep a leader.")
 /* Translators: line-110 of the listing zookeeper */
-N_("A quorum is more than half of all configured nodes, alive or not. Any two quorums overlap, so at "
-   "most one side of a partition has one.")
+N_("Returns whether the nodes are a quorum: more than half of all configured nodes, alive or not. Any "
+   "two quorums overlap, so at most one side of a partition has one.")
 /* Translators: line-113 of the listing zookeeper */
 N_("After the election, ZooKeeper runs Zab to agree on an epoch and replicate writes. This model only "
    "copies the epoch and the zxid with each heartbeat.")
 /* Translators: line-116 of the listing zookeeper */
-N_("A node that starts knows no leader, even if it led before a crash.")
+N_("Starts the node in the state LOOKING. A node that starts knows no leader, even if it led before a "
+   "crash.")
 /* Translators: line-117 of the listing zookeeper */
-N_("The round is not stored on disk. After a crash, the node learns the current one from the others.")
+N_("Starts at round 0. The round is not stored on disk. After a crash, the node learns the current one "
+   "from the others.")
 /* Translators: line-118 of the listing zookeeper */
 N_("No connection has closed yet.")
 /* Translators: line-119 of the listing zookeeper */
@@ -5482,11 +5507,13 @@ N_("This is how long the node waits for a quorum before it repeats its vote.")
 /* Translators: line-122 of the listing zookeeper */
 N_("Runs at boot, and when the node restarts after a crash. Only its epoch and zxid survive.")
 /* Translators: line-123 of the listing zookeeper */
-N_("A node always begins by voting. If there is a leader already, the answers will say so.")
+N_("Starts an election. A node always begins by voting. If there is a leader already, the answers will "
+   "say so.")
 /* Translators: line-126 of the listing zookeeper */
 N_("Each write raises the zxid, so within an epoch the node with the highest has the newest data.")
 /* Translators: line-127 of the listing zookeeper */
-N_("The client gets no answer until a quorum has the write. A leader that is cut off thus accepts none.")
+N_("Defers the answer to the client until a quorum has the write. A leader that is cut off thus accepts "
+   "no writes.")
 /* Translators: line-128 of the listing zookeeper */
 N_("The leader’s own copy counts toward the quorum.")
 /* Translators: line-129 of the listing zookeeper */
@@ -5503,16 +5530,17 @@ N_("The count begins again, because the leader must keep its quorum.")
 /* Translators: line-135 of the listing zookeeper */
 N_("The quorum renews the leader’s timeout. A leader that is cut off does not get here, and steps down.")
 /* Translators: line-136 of the listing zookeeper */
-N_("Each heartbeat also repeats the writes that a follower may have missed.")
+N_("Sends a heartbeat to all other nodes. Each heartbeat also repeats the writes that a follower may "
+   "have missed.")
 /* Translators: line-140 of the listing zookeeper */
 N_("Sends the leader’s data to all other nodes.")
 /* Translators: line-141 of the listing zookeeper */
-N_("These two numbers stand for the leader’s data.")
+N_("Reads the leader’s epoch and zxid, which stand for its data.")
 /* Translators: line-142 of the listing zookeeper */
 N_("HEARTBEAT shows that the leader is alive, and carries its epoch and zxid. A node that misses it may "
    "fall behind.")
 /* Translators: line-146 of the listing zookeeper */
-N_("Only the leader that this node has chosen counts. A heartbeat alone never wins a follower.")
+N_("Is the sender the leader that this node has chosen? A heartbeat alone never wins a follower.")
 /* Translators: line-147 of the listing zookeeper */
 N_("The node takes the newer of its own data and the leader’s, so a late heartbeat cannot set it back. A"
    " real follower truncates entries that its leader lacks.")
@@ -5526,27 +5554,27 @@ N_("The leader is alive, so the wait for a heartbeat starts again.")
 /* Translators: line-153 of the listing zookeeper */
 N_("Handles ACK: a follower has answered a heartbeat.")
 /* Translators: line-154 of the listing zookeeper */
-N_("An ACK that arrives after this node has stepped down means nothing.")
+N_("Does this node still lead? An ACK that arrives after this node has stepped down means nothing.")
 /* Translators: line-155 of the listing zookeeper */
 N_("The sender counts toward the quorum that keeps this leader in charge.")
 /* Translators: line-156 of the listing zookeeper */
-N_("A node that answers is connected.")
+N_("Marks the connection to the sender as open, because the sender has answered.")
 /* Translators: line-157 of the listing zookeeper */
-N_("The answer may complete the quorum of a write.")
+N_("Records the follower’s zxid, which may complete the quorum of a write.")
 /* Translators: line-159 of the listing zookeeper */
 N_("Notes that a node has stored all writes up to a zxid, and accepts those that a quorum has.")
 /* Translators: line-160 of the listing zookeeper */
-N_("An ACK that arrives late says nothing new.")
+N_("Is this zxid higher than the one known for that node? An ACK that arrives late says nothing new.")
 /* Translators: line-161 of the listing zookeeper */
-N_("This is the last write that the node is known to have.")
+N_("Records the zxid as the last write that the node is known to have.")
 /* Translators: line-162 of the listing zookeeper */
-N_("One answer commits at most this many writes; later answers commit the rest.")
+N_("Commits the waiting writes one by one, up to 100 per answer. Later answers commit the rest.")
 /* Translators: line-163 of the listing zookeeper */
-N_("These stand for the nodes that have the oldest waiting write.")
+N_("Collects one zxid for each node that has the oldest waiting write.")
 /* Translators: line-165 of the listing zookeeper */
 N_("Is that write still short of a quorum?")
 /* Translators: line-166 of the listing zookeeper */
-N_("Writes are committed in order, so all later ones wait too.")
+N_("Stops committing. Writes are committed in order, so all later ones wait too.")
 /* Translators: line-167 of the listing zookeeper */
 N_("A quorum has the write, so it is committed.")
 /* Translators: line-168 of the listing zookeeper */
@@ -5554,8 +5582,8 @@ N_("The client learns that its write has succeeded.")
 /* Translators: line-170 of the listing zookeeper */
 N_("Starts or restarts a follower’s wait for its leader, or a leader’s wait for a quorum.")
 /* Translators: line-171 of the listing zookeeper */
-N_("Unlike in Raft, this timeout need not be random. Nodes that start together do not split the vote, "
-   "because they all switch to the best one.")
+N_("Starts or restarts the leader timer. Unlike in Raft, this timeout need not be random. Nodes that "
+   "start together do not split the vote, because they all switch to the best one.")
 /* Translators: line-174 of the listing zookeeper */
 N_("Runs when a follower has not heard from its leader, or a leader from a quorum, for a whole timeout.")
 /* Translators: line-176 of the listing zookeeper */
@@ -5564,14 +5592,14 @@ N_("The node has lost contact with its leader or its quorum, and starts a new el
 /* Translators: line-178 of the listing zookeeper */
 N_("Runs when the process is stopped or killed, but not when its host is lost.")
 /* Translators: line-179 of the listing zookeeper */
-N_("ZooKeeper sends no such message. CLOSE stands for the operating system closing the process’s TCP "
-   "connections.")
+N_("Sends CLOSE to all other nodes. ZooKeeper sends no such message. CLOSE stands for the operating "
+   "system closing the process’s TCP connections.")
 /* Translators: line-181 of the listing zookeeper */
 N_("Handles CLOSE: the connection to the sender has closed.")
 /* Translators: line-182 of the listing zookeeper */
 N_("The sender counts as down until it is heard from again.")
 /* Translators: line-183 of the listing zookeeper */
-N_("These nodes may still be up.")
+N_("Computes which nodes may still be up.")
 /* Translators: line-184 of the listing zookeeper */
 N_("Was that the connection to this node’s leader?")
 /* Translators: line-186 of the listing zookeeper */
@@ -5581,12 +5609,14 @@ N_("Does this node lead, with too few nodes left for a quorum?")
 /* Translators: line-190 of the listing zookeeper */
 N_("The leader steps down. A real one notices this at its next check, within one tickTime.")
 /* Translators: line-196 of the listing zookeeper */
-N_("A node gives up on its leader or its quorum after this many seconds. ZooKeeper waits for syncLimit ×"
-   " tickTime, or until the connection closes.")
+N_("Sets how many seconds a node waits by default before it gives up on its leader or its quorum. "
+   "ZooKeeper waits for syncLimit × tickTime, or until the connection closes.")
 /* Translators: line-197 of the listing zookeeper */
-N_("A longer wait gives a slow node with newer data a chance, but delays every election. ZooKeeper’s "
-   "finalizeWait is 200 ms.")
+N_("Sets how many seconds a node with a quorum waits for a better vote by default. A longer wait gives a"
+   " slow node with newer data a chance, but delays every election. ZooKeeper’s finalizeWait is 200 ms.")
 /* Translators: line-198 of the listing zookeeper */
-N_("A node first repeats its vote after this many seconds. ZooKeeper calls it minNotificationInterval.")
+N_("Sets how many seconds a node waits by default before it first repeats its vote. ZooKeeper calls this"
+   " wait minNotificationInterval.")
 /* Translators: line-199 of the listing zookeeper */
-N_("The wait stops doubling at this many seconds. ZooKeeper calls it maxNotificationInterval.")
+N_("Sets the default limit, in seconds, at which the wait before a repeated vote stops doubling. "
+   "ZooKeeper calls this limit maxNotificationInterval.")
