@@ -4,7 +4,9 @@
 #include "ui/pages/learn/elector-learn-page.h"
 #include "ui/views/lesson/elector-lesson-bar.h"
 
+#include "protocols/bully.h"
 #include "run/elector-library.h"
+#include "run/elector-listing.h"
 #include "run/elector-run.h"
 #include "scene/log-grid.h"
 #include "ui/pages/learn/elector-brief.h"
@@ -678,21 +680,62 @@ test_missing_scenarios (void)
   g_assert_cmpint (g_rmdir (empty), ==, 0);
 }
 
-/* The code has the two rules whose absence a lesson calls bugs: one election at a time, and a timeout for VICTORY. */
+static GtkLabel *
+get_code (GtkListBoxRow *row)
+{
+  return GTK_LABEL (ui_fixture_find (GTK_WIDGET (row), GTK_TYPE_LABEL));
+}
+
+/* The code is the real listing, line by line and at the real depth. It ends between two methods, with a comment that
+ * marks the omission. A line that was left out of a method could turn the code into one of the bugs. */
 static void
 test_brief (void)
 {
   ElectorWindow *window;
   GtkWidget *brief = ui_fixture_find (open_page (&window), ELECTOR_TYPE_BRIEF);
   GtkListBox *list = ui_fixture_get_child (brief, "list");
+  g_autoptr (ElectorListing) listing = elector_listing_new (&elector_bully, ELECTOR_LISTING_PYTHON, 0);
+  g_auto (GStrv) real = g_regex_split_simple ("\n+", elector_listing_get_text (listing), 0, 0);
   g_autoptr (GString) code = g_string_new (NULL);
-  GtkListBoxRow *row;
+  int i;
 
-  for (int i = 0; (row = gtk_list_box_get_row_at_index (list, i)) != NULL; i++)
-    g_string_append (code, gtk_label_get_text (GTK_LABEL (gtk_list_box_row_get_child (row))));
+  for (i = 0; gtk_list_box_get_row_at_index (list, i + 1) != NULL; i++)
+    {
+      GtkLabel *label = get_code (gtk_list_box_get_row_at_index (list, i));
+      int depth = (int) strspn (real[i], " ");
+
+      g_assert_cmpstr (gtk_label_get_text (label), ==, real[i] + depth);
+      g_assert_cmpint (gtk_widget_get_margin_start (GTK_WIDGET (label)), ==, depth * 8);
+      g_string_append (code, real[i]);
+    }
+  g_assert_cmpuint (strspn (real[i], " "), ==, 4);
+  g_assert_true (g_str_has_prefix (gtk_label_get_text (get_code (gtk_list_box_get_row_at_index (list, i))), "# Omitted"));
+  g_assert_nonnull (strstr (code->str, "self.send(peer, \"VICTORY\")"));
+  g_assert_nonnull (strstr (code->str, "if sender < self.id:"));
   g_assert_nonnull (strstr (code->str, "if self.electing:"));
-  g_assert_nonnull (strstr (code->str, "VICTORY_TIMEOUT"));
   g_assert_nonnull (strstr (code->str, "def no_victory"));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* The code is taller than a small window, so the explanation stands directly below the selected line. */
+static void
+test_brief_explanation (void)
+{
+  ElectorWindow *window;
+  GtkWidget *brief = ui_fixture_find (open_page (&window), ELECTOR_TYPE_BRIEF);
+  GtkListBox *list = ui_fixture_get_child (brief, "list");
+  GtkLabel *explanation = ui_fixture_get_child (brief, "explanation");
+  GtkListBoxRow *row = gtk_list_box_get_selected_row (list);
+
+  g_assert_true (g_str_has_prefix (gtk_label_get_text (get_code (row)), "self.send(peer, \"ELECTION\")"));
+  g_assert_true (gtk_widget_get_visible (ui_fixture_get_child (brief, "watch")));
+  for (int i = 0; (row = gtk_list_box_get_row_at_index (list, i)) != NULL; i++)
+    {
+      gtk_list_box_select_row (list, row);
+      g_assert_true (gtk_widget_is_ancestor (GTK_WIDGET (explanation), GTK_WIDGET (row)));
+      g_assert_cmpstr (gtk_label_get_text (explanation), !=, "");
+    }
+  g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (brief, "watch")));
   ui_fixture_close (GTK_WINDOW (window));
 }
 
@@ -745,6 +788,7 @@ main (int argc, char **argv)
   g_test_add_func ("/learn/system-lessons", test_system_lessons);
   g_test_add_func ("/learn/missing-scenarios", test_missing_scenarios);
   g_test_add_func ("/learn/brief", test_brief);
+  g_test_add_func ("/learn/brief-explanation", test_brief_explanation);
   g_test_add_func ("/learn/close", test_close);
   g_test_add_func ("/learn-page/no-moment", test_no_moment);
   return g_test_run ();

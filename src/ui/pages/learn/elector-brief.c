@@ -10,6 +10,7 @@
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
+#include <glib/gi18n.h>
 #include <string.h>
 
 /* The run in which all of the lines do something. */
@@ -18,40 +19,29 @@
 /* How far a line is moved to the right for each space before it. */
 #define INDENT 8
 
-/* The answer to a question: what everybody should know of this algorithm. */
-#define FIRST_SHOWN 17
+/* The labels of the line that is selected at first, and of the first line that is omitted. Everything before that line
+ * is shown, because code with a line left out can read like one of the algorithm's bugs. */
+#define FIRST_SELECTED "ask-higher"
+#define FIRST_OMITTED "section-detector"
 
-/* By their labels. */
-static const char *const lines[] = {
-  "class", "def-no-leader", "leader-silent", "def-start-election", "if-electing", "already-running", "if-leader",
-  "announce-again", "if-highest", "highest", "else-ask", "become-candidate", "for-higher", "if-higher", "ask-higher",
-  "wait-for-ok", "def-on-election", "answer-ok", "take-over", "def-on-ok", "cancel-no-ok", "wait-for-victory",
-  "def-no-ok", "no-answer", "def-on-victory", "believe-victory", "def-no-victory", "no-victory", "start-again",
-};
+/* The space above a line that follows a blank line in the listing, in pixels. */
+#define GAP 6
 
 struct _ElectorBrief
 {
   AdwBin parent_instance;
 
   ElectorListing *listing;
+  GArray *lines; /* of guint: the listing's line for each row, except for the last row, which marks the omission */
 
   /* Template children */
   GtkListBox *list;
+  GtkWidget *note; /* Its parent is the box of the row that was selected last. */
   GtkLabel *explanation;
   GtkActionable *watch;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorBrief, elector_brief, ADW_TYPE_BIN)
-
-static guint
-find_line (ElectorBrief *self, const char *label)
-{
-  guint line = 0;
-
-  while (g_strcmp0 (elector_listing_get_label (self->listing, line), label) != 0)
-    line++;
-  return line;
-}
 
 /* When the step of a line runs first after the crash, or ELECTOR_NEVER. */
 static ElectorTime
@@ -75,44 +65,61 @@ find_time (int step)
 static void
 selected_cb (ElectorBrief *self, GtkListBoxRow *row)
 {
+  GtkWidget *parent;
   g_autofree char *text = NULL;
-  ElectorTime time;
-  guint line;
+  ElectorTime time = ELECTOR_NEVER;
+  guint index;
 
-  if (self->listing == NULL) /* the window closes, and the list loses its rows */
+  if (self->listing == NULL || row == NULL) /* When the window closes, the list loses its rows. */
     return;
-  line = find_line (self, lines[row != NULL ? gtk_list_box_row_get_index (row) : 0]);
-  text = elector_listing_explain (self->listing, line);
-  time = find_time (elector_listing_get_step (self->listing, line));
+  index = (guint) gtk_list_box_row_get_index (row);
+  if (index < self->lines->len)
+    {
+      guint line = g_array_index (self->lines, guint, index);
+
+      text = elector_listing_explain (self->listing, line);
+      time = find_time (elector_listing_get_step (self->listing, line));
+    }
+  else
+    text = g_strdup (_("The omitted methods send heartbeats, start an election when the heartbeats stop, and keep the "
+                       "node’s state and timers consistent. The Simulate page shows the whole program."));
   gtk_label_set_label (self->explanation, text);
   gtk_widget_set_visible (GTK_WIDGET (self->watch), time != ELECTOR_NEVER);
   gtk_actionable_set_action_target (self->watch, "(sxb)", RUN, time, FALSE);
   gtk_actionable_set_action_name (self->watch, "win.show-moment");
+
+  parent = gtk_widget_get_parent (self->note);
+  if (parent != NULL)
+    gtk_box_remove (GTK_BOX (parent), self->note);
+  gtk_box_append (GTK_BOX (gtk_list_box_row_get_child (row)), self->note);
 }
 
-/* Key words are bold. What is left out around a line does not push it to the right: it stands at most one level deeper
- * than the one before, which stands at depth. Returns where it stands. A line that wraps goes on there. */
-static guint
-add_line (ElectorBrief *self, const char *code, guint depth)
+/* Keywords are bold. A margin replaces the indentation, so that a line that wraps continues at the same depth. */
+static void
+add_line (ElectorBrief *self, const char *code, gboolean follows_blank)
 {
-  guint own = (guint) strspn (code, " "), deepest = MIN (own, depth + 4);
-  g_autoptr (GRegex) words = g_regex_new ("\\b(class|def|if|elif|else|for|in|not|and)\\b", 0, 0, NULL);
-  g_autofree char *escaped = g_markup_printf_escaped ("<span insert_hyphens=\"false\">%s</span>", code + own);
+  int depth = (int) strspn (code, " ");
+  g_autoptr (GRegex) words = g_regex_new ("#.*(*SKIP)(*FAIL)|\\b(class|def|if|elif|else|for|in|not|and|return)\\b", 0,
+                                          0, NULL);
+  g_autofree char *escaped = g_markup_printf_escaped ("<span insert_hyphens=\"false\">%s</span>", code + depth);
   g_autofree char *markup = g_regex_replace (words, escaped, -1, 0, "<b>\\1</b>", 0, NULL);
-  GtkWidget *label = elector_label_new (NULL, NULL);
+  GtkWidget *label = elector_label_new (NULL, "monospace");
+  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
 
   gtk_label_set_markup (GTK_LABEL (label), markup);
-  gtk_widget_set_margin_start (label, (int) deepest * INDENT);
-  gtk_list_box_append (self->list, label);
-  return deepest;
+  gtk_widget_set_margin_start (label, depth * INDENT);
+  gtk_box_append (GTK_BOX (box), label);
+  gtk_list_box_append (self->list, box);
+  gtk_widget_set_margin_top (gtk_widget_get_parent (box), follows_blank ? GAP : 0);
 }
 
-/* Somebody looks: one line is selected already, to show what there is to find. */
+/* One line is selected from the start, to show that lines have explanations. */
 static void
 map_cb (ElectorBrief *self)
 {
-  if (gtk_list_box_get_selected_row (self->list) == NULL)
-    gtk_list_box_select_row (self->list, gtk_list_box_get_row_at_index (self->list, FIRST_SHOWN));
+  for (guint i = 0; i < self->lines->len && gtk_list_box_get_selected_row (self->list) == NULL; i++)
+    if (g_strcmp0 (elector_listing_get_label (self->listing, g_array_index (self->lines, guint, i)), FIRST_SELECTED) == 0)
+      gtk_list_box_select_row (self->list, gtk_list_box_get_row_at_index (self->list, (int) i));
 }
 
 static void
@@ -121,6 +128,8 @@ elector_brief_dispose (GObject *object)
   ElectorBrief *self = ELECTOR_BRIEF (object);
 
   g_clear_object (&self->listing);
+  g_clear_pointer (&self->lines, g_array_unref);
+  adw_bin_set_child (ADW_BIN (self), NULL); /* Otherwise both the template and the bin would unparent the list. */
   gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_BRIEF);
   G_OBJECT_CLASS (elector_brief_parent_class)->dispose (object);
 }
@@ -132,7 +141,7 @@ elector_brief_class_init (ElectorBriefClass *klass)
 
   G_OBJECT_CLASS (klass)->dispose = elector_brief_dispose;
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-brief.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorBrief, list, explanation, watch);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorBrief, list, note, explanation, watch);
   ELECTOR_BIND_CALLBACKS (widget_class, map_cb, selected_cb);
 }
 
@@ -140,11 +149,17 @@ static void
 elector_brief_init (ElectorBrief *self)
 {
   g_auto (GStrv) code = NULL;
-  guint depth = 0;
+  g_autofree char *omission = g_strconcat ("    # ", _("Omitted: the failure detector and helper methods"), NULL);
 
   gtk_widget_init_template (GTK_WIDGET (self));
   self->listing = elector_listing_new (&elector_bully, ELECTOR_LISTING_PYTHON, 0);
   code = g_strsplit (elector_listing_get_text (self->listing), "\n", -1);
-  for (guint i = 0; i < G_N_ELEMENTS (lines); i++)
-    depth = add_line (self, code[find_line (self, lines[i])], depth);
+  self->lines = g_array_new (FALSE, FALSE, sizeof (guint));
+  for (guint line = 0; g_strcmp0 (elector_listing_get_label (self->listing, line), FIRST_OMITTED) != 0; line++)
+    if (code[line][0] != '\0')
+      {
+        g_array_append_val (self->lines, line);
+        add_line (self, code[line], line > 0 && code[line - 1][0] == '\0');
+      }
+  add_line (self, omission, TRUE);
 }

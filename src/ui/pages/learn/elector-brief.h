@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The heart of the bully algorithm: some lines of its listing. One that is selected says what it does, and when it
- * runs. */
+/* The election of the bully algorithm: its listing up to the failure detector. Below the selected line stand its
+ * explanation and a button that shows the line running. */
 
 #pragma once
 
