@@ -9,6 +9,7 @@
 #include "core/needs.h"
 #include "core/node-text.h"
 #include "core/stalls.h"
+#include "core/vocabulary.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -73,6 +74,7 @@ static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS + 1] = {
     [ELECTOR_ROLE_PRE_CANDIDATE] = N_("Node {node} becomes a pre-candidate."),
     [ELECTOR_ROLE_CANDIDATE] = N_("Node {node} becomes a candidate."),
     [ELECTOR_ROLE_LEADER] = N_("Node {node} is the new LEADER."),
+    [ELECTOR_N_ROLES] = N_("Node {node} is neither a candidate nor a leader."),
   },
   [ELECTOR_RECORD_LEADER] = { N_("Node {node} accepts node {peer} as its leader."),
                               N_("Node {node} considers itself the leader."), N_("Node {node} knows no leader."),
@@ -133,6 +135,9 @@ get_case (const ElectorRecord *self, const ElectorConfig *config)
     case ELECTOR_RECORD_DUPLICATE:
       return elector_record_is_fault (self);
     case ELECTOR_RECORD_ROLE:
+      /* The record does not say whether the node knows a leader, and some systems have no follower without one. */
+      if (self->detail == ELECTOR_ROLE_FOLLOWER && elector_vocabulary_get_leaderless (config) != NULL)
+        return ELECTOR_N_ROLES;
       return self->detail;
     case ELECTOR_RECORD_LEADER:
       if (elector_config_is_controller (config, self->node))

@@ -14,6 +14,7 @@ struct ElectorVocabulary
   const char *id;
   const char *words[8][2];
   gboolean keeps_default; /* The words of the algorithm's own vocabulary apply too. */
+  const char *leaderless; /* The system's word for a follower that knows no leader, or NULL if it has none. */
 };
 
 static const ElectorVocabulary vocabularies[] = {
@@ -30,6 +31,8 @@ static const ElectorVocabulary vocabularies[] = {
     { { N_("leaders"), N_("primaries") }, { N_("leader"), N_("primary") }, { N_("Leaders"), N_("Primaries") },
       { N_("Leader"), N_("Primary") }, { N_("followers"), N_("secondaries") }, { N_("follower"), N_("secondary") },
       { N_("Followers"), N_("Secondaries") }, { N_("Follower"), N_("Secondary") } } },
+  /* Translators: ZooKeeper's state LOOKING, in which a server takes part in an election; keep it short */
+  { "zookeeper", .leaderless = N_("Looking") },
 };
 
 /* Returns the vocabulary with this id, or NULL. */
@@ -152,6 +155,17 @@ elector_vocabulary_get_word (const ElectorConfig *config, const char *word)
   g_autofree char *text = has_words ? elector_vocabulary_reword (config, g_strdup (word)) : NULL;
 
   return text != NULL ? g_intern_string (text) : word;
+}
+
+/* Returns the translated word for a follower that knows no leader, or NULL if the system calls that node a follower. */
+const char *
+elector_vocabulary_get_leaderless (const ElectorConfig *config)
+{
+  const ElectorVocabulary *vocabulary = elector_config_get_vocabulary (config);
+
+  if (vocabulary->keeps_default)
+    vocabulary = elector_config_get_default_vocabulary (config);
+  return vocabulary->leaderless != NULL ? _(vocabulary->leaderless) : NULL;
 }
 
 const char *

@@ -18,4 +18,5 @@ const ElectorVocabulary *elector_config_get_default_vocabulary (const ElectorCon
 
 char *elector_vocabulary_reword (const ElectorConfig *config, char *text);
 const char *elector_vocabulary_get_word (const ElectorConfig *config, const char *word);
+const char *elector_vocabulary_get_leaderless (const ElectorConfig *config);
 const char *elector_vocabulary_get_role (const ElectorConfig *config, guint node, ElectorRole role);

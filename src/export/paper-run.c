@@ -179,11 +179,11 @@ elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, g
     elector_stage_signs_add (&signs, &states[i]);
   for (guint i = 0; i < states->config->n_nodes && signs.has_server; i++)
     if (elector_config_is_server (states->config, i + 1))
-      server = elector_node_label_get_role (states->config, i + 1, ELECTOR_ROLE_FOLLOWER);
+      server = elector_node_label_get_legend (states->config, i + 1, ELECTOR_ROLE_FOLLOWER);
   for (guint i = ELECTOR_N_ROLES; i > 0; i--)
     if (signs.roles[i - 1])
       add_sign (&legend, elector_sign_for_node (i - 1, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),
-                elector_node_label_get_role (states->config, 0, i - 1));
+                elector_node_label_get_legend (states->config, 0, i - 1));
   if (signs.has_beaten)
     add_sign (&legend, elector_sign_for_beaten_node (ELECTOR_CONDITION_UP, NODE_RADIUS), _("Beaten candidate"));
   if (server != NULL)

@@ -127,7 +127,8 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
   self->needs_term = self->term > 0 && focus != NULL && focus->names_term && elector_status_is_up (&node->status);
   self->old = leads && node->status.term < newest_term;
   self->role_text = self->old ? elector_vocabulary_get_word (state->config, _("Old leader"))
-                              : elector_node_label_get_role (state->config, id, (ElectorRole) node->status.role);
+                              : elector_node_label_get_role (state->config, id, (ElectorRole) node->status.role,
+                                                             node->status.leader);
   self->term_text = elector_vocabulary_get_word (state->config, _("term %u"));
   self->clock_rate = node->clock_rate;
   self->is_server = elector_config_is_server (state->config, id);
@@ -328,7 +329,8 @@ elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gbool
   size.height = size.line;
   for (guint role = 0; role < ELECTOR_N_ROLES && !of_any; role++)
     for (guint node = 1; node <= 2 && role != ELECTOR_ROLE_PRE_CANDIDATE; node++) /* It is rare, and may shrink. */
-      widen (&size, pen, elector_node_label_get_role (config, node, (ElectorRole) role), &strong);
+      for (guint leader = ELECTOR_NO_NODE; leader <= 1; leader++)
+        widen (&size, pen, elector_node_label_get_role (config, node, (ElectorRole) role, leader), &strong);
   size.line_width = size.width;
   if (of_any || has_field (config->protocol, ELECTOR_FIELD_TERM))
     size.height += size.line;

@@ -376,7 +376,7 @@ write_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorCon
   double x = box.x + (scene->by_event || is_line (band) ? WORD_ROOM + 1 : WORD_ROOM / 2), width;
   double end = box.x + box.width - WORD_ROOM / 2;
   const char *word = band->failed ? _("Error")
-                     : is_up      ? elector_node_label_get_role (config, band->node, get_role (band))
+                     : is_up      ? elector_node_label_get_legend (config, band->node, get_role (band))
                                   : elector_condition_to_text (band->state == ELECTOR_TIMELINE_CRASHED
                                                                  ? ELECTOR_CONDITION_CRASHED : ELECTOR_CONDITION_PAUSED);
   gboolean continues = (const void *) band != scene->bands->data && band[-1].row == band->row && band[-1].state == band->state;

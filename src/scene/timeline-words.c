@@ -121,6 +121,21 @@ format_reign (const ElectorHistory *history, guint i)
   return g_strdup_printf (_("Node %s is in charge from %s to %s"), name, from, to);
 }
 
+/* A span does not end when the node's leader changes, so the leader is read from the trace. */
+static ElectorNodeId
+find_leader (const ElectorHistory *history, ElectorNodeId node, ElectorTime time)
+{
+  ElectorTrace *trace = elector_history_get_trace (history);
+  ElectorState state = { 0 };
+  guint position = G_MAXUINT;
+  ElectorNodeId leader;
+
+  elector_trace_seek (trace, &state, &position, elector_trace_find_time (trace, time), time);
+  leader = elector_state_get_node (&state, node)->status.leader;
+  elector_state_clear (&state);
+  return leader;
+}
+
 static char *
 format_row (const ElectorTimelineScene *scene, const ElectorHistory *history, guint row, double x)
 {
@@ -140,7 +155,8 @@ format_row (const ElectorTimelineScene *scene, const ElectorHistory *history, gu
                           span->failed ? _("Stopped by an error")
                           : span->condition != ELECTOR_CONDITION_UP
                             ? elector_condition_to_text ((ElectorCondition) span->condition)
-                            : elector_node_label_get_role (config, first, (ElectorRole) span->role));
+                            : elector_node_label_get_role (config, first, (ElectorRole) span->role,
+                                                           find_leader (history, (ElectorNodeId) first, time)));
 }
 
 /* A sentence, translated, or NULL when there is nothing to say. x: where the pointer is. */

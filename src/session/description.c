@@ -64,7 +64,7 @@ char *
 elector_describe_role (const ElectorState *state, ElectorNodeId node)
 {
   const ElectorStatus *status = &elector_state_get_node (state, node)->status;
-  const char *role = elector_node_label_get_role (state->config, node, (ElectorRole) status->role);
+  const char *role = elector_node_label_get_role (state->config, node, (ElectorRole) status->role, status->leader);
 
   if (status->failed)
     role = _ ("Stopped by an error");

@@ -90,6 +90,14 @@ read_values (const ElectorState *state, ElectorNodeId id, ElectorNodeValues *val
   memcpy (&values->fields[ELECTOR_FIELD_VALUES], node->values, sizeof node->values);
 }
 
+static const char *
+get_role (const ElectorInspection *self, const ElectorNodeValues *values)
+{
+  return elector_node_label_get_role (elector_trace_get_config (self->trace), self->node,
+                                      (ElectorRole) values->fields[ELECTOR_FIELD_ROLE],
+                                      values->fields[ELECTOR_FIELD_LEADER]);
+}
+
 /* What it held at the pinned state, or before the last event. */
 static void
 read_before (ElectorInspection *self)
@@ -182,6 +190,8 @@ elector_inspection_unpin (ElectorInspection *self)
 gboolean
 elector_inspection_has_changed (const ElectorInspection *self, ElectorField field)
 {
+  if (field == ELECTOR_FIELD_ROLE && !g_str_equal (get_role (self, &self->values), get_role (self, &self->before)))
+    return TRUE;
   return self->values.fields[field] != self->before.fields[field];
 }
 
@@ -203,7 +213,7 @@ elector_inspection_format_value (const ElectorInspection *self, ElectorField fie
   guint32 value = self->values.fields[field];
 
   if (field == ELECTOR_FIELD_ROLE)
-    return g_strdup (elector_node_label_get_role (config, self->node, (ElectorRole) value));
+    return g_strdup (get_role (self, &self->values));
   if (field == ELECTOR_FIELD_COMMIT && value == 0)
     /* Translators: how many entries of a log are safe */
     return g_strdup (_("Unknown"));

@@ -13,13 +13,44 @@
 /* A longer list of in-sync replicas is replaced by their number. */
 #define LONGEST_LIST "{2,3,4,5}"
 
-const char *
-elector_node_label_get_role (const ElectorConfig *config, guint node, ElectorRole role)
+static const char *
+get_title (const ElectorConfig *config, guint node, ElectorRole role)
 {
   const char *word = elector_vocabulary_get_role (config, node, role);
   g_autofree char *title = elector_config_is_server (config, node) ? elector_text_capitalize (word) : NULL;
 
   return title != NULL ? g_intern_string (title) : word;
+}
+
+/* Returns the word that replaces the role's title while the node knows no leader, or NULL. */
+static const char *
+get_leaderless (const ElectorConfig *config, guint node, ElectorRole role)
+{
+  if (role != ELECTOR_ROLE_FOLLOWER || elector_config_is_server (config, node))
+    return NULL;
+  return elector_vocabulary_get_leaderless (config);
+}
+
+const char *
+elector_node_label_get_role (const ElectorConfig *config, guint node, ElectorRole role, guint leader)
+{
+  const char *leaderless = leader == ELECTOR_NO_NODE ? get_leaderless (config, node, role) : NULL;
+
+  return leaderless != NULL ? leaderless : get_title (config, node, role);
+}
+
+const char *
+elector_node_label_get_legend (const ElectorConfig *config, guint node, ElectorRole role)
+{
+  const char *title = get_title (config, node, role);
+  const char *leaderless = get_leaderless (config, node, role);
+  g_autofree char *both = NULL;
+
+  if (leaderless == NULL)
+    return title;
+  /* Translators: two labels that share a sign in the legend: "Follower or Looking" */
+  both = g_strdup_printf (C_ ("roles", "%s or %s"), title, leaderless);
+  return g_intern_string (both);
 }
 
 /* A controller is no replica, so it has no log. Some values exist only on servers. */

@@ -9,8 +9,13 @@
 
 #include "core/deciding-values.h"
 
-/* Returns a translated, interned word that can stand alone, like "Follower" or "Controller". */
-const char *elector_node_label_get_role (const ElectorConfig *config, guint node, ElectorRole role);
+/* Returns a translated, interned word that can stand alone, like "Follower", "Looking" or "Controller". leader is the
+ * node that this node believes to lead, or ELECTOR_NO_NODE. */
+const char *elector_node_label_get_role (const ElectorConfig *config, guint node, ElectorRole role, guint leader);
+
+/* Returns the translated, interned text that covers every label of a role, like "Follower or Looking". Use it where
+ * the node's leader is not known, as in a legend. node may be ELECTOR_NO_NODE. */
+const char *elector_node_label_get_legend (const ElectorConfig *config, guint node, ElectorRole role);
 
 gboolean elector_node_has_field (const ElectorConfig *config, guint node, ElectorField field);
 

@@ -67,7 +67,8 @@ test_unknown (void)
 
   g_assert_null (elector_scenario_new_from_data (HEADER "vocabulary=mongo\n", -1, "file", &error));
   g_assert_cmpstr (error->message, ==,
-                   "file:4: there is no vocabulary “mongo”; choose one of default, jobs, kafka, kubernetes, mongodb");
+                   "file:4: there is no vocabulary “mongo”; choose one of default, jobs, kafka, kubernetes, mongodb, "
+                   "zookeeper");
 }
 
 int

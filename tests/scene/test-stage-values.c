@@ -4,11 +4,14 @@
 
 #include "scene/stage-paint.h"
 
+#include "base/json.h"
 #include "core/node-ids.h"
 #include "run-fixture.h"
 #include "scene/log-grid.h"
+#include "scene/timeline-scene.h"
 #include "script/script.h"
 #include "script/shipped/shipped.h"
+#include "script/variables.h"
 #include "session/description.h"
 #include "trace/inspection.h"
 #include "trace/node-labels.h"
@@ -343,6 +346,103 @@ test_values (gconstpointer algorithm)
     }
 }
 
+/* Returns the label that the program's own attribute "state" calls for. */
+static const char *
+expect_zookeeper_label (const ElectorState *state, ElectorNodeId id)
+{
+  const ElectorNodeState *node = elector_state_get_node (state, id);
+  g_autoptr (json_t) attributes = elector_script_load_attributes (state->config->protocol, node->attributes);
+  const char *name = json_string_value (json_object_get (attributes, "state"));
+
+  if (g_strcmp0 (name, "LEADING") == 0)
+    return "Leader";
+  if (g_strcmp0 (name, "FOLLOWING") == 0)
+    return "Follower";
+  return json_is_true (json_object_get (attributes, "candidate")) ? "Candidate" : "Looking";
+}
+
+/* Checks the stage, the text for screen readers, the inspector and the diagram's tooltip. */
+static void
+check_role_label (ElectorTrace *trace, ElectorNodeId id, const char *label)
+{
+  const ElectorState *state = elector_trace_get_end (trace);
+  const ElectorTimelineHit hit = { .kind = ELECTOR_TIMELINE_HIT_ROW, .index = id - 1U };
+  g_autofree char *spoken = elector_describe_role (state, id);
+  g_autofree char *inspected = NULL;
+  g_autofree char *tooltip = NULL;
+  ElectorInspection inspection;
+  ElectorTimelineScene diagram;
+  ElectorStageNode node;
+
+  elector_stage_node_read (&node, state, NULL, 0, id);
+  g_assert_cmpstr (node.role_text, ==, label);
+  g_assert_true (g_str_has_suffix (spoken, label));
+
+  elector_inspection_init (&inspection);
+  elector_inspection_set_node (&inspection, trace, id);
+  elector_inspection_update (&inspection, state, elector_trace_get_length (trace));
+  inspected = elector_inspection_format_value (&inspection, ELECTOR_FIELD_ROLE);
+  g_assert_cmpstr (inspected, ==, label);
+  elector_inspection_clear (&inspection);
+
+  elector_timeline_scene_init (&diagram);
+  elector_timeline_scene_set_size (&diagram, state->n_nodes, 800, 400);
+  diagram.end = state->time;
+  elector_timeline_scene_show (&diagram, state->time, ELECTOR_SEC);
+  tooltip = elector_timeline_hit_format (&hit, &diagram, elector_trace_get_history (trace),
+                                         elector_timeline_scene_get_x (&diagram, state->time));
+  g_assert_true (g_str_has_suffix (tooltip, label));
+  elector_timeline_scene_clear (&diagram);
+}
+
+/* A ZooKeeper server is called a follower only while it is FOLLOWING. Its role in the trace is follower earlier. */
+static void
+test_looking (void)
+{
+  g_autoptr (ElectorScenario) scenario =
+      run_fixture_make ("[run]\nalgorithm=zookeeper\n[faults]\n1=1s crash 5\n2=3s recover 5\n");
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  const ElectorState *state = elector_trace_get_end (trace);
+  guint n_looking = 0;
+
+  for (ElectorTime time = 20 * ELECTOR_MSEC; time < 4 * ELECTOR_SEC; time += 20 * ELECTOR_MSEC)
+    {
+      elector_run_advance (run, time);
+      for (ElectorNodeId id = 1; id <= state->n_nodes; id++)
+        {
+          const ElectorStatus *status = &elector_state_get_node (state, id)->status;
+          const char *label = expect_zookeeper_label (state, id);
+
+          if (!elector_status_is_up (status))
+            continue;
+          check_role_label (trace, id, label);
+          n_looking += g_str_equal (label, "Looking") && status->role == ELECTOR_ROLE_FOLLOWER;
+        }
+    }
+  g_assert_cmpuint (n_looking, >, 0);
+  g_assert_cmpstr (elector_node_label_get_legend (state->config, ELECTOR_NO_NODE, ELECTOR_ROLE_FOLLOWER), ==,
+                   "Follower or Looking");
+  for (guint i = 0; i < elector_trace_get_length (trace); i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+      g_autofree char *text = elector_record_format (record, state->config);
+
+      g_assert_true (record->kind != ELECTOR_RECORD_ROLE || strstr (text, "follower") == NULL);
+    }
+}
+
+/* Raft's paper calls a node a follower even while the node knows no leader. */
+static void
+test_leaderless_follower (void)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make ("[run]\nalgorithm=raft\n");
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+
+  elector_run_advance (run, ELECTOR_MSEC);
+  check_role_label (elector_run_get_trace (run), 1, "Follower");
+}
+
 static void
 test_list_leaves_its_hops (void)
 {
@@ -565,6 +665,8 @@ main (int argc, char *argv[])
   g_test_add_data_func ("/stage-values/random/ring-list", "ring-list", test_values);
   g_test_add_data_func ("/stage-values/random/hirschberg-sinclair", "hirschberg-sinclair", test_values);
   g_test_add_data_func ("/stage-values/random/zookeeper", "zookeeper", test_values);
+  g_test_add_func ("/stage-values/looking", test_looking);
+  g_test_add_func ("/stage-values/leaderless-follower", test_leaderless_follower);
   g_test_add_func ("/stage-values/list-leaves-its-hops", test_list_leaves_its_hops);
   g_test_add_func ("/stage-values/fields-of-a-program", test_fields_of_a_program);
   g_test_add_func ("/stage-values/priority", test_priority);

@@ -47,6 +47,7 @@ apply_traits (ElectorScript *script, const ElectorShippedTraits *traits)
   protocol->id = traits->id;
   protocol->name = traits->name;
   protocol->summary = traits->summary;
+  protocol->vocabulary = traits->vocabulary;
   memcpy (protocol->promises, traits->promises, sizeof protocol->promises);
   protocol->lowest = traits->formula;
   protocol->highest = traits->formula;

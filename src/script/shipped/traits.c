@@ -188,6 +188,7 @@ static const ElectorShippedTraits traits[] = {
       .id = "zookeeper",
       .name = N_ ("ZooKeeper"),
       .summary = N_ ("Nodes adopt the best vote that they hear, until a quorum agrees (Fast Leader Election)."),
+      .vocabulary = "zookeeper",
       .meanings = { { "ACK", ELECTOR_MEANING_HEARD } },
       .parameters = zookeeper_parameters,
       .promises = zookeeper_promises,

@@ -28,6 +28,7 @@ typedef struct
   const char *id;
   const char *name;
   const char *summary;
+  const char *vocabulary;
   ElectorMessageMeaning meanings[ELECTOR_SHIPPED_MAX_MEANINGS];
   const ElectorParameterSummary *parameters;
   const ElectorPromise *promises; /* ELECTOR_N_PROPERTIES of them */

@@ -213,16 +213,16 @@ show_condition (ElectorInspector *self)
 {
   g_autoptr (ElectorNode) node = g_signal_group_dup_target (self->model);
   const ElectorState *state = elector_simulation_get_state (elector_view_get_simulation (self));
-  guint role, condition;
+  guint role, condition, leader;
   const char *text;
 
-  g_object_get (node, "role", &role, "condition", &condition, NULL);
+  g_object_get (node, "role", &role, "condition", &condition, "leader", &leader, NULL);
   if (self->runs_script && self->chosen == ELECTOR_NO_NODE)
     text = elector_node_get_label (node);
   else if (elector_state_get_node (state, self->node)->status.failed)
     text = _("Stopped by an error");
   else if (condition == ELECTOR_CONDITION_UP)
-    text = elector_node_label_get_role (state->config, self->node, (ElectorRole) role);
+    text = elector_node_label_get_role (state->config, self->node, (ElectorRole) role, leader);
   else
     text = elector_condition_to_text ((ElectorCondition) condition);
   gtk_label_set_label (self->condition, text);

@@ -159,7 +159,7 @@ elector_legend_set_config (ElectorLegend *self, const ElectorConfig *config)
 {
   for (guint i = 0; i < ELECTOR_N_ROLES; i++)
     if (self->roles[i] != NULL)
-      gtk_label_set_label (self->roles[i], elector_node_label_get_role (config, ELECTOR_NO_NODE, (ElectorRole) i));
+      gtk_label_set_label (self->roles[i], elector_node_label_get_legend (config, ELECTOR_NO_NODE, (ElectorRole) i));
   gtk_widget_set_visible (gtk_widget_get_parent (GTK_WIDGET (self->roles[ELECTOR_ROLE_CANDIDATE])),
                           !elector_config_has_controller (config));
 }
@@ -205,7 +205,7 @@ static void
 add_role (AdwPreferencesGroup *group, const ElectorConfig *config, ElectorRole role, const char *note)
 {
   add_row (group, new_sign (elector_sign_for_node (role, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS)),
-           elector_node_label_get_role (config, ELECTOR_NO_NODE, role), note);
+           elector_node_label_get_legend (config, ELECTOR_NO_NODE, role), note);
 }
 
 static gboolean
