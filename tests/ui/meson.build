@@ -47,6 +47,7 @@ foreach name, tiers : {
   'stage': ['quick'],
   'stage-tools': ['quick'],
   'steady-stage': ['ci'],
+  'this-step': ['ci'],
   'timeline': ['quick'],
   'window': ['quick'],
 }
@@ -263,7 +264,7 @@ run_target('wayland-starts',
   env: end_to_end_env,
 )
 
-foreach name : ['showdown', 'stage', 'timeline', 'visits']
+foreach name : ['showdown', 'stage', 'this-step', 'timeline', 'visits']
   benchmark(name, xrun,
     args: ['-b',
       executable('bench-' + name, 'bench-' + name + '.c', dependencies: ui_test_dep),

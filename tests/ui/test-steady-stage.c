@@ -5,6 +5,7 @@
 #include "run-fixture.h"
 #include "ui-fixture.h"
 #include "run/code-lights.h"
+#include "run/step-text.h"
 #include "ui/views/code/code-view-private.h"
 #include "ui/views/export/elector-export-dialog.h"
 #include "ui/pages/showdown/elector-showdown-page.h"
@@ -24,6 +25,7 @@ typedef struct
   gint64 now;
   guint n_frames;
   guint n_compared;
+  int step_height;
 } Fixture;
 
 static gint64
@@ -92,6 +94,57 @@ test_one_moment (Fixture *self, gconstpointer data)
 
   self->now = 5 * ELECTOR_SEC; /* The window takes long to appear. */
   g_signal_connect_swapped (clock, "after-paint", G_CALLBACK (painted_cb), self);
+  ui_fixture_wait_until (has_played, self);
+  g_signal_handlers_disconnect_by_data (clock, self);
+  g_assert_cmpuint (self->n_compared, >, 20);
+}
+
+/* While the run plays, This Step is of the current key event in every frame, and the stage marks its node. */
+static void
+painted_step_cb (Fixture *self)
+{
+  ElectorCodeView *code = elector_side_panel_get_code (ui_fixture_get_child (self->page, "panel"));
+  ElectorTrace *trace = elector_simulation_get_trace (self->simulation);
+  const ElectorBeat *beat = elector_simulation_get_beat (self->simulation);
+  guint event = elector_trace_find_event (trace, beat->step != 0 ? beat->step : beat->position);
+  g_autofree char *title = elector_step_text_format_title (trace, event);
+
+  g_assert_cmpstr (gtk_label_get_text (ui_fixture_get_child (code->step_view, "title")), ==, title);
+  g_assert_cmpint (gtk_widget_get_height (GTK_WIDGET (code->step_view)), ==, self->step_height);
+  if (beat->step != 0)
+    g_assert_cmpuint (code->actor, ==, elector_trace_get_record (trace, beat->step)->node);
+  self->n_compared += beat->step != 0;
+  if (++self->n_frames % 30 == 5)
+    elector_simulation_toggle_crash (self->simulation, 5);
+  self->now += 500 * ELECTOR_MSEC;
+}
+
+static graphene_rect_t
+locate_first_node (Fixture *self)
+{
+  graphene_rect_t bounds;
+
+  for (guint i = 0; i < 3; i++)
+    ui_fixture_wait_frame (self->window);
+  g_assert_true (
+      gtk_widget_compute_bounds (ui_fixture_find (self->stage, ELECTOR_TYPE_NODE_DISC), self->window, &bounds));
+  return bounds;
+}
+
+static void
+test_this_step (Fixture *self, gconstpointer data)
+{
+  ElectorCodeView *code = elector_side_panel_get_code (ui_fixture_get_child (self->page, "panel"));
+  GdkFrameClock *clock = gtk_widget_get_frame_clock (self->window);
+  graphene_rect_t before, after;
+
+  g_settings_set_boolean (elector_settings_get (), "has-crashed-node", TRUE);
+  before = locate_first_node (self);
+  elector_code_view_show_step (code, TRUE);
+  after = locate_first_node (self);
+  g_assert_true (graphene_rect_equal (&before, &after));
+  self->step_height = gtk_widget_get_height (GTK_WIDGET (code->step_view));
+  g_signal_connect_swapped (clock, "after-paint", G_CALLBACK (painted_step_cb), self);
   ui_fixture_wait_until (has_played, self);
   g_signal_handlers_disconnect_by_data (clock, self);
   g_assert_cmpuint (self->n_compared, >, 20);
@@ -288,6 +341,7 @@ main (int argc, char *argv[])
 {
   ui_fixture_init (&argc, &argv);
   g_test_add ("/steady-stage/one-moment", Fixture, NULL, set_up, test_one_moment, tear_down);
+  g_test_add ("/steady-stage/this-step", Fixture, NULL, set_up, test_this_step, tear_down);
   g_test_add ("/steady-stage/discarded-write", Fixture, NULL, set_up, test_discarded_write, tear_down);
   g_test_add ("/steady-stage/write-targets", Fixture, NULL, set_up, test_write_targets, tear_down);
   g_test_add ("/steady-stage/line-from-the-header", Fixture, NULL, set_up, test_line_from_the_header, tear_down);

@@ -27,20 +27,20 @@ _DATACLASS_MARKERS = ('ClassVar', 'InitVar', 'KW_ONLY')
 _SET_OPERATORS = (ast.Sub, ast.BitAnd, ast.BitOr, ast.BitXor)
 
 
-def _position(node: Any) -> dict[str, int]:
+def position_of(node: Any) -> dict[str, int]:
     return {'lineno': node.lineno, 'col_offset': node.col_offset, 'end_lineno': node.lineno,
             'end_col_offset': node.col_offset}
 
 
 def call_hook(hook: str, model: Any, *arguments: Any) -> Any:
-    at = _position(model)
+    at = position_of(model)
     nodes = [item if isinstance(item, ast.AST) else ast.Constant(item, **at) for item in arguments]
     return ast.Call(ast.Name(hook, ast.Load(), **at), nodes, [], **at)
 
 
 def _report(model: Any) -> Any:
     """probe_points.py may have given the statement a number."""
-    return ast.Expr(call_hook(LINE_HOOK, model, model.lineno, *getattr(model, 'probe', ())), **_position(model))
+    return ast.Expr(call_hook(LINE_HOOK, model, model.lineno, *getattr(model, 'probe', ())), **position_of(model))
 
 
 def _may_be_builtin_set(node: Any) -> bool:
@@ -99,12 +99,12 @@ def _guard_annotations(index: SourceIndex) -> None:
             continue
         *first, last = lines[node.lineno - 1:node.end_lineno]
         text = b' '.join([*first, last[:node.end_col_offset]])[node.col_offset:]
-        replacement = ast.Constant(text.decode(errors='replace'), **_position(node))
+        replacement = ast.Constant(text.decode(errors='replace'), **position_of(node))
         head = node.value if type(node) is ast.Subscript else node
         is_marker = type(head) is ast.Attribute and head.attr in _DATACLASS_MARKERS
         if is_marker or not (futures or type(node) is ast.Starred):
             no_arguments = ast.arguments([], [], None, [], [], None, [])
-            function = ast.Lambda(no_arguments, head if is_marker else node, **_position(node))
+            function = ast.Lambda(no_arguments, head if is_marker else node, **position_of(node))
             replacement = call_hook(ANNOTATION_HOOK, node, function, replacement)
         setattr(owner, field, replacement)
 

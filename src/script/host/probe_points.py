@@ -8,7 +8,7 @@ need no probe of their own: each gets a number, which instrument.py passes to th
 from __future__ import annotations
 
 from comments import Comments
-from instrument import call_hook, is_docstring
+from instrument import call_hook, is_docstring, position_of
 from source_index import SourceIndex, ast
 
 TYPE_CHECKING = False
@@ -19,6 +19,7 @@ VALUE_HOOK = '<value>'
 TRUTH_HOOK = '<truth>'
 OUTCOME_HOOK = '<outcome>'
 RETURN_HOOK = '<returned>'
+REPEAT_HOOK = '<repeat>'
 
 # The number of the probe for the whole value of a formula.
 RESULT = 0
@@ -142,6 +143,8 @@ class ProbePoints:
         value = getattr(node, 'value', None)
         if kind in (ast.If, ast.While, ast.Assert):
             test, statement.formula = self._probe(node.test, True)
+            if kind is ast.While:  # The line hook runs only before the first test.
+                test = ast.BoolOp(ast.And(), [call_hook(REPEAT_HOOK, test, *node.probe), test], **position_of(test))
             node.test = call_hook(OUTCOME_HOOK, node.test, test)
         elif kind is ast.For:
             node.iter, statement.formula = self._probe(node.iter, False)

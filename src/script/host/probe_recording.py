@@ -12,7 +12,7 @@ import sys
 import node_api
 import recorder
 from instrument import LINE_HOOK
-from probe_points import OUTCOME_HOOK, RETURN_HOOK, TRUTH_HOOK, VALUE_HOOK, Statement
+from probe_points import OUTCOME_HOOK, REPEAT_HOOK, RETURN_HOOK, TRUTH_HOOK, VALUE_HOOK, Statement
 from value_copies import copy, show
 
 TYPE_CHECKING = False
@@ -66,7 +66,7 @@ class Recording:
     def __init__(self, statements: list[Statement]) -> None:
         self._statements = statements
         self.hooks = {LINE_HOOK: self._enter, VALUE_HOOK: self._note_value, TRUTH_HOOK: self._note_truth,
-                      OUTCOME_HOOK: self._note_outcome, RETURN_HOOK: self._note_return}
+                      OUTCOME_HOOK: self._note_outcome, RETURN_HOOK: self._note_return, REPEAT_HOOK: self._repeat}
         self._is_active = False
         self._reset(None)
 
@@ -156,6 +156,14 @@ class Recording:
         execution.count += 1
         execution.values.clear()
         self._switch(execution)
+        return True
+
+    def _repeat(self, number: int) -> bool:
+        """Returns from the body of a `while` loop to its test."""
+        frame = sys._getframe(1)
+        if self._is_active and frame in self._frames:
+            self._frames[frame] = self._frames[frame].call.executions[self._statements[number]]
+            self._switch(self._frames[frame])
         return True
 
     def _resume(self) -> Execution | None:

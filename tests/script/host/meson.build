@@ -14,6 +14,7 @@ foreach name, tiers : {
   'python-errors': ['quick', 'sanitized-ci'],
   'python-logs': ['quick', 'sanitized-ci'],
   'python-modules': ['ci', 'sanitized-release'],
+  'python-probes': ['ci'],
   'python-state': ['quick', 'sanitized-ci'],
 }
   test(name, python,

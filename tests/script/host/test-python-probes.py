@@ -1,0 +1,242 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The probes behind This Step. The oracle for lines is Python's own tracing of the unchanged source."""
+
+import copy
+import random
+import sys
+import textwrap
+import unittest
+from pathlib import Path
+
+from driver import main
+
+ROOT = Path(__file__).resolve().parents[3]
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(ROOT / 'src/script/host'))
+
+from problems import FILE_NAME  # noqa: E402
+from program import Program  # noqa: E402
+from source_index import SourceIndex  # noqa: E402
+from step_probe import StepProbe  # noqa: E402
+from steps import Stepper  # noqa: E402
+
+RING = [1, 2, 3, 4]
+EVENTS_PER_RUN = 80
+PROGRAMS = ['data/algorithms/*.py', 'data/assignments/*-reference.py', 'data/listings/*_lock.py',
+            'tests/grading/solutions/*.py', 'tests/grading/mistakes/*.py', 'tests/search/programs/*.py']
+
+
+class Subject:
+    """One program three times: as it runs, with probes, and unchanged under sys.settrace()."""
+
+    def __init__(self, source):
+        self.plain = Stepper(Program(SourceIndex(source)))
+        self.probe = StepProbe(source)
+        self.index = SourceIndex(source)
+        self.unchanged = Program(SourceIndex(source))
+        self.unchanged.code = compile(source, FILE_NAME, 'exec')
+        self.unchanged.evaluate()
+
+    def trace(self, request):
+        lines = set()
+
+        def note(frame, event, argument):
+            if frame.f_code.co_filename != FILE_NAME or frame.f_code.co_name.startswith('<'):
+                return None
+            if event == 'line':
+                lines.add(self.index.statement_lines[frame.f_lineno])
+            return note
+
+        sys.settrace(note)
+        try:
+            Stepper(self.unchanged).answer(copy.deepcopy(request))
+        finally:
+            sys.settrace(None)
+        return lines
+
+    def step(self, request, running=()):
+        """Returns the ordinary reply, and the reply to the probe."""
+        reply = self.plain.answer(copy.deepcopy(request))
+        timers = [[timer['name'], timer['seconds'] and round(timer['seconds'][1] * 1e6)]
+                  for timer in reply.get('timers', ())]
+        expected = {'sends': reply.get('send', []), 'timers': timers, 'lines': reply['lines'],
+                    'fails': 'error' in reply}
+        return reply, self.probe.answer({'step': copy.deepcopy(request), 'running': list(running),
+                                         'expected': expected})
+
+
+def play(subject, seed):
+    """Yields the request and both replies of each step of a run with reordering, losses and crashes."""
+    generator = random.Random(seed)
+    states, disks = {}, {}
+    pending = [(node, {'kind': 'start'}) for node in RING]
+    for number in range(EVENTS_PER_RUN):
+        if number >= len(RING) and (not pending or generator.random() < 0.04):
+            node = generator.choice(RING)
+            states[node] = None
+            pending = [item for item in pending if item[0] != node]
+            event = {'kind': 'recover'}
+        else:
+            messages = [i for i, item in enumerate(pending) if item[1]['kind'] != 'timer']
+            choices = messages if messages and generator.random() < 0.85 else range(len(pending))
+            node, event = pending.pop(0 if number < len(RING) else generator.choice(choices))
+        request = {'type': 'step', 'id': node, 'ring': RING, 'state': states.get(node), 'disk': disks.get(node),
+                   'event': event, 'seed': number, 'clock_us': number * 50_000}
+        reply, probed = subject.step(request)
+        yield request, reply, probed
+        if 'error' in reply:
+            continue
+        states[node], disks[node] = reply['state'], reply['disk']
+        pending += [(send['to'], {'kind': 'message', 'from': node, 'name': send['name'], 'fields': send['fields']})
+                    for send in reply['send'] if generator.random() < 0.9]
+        for timer in reply['timers']:
+            item = (node, {'kind': 'timer', 'name': timer['name']})
+            pending = [other for other in pending if other != item] + [item] * (timer['seconds'] is not None)
+
+
+class RandomRuns(unittest.TestCase):
+    def test_lines_and_sends(self):
+        paths = [path for pattern in PROGRAMS for path in sorted(ROOT.glob(pattern)) if '#+' not in path.read_text()]
+        self.assertGreater(len(paths), 40)
+        for seed, path in enumerate(paths):
+            subject = Subject(path.read_text())
+            for request, reply, probed in play(subject, seed):
+                with self.subTest(path.name, request=request):
+                    self.assertIn('rows', probed)
+                    rows = probed['rows']
+                    self.assertEqual({row['line'] for row in rows if row['kind'] == 'ran'}, subject.trace(request))
+                    shown = [(row['line'], fact['send'], to) for row in rows for fact in row.get('facts', ())
+                             for to in fact.get('to', ())]
+                    self.assertCountEqual(shown, [(s['line'], s['name'], s['to']) for s in reply.get('send', ())])
+
+                    # Probes change nothing that the step returns.
+                    self.assertEqual(subject.probe._stepper.answer(copy.deepcopy(request)), reply)
+
+
+def describe(fact):
+    if 'test' in fact:
+        return f'{fact["test"]} {fact["true"]}/{fact["of"]}'.strip()
+    if 'send' in fact:
+        return f'{fact["send"]}>{fact["to"]}'
+    return fact.get('text') or ' '.join(f'{name}={value}' for name, value in fact.items())
+
+
+class Values(unittest.TestCase):
+    def show(self, body, rest='', member='facts'):
+        """Runs body as the method start() of node 2, and returns what stands beside each row, by its code."""
+        source = ('class Node:\n    def start(self):\n' + textwrap.indent(textwrap.dedent(body), ' ' * 8)
+                  + '\n    def on_ping(self, sender, n=0):\n        pass\n' + textwrap.dedent(rest))
+        self.reply, probed = Subject(source).step({'id': 2, 'ring': RING, 'event': {'kind': 'start'}})
+        self.rows = probed.get('rows')
+        self.assertIsNotNone(self.rows, probed)
+        return {row['code']: ', '.join(map(describe, row.get(member, ()))) if row['kind'] != 'skipped' else None
+                for row in self.rows}
+
+    def test_conditions(self):
+        shown = self.show('''
+            a, b = 1, []
+            if a > 2 and b[0]: a = 5
+            elif not b or a:  # A comment, with "quotes".
+                a = 0 < a < 1
+            else:
+                a = 7
+            if is_small(
+                    3):  # It is.
+                pass
+            while len(b) < 3:
+                b.append(a)
+            ''', 'def is_small(n):\n    return n < 2 + 2')
+        self.assertEqual(shown['if a > 2 and b[0]:'], '1 > 2 0/1')
+        self.assertIsNone(shown['a = 5'])
+        self.assertEqual(shown['elif not b or a:'], 'not [] 1/1')
+        self.assertEqual(shown['a = 0 < a < 1'], '0 < 1 < 1: False')
+        self.assertIsNone(shown['else: …'])
+        self.assertEqual(shown['if is_small(3):'], '3 < 4 1/1')
+        self.assertEqual(shown['while len(b) < 3:'], '3/4')
+        self.assertEqual(shown['b.append(a)'], 'times=3')
+
+    def test_changes_belong_to_their_line(self):
+        body = '''
+            self.seen = {1: 0, 2: 0}
+            self.seen[2] = 5
+            self.total = 1 + count(self)
+            self.disk.log = [1] * 100
+            self.disk.log.append(2)
+            for peer in self.peers:
+                if peer > self.id:
+                    self.send(peer, "PING", n=peer)
+            self.after(0.25, self.start)
+            self.cancel(self.start)
+            '''
+        rest = 'def count(node):\n    node.leader = 3\n    return 4'
+        shown = self.show(body, rest)
+        self.assertEqual(shown['self.seen[2] = 5'], 'seen[2]: 0 → 5')
+        self.assertEqual(shown['self.total = 1 + count(self)'], 'total = 5')
+        self.assertEqual(shown['node.leader = 3'], 'leader: None → 3')
+        self.assertEqual(shown['self.disk.log.append(2)'], 'disk.log: […, 1, 1] len=100 → […, 1, 2] len=101')
+        self.assertEqual(shown['for peer in self.peers:'], '1, 3, 4')
+        self.assertEqual(shown['if peer > self.id:'], '2/3')
+        self.assertEqual(shown['self.send(peer, "PING", n=peer)'], 'PING>[3, 4]')
+        self.assertEqual(shown['self.after(0.25, self.start)'], 'timer=250000')
+        self.assertEqual(shown['self.cancel(self.start)'], 'stopped=True')
+        self.assertEqual(self.show(body, rest, 'folded')['self.total = 1 + count(self)'], 'leader: None → 3, total = 5')
+
+    def test_nothing_runs_twice(self):
+        shown = self.show('''
+            spy, numbers = Spy(), iter([1, 2])
+            if spy and not spy or spy:
+                pass
+            same = spy
+            rest = numbers
+            self.result = [spy.count, next(numbers)]
+            ''', '''
+            class Spy(list):
+                count = 0
+                def __bool__(self):
+                    self.count += 1
+                    return True
+                def __repr__(self):
+                    raise ValueError
+                __len__ = __iter__ = __eq__ = __getitem__ = __repr__
+            ''')
+        self.assertEqual(self.reply['state']['result'], [3, 1])
+        self.assertEqual(shown['self.result = [spy.count, next(numbers)]'], 'result = [3, 1]')
+
+    def test_an_error_opens_its_path_and_discards_the_sends(self):
+        shown = self.show('self.send(1, "PING")\nself.x = outer()\nself.y = 1',
+                          'def outer():\n    return inner(0)\ndef inner(n):\n    return 1 // n')
+        self.assertEqual(shown['self.send(1, "PING")'], 'unsent=True')
+        self.assertEqual(shown['return inner(0)'], 'n = 0')
+        self.assertEqual(shown['return 1 // n'], 'error=True')
+        self.assertIsNone(shown['self.y = 1'])
+        self.assertEqual([row['priority'] for row in self.rows if 'folded' in row], [3, 3])
+
+    def test_other_statements(self):
+        shown = self.show('''
+            try:
+                int("x")
+                self.a = 1
+            except KeyError:
+                self.a = 2
+            except ValueError:
+                self.a = 3
+            finally:
+                self.b = sum(double(n) for n in (1, 2))
+            def nested(): return 1
+            self.c = nested(); self.d = list(twice())
+            ''', 'def double(n):\n    return 2 * n\ndef twice():\n    yield 1\n    yield 2')
+        self.assertIsNone(shown['except KeyError: …'])
+        self.assertEqual(shown['self.a = 3'], 'a = 3')
+        self.assertEqual(shown['return 2 * n'], 'times=2')
+        self.assertEqual(shown['self.c = nested()'], 'c = 1')
+        self.assertEqual(shown['self.d = list(twice())'], 'd = [1, 2]')
+
+    def test_a_step_that_is_too_long_has_no_values(self):
+        subject = Subject('class Node:\n    def start(self):\n        while True:\n            pass\n')
+        reply, probed = subject.step({'id': 2, 'ring': RING, 'event': {'kind': 'start'}})
+        self.assertIn('error', reply)
+        self.assertIn('statements', probed['mismatch'])
+
+
+if __name__ == '__main__':
+    main()

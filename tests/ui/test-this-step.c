@@ -1,0 +1,425 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* This Step in the window: what it shows, when it appears, and how it leads back to All Code. */
+
+#include "run-fixture.h"
+#include "run/step-layout.h"
+#include "ui-fixture.h"
+#include "ui/pages/simulate/elector-side-panel.h"
+#include "ui/views/code/code-view-private.h"
+#include "ui/widgets/elector-presentable.h"
+
+#include <string.h>
+
+#define BULLY "[run]\nnodes=5\n[faults]\n1=2s crash 5\n"
+
+typedef struct
+{
+  GtkWidget *window;
+  ElectorSimulation *simulation;
+  ElectorCodeView *code;
+  GtkListBox *list;
+} Fixture;
+
+static gboolean
+is_settled (gpointer data)
+{
+  return !elector_step_probe_is_busy (((Fixture *) data)->code->probe);
+}
+
+static void
+settle (Fixture *self)
+{
+  ui_fixture_wait_frame (self->window);
+  ui_fixture_wait_until (is_settled, self);
+  ui_fixture_wait_frame (self->window);
+}
+
+static void
+set_up (Fixture *self, gconstpointer width)
+{
+  g_settings_reset (elector_settings_get (), "code-view");
+  g_settings_set_boolean (elector_settings_get (), "has-crashed-node", TRUE);
+  g_settings_set_int (elector_settings_get (), "window-width", width != NULL ? GPOINTER_TO_INT (width) : 1366);
+  g_settings_set_int (elector_settings_get (), "window-height", 768);
+  self->window = GTK_WIDGET (elector_window_new (NULL));
+  self->simulation = ui_fixture_get_simulation (ELECTOR_WINDOW (self->window));
+  self->code =
+      elector_side_panel_get_code (ELECTOR_SIDE_PANEL (ui_fixture_find (self->window, ELECTOR_TYPE_SIDE_PANEL)));
+  self->list = ui_fixture_get_child (self->code->step_view, "list");
+  gtk_window_present (GTK_WINDOW (self->window));
+  ui_fixture_wait_mapped (self->window);
+}
+
+static void
+tear_down (Fixture *self, gconstpointer data)
+{
+  ui_fixture_close (GTK_WINDOW (self->window));
+}
+
+static void
+show (Fixture *self, const char *text, ElectorTime time)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
+
+  elector_simulation_set_scenario (self->simulation, scenario);
+  elector_simulation_seek_time (self->simulation, time);
+  settle (self);
+}
+
+static void
+step (Fixture *self)
+{
+  ui_fixture_act (self->window, "win.step-forward");
+  settle (self);
+}
+
+static const char *
+get_text (Fixture *self, const char *id)
+{
+  return gtk_label_get_text (ui_fixture_get_child (self->code->step_view, id));
+}
+
+static void
+step_to (Fixture *self, const char *title)
+{
+  for (guint i = 0; !g_pattern_match_simple (title, get_text (self, "title")); i++)
+    {
+      g_assert_cmpuint (i, <, 200);
+      step (self);
+    }
+}
+
+/* Returns the visible row whose text matches a pattern, or NULL. */
+static GtkWidget *
+find_row (Fixture *self, const char *pattern)
+{
+  for (GtkWidget *row = gtk_widget_get_first_child (GTK_WIDGET (self->list)); row != NULL;
+       row = gtk_widget_get_next_sibling (row))
+    if (gtk_widget_get_mapped (row)
+        && g_pattern_match_simple (pattern, gtk_label_get_text (GTK_LABEL (gtk_widget_get_first_child (row)))))
+      return row;
+  return NULL;
+}
+
+static gboolean
+shows_step (Fixture *self)
+{
+  g_assert_cmpint (gtk_widget_get_mapped (GTK_WIDGET (self->code->view)), !=,
+                   gtk_widget_get_mapped (GTK_WIDGET (self->code->step_view)));
+  return gtk_widget_get_mapped (GTK_WIDGET (self->code->step_view));
+}
+
+static gboolean
+scrolls (Fixture *self, GtkOrientation orientation)
+{
+  GtkScrolledWindow *scrolled = ui_fixture_get_child (self->code->step_view, "scrolled");
+  GtkAdjustment *adjustment = orientation == GTK_ORIENTATION_VERTICAL ? gtk_scrolled_window_get_vadjustment (scrolled)
+                                                                      : gtk_scrolled_window_get_hadjustment (scrolled);
+
+  return gtk_adjustment_get_upper (adjustment) > gtk_adjustment_get_page_size (adjustment);
+}
+
+static void
+press (Fixture *self, guint key)
+{
+  gboolean is_handled = FALSE;
+
+  g_signal_emit_by_name (ui_fixture_find_controller (GTK_WIDGET (self->code->step_view), GTK_TYPE_EVENT_CONTROLLER_KEY),
+                         "key-pressed", key, 0, 0, &is_handled);
+  g_assert_true (is_handled);
+  settle (self);
+}
+
+/* --- What it shows --- */
+
+static void
+test_values (Fixture *self, gconstpointer data)
+{
+  show (self, BULLY, 2 * ELECTOR_SEC);
+  ui_fixture_do (self->simulation, "campaign 2");
+  step_to (self, "Node 3 receives ELECTION from node 2");
+  g_assert_nonnull (find_row (self, "*def on_election(self, sender):* sender = 2"));
+  g_assert_nonnull (find_row (self, "*self.send(sender, \"OK\")*→ node 2"));
+  g_assert_nonnull (find_row (self, "*elif self.id == max(self.ring):* 3 == 5: no"));
+  g_assert_nonnull (find_row (self, "*▸ self.set_leader(None)* leader: 5 → None"));
+  g_assert_nonnull (find_row (self, "*if peer > self.id:* yes for 2 of 4"));
+  g_assert_nonnull (find_row (self, "*self.send(peer, \"ELECTION\")*→ nodes 4, 5"));
+  g_assert_nonnull (find_row (self, "*self.after(ANSWER_TIMEOUT, self.no_ok)* 150 ms"));
+  g_assert_nonnull (find_row (self, "*│   self.become_leader()"));
+  g_assert_nonnull (strstr (get_text (self, "explanation"), "Node 3 answers OK to node 2"));
+  g_assert_nonnull (strstr (get_text (self, "explanation"), "Node 3 asks all higher nodes"));
+  g_assert_cmpuint (self->code->actor, ==, 3);
+
+  /* All Code lights the conditions too. */
+  g_signal_emit_by_name (self->code->all_code, "clicked");
+  settle (self);
+  g_assert_nonnull (elector_code_lights_find (self->code->lights, 8));
+  g_assert_null (elector_code_lights_find (self->code->lights, 9));
+  g_assert_cmpuint (self->code->actor, ==, 0);
+}
+
+/* Each labeled line of the event's own records is in the outline, and no other event's line is in the status. */
+static void
+check_event (Fixture *self)
+{
+  ElectorTrace *trace = elector_simulation_get_trace (self->simulation);
+  guint end = elector_simulation_get_position (self->simulation);
+  guint event = elector_trace_find_event (trace, end - 1);
+  guint told = elector_simulation_get_step (self->simulation);
+  ElectorStepOutline *outline =
+      elector_step_probe_find (self->code->probe, elector_simulation_get_run (self->simulation), event);
+  guint n_labels = 0;
+
+  for (guint i = event; i < end; i++)
+    if (elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_STEP)
+      {
+        int line = elector_listing_find_record (elector_code_view_get_listing (self->code),
+                                                elector_trace_get_record (trace, i));
+
+        g_assert_cmpint (elector_step_outline_find_line (outline, (guint) line), >=, 0);
+        n_labels++;
+      }
+  g_assert_cmpuint (elector_simulation_get_event (self->simulation), ==, event);
+  g_assert_true (n_labels > 0 ? told > event && told < end : told == 0);
+  g_assert_cmpint (outline->has_values, ==, n_labels > 0);
+  g_assert_cmpint (find_row (self, "*def *") != NULL, ==, n_labels > 0);
+  if (elector_trace_get_record (trace, event)->kind == ELECTOR_RECORD_DROP)
+    g_assert_true (g_str_has_suffix (get_text (self, "explanation"), "is down, so the message is lost. No code runs."));
+  if (scrolls (self, GTK_ORIENTATION_VERTICAL) || scrolls (self, GTK_ORIENTATION_HORIZONTAL))
+    g_test_fail_printf ("“%s” needs scrolling", get_text (self, "title"));
+}
+
+/* It steps from the leader's crash until its successor has been heard from for a while. */
+static void
+check_failover (Fixture *self, const char *scenario)
+{
+  guint n_after = 0;
+
+  show (self, scenario, 2 * ELECTOR_SEC);
+  for (guint i = 0; n_after < 14; i++)
+    {
+      g_assert_cmpuint (i, <, 200);
+      step (self);
+      check_event (self);
+      n_after += elector_simulation_get_state (self->simulation)->n_leaders;
+    }
+}
+
+static void
+test_failovers (Fixture *self, gconstpointer data)
+{
+  check_failover (self, BULLY);
+  check_failover (self, "[run]\nalgorithm=raft\nnodes=5\n[faults]\n1=2s crash leader\n");
+}
+
+static void
+test_narrow (Fixture *self, gconstpointer data)
+{
+  show (self, BULLY, 2 * ELECTOR_SEC);
+  elector_side_panel_show_code (ELECTOR_SIDE_PANEL (ui_fixture_find (self->window, ELECTOR_TYPE_SIDE_PANEL)));
+  step_to (self, "Node ? receives ELECTION*");
+  g_assert_cmpint (gtk_widget_get_width (self->window), <=, 400);
+  g_assert_nonnull (find_row (self, "*self.send(sender, \"OK\")*→ node *"));
+  g_assert_false (scrolls (self, GTK_ORIENTATION_HORIZONTAL));
+}
+
+static void
+test_without_python (Fixture *self, gconstpointer data)
+{
+  g_setenv ("ELECTOR_PYTHON", "no-such-python", TRUE);
+  show (self, BULLY, 2 * ELECTOR_SEC);
+  step_to (self, "Node ? receives ELECTION*");
+  g_assert_nonnull (find_row (self, "*self.send(sender, \"OK\")  # I am higher."));
+  g_assert_null (find_row (self, "*→*"));
+  g_assert_nonnull (strstr (get_text (self, "notice"), "needs Python"));
+  g_unsetenv ("ELECTOR_PYTHON");
+}
+
+/* --- When it appears --- */
+
+static void
+test_switching (Fixture *self, gconstpointer data)
+{
+  settle (self);
+  g_assert_false (shows_step (self));
+  g_assert_null (elector_step_probe_get_listing (self->code->probe)); /* The first screen does not start Python. */
+
+  /* A pause switches only during an election. */
+  show (self, BULLY, ELECTOR_SEC);
+  elector_simulation_set_playing (self->simulation, TRUE);
+  elector_simulation_set_playing (self->simulation, FALSE);
+  settle (self);
+  g_assert_false (shows_step (self));
+  elector_simulation_seek_time (self->simulation, 2100 * ELECTOR_MSEC);
+  elector_simulation_set_playing (self->simulation, TRUE);
+  elector_simulation_set_playing (self->simulation, FALSE);
+  settle (self);
+  g_assert_true (shows_step (self));
+
+  /* The user's choice lasts. */
+  g_signal_emit_by_name (self->code->all_code, "clicked");
+  step (self);
+  g_assert_false (shows_step (self));
+}
+
+static void
+test_lesson (Fixture *self, gconstpointer data)
+{
+  gtk_widget_activate_action (self->window, "win.start-lesson", "s", "raft-election");
+  step (self);
+  g_assert_false (gtk_widget_get_mapped (GTK_WIDGET (self->code->step_view)));
+  ui_fixture_act (self->window, "win.back");
+  elector_window_show_page (ELECTOR_WINDOW (self->window), "simulate");
+  settle (self);
+  g_assert_false (shows_step (self));
+}
+
+static void
+test_presentation (Fixture *self, gconstpointer data)
+{
+  GtkWidget *page = ui_fixture_get_child (self->window, "simulate");
+
+  show (self, BULLY, 2 * ELECTOR_SEC);
+  ELECTOR_PRESENTABLE_GET_IFACE (page)->present (ELECTOR_PRESENTABLE (page), ELECTOR_PRESENTATION_SLIDE);
+  ui_fixture_act (self->window, "win.toggle-side-panel");
+  step_to (self, "Node ? receives ELECTION*");
+  g_assert_nonnull (find_row (self, "*self.send(sender, \"OK\")*→ node *"));
+  g_assert_false (gtk_widget_get_mapped (self->code->bar));
+  ui_fixture_act (self->window, "win.toggle-side-panel");
+  g_assert_false (gtk_widget_get_mapped (GTK_WIDGET (self->code)));
+  g_assert_cmpuint (self->code->actor, ==, 0);
+}
+
+/* --- Lines --- */
+
+static void
+test_keyboard (Fixture *self, gconstpointer data)
+{
+  guint position = 0;
+
+  show (self, BULLY, 2 * ELECTOR_SEC);
+  step_to (self, "*timer expires");
+  gtk_widget_grab_focus (find_row (self, "*▸ self.set_leader(None)*"));
+  g_assert_null (find_row (self, "*self.leader = leader*"));
+  press (self, GDK_KEY_Return);
+  g_assert_nonnull (find_row (self, "*self.leader = leader* leader: 5 → None"));
+  press (self, GDK_KEY_Return);
+  g_assert_null (find_row (self, "*self.leader = leader*"));
+
+  position = elector_simulation_get_position (self->simulation);
+  press (self, GDK_KEY_Right);
+  g_assert_cmpuint (elector_simulation_get_position (self->simulation), >, position);
+  g_assert_nonnull (gtk_widget_get_focus_child (GTK_WIDGET (self->code->step_view)));
+  press (self, GDK_KEY_Left);
+
+  gtk_widget_grab_focus (find_row (self, "*if self.electing:*"));
+  press (self, GDK_KEY_Return);
+  g_assert_false (shows_step (self));
+  g_assert_true (elector_code_view_is_typing (self->code));
+  g_assert_cmpint (elector_code_text_get_cursor_line (elector_code_view_get_text (self->code)), ==, 4);
+}
+
+static void
+pin (Fixture *self)
+{
+  elector_code_view_select_line (self->code, 4);
+  settle (self);
+  g_assert_true (gtk_widget_get_mapped (self->code->pane));
+}
+
+static void
+test_pin_ends (Fixture *self, gconstpointer data)
+{
+  show (self, BULLY, ELECTOR_SEC);
+  g_signal_emit_by_name (self->code->this_step, "clicked");
+  pin (self);
+  elector_simulation_seek_time (self->simulation, 1500 * ELECTOR_MSEC);
+  settle (self);
+  g_assert_true (gtk_widget_get_mapped (self->code->pane));
+  elector_simulation_seek_time (self->simulation, 2100 * ELECTOR_MSEC); /* The scenario's fault happens. */
+  settle (self);
+  g_assert_false (gtk_widget_get_mapped (self->code->pane));
+  pin (self);
+  ui_fixture_do (self->simulation, "crash 1");
+  settle (self);
+  g_assert_false (gtk_widget_get_mapped (self->code->pane));
+  g_assert_cmpstr (gtk_label_get_text (self->code->status), ==, "External event: no code runs.");
+  pin (self);
+  step (self);
+  g_assert_false (gtk_widget_get_mapped (self->code->pane));
+}
+
+static void
+test_override (Fixture *self, gconstpointer data)
+{
+  ElectorListing *listing = elector_code_view_get_listing (self->code);
+  guint line = 0;
+
+  while (g_strcmp0 (elector_listing_get_label (listing, line), "leader-timeout") != 0)
+    line++;
+  g_assert_nonnull (strstr (elector_listing_get_text (listing), "LEADER_TIMEOUT = 0.5, 0.7"));
+  g_assert_cmpstr (elector_code_text_get_remark (elector_code_view_get_text (self->code), line), ==,
+                   "in this run: 0.5 to 2 s");
+  g_assert_null (elector_code_text_get_remark (elector_code_view_get_text (self->code), line + 1));
+  elector_code_view_select_line (self->code, (int) line);
+  g_assert_true (g_str_has_prefix (gtk_label_get_text (self->code->explanation), "In this run: 0.5 to 2 s. "));
+  show (self, BULLY, 0);
+  g_assert_null (elector_code_text_get_remark (elector_code_view_get_text (self->code), line));
+}
+
+/* --- Drafts --- */
+
+static gboolean
+runs_draft (gpointer data)
+{
+  return elector_editor_is_running_text (((Fixture *) data)->code->editor);
+}
+
+static void
+test_draft (Fixture *self, gconstpointer data)
+{
+  ui_fixture_open_draft (ELECTOR_WINDOW (self->window), "marked.py",
+                         "class Node:\n"
+                         "    def start(self):\n"
+                         "        self.after(0.1 * self.id, self.tick)\n"
+                         "    def tick(self):\n"
+                         "        self.name = '<b>&'\n"
+                         "        self.divide()\n"
+                         "    def divide(self):\n"
+                         "        self.share = 1 // (self.id - 1)\n");
+  ui_fixture_wait_until (runs_draft, self);
+  elector_simulation_seek_time (self->simulation, 0);
+  step (self);
+  g_assert_false (shows_step (self));
+
+  g_signal_emit_by_name (self->code->bugs, "shown", 8);
+  settle (self);
+  g_assert_true (shows_step (self));
+  g_assert_true (gtk_widget_get_mapped (self->code->find_bugs));
+  g_assert_nonnull (find_row (self, "*self.name = '<b>&'* name = '<b>&'"));
+  g_assert_true (gtk_widget_has_css_class (find_row (self, "*self.share = 1 //* error"), "fails"));
+
+  g_signal_emit_by_name (self->code->step_view, "line-edited", 7);
+  settle (self);
+  g_assert_false (shows_step (self));
+  g_assert_cmpint (elector_code_text_get_cursor_line (elector_code_view_get_text (self->code)), ==, 7);
+}
+
+int
+main (int argc, char *argv[])
+{
+  ui_fixture_init (&argc, &argv);
+  g_test_add ("/this-step/without-python", Fixture, NULL, set_up, test_without_python, tear_down);
+  g_test_add ("/this-step/values", Fixture, NULL, set_up, test_values, tear_down);
+  g_test_add ("/this-step/failovers", Fixture, NULL, set_up, test_failovers, tear_down);
+  g_test_add ("/this-step/narrow", Fixture, GINT_TO_POINTER (400), set_up, test_narrow, tear_down);
+  g_test_add ("/this-step/switching", Fixture, NULL, set_up, test_switching, tear_down);
+  g_test_add ("/this-step/lesson", Fixture, NULL, set_up, test_lesson, tear_down);
+  g_test_add ("/this-step/presentation", Fixture, NULL, set_up, test_presentation, tear_down);
+  g_test_add ("/this-step/keyboard", Fixture, NULL, set_up, test_keyboard, tear_down);
+  g_test_add ("/this-step/pin-ends", Fixture, NULL, set_up, test_pin_ends, tear_down);
+  g_test_add ("/this-step/override", Fixture, NULL, set_up, test_override, tear_down);
+  g_test_add ("/this-step/draft", Fixture, NULL, set_up, test_draft, tear_down);
+  return g_test_run ();
+}
