@@ -39,12 +39,14 @@ collect_indices (const ElectorConversion *self, const RaftState *state, gsize of
 
   for (guint node = 1; node <= self->config->n_nodes && state->role == ELECTOR_ROLE_LEADER; node++)
     if (node != self->node)
-      json_array_append_new (pairs, json_pack ("[o,I]", elector_conversion_node (self, node),
-                                               (json_int_t) G_STRUCT_MEMBER (guint32, &state->peers[node - 1], offset)));
+      json_array_append_new (pairs,
+                             json_pack ("[o,I]", elector_conversion_node (self, node),
+                                        (json_int_t) G_STRUCT_MEMBER (guint32, &state->peers[node - 1], offset)));
   return elector_conversion_dict (pairs);
 }
 
-/* The listing keeps `active`, `best` and `live` after the role that uses them has ended, but raft.c does not. */
+/* The listing keeps `active`, `best` and `live` after the role that uses them has ended, but raft.c does not.
+ * With equal timeouts raft.c draws none, and so does not keep track of `redraw`. */
 static void
 convert_options (const ElectorConversion *self, const RaftState *state, json_t *attributes)
 {
@@ -54,7 +56,7 @@ convert_options (const ElectorConversion *self, const RaftState *state, json_t *
     json_object_set_new (attributes, "next_index", collect_indices (self, state, G_STRUCT_OFFSET (RaftPeer, next)));
   if (has_rule (self, RAFT_RULE_PRE_VOTE) || has_rule (self, RAFT_RULE_STICKINESS))
     json_object_set_new (attributes, "lease", json_boolean (state->lease));
-  if (has_rule (self, RAFT_RULE_KEEPS_TIMEOUT))
+  if (has_rule (self, RAFT_RULE_KEEPS_TIMEOUT) && !has_rule (self, RAFT_RULE_EQUAL_TIMEOUTS))
     json_object_set_new (attributes, "redraw", json_boolean (!state->has_drawn));
   if (has_rule (self, RAFT_RULE_CHECK_QUORUM) && leads)
     json_object_set_new (attributes, "active", collect_flagged (self, state, G_STRUCT_OFFSET (RaftPeer, active), TRUE));
