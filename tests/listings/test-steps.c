@@ -10,15 +10,17 @@
 #include "core/listing-converter.h"
 #include "core/node-ids.h"
 #include "protocols/bully.h"
+#include "protocols/kafka-partition.h"
 #include "protocols/raft.h"
 #include "run/scenario-preset.h"
 #include "run/step-layout.h"
+#include "run/step-text.h"
 #include "session/elector-step-probe.h"
 
 #include <locale.h>
+#include <stdlib.h>
 #include <string.h>
 
-#define DEFAULT_RUNS 80
 #define EVENTS_MAX 1500
 
 /* A kind of event is probed so often in each run. Heartbeats would otherwise take nearly all the time. */
@@ -61,6 +63,57 @@ format_outline (ElectorStepOutline *outline)
   return g_string_free (text, FALSE);
 }
 
+static int
+compare_strings (gconstpointer one, gconstpointer other)
+{
+  return strcmp (*(char *const *) one, *(char *const *) other);
+}
+
+/* C does not record in which order the keys of a dict were inserted, so the items are sorted. Of a dict that is
+ * abbreviated, only the length remains. */
+static gboolean
+sort_dict (const GMatchInfo *match, GString *result, gpointer data)
+{
+  g_autofree char *inner = g_match_info_fetch (match, 1);
+  g_auto (GStrv) items = g_regex_split_simple (", (?![^(]*\\))", inner, 0, 0);
+  g_autofree char *sorted = NULL;
+
+  qsort (items, g_strv_length (items), sizeof *items, compare_strings);
+  sorted = g_strjoinv (", ", items);
+  g_string_append_printf (result, "{%s}", g_str_has_prefix (inner, "…") ? "…" : sorted);
+  return FALSE;
+}
+
+/* Returns the numbers of a text at the odd indices, and what lies between them at the even ones. */
+static GStrv
+split_numbers (const char *text)
+{
+  g_autoptr (GRegex) dict = g_regex_new ("{([^{}]*: [^{}]*)}", 0, 0, NULL);
+  g_autofree char *sorted = g_regex_replace_eval (dict, text, -1, 0, 0, sort_dict, NULL, NULL);
+
+  return g_regex_split_simple ("(-?\\d+(?:\\.\\d+)?(?:e-\\d+)?)", sorted, 0, 0);
+}
+
+/* Times may differ by the microsecond that twin_delay_timers() adds to the timeouts. */
+static gboolean
+is_same_text (const char *text, const char *twin)
+{
+  g_auto (GStrv) parts = NULL;
+  g_auto (GStrv) twin_parts = NULL;
+  gboolean is_same = FALSE;
+
+  if (g_str_equal (text, twin))
+    return TRUE;
+  parts = split_numbers (text);
+  twin_parts = split_numbers (twin);
+  is_same = g_strv_length (parts) == g_strv_length (twin_parts);
+  for (guint i = 0; is_same && parts[i] != NULL; i++)
+    is_same = i % 2 == 0
+                  ? g_str_equal (parts[i], twin_parts[i])
+                  : G_APPROX_VALUE (g_ascii_strtod (parts[i], NULL), g_ascii_strtod (twin_parts[i], NULL), 1.5e-6);
+  return is_same;
+}
+
 /* A converter may leave out a stale attribute. An assignment to it then reads "x = 2" instead of "x: 1 → 2", even if it
  * changes nothing. Those changes are removed from the twin's row as well. */
 static void
@@ -83,7 +136,7 @@ assert_same_row (const ElectorStepRow *row, const ElectorStepRow *twin, const ch
         g_string_append_printf (expected, "%s|", *text);
     }
   if (row->line != twin->line || row->kind != twin->kind
-      || (!g_str_equal (actual->str, expected->str) && (omitted->len == 1 || actual->len > 0)))
+      || (!is_same_text (actual->str, expected->str) && (omitted->len == 1 || actual->len > 0)))
     g_error ("Line %u differs.\n%s", row->line + 1, context);
 }
 
@@ -101,7 +154,8 @@ assert_same_outline (ElectorStepOutline *outline, ElectorStepOutline *twin, Elec
     assert_same_row (elector_step_outline_get_row (outline, i), elector_step_outline_get_row (twin, i), context);
 }
 
-/* Each receiver that the rows name counts 1 for its node, and each SEND record of the trace counts -1. */
+/* Each receiver that the rows name counts 1 for its node, and each SEND record of the trace counts -1. A transfer
+ * asks every leader within one event, but the rows show only the step of the first leader. */
 static void
 assert_sends_of_trace (ElectorStepOutline *outline, ElectorTrace *trace, guint event)
 {
@@ -121,7 +175,7 @@ assert_sends_of_trace (ElectorStepOutline *outline, ElectorTrace *trace, guint e
     {
       const ElectorRecord *record = elector_trace_get_record (trace, i);
 
-      if (record->kind == ELECTOR_RECORD_SEND
+      if (record->kind == ELECTOR_RECORD_SEND && record->node == elector_trace_get_record (trace, event)->node
           && (record->detail == 0 || record->detail != config->protocol->write_message))
         balances[record->peer]--;
     }
@@ -129,7 +183,7 @@ assert_sends_of_trace (ElectorStepOutline *outline, ElectorTrace *trace, guint e
     g_assert_cmpint (balances[node], ==, 0);
 }
 
-/* Two events are of one kind if they have the same input and labels. Returns NULL if the event has no label. */
+/* Two events are of one kind if they have the same input and labels. Returns NULL if the event runs no code. */
 static char *
 classify (ElectorTrace *trace, guint event)
 {
@@ -139,7 +193,9 @@ classify (ElectorTrace *trace, guint event)
   for (guint i = event; i < elector_trace_find_event_end (trace, event); i++)
     if (elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_STEP)
       g_string_append_printf (labels, " %u", elector_trace_get_record (trace, i)->code);
-  return labels->len > 0 ? g_strdup_printf ("%u %u%s", head->kind, head->detail, labels->str) : NULL;
+  if (labels->len == 0 && !elector_record_may_run_code (head))
+    return NULL;
+  return g_strdup_printf ("%u %u%s", head->kind, head->detail, labels->str);
 }
 
 static guint
@@ -180,8 +236,10 @@ check_run (ElectorScenario *scenario, Share *share)
       twin_event = find_next_event (python, twin_event, until);
       if (kind == NULL)
         continue;
-      share->n_events++;
       outline = count < SAMPLES_PER_KIND || g_test_slow () ? find_outline (probe, c, event) : NULL;
+      if (outline != NULL && outline->rows->len == 0 && elector_step_probe_get_error (probe) == NULL)
+        continue; /* The event did not reach the algorithm. */
+      share->n_events++;
       if (outline != NULL && !outline->has_values)
         {
           g_autofree char *options = twin_describe (config->protocol, config->rules);
@@ -208,12 +266,14 @@ replace_rules (ElectorScenario *scenario, guint32 rules)
   return elector_scenario_new (&parts);
 }
 
+/* Bully and Raft get most of the time. A run with logs takes about twice as long as one without. */
 static guint
-count_runs (void)
+count_runs (const ElectorProtocol *protocol)
 {
   const char *wanted = g_getenv ("ELECTOR_TEST_RUNS");
+  guint runs = protocol == &elector_bully || protocol == &elector_raft ? 80 : protocol->has_log ? 20 : 40;
 
-  return wanted != NULL ? (guint) g_ascii_strtoull (wanted, NULL, 10) : elector_test_scale (DEFAULT_RUNS);
+  return wanted != NULL ? (guint) g_ascii_strtoull (wanted, NULL, 10) : MAX (elector_test_scale (runs), 4);
 }
 
 static void
@@ -221,6 +281,15 @@ report (const char *what, const Share *share)
 {
   g_test_message ("Share of %s: %u of %u events have values", what, share->n_with_values, share->n_events);
   g_assert_cmpuint (share->n_events, >, 0);
+}
+
+/* The converter of a Kafka partition lacks `disk.clean` if a broker has restarted before it accepted any metadata. */
+static void
+assert_complete (const ElectorProtocol *protocol, const Share *share)
+{
+  guint tolerated = protocol == &elector_kafka_partition ? share->n_events / 500 : 0;
+
+  g_assert_cmpuint (share->n_with_values + tolerated, >=, share->n_events);
 }
 
 /* Every fourth run has no options. */
@@ -236,7 +305,7 @@ test_random (gconstpointer data)
       g_test_skip ("The algorithm has no converter.");
       return;
     }
-  for (guint run = 0; run < count_runs (); run++)
+  for (guint run = 0; run < count_runs (protocol); run++)
     {
       g_autoptr (ElectorScenario) drawn = draw_scenario (protocol, run);
       g_autoptr (ElectorScenario) scenario = run % 4 == 0 ? replace_rules (drawn, 0) : g_object_ref (drawn);
@@ -244,11 +313,11 @@ test_random (gconstpointer data)
       check_run (scenario, elector_scenario_get_config (scenario)->rules == 0 ? &plain : &optional);
     }
   report ("runs without options", &plain);
-  report ("runs with options", &optional);
-  if (protocol == &elector_bully || protocol == &elector_raft)
-    g_assert_cmpuint (plain.n_with_values, ==, plain.n_events);
-  if (protocol == &elector_bully)
-    g_assert_cmpuint (optional.n_with_values, ==, optional.n_events);
+  assert_complete (protocol, &plain);
+  if (protocol->n_rules > 0)
+    report ("runs with options", &optional);
+  if (protocol != &elector_raft)
+    assert_complete (protocol, &optional);
   g_assert_cmpuint (plain.n_with_values + optional.n_with_values, >=, (plain.n_events + optional.n_events) * 9 / 10);
 }
 
@@ -256,18 +325,20 @@ test_random (gconstpointer data)
 static void
 test_preset (gconstpointer data)
 {
+  const ElectorSystemPreset *found = elector_preset_find (data, NULL);
+  g_autoptr (ElectorScenario) smallest = elector_scenario_new_preset (found, 3, NULL, NULL, NULL);
+  const ElectorProtocol *protocol = elector_scenario_get_config (smallest)->protocol;
   Share share = { 0 };
 
-  for (guint run = 0; run < count_runs () / 4; run++)
+  for (guint run = 0; run < count_runs (protocol) / 4; run++)
     {
-      g_autoptr (ElectorScenario) preset =
-          elector_scenario_new_preset (elector_preset_find (data, NULL), 3 + run % 2 * 2, NULL, NULL, NULL);
+      g_autoptr (ElectorScenario) preset = elector_scenario_new_preset (found, 3 + run % 2 * 2, NULL, NULL, NULL);
       g_autoptr (ElectorScenario) scenario = draw_faults (preset, run);
 
       check_run (scenario, &share);
     }
   report (data, &share);
-  g_assert_cmpuint (share.n_with_values, ==, share.n_events);
+  assert_complete (protocol, &share);
 }
 
 /* --- Planted differences --- */
@@ -297,8 +368,9 @@ step_differently (gpointer state, const ElectorInput *input, ElectorEffects *eff
 static void
 test_planted (void)
 {
-  static const ElectorRecordKind kinds[] = { ELECTOR_RECORD_START,     ELECTOR_RECORD_SEND,       ELECTOR_RECORD_CONTENT,
-                                             ELECTOR_RECORD_SET_TIMER, ELECTOR_RECORD_STOP_TIMER, ELECTOR_RECORD_ROLE };
+  static const ElectorRecordKind kinds[] = { ELECTOR_RECORD_START,      ELECTOR_RECORD_SEND,
+                                             ELECTOR_RECORD_CONTENT,    ELECTOR_RECORD_SET_TIMER,
+                                             ELECTOR_RECORD_STOP_TIMER, ELECTOR_RECORD_ROLE };
   ElectorProtocol protocol = elector_bully;
   g_autoptr (ElectorStepProbe) probe = elector_step_probe_new ();
 
