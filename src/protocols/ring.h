@@ -130,5 +130,6 @@ typedef struct
 } RingState;
 
 extern const ElectorProtocol elector_ring;
+extern const struct ElectorListingConverter elector_ring_converter;
 
 void elector_ring_step (gpointer state, const ElectorInput *input, ElectorEffects *effects);
