@@ -116,6 +116,9 @@ def _describe_timers(step: Step, request: dict[str, Any]) -> dict[int, dict[str,
     for timer in reversed(step.timers):
         if timer['seconds'] is not None and drawn.get(timer['name']):
             facts[id(timer)] = {'timer': drawn[timer['name']].pop()}
+        elif 'state' in request['expected'] and timer['seconds'] and timer['seconds'][0] == timer['seconds'][1]:
+            # A timer of C that stands for two methods is named only after the one that it calls in the end.
+            facts[id(timer)] = {'timer': round(timer['seconds'][0] * timer.get('times', 1) / _MICROSECOND)}
     running = set(request['running'])
     for timer in step.timers:
         if timer['seconds'] is not None:
