@@ -308,7 +308,7 @@ class Node:                                           #: class
         self.heard = dict.fromkeys(self.ring,         #: reset-heard
                                    time.monotonic())  #: reset-heard
         self.match, self.target = {}, {}              #: reset-match
-        self.waits = {}                               #: reset-waits
+        self.waits = dict.fromkeys(self.ring, -1)     #: reset-waits
         self.proposal = set()                         #: close-proposal
         self.commit_index, self.due = 0, None         #: reset-commit
         self.start_end = self.log_end()               #: epoch-start

@@ -6,7 +6,8 @@
  * if the listing sends the same messages, leaves the same timers running and reaches the converted next state.
  *
  * A converter must not guess. If the state in C does not determine an attribute, it leaves that attribute out. A step
- * that reads the attribute is then shown without values. */
+ * that reads the attribute is then shown without values. This does not work for an attribute that the class gives an
+ * initial value. An attribute of the disk that is known to be None must be set to null. */
 
 #pragma once
 
@@ -19,7 +20,8 @@ typedef struct
 {
   const ElectorConfig *config;
   ElectorNodeId node;
-  ElectorEntries log; /* its whole log, from the trace; for a message, as of the end of the step that sent it */
+  ElectorEntries log;        /* its whole log, from the trace; for a message, as of the end of the step that sent it */
+  const ElectorInput *input; /* of the step that is shown */
 } ElectorConversion;
 
 /* The values are encoded as in src/script/host/plain_data.py; the functions below help with that. */

@@ -111,7 +111,7 @@ static json_t *
 convert_event (const ElectorProbedStep *step, const Moment *before)
 {
   const ElectorInput *input = &step->input;
-  const ElectorConversion sender = { input->config, input->message.from, step->log_of_sender };
+  const ElectorConversion sender = { input->config, input->message.from, step->log_of_sender, input };
   json_t *event = json_pack ("{s:s}", "kind", elector_script_name_event (input->kind));
 
   if (input->kind == ELECTOR_INPUT_MESSAGE)
@@ -151,8 +151,8 @@ elector_probe_format_request (const ElectorProbedStep *step)
   const ElectorConfig *config = step->input.config;
   const ElectorProtocol *protocol = config->protocol;
   g_autofree void *state = g_memdup2 (step->state, elector_protocol_get_state_size (protocol, config->n_nodes));
-  const Moment before = { { config, step->input.node, step->log_before }, step->state, step->timers };
-  Moment after = { { config, step->input.node, step->log_after }, state, step->timers };
+  const Moment before = { { config, step->input.node, step->log_before, &step->input }, step->state, step->timers };
+  Moment after = { { config, step->input.node, step->log_after, &step->input }, state, step->timers };
   g_autoptr (json_t) members = NULL;
   g_autofree char *inner = NULL;
   GString *request = NULL;

@@ -107,6 +107,15 @@ def _compare(step: Step, reply: dict[str, Any], request: dict[str, Any]) -> Iter
         yield from _compare_state(step, expected)
 
 
+def _find_unknown(recording: Recording, disk: dict[str, Any]) -> Iterator[str]:
+    """An attribute of the disk that the converter has left out would read as None, instead of raising an error."""
+    for execution in recording.last_by_line.values():
+        for rest in execution.statement.code.split('disk.')[1:]:
+            name = rest.removesuffix(rest.lstrip('abcdefghijklmnopqrstuvwxyz_'))
+            if name not in disk:
+                yield f'disk.{name} is unknown'
+
+
 def _describe_timers(step: Step, request: dict[str, Any]) -> dict[int, dict[str, Any]]:
     """Pairs the calls that start a timer with the durations that the run has drawn, from the last one back."""
     drawn: dict[str, list[int]] = {}
@@ -157,6 +166,9 @@ class StepProbe:
             return {'mismatch': f'it runs more than {STATEMENTS_MAX} statements'}
         for difference in _compare(step, reply, request):
             return {'mismatch': difference[:1000]}
+        if 'state' in request['expected'] and 'disk' in request['step']:
+            for unknown in _find_unknown(recording, request['step']['disk']):
+                return {'mismatch': unknown}
         has_error = 'error' in reply
         failed = recording.last_by_line.get(reply['error'].get('line')) if has_error else None
         rows = Rows({} if has_error else _describe_timers(step, request), failed, has_error)
