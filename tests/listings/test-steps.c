@@ -300,11 +300,7 @@ test_random (gconstpointer data)
   Share plain = { 0 };
   Share optional = { 0 };
 
-  if (protocol->converter == NULL)
-    {
-      g_test_skip ("The algorithm has no converter.");
-      return;
-    }
+  g_assert_nonnull (protocol->converter);
   for (guint run = 0; run < count_runs (protocol); run++)
     {
       g_autoptr (ElectorScenario) drawn = draw_scenario (protocol, run);
@@ -407,6 +403,9 @@ main (int argc, char **argv)
   twin_add_tests ("/listing-steps/random", test_random);
   g_test_add_data_func ("/listing-steps/preset/etcd", "etcd", test_preset);
   g_test_add_data_func ("/listing-steps/preset/mongodb", "mongodb", test_preset);
+  g_test_add_data_func ("/listing-steps/preset/kubernetes", "kubernetes", test_preset);
+  g_test_add_data_func ("/listing-steps/preset/kafka", "kafka", test_preset);
+  g_test_add_data_func ("/listing-steps/preset/kafka-partition", "kafka-partition", test_preset);
   g_test_add_func ("/listing-steps/planted", test_planted);
   return g_test_run ();
 }
