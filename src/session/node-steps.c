@@ -39,11 +39,6 @@ struct ElectorNodeSteps
   Replay current;      /* Its run is NULL before the first search. */
   GArray *checkpoints; /* of Replay, in order; the first is at time 0 */
   guint64 interval;    /* in events */
-
-  /* The events before a position of the original's trace. */
-  ElectorTrace *trace; /* weak */
-  guint position;
-  guint64 n_events;
 };
 
 static void
@@ -81,7 +76,6 @@ void
 elector_node_steps_free (ElectorNodeSteps *self)
 {
   replay_clear (&self->current);
-  g_clear_weak_pointer (&self->trace);
   g_array_unref (self->checkpoints);
   g_free (self);
 }
@@ -99,22 +93,6 @@ static gboolean
 is_counted (const ElectorRecord *record)
 {
   return elector_record_is_head (record) && record->kind > ELECTOR_RECORD_BOOT;
-}
-
-static guint64
-count_events (ElectorNodeSteps *self, ElectorTrace *trace, guint position)
-{
-  if (trace != self->trace || MIN (position, self->position) < elector_trace_get_first (trace))
-    {
-      g_set_weak_pointer (&self->trace, trace);
-      self->position = position;
-      self->n_events = elector_trace_count_events (trace, position);
-    }
-  while (self->position < position)
-    self->n_events += is_counted (elector_trace_get_record (trace, self->position++)) ? 1 : 0;
-  while (self->position > position)
-    self->n_events -= is_counted (elector_trace_get_record (trace, --self->position)) ? 1 : 0;
-  return self->n_events;
 }
 
 /* --- Observing the repeated run --- */
@@ -230,7 +208,7 @@ gboolean
 elector_node_steps_find (ElectorNodeSteps *self, ElectorRun *run, guint position, ElectorNodeId node,
                          ElectorNodeStep *step)
 {
-  guint64 n_events = count_events (self, elector_run_get_trace (run), position);
+  guint64 n_events = elector_trace_count_events (elector_run_get_trace (run), position);
   Replay *current = &self->current;
   const ElectorWorld *world = NULL;
 

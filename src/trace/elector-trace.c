@@ -28,6 +28,7 @@ static gsize wanted_limit = ELECTOR_TRACE_LIMIT;
 typedef struct
 {
   guint position;
+  guint64 n_events; /* see elector_trace_count_events() */
   ElectorState state;
 } Checkpoint;
 
@@ -40,7 +41,7 @@ struct _ElectorTrace
   GPtrArray *chunks; /* of ElectorRecord[CHUNK_LENGTH]; NULL: forgotten */
   guint length;
   guint first;              /* what comes before it is forgotten */
-  guint64 forgotten_events; /* how many events that were, apart from the start of the system and of its nodes */
+  guint64 n_events; /* up to the end; see elector_trace_count_events() */
   ElectorRecord forgotten;  /* stands for each of them */
   gboolean has_forgotten;
   ElectorTime full_since;   /* when it first had to forget */
@@ -95,7 +96,7 @@ elector_trace_init (ElectorTrace *self)
 static void
 add_checkpoint (ElectorTrace *self)
 {
-  Checkpoint checkpoint = { .position = self->length };
+  Checkpoint checkpoint = { .position = self->length, .n_events = self->n_events };
 
   elector_state_copy (&checkpoint.state, &self->end);
   self->checkpoints_memory += elector_state_get_memory (&checkpoint.state);
@@ -124,7 +125,7 @@ elector_trace_new_after (ElectorTrace *past)
   self->config = past->config;
   self->past = g_object_ref (past);
   self->first = self->length = past->length;
-  self->forgotten_events = past->forgotten_events;
+  self->n_events = past->n_events;
   g_ptr_array_set_size (self->chunks, (int) (self->length / CHUNK_LENGTH));
   if (self->length % CHUNK_LENGTH > 0)
     g_ptr_array_add (self->chunks, g_new (ElectorRecord, CHUNK_LENGTH));
@@ -209,7 +210,6 @@ forget (ElectorTrace *self)
 {
   guint first = g_array_index (self->checkpoints, Checkpoint, 1).position;
 
-  self->forgotten_events = elector_trace_count_events (self, first);
   for (guint i = self->first / CHUNK_LENGTH; i < first / CHUNK_LENGTH; i++)
     g_clear_pointer (&self->chunks->pdata[i], g_free);
   self->checkpoints_memory -= elector_state_get_memory (&g_array_index (self->checkpoints, Checkpoint, 0).state);
@@ -264,6 +264,7 @@ elector_trace_append (ElectorTrace *self, ElectorRecord *record)
           add_checkpoint (self);
           hold_limit (self);
         }
+      self->n_events += record->kind > ELECTOR_RECORD_BOOT;
     }
   elector_state_fold (&self->end, record);
   store (self, record);
@@ -336,9 +337,11 @@ elector_trace_check_beats (ElectorTrace *self, GError **error)
 guint64
 elector_trace_count_events (ElectorTrace *self, guint position)
 {
-  guint64 events = self->forgotten_events;
+  const Checkpoint *all = &g_array_index (self->checkpoints, Checkpoint, 0);
+  const Checkpoint *nearest = &all[ELECTOR_BISECT (i, 1, self->checkpoints->len, all[i].position <= position) - 1];
+  guint64 events = nearest->n_events;
 
-  for (guint i = self->first; i < position; i++)
+  for (guint i = nearest->position; i < position; i++)
     {
       const ElectorRecord *record = elector_trace_get_record (self, i);
 
