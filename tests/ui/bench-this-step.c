@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The CPU time of This Step, in the window's process and in Python together. The run is Raft with five nodes, and a
- * write every 100 ms. */
+/* The CPU time of This Step: that of the main thread and of Python, until the view has its values. A second figure adds
+ * the repaint of the window and all other threads, such as the outlook's. The run is Raft with five nodes, and a write
+ * every 100 ms. */
 
 #include "run-fixture.h"
 #include "ui-fixture.h"
 #include "ui/pages/simulate/elector-side-panel.h"
 #include "ui/views/code/code-view-private.h"
+
+#include <time.h>
 
 #define N_MOVES 200
 #define STEP_MSEC_MAX 15
@@ -28,9 +31,13 @@ compare (gconstpointer one, gconstpointer other)
 }
 
 static double
-get_cpu_msec (Bench *self)
+get_cpu_msec (Bench *self, clockid_t clock)
 {
-  return ui_fixture_get_cpu_msec () + (double) elector_step_probe_get_cpu_time (self->code->probe) / 1000;
+  struct timespec time;
+
+  clock_gettime (clock, &time);
+  return (double) time.tv_sec * 1e3 + (double) time.tv_nsec / 1e6
+         + (double) elector_step_probe_get_cpu_time (self->code->probe) / 1e3;
 }
 
 /* Updates the view until it has its values, without a frame if Python replies at once. */
@@ -53,24 +60,24 @@ measure (Bench *self, const char *name, const char *action, int target)
 {
   double times[N_MOVES];
   double total = 0;
-  double begin = get_cpu_msec (self);
+  double begin = get_cpu_msec (self, CLOCK_PROCESS_CPUTIME_ID);
 
   for (guint i = 0; i < N_MOVES; i++)
     {
-      double start = get_cpu_msec (self);
+      double start = get_cpu_msec (self, CLOCK_THREAD_CPUTIME_ID);
 
       if (action != NULL)
         ui_fixture_act (self->window, action);
       else
         elector_simulation_seek_time (self->simulation, g_rand_int_range (self->rand, 0, DURATION));
       update (self);
-      times[i] = get_cpu_msec (self) - start;
+      times[i] = get_cpu_msec (self, CLOCK_THREAD_CPUTIME_ID) - start;
       total += times[i];
       ui_fixture_wait_frame (self->window);
     }
   qsort (times, N_MOVES, sizeof *times, compare);
-  g_print ("%s: mean %.1f ms, maximum %.0f ms (target: %d ms); with the repaint of the window, mean %.0f ms\n", name,
-           total / N_MOVES, times[N_MOVES - 1], target, (get_cpu_msec (self) - begin) / N_MOVES);
+  g_print ("%s: mean %.1f ms, maximum %.0f ms (target: %d ms); with the repaint and all threads, mean %.0f ms\n", name,
+           total / N_MOVES, times[N_MOVES - 1], target, (get_cpu_msec (self, CLOCK_PROCESS_CPUTIME_ID) - begin) / N_MOVES);
 }
 
 int
@@ -95,11 +102,11 @@ main (int argc, char **argv)
   measure (&self, "A step back, in a failover", "win.step-back", STEP_MSEC_MAX);
 
   elector_run_advance (elector_simulation_get_run (self.simulation), DURATION);
-  start = get_cpu_msec (&self);
+  start = get_cpu_msec (&self, CLOCK_THREAD_CPUTIME_ID);
   elector_simulation_seek_time (self.simulation, DURATION);
   update (&self);
   g_print ("The first jump to minute 10, once the run is simulated: %.0f ms (target: %d ms)\n",
-           get_cpu_msec (&self) - start, JUMP_MSEC_MAX);
+           get_cpu_msec (&self, CLOCK_THREAD_CPUTIME_ID) - start, JUMP_MSEC_MAX);
   measure (&self, "A step forward, at minute 10", "win.step-forward", STEP_MSEC_MAX);
   measure (&self, "A step back, at minute 10", "win.step-back", STEP_MSEC_MAX);
   measure (&self, "A random jump", NULL, JUMP_MSEC_MAX);
