@@ -21,6 +21,6 @@ const char *elector_source_notes_describe (const GArray *lines, guint number);
 /* Returns the algorithm that BASED_ON names, or NULL. Free it with g_free(). */
 char *elector_source_notes_dup_based_on (const GArray *lines);
 
-/* If a line of Python assigns a constant that config overrides, returns a translated text like "in this run: 0.5 to 2 s".
- * Otherwise it returns NULL. */
+/* If a line of Python assigns a constant that config overrides, returns a translated text like "in this run: 0.5 to 2
+ * s". Otherwise it returns NULL. */
 char *elector_source_notes_describe_override (const char *line, const ElectorConfig *config);

@@ -151,7 +151,11 @@ elector_step_layout_wrap (const ElectorStepOutline *outline, guint index, guint 
     {
       g_autofree char *part = NULL;
 
-      line = add_line (lines, prefix, lines->len > 0 ? HANGING_INDENT : !row->is_call ? "" : row->is_open ? "▾ " : "▸ ");
+      line = add_line (lines, prefix,
+                       lines->len > 0  ? HANGING_INDENT
+                       : !row->is_call ? ""
+                       : row->is_open  ? "▾ "
+                                       : "▸ ");
       part = take_line (&rest, width - measure (line->prefix) - (is_skipped ? GAP_WIDTH : 0));
       append (&line->code, part, is_skipped && *rest != '\0' ? " …" : "");
     }

@@ -9,7 +9,7 @@
 /* One line on the screen. Its parts follow each other, and are owned. */
 typedef struct
 {
-  char *prefix;  /* the indentation, a bar for each enclosing call, and a triangle before a call */
+  char *prefix; /* the indentation, a bar for each enclosing call, and a triangle before a call */
   char *code;
   char *comment;
   char *values; /* with the spaces that align them at the right */

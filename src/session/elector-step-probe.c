@@ -39,7 +39,7 @@ struct _ElectorStepProbe
 {
   GObject parent_instance;
 
-  ElectorScenario *scenario;     /* that the listing is of, or NULL */
+  ElectorScenario *scenario; /* that the listing is of, or NULL */
   ElectorListing *listing;
   ElectorConnection *connection; /* NULL while a job has it, and before the first job */
   Job *job;                      /* borrowed from its task, or NULL */
@@ -276,7 +276,9 @@ advance (ElectorStepProbe *self, ElectorRun *run)
       settle (self);
       return;
     }
-  probed = (ElectorProbedStep) { .input = step.input, .state = step.before, .timers = step.timers, .is_first = step.is_first };
+  probed = (ElectorProbedStep) {
+    .input = step.input, .state = step.before, .timers = step.timers, .is_first = step.is_first
+  };
   if (elector_protocol_can_probe (protocol)
       && (protocol->script != NULL || !protocol->has_log || read_logs (self, end, &probed)))
     request = elector_probe_format_request (&probed);

@@ -2,8 +2,9 @@
 
 /* Finds out which lines an event ran, and with which values.
  *
- * It takes the node's state from node-steps.h, and has a Python process of its own repeat that one step with probes. The
- * run's own process never sees a probe. The process starts with the first event that needs it, in a worker thread. */
+ * It takes the node's state from node-steps.h, and has a Python process of its own repeat that one step with probes.
+ * The run's own process never sees a probe. The process starts with the first event that needs it, in a worker thread.
+ */
 
 #pragma once
 

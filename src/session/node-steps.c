@@ -108,7 +108,8 @@ record_cb (ElectorRecord *record, gpointer user_data)
   if (elector_record_is_head (record) && (elector_record_may_run_code (record) || record->kind == ELECTOR_RECORD_CRASH))
     {
       world = elector_run_get_world (self->run);
-      self->entries[record->node - 1] = (Entry) { { .event = *record }, self->n_events, self->entries[record->node - 1].has_stepped };
+      self->entries[record->node - 1] =
+          (Entry) { { .event = *record }, self->n_events, self->entries[record->node - 1].has_stepped };
       self->entries[record->node - 1].step.event.cause = 0;
       memcpy (self->before + (record->node - 1) * world->state_size, elector_world_get_state (world, record->node),
               world->state_size);

@@ -15,10 +15,10 @@ typedef struct ElectorNodeSteps ElectorNodeSteps;
 /* The last event at a node. The states are borrowed until the next search. */
 typedef struct
 {
-  ElectorRecord event;  /* its first record, without a cause; START if there was none */
-  gboolean is_latest;   /* No event at another node has followed, or the nodes are still booting. */
-  gboolean has_input;   /* The algorithm has taken a step; otherwise the node has crashed, for example. */
-  gboolean is_first;    /* It is the first step of this node, and the node was given no state. */
+  ElectorRecord event; /* its first record, without a cause; START if there was none */
+  gboolean is_latest;  /* No event at another node has followed, or the nodes are still booting. */
+  gboolean has_input;  /* The algorithm has taken a step; otherwise the node has crashed, for example. */
+  gboolean is_first;   /* It is the first step of this node, and the node was given no state. */
   ElectorInput input;
   guint64 timers;       /* bit i: timer i was running before the step */
   gconstpointer before; /* the node's state */

@@ -77,7 +77,8 @@ measure (Bench *self, const char *name, const char *action, int target)
     }
   qsort (times, N_MOVES, sizeof *times, compare);
   g_print ("%s: mean %.1f ms, maximum %.0f ms (target: %d ms); with the repaint and all threads, mean %.0f ms\n", name,
-           total / N_MOVES, times[N_MOVES - 1], target, (get_cpu_msec (self, CLOCK_PROCESS_CPUTIME_ID) - begin) / N_MOVES);
+           total / N_MOVES, times[N_MOVES - 1], target,
+           (get_cpu_msec (self, CLOCK_PROCESS_CPUTIME_ID) - begin) / N_MOVES);
 }
 
 int

@@ -39,7 +39,7 @@ def _copy_simple(value: Any) -> str | None:
     if kind is str or kind is bytes:
         return repr(value[:_STRING_MAX]) + (UNKNOWN if len(value) > _STRING_MAX else '')
     if kind is range:
-        return repr(value) if max(map(abs, (value.start, value.stop, value.step))) < _INT_MAX else UNKNOWN
+        return repr(value) if all(abs(end) < _INT_MAX for end in (value.start, value.stop, value.step)) else UNKNOWN
     return None
 
 
@@ -81,7 +81,7 @@ def copy(value: Any, depth: int = 0) -> Any:
         return simple
     kind = type(value)
     deque = getattr(sys.modules.get('collections'), 'deque', list)
-    bases: tuple[tuple[Any, str], ...] = ((list, '[]'), (dict, '{}'), (set, '{}'), (tuple, '()'), (frozenset, '{}'),
+    bases: tuple[tuple[Any, Any], ...] = ((list, '[]'), (dict, '{}'), (set, '{}'), (tuple, '()'), (frozenset, '{}'),
                                           (deque, '[]'))
     for base, (opening, closing) in bases:
         if not issubclass(kind, base):
@@ -122,15 +122,21 @@ def show(value: Any) -> str:
     return format_copy(copy(value))
 
 
+def _name_items(container: Container) -> dict[str, Any]:
+    """Returns the copied items by what selects them in Python, like "[2]" or ".term". Those of a set have no name."""
+    opening, _, length, items = container
+    return {f'.{key[:-1]}' if key[-1:] == '=' else f'[{key[:-2] or index}]': item
+            for index, (key, item) in enumerate(items, length - len(items)) if key or opening == '['}
+
+
 def describe_change(name: str, before: Any, after: Any) -> str:
-    """before is None for a new attribute. If one item of a dict or an object has changed, it names that item."""
+    """before is None for a new attribute. If just one item has changed, or one key is new, it names that item."""
     if before is None:
         return f'{name} = {format_copy(after)}'
-    if type(before) is tuple and type(after) is tuple and before[0] == after[0] and before[2] <= after[2]:
-        old = dict(before[3])
-        changed = [(key, item) for key, item in after[3] if old.get(key) != item]
-        is_complete = after[2] == len(after[3]) or before[2] == after[2]
-        if len(changed) == 1 and changed[0][0] and is_complete and old.keys() <= dict(after[3]).keys():
-            key, item = changed[0]
-            return describe_change(f'{name}.{key[:-1]}' if key[-1] == '=' else f'{name}[{key[:-2]}]', old.get(key), item)
+    if type(before) is tuple and type(after) is tuple and before[0] == after[0]:
+        old, new = _name_items(before), _name_items(after)
+        changed = [key for key, item in new.items() if old.get(key) != item]
+        has_grown = after[0] != '[' and after[2] == len(new)
+        if len(changed) == 1 and old.keys() <= new.keys() and (before[2] == after[2] or has_grown):
+            return describe_change(name + changed[0], old.get(changed[0]), new[changed[0]])
     return f'{name}: {format_copy(before)} → {format_copy(after)}'

@@ -162,6 +162,7 @@ class Values(unittest.TestCase):
             self.total = 1 + count(self)
             self.disk.log = [1] * 100
             self.disk.log.append(2)
+            self.disk.log[90] = 7
             for peer in self.peers:
                 if peer > self.id:
                     self.send(peer, "PING", n=peer)
@@ -174,6 +175,7 @@ class Values(unittest.TestCase):
         self.assertEqual(shown['self.total = 1 + count(self)'], 'total = 5')
         self.assertEqual(shown['node.leader = 3'], 'leader: None → 3')
         self.assertEqual(shown['self.disk.log.append(2)'], 'disk.log: […, 1, 1] len=100 → […, 1, 2] len=101')
+        self.assertEqual(shown['self.disk.log[90] = 7'], 'disk.log[90]: 1 → 7')
         self.assertEqual(shown['for peer in self.peers:'], '1, 3, 4')
         self.assertEqual(shown['if peer > self.id:'], '2/3')
         self.assertEqual(shown['self.send(peer, "PING", n=peer)'], 'PING>[3, 4]')

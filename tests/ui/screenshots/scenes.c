@@ -4,7 +4,7 @@
 
 #include "run-fixture.h"
 #include "ui/window/window-assignment.h"
-#include "ui/views/code/elector-code-text.h"
+#include "ui/views/code/code-view-private.h"
 #include "ui/pages/lab/elector-lab-page.h"
 #include "ui/widgets/elector-plot.h"
 #include "ui/pages/lab/elector-settings-view.h"
@@ -60,6 +60,27 @@ show_simulate (ElectorWindow *window)
   while (elector_simulation_get_state (simulation)->nodes[3].status.role != ELECTOR_ROLE_LEADER)
     pause_at (simulation, elector_simulation_get_time (simulation) + ELECTOR_MSEC);
   pause_at (simulation, elector_simulation_get_time (simulation) + 25 * ELECTOR_MSEC);
+}
+
+static gboolean
+has_values (gpointer code)
+{
+  return !elector_step_probe_is_busy (ELECTOR_CODE_VIEW (code)->probe);
+}
+
+/* Node 3 has just received an ELECTION, and This Step shows what it did. */
+static void
+show_this_step (ElectorWindow *window)
+{
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+
+  pause_at (simulation, 800 * ELECTOR_MSEC);
+  ui_fixture_do (simulation, "crash 5");
+  while (elector_simulation_get_state (simulation)->nodes[2].status.role != ELECTOR_ROLE_CANDIDATE)
+    ui_fixture_act (window, "win.step-forward");
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  ui_fixture_wait_until (has_values,
+                         elector_side_panel_get_code (ELECTOR_SIDE_PANEL (find (window, ELECTOR_TYPE_SIDE_PANEL))));
 }
 
 static void
@@ -418,7 +439,8 @@ show_help (ElectorWindow *window)
 }
 
 const Scene scenes[] = {
-  { "simulate", show_simulate, TRUE },
+  { "simulate", show_this_step, TRUE },
+  { "all-code", show_simulate, FALSE },
   { "write", show_write, TRUE },
   { "learn", show_learn, TRUE },
   { "exercise", show_exercise, TRUE },

@@ -39,7 +39,7 @@ struct _ElectorCodeText
   guint title_size; /* in bytes */
   int width;        /* beside the gutter; the lines and the gap were fitted to it */
   int height;
-  int gap; /* for the error's card; 0 while that would move the line being typed */
+  int gap;            /* for the error's card; 0 while that would move the line being typed */
   GPtrArray *remarks; /* a text or NULL for each line; or NULL */
   gboolean can_edit;
   int kept_line;     /* stays in view when the size changes; from 0, or -1 */

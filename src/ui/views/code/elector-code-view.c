@@ -128,8 +128,9 @@ update_overrides (ElectorCodeView *self)
   g_autoptr (GPtrArray) remarks = g_ptr_array_new_with_free_func (g_free);
 
   for (guint i = 0; simulation != NULL && self->language == ELECTOR_LISTING_PYTHON && lines[i] != NULL; i++)
-    g_ptr_array_add (remarks, elector_source_notes_describe_override (
-                                  lines[i], elector_scenario_get_config (elector_simulation_get_scenario (simulation))));
+    g_ptr_array_add (remarks,
+                     elector_source_notes_describe_override (
+                         lines[i], elector_scenario_get_config (elector_simulation_get_scenario (simulation))));
   elector_code_text_set_remarks (elector_code_view_get_text (self), remarks);
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Each row is one label in a fixed-width font, which run/step-layout.h has wrapped and aligned. The rows of the list are
- * reused, so a step creates no widgets, and the focus stays in the list. */
+/* Each row is one label in a fixed-width font, which run/step-layout.h has wrapped and aligned. The rows of the list
+ * are reused, so a step creates no widgets, and the focus stays in the list. */
 
 #include "elector-step-view.h"
 

@@ -18,8 +18,8 @@ typedef struct
   const char *title;
   const char *notice; /* below the rows */
   const char *explanation;
-  guint n_lines;      /* of the listing */
-  int wanted_line;    /* that must not be folded away, from 0; or -1 */
+  guint n_lines;   /* of the listing */
+  int wanted_line; /* that must not be folded away, from 0; or -1 */
 } ElectorStepContent;
 
 /* Signals: "line-selected" (int line), "line-edited" (int line), and "resized" (), after which the outline should be

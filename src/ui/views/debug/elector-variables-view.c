@@ -168,9 +168,9 @@ elector_variables_view_show (ElectorVariablesView *self, ElectorSimulation *simu
       return FALSE;
     }
   else
-    show_step (self, state->config,
-               &(Shown) { step.event, elector_script_take_snapshot (step.before),
-                          elector_script_take_snapshot (step.after) });
+    show_step (
+        self, state->config,
+        &(Shown) { step.event, elector_script_take_snapshot (step.before), elector_script_take_snapshot (step.after) });
   return TRUE;
 }
 
