@@ -496,20 +496,25 @@ find_program_note (ElectorListing *self, const ElectorProtocol *base, guint line
   return note != NULL ? g_strdup (_(note)) : NULL;
 }
 
+/* Returns what the program's author or the base's listing says about a line, or NULL. */
 static char *
-explain_source (ElectorListing *self, guint line)
+find_source_note (ElectorListing *self, guint line)
 {
   g_autofree char *based_on = elector_source_notes_dup_based_on (self->source);
   const ElectorProtocol *base = based_on != NULL ? elector_registry_find_protocol (based_on) : NULL;
   char *note;
 
-  if (line >= self->source->len)
-    return g_strdup (_("An empty line."));
   note = base != NULL && base->source != NULL ? find_program_note (self, base, line) : NULL;
   if (note == NULL)
     note = g_strdup (get_comment (self, line));
-  if (note == NULL)
-    note = find_listing_note (self, base, line);
+  return note != NULL ? note : find_listing_note (self, base, line);
+}
+
+static char *
+explain_source (ElectorListing *self, guint line)
+{
+  char *note = line < self->source->len ? find_source_note (self, line) : g_strdup (_("An empty line."));
+
   return note != NULL ? note : g_strdup (elector_source_notes_describe (self->source, line));
 }
 
@@ -565,11 +570,18 @@ append_note (ElectorListing *self, GString *text, const ElectorRecord *step, gsi
   return g_string_free (text, FALSE);
 }
 
-/* Returns the note of a step's line, without a sentence that only restates the step's reason; translated. */
+/* Returns the note of a step's line, without a sentence that only restates the step's reason; translated. It is empty
+ * for a line of a program that has only a general description. */
 char *
 elector_listing_explain_step (ElectorListing *self, const ElectorRecord *step)
 {
-  return append_note (self, g_string_new (NULL), step, G_MAXSIZE);
+  int line = elector_listing_find_record (self, step);
+  char *note = NULL;
+
+  if (self->source == NULL)
+    return append_note (self, g_string_new (NULL), step, G_MAXSIZE);
+  note = line >= 0 && (guint) line < self->source->len ? find_source_note (self, (guint) line) : NULL;
+  return note != NULL ? note : g_strdup ("");
 }
 
 /* Returns the reason of a step, and as many sentences of its note as fit into length bytes; translated. */

@@ -59,13 +59,24 @@ elector_step_text_explain_no_code (ElectorTrace *trace, guint event)
                                                   : _ ("The algorithm has no code for this event."));
 }
 
-/* Takes over sentence, which may be NULL. A loop repeats a reason, but one time is enough. */
+/* Takes over part, which may be NULL. */
 static void
-add_sentence (GString *text, char *sentence)
+append_part (GString *text, const char *separator, char *part)
 {
-  if (sentence != NULL && *sentence != '\0' && strstr (text->str, sentence) == NULL)
-    g_string_append (g_string_append (text, text->len > 0 ? " " : ""), sentence);
-  g_free (sentence);
+  if (part != NULL && *part != '\0')
+    g_string_append (g_string_append (text, text->len > 0 ? separator : ""), part);
+  g_free (part);
+}
+
+/* A note may speak of "this line", so it comes with the line's number. */
+static char *
+format_note (ElectorListing *listing, const ElectorRecord *step)
+{
+  g_autofree char *note = elector_listing_explain_step (listing, step);
+
+  return *note != '\0'
+             ? g_strdup_printf (_ ("Line %u: %s"), (guint) elector_listing_find_record (listing, step) + 1, note)
+             : NULL;
 }
 
 char *
@@ -73,18 +84,21 @@ elector_step_text_explain (ElectorListing *listing, ElectorTrace *trace, guint e
 {
   const ElectorConfig *config = elector_trace_get_config (trace);
   guint end = elector_trace_find_event_end (trace, event);
+  g_autoptr (GHashTable) reasons = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   GString *text = g_string_new (NULL);
 
   for (guint i = event; i < end; i++)
     {
       const ElectorRecord *record = elector_trace_get_record (trace, i);
+      char *reason = record->kind == ELECTOR_RECORD_STEP ? elector_listing_give_reason (listing, config, record) : NULL;
 
-      if (record->kind == ELECTOR_RECORD_STEP)
-        add_sentence (text, elector_listing_give_reason (listing, config, record));
+      /* A loop can give the same reason many times. */
+      if (reason != NULL && g_hash_table_add (reasons, reason))
+        append_part (text, " ", g_strdup (reason));
       else if (record->kind == ELECTOR_RECORD_REMARK || record->kind == ELECTOR_RECORD_ERROR)
-        add_sentence (text, elector_record_format (record, config));
+        append_part (text, "\n", elector_record_format (record, config));
     }
   if (told != 0 && (config->protocol->source == NULL || text->len == 0))
-    add_sentence (text, elector_listing_explain_step (listing, elector_trace_get_record (trace, told)));
+    append_part (text, " ", format_note (listing, elector_trace_get_record (trace, told)));
   return g_string_free (text, FALSE);
 }

@@ -91,7 +91,7 @@ split_numbers (const char *text)
   g_autoptr (GRegex) dict = g_regex_new ("{([^{}]*: [^{}]*)}", 0, 0, NULL);
   g_autofree char *sorted = g_regex_replace_eval (dict, text, -1, 0, 0, sort_dict, NULL, NULL);
 
-  return g_regex_split_simple ("(-?\\d+(?:\\.\\d+)?(?:e-\\d+)?)", sorted, 0, 0);
+  return g_regex_split_simple ("(?:≈)?(-?\\d+(?:\\.\\d+)?(?:e-\\d+)?)", sorted, 0, 0);
 }
 
 /* Times may differ by the microsecond that twin_delay_timers() adds to the timeouts. */

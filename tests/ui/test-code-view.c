@@ -440,6 +440,11 @@ test_status (void)
   g_assert_cmpstr (gtk_label_get_label (title), ==, "Bully"); /* The text starts at line 1, far from what ran. */
   elector_simulation_seek_time (self->simulation, 2 * ELECTOR_SEC);
   ui_fixture_wait_frame (self->view);
+  g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (self->view, "status")), ==,
+                   "Node 5 is down, so the message is lost. No code runs.");
+  while (elector_simulation_get_step (self->simulation) == 0)
+    elector_simulation_seek_time (self->simulation, elector_simulation_get_time (self->simulation) + ELECTOR_MSEC);
+  ui_fixture_wait_frame (self->view);
   g_assert_true (g_str_has_prefix (gtk_label_get_label (title), "Line "));
   g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (self->view, "status")), !=, "");
   elector_view_set_simulation (self->view, NULL);

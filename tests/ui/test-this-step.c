@@ -216,9 +216,14 @@ test_failovers (Fixture *self, gconstpointer data)
 static void
 test_narrow (Fixture *self, gconstpointer data)
 {
+  int height = 0;
+
   show (self, BULLY, 2 * ELECTOR_SEC);
   elector_side_panel_show_code (ELECTOR_SIDE_PANEL (ui_fixture_find (self->window, ELECTOR_TYPE_SIDE_PANEL)));
+  settle (self);
+  height = gtk_widget_get_height (GTK_WIDGET (self->code));
   step_to (self, "Node ? receives ELECTION*");
+  g_assert_cmpint (gtk_widget_get_height (GTK_WIDGET (self->code)), ==, height);
   g_assert_cmpint (gtk_widget_get_width (self->window), <=, 400);
   g_assert_nonnull (find_row (self, "*self.send(sender, \"OK\")*→ node *"));
   g_assert_false (scrolls (self, GTK_ORIENTATION_HORIZONTAL));
@@ -256,6 +261,12 @@ test_switching (Fixture *self, gconstpointer data)
   elector_simulation_set_playing (self->simulation, FALSE);
   settle (self);
   g_assert_true (shows_step (self));
+
+  g_signal_emit_by_name (self->code->all_code, "clicked");
+  gtk_toggle_button_set_active (self->code->python, FALSE);
+  g_assert_cmpstr (gtk_label_get_text (self->code->name), ==, "bully.c");
+  g_signal_emit_by_name (self->code->this_step, "clicked");
+  g_assert_cmpstr (gtk_label_get_text (self->code->name), ==, "bully_algorithm.py");
 
   /* The user's choice lasts. */
   g_signal_emit_by_name (self->code->all_code, "clicked");
@@ -333,11 +344,13 @@ test_pin_ends (Fixture *self, gconstpointer data)
 {
   show (self, BULLY, ELECTOR_SEC);
   g_signal_emit_by_name (self->code->this_step, "clicked");
+  elector_simulation_set_playing (self->simulation, TRUE);
   pin (self);
-  elector_simulation_seek_time (self->simulation, 1500 * ELECTOR_MSEC);
-  settle (self);
-  g_assert_true (gtk_widget_get_mapped (self->code->pane));
-  elector_simulation_seek_time (self->simulation, 2100 * ELECTOR_MSEC); /* The scenario's fault happens. */
+  while (elector_simulation_get_state (self->simulation)->n_leaders > 0) /* until the scenario's fault */
+    {
+      g_assert_true (gtk_widget_get_mapped (self->code->pane));
+      ui_fixture_play_frame (self->simulation, self->window);
+    }
   settle (self);
   g_assert_false (gtk_widget_get_mapped (self->code->pane));
   pin (self);
@@ -345,6 +358,11 @@ test_pin_ends (Fixture *self, gconstpointer data)
   settle (self);
   g_assert_false (gtk_widget_get_mapped (self->code->pane));
   g_assert_cmpstr (gtk_label_get_text (self->code->status), ==, "External event: no code runs.");
+  pin (self);
+  ui_fixture_act (self->window, "win.undo");
+  settle (self);
+  g_assert_false (gtk_widget_get_mapped (self->code->pane));
+  g_signal_emit_by_name (self->code->all_code, "clicked");
   pin (self);
   step (self);
   g_assert_false (gtk_widget_get_mapped (self->code->pane));
@@ -379,13 +397,15 @@ runs_draft (gpointer data)
 static void
 test_draft (Fixture *self, gconstpointer data)
 {
+  gboolean is_handled = FALSE;
+
   ui_fixture_open_draft (ELECTOR_WINDOW (self->window), "marked.py",
                          "class Node:\n"
                          "    def start(self):\n"
                          "        self.after(0.1 * self.id, self.tick)\n"
                          "    def tick(self):\n"
                          "        self.name = '<b>&'\n"
-                         "        self.divide()\n"
+                         "        print(10); print(1); self.divide()\n"
                          "    def divide(self):\n"
                          "        self.share = 1 // (self.id - 1)\n");
   ui_fixture_wait_until (runs_draft, self);
@@ -399,6 +419,13 @@ test_draft (Fixture *self, gconstpointer data)
   g_assert_true (gtk_widget_get_mapped (self->code->find_bugs));
   g_assert_nonnull (find_row (self, "*self.name = '<b>&'* name = '<b>&'"));
   g_assert_true (gtk_widget_has_css_class (find_row (self, "*self.share = 1 //* error"), "fails"));
+
+  g_assert_true (g_str_has_prefix (get_text (self, "explanation"), "Node 1 prints: 10\nNode 1 prints: 1\n"));
+
+  /* The key that steps must not be typed. */
+  g_signal_emit_by_name (ui_fixture_find_controller (GTK_WIDGET (self->code->step_view), GTK_TYPE_EVENT_CONTROLLER_KEY),
+                         "key-pressed", GDK_KEY_period, 0, 0, &is_handled);
+  g_assert_false (is_handled);
 
   g_signal_emit_by_name (self->code->step_view, "line-edited", 7);
   settle (self);

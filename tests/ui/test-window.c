@@ -869,9 +869,9 @@ test_first_fault_reveals_line (void)
   wait_layout (window);
   elector_simulation_set_scenario (simulation, scenario);
   ui_fixture_wait_until (is_titled_zookeeper, title);
+  elector_simulation_set_playing (simulation, TRUE);
   step = elector_simulation_get_step (simulation);
   ui_fixture_do (simulation, "campaign 1");
-  elector_simulation_halt (simulation);
   g_assert_cmpuint (elector_simulation_get_step (simulation), ==, step);
   ui_fixture_assert_explained (window);
   g_assert_true (g_str_has_prefix (gtk_label_get_label (title), "Line "));

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from comments import Comments
 from instrument import call_hook, is_docstring, position_of
-from source_index import SourceIndex, ast
+from source_index import SourceIndex, ast, last_name
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -63,7 +63,7 @@ class Statement:
         self.clauses: list[Statement] = []  # elif, else, except and finally, which are indented like this statement
         self.formula: Formula | None = None  # its condition, or the value that it assigns, returns or iterates over
         self.fields: list[tuple[str, Formula]] = []  # the keyword arguments, if it is a call
-        self.name = ''  # of a function
+        self.name = ''  # of a function, or of the variable that a statement like `n += 1` changes
         self.parameters: list[str] = []
 
 
@@ -156,10 +156,12 @@ class ProbePoints:
             for keyword in value.keywords:
                 keyword.value, formula = self._probe_operand(keyword.value, VALUE_HOOK)
                 statement.fields += [(keyword.arg, formula)] if keyword.arg else []
+        elif kind is ast.AugAssign:
+            node.value, statement.name = self._probe(value, False)[0], getattr(node.target, 'id', '')
         elif value is not None and type(value) is not ast.Constant:
             node.value, statement.formula = self._probe(value, False)
             if statement.formula.operands:
-                node.value = call_hook(VALUE_HOOK, value, RESULT, False, node.value)
+                node.value = call_hook(VALUE_HOOK, value, RESULT, '', node.value)
 
     def _probe(self, node: Any, is_test: bool) -> tuple[Any, Formula]:
         """In a test, each operand of `and`, `or` and `not` becomes a boolean at once, or __bool__ could run twice."""
@@ -181,8 +183,8 @@ class ProbePoints:
 
     def _probe_operand(self, node: Any, hook: str) -> tuple[Any, Formula]:
         self._n_values += 1
-        number, is_call = self._n_values, type(node) is ast.Call
-        return call_hook(hook, node, number, is_call, self._probe_calls(node)), Formula([], [], number)
+        number, callee = self._n_values, last_name(node.func) if type(node) is ast.Call else None
+        return call_hook(hook, node, number, callee or '', self._probe_calls(node)), Formula([], [], number)
 
     def _probe_calls(self, node: Any) -> Any:
         """Marks the return from each call, so that what happens afterwards is not credited to the callee."""

@@ -12,8 +12,8 @@ import sys
 import node_api
 import recorder
 from instrument import LINE_HOOK
-from probe_points import OUTCOME_HOOK, REPEAT_HOOK, RETURN_HOOK, TRUTH_HOOK, VALUE_HOOK, Statement
-from value_copies import copy, show
+from probe_points import OUTCOME_HOOK, REPEAT_HOOK, RESULT, RETURN_HOOK, TRUTH_HOOK, VALUE_HOOK, Statement
+from value_copies import copy, forget_copies, show
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -82,14 +82,25 @@ class Recording:
         self._n_sends = self._n_timers = 0
 
     def begin(self) -> None:
+        forget_copies()
         self._reset(None)
         self._is_active = True
 
     def end(self) -> None:
         if self._is_active:
             self._switch(None)
-        self._frames.clear()
         self._is_active = False
+
+    def find_failed(self, error: BaseException | None, line: int) -> Execution | None:
+        """Returns the execution of the line that has raised an error. That line may have run again since."""
+        found = self.last_by_line.get(line)
+        entry = error.__traceback__ if error is not None else None
+        while entry is not None:
+            if entry.tb_frame in self._frames:
+                executions = self._frames[entry.tb_frame].call.executions.values()
+                found = next((other for other in reversed(executions) if other.statement.line == line), found)
+            entry = entry.tb_next
+        return found
 
     def _copy_attributes(self, step: node_api.Step) -> dict[str, Any]:
         own = object.__getattribute__(step.node, '__dict__')
@@ -139,6 +150,12 @@ class Recording:
         calls[function].count += 1
         return calls[function]
 
+    def _note_variable(self, frame: FrameType) -> None:
+        """No expression has the result of `n += 1`, so it is read when the next statement begins."""
+        last = self._frames.get(frame)
+        if last is not None and last.statement.kind == 'AugAssign' and last.statement.name in frame.f_locals:
+            last.values[RESULT] = show(frame.f_locals[last.statement.name])
+
     def _enter(self, line: int, number: int = -1) -> bool:
         recorder.count_line(line)
         if number < 0 or not self._is_active:
@@ -149,6 +166,7 @@ class Recording:
         self._is_active = self.n_statements <= STATEMENTS_MAX
         statement, frame = self._statements[number], sys._getframe(1)
         assert statement.function is not None
+        self._note_variable(frame)
         call = self._find_call(frame, statement.function)
         if statement not in call.executions:
             call.executions[statement] = Execution(statement, call)
@@ -179,20 +197,21 @@ class Recording:
         self._returned = last if last is not None and last.call.site is execution else None
         return value
 
-    def _describe(self, value: Any, is_call: bool) -> str:
+    def _describe(self, value: Any, callee: str) -> str:
         """A predicate is shown as the comparison that it returns."""
-        last = self._returned if is_call and type(value) is bool else None
+        last = self._returned
+        last = last if last is not None and last.call.function.name == callee and type(value) is bool else None
         formula = last.statement.formula if last is not None and last.statement.kind == 'Return' else None
         return formula.fill(last.values) if last is not None and formula is not None else show(value)
 
-    def _note_value(self, number: int, is_call: bool, value: Any) -> Any:
+    def _note_value(self, number: int, callee: str, value: Any) -> Any:
         if (execution := self._resume()) is not None:
             execution.values[number] = show(value)
         return value
 
-    def _note_truth(self, number: int, is_call: bool, value: Any) -> bool:
+    def _note_truth(self, number: int, callee: str, value: Any) -> bool:
         if (execution := self._resume()) is not None:
-            execution.values[number] = self._describe(value, is_call)
+            execution.values[number] = self._describe(value, callee)
         return bool(value)
 
     def _note_outcome(self, value: Any) -> bool:

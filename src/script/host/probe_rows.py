@@ -41,6 +41,8 @@ def _says_nothing(text: str, code: str) -> bool:
 def _describe_result(execution: Execution) -> list[Fact]:
     """Describes the value that a statement has assigned, returned or iterated over."""
     statement = execution.statement
+    if statement.kind == 'AugAssign' and RESULT in execution.values:
+        return [{'text': f'{statement.name} = {execution.values[RESULT]}'}]
     text = statement.formula.fill(execution.values) if statement.formula is not None else ''
     if statement.formula is not None and statement.formula.operands and text:
         text += f': {execution.values[RESULT]}' if execution.values.get(RESULT, text) != text else ''

@@ -149,7 +149,7 @@ class StepProbe:
         program.code = instrument(index, parameters)
         program.hooks = self._recording.hooks
         self._program = program
-        self._stepper = Stepper(program)
+        self._stepper = Stepper(program, keeps_error=True)
 
     def answer(self, request: dict[str, Any]) -> dict[str, Any]:
         recording = self._recording
@@ -170,7 +170,7 @@ class StepProbe:
             for unknown in _find_unknown(recording, request['step']['disk']):
                 return {'mismatch': unknown}
         has_error = 'error' in reply
-        failed = recording.last_by_line.get(reply['error'].get('line')) if has_error else None
+        failed = recording.find_failed(self._stepper.error, reply['error'].get('line', 0)) if has_error else None
         rows = Rows({} if has_error else _describe_timers(step, request), failed, has_error)
         for call in recording.roots.values():
             rows.add_root(call, call.function.name == step.handler or len(recording.roots) == 1)

@@ -119,8 +119,11 @@ def _add_shown_values(reply: dict[str, Any], node: object, step: node_api.Step, 
 
 
 class Stepper:
-    def __init__(self, program: Program) -> None:
+    def __init__(self, program: Program, keeps_error: bool = False) -> None:
+        """An error keeps the frames of its step alive, so only a probe asks for it."""
         self._program = program
+        self._keeps_error = keeps_error
+        self.error: BaseException | None = None
         self._ring: list[int] = []
         self._ids: frozenset[int] = frozenset()
 
@@ -130,6 +133,7 @@ class Stepper:
             evaluation = self._program.evaluate(request.get('parameters'))
             reply = self._run_with_ranges(request, evaluation) or self._run(request, evaluation)
         except BaseException as error:
+            self.error = error if self._keeps_error else None
             lines, remarks = recorder.executed_lines(), recorder.remarks()
             recorder.begin(0)  # The values may have a __repr__, which needs a budget.
             reply = {'error': explain(error, self._program.index), 'lines': lines}

@@ -2,7 +2,8 @@
 """Copies the program's values for display, and formats the copies.
 
 Copying runs none of the program's code: it calls no __repr__, __eq__ or __len__, and consumes no iterator. A copy is
-a string for a simple value, and a Container otherwise. Equal copies mean that no change is visible.
+a string for a simple value, and otherwise a tuple: the opening and the closing bracket, the length, and the items.
+Each item is a pair of a key's text, which may be empty, and a copy. Equal copies mean that no change is visible.
 """
 
 from __future__ import annotations
@@ -15,17 +16,18 @@ TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import Any
 
-    # The opening and closing bracket, the length, and the items as pairs of a key's text (or "") and a copy.
-    Container = tuple[str, str, int, tuple[tuple[str, Any], ...]]
-
 UNKNOWN = '…'
 
 _DEPTH_MAX = 3
 _ITEMS_COPIED = 32
+_SIMPLE_ITEMS_COPIED = 1000
 _ITEMS_SHOWN = 5
 _STRING_MAX = 24
 _INT_MAX = 10 ** 18
 _WIDTH_MAX = 36
+_SIMPLE = frozenset((int, bool, float, str, type(None)))
+
+_flat_copies: dict[int, tuple[Any, tuple[Any, ...], Any]] = {}
 
 
 def _copy_simple(value: Any) -> str | None:
@@ -35,7 +37,8 @@ def _copy_simple(value: Any) -> str | None:
     if value is None or kind is bool:
         return repr(value)
     if kind is float:
-        return repr(round(value, 6)) if abs(value) >= 1e-4 else f'{value:.3g}'
+        text = repr(round(value, 6)) if abs(value) >= 1e-4 else f'{value:.3g}' if value else repr(value)
+        return text if float(text) == value or value != value else f'≈{text}'
     if kind is str or kind is bytes:
         return repr(value[:_STRING_MAX]) + (UNKNOWN if len(value) > _STRING_MAX else '')
     if kind is range:
@@ -74,8 +77,30 @@ def _copy_instance(value: Any, depth: int) -> Any:
     return f'{kind.__name__}(', ')', len(attributes), tuple((f'{name}=', copy(item, depth + 1)) for name, item in items)
 
 
+def forget_copies() -> None:
+    _flat_copies.clear()
+
+
+def _copy_items(owner: Any, base: Any, keys: list[Any], members: list[Any], depth: int) -> tuple[Any, ...]:
+    """A container is copied for each statement, so the copy of many simple items is reused while they stay the same."""
+    parts = keys + members
+    is_large = len(members) > _ITEMS_COPIED
+    is_flat = is_large and _SIMPLE.issuperset(map(type, parts))
+    identity = list(map(id, parts)) if is_flat else None
+    if is_flat and id(owner) in _flat_copies and _flat_copies[id(owner)][0] == identity:
+        return _flat_copies[id(owner)][1]
+    if is_large and not is_flat:
+        keys, members = keys[-_ITEMS_COPIED:], members[-_ITEMS_COPIED:]
+    names = [format_copy(copy(key, depth + 1)) + ': ' for key in keys] or [''] * len(members)
+    pairs = list(zip(names, (copy(item, depth + 1) for item in members)))
+    items = tuple(sorted(pairs, key=_set_order) if base in (set, frozenset) else pairs)
+    if is_flat:
+        _flat_copies[id(owner)] = identity, items, (owner, parts)  # The references keep the ids valid.
+    return items
+
+
 def copy(value: Any, depth: int = 0) -> Any:
-    """Of a long container it copies the end, which is where a log changes."""
+    """Of a very long container it copies only the end, which is where a log changes."""
     simple = _copy_simple(value)
     if simple is not None:
         return simple
@@ -91,14 +116,11 @@ def copy(value: Any, depth: int = 0) -> Any:
             return 'set()'
         if depth >= _DEPTH_MAX:
             return opening, closing, length, ()
-        if base is dict:
-            pairs = list(dict.items(value))[-_ITEMS_COPIED:]
-            items = [(format_copy(copy(key, depth + 1)) + ': ', copy(item, depth + 1)) for key, item in pairs]
-        else:
-            last = slice(-_ITEMS_COPIED, None)
-            members = base.__getitem__(value, last) if base in (list, tuple) else list(base.__iter__(value))[last]
-            items = [('', copy(item, depth + 1)) for item in members]
-        return opening, closing, length, tuple(sorted(items, key=_set_order) if base in (set, frozenset) else items)
+        end = slice(-_ITEMS_COPIED if length > _SIMPLE_ITEMS_COPIED else 0, None)
+        members = (base.__getitem__(value, end) if base in (list, tuple)
+                   else list(dict.values(value) if base is dict else base.__iter__(value))[end])
+        keys = list(dict.keys(value))[end] if base is dict else []
+        return opening, closing, length, _copy_items(value, base, keys, list(members), depth)
     return _copy_instance(value, depth)
 
 
@@ -122,7 +144,7 @@ def show(value: Any) -> str:
     return format_copy(copy(value))
 
 
-def _name_items(container: Container) -> dict[str, Any]:
+def _name_items(container: Any) -> dict[str, Any]:
     """Returns the copied items by what selects them in Python, like "[2]" or ".term". Those of a set have no name."""
     opening, _, length, items = container
     return {f'.{key[:-1]}' if key[-1:] == '=' else f'[{key[:-2] or index}]': item

@@ -183,6 +183,27 @@ class Values(unittest.TestCase):
         self.assertEqual(shown['self.cancel(self.start)'], 'stopped=True')
         self.assertEqual(self.show(body, rest, 'folded')['self.total = 1 + count(self)'], 'leader: None → 3, total = 5')
 
+    def test_no_value_misleads(self):
+        shown = self.show('''
+            total = 10
+            total += self.id
+            if 0.1 + 0.2 == 0.3:
+                pass
+            if all(map(is_big, [9, 8])):
+                pass
+            self.table = dict.fromkeys(range(40), 0)
+            self.table[0] = 5
+            ''', 'def is_big(n):\n    return n > 1')
+        self.assertEqual(shown['total += self.id'], 'total = 12')
+        self.assertEqual(shown['if 0.1 + 0.2 == 0.3:'], '≈0.3 == 0.3 0/1')
+        self.assertEqual(shown['if all(map(is_big, [9, 8])):'], '1/1')
+        self.assertEqual(shown['self.table[0] = 5'], 'table[0]: 0 → 5')
+
+    def test_the_error_is_in_the_call_that_raised_it(self):
+        self.show('try:\n    invert(0)\nfinally:\n    invert(1)', 'def invert(n):\n    return 1 / n')
+        self.assertEqual({row['code']: row['priority'] for row in self.rows if 'folded' in row},
+                         {'invert(0)': 3, 'invert(1)': 0})
+
     def test_nothing_runs_twice(self):
         shown = self.show('''
             spy, numbers = Spy(), iter([1, 2])

@@ -307,6 +307,9 @@ place_panes_cb (gpointer user_data)
         size = extent / 2;
       else if (pane->paned == self->side_paned && is_narrow (self) && elector_side_panel_shows_setup (self->panel))
         size = extent * 3 / 8;
+      else if (pane->paned == self->side_paned && is_narrow (self)
+               && gtk_widget_get_mapped (GTK_WIDGET (elector_side_panel_get_code (self->panel))))
+        size = extent * 2 / 5; /* Both views of the code fit, so switching between them moves no node. */
       else if (pane->paned == self->side_paned && is_narrow (self))
         size = extent * 2 / 9; /* then the stage with its text has 60 % of a window of 360 × 640 */
       else if (pane->paned == self->timeline_paned && self->maximized)
@@ -773,6 +776,14 @@ elector_simulate_page_repeat_actions (ElectorSimulatePage *self)
     elector_setup_panel_repeat (elector_side_panel_get_setup (self->panel), inputs);
 }
 
+/* In a narrow page the code gets more height than the event log, with which it takes turns. */
+static void
+code_mapped_cb (ElectorSimulatePage *self)
+{
+  if (gtk_widget_get_mapped (GTK_WIDGET (self)) && is_narrow (self))
+    queue_place_panes (self);
+}
+
 /* In presentation mode, This Step stands in for the side panel. Where that view is not available, the line that runs
  * does. */
 static void
@@ -1137,6 +1148,9 @@ elector_simulate_page_set_editor (ElectorSimulatePage *self, ElectorEditor *edit
   elector_side_panel_set_editor (self->panel, editor);
   g_signal_connect_object (editor, "replaced", G_CALLBACK (update_tools), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (editor, "edited", G_CALLBACK (update_tools), self, G_CONNECT_SWAPPED);
+  for (guint i = 0; i < 2; i++)
+    g_signal_connect_object (elector_side_panel_get_code (self->panel), i == 0 ? "map" : "unmap",
+                             G_CALLBACK (code_mapped_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (elector_side_panel_get_code (self->panel), "actor-changed",
                            G_CALLBACK (elector_stage_set_actor), self->stage, G_CONNECT_SWAPPED);
   g_signal_connect_object (elector_side_panel_get_code (self->panel), "needs-room-changed",

@@ -53,7 +53,7 @@ elector_code_view_update_views (ElectorCodeView *self)
   GtkWidget *old = shows ? self->lines : GTK_WIDGET (self->step_view);
   gboolean has_focus = changes && gtk_widget_get_focus_child (old) != NULL;
 
-  gtk_widget_set_visible (self->views, offers_step (self));
+  gtk_widget_set_visible (self->views, offers_step (self) && (!self->is_simple || shows));
   gtk_toggle_button_set_active (shows ? self->this_step : self->all_code, TRUE);
   gtk_widget_set_visible (self->bar, !elector_code_view_is_folded (self) && !self->is_slide);
   gtk_widget_set_visible (GTK_WIDGET (self->step_view), shows);
@@ -62,8 +62,6 @@ elector_code_view_update_views (ElectorCodeView *self)
     return;
   if (has_focus)
     gtk_widget_grab_focus (shows ? GTK_WIDGET (self->this_step) : GTK_WIDGET (self->view));
-  if (shows)
-    gtk_toggle_button_set_active (self->python, TRUE);
   if (shows)
     elector_code_text_set_typing (elector_code_view_get_text (self), FALSE);
   else
@@ -79,6 +77,8 @@ void
 elector_code_view_show_step (ElectorCodeView *self, gboolean shows)
 {
   self->wants_step = shows;
+  if (shows)
+    gtk_toggle_button_set_active (self->python, TRUE);
   elector_code_view_update_bar (self);
 }
 
@@ -147,7 +147,8 @@ elector_code_view_watch_moves (ElectorCodeView *self, ElectorSimulation *simulat
   g_signal_connect_object (simulation, "notify::playing", G_CALLBACK (paused_cb), self, G_CONNECT_SWAPPED);
 }
 
-/* Reacts to what has happened since the last frame: a fault ends a selection, and a pause may change the view. */
+/* Reacts to what has happened since the last frame. A fault ends a selection, and in This Step so does any move of a
+ * paused cursor, such as Undo. A pause may change the view. */
 void
 elector_code_view_note_moves (ElectorCodeView *self, ElectorSimulation *simulation)
 {
@@ -161,6 +162,8 @@ elector_code_view_note_moves (ElectorCodeView *self, ElectorSimulation *simulati
         unpin (self);
         break;
       }
+  if (position != self->position && elector_code_view_shows_step (self) && !elector_simulation_get_playing (simulation))
+    unpin (self);
   self->position = position;
   if (self->has_paused && self->paused_at == position && is_electing (elector_simulation_get_state (simulation)))
     suggest_step (self);
@@ -193,10 +196,11 @@ show_event (ElectorCodeView *self, ElectorSimulation *simulation, ElectorStepOut
   g_autofree char *explanation =
       runs_code ? elector_step_text_explain (listing, trace, event, elector_simulation_get_step (simulation))
                 : elector_step_text_explain_no_code (trace, event);
+  const char *text = *explanation != '\0' ? explanation : _ ("Select any line to see what it does.");
   int selected = elector_code_buffer_get_selected (self->buffer);
 
   elector_step_view_show (self->step_view, outline,
-                          &(ElectorStepContent) { title, explain_missing_values (self, outline), explanation,
+                          &(ElectorStepContent) { title, explain_missing_values (self, outline), text,
                                                   elector_listing_get_n_lines (listing), selected });
   elector_step_view_select_line (self->step_view, selected);
   set_actor (self, runs_code ? elector_trace_get_record (trace, event)->node : ELECTOR_NO_NODE);
@@ -245,38 +249,51 @@ step_line_selected_cb (ElectorCodeView *self, int line)
   elector_code_view_queue_speech (self);
 }
 
-static void
+/* Returns whether the cursor is now in that line. The rows are of the running version, which may have other lines. */
+static gboolean
 edit_line (ElectorCodeView *self, int line)
 {
   GtkTextIter iter;
 
   if (!elector_code_view_can_edit (self) || self->is_slide)
-    return;
+    return FALSE;
   elector_code_view_start_typing (self);
-  if (line < 0)
-    return;
+  if (line < 0 || elector_code_view_get_listing (self) == NULL)
+    {
+      elector_code_view_go_to_error (self);
+      return FALSE;
+    }
   gtk_text_buffer_get_iter_at_line_offset (GTK_TEXT_BUFFER (self->buffer), &iter, line, G_MAXINT);
   gtk_text_buffer_place_cursor (GTK_TEXT_BUFFER (self->buffer), &iter);
   elector_code_view_select_line (self, line);
   elector_code_text_reveal_line (elector_code_view_get_text (self), line);
+  return TRUE;
 }
 
-/* The keys are those of All Code, except that Enter opens a call, and that typing into a draft begins at once. */
+static void
+line_edited_cb (ElectorCodeView *self, int line)
+{
+  edit_line (self, line);
+}
+
+/* Enter opens a call or begins editing, and in a draft a letter begins editing too. Digits and punctuation are left to
+ * the page, where they control the run. */
 static gboolean
 step_key_cb (ElectorCodeView *self, guint key, guint code, GdkModifierType state, GtkEventControllerKey *keys)
 {
+  gunichar character = gdk_keyval_to_unicode (key);
   gboolean is_enter = key == GDK_KEY_Return || key == GDK_KEY_KP_Enter;
-  gboolean is_plain = (state & gtk_accelerator_get_default_mod_mask () & ~GDK_SHIFT_MASK) == 0;
-  gboolean types = is_plain && self->draft != NULL && elector_code_text_is_editing_key (key);
+  gboolean is_letter = g_unichar_isalpha (character);
+  gboolean types =
+      is_letter && self->draft != NULL && (state & gtk_accelerator_get_default_mod_mask () & ~GDK_SHIFT_MASK) == 0;
 
   if (is_enter && elector_step_view_toggle_call (self->step_view))
     return TRUE;
-  if (self->is_slide)
+  if (self->is_slide || (!is_letter && g_unichar_isgraph (character)))
     return FALSE;
   if (!is_enter && !types)
     return elector_code_text_handle_key (elector_code_view_get_text (self), key, state);
-  edit_line (self, elector_step_view_get_line (self->step_view));
-  if (types && elector_code_view_is_typing (self))
+  if (edit_line (self, elector_step_view_get_line (self->step_view)) && types)
     gtk_event_controller_key_forward (keys, GTK_WIDGET (self->view));
   return TRUE;
 }
@@ -293,7 +310,7 @@ elector_code_view_install_step (GtkWidgetClass *klass)
 {
   g_signal_new ("actor-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
                 G_TYPE_UINT);
-  ELECTOR_BIND_CALLBACKS (klass, view_clicked_cb, step_line_selected_cb, edit_line, step_key_cb, step_unmapped_cb,
+  ELECTOR_BIND_CALLBACKS (klass, view_clicked_cb, step_line_selected_cb, line_edited_cb, step_key_cb, step_unmapped_cb,
                           elector_code_view_refit_step);
 }
 
@@ -315,5 +332,7 @@ void
 elector_code_view_present (ElectorCodeView *self, gboolean is_slide)
 {
   self->is_slide = is_slide;
+  if (is_slide)
+    gtk_toggle_button_set_active (self->python, TRUE);
   elector_code_view_update_bar (self);
 }

@@ -92,8 +92,8 @@ elector_code_text_get_completion (ElectorCodeText *self)
 }
 
 /* "?" is left to the page, where it asks why an event happened. */
-gboolean
-elector_code_text_is_editing_key (guint key)
+static gboolean
+is_editing_key (guint key)
 {
   return key == GDK_KEY_BackSpace || key == GDK_KEY_Delete
          || (key != GDK_KEY_question && g_unichar_isgraph (gdk_keyval_to_unicode (key)));
@@ -114,7 +114,7 @@ handle_reading_key (ElectorCodeText *self, guint key)
       elector_code_text_set_typing (self, TRUE);
       elector_code_text_reveal_cursor (self);
     }
-  else if (self->can_edit && elector_code_text_is_editing_key (key))
+  else if (self->can_edit && is_editing_key (key))
     gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s",
                                 _ ("To edit the code, double-click or press Enter"));
   else

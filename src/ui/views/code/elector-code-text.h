@@ -21,7 +21,6 @@ gboolean elector_code_text_get_can_edit (ElectorCodeText *self);
 void elector_code_text_set_can_edit (ElectorCodeText *self, gboolean can_edit);
 ElectorCompletion *elector_code_text_get_completion (ElectorCodeText *self);
 gboolean elector_code_text_handle_key (ElectorCodeText *self, guint key, GdkModifierType state);
-gboolean elector_code_text_is_editing_key (guint key);
 
 void elector_code_text_set_remarks (ElectorCodeText *self, GPtrArray *remarks);
 const char *elector_code_text_get_remark (ElectorCodeText *self, guint line);

@@ -86,7 +86,7 @@ format_markup (ElectorStepView *self, guint index)
                                        : g_strdup_printf ("\n%*s %s", (int) self->n_digits, "", line->prefix);
 
       append_span (markup, margin, ELECTOR_COLOR_CODE_COMMENT, FALSE);
-      append_span (markup, line->code, is_skipped ? ELECTOR_COLOR_DIM : ELECTOR_COLOR_CODE_TEXT,
+      append_span (markup, line->code, is_skipped ? ELECTOR_COLOR_CODE_COMMENT : ELECTOR_COLOR_FOREGROUND,
                    row->kind == ELECTOR_STEP_ROW_HEADER);
       append_span (markup, line->comment, ELECTOR_COLOR_CODE_COMMENT, FALSE);
       append_span (markup, line->values, values->fails ? ELECTOR_COLOR_CODE_KEYWORD : ELECTOR_COLOR_CODE_NAME,
