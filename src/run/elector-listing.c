@@ -571,7 +571,7 @@ append_note (ElectorListing *self, GString *text, const ElectorRecord *step, gsi
 }
 
 /* Returns the note of a step's line, without a sentence that only restates the step's reason; translated. It is empty
- * for a line of a program that has only a general description. */
+ * for a line of a program that has only its comment, which is the reason, or a general description. */
 char *
 elector_listing_explain_step (ElectorListing *self, const ElectorRecord *step)
 {
@@ -581,6 +581,8 @@ elector_listing_explain_step (ElectorListing *self, const ElectorRecord *step)
   if (self->source == NULL)
     return append_note (self, g_string_new (NULL), step, G_MAXSIZE);
   note = line >= 0 && (guint) line < self->source->len ? find_source_note (self, (guint) line) : NULL;
+  if (note != NULL && g_strcmp0 (note, get_comment (self, (guint) line)) == 0)
+    note[0] = '\0';
   return note != NULL ? note : g_strdup ("");
 }
 

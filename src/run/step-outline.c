@@ -129,8 +129,17 @@ format_send (const json_t *fact, const ElectorProtocol *protocol)
                       NULL);
 }
 
+/* The code of a folded call does not show that the duration is that of a timer. */
 static char *
-format_fact (const json_t *fact, const ElectorProtocol *protocol)
+format_timer (const json_t *fact, gboolean is_folded)
+{
+  g_autofree char *duration = elector_format_measured (get_number (fact, "timer"));
+
+  return is_folded ? g_strdup_printf (_ ("timer: %s"), duration) : g_steal_pointer (&duration);
+}
+
+static char *
+format_fact (const json_t *fact, const ElectorProtocol *protocol, gboolean is_folded)
 {
   guint times = get_number (fact, "times");
 
@@ -139,7 +148,7 @@ format_fact (const json_t *fact, const ElectorProtocol *protocol)
   if (json_object_get (fact, "send") != NULL)
     return format_send (fact, protocol);
   if (json_object_get (fact, "timer") != NULL)
-    return elector_format_measured (get_number (fact, "timer"));
+    return format_timer (fact, is_folded);
   if (times > 0)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u time", "%u times", times), times);
   if (json_object_get (fact, "stopped") != NULL)
@@ -150,7 +159,7 @@ format_fact (const json_t *fact, const ElectorProtocol *protocol)
 }
 
 static ElectorStepValues
-read_values (const json_t *facts, const ElectorProtocol *protocol)
+read_values (const json_t *facts, const ElectorProtocol *protocol, gboolean is_folded)
 {
   ElectorStepValues values = { .texts = g_new0 (char *, json_array_size (facts) + 1) };
 
@@ -158,7 +167,7 @@ read_values (const json_t *facts, const ElectorProtocol *protocol)
     {
       const json_t *fact = json_array_get (facts, i);
 
-      values.texts[i] = format_fact (fact, protocol);
+      values.texts[i] = format_fact (fact, protocol, is_folded);
       values.sends |= json_object_get (fact, "send") != NULL;
       values.fails |= json_object_get (fact, "error") != NULL;
     }
@@ -181,9 +190,9 @@ read_row (ElectorStepOutline *self, const json_t *object, ElectorListing *listin
   row.parent = (int) parent;
   row.code = dup_text (object, "code");
   row.comment = dup_text (object, "comment");
-  row.values = read_values (json_object_get (object, "facts"), protocol);
+  row.values = read_values (json_object_get (object, "facts"), protocol, FALSE);
   row.is_call = json_object_get (object, "folded") != NULL;
-  row.folded = read_values (json_object_get (object, "folded"), protocol);
+  row.folded = read_values (json_object_get (object, "folded"), protocol, TRUE);
   row.priority = (ElectorStepPriority) MIN (get_number (object, "priority"), ELECTOR_STEP_PRIORITY_ERROR);
   g_array_append_val (self->rows, row);
   return TRUE;

@@ -69,18 +69,17 @@ append_part (GString *text, const char *separator, char *part)
 }
 
 /* A note may speak of "this line", so it comes with the line's number. */
-static char *
-format_note (ElectorListing *listing, const ElectorRecord *step)
+char *
+elector_step_text_format_note (ElectorListing *listing, const ElectorRecord *step)
 {
   g_autofree char *note = elector_listing_explain_step (listing, step);
+  guint line = (guint) elector_listing_find_record (listing, step);
 
-  return *note != '\0'
-             ? g_strdup_printf (_ ("Line %u: %s"), (guint) elector_listing_find_record (listing, step) + 1, note)
-             : NULL;
+  return *note != '\0' ? g_strdup_printf (_ ("Line %u: %s"), line + 1, note) : NULL;
 }
 
 char *
-elector_step_text_explain (ElectorListing *listing, ElectorTrace *trace, guint event, guint told)
+elector_step_text_explain (ElectorListing *listing, ElectorTrace *trace, guint event)
 {
   const ElectorConfig *config = elector_trace_get_config (trace);
   guint end = elector_trace_find_event_end (trace, event);
@@ -98,7 +97,5 @@ elector_step_text_explain (ElectorListing *listing, ElectorTrace *trace, guint e
       else if (record->kind == ELECTOR_RECORD_REMARK || record->kind == ELECTOR_RECORD_ERROR)
         append_part (text, "\n", elector_record_format (record, config));
     }
-  if (told != 0 && (config->protocol->source == NULL || text->len == 0))
-    append_part (text, " ", format_note (listing, elector_trace_get_record (trace, told)));
   return g_string_free (text, FALSE);
 }

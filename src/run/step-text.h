@@ -10,9 +10,11 @@
 /* Names the node and the event. */
 char *elector_step_text_format_title (ElectorTrace *trace, guint event);
 
-/* Returns all reasons that the event's steps give, and then its output and its error. The note of the step at the
- * position told follows, unless told is 0, or a program has given reasons of its own. */
-char *elector_step_text_explain (ElectorListing *listing, ElectorTrace *trace, guint event, guint told);
+/* Returns all reasons that the event's steps give, and then its output and its error. */
+char *elector_step_text_explain (ElectorListing *listing, ElectorTrace *trace, guint event);
+
+/* Returns what the note of a STEP record adds to the record's reason, or NULL. */
+char *elector_step_text_format_note (ElectorListing *listing, const ElectorRecord *step);
 
 /* Says why an event runs no code. */
 char *elector_step_text_explain_no_code (ElectorTrace *trace, guint event);

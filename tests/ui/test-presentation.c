@@ -287,10 +287,12 @@ test_extras (void)
   g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (self.page, "controls")));
   g_assert_cmpint (gtk_widget_get_height (stage), ==, height);
   g_assert_false (gtk_widget_get_mapped (ui_fixture_get_child (self.page, "line")));
+  g_settings_set_string (elector_settings_get (), "code-view", "all"); /* F9 would otherwise show This Step. */
   ui_fixture_act (self.window, "win.toggle-side-panel");
   settle (&self);
   g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (self.page, "line")));
   g_assert_cmpint (gtk_widget_get_height (stage), <, height);
+  g_settings_reset (elector_settings_get (), "code-view");
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 

@@ -149,7 +149,18 @@ test_values (Fixture *self, gconstpointer data)
   g_assert_nonnull (find_row (self, "*│   self.become_leader()"));
   g_assert_nonnull (strstr (get_text (self, "explanation"), "Node 3 answers OK to node 2"));
   g_assert_nonnull (strstr (get_text (self, "explanation"), "Node 3 asks all higher nodes"));
+  g_assert_nonnull (strstr (get_text (self, "explanation"), " Line "));
   g_assert_cmpuint (self->code->actor, ==, 3);
+
+  /* The note of a line within a folded call is left out. */
+  step_to (self, "Node ? receives VICTORY*");
+  g_assert_nonnull (find_row (self, "*▸ self.follow(sender)*"));
+  g_assert_null (strstr (get_text (self, "explanation"), "Line "));
+  while (!g_str_equal (get_text (self, "title"), "Node 3 receives ELECTION from node 2"))
+    {
+      ui_fixture_act (self->window, "win.step-back");
+      settle (self);
+    }
 
   /* All Code lights the conditions too. */
   g_signal_emit_by_name (self->code->all_code, "clicked");

@@ -76,6 +76,8 @@ show_this_step (ElectorWindow *window)
 
   pause_at (simulation, 800 * ELECTOR_MSEC);
   ui_fixture_do (simulation, "crash 5");
+  pause_at (simulation, 1200 * ELECTOR_MSEC);
+  ui_fixture_do (simulation, "campaign 2");
   while (elector_simulation_get_state (simulation)->nodes[2].status.role != ELECTOR_ROLE_CANDIDATE)
     ui_fixture_act (window, "win.step-forward");
   ui_fixture_wait_frame (GTK_WIDGET (window));

@@ -95,8 +95,8 @@ view_clicked_cb (ElectorCodeView *self, GtkToggleButton *button)
 static void
 suggest_step (ElectorCodeView *self)
 {
-  if (!has_chosen ("all") && offers_step (self) && self->draft == NULL && self->language == ELECTOR_LISTING_PYTHON
-      && !elector_code_view_is_typing (self))
+  if (!self->wants_step && !has_chosen ("all") && offers_step (self) && self->draft == NULL
+      && self->language == ELECTOR_LISTING_PYTHON && !elector_code_view_is_typing (self))
     elector_code_view_show_step (self, TRUE);
 }
 
@@ -194,14 +194,22 @@ show_event (ElectorCodeView *self, ElectorSimulation *simulation, ElectorStepOut
   gboolean runs_code = outline->rows->len > 0 || !is_settled;
   g_autofree char *title = elector_step_text_format_title (trace, event);
   g_autofree char *explanation =
-      runs_code ? elector_step_text_explain (listing, trace, event, elector_simulation_get_step (simulation))
-                : elector_step_text_explain_no_code (trace, event);
-  const char *text = *explanation != '\0' ? explanation : _ ("Select any line to see what it does.");
+      runs_code ? elector_step_text_explain (listing, trace, event) : elector_step_text_explain_no_code (trace, event);
+  guint told = elector_simulation_get_step (simulation);
+  const ElectorRecord *step = told != 0 ? elector_trace_get_record (trace, told) : NULL;
+  g_autofree char *note = step != NULL ? elector_step_text_format_note (listing, step) : NULL;
   int selected = elector_code_buffer_get_selected (self->buffer);
 
   elector_step_view_show (self->step_view, outline,
-                          &(ElectorStepContent) { title, explain_missing_values (self, outline), text,
-                                                  elector_listing_get_n_lines (listing), selected });
+                          &(ElectorStepContent) {
+                              .title = title,
+                              .notice = explain_missing_values (self, outline),
+                              .explanation = explanation,
+                              .note = note,
+                              .note_line = step != NULL ? elector_listing_find_record (listing, step) : -1,
+                              .n_lines = elector_listing_get_n_lines (listing),
+                              .wanted_line = selected,
+                          });
   elector_step_view_select_line (self->step_view, selected);
   set_actor (self, runs_code ? elector_trace_get_record (trace, event)->node : ELECTOR_NO_NODE);
 }

@@ -184,15 +184,19 @@ measure_label (ElectorStepView *self, GtkLabel *label)
 }
 
 static void
-show_texts (ElectorStepView *self, const ElectorStepContent *content)
+show_explanation (ElectorStepView *self, const ElectorStepContent *content)
 {
-  gtk_label_set_text (self->title, content->title);
-  gtk_accessible_update_property (GTK_ACCESSIBLE (self->list), GTK_ACCESSIBLE_PROPERTY_LABEL, content->title, -1);
-  elector_label_tell (self->notice, content->notice);
-  if (!g_str_equal (gtk_label_get_text (self->explanation), content->explanation))
+  int noted = elector_step_outline_find_line (self->outline, (guint) content->note_line);
+  g_autoptr (GString) text = g_string_new (content->explanation);
+
+  if (content->note != NULL && noted >= 0 && elector_step_outline_shows (self->outline, (guint) noted))
+    g_string_append (g_string_append (text, text->len > 0 ? " " : ""), content->note);
+  if (text->len == 0)
+    g_string_assign (text, _ ("Select any line to see what it does."));
+  if (!g_str_equal (gtk_label_get_text (self->explanation), text->str))
     gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->card), 0);
-  gtk_label_set_text (self->explanation, content->explanation);
-  gtk_accessible_update_property (GTK_ACCESSIBLE (self->card), GTK_ACCESSIBLE_PROPERTY_LABEL, content->explanation, -1);
+  gtk_label_set_text (self->explanation, text->str);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->card), GTK_ACCESSIBLE_PROPERTY_LABEL, text->str, -1);
 }
 
 void
@@ -204,7 +208,9 @@ elector_step_view_show (ElectorStepView *self, ElectorStepOutline *outline, cons
   int room = 0;
 
   self->outline = elector_step_outline_ref (outline);
-  show_texts (self, content);
+  gtk_label_set_text (self->title, content->title);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->list), GTK_ACCESSIBLE_PROPERTY_LABEL, content->title, -1);
+  elector_label_tell (self->notice, content->notice);
   measure_character (self, &char_width, &line_height);
   room = self->height - measure_label (self, self->title) - measure_label (self, self->notice);
   self->n_digits = content->n_lines < 100 ? 2 : content->n_lines < 1000 ? 3 : 4;
@@ -213,6 +219,7 @@ elector_step_view_show (ElectorStepView *self, ElectorStepOutline *outline, cons
       outline, self->n_columns, (guint) MAX (room / line_height, 0),
       content->wanted_line >= 0 ? elector_step_outline_find_line (outline, (guint) content->wanted_line) : -1);
   fill (self);
+  show_explanation (self, content);
   if (old != outline)
     gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->scrolled), 0);
 }

@@ -12,14 +12,16 @@
 #define ELECTOR_TYPE_STEP_VIEW (elector_step_view_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorStepView, elector_step_view, ELECTOR, STEP_VIEW, GtkWidget)
 
-/* What it shows. The texts are copied, and notice may be NULL. */
+/* What it shows. The texts are copied; notice and note may be NULL. Lines count from 0, and -1 stands for none. */
 typedef struct
 {
   const char *title;
   const char *notice; /* below the rows */
   const char *explanation;
+  const char *note; /* It follows the explanation if its line is shown. */
+  int note_line;
   guint n_lines;   /* of the listing */
-  int wanted_line; /* that must not be folded away, from 0; or -1 */
+  int wanted_line; /* It must not be folded away. */
 } ElectorStepContent;
 
 /* Signals: "line-selected" (int line), "line-edited" (int line), and "resized" (), after which the outline should be
