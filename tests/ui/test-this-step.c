@@ -329,6 +329,11 @@ test_keyboard (Fixture *self, gconstpointer data)
   press (self, GDK_KEY_Return);
   g_assert_null (find_row (self, "*self.leader = leader*"));
 
+  g_signal_emit_by_name (self->window, "move-focus", GTK_DIR_TAB_FORWARD);
+  g_assert_true (gtk_widget_is_focus (ui_fixture_get_child (self->code->step_view, "card")));
+  g_signal_emit_by_name (self->window, "move-focus", GTK_DIR_TAB_BACKWARD);
+  g_assert_nonnull (gtk_widget_get_focus_child (GTK_WIDGET (self->list)));
+
   position = elector_simulation_get_position (self->simulation);
   press (self, GDK_KEY_Right);
   g_assert_cmpuint (elector_simulation_get_position (self->simulation), >, position);

@@ -138,7 +138,8 @@ elector_code_view_update_bar (ElectorCodeView *self)
   gtk_widget_set_visible (self->languages, is_built_in && self->draft == NULL && !elector_code_view_shows_step (self)
                                                && (!self->is_simple || self->language == ELECTOR_LISTING_C));
   elector_code_view_set_part_visible (self, self->draft_tools,
-                                      self->draft != NULL && !elector_code_view_shows_step (self));
+                                      self->draft != NULL && gtk_widget_get_visible (self->bar)
+                                          && !elector_code_view_shows_step (self));
   elector_code_text_set_can_edit (elector_code_view_get_text (self), editable);
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "code.try-without",
                                  editable && elector_code_view_get_listing (self) != NULL);

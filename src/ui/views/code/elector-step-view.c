@@ -328,6 +328,20 @@ elector_step_view_size_allocate (GtkWidget *widget, int width, int height, int b
   g_signal_emit_by_name (self, "resized");
 }
 
+/* The arrow keys move between the rows, and Tab leaves the list. */
+static gboolean
+elector_step_view_focus (GtkWidget *widget, GtkDirectionType direction)
+{
+  GtkWidget *list = GTK_WIDGET (ELECTOR_STEP_VIEW (widget)->list);
+  gboolean is_tab = direction == GTK_DIR_TAB_FORWARD || direction == GTK_DIR_TAB_BACKWARD;
+  gboolean keeps_focus = FALSE;
+
+  gtk_widget_set_can_focus (list, !is_tab || gtk_widget_get_focus_child (list) == NULL);
+  keeps_focus = GTK_WIDGET_CLASS (elector_step_view_parent_class)->focus (widget, direction);
+  gtk_widget_set_can_focus (list, TRUE);
+  return keeps_focus;
+}
+
 static void
 restyled_cb (ElectorStepView *self)
 {
@@ -360,6 +374,7 @@ elector_step_view_class_init (ElectorStepViewClass *klass)
 
   G_OBJECT_CLASS (klass)->dispose = elector_step_view_dispose;
   G_OBJECT_CLASS (klass)->finalize = elector_step_view_finalize;
+  widget_class->focus = elector_step_view_focus;
   widget_class->measure = elector_step_view_measure;
   widget_class->size_allocate = elector_step_view_size_allocate;
   g_signal_new ("line-selected", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_INT);
