@@ -311,7 +311,7 @@ class Keyboard(unittest.TestCase):
         program.wait(lambda: read_clock() <= paused)
         hands.press(*['Right'] * 10, 'space')
         program.wait_for('Node 4 is in charge')
-        program.wait_for_part('run by node')
+        program.wait_for_part('sender = 4')  # The steps have switched to This Step, which has values.
         program.wait_for('The cluster works.')
 
         hands.click('Node 5, Down')
