@@ -5,6 +5,7 @@
 #include "script/script.h"
 #include "session/draft-folder.h"
 #include "ui/window/window-assignment.h"
+#include "ui/views/code/elector-code-view.h"
 #include "ui/views/code/elector-code-buffer.h"
 #include "ui/views/code/elector-code-text.h"
 #include "ui/views/code/elector-find-bar.h"
@@ -54,6 +55,7 @@ follow_buffer (Fixture *self)
 static void
 set_up (Fixture *self, gconstpointer data)
 {
+  g_settings_set_string (elector_settings_get (), "code-view", "all"); /* test-this-step.c covers the other view. */
   g_settings_reset (elector_settings_get (), "window-width");
   g_settings_reset (elector_settings_get (), "window-height");
   g_settings_reset (elector_settings_get (), "show-inspector");
@@ -792,6 +794,9 @@ test_failing_run (Fixture *self, gconstpointer data)
   g_assert_true (shows_text (header, "This run fails at 0.666*s") && shows_text (card, "This run fails at 0.666*s"));
   g_assert_cmpint (elector_code_buffer_get_selected (ELECTOR_CODE_BUFFER (self->buffer)), ==, 28);
   assert_cell (table, 2, 1, "● None");
+  wait_for_text (self, "*29 *voted_for*→ None*");
+  elector_code_view_show_step (ELECTOR_CODE_VIEW (self->code), FALSE);
+  settle (self);
   g_test_message ("stage %d, lines %u", gtk_widget_get_height (ui_fixture_get_child (self->page, "stage")),
                   count_whole_lines (self));
   g_assert_cmpint (gtk_widget_get_height (ui_fixture_get_child (self->page, "stage")), >=, 260);
@@ -806,6 +811,7 @@ test_failing_run (Fixture *self, gconstpointer data)
   g_assert_true (shows_text (header, "At 0.666 s: Node 1 voted twice*"));
   assert_cell (table, 2, 1, "● 3");
 
+  elector_code_view_show_step (ELECTOR_CODE_VIEW (self->code), FALSE);
   replace_all (self, "0.5, 1.0", "0.501, 1.001");
   wait_for_text (self, "This run still fails*");
   g_assert_true (shows_text (header, "This run fails at 0.667*s"));
