@@ -234,8 +234,7 @@ elector_run_leads_to (ElectorRun *self, ElectorIntervention *last)
 {
   guint n = elector_intervention_count (last);
 
-  return n >= self->n_done
-         && elector_intervention_find (last, self->n_done) == elector_intervention_find (self->last, self->n_done)
+  return elector_intervention_count_shared (last, self->last) >= self->n_done
          && (n == self->n_done || elector_intervention_find (last, self->n_done + 1)->fault.time > self->world.time);
 }
 

@@ -186,12 +186,6 @@ count_lines (const ElectorStepOutline *outline, guint n_columns, guint limit)
   return n_lines;
 }
 
-guint
-elector_step_layout_count_lines (const ElectorStepOutline *outline, guint n_columns)
-{
-  return count_lines (outline, n_columns, G_MAXUINT);
-}
-
 static void
 open_path (ElectorStepOutline *outline, int index)
 {

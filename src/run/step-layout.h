@@ -18,9 +18,6 @@ typedef struct
 /* Returns the ElectorStepLine items of a row. Code and values wrap, and are never cut off. */
 GArray *elector_step_layout_wrap (const ElectorStepOutline *outline, guint index, guint n_columns);
 
-/* Counts the lines of all rows that are shown. */
-guint elector_step_layout_count_lines (const ElectorStepOutline *outline, guint n_columns);
-
 /* Opens the calls on the way to an error, and to the row wanted unless that is -1. While the rows fit into n_lines, it
  * then opens the calls that send, and next those in which a condition held. The skipped rows are shown only if all of
  * them fit. */

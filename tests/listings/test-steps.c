@@ -13,7 +13,6 @@
 #include "protocols/kafka-partition.h"
 #include "protocols/raft.h"
 #include "run/scenario-preset.h"
-#include "run/step-layout.h"
 #include "run/step-text.h"
 #include "session/elector-step-probe.h"
 

@@ -3,7 +3,6 @@
 /* This Step in the window: what it shows, when it appears, and how it leads back to All Code. */
 
 #include "run-fixture.h"
-#include "run/step-layout.h"
 #include "ui-fixture.h"
 #include "ui/pages/simulate/elector-side-panel.h"
 #include "ui/views/code/code-view-private.h"
