@@ -227,6 +227,7 @@ test_lines (Fixture *self, gconstpointer data)
       settle (self);
       ui_fixture_wait_until (shows_last_line, self);
       type (self, ")");
+      ui_fixture_wait_mapped (ui_fixture_get_child (self->code, "warning")); /* The error may have hidden it. */
       settle (self);
       ui_fixture_wait_until (shows_last_line, self);
 
