@@ -10,7 +10,6 @@
 #include "core/listing-converter.h"
 #include "core/node-ids.h"
 #include "protocols/bully.h"
-#include "protocols/kafka-partition.h"
 #include "protocols/raft.h"
 #include "run/scenario-preset.h"
 #include "run/step-text.h"
@@ -29,6 +28,7 @@ typedef struct
 {
   guint n_events; /* that run code */
   guint n_with_values;
+  guint n_excused; /* without values, for the one reason that assert_complete() allows */
 } Share;
 
 static ElectorStepOutline *
@@ -114,7 +114,8 @@ is_same_text (const char *text, const char *twin)
 }
 
 /* A converter may leave out a stale attribute. An assignment to it then reads "x = 2" instead of "x: 1 → 2", even if it
- * changes nothing. Those changes are removed from the twin's row as well. */
+ * changes nothing. Those changes are removed from the twin's row as well. The same holds for a `target` of 0 in a Kafka
+ * partition. */
 static void
 assert_same_row (const ElectorStepRow *row, const ElectorStepRow *twin, const char *context)
 {
@@ -123,7 +124,8 @@ assert_same_row (const ElectorStepRow *row, const ElectorStepRow *twin, const ch
   g_autoptr (GString) expected = g_string_new (NULL);
 
   for (char **text = row->values.texts; *text != NULL; text++)
-    if (row->kind == ELECTOR_STEP_ROW_RAN && !row->is_call && g_regex_match_simple ("^[\\w.]+ = ", *text, 0, 0))
+    if (row->kind == ELECTOR_STEP_ROW_RAN && !row->is_call
+        && g_regex_match_simple ("^([\\w.]+ = |target\\[\\d+\\] = 0$)", *text, 0, 0))
       g_string_append_printf (omitted, "%.*s ", (int) strcspn (*text, " "), *text);
     else
       g_string_append_printf (actual, "%s|", *text);
@@ -182,6 +184,22 @@ assert_sends_of_trace (ElectorStepOutline *outline, ElectorTrace *trace, guint e
     g_assert_cmpint (balances[node], ==, 0);
 }
 
+/* The view says that no code ran, so the trace must have no line, send or timer. The world forwards writes itself. */
+static void
+assert_no_code (ElectorTrace *trace, guint event)
+{
+  guint write = elector_trace_get_config (trace)->protocol->write_message;
+
+  for (guint i = event; i < elector_trace_find_event_end (trace, event); i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+
+      g_assert_cmpuint (record->kind, !=, ELECTOR_RECORD_STEP);
+      g_assert_cmpuint (record->kind, !=, ELECTOR_RECORD_SET_TIMER);
+      g_assert_true (record->kind != ELECTOR_RECORD_SEND || (write != 0 && record->detail == write));
+    }
+}
+
 /* Two events are of one kind if they have the same input and labels. Returns NULL if the event runs no code. */
 static char *
 classify (ElectorTrace *trace, guint event)
@@ -237,13 +255,17 @@ check_run (ElectorScenario *scenario, Share *share)
         continue;
       outline = count < SAMPLES_PER_KIND || g_test_slow () ? find_outline (probe, c, event) : NULL;
       if (outline != NULL && outline->rows->len == 0 && elector_step_probe_get_error (probe) == NULL)
-        continue; /* The event did not reach the algorithm. */
+        {
+          assert_no_code (trace, event);
+          continue;
+        }
       share->n_events++;
       if (outline != NULL && !outline->has_values)
         {
           g_autofree char *options = twin_describe (config->protocol, config->rules);
 
           g_test_message ("%s, event %s: %s", options, kind, elector_step_probe_get_error (probe)->message);
+          share->n_excused += strstr (elector_step_probe_get_error (probe)->message, "no attribute 'clean'") != NULL;
           continue;
         }
       share->n_with_values++;
@@ -284,11 +306,9 @@ report (const char *what, const Share *share)
 
 /* The converter of a Kafka partition lacks `disk.clean` if a broker has restarted before it accepted any metadata. */
 static void
-assert_complete (const ElectorProtocol *protocol, const Share *share)
+assert_complete (const Share *share)
 {
-  guint tolerated = protocol == &elector_kafka_partition ? share->n_events / 500 : 0;
-
-  g_assert_cmpuint (share->n_with_values + tolerated, >=, share->n_events);
+  g_assert_cmpuint (share->n_with_values + share->n_excused, ==, share->n_events);
 }
 
 /* Every fourth run has no options. */
@@ -308,11 +328,11 @@ test_random (gconstpointer data)
       check_run (scenario, elector_scenario_get_config (scenario)->rules == 0 ? &plain : &optional);
     }
   report ("runs without options", &plain);
-  assert_complete (protocol, &plain);
+  assert_complete (&plain);
   if (protocol->n_rules > 0)
     report ("runs with options", &optional);
   if (protocol != &elector_raft)
-    assert_complete (protocol, &optional);
+    assert_complete (&optional);
   g_assert_cmpuint (plain.n_with_values + optional.n_with_values, >=, (plain.n_events + optional.n_events) * 9 / 10);
 }
 
@@ -333,7 +353,7 @@ test_preset (gconstpointer data)
       check_run (scenario, &share);
     }
   report (data, &share);
-  assert_complete (protocol, &share);
+  assert_complete (&share);
 }
 
 /* --- Planted differences --- */

@@ -39,8 +39,8 @@ def call_hook(hook: str, model: Any, *arguments: Any) -> Any:
 
 
 def _report(model: Any) -> Any:
-    """probe_points.py may have given the statement a number."""
-    return ast.Expr(call_hook(LINE_HOOK, model, model.lineno, *getattr(model, 'probe', ())), **position_of(model))
+    """probe_points.py may have given the statement other arguments for the hook."""
+    return ast.Expr(call_hook(LINE_HOOK, model, *getattr(model, 'probe', (model.lineno,))), **position_of(model))
 
 
 def _may_be_builtin_set(node: Any) -> bool:

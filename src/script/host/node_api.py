@@ -43,6 +43,10 @@ class Disk:
     __setitem__ = __contains__ = __getitem__
 
 
+class PartialDisk:
+    """A disk of which only some attributes are known. Reading another one raises an error."""
+
+
 class Step:
     """The surroundings and the effects of the running step."""
 
@@ -55,7 +59,7 @@ class Step:
         self.peers: list[int] | None = None
         self.node: Any = object.__new__(evaluation.cls)
         self.handler = ''  # the name of the method that the event calls
-        self.disk = Disk()
+        self.disk: Disk | PartialDisk = Disk()
         self.sends: list[dict[str, Any]] = []
         self.timers: list[dict[str, Any]] = []
         self.writes: dict[str, int] = {}

@@ -115,7 +115,7 @@ class ProbePoints:
         end = self._start(inner[0]) if inner else (node.end_lineno, node.end_col_offset)
         statement = Statement(kind, reported.lineno, *self._quote(start, end), function)
         if function is not None:
-            reported.probe = (len(self.statements),)
+            reported.probe = (reported.lineno, len(self.statements))
             self.statements.append(statement)
             self._add_probes(node, statement)
         if kind == 'FunctionDef':
@@ -123,11 +123,21 @@ class ProbePoints:
             every = [*given.posonlyargs, *given.args, given.vararg, *given.kwonlyargs, given.kwarg]
             statement.parameters = [argument.arg for argument in every if argument and argument.arg != 'self']
         statement.body = self._describe_block(inner or [], statement if kind == 'FunctionDef' else function, node)
+        if kind == 'FunctionDef' and not statement.body:
+            statement.body = [self._describe_docstring(node, statement)]
         statement.clauses = self._describe_block(getattr(node, 'handlers', []), function)
         for field, keyword in (('orelse', b'else'), ('finalbody', b'finally')):
             if block := getattr(node, field, None):
                 statement.clauses.append(self._describe_clause(block, keyword, function))
         return statement
+
+    def _describe_docstring(self, node: Any, function: Statement) -> Statement:
+        """A function with only a docstring reports no line. To record its calls, this appends a `pass` that stands for
+        the docstring. It reports line 0, which is not a part of a reply."""
+        docstring = self._describe(node.body[0], function)
+        node.body.append(ast.Pass(**position_of(node.body[0])))
+        node.body[-1].probe = (0, node.body[0].probe[1])
+        return docstring
 
     def _describe_clause(self, block: list[Any], keyword: bytes, function: Statement | None) -> Statement:
         first = block[0]
@@ -144,7 +154,7 @@ class ProbePoints:
         if kind in (ast.If, ast.While, ast.Assert):
             test, statement.formula = self._probe(node.test, True)
             if kind is ast.While:  # The line hook runs only before the first test.
-                test = ast.BoolOp(ast.And(), [call_hook(REPEAT_HOOK, test, *node.probe), test], **position_of(test))
+                test = ast.BoolOp(ast.And(), [call_hook(REPEAT_HOOK, test, node.probe[1]), test], **position_of(test))
             node.test = call_hook(OUTCOME_HOOK, node.test, test)
         elif kind is ast.For:
             node.iter, statement.formula = self._probe(node.iter, False)

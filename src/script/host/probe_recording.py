@@ -112,7 +112,7 @@ class Recording:
         for cls in type(step.node).__mro__:
             if name in vars(cls):
                 return copy(vars(cls)[name])
-        return copy(None) if name.startswith('disk.') else None
+        return copy(None) if name.startswith('disk.') and type(step.disk) is node_api.Disk else None
 
     def _switch(self, execution: Execution | None) -> None:
         """Credits all that has happened since the last switch to the statement that was running."""

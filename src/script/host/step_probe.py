@@ -7,11 +7,13 @@
                 lines, fails: for a program, the lines that ran, and whether it raised an error
                 state, disk, running: for the listing of an algorithm in C, what holds after the step
 
-The reply has the rows of probe_rows.py, or else "mismatch" with the first difference.
+The reply has the rows of probe_rows.py, or else "mismatch" with the first difference. The list of rows is empty only if
+the program has no handler for the event.
 """
 
 from __future__ import annotations
 
+import node_api
 from import_uses import replace_uniform_timeouts
 from instrument import instrument
 from parameters import DurationFlow, find_parameters
@@ -107,15 +109,6 @@ def _compare(step: Step, reply: dict[str, Any], request: dict[str, Any]) -> Iter
         yield from _compare_state(step, expected)
 
 
-def _find_unknown(recording: Recording, disk: dict[str, Any]) -> Iterator[str]:
-    """An attribute of the disk that the converter has left out would read as None, instead of raising an error."""
-    for execution in recording.last_by_line.values():
-        for rest in execution.statement.code.split('disk.')[1:]:
-            name = rest.removesuffix(rest.lstrip('abcdefghijklmnopqrstuvwxyz_'))
-            if name not in disk:
-                yield f'disk.{name} is unknown'
-
-
 def _describe_timers(step: Step, request: dict[str, Any]) -> dict[int, dict[str, Any]]:
     """Pairs the calls that start a timer with the durations that the run has drawn, from the last one back."""
     drawn: dict[str, list[int]] = {}
@@ -155,21 +148,20 @@ class StepProbe:
         recording = self._recording
         if 'state' in request['expected']:
             request = _expand_logs(request)
+            if 'disk' in request['step']:  # The converter has left out the attributes that it does not know.
+                request['step']['has_partial_disk'] = True
         self._program.evaluate(request['step'].get('parameters'))  # The module's own code is not a part of the step.
         recording.begin()
         reply = self._stepper.answer(request['step'])
         recording.end()
-        step = recording.step
-        if step is None:
-            return {'mismatch': 'it runs no line'} if request['expected']['sends'] else {'rows': []}
+        step = recording.step or node_api.get_step()
         if recording.n_statements > STATEMENTS_MAX:
             return {'mismatch': f'it runs more than {STATEMENTS_MAX} statements'}
         for difference in _compare(step, reply, request):
             return {'mismatch': difference[:1000]}
-        if 'state' in request['expected'] and 'disk' in request['step']:
-            for unknown in _find_unknown(recording, request['step']['disk']):
-                return {'mismatch': unknown}
         has_error = 'error' in reply
+        if not recording.roots and (has_error or step.handler):
+            return {'mismatch': 'it runs no statement'}
         failed = recording.find_failed(self._stepper.error, reply['error'].get('line', 0)) if has_error else None
         rows = Rows({} if has_error else _describe_timers(step, request), failed, has_error)
         for call in recording.roots.values():

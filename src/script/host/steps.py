@@ -177,6 +177,8 @@ class Stepper:
 
         definitions = evaluation.definitions
         node = step.node
+        if 'has_partial_disk' in request:
+            step.disk = node_api.PartialDisk()
         if request.get('disk'):
             vars(step.disk).update(Decoder(definitions).decode_fields(request['disk']))
         state, event = request.get('state'), request['event']

@@ -254,11 +254,60 @@ class Values(unittest.TestCase):
         self.assertEqual(shown['self.c = nested()'], 'c = 1')
         self.assertEqual(shown['self.d = list(twice())'], 'd = [1, 2]')
 
+    def test_a_handler_with_only_a_docstring_is_shown(self):
+        subject = Subject('class Node:\n    def on_ping(self, sender):\n        """Nothing to do."""\n'
+                          '    def start(self):\n        self.send(1, "PING")\n')
+        reply, probed = subject.step({'id': 2, 'ring': RING, 'state': {},
+                                      'event': {'kind': 'message', 'from': 3, 'name': 'PING'}})
+        self.assertEqual(reply['lines'], [])
+        self.assertEqual([(row['line'], row['code'], row['facts']) for row in probed['rows']],
+                         [(2, 'def on_ping(self, sender):', [{'text': 'sender = 3'}]), (3, '"""Nothing to do."""', [])])
+
     def test_a_step_that_is_too_long_has_no_values(self):
         subject = Subject('class Node:\n    def start(self):\n        while True:\n            pass\n')
         reply, probed = subject.step({'id': 2, 'ring': RING, 'event': {'kind': 'start'}})
         self.assertIn('error', reply)
         self.assertIn('statements', probed['mismatch'])
+
+
+class NoStatement(unittest.TestCase):
+    """An empty list of rows claims that the algorithm has no code for the event."""
+
+    SOURCE = 'class Node:\n    def start(self):\n        self.n = 1\n'
+    STEP = {'id': 2, 'ring': RING, 'state': {'n': 1}, 'event': {'kind': 'shutdown'}}
+
+    def test_no_handler(self):
+        self.assertEqual(Subject(self.SOURCE).step(self.STEP)[1], {'rows': []})
+
+    def test_a_handler_that_cannot_be_called(self):
+        reply, probed = Subject(self.SOURCE + '    def shutdown(self):\n        yield\n').step(self.STEP)
+        self.assertIn('error', reply)
+        self.assertIn('mismatch', probed)
+
+    def test_c_has_a_handler_that_the_listing_lacks(self):
+        unchanged = {'sends': [], 'timers': [], 'running': [], 'state': {'n': 1}, 'disk': {}}
+        timer = {'timers': [['start', 5]], 'running': ['start']}
+        for change in ({}, {'state': {'n': 2}}, {'disk': {'term': 1}}, timer):
+            probed = StepProbe(self.SOURCE).answer({'step': self.STEP, 'running': [], 'expected': unchanged | change})
+            self.assertEqual('mismatch' in probed, bool(change), probed)
+
+
+class ConvertedDisk(unittest.TestCase):
+    """A converter leaves out an attribute whose value it does not know. Here, that is `disk.b`."""
+
+    def probe(self, statement):
+        source = f'class Node:\n    def start(self):\n        stored = self.disk\n        {statement}\n'
+        step = {'id': 2, 'ring': RING, 'disk': {'a': None}, 'event': {'kind': 'recover'}}
+        expected = {'sends': [], 'timers': [], 'running': [], 'state': {}, 'disk': {}}
+        return StepProbe(source).answer({'step': step, 'running': [], 'expected': expected})
+
+    def test_reading(self):
+        self.assertIn('rows', self.probe('self.x = stored.a, "disk.b"'))
+        self.assertIn('mismatch', self.probe('self.x = stored.b'))
+
+    def test_assigning(self):
+        self.assertEqual(self.probe('stored.a = 1')['rows'][-1]['facts'], [{'text': 'disk.a: None → 1'}])
+        self.assertEqual(self.probe('stored.b = 1')['rows'][-1]['facts'], [{'text': 'disk.b = 1'}])
 
 
 if __name__ == '__main__':
