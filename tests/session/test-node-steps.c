@@ -70,12 +70,12 @@ find_report (ElectorTrace *trace, guint *position, ElectorNodeId node)
 }
 
 static void
-check_positions (ElectorNodeSteps *steps, ElectorRun *run, GRand *rand)
+check_positions (ElectorNodeSteps *steps, ElectorRun *run, GRand *rand, guint n_positions)
 {
   ElectorTrace *trace = elector_run_get_trace (run);
   const ElectorProtocol *protocol = elector_trace_get_config (trace)->protocol;
 
-  for (guint i = 0; i < 100; i++)
+  for (guint i = 0; i < n_positions; i++)
     {
       guint inside = (guint) g_rand_int_range (rand, (gint32) elector_run_get_start (run) - 1,
                                                (gint32) elector_trace_get_length (trace));
@@ -117,11 +117,46 @@ test_against_repr (void)
     {
       elector_run_advance (run, elector_run_get_time (run) + 300 * ELECTOR_MSEC);
       g_assert_true (elector_run_intervene (run, &faults[i]));
-      check_positions (steps, run, rand);
+      check_positions (steps, run, rand, 100);
       elector_run_advance (run, elector_run_get_time (run) + 300 * ELECTOR_MSEC);
-      check_positions (steps, run, rand);
+      check_positions (steps, run, rand, 100);
     }
   g_assert_cmpuint (elector_run_get_world (run)->first_node_error.kind, ==, 0);
+}
+
+/* The replay keeps its checkpoints while the user acts, undoes and changes the branch. Each new branch forks from a
+ * random older one. Every other fork is at a multiple of 256 events, which is where the first checkpoints are. */
+static void
+test_branches (void)
+{
+  g_autoptr (ElectorScript) script = elector_script_new_python ("steps.py", source, NULL, NULL);
+  g_autoptr (ElectorScenario) scenario =
+      elector_scenario_new_standard (elector_script_get_protocol (script), N_NODES, 1);
+  g_autoptr (GPtrArray) branches = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (ElectorNodeSteps) steps = elector_node_steps_new ();
+  g_autoptr (GRand) rand = g_rand_new_with_seed (1);
+
+  g_ptr_array_add (branches, elector_run_new (scenario));
+  for (guint i = 0; i < 8; i++)
+    {
+      ElectorRun *parent = branches->pdata[g_rand_int_range (rand, 0, (gint32) branches->len)];
+      guint64 fork = 256 * (guint64) (i / 2 + 1) + (i % 2 == 0 ? 0 : (guint64) g_rand_int_range (rand, 1, 256));
+      ElectorFault fault = { .kind = ELECTOR_FAULT_CRASH, .node = (ElectorNodeId) (i % N_NODES + 1) };
+      ElectorRun *run = elector_run_new_planned (scenario, elector_run_get_last (parent));
+
+      while (elector_run_get_world (run)->n_events < fork || elector_run_get_n_planned (run) > 0)
+        g_assert_true (elector_run_step (run, ELECTOR_NEVER));
+      g_assert_true (elector_run_intervene (run, &fault));
+      fault.kind = ELECTOR_FAULT_RECOVER;
+      g_assert_true (elector_run_intervene (run, &fault));
+      elector_run_advance (run, 30 * ELECTOR_SEC);
+      elector_run_advance (parent, 30 * ELECTOR_SEC);
+      g_ptr_array_add (branches, run);
+      check_positions (steps, parent, rand, 12);
+      check_positions (steps, run, rand, 12);
+    }
+  for (guint i = 0; i < 20; i++)
+    check_positions (steps, branches->pdata[g_rand_int_range (rand, 0, (gint32) branches->len)], rand, 6);
 }
 
 /* A long run is caught up with in parts, and what was dropped to save memory is found again. */
@@ -160,6 +195,7 @@ main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/node-steps/against-repr", test_against_repr);
+  g_test_add_func ("/node-steps/branches", test_branches);
   g_test_add_func ("/node-steps/long-run", test_long_run);
   return g_test_run ();
 }
