@@ -26,7 +26,6 @@ struct _ElectorSidePanel
   ElectorView parent_instance;
 
   gboolean narrow;
-  gboolean presents_step;
   gboolean is_slide; /* it has only a lesson's step */
   gboolean has_editor;
   gboolean simple; /* there is only what one needs first */
@@ -191,7 +190,8 @@ update_turns (ElectorSidePanel *self)
   gboolean log = gtk_toggle_button_get_active (self->log_button);
   gboolean lesson = gtk_widget_get_visible (GTK_WIDGET (self->lesson_bar));
   gboolean sets_up = elector_side_panel_shows_setup (self);
-  gboolean chooses = self->has_editor && (sets_up || (!lesson && !self->recorded && !self->presents_step));
+  gboolean presents_step = elector_code_view_is_presented (self->code);
+  gboolean chooses = self->has_editor && (sets_up || (!lesson && !self->recorded && !presents_step));
   gboolean inspects = find_inspector_place (self) == self->details;
   gboolean has_line = elector_lesson_bar_get_line (self->lesson_bar) != NULL;
   gboolean has_tabs = self->n_tabs > 0 || inspects;
@@ -211,7 +211,7 @@ update_turns (ElectorSidePanel *self)
   gtk_button_set_label (GTK_BUTTON (self->code_button), lesson ? _("Lesson") : self->recorded ? _("Log") : _("Code"));
   gtk_button_set_label (GTK_BUTTON (self->log_button), self->recorded ? _("Why?") : self->n_tabs > 0 ? _("Assignment") : _("Events"));
   gtk_widget_set_visible (self->list_switcher, (self->recorded && !self->narrow) || has_tabs);
-  gtk_widget_set_visible (GTK_WIDGET (self->clamp), !self->is_slide || self->presents_step);
+  gtk_widget_set_visible (GTK_WIDGET (self->clamp), !self->is_slide || presents_step);
   gtk_widget_set_visible (self->upper, !sets_up && (!self->narrow || !log));
   gtk_widget_set_visible (GTK_WIDGET (self->buttons_slot), !sets_up);
   if (self->settings != NULL)
@@ -618,9 +618,8 @@ elector_side_panel_present (ElectorSidePanel *self, ElectorPresentation presenta
 void
 elector_side_panel_present_step (ElectorSidePanel *self, gboolean presents)
 {
-  if (self->presents_step == presents)
+  if (elector_code_view_is_presented (self->code) == presents)
     return;
-  self->presents_step = presents;
   if (presents)
     elector_side_panel_show_code (self);
   elector_code_view_present (self->code, presents);

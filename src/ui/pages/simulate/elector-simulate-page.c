@@ -81,7 +81,6 @@ struct _ElectorSimulatePage
   guint pause_at;   /* in presentation mode: the number of key events at which playback pauses, or 0 */
   ElectorFocus point_focus;
   gboolean hides_panel; /* the user's choice */
-  gboolean presents_step; /* F9 has shown This Step in presentation mode */
   gboolean maximized;   /* the diagram replaces the stage and the side panel */
   ElectorMoves moves;
   ElectorLessonBar *lesson_bar; /* borrowed from the panel */
@@ -255,6 +254,13 @@ has_few_nodes (ElectorSimulatePage *self)
   return simulation != NULL && elector_simulation_get_state (simulation)->config->n_nodes <= FEW_NODES;
 }
 
+/* Whether F9 has shown This Step in presentation mode. */
+static gboolean
+presents_step (ElectorSimulatePage *self)
+{
+  return elector_code_view_is_presented (elector_side_panel_get_code (self->panel));
+}
+
 /* Until the user chooses a width, the code gets one in which its lines do not wrap. */
 static int
 get_wanted_size (ElectorSimulatePage *self, Pane *pane)
@@ -269,7 +275,7 @@ get_wanted_size (ElectorSimulatePage *self, Pane *pane)
     return MAX ((int) (get_extent (pane->paned) * (self->hall ? SLIDE_DIAGRAM_SHARE : DIAGRAM_SHARE)),
                 (int) (DIAGRAM_HEIGHT * elector_get_text_scale (GTK_WIDGET (self))));
   if (pane->paned == self->side_paned && self->hall)
-    return (int) (get_extent (pane->paned) * (self->presents_step ? 0.5 : SLIDE_SHARE));
+    return (int) (get_extent (pane->paned) * (presents_step (self) ? 0.5 : SLIDE_SHARE));
   if (pane->paned == self->timeline_paned && self->hall)
     return MAX (size, (int) (get_extent (pane->paned) * SLIDE_RUN_SHARE));
   /* With large text, the names of the arrows need more room. Many nodes need it on the stage. */
@@ -408,7 +414,7 @@ update_panel (ElectorSimulatePage *self)
 {
   gboolean shown = can_toggle_panel (self) ? !self->hides_panel && !self->maximized
                                            : elector_lesson_bar_get_lesson (self->lesson_bar) != NULL
-                                               || elector_side_panel_shows_setup (self->panel) || self->presents_step;
+                                               || elector_side_panel_shows_setup (self->panel) || presents_step (self);
 
   if (shown != gtk_widget_get_visible (GTK_WIDGET (self->panel)))
     queue_place_panes (self);
@@ -641,7 +647,7 @@ lesson_cb (ElectorSimulatePage *self, gboolean moved)
 {
   const ElectorLessonStep *step = elector_lesson_bar_get_step (self->lesson_bar);
 
-  if (self->presents_step && step != NULL)
+  if (presents_step (self) && step != NULL)
     present_code (self, FALSE);
   update_tools (self);
   update_diagram (self);
@@ -791,8 +797,7 @@ present_code (ElectorSimulatePage *self, gboolean shown)
 {
   gboolean has_line = shown && !elector_code_view_can_present (elector_side_panel_get_code (self->panel));
 
-  self->presents_step = shown && !has_line;
-  elector_side_panel_present_step (self->panel, self->presents_step);
+  elector_side_panel_present_step (self->panel, shown && !has_line);
   update_panel (self);
   elector_view_set_simulation (self->line, has_line ? elector_view_get_simulation (self) : NULL);
   gtk_widget_set_visible (GTK_WIDGET (self->line), has_line);
@@ -806,7 +811,7 @@ toggle_panel_action (GtkWidget *widget, const char *name, GVariant *parameter)
   ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (widget);
   gpointer parts[] = { self->panel, self->tabs_slot, self->task_slot };
   GtkWidget *focus = gtk_root_get_focus (gtk_widget_get_root (widget));
-  gboolean has_code = self->presents_step || gtk_widget_get_visible (GTK_WIDGET (self->line));
+  gboolean has_code = presents_step (self) || gtk_widget_get_visible (GTK_WIDGET (self->line));
 
   if (self->hall)
     {

@@ -336,6 +336,12 @@ elector_code_view_can_present (ElectorCodeView *self)
   return offers_step (self) && !has_chosen ("all");
 }
 
+gboolean
+elector_code_view_is_presented (ElectorCodeView *self)
+{
+  return self->is_slide;
+}
+
 void
 elector_code_view_present (ElectorCodeView *self, gboolean is_slide)
 {

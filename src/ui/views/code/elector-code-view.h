@@ -23,6 +23,7 @@ void elector_code_view_show_step (ElectorCodeView *self, gboolean shows);
 /* Presentation mode can show This Step alone, if the run has that view, and the user has not chosen All Code. */
 gboolean elector_code_view_can_present (ElectorCodeView *self);
 void elector_code_view_present (ElectorCodeView *self, gboolean is_slide);
+gboolean elector_code_view_is_presented (ElectorCodeView *self);
 
 void elector_code_view_set_folded (ElectorCodeView *self, gboolean folded);
 void elector_code_view_set_compact (ElectorCodeView *self, gboolean compact);
