@@ -27,6 +27,18 @@ elector_record_may_run_code (const ElectorRecord *head)
     }
 }
 
+gboolean
+elector_step_has_several_nodes (ElectorTrace *trace, guint event)
+{
+  guint end = elector_trace_find_event_end (trace, event);
+
+  for (guint i = event; i < end; i++)
+    if (elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_STEP
+        && elector_trace_get_record (trace, i)->node != elector_trace_get_record (trace, event)->node)
+      return TRUE;
+  return FALSE;
+}
+
 /* The fields of a message stand beside its handler, so the title leaves them out. */
 char *
 elector_step_text_format_title (ElectorTrace *trace, guint event)

@@ -19,5 +19,8 @@ char *elector_step_text_format_note (ElectorListing *listing, const ElectorRecor
 /* Says why an event runs no code. */
 char *elector_step_text_explain_no_code (ElectorTrace *trace, guint event);
 
+/* Whether more than one node ran code in an event. That happens when a transfer finds several leaders. */
+gboolean elector_step_has_several_nodes (ElectorTrace *trace, guint event);
+
 /* Whether a node's algorithm may take a step in an event that begins with this record. */
 gboolean elector_record_may_run_code (const ElectorRecord *head);

@@ -223,6 +223,27 @@ test_failovers (Fixture *self, gconstpointer data)
   check_failover (self, "[run]\nalgorithm=raft\nnodes=5\n[faults]\n1=2s crash leader\n");
 }
 
+/* A transfer asks both leaders of a partitioned cluster in one event. */
+static void
+test_two_nodes (Fixture *self, gconstpointer data)
+{
+  GtkWidget *notice = ui_fixture_get_child (self->code->step_view, "notice");
+
+  show (self, "[run]\nalgorithm=raft\nnodes=5\n[faults]\n1=3s isolate leader\n", 2 * ELECTOR_SEC);
+  g_signal_emit_by_name (self->code->this_step, "clicked");
+  for (guint n_leaders = 1; n_leaders <= 2; n_leaders++)
+    {
+      g_assert_cmpuint (elector_simulation_get_state (self->simulation)->n_leaders, ==, n_leaders);
+      ui_fixture_do (self->simulation, "transfer 1");
+      settle (self);
+      g_assert_nonnull (find_row (self, "*def transfer*"));
+      g_assert_cmpint (gtk_widget_get_visible (notice), ==, n_leaders == 2);
+      if (n_leaders == 1)
+        elector_simulation_seek_time (self->simulation, 5 * ELECTOR_SEC);
+    }
+  g_assert_true (g_str_has_prefix (get_text (self, "notice"), "Other nodes also ran code"));
+}
+
 static void
 test_narrow (Fixture *self, gconstpointer data)
 {
@@ -346,6 +367,51 @@ test_keyboard (Fixture *self, gconstpointer data)
   g_assert_cmpint (elector_code_text_get_cursor_line (elector_code_view_get_text (self->code)), ==, 4);
 }
 
+/* Activates the shortcut of the code view that Ctrl and a letter trigger. */
+static gboolean
+press_shortcut (Fixture *self, const char *trigger)
+{
+  g_autoptr (GListModel) controllers = gtk_widget_observe_controllers (GTK_WIDGET (self->code));
+
+  for (guint i = 0; i < g_list_model_get_n_items (controllers); i++)
+    {
+      g_autoptr (GObject) controller = g_list_model_get_item (controllers, i);
+
+      for (guint k = 0; G_IS_LIST_MODEL (controller) && k < g_list_model_get_n_items (G_LIST_MODEL (controller)); k++)
+        {
+          g_autoptr (GtkShortcut) shortcut = g_list_model_get_item (G_LIST_MODEL (controller), k);
+          g_autofree char *text = gtk_shortcut_trigger_to_string (gtk_shortcut_get_trigger (shortcut));
+
+          if (g_str_equal (text, trigger))
+            return gtk_shortcut_action_activate (gtk_shortcut_get_action (shortcut), GTK_SHORTCUT_ACTION_EXCLUSIVE,
+                                                 GTK_WIDGET (self->code), gtk_shortcut_get_arguments (shortcut));
+        }
+    }
+  g_assert_not_reached ();
+}
+
+/* A search opens All Code, which is no lasting choice. A lesson has no text to search. */
+static void
+test_find (Fixture *self, gconstpointer data)
+{
+  show (self, BULLY, 2 * ELECTOR_SEC);
+  step (self);
+  g_assert_true (shows_step (self));
+  g_assert_true (press_shortcut (self, "<Control>f"));
+  settle (self);
+  g_assert_false (shows_step (self));
+  g_assert_nonnull (gtk_widget_get_focus_child (GTK_WIDGET (self->code->find_bar)));
+  step (self);
+  g_assert_false (shows_step (self)); /* The search goes on. */
+  gtk_widget_grab_focus (GTK_WIDGET (self->code->view));
+  step (self);
+  g_assert_true (shows_step (self));
+  g_assert_false (gtk_widget_get_visible (GTK_WIDGET (self->code->find_bar)));
+  gtk_widget_activate_action (self->window, "win.start-lesson", "s", "raft-election");
+  settle (self);
+  g_assert_false (press_shortcut (self, "<Control>f"));
+}
+
 static void
 pin (Fixture *self)
 {
@@ -448,6 +514,33 @@ test_draft (Fixture *self, gconstpointer data)
   g_assert_cmpint (elector_code_text_get_cursor_line (elector_code_view_get_text (self->code)), ==, 7);
 }
 
+/* Only an event without a handler is said to have no code. */
+static void
+test_empty_handlers (Fixture *self, gconstpointer data)
+{
+  ui_fixture_open_draft (ELECTOR_WINDOW (self->window), "empty.py",
+                         "class Node:\n"
+                         "    def start(self):\n"
+                         "        self.broadcast('PING')\n"
+                         "        self.broadcast('PONG')\n"
+                         "    def on_ping(self, sender):\n"
+                         "        'To be written.'\n"
+                         "    on_pong = lambda self, sender: None\n");
+  ui_fixture_wait_until (runs_draft, self);
+  elector_simulation_seek_time (self->simulation, 0);
+  g_signal_emit_by_name (self->code->this_step, "clicked");
+  step_to (self, "Node ? receives PING*");
+  g_assert_nonnull (find_row (self, "*def on_ping(self, sender):* sender = ?"));
+  g_assert_nonnull (find_row (self, "*'To be written.'"));
+  g_assert_cmpstr (get_text (self, "explanation"), ==, "Select any line to see what it does.");
+  step_to (self, "Node ? receives PONG*");
+  g_assert_cmpstr (get_text (self, "notice"), ==, "Elector cannot tell which lines ran in this event.");
+  g_assert_cmpstr (get_text (self, "explanation"), ==, "");
+  ui_fixture_do (self->simulation, "campaign 1");
+  settle (self);
+  g_assert_cmpstr (get_text (self, "explanation"), ==, "External event: no code runs.");
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -455,13 +548,16 @@ main (int argc, char *argv[])
   g_test_add ("/this-step/without-python", Fixture, NULL, set_up, test_without_python, tear_down);
   g_test_add ("/this-step/values", Fixture, NULL, set_up, test_values, tear_down);
   g_test_add ("/this-step/failovers", Fixture, NULL, set_up, test_failovers, tear_down);
+  g_test_add ("/this-step/two-nodes", Fixture, NULL, set_up, test_two_nodes, tear_down);
   g_test_add ("/this-step/narrow", Fixture, GINT_TO_POINTER (400), set_up, test_narrow, tear_down);
   g_test_add ("/this-step/switching", Fixture, NULL, set_up, test_switching, tear_down);
   g_test_add ("/this-step/lesson", Fixture, NULL, set_up, test_lesson, tear_down);
   g_test_add ("/this-step/presentation", Fixture, NULL, set_up, test_presentation, tear_down);
   g_test_add ("/this-step/keyboard", Fixture, NULL, set_up, test_keyboard, tear_down);
+  g_test_add ("/this-step/find", Fixture, NULL, set_up, test_find, tear_down);
   g_test_add ("/this-step/pin-ends", Fixture, NULL, set_up, test_pin_ends, tear_down);
   g_test_add ("/this-step/override", Fixture, NULL, set_up, test_override, tear_down);
   g_test_add ("/this-step/draft", Fixture, NULL, set_up, test_draft, tear_down);
+  g_test_add ("/this-step/empty-handlers", Fixture, NULL, set_up, test_empty_handlers, tear_down);
   return g_test_run ();
 }

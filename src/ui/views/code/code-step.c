@@ -172,13 +172,18 @@ elector_code_view_note_moves (ElectorCodeView *self, ElectorSimulation *simulati
 
 /* --- Showing the event --- */
 
+/* Says what the rows leave out, or returns NULL. */
 static const char *
-explain_missing_values (ElectorCodeView *self, const ElectorStepOutline *outline)
+explain_omission (ElectorCodeView *self, const ElectorStepOutline *outline, ElectorTrace *trace, guint event)
 {
   const GError *error = elector_step_probe_get_error (self->probe);
 
+  if (outline->has_values && elector_step_has_several_nodes (trace, event))
+    return _ ("Other nodes also ran code in this event. Their lines are not shown.");
   if (outline->has_values || error == NULL)
     return NULL;
+  if (outline->rows->len == 0)
+    return _ ("Elector cannot tell which lines ran in this event.");
   return g_error_matches (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_UNAVAILABLE)
              ? _ ("These are the main lines that ran. Showing their values needs Python 3.")
              : _ ("These are the main lines that ran. Elector cannot show the values of this event.");
@@ -203,7 +208,7 @@ show_event (ElectorCodeView *self, ElectorSimulation *simulation, ElectorStepOut
   elector_step_view_show (self->step_view, outline,
                           &(ElectorStepContent) {
                               .title = title,
-                              .notice = explain_missing_values (self, outline),
+                              .notice = explain_omission (self, outline, trace, event),
                               .explanation = explanation,
                               .note = note,
                               .note_line = step != NULL ? elector_listing_find_record (listing, step) : -1,

@@ -306,6 +306,36 @@ map_cb (ElectorCodeView *self)
   elector_view_queue_update (self);
 }
 
+/* The search covers the whole program, so it leaves This Step. A lesson and a slide have no All Code. */
+static gboolean
+find_cb (GtkWidget *widget, GVariant *replaces, gpointer data)
+{
+  ElectorCodeView *self = ELECTOR_CODE_VIEW (widget);
+
+  if (!gtk_widget_get_visible (self->bar))
+    return FALSE;
+  if (elector_code_view_shows_step (self))
+    elector_code_view_show_step (self, FALSE);
+  elector_find_bar_open (self->find_bar, g_variant_get_boolean (replaces));
+  return TRUE;
+}
+
+/* Ctrl+F and Ctrl+H work wherever the focus is, while the code is in view. */
+static void
+init_find_bar (ElectorCodeView *self)
+{
+  GtkEventController *shortcuts = gtk_shortcut_controller_new ();
+
+  gtk_shortcut_controller_set_scope (GTK_SHORTCUT_CONTROLLER (shortcuts), GTK_SHORTCUT_SCOPE_GLOBAL);
+  for (int replaces = FALSE; replaces <= TRUE; replaces++)
+    gtk_shortcut_controller_add_shortcut (
+        GTK_SHORTCUT_CONTROLLER (shortcuts),
+        gtk_shortcut_new_with_arguments (gtk_keyval_trigger_new (replaces ? GDK_KEY_h : GDK_KEY_f, GDK_CONTROL_MASK),
+                                         gtk_callback_action_new (find_cb, NULL, NULL), "b", replaces));
+  gtk_widget_add_controller (GTK_WIDGET (self), shortcuts);
+  elector_find_bar_attach (self->find_bar, elector_code_view_get_text (self));
+}
+
 static void
 elector_code_view_dispose (GObject *object)
 {
@@ -365,7 +395,7 @@ elector_code_view_init (ElectorCodeView *self)
   self->buffers = g_hash_table_new_full (NULL, NULL, unref_draft, g_object_unref);
   self->buffer = ensure_buffer (self, NULL);
   elector_code_text_set_buffer (elector_code_view_get_text (self), self->buffer);
-  elector_find_bar_attach (self->find_bar, elector_code_view_get_text (self));
+  init_find_bar (self);
   g_signal_connect_object (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view)), "value-changed",
                            G_CALLBACK (elector_code_view_note_scroll), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view)), "changed",

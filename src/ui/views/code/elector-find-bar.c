@@ -137,13 +137,6 @@ elector_find_bar_open (ElectorFindBar *self, gboolean replaces)
   gtk_widget_grab_focus (GTK_WIDGET (self->entry));
 }
 
-static gboolean
-open_cb (GtkWidget *text, GVariant *replaces, gpointer self)
-{
-  elector_find_bar_open (self, g_variant_get_boolean (replaces));
-  return TRUE;
-}
-
 /* Tab leads from one field straight to the other. */
 static gboolean
 key_cb (ElectorFindBar *self, guint key, guint code, GdkModifierType state)
@@ -165,17 +158,9 @@ key_cb (ElectorFindBar *self, guint key, guint code, GdkModifierType state)
 void
 elector_find_bar_attach (ElectorFindBar *self, ElectorCodeText *text)
 {
-  GtkEventController *shortcuts = gtk_shortcut_controller_new ();
   GtkEventController *keys = gtk_event_controller_key_new ();
 
   self->text = text;
-  gtk_shortcut_controller_set_scope (GTK_SHORTCUT_CONTROLLER (shortcuts), GTK_SHORTCUT_SCOPE_GLOBAL);
-  for (int replaces = FALSE; replaces <= TRUE; replaces++)
-    gtk_shortcut_controller_add_shortcut (
-        GTK_SHORTCUT_CONTROLLER (shortcuts),
-        gtk_shortcut_new_with_arguments (gtk_keyval_trigger_new (replaces ? GDK_KEY_h : GDK_KEY_f, GDK_CONTROL_MASK),
-                                         gtk_callback_action_new (open_cb, self, NULL), "b", replaces));
-  gtk_widget_add_controller (GTK_WIDGET (text), shortcuts);
   g_signal_connect_swapped (keys, "key-pressed", G_CALLBACK (key_cb), self);
   gtk_widget_add_controller (GTK_WIDGET (self), keys);
   g_signal_connect_object (text, "notify::buffer", G_CALLBACK (close_cb), self, G_CONNECT_SWAPPED);

@@ -9,7 +9,7 @@
 #define ELECTOR_TYPE_FIND_BAR (elector_find_bar_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorFindBar, elector_find_bar, ELECTOR, FIND_BAR, GtkBox)
 
-/* From now on, Ctrl+F and Ctrl+H open the bar while text is in view. Call it once, when text has its buffer. */
+/* Call it once, when text has its buffer. */
 void elector_find_bar_attach (ElectorFindBar *self, ElectorCodeText *text);
 
 void elector_find_bar_open (ElectorFindBar *self, gboolean replaces);

@@ -191,7 +191,7 @@ show_explanation (ElectorStepView *self, const ElectorStepContent *content)
 
   if (content->note != NULL && noted >= 0 && elector_step_outline_shows (self->outline, (guint) noted))
     g_string_append (g_string_append (text, text->len > 0 ? " " : ""), content->note);
-  if (text->len == 0)
+  if (text->len == 0 && self->indices->len > 0)
     g_string_assign (text, _ ("Select any line to see what it does."));
   if (!g_str_equal (gtk_label_get_text (self->explanation), text->str))
     gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->card), 0);
