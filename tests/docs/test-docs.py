@@ -162,7 +162,7 @@ class Examples(unittest.TestCase):
         self.assertEqual([word for word in arguments if '/' in word], [])
 
     def test_readme_finds_figure_8(self):
-        command, = re.findall(r'`(fuzz .*?)` finds Figure 8', read(README))
+        command, = re.findall(r'`elector-cli (fuzz .*?)`[^.]*Figure 8', read(README))
         self.assertEqual(call(*command.split()).returncode, 1)
 
     def test_manual(self):
