@@ -309,6 +309,7 @@ static void
 assert_complete (const Share *share)
 {
   g_assert_cmpuint (share->n_with_values + share->n_excused, ==, share->n_events);
+  g_assert_cmpuint (share->n_excused, <=, share->n_events / 500);
 }
 
 /* Every fourth run has no options. */

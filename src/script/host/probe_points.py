@@ -28,6 +28,12 @@ _OPERATORS = {'Eq': '==', 'NotEq': '!=', 'Lt': '<', 'LtE': '<=', 'Gt': '>', 'GtE
               'In': 'in', 'NotIn': 'not in', 'And': 'and', 'Or': 'or'}
 
 
+class _Compound(str):
+    """The text of a formula with values. It keeps its outermost operator, because it may become an operand itself."""
+
+    operator: str
+
+
 class Formula:
     """An expression whose operands are shown. Without operands, it is itself an operand, and its probe has a number."""
 
@@ -40,14 +46,18 @@ class Formula:
         """Returns the text with values. Operands that Python did not evaluate are left out."""
         if not self.operands:
             return values.get(self.number, '')
+        texts = [text for text in (operand.fill(values) for operand in self.operands) if text]
+        operator = self.operators[-1]
+        if not texts or (len(texts) == 1 and operator != 'not'):
+            return texts[0] if texts else ''
         words = []
-        for operator, operand in zip(self.operators, self.operands):
-            if not (text := operand.fill(values)):
-                break
-            has_logic = ' and ' in text or ' or ' in text
-            is_grouped = has_logic or (operator == 'not' and any(f' {sign} ' in text for sign in _OPERATORS.values()))
-            words += [operator, f'({text})' if is_grouped and text[0] not in '\'"[{' else text]
-        return ' '.join(words).strip()
+        for before, text in zip(self.operators, texts):
+            inner = text.operator if isinstance(text, _Compound) else ''
+            is_grouped = inner in ('and', 'or') or (operator == 'not' and inner not in ('', 'not'))
+            words += [before, f'({text})' if is_grouped else text]
+        result = _Compound(' '.join(words).strip())
+        result.operator = operator
+        return result
 
 
 class Statement:

@@ -31,6 +31,7 @@ if TYPE_CHECKING:
 _PRIORITY_HELD, _PRIORITY_SENDS, _PRIORITY_ERROR = 1, 2, 3
 
 _CODE_MAX = 300
+_TIMERS_LISTED = 4
 
 
 def _says_nothing(text: str, code: str) -> bool:
@@ -71,14 +72,20 @@ class Rows:
             return [{'unsent': True}] if receivers else []
         return [{'send': name, 'named': is_named or len(receivers) > 1, 'to': to} for name, to in receivers.items()]
 
+    def _describe_timers(self, effects: Effects, is_folded: bool) -> list[Fact]:
+        """A timer that was started several times has its last duration. A folded call does not mention stops."""
+        facts = [(timer['name'], self._timer_facts.get(id(timer), {})) for timer in effects.timers]
+        started = list({name: fact for name, fact in facts if 'timer' in fact}.values())
+        if len(started) > _TIMERS_LISTED:
+            return [*started[:_TIMERS_LISTED - 1], {'text': UNKNOWN}]
+        return started if started or is_folded else [fact for _, fact in facts if fact][:1]
+
     def _describe_effects(self, effects: Effects, is_folded: bool) -> list[Fact]:
         """A folded call shows its timers only if it does nothing else."""
         facts: list[Fact] = [{'text': describe_change(name, before, after)}
                              for name, (before, after) in effects.changes.items() if before != after]
         facts += self._describe_sends(effects, is_folded)
-        timers = [self._timer_facts[id(timer)] for timer in effects.timers if id(timer) in self._timer_facts]
-        timers = [fact for fact in timers if 'timer' in fact or not is_folded]
-        return facts if is_folded and facts else facts + timers[-1:]
+        return facts if is_folded and facts else facts + self._describe_timers(effects, is_folded)
 
     def _describe(self, execution: Execution, is_folded: bool) -> list[Fact]:
         statement = execution.statement

@@ -160,6 +160,8 @@ class StepProbe:
         for difference in _compare(step, reply, request):
             return {'mismatch': difference[:1000]}
         has_error = 'error' in reply
+        if step.handler and step.evaluation.node_class.methods[step.handler].function_name == '<lambda>':
+            return {'mismatch': 'a lambda has no statement that its effects belong to'}
         if not recording.roots and (has_error or step.handler):
             return {'mismatch': 'it runs no statement'}
         failed = recording.find_failed(self._stepper.error, reply['error'].get('line', 0)) if has_error else None

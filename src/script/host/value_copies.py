@@ -21,7 +21,7 @@ UNKNOWN = '…'
 _DEPTH_MAX = 3
 _ITEMS_COPIED = 32
 _SIMPLE_ITEMS_COPIED = 1000
-_ITEMS_SHOWN = 5
+_ITEMS_SHOWN = 8
 _STRING_MAX = 24
 _INT_MAX = 10 ** 18
 _WIDTH_MAX = 36
@@ -144,11 +144,24 @@ def show(value: Any) -> str:
     return format_copy(copy(value))
 
 
-def _name_items(container: Any) -> dict[str, Any]:
-    """Returns the copied items by what selects them in Python, like "[2]" or ".term". Those of a set have no name."""
+def _name_items(container: Any, indexed: str = '[') -> dict[str, Any]:
+    """Returns the copied items by what selects them in Python, like "[2]" or ".term". Items without a key are named
+    only if their container's opening bracket is in indexed."""
     opening, _, length, items = container
     return {f'.{key[:-1]}' if key[-1:] == '=' else f'[{key[:-2] or index}]': item
-            for index, (key, item) in enumerate(items, length - len(items)) if key or opening == '['}
+            for index, (key, item) in enumerate(items, length - len(items)) if key or opening in indexed}
+
+
+def _describe_hidden_change(name: str, before: Any, after: Any) -> str:
+    """Two containers have the same abbreviation. This names their first difference, or all differences of two sets."""
+    old, new = _name_items(before, '[('), _name_items(after, '[(')
+    changed = [key for key, item in new.items() if old.get(key) != item]
+    if changed:
+        first = describe_change(name + changed[0], old.get(changed[0]), new[changed[0]])
+        return f'{first}, {UNKNOWN}' if len(changed) > 1 else first
+    removed, added = ((*one[:3], tuple(item for item in one[3] if item not in other[3]))
+                      for one, other in ((before, after), (after, before)))
+    return f'{name}: {format_copy(removed)} → {format_copy(added)}'
 
 
 def describe_change(name: str, before: Any, after: Any) -> str:
@@ -161,4 +174,6 @@ def describe_change(name: str, before: Any, after: Any) -> str:
         has_grown = after[0] != '[' and after[2] == len(new)
         if len(changed) == 1 and old.keys() <= new.keys() and (before[2] == after[2] or has_grown):
             return describe_change(name + changed[0], old.get(changed[0]), new[changed[0]])
+        if format_copy(before) == format_copy(after):
+            return _describe_hidden_change(name, before, after)
     return f'{name}: {format_copy(before)} → {format_copy(after)}'

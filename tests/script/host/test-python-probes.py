@@ -199,6 +199,51 @@ class Values(unittest.TestCase):
         self.assertEqual(shown['if all(map(is_big, [9, 8])):'], '1/1')
         self.assertEqual(shown['self.table[0] = 5'], 'table[0]: 0 → 5')
 
+    def test_a_shown_condition_has_the_outcome_of_the_real_one(self):
+        """Python evaluates the shown formula, so a wrong parenthesis changes the outcome."""
+        generator = random.Random(1)
+        values = ['0', '1', '""', '"a"', '"x or y"', '[]', '[1]', '{1}', '(1, 2)', 'None', 'True']
+
+        def draw(depth):
+            kind = generator.randrange(5) if depth else generator.randrange(2)
+            one, other = generator.choices(values, k=2)
+            if kind < 2:
+                return f'{one} == {other}' if kind else f'same({one})'
+            if kind == 2:
+                return f'not ({draw(depth - 1)})'
+            return f'({draw(depth - 1)}) {"and" if kind == 3 else "or"} ({draw(depth - 1)})'
+
+        for _ in range(150):
+            condition = generator.choice(['not check()', 'check() and 0', draw(3)])
+            self.show(f'if {condition}:\n    pass',
+                      f'def same(x):\n    return x\ndef check():\n    return not not ({draw(2)})')
+            fact = self.rows[1]['facts'][0]
+            if fact['test']:
+                self.assertEqual(bool(eval(fact['test'])), fact['true'] == 1, (condition, fact))
+
+    def test_an_abbreviation_hides_no_change(self):
+        shown = self.show('''
+            self.short, self.log, self.seen = [1, 1, 1, 1, 2, 2], [1] * 20, set(range(20))
+            self.short = [1, 1, 2, 2, 2, 2]
+            self.log = [1, 3, 3] + [1] * 17
+            self.seen ^= {4, -1}
+            ''')
+        self.assertEqual(shown['self.short = [1, 1, 2, 2, 2, 2]'], 'short: [1, 1, 1, 1, 2, 2] → [1, 1, 2, 2, 2, 2]')
+        self.assertEqual(shown['self.log = [1, 3, 3] + [1] * 17'], 'log[1]: 1 → 3, …')
+        self.assertEqual(shown['self.seen ^= {4, -1}'], 'seen: {…, 4} len=20 → {…, -1} len=20')
+
+    def test_timers_in_a_loop(self):
+        shown = self.show('''
+            for p in (1, 2):
+                self.after(p, self.on_ping, p)
+                self.after(p, self.start)
+            for p in range(3, 9):
+                self.after(p, self.on_ping, p, 0)
+            ''')
+        self.assertEqual(shown['self.after(p, self.on_ping, p)'], 'timer=1000000, timer=2000000')
+        self.assertEqual(shown['self.after(p, self.start)'], 'timer=2000000')
+        self.assertEqual(shown['self.after(p, self.on_ping, p, 0)'], 'timer=3000000, timer=4000000, timer=5000000, …')
+
     def test_the_error_is_in_the_call_that_raised_it(self):
         self.show('try:\n    invert(0)\nfinally:\n    invert(1)', 'def invert(n):\n    return 1 / n')
         self.assertEqual({row['code']: row['priority'] for row in self.rows if 'folded' in row},
@@ -283,6 +328,11 @@ class NoStatement(unittest.TestCase):
         reply, probed = Subject(self.SOURCE + '    def shutdown(self):\n        yield\n').step(self.STEP)
         self.assertIn('error', reply)
         self.assertIn('mismatch', probed)
+
+    def test_a_lambda_is_not_mistaken_for_the_method_before_it(self):
+        subject = Subject('class Node:\n    def __init__(self):\n        self.n = 1\n'
+                          '    start = lambda self: setattr(self, "leader", 1)\n')
+        self.assertIn('mismatch', subject.step({'id': 2, 'ring': RING, 'event': {'kind': 'start'}})[1])
 
     def test_c_has_a_handler_that_the_listing_lacks(self):
         unchanged = {'sends': [], 'timers': [], 'running': [], 'state': {'n': 1}, 'disk': {}}
