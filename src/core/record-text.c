@@ -55,11 +55,10 @@ static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS + 1] = {
   [ELECTOR_RECORD_TIMER] = { N_("Node {node}: the {timer} timer expires."),
                              N_("Node {node}: an event in the logs.") },
   [ELECTOR_RECORD_DROP] = {
-    [ELECTOR_DROP_CRASHED] = N_("Node {node} has crashed and misses the {message} from node {peer}."),
+    [ELECTOR_DROP_CRASHED] = N_("Node {node} is down and misses the {message} from node {peer}."),
     [ELECTOR_DROP_CUT] = N_("The {message} from node {peer} does not reach node {node}: the link is cut."),
     [ELECTOR_DROP_LOST] = N_("The {message} from node {peer} to node {node} is lost."),
     [ELECTOR_DROP_TAKEN] = N_("The {message} from node {peer} to node {node} is dropped."),
-    [ELECTOR_N_DROPS] = N_("Node {node} is down and misses the {message} from node {peer}."),
   },
   [ELECTOR_RECORD_SEND] = { N_("Node {node} sends {message} to node {peer}.") },
   [ELECTOR_RECORD_DUPLICATE] = { N_("The network duplicates the {message} from node {node} to node {peer}."),
@@ -150,7 +149,7 @@ get_case (const ElectorRecord *self, const ElectorConfig *config)
     case ELECTOR_RECORD_TIMER:
       return config->start != 0 && g_str_equal (config->protocol->timers.ids[self->detail], "log");
     case ELECTOR_RECORD_DROP:
-      return config->start != 0 && self->code == ELECTOR_DROP_CRASHED ? ELECTOR_N_DROPS : (guint8) self->code;
+      return (guint8) self->code;
     case ELECTOR_RECORD_REFUSE:
       if ((guint8) self->code == ELECTOR_REFUSAL_FENCED && elector_protocol_has_tokens (config->protocol))
         return ELECTOR_N_REFUSALS;

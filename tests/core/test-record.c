@@ -93,7 +93,7 @@ static const Sentence sentences[] = {
   { { .kind = ELECTOR_RECORD_DELIVER, .node = 1, .peer = 4, .detail = BULLY_OK }, "Node 1 receives OK from node 4." },
   { { .kind = ELECTOR_RECORD_TIMER, .node = 2, .detail = BULLY_TIMER_LEADER }, "Node 2: the leader timer expires." },
   { { .kind = ELECTOR_RECORD_DROP, .node = 5, .peer = 4, .detail = BULLY_ELECTION, .code = ELECTOR_DROP_CRASHED },
-    "Node 5 has crashed and misses the ELECTION from node 4." },
+    "Node 5 is down and misses the ELECTION from node 4." },
   { { .kind = ELECTOR_RECORD_DROP, .node = 5, .peer = 4, .detail = BULLY_VICTORY, .code = ELECTOR_DROP_CUT },
     "The VICTORY from node 4 does not reach node 5: the link is cut." },
   { { .kind = ELECTOR_RECORD_DROP, .node = 5, .peer = 4, .detail = BULLY_HEARTBEAT, .code = ELECTOR_DROP_LOST },
