@@ -252,7 +252,8 @@ elector_step_outline_new_from_labels (ElectorListing *listing, ElectorTrace *tra
 
   for (guint i = event; i < end && self->rows->len < ROWS_MAX; i++)
     {
-      int line = elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_STEP
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+      int line = record->kind == ELECTOR_RECORD_STEP && record->node == elector_trace_get_record (trace, event)->node
                      ? elector_code_lights_find_line (listing, trace, i)
                      : -1;
       ElectorStepRow row;

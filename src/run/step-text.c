@@ -57,6 +57,18 @@ elector_step_text_format_title (ElectorTrace *trace, guint event)
   return title;
 }
 
+/* In an event without code, only the world can have sent a message. */
+static gboolean
+forwards_write (ElectorTrace *trace, guint event)
+{
+  guint end = elector_trace_find_event_end (trace, event);
+
+  for (guint i = event; i < end && elector_trace_get_record (trace, event)->kind == ELECTOR_RECORD_WRITE; i++)
+    if (elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_SEND)
+      return TRUE;
+  return FALSE;
+}
+
 char *
 elector_step_text_explain_no_code (ElectorTrace *trace, guint event)
 {
@@ -67,6 +79,8 @@ elector_step_text_explain_no_code (ElectorTrace *trace, guint event)
                             elector_config_get_id (elector_trace_get_config (trace), head->node));
   if (head->kind == ELECTOR_RECORD_DROP)
     return g_strdup (_ ("The message is lost on its way. No code runs."));
+  if (forwards_write (trace, event))
+    return g_strdup (_ ("Elector forwards the write to the leader that this node knows. No code runs."));
   return g_strdup (elector_record_is_fault (head) ? _ ("External event: no code runs.")
                                                   : _ ("The algorithm has no code for this event."));
 }

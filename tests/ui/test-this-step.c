@@ -11,6 +11,7 @@
 #include <string.h>
 
 #define BULLY "[run]\nnodes=5\n[faults]\n1=2s crash 5\n"
+#define TWO_LEADERS "[run]\nalgorithm=raft\nnodes=5\n[faults]\n1=3s isolate leader\n"
 
 typedef struct
 {
@@ -229,7 +230,7 @@ test_two_nodes (Fixture *self, gconstpointer data)
 {
   GtkWidget *notice = ui_fixture_get_child (self->code->step_view, "notice");
 
-  show (self, "[run]\nalgorithm=raft\nnodes=5\n[faults]\n1=3s isolate leader\n", 2 * ELECTOR_SEC);
+  show (self, TWO_LEADERS, 2 * ELECTOR_SEC);
   g_signal_emit_by_name (self->code->this_step, "clicked");
   for (guint n_leaders = 1; n_leaders <= 2; n_leaders++)
     {
@@ -242,6 +243,19 @@ test_two_nodes (Fixture *self, gconstpointer data)
         elector_simulation_seek_time (self->simulation, 5 * ELECTOR_SEC);
     }
   g_assert_true (g_str_has_prefix (get_text (self, "notice"), "Other nodes also ran code"));
+}
+
+static void
+test_forwarded_write (Fixture *self, gconstpointer data)
+{
+  show (self, TWO_LEADERS, 2 * ELECTOR_SEC);
+  g_signal_emit_by_name (self->code->this_step, "clicked");
+  g_assert_false (elector_status_leads (&elector_simulation_get_state (self->simulation)->nodes[0].status));
+  ui_fixture_do (self->simulation, "write 1");
+  settle (self);
+  g_assert_true (g_str_has_prefix (get_text (self, "explanation"), "Elector forwards the write"));
+  step_to (self, "Node ? receives ClientRequest from node 1");
+  g_assert_nonnull (find_row (self, "*def client_write*"));
 }
 
 static void
@@ -269,6 +283,16 @@ test_without_python (Fixture *self, gconstpointer data)
   g_assert_nonnull (find_row (self, "*self.send(sender, \"OK\")  # I am higher."));
   g_assert_null (find_row (self, "*→*"));
   g_assert_nonnull (strstr (get_text (self, "notice"), "needs Python"));
+
+  /* Both leaders run the same line, but only the node of the title has a row. */
+  show (self, TWO_LEADERS, 5 * ELECTOR_SEC);
+  ui_fixture_do (self->simulation, "transfer 1");
+  settle (self);
+  g_assert_true (g_pattern_match_simple ("Other nodes also ran code*needs Python*", get_text (self, "notice")));
+  g_assert_nonnull (find_row (self, "*self.successor = target*"));
+  for (GtkWidget *row = gtk_widget_get_next_sibling (find_row (self, "*self.successor = target*"));
+       row != NULL && gtk_widget_get_mapped (row); row = gtk_widget_get_next_sibling (row))
+    g_assert_null (strstr (gtk_label_get_text (GTK_LABEL (gtk_widget_get_first_child (row))), "self.successor ="));
   g_unsetenv ("ELECTOR_PYTHON");
 }
 
@@ -367,7 +391,7 @@ test_keyboard (Fixture *self, gconstpointer data)
   g_assert_cmpint (elector_code_text_get_cursor_line (elector_code_view_get_text (self->code)), ==, 4);
 }
 
-/* Activates the shortcut of the code view that Ctrl and a letter trigger. */
+/* Activates a shortcut of the code view that works wherever the focus is. */
 static gboolean
 press_shortcut (Fixture *self, const char *trigger)
 {
@@ -382,7 +406,8 @@ press_shortcut (Fixture *self, const char *trigger)
           g_autoptr (GtkShortcut) shortcut = g_list_model_get_item (G_LIST_MODEL (controller), k);
           g_autofree char *text = gtk_shortcut_trigger_to_string (gtk_shortcut_get_trigger (shortcut));
 
-          if (g_str_equal (text, trigger))
+          if (g_str_equal (text, trigger)
+              && gtk_shortcut_controller_get_scope (GTK_SHORTCUT_CONTROLLER (controller)) == GTK_SHORTCUT_SCOPE_GLOBAL)
             return gtk_shortcut_action_activate (gtk_shortcut_get_action (shortcut), GTK_SHORTCUT_ACTION_EXCLUSIVE,
                                                  GTK_WIDGET (self->code), gtk_shortcut_get_arguments (shortcut));
         }
@@ -549,6 +574,7 @@ main (int argc, char *argv[])
   g_test_add ("/this-step/values", Fixture, NULL, set_up, test_values, tear_down);
   g_test_add ("/this-step/failovers", Fixture, NULL, set_up, test_failovers, tear_down);
   g_test_add ("/this-step/two-nodes", Fixture, NULL, set_up, test_two_nodes, tear_down);
+  g_test_add ("/this-step/forwarded-write", Fixture, NULL, set_up, test_forwarded_write, tear_down);
   g_test_add ("/this-step/narrow", Fixture, GINT_TO_POINTER (400), set_up, test_narrow, tear_down);
   g_test_add ("/this-step/switching", Fixture, NULL, set_up, test_switching, tear_down);
   g_test_add ("/this-step/lesson", Fixture, NULL, set_up, test_lesson, tear_down);

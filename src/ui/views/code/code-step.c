@@ -172,14 +172,11 @@ elector_code_view_note_moves (ElectorCodeView *self, ElectorSimulation *simulati
 
 /* --- Showing the event --- */
 
-/* Says what the rows leave out, or returns NULL. */
 static const char *
-explain_omission (ElectorCodeView *self, const ElectorStepOutline *outline, ElectorTrace *trace, guint event)
+explain_missing_values (ElectorCodeView *self, const ElectorStepOutline *outline)
 {
   const GError *error = elector_step_probe_get_error (self->probe);
 
-  if (outline->has_values && elector_step_has_several_nodes (trace, event))
-    return _ ("Other nodes also ran code in this event. Their lines are not shown.");
   if (outline->has_values || error == NULL)
     return NULL;
   if (outline->rows->len == 0)
@@ -187,6 +184,17 @@ explain_omission (ElectorCodeView *self, const ElectorStepOutline *outline, Elec
   return g_error_matches (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_UNAVAILABLE)
              ? _ ("These are the main lines that ran. Showing their values needs Python 3.")
              : _ ("These are the main lines that ran. Elector cannot show the values of this event.");
+}
+
+/* Says what the rows leave out, or returns NULL. */
+static char *
+explain_omissions (ElectorCodeView *self, const ElectorStepOutline *outline, ElectorTrace *trace, guint event)
+{
+  const char *values = explain_missing_values (self, outline);
+
+  if (!elector_step_has_several_nodes (trace, event))
+    return g_strdup (values);
+  return g_strjoin (" ", _ ("Other nodes also ran code in this event. Their lines are not shown."), values, NULL);
 }
 
 static void
@@ -200,6 +208,7 @@ show_event (ElectorCodeView *self, ElectorSimulation *simulation, ElectorStepOut
   g_autofree char *title = elector_step_text_format_title (trace, event);
   g_autofree char *explanation =
       runs_code ? elector_step_text_explain (listing, trace, event) : elector_step_text_explain_no_code (trace, event);
+  g_autofree char *notice = explain_omissions (self, outline, trace, event);
   guint told = elector_simulation_get_step (simulation);
   const ElectorRecord *step = told != 0 ? elector_trace_get_record (trace, told) : NULL;
   g_autofree char *note = step != NULL ? elector_step_text_format_note (listing, step) : NULL;
@@ -208,7 +217,7 @@ show_event (ElectorCodeView *self, ElectorSimulation *simulation, ElectorStepOut
   elector_step_view_show (self->step_view, outline,
                           &(ElectorStepContent) {
                               .title = title,
-                              .notice = explain_omission (self, outline, trace, event),
+                              .notice = notice,
                               .explanation = explanation,
                               .note = note,
                               .note_line = step != NULL ? elector_listing_find_record (listing, step) : -1,
