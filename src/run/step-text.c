@@ -63,7 +63,9 @@ forwards_write (ElectorTrace *trace, guint event)
 {
   guint end = elector_trace_find_event_end (trace, event);
 
-  for (guint i = event; i < end && elector_trace_get_record (trace, event)->kind == ELECTOR_RECORD_WRITE; i++)
+  if (elector_trace_get_record (trace, event)->kind != ELECTOR_RECORD_WRITE)
+    return FALSE;
+  for (guint i = event; i < end; i++)
     if (elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_SEND)
       return TRUE;
   return FALSE;

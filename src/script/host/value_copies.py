@@ -153,7 +153,7 @@ def _name_items(container: Any, indexed: str = '[') -> dict[str, Any]:
 
 
 def _describe_hidden_change(name: str, before: Any, after: Any) -> str:
-    """Two containers have the same abbreviation. This names their first difference, or all differences of two sets."""
+    """Two containers have the same abbreviation. This names their first difference, or the differing items of sets."""
     old, new = _name_items(before, '[('), _name_items(after, '[(')
     changed = [key for key, item in new.items() if old.get(key) != item]
     if changed:
