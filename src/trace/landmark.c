@@ -142,7 +142,7 @@ elector_landmark_format_missing (const ElectorLandmark *self, const ElectorConfi
     [ELECTOR_LANDMARK_BREAK] = N_("No violation occurs up to %s"),
     [ELECTOR_LANDMARK_LAMP] = N_("No property changes its status up to %s"),
     [ELECTOR_LANDMARK_STEP] = N_("This line does not run up to %s"),
-    [ELECTOR_LANDMARK_BEAT] = N_("No further events are scheduled"),
+    [ELECTOR_LANDMARK_BEAT] = N_("No further key event occurs up to %s"),
     [ELECTOR_LANDMARK_ARRIVAL] = N_("No message arrives up to %s"),
   };
   g_autofree char *clock = elector_format_seconds (until);
