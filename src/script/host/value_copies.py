@@ -152,13 +152,19 @@ def _name_items(container: Any, indexed: str = '[') -> dict[str, Any]:
             for index, (key, item) in enumerate(items, length - len(items)) if key or opening in indexed}
 
 
+def _hides_change(before: Any, after: Any) -> bool:
+    """The last items of a dict or a set are arbitrary, so their abbreviations show only a change of the length."""
+    texts = format_copy(before), format_copy(after)
+    return texts[0] == texts[1] or (before[2] == after[2] and any(text.startswith('{' + UNKNOWN) for text in texts))
+
+
 def _describe_hidden_change(name: str, before: Any, after: Any) -> str:
-    """Two containers have the same abbreviation. This names their first difference, or the differing items of sets."""
+    """Names the changed item with the lowest index or key, or the differing items of two sets."""
     old, new = _name_items(before, '[('), _name_items(after, '[(')
-    changed = [key for key, item in new.items() if old.get(key) != item]
+    changed = sorted((key for key, item in new.items() if old.get(key) != item), key=lambda key: (len(key), key))
     if changed:
         first = describe_change(name + changed[0], old.get(changed[0]), new[changed[0]])
-        return f'{first}, {UNKNOWN}' if len(changed) > 1 else first
+        return f'{first}, {UNKNOWN}' if len(changed) > 1 or old.keys() - new.keys() else first
     removed, added = ((*one[:3], tuple(item for item in one[3] if item not in other[3]))
                       for one, other in ((before, after), (after, before)))
     return f'{name}: {format_copy(removed)} → {format_copy(added)}'
@@ -174,6 +180,6 @@ def describe_change(name: str, before: Any, after: Any) -> str:
         has_grown = after[0] != '[' and after[2] == len(new)
         if len(changed) == 1 and old.keys() <= new.keys() and (before[2] == after[2] or has_grown):
             return describe_change(name + changed[0], old.get(changed[0]), new[changed[0]])
-        if format_copy(before) == format_copy(after):
+        if _hides_change(before, after):
             return _describe_hidden_change(name, before, after)
     return f'{name}: {format_copy(before)} → {format_copy(after)}'

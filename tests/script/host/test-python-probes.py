@@ -232,6 +232,16 @@ class Values(unittest.TestCase):
         self.assertEqual(shown['self.log = [1, 3, 3] + [1] * 17'], 'log[1]: 1 → 3, …')
         self.assertEqual(shown['self.seen ^= {4, -1}'], 'seen: {…, 4} len=20 → {…, -1} len=20')
 
+    def test_a_change_in_a_long_dict_does_not_depend_on_the_order_of_its_keys(self):
+        for keys in ('range(1, 12)', 'range(11, 0, -1)'):
+            shown = self.show(f'''
+                self.waits = dict.fromkeys({keys}, 44.05145)
+                self.waits.update({{10: -1, 2: -1}})
+                self.waits[12] = self.waits.pop(1)
+                ''')
+            self.assertEqual(shown['self.waits.update({10: -1, 2: -1})'], 'waits[2]: 44.05145 → -1, …')
+            self.assertEqual(shown['self.waits[12] = self.waits.pop(1)'], 'waits[12] = 44.05145, …')
+
     def test_timers_in_a_loop(self):
         shown = self.show('''
             for p in (1, 2):
