@@ -143,13 +143,16 @@ draw_logs (ElectorRng *rng, ElectorScenarioParts *parts)
   g_assert_no_error (error);
 }
 
+/* A connection that is cut at time 0 can time out exactly when the first heartbeat is due. The microsecond of
+ * twin_delay_timers() would then decide whether that heartbeat arrives, so such a cut comes a microsecond later. */
 static void
 add_faults (ElectorRng *rng, ElectorScenarioParts *parts, ElectorTime timeout)
 {
   for (ElectorTime time = 0; time < parts->until; time += elector_rng_range (rng, (ElectorRange) { 0, timeout / 2 }))
     {
       g_autofree char *fault = draw_fault (rng, &parts->config, timeout);
-      g_autofree char *text = g_strdup_printf ("%" G_GINT64_FORMAT "us %s", time, fault);
+      gboolean cuts_connection = parts->config.protocol->get_connection_timeout && g_str_has_prefix (fault, "cut");
+      g_autofree char *text = g_strdup_printf ("%" G_GINT64_FORMAT "us %s", MAX (time, cuts_connection ? 1 : 0), fault);
       g_autoptr (GError) error = NULL;
 
       elector_scenario_parts_add_fault (parts, text, &error);
