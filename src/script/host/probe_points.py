@@ -159,6 +159,8 @@ class ProbePoints:
         return clause
 
     def _add_probes(self, node: Any, statement: Statement) -> None:
+        if type(node) is ast.Expr and type(node.value) in (ast.Yield, ast.YieldFrom):
+            node = node.value  # The statement shows what it yields, and not what the generator receives.
         kind = type(node)
         value = getattr(node, 'value', None)
         if kind in (ast.If, ast.While, ast.Assert):

@@ -73,12 +73,13 @@ class Rows:
         return [{'send': name, 'named': is_named or len(receivers) > 1, 'to': to} for name, to in receivers.items()]
 
     def _describe_timers(self, effects: Effects, is_folded: bool) -> list[Fact]:
-        """A timer that was started several times has its last duration. A folded call does not mention stops."""
+        """Only the last start or stop of each timer counts. A folded call does not mention stops."""
         facts = [(timer['name'], self._timer_facts.get(id(timer), {})) for timer in effects.timers]
-        started = list({name: fact for name, fact in facts if 'timer' in fact}.values())
+        last = {name: fact for name, fact in facts if fact}.values()
+        started = [fact for fact in last if 'timer' in fact]
         if len(started) > _TIMERS_LISTED:
             return [*started[:_TIMERS_LISTED - 1], {'text': UNKNOWN}]
-        return started if started or is_folded else [fact for _, fact in facts if fact][:1]
+        return started if started or is_folded else list(last)[:1]
 
     def _describe_effects(self, effects: Effects, is_folded: bool) -> list[Fact]:
         """A folded call shows its timers only if it does nothing else."""

@@ -254,6 +254,21 @@ class Values(unittest.TestCase):
         self.assertEqual(shown['self.after(p, self.start)'], 'timer=2000000')
         self.assertEqual(shown['self.after(p, self.on_ping, p, 0)'], 'timer=3000000, timer=4000000, timer=5000000, …')
 
+    def test_a_folded_call_omits_a_timer_that_it_has_stopped(self):
+        rest = '''
+            def arm(self):
+                self.after(2, self.start)
+                self.cancel(self.%s)
+                self.after(1, self.on_ping, 1)
+            '''
+        self.assertEqual(self.show('arm(self)', rest % 'start', 'folded')['arm(self)'], 'timer=1000000')
+        self.assertEqual(self.show('arm(self)', rest % 'on_ping', 'folded')['arm(self)'],
+                         'timer=2000000, timer=1000000')
+
+    def test_yield_shows_what_it_yields(self):
+        shown = self.show('self.ids = list(ids(self))', 'def ids(node):\n    yield 1\n    yield node.id')
+        self.assertEqual((shown['yield 1'], shown['yield node.id']), ('', '2'))
+
     def test_the_error_is_in_the_call_that_raised_it(self):
         self.show('try:\n    invert(0)\nfinally:\n    invert(1)', 'def invert(n):\n    return 1 / n')
         self.assertEqual({row['code']: row['priority'] for row in self.rows if 'folded' in row},
