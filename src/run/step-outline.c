@@ -6,6 +6,7 @@
 
 #include "base/json.h"
 #include "base/units.h"
+#include "core/clock.h"
 #include "core/node-text.h"
 #include "run/code-lights.h"
 #include "run/python-lines.h"
@@ -17,6 +18,13 @@
 #define ROWS_MAX 2000
 #define RECEIVERS_LISTED 8
 #define TEXT_LENGTH_MAX 400
+
+/* What the text of a fact depends on. */
+typedef struct
+{
+  const ElectorProtocol *protocol;
+  guint32 clock_rate;
+} Reader;
 
 static void
 clear_row (gpointer data)
@@ -129,26 +137,36 @@ format_send (const json_t *fact, const ElectorProtocol *protocol)
                       NULL);
 }
 
+static char *
+format_duration (ElectorTime duration, guint32 clock_rate)
+{
+  g_autofree char *local = elector_format_measured (duration);
+  g_autofree char *real = elector_format_measured (elector_clock_to_real (duration, clock_rate));
+
+  /* Translators: the duration of a timer by a node's fast or slow clock, and the time after which it really expires */
+  return g_str_equal (local, real) ? g_steal_pointer (&local) : g_strdup_printf (_ ("%s (real time: %s)"), local, real);
+}
+
 /* The code of a folded call does not show that the duration is that of a timer. */
 static char *
-format_timer (const json_t *fact, gboolean is_folded)
+format_timer (const json_t *fact, guint32 clock_rate, gboolean is_folded)
 {
-  g_autofree char *duration = elector_format_measured (get_number (fact, "timer"));
+  g_autofree char *duration = format_duration (get_number (fact, "timer"), clock_rate);
 
   return is_folded ? g_strdup_printf (_ ("timer: %s"), duration) : g_steal_pointer (&duration);
 }
 
 static char *
-format_fact (const json_t *fact, const ElectorProtocol *protocol, gboolean is_folded)
+format_fact (const json_t *fact, const Reader *reader, gboolean is_folded)
 {
   guint times = get_number (fact, "times");
 
   if (json_object_get (fact, "test") != NULL)
     return format_test (fact);
   if (json_object_get (fact, "send") != NULL)
-    return format_send (fact, protocol);
+    return format_send (fact, reader->protocol);
   if (json_object_get (fact, "timer") != NULL)
-    return format_timer (fact, is_folded);
+    return format_timer (fact, reader->clock_rate, is_folded);
   if (times > 0)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u time", "%u times", times), times);
   if (json_object_get (fact, "stopped") != NULL)
@@ -159,7 +177,7 @@ format_fact (const json_t *fact, const ElectorProtocol *protocol, gboolean is_fo
 }
 
 static ElectorStepValues
-read_values (const json_t *facts, const ElectorProtocol *protocol, gboolean is_folded)
+read_values (const json_t *facts, const Reader *reader, gboolean is_folded)
 {
   ElectorStepValues values = { .texts = g_new0 (char *, json_array_size (facts) + 1) };
 
@@ -167,7 +185,7 @@ read_values (const json_t *facts, const ElectorProtocol *protocol, gboolean is_f
     {
       const json_t *fact = json_array_get (facts, i);
 
-      values.texts[i] = format_fact (fact, protocol, is_folded);
+      values.texts[i] = format_fact (fact, reader, is_folded);
       values.sends |= json_object_get (fact, "send") != NULL;
       values.fails |= json_object_get (fact, "error") != NULL;
     }
@@ -175,7 +193,7 @@ read_values (const json_t *facts, const ElectorProtocol *protocol, gboolean is_f
 }
 
 static gboolean
-read_row (ElectorStepOutline *self, const json_t *object, ElectorListing *listing, const ElectorProtocol *protocol)
+read_row (ElectorStepOutline *self, const json_t *object, ElectorListing *listing, const Reader *reader)
 {
   static const char *const kinds[] = { "ran", "header", "clause", "skipped" };
   json_int_t parent = json_integer_value (json_object_get (object, "parent"));
@@ -190,9 +208,9 @@ read_row (ElectorStepOutline *self, const json_t *object, ElectorListing *listin
   row.parent = (int) parent;
   row.code = dup_text (object, "code");
   row.comment = dup_text (object, "comment");
-  row.values = read_values (json_object_get (object, "facts"), protocol, FALSE);
+  row.values = read_values (json_object_get (object, "facts"), reader, FALSE);
   row.is_call = json_object_get (object, "folded") != NULL;
-  row.folded = read_values (json_object_get (object, "folded"), protocol, TRUE);
+  row.folded = read_values (json_object_get (object, "folded"), reader, TRUE);
   row.priority = (ElectorStepPriority) MIN (get_number (object, "priority"), ELECTOR_STEP_PRIORITY_ERROR);
   g_array_append_val (self->rows, row);
   return TRUE;
@@ -200,7 +218,7 @@ read_row (ElectorStepOutline *self, const json_t *object, ElectorListing *listin
 
 ElectorStepOutline *
 elector_step_outline_new_from_reply (const char *reply, ElectorListing *listing, const ElectorProtocol *protocol,
-                                     GError **error)
+                                     guint32 clock_rate, GError **error)
 {
   g_autoptr (json_t) root = json_loads (reply, 0, NULL);
   g_autoptr (ElectorStepOutline) self = outline_new (TRUE);
@@ -209,7 +227,7 @@ elector_step_outline_new_from_reply (const char *reply, ElectorListing *listing,
   gboolean is_valid = json_is_array (rows);
 
   for (gsize i = 0; i < json_array_size (rows) && is_valid; i++)
-    is_valid = read_row (self, json_array_get (rows, i), listing, protocol);
+    is_valid = read_row (self, json_array_get (rows, i), listing, &(Reader) { protocol, clock_rate });
   if (is_valid)
     return g_steal_pointer (&self);
   g_set_error_literal (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_PROGRAM,

@@ -57,9 +57,11 @@ typedef struct
   gboolean shows_skipped;
 } ElectorStepOutline;
 
-/* Reads the host's reply to a probe. Returns NULL if the reply has no valid rows; the error then says why. */
+/* Reads the host's reply to a probe. clock_rate is that of the node, as core/clock.h keeps it. Returns NULL if the
+ * reply has no valid rows; the error then says why. */
 ElectorStepOutline *elector_step_outline_new_from_reply (const char *reply, ElectorListing *listing,
-                                                         const ElectorProtocol *protocol, GError **error);
+                                                         const ElectorProtocol *protocol, guint32 clock_rate,
+                                                         GError **error);
 
 /* Lists the lines that the trace has for the event at a position, without values. listing is in Python. */
 ElectorStepOutline *elector_step_outline_new_from_labels (ElectorListing *listing, ElectorTrace *trace, guint event);

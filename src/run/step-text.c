@@ -57,31 +57,38 @@ elector_step_text_format_title (ElectorTrace *trace, guint event)
   return title;
 }
 
-/* In an event without code, only the world can have sent a message. */
-static gboolean
-forwards_write (ElectorTrace *trace, guint event)
+/* Returns the first record of a kind in an event, or NULL. */
+static const ElectorRecord *
+find_record (ElectorTrace *trace, guint event, ElectorRecordKind kind)
 {
   guint end = elector_trace_find_event_end (trace, event);
 
-  if (elector_trace_get_record (trace, event)->kind != ELECTOR_RECORD_WRITE)
-    return FALSE;
   for (guint i = event; i < end; i++)
-    if (elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_SEND)
-      return TRUE;
-  return FALSE;
+    if (elector_trace_get_record (trace, i)->kind == kind)
+      return elector_trace_get_record (trace, i);
+  return NULL;
 }
 
+/* The world rejects or forwards a write itself, without calling the algorithm's code for writes. */
 char *
 elector_step_text_explain_no_code (ElectorTrace *trace, guint event)
 {
   const ElectorRecord *head = elector_trace_get_record (trace, event);
+  const ElectorRecord *refusal = find_record (trace, event, ELECTOR_RECORD_REFUSE);
+  g_autofree char *rejection = NULL;
 
   if (head->kind == ELECTOR_RECORD_DROP && head->code == ELECTOR_DROP_CRASHED)
     return g_strdup_printf (_ ("Node %u is down, so the message is lost. No code runs."),
                             elector_config_get_id (elector_trace_get_config (trace), head->node));
   if (head->kind == ELECTOR_RECORD_DROP)
     return g_strdup (_ ("The message is lost on its way. No code runs."));
-  if (forwards_write (trace, event))
+  if (refusal != NULL && (head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_DELIVER))
+    {
+      rejection = elector_record_format (refusal, elector_trace_get_config (trace));
+      /* Translators: %s is a sentence that says why a write is rejected. */
+      return g_strdup_printf (_ ("%s No code runs."), rejection);
+    }
+  if (head->kind == ELECTOR_RECORD_WRITE && find_record (trace, event, ELECTOR_RECORD_SEND) != NULL)
     return g_strdup (_ ("Elector forwards the write to the leader that this node knows. No code runs."));
   return g_strdup (elector_record_is_fault (head) ? _ ("External event: no code runs.")
                                                   : _ ("The algorithm has no code for this event."));

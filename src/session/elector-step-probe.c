@@ -50,6 +50,7 @@ struct _ElectorStepProbe
 
   ElectorTrace *trace; /* weak */
   guint event;
+  guint32 clock_rate; /* of the event's node */
   ElectorStepOutline *outline;
   guint serial;
   gboolean is_busy;
@@ -135,8 +136,9 @@ finish_job (ElectorStepProbe *self)
   settle (self);
   self->error = g_steal_pointer (&job->error);
   if (self->error == NULL)
-    outline = elector_step_outline_new_from_reply (
-        job->replies->pdata[0], self->listing, elector_scenario_get_config (self->scenario)->protocol, &self->error);
+    outline = elector_step_outline_new_from_reply (job->replies->pdata[0], self->listing,
+                                                   elector_scenario_get_config (self->scenario)->protocol,
+                                                   self->clock_rate, &self->error);
   if (outline != NULL)
     set_outline (self, outline);
 }
@@ -276,6 +278,7 @@ advance (ElectorStepProbe *self, ElectorRun *run)
       settle (self);
       return;
     }
+  self->clock_rate = step.clock_rate;
   probed = (ElectorProbedStep) {
     .input = step.input, .state = step.before, .timers = step.timers, .is_first = step.is_first
   };

@@ -125,7 +125,7 @@ step_cb (const ElectorInput *input, gpointer user_data)
 {
   Replay *self = user_data;
   Entry *entry = &self->entries[input->node - 1];
-  const ElectorTime *deadlines = elector_run_get_world (self->run)->nodes[input->node - 1].deadlines;
+  const ElectorWorldNode *node = &elector_run_get_world (self->run)->nodes[input->node - 1];
   gboolean is_first = !entry->has_stepped;
 
   entry->has_stepped = TRUE;
@@ -134,8 +134,9 @@ step_cb (const ElectorInput *input, gpointer user_data)
   entry->step.has_input = TRUE;
   entry->step.is_first = is_first;
   entry->step.input = *input;
+  entry->step.clock_rate = node->clock_rate;
   for (guint timer = 0; timer < input->config->protocol->timers.length; timer++)
-    entry->step.timers |= (guint64) (deadlines[timer] != ELECTOR_NEVER) << timer;
+    entry->step.timers |= (guint64) (node->deadlines[timer] != ELECTOR_NEVER) << timer;
 }
 
 /* --- Checkpoints --- */

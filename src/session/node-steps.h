@@ -21,6 +21,7 @@ typedef struct
   gboolean is_first;   /* It is the first step of this node, and the node was given no state. */
   ElectorInput input;
   guint64 timers;       /* bit i: timer i was running before the step */
+  guint32 clock_rate;   /* of the node during the step, as core/clock.h keeps it */
   gconstpointer before; /* the node's state */
   gconstpointer after;
 } ElectorNodeStep;

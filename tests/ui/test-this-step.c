@@ -259,6 +259,38 @@ test_forwarded_write (Fixture *self, gconstpointer data)
 }
 
 static void
+test_rejected_write (Fixture *self, gconstpointer data)
+{
+  show (self, TWO_LEADERS, 0);
+  g_signal_emit_by_name (self->code->this_step, "clicked");
+  ui_fixture_do (self->simulation, "write 1");
+  settle (self);
+  g_assert_cmpstr (get_text (self, "explanation"), ==, "Write 1 is rejected: node 1 knows no leader. No code runs.");
+}
+
+/* The trace's own record gives the time after which the timer expires. */
+static void
+test_clock_rate (Fixture *self, gconstpointer data)
+{
+  ElectorTrace *trace = NULL;
+  guint32 duration = 0;
+
+  show (self, BULLY, 2 * ELECTOR_SEC);
+  g_signal_emit_by_name (self->code->this_step, "clicked");
+  ui_fixture_do (self->simulation, "clock 2 50%");
+  ui_fixture_do (self->simulation, "campaign 2");
+  settle (self);
+  trace = elector_simulation_get_trace (self->simulation);
+  for (guint i = elector_simulation_get_event (self->simulation); i < elector_trace_get_length (trace); i++)
+    if (elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_SET_TIMER)
+      duration = elector_trace_get_record (trace, i)->a;
+  g_assert_cmpuint (duration, ==, 300 * ELECTOR_MSEC);
+  g_assert_nonnull (find_row (self, "*self.after(ANSWER_TIMEOUT, self.no_ok)* 150 ms (real time: 300 ms)"));
+  step_to (self, "Node 3 receives ELECTION from node 2");
+  g_assert_nonnull (find_row (self, "*self.after(ANSWER_TIMEOUT, self.no_ok)* 150 ms"));
+}
+
+static void
 test_narrow (Fixture *self, gconstpointer data)
 {
   int height = 0;
@@ -575,6 +607,8 @@ main (int argc, char *argv[])
   g_test_add ("/this-step/failovers", Fixture, NULL, set_up, test_failovers, tear_down);
   g_test_add ("/this-step/two-nodes", Fixture, NULL, set_up, test_two_nodes, tear_down);
   g_test_add ("/this-step/forwarded-write", Fixture, NULL, set_up, test_forwarded_write, tear_down);
+  g_test_add ("/this-step/rejected-write", Fixture, NULL, set_up, test_rejected_write, tear_down);
+  g_test_add ("/this-step/clock-rate", Fixture, NULL, set_up, test_clock_rate, tear_down);
   g_test_add ("/this-step/narrow", Fixture, GINT_TO_POINTER (400), set_up, test_narrow, tear_down);
   g_test_add ("/this-step/switching", Fixture, NULL, set_up, test_switching, tear_down);
   g_test_add ("/this-step/lesson", Fixture, NULL, set_up, test_lesson, tear_down);
