@@ -309,6 +309,14 @@ test_typing_history (gpointer unused, gconstpointer data)
   g_assert_true (!find_code ("# mine") && is_down (1));
 }
 
+static gboolean
+has_tested_again (gpointer bugs)
+{
+  GtkLabel *title = ui_fixture_get_child (ui_fixture_get_child (bugs, "failure"), "title");
+
+  return g_str_equal (gtk_label_get_text (title), "This run still fails after your edit");
+}
+
 static void
 test_edit_in_failure (gpointer unused, gconstpointer data)
 {
@@ -322,13 +330,19 @@ test_edit_in_failure (gpointer unused, gconstpointer data)
   gtk_widget_activate_action (bugs, "bugs.show", "u", 0);
   type ("  # later");
   g_assert_cmpstr (get_title (), ==, "Run from Find Bugs");
+  g_assert_true (gtk_widget_get_visible (ui_fixture_get_child (bugs, "failure")));
   act ("win.back", NULL);
   g_assert_true (is_down (1) && run_has ("# later"));
+  g_assert_true (gtk_widget_get_visible (bugs) && !gtk_widget_get_visible (ui_fixture_get_child (bugs, "failure")));
   act ("win.undo-run", NULL);
   act ("win.undo-run", NULL); /* to a run of the older version, which is replayed */
   g_assert_true (is_down (1) && run_has ("# later"));
   act ("win.redo-run", NULL);
   g_assert_true (has_back ());
+  act ("win.back", NULL);
+  ui_fixture_wait_until (has_tested_again, bugs);
+  gtk_widget_activate_action (bugs, "bugs.show", "u", 0);
+  g_assert_cmpstr (get_title (), ==, "Run from Find Bugs");
 }
 
 static void

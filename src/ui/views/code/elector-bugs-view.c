@@ -54,6 +54,7 @@ struct _ElectorBugsView
   ElectorTrialView *trial_view;
   Row rows[ELECTOR_BUG_ROWS + 1];
   gboolean is_old;
+  gboolean visits_failure;
   const ElectorBugFinding *tested; /* the one of the report whose steps were shown last, or NULL */
 
   /* Template children */
@@ -425,6 +426,22 @@ results_action (GtkWidget *widget, const char *name, GVariant *parameter)
   gtk_widget_grab_focus (self->close);
 }
 
+/* The steps speak of "this run", so the results replace them when the visit of that run ends. */
+static void
+context_changed_cb (ElectorBugsView *self, ElectorSimulation *simulation)
+{
+  const ElectorVisit *visit = elector_simulation_get_context (simulation)->visit;
+  gboolean visited = self->visits_failure;
+
+  self->visits_failure = visit != NULL && visit->kind == ELECTOR_VISIT_FAILURE;
+  if (!visited || self->visits_failure)
+    return;
+  if (gtk_widget_get_focus_child (GTK_WIDGET (self->failure)) != NULL)
+    results_action (GTK_WIDGET (self), NULL, NULL);
+  else
+    gtk_widget_set_visible (GTK_WIDGET (self->failure), FALSE);
+}
+
 static void
 show_finding (ElectorBugsView *self, const ElectorBugFinding *finding)
 {
@@ -445,7 +462,10 @@ show_action (GtkWidget *widget, const char *name, GVariant *parameter)
   if (self->job == NULL)
     return;
   if (self->is_old && index < self->report->findings->len && self->report->findings->pdata[index] == self->tested)
-    gtk_widget_set_visible (GTK_WIDGET (self->failure), TRUE);
+    {
+      gtk_widget_set_visible (GTK_WIDGET (self->failure), TRUE);
+      elector_failure_view_show_again (self->failure);
+    }
   else if (!self->is_old && index == COMPARISON && self->rows[ELECTOR_BUG_ROWS].status >= ELECTOR_BUGS_WARNING)
     elector_trial_view_show_changes (self->trial_view, self->job->trial, self->job->original);
   else if (self->is_old || find_running (self) == NULL)
@@ -456,6 +476,13 @@ show_action (GtkWidget *widget, const char *name, GVariant *parameter)
 }
 
 /* --- The widget --- */
+
+static void
+elector_bugs_view_changed (ElectorView *view, ElectorSimulation *simulation)
+{
+  if (simulation != NULL)
+    g_signal_connect_object (simulation, "context-changed", G_CALLBACK (context_changed_cb), view, G_CONNECT_SWAPPED);
+}
 
 static void
 elector_bugs_view_dispose (GObject *object)
@@ -470,6 +497,7 @@ elector_bugs_view_class_init (ElectorBugsViewClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = elector_bugs_view_dispose;
+  ELECTOR_VIEW_CLASS (klass)->changed = elector_bugs_view_changed;
   g_signal_new ("shown", ELECTOR_TYPE_BUGS_VIEW, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_UINT);
   gtk_widget_class_install_action (widget_class, "bugs.results", NULL, results_action);
   gtk_widget_class_install_action (widget_class, "bugs.show", "u", show_action);

@@ -429,6 +429,13 @@ elector_failure_view_show (ElectorFailureView *self, const ElectorBugFinding *fi
   gtk_widget_grab_focus (self->key_row);
 }
 
+void
+elector_failure_view_show_again (ElectorFailureView *self)
+{
+  if (self->key_row != NULL && self->can_play && !is_on_stage (self))
+    activate_cb (self, GTK_LIST_BOX_ROW (self->key_row));
+}
+
 /* The header keeps a failure for as long as its run is on the stage. */
 void
 elector_failure_view_forget (ElectorFailureView *self)

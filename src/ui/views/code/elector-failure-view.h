@@ -16,6 +16,9 @@ G_DECLARE_FINAL_TYPE (ElectorFailureView, elector_failure_view, ELECTOR, FAILURE
 /* Puts the run of a finding on the stage, which must be running the same source. */
 void elector_failure_view_show (ElectorFailureView *self, const ElectorBugFinding *finding, const char *condition);
 
+/* Puts the run back on the stage after the user has left it, if the run still fails. */
+void elector_failure_view_show_again (ElectorFailureView *self);
+
 /* Tells the view what the editor contains, and whether that is known not to run. */
 void elector_failure_view_set_source (ElectorFailureView *self, const char *source, gboolean has_problem);
 
