@@ -45,8 +45,7 @@ collect_indices (const ElectorConversion *self, const RaftState *state, gsize of
   return elector_conversion_dict (pairs);
 }
 
-/* The listing keeps `active`, `best` and `live` after the role that uses them has ended, but raft.c does not.
- * With equal timeouts raft.c draws none, and so does not keep track of `redraw`. */
+/* The listing keeps `active`, `best` and `live` after the role that uses them has ended, but raft.c does not. */
 static void
 convert_options (const ElectorConversion *self, const RaftState *state, json_t *attributes)
 {
@@ -56,7 +55,7 @@ convert_options (const ElectorConversion *self, const RaftState *state, json_t *
     json_object_set_new (attributes, "next_index", collect_indices (self, state, G_STRUCT_OFFSET (RaftPeer, next)));
   if (has_rule (self, RAFT_RULE_PRE_VOTE) || has_rule (self, RAFT_RULE_STICKINESS))
     json_object_set_new (attributes, "lease", json_boolean (state->lease));
-  if (has_rule (self, RAFT_RULE_KEEPS_TIMEOUT) && !has_rule (self, RAFT_RULE_EQUAL_TIMEOUTS))
+  if (has_rule (self, RAFT_RULE_KEEPS_TIMEOUT))
     json_object_set_new (attributes, "redraw", json_boolean (!state->has_drawn));
   if (has_rule (self, RAFT_RULE_CHECK_QUORUM) && leads)
     json_object_set_new (attributes, "active", collect_flagged (self, state, G_STRUCT_OFFSET (RaftPeer, active), TRUE));

@@ -34,7 +34,6 @@ keep_timeout (RaftState *self, ElectorRange range)
 
   if (!self->has_drawn)
     elector_rng_next (&self->rng);
-  self->has_drawn = TRUE;
   copy = self->rng;
   return elector_rng_range (&copy, range);
 }
@@ -53,6 +52,8 @@ start_timer (RaftState *self, const ElectorInput *input, ElectorEffects *effects
     elector_effects_set_timer (effects, timer, keep_timeout (self, range));
   else
     elector_effects_set_timer (effects, timer, elector_rng_range (&self->rng, range));
+  if (timer == RAFT_TIMER_ELECTION && elector_input_has_rule (input, RAFT_RULE_KEEPS_TIMEOUT))
+    self->has_drawn = TRUE;
 }
 
 static void

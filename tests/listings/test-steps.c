@@ -357,6 +357,25 @@ test_preset (gconstpointer data)
   assert_complete (&share);
 }
 
+/* A timeout without a range needs no random number, but the listing still keeps track of `redraw`. */
+static void
+test_fixed_timeout (void)
+{
+  g_auto (ElectorScenarioParts) parts = { 0 };
+  g_autoptr (ElectorScenario) fixed = NULL;
+  g_autoptr (ElectorScenario) scenario = NULL;
+  Share share = { 0 };
+
+  elector_scenario_parts_init (&parts, &elector_raft, 3);
+  parts.config.rules = 1U << RAFT_RULE_KEEPS_TIMEOUT;
+  g_assert_true (elector_scenario_parts_set (&parts, "election-timeout", "700ms", NULL));
+  fixed = elector_scenario_new (&parts);
+  scenario = draw_faults (fixed, 1);
+  check_run (scenario, &share);
+  report ("a fixed timeout", &share);
+  assert_complete (&share);
+}
+
 /* --- Planted differences --- */
 
 static ElectorRecordKind planted;
@@ -426,6 +445,7 @@ main (int argc, char **argv)
   g_test_add_data_func ("/listing-steps/preset/kubernetes", "kubernetes", test_preset);
   g_test_add_data_func ("/listing-steps/preset/kafka", "kafka", test_preset);
   g_test_add_data_func ("/listing-steps/preset/kafka-partition", "kafka-partition", test_preset);
+  g_test_add_func ("/listing-steps/fixed-timeout", test_fixed_timeout);
   g_test_add_func ("/listing-steps/planted", test_planted);
   return g_test_run ();
 }
