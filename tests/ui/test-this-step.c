@@ -330,13 +330,27 @@ test_without_python (Fixture *self, gconstpointer data)
 
 /* --- When it appears --- */
 
+/* A pause, which leaving the page also causes, is no reason to scroll away from the first line or to start Python. */
+static void
+test_first_screen (Fixture *self, gconstpointer data)
+{
+  elector_simulation_set_playing (self->simulation, TRUE);
+  while (elector_simulation_get_time (self->simulation) < 300 * ELECTOR_MSEC)
+    ui_fixture_play_frame (self->simulation, self->window);
+  elector_simulation_set_playing (self->simulation, FALSE);
+  settle (self);
+  g_assert_false (shows_step (self));
+  g_assert_cmpfloat (gtk_adjustment_get_value (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->code->view))), ==,
+                     0);
+  g_assert_null (elector_step_probe_get_listing (self->code->probe));
+  g_signal_emit_by_name (self->code->all_code, "clicked");
+  step (self);
+  g_assert_nonnull (elector_step_probe_get_listing (self->code->probe));
+}
+
 static void
 test_switching (Fixture *self, gconstpointer data)
 {
-  settle (self);
-  g_assert_false (shows_step (self));
-  g_assert_null (elector_step_probe_get_listing (self->code->probe)); /* The first screen does not start Python. */
-
   /* A pause switches only during an election. */
   show (self, BULLY, ELECTOR_SEC);
   elector_simulation_set_playing (self->simulation, TRUE);
@@ -610,6 +624,7 @@ main (int argc, char *argv[])
   g_test_add ("/this-step/rejected-write", Fixture, NULL, set_up, test_rejected_write, tear_down);
   g_test_add ("/this-step/clock-rate", Fixture, NULL, set_up, test_clock_rate, tear_down);
   g_test_add ("/this-step/narrow", Fixture, GINT_TO_POINTER (400), set_up, test_narrow, tear_down);
+  g_test_add ("/this-step/first-screen", Fixture, NULL, set_up, test_first_screen, tear_down);
   g_test_add ("/this-step/switching", Fixture, NULL, set_up, test_switching, tear_down);
   g_test_add ("/this-step/lesson", Fixture, NULL, set_up, test_lesson, tear_down);
   g_test_add ("/this-step/presentation", Fixture, NULL, set_up, test_presentation, tear_down);

@@ -208,18 +208,21 @@ elector_code_view_note_scroll (ElectorCodeView *self)
     elector_view_queue_update (self);
 }
 
-/* A listing opens at its first line, and stays there while the nodes only boot and keep in touch. */
+/* A listing opens at its first line, and stays there while the nodes only boot and keep in touch. A pause between
+ * two events does not end that, but a stop at another event does. */
 static void
 update_top (ElectorCodeView *self, ElectorSimulation *simulation)
 {
   ElectorRun *run = elector_simulation_get_run (simulation);
   const ElectorState *state = elector_simulation_get_state (simulation);
   gboolean has_moved = state->time > 0, has_candidate = FALSE;
+  gboolean has_stepped = !self->told && !elector_simulation_get_playing (simulation)
+                         && elector_trace_get_record (elector_run_get_trace (run), self->event)->time == state->time;
 
   for (guint node = 1; self->is_at_top && node <= state->config->n_nodes; node++)
     has_candidate |= elector_state_get_node (state, (ElectorNodeId) node)->status.role == ELECTOR_ROLE_CANDIDATE;
-  if (elector_run_get_last (run) != NULL || elector_run_get_world (run)->next_fault > 0 || (has_moved && has_candidate)
-      || (has_moved && !self->told && !elector_simulation_get_playing (simulation)))
+  if (elector_run_get_last (run) != NULL || elector_run_get_world (run)->next_fault > 0
+      || (has_moved && (has_candidate || has_stepped)))
     self->is_at_top = FALSE;
 }
 
