@@ -430,10 +430,9 @@ results_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static void
 context_changed_cb (ElectorBugsView *self, ElectorSimulation *simulation)
 {
-  const ElectorVisit *visit = elector_simulation_get_context (simulation)->visit;
   gboolean visited = self->visits_failure;
 
-  self->visits_failure = visit != NULL && visit->kind == ELECTOR_VISIT_FAILURE;
+  self->visits_failure = elector_context_is_visit (elector_simulation_get_context (simulation), ELECTOR_VISIT_FAILURE);
   if (!visited || self->visits_failure)
     return;
   if (gtk_widget_get_focus_child (GTK_WIDGET (self->failure)) != NULL)
