@@ -226,7 +226,7 @@ static gboolean
 read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
 {
   const char *const known[] = { "algorithm", "nodes", "ids", "seed", "until", "vocabulary", "logs", "zxids", "down",
-                                "fail-on", "sites", "leader", "preset", "product", NULL };
+                                "fail-on", "sites", "leader", "preset", "product", "from-preset", NULL };
   guint64 n_nodes = 0;
   const ElectorProtocol *program = NULL;
   const char *until;
@@ -430,6 +430,24 @@ read_revision (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **err
   return TRUE;
 }
 
+/* A saved run that began as a preset already has the preset's parameters and faults, so it says so only now. */
+static gboolean
+read_origin (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
+{
+  gboolean is_from_preset = FALSE;
+
+  elector_key_reader_enter (self, "run");
+  if (elector_key_reader_get (self, "from-preset") == NULL)
+    return TRUE;
+  if (!elector_key_reader_get_boolean (self, "from-preset", &is_from_preset, error))
+    return FALSE;
+  if (parts->use.preset == NULL || !g_str_equal (parts->use.preset->algorithm, parts->config.protocol->id))
+    return elector_key_reader_complain (self, "from-preset", error,
+                                        _ ("“from-preset” needs the key “product”, and that product’s algorithm"));
+  parts->use.is_complete |= is_from_preset;
+  return TRUE;
+}
+
 /* Reads the scenario of a file that may be of a newer version than that of scenarios, and may have other groups: those
  * in beyond, as above, are left to the caller. Returns NULL with ELECTOR_ERROR set when it is bad. */
 ElectorScenario *
@@ -440,7 +458,7 @@ elector_scenario_read (ElectorKeyReader *reader, guint newest, const char *const
   if (check_header (reader, newest, error) && read_run (reader, &parts, error)
       && read_all_parameters (reader, beyond, &parts, error)
       && read_rules (reader, &parts, error) && read_faults (reader, &parts, error) && read_revision (reader, &parts, error)
-      && elector_key_reader_enter (reader, "elector") && elector_scenario_read_point (reader, &parts, error))
+      && read_origin (reader, &parts, error) && elector_key_reader_enter (reader, "elector") && elector_scenario_read_point (reader, &parts, error))
     {
       parts.title = g_key_file_get_locale_string (reader->keys, "elector", "title", NULL, NULL);
       parts.description = g_key_file_get_locale_string (reader->keys, "elector", "description", NULL, NULL);
@@ -627,6 +645,10 @@ elector_scenario_write (ElectorScenario *self, GKeyFile *keys, gboolean is_run)
   parts.network = *elector_scenario_get_network (self);
   write_header (keys, &parts, is_run ? ELECTOR_RUN_VERSION : ELECTOR_SCENARIO_VERSION);
   write_system (keys, &parts, is_run);
+  if (is_run && elector_scenario_find_system (self) != NULL)
+    g_key_file_set_string (keys, "run", "product", parts.use.preset->id);
+  if (is_run && elector_scenario_find_system (self) != NULL && parts.use.is_complete)
+    g_key_file_set_boolean (keys, "run", "from-preset", TRUE);
   write_faults (self, keys);
   elector_program_write (self, keys);
 }

@@ -38,7 +38,7 @@ typedef struct
   GArray *faults;    /* of ElectorFault, owned, in any order */
   const char *file;  /* interned, or NULL: where the faults with a line are from */
   ElectorNodeId leader; /* the node that the faults take for the leader, or 0; they follow it to another size or seed */
-  ElectorPresetUse use; /* see run/scenario-preset.h; files store only the parameters that it has resolved */
+  ElectorPresetUse use; /* see run/scenario-preset.h; files store the parameters that it has resolved */
   guint revision;       /* of the model, as its file records it; otherwise 0 */
 } ElectorScenarioParts;
 

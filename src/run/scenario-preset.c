@@ -321,6 +321,59 @@ elector_scenario_new_with_defaults (ElectorScenario *other)
 
 /* --- In words --- */
 
+const ElectorSystemPreset *
+elector_scenario_find_system (ElectorScenario *self)
+{
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (self)->preset;
+
+  return preset != NULL && g_str_equal (preset->algorithm, elector_scenario_get_config (self)->protocol->id) ? preset
+                                                                                                             : NULL;
+}
+
+/* An algorithm that has the name of a product would be taken for that product. */
+static gboolean
+has_shortened_timeouts (const ElectorConfig *config)
+{
+  const ElectorSystemPreset *preset = elector_preset_find (config->protocol->id, NULL);
+  g_auto (ElectorScenarioParts) real = { 0 };
+
+  return preset != NULL && elector_scenario_parts_init_preset (&real, preset, NULL)
+         && real.config.protocol == config->protocol
+         && elector_config_get_leader_timeout (config) < elector_config_get_leader_timeout (&real.config);
+}
+
+char *
+elector_scenario_format_system (ElectorScenario *self)
+{
+  const ElectorSystemPreset *preset = elector_scenario_find_system (self);
+  const ElectorConfig *config = elector_scenario_get_config (self);
+
+  if (preset != NULL)
+    return g_strdup (_ (preset->title));
+  if (has_shortened_timeouts (config))
+    /* Translators: %s is a product, like ZooKeeper */
+    return g_strdup_printf (_ ("%s (shortened timeouts)"), _ (config->protocol->name));
+  return g_strdup (_ (config->protocol->name));
+}
+
+guint32
+elector_scenario_list_bugs (ElectorScenario *self)
+{
+  const ElectorSystemPreset *preset = elector_scenario_find_system (self);
+  const ElectorProtocol *protocol = elector_scenario_get_config (self)->protocol;
+  guint32 bugs = 0;
+
+  for (guint i = 0; i < protocol->n_rules; i++)
+    {
+      gboolean is_own = preset != NULL && g_strv_contains ((const char *const *) preset->rules, protocol->rules[i].id);
+
+      for (guint k = 0; preset != NULL && k < preset->n_settings; k++)
+        is_own |= g_strcmp0 (preset->settings[k].rule, protocol->rules[i].id) == 0;
+      bugs |= (guint32) (elector_rule_is_bug (&protocol->rules[i]) && !is_own) << i;
+    }
+  return bugs;
+}
+
 gboolean
 elector_preset_is_overridden (const ElectorPresetUse *use, const ElectorConfig *config, guint i)
 {

@@ -36,6 +36,16 @@ gboolean elector_scenario_parts_set_all (ElectorScenarioParts *self, const char 
 
 guint elector_scenario_count_own_faults (ElectorScenario *self);
 
+/* The product that a scenario models, whether it began as the preset or only takes its names. It is NULL for an edited
+ * copy of the product's algorithm. */
+const ElectorSystemPreset *elector_scenario_find_system (ElectorScenario *self);
+
+/* The translated name of that product, or else of the algorithm. */
+char *elector_scenario_format_system (ElectorScenario *self);
+
+/* The options that are bugs, as bits, whether or not they are on. A product's own options are none. */
+guint32 elector_scenario_list_bugs (ElectorScenario *self);
+
 /* Whether the parameter that setting i stands for has a value that does not follow from the settings. */
 gboolean elector_preset_is_overridden (const ElectorPresetUse *use, const ElectorConfig *config, guint i);
 
