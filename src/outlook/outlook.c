@@ -306,6 +306,7 @@ look_ahead (ElectorFindings *self, const ElectorOutlookRequest *request, Elector
 
   self->measurement = &measurement;
   elector_outlook_measurement_init (&measurement, self->world, &allowance);
+  self->omits_rate = request->omits_rate;
   self->has_hung = has_hung (allowance.script);
   /* The present is worth a look even if the future has taken the whole allowance. */
   allowance.n_events = MAX (allowance.n_events, elector_allowance_make (request->config, NULL).n_events / 16);
@@ -354,7 +355,7 @@ make_outlook (const ElectorOutlookRequest *request, ElectorOutlookFunc progress,
   return findings.outlook;
 }
 
-/* The trials of a user's program run in its stand-in. */
+/* The trials of a user's program run in its stand-in, unless the caller has borrowed that already. */
 ElectorOutlook *
 elector_outlook_new (const ElectorOutlookRequest *request, ElectorOutlookFunc progress, gpointer user_data,
                      GCancellable *cancellable)
@@ -364,7 +365,7 @@ elector_outlook_new (const ElectorOutlookRequest *request, ElectorOutlookFunc pr
   ElectorConfig config = *request->config;
   ElectorOutlook *outlook = NULL;
 
-  if (script == NULL)
+  if (script == NULL || elector_script_is_stand_in (script))
     return make_outlook (request, progress, user_data, cancellable);
   config.protocol = elector_script_get_protocol (elector_script_begin_trials (script, cancellable));
   own.config = &config;

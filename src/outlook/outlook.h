@@ -61,6 +61,7 @@ typedef struct ElectorOutlookRequest
   guint64 n_events;
   const ElectorWorld *world; /* at that place; NULL: it is rebuilt from the inputs */
   gboolean skips_remedies;   /* The outlook stays preliminary. */
+  gboolean omits_rate;       /* The text does not say how often the leader changes. */
   gboolean is_product;       /* The run models a real system, so a remedy must hold for that system too. */
 } ElectorOutlookRequest;
 

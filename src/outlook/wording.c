@@ -932,6 +932,8 @@ say_unstable (Writer *self)
 
   if (self->measurement->change_interval == ELECTOR_MAX_CHANGE_INTERVAL)
     say (self, _ ("Stalls can change the leader, but less often than once in %s."), interval);
+  else if (self->findings->omits_rate)
+    say (self, is_forecast ? _ ("The leader will keep changing.") : _ ("The leader keeps changing."));
   else
     say (self,
          is_forecast ? _ ("The leader will keep changing, about every %s.")

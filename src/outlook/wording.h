@@ -17,6 +17,7 @@ typedef struct
   gboolean is_takeover;                /* The next change of leader interrupts nothing. */
   gboolean is_forecast;                /* The leader has yet to keep changing, or the followers to keep timing out. */
   gboolean has_had_holder;             /* It is a lease between two holders. */
+  gboolean omits_rate;                 /* as in the request */
   gboolean has_hung;                   /* The program failed by not answering. */
   guint n_lost_by_settings;            /* see elector_settings_count_lost_writes() */
 } ElectorFindings;

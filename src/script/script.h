@@ -97,6 +97,7 @@ gint64 elector_script_get_cpu_time (ElectorScript *self);
  * that are not cached fail until the trials end. A step that has hung is never asked again. */
 ElectorScript *elector_script_begin_trials (ElectorScript *self, GCancellable *cancellable);
 void elector_script_end_trials (ElectorScript *self);
+gboolean elector_script_is_stand_in (ElectorScript *self);
 
 /* How many steps a stand-in has asked of the program in these trials, because they were not cached. */
 guint elector_script_count_requests (ElectorScript *stand_in);

@@ -42,6 +42,12 @@ elector_script_drop_stand_in (ElectorScript *self)
   g_clear_pointer (&self->stand_in, stand_in_free);
 }
 
+gboolean
+elector_script_is_stand_in (ElectorScript *self)
+{
+  return self->origin != NULL;
+}
+
 static gboolean
 begins_with (const char *const *names, guint n_names, const char *const *prefix, guint length)
 {

@@ -81,6 +81,7 @@ work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
       elector_scenario_request_outlook (self->inputs, self->cursor.time, self->cursor.n_events,
                                         self->world.config.protocol != NULL ? &self->world : NULL);
 
+  request.omits_rate = TRUE; /* Setup measures the rate in other runs, and two estimates would differ. */
   g_task_return_pointer (task, elector_outlook_new (&request, self->is_renewal ? NULL : progress_cb, task, cancellable),
                          (GDestroyNotify) elector_outlook_free);
 }

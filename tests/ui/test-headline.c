@@ -386,7 +386,7 @@ test_unstable (void)
       guint64 n_changes;
 
       ui_fixture_wait_outlook (simulation, headline);
-      g_assert_nonnull (strstr (gtk_label_get_label (get_part (headline, "words")), " changing, about every "));
+      g_assert_nonnull (strstr (gtk_label_get_label (get_part (headline, "words")), " changing. "));
       g_assert_true (gtk_widget_has_css_class (headline, "broken"));
       g_assert_cmpstr (get_button_label (headline, "option"), ==, "Replay with Timeouts 4 Times as Long");
       g_signal_emit_by_name (get_part (headline, buttons[i]), "clicked");
