@@ -153,7 +153,7 @@ typedef struct
   gboolean reports_elections; /* The start of some election was seen, perhaps only of the first. */
   ElectorTime time;
   gint64 elections;
-  gint64 changes; /* Another node became a leader. */
+  gint64 changes; /* Another node became a leader. They are at most as many as the elections. */
   gint64 messages;
   guint first_run;        /* one with an election or a change */
   ElectorTime first_time; /* of the first in that run, or 0 */

@@ -161,14 +161,18 @@ take_sample (const ElectorForecastTable *self, const ElectorForecastFailure *fai
              ElectorForecastRun *run, const GArray *faults, ElectorForecastBranch *branch)
 {
   Sample sample = { .has_effect = (guint8) elector_forecast_branch_init (branch, &run->healthy, faults) };
-  gboolean has_stalls = self->plan->only_crash && run->healthy.world.stallers != NULL;
+  gboolean is_one_failover = FALSE;
 
   run->n_events = 0;
   play (self, failure, is_brief, branch);
-  /* If the healthy cluster stalls, later outages are due to that, and the run must not end in the middle of one. */
-  if (has_stalls && branch->watch.n_working != 1)
+  /* The failover after a crash is the first outage. Later ones are due to stalls, losses or short timeouts, and the run
+   * must not end in the middle of one. */
+  is_one_failover = self->plan->only_crash && (branch->first_outage > 0 || run->healthy.world.stallers != NULL);
+  if (is_one_failover && branch->watch.n_working != 1)
     play (self, &(ElectorForecastFailure) { .span.high = self->forecast->limit, .recurs = TRUE }, FALSE, branch);
-  sample.outage = branch->watch.n_working == 0 ? ELECTOR_NEVER : has_stalls ? branch->first_outage : branch->outage;
+  sample.outage = branch->watch.n_working == 0 ? ELECTOR_NEVER
+                  : is_one_failover            ? branch->first_outage
+                                               : branch->outage;
   sample.overlap = branch->overlap;
   sample.failover = branch->first_outage > 0 ? branch->first_outage : sample.outage;
   sample.changes = count_changes (branch);
@@ -570,6 +574,29 @@ explain_changes (const ElectorForecastTable *self, ElectorForecastRow *row, cons
 
 /* --- The conclusion --- */
 
+/* Returns the run with the longest time with two leaders. The row's own example may have a worse outcome instead. */
+static ElectorScenario *
+export_split (const ElectorForecastTable *self, guint index, const char *title, GCancellable *cancellable)
+{
+  const ElectorForecastRow *row = &self->forecast->rows[index];
+  const ElectorForecastFailure *failure = &self->failures[index];
+  const Sample *samples = self->rows[index].samples;
+  g_auto (ElectorForecastRun) run = { 0 };
+  g_auto (ElectorForecastBranch) end = { 0 };
+  g_autoptr (GArray) faults = NULL;
+  guint longest = 0;
+
+  for (guint i = 1; i < row->n_runs && samples[longest].outcome != ELECTOR_FORECAST_SPLIT_BRAIN; i++)
+    if (samples[i].outcome == ELECTOR_FORECAST_SPLIT_BRAIN || samples[i].overlap > samples[longest].overlap)
+      longest = i;
+  elector_forecast_run_init (&run, get_source (self, failure), longest, cancellable);
+  if (run.error != NULL)
+    return NULL;
+  faults = elector_forecast_failure_draw (failure, row, &run);
+  take_sample (self, failure, FALSE, &run, faults, &end);
+  return elector_forecast_run_export (&run, faults, end.world.time, title);
+}
+
 static void
 conclude (const ElectorForecastTable *self, guint index, GCancellable *cancellable)
 {
@@ -592,6 +619,8 @@ conclude (const ElectorForecastTable *self, guint index, GCancellable *cancellab
   row->outcome =
       run.error == NULL ? take_sample (self, failure, FALSE, &run, faults, &end).outcome : ELECTOR_FORECAST_UNKNOWN;
   row->example = elector_forecast_run_export (&run, faults, end.world.time, title);
+  if (self->plan->only_crash && row->n_split > 0)
+    row->split_example = export_split (self, index, title, cancellable);
   if (run.error != NULL)
     {
       row->reason = g_strdup (run.error->message);

@@ -34,7 +34,7 @@ typedef struct
   ElectorTime until;         /* for how long a fault without an end is watched; 0: until its outcome is known */
   void (*progress) (guint n_done, gpointer data); /* or NULL; called after each run, by one thread at a time */
   gpointer progress_data;
-  gboolean only_crash; /* leaves out all rows but ELECTOR_LOSS_LEADER, and the failover */
+  gboolean only_crash; /* makes only the row ELECTOR_LOSS_LEADER, and counts only the first outage of each run */
   guint max_events;    /* unless 0: one thread works, and begins no run after so many events; a run that needs more
                         * is G_IO_ERROR_TIMED_OUT */
   const ElectorDeployment *deployment; /* from which the scenario was made, or NULL */
@@ -115,12 +115,13 @@ typedef struct
   guint n_split;                  /* runs in which two leaders work at once */
   ElectorTime p50;                /* of their total outage; ELECTOR_NEVER if there is none, or if it had no end */
   ElectorTime p99;
-  ElectorTime watched;      /* for how long every run was watched; 0 if each ended with its outcome */
-  char *reason;             /* translated: why it is down, unknown or split, or else a warning; or NULL */
-  const char *limit;        /* translated: how the product's outage may differ; or NULL */
-  gboolean may_be_longer;   /* By that limit, the times are lower bounds. */
-  ElectorScenario *example; /* a run with this outcome, which starts at its fault; NULL if it was counted */
-  gboolean no_failover;     /* The cluster serves after this failure, but may be unable to replace its leader. */
+  ElectorTime watched;            /* for how long every run was watched; 0 if each ended with its outcome */
+  char *reason;                   /* translated: why it is down, unknown or split, or else a warning; or NULL */
+  const char *limit;              /* translated: how the product's outage may differ; or NULL */
+  gboolean may_be_longer;         /* By that limit, the times are lower bounds. */
+  ElectorScenario *example;       /* a run with this outcome, which starts at its fault; NULL if it was counted */
+  ElectorScenario *split_example; /* With only_crash, a run with two leaders if there is one; otherwise NULL. */
+  gboolean no_failover;           /* The cluster serves after this failure, but may be unable to replace its leader. */
   ElectorForecastStability stability;
 } ElectorForecastRow;
 

@@ -5,6 +5,8 @@
 #include "base/error.h"
 #include "base/text-template.h"
 #include "base/units.h"
+#include "run/scenario-preset.h"
+#include "script/script.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -22,22 +24,44 @@
 
 /* --- Measuring --- */
 
-ElectorTradeOff *
-elector_trade_off_new (ElectorScenario *scenario, GCancellable *cancellable)
+/* Each run sees a few stalls of its leader, however rare they are. */
+static ElectorTime
+get_calm_span (ElectorScenario *scenario)
 {
-  ElectorTradeOff *self = g_new0 (ElectorTradeOff, 1);
-  guint budget = elector_scenario_get_config (scenario)->protocol->script != NULL ? PROGRAM_EVENTS : EVENTS;
-  ElectorForecastPlan plan = { scenario, CRASHES, .skips_pauses = TRUE, .only_crash = TRUE, .max_events = budget };
-  g_autoptr (GError) error = NULL;
+  guint n_faults = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
   ElectorTime span = MINUTE;
   ElectorTunable timeout;
 
-  self->scenario = g_object_ref (scenario);
-  if (elector_tunables_find_timeout (scenario, &timeout))
-    {
-      self->timeout = elector_tunable_get (&timeout, scenario).low;
-      span = timeout.declared.standard.low > LONG_TIMEOUT ? 6 * MINUTE : MINUTE;
-    }
+  if (elector_tunables_find_timeout (scenario, &timeout) && timeout.declared.standard.low > LONG_TIMEOUT)
+    span = 6 * MINUTE;
+  for (guint i = 0; i < n_faults; i++)
+    if (faults[i].kind == ELECTOR_FAULT_STALL)
+      span = MAX (span, MIN (2 * faults[i].stalls.interval, ELECTOR_MAX_DURATION / 2));
+  return span;
+}
+
+static ElectorScenario *
+copy_with_protocol (ElectorScenario *scenario, const ElectorProtocol *protocol)
+{
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, scenario);
+  parts.config.protocol = protocol;
+  return elector_scenario_new (&parts);
+}
+
+/* scenario is that of self, but may have the protocol of a stand-in. */
+static void
+measure (ElectorTradeOff *self, ElectorScenario *scenario, GCancellable *cancellable)
+{
+  const ElectorConfig *config = elector_scenario_get_config (self->scenario);
+  guint budget = config->protocol->script != NULL ? PROGRAM_EVENTS : EVENTS;
+  ElectorForecastPlan plan = { scenario, CRASHES, .skips_pauses = TRUE, .only_crash = TRUE, .max_events = budget };
+  ElectorTime span = get_calm_span (self->scenario);
+  const ElectorForecastRow *row = NULL;
+  g_autoptr (GError) error = NULL;
+
   for (guint i = 0; i < CALM_RUNS && self->calm.n_events < budget && error == NULL; i++)
     elector_calm_runs_add (&self->calm, scenario, span, budget, cancellable, &error);
   if (error != NULL)
@@ -45,11 +69,31 @@ elector_trade_off_new (ElectorScenario *scenario, GCancellable *cancellable)
   else
     self->forecast = elector_forecast_new (&plan, cancellable, &error);
   self->problem = error != NULL ? elector_text_capitalize (error->message) : NULL;
-  self->lacks_leader =
-      self->calm.n_runs > 0 && g_error_matches (error, ELECTOR_ERROR, ELECTOR_ERROR_RANGE)
-      && elector_config_get_leader_timeout (elector_scenario_get_config (scenario)) <= ELECTOR_FORECAST_TIMEOUT_MAX;
-  self->failover = self->forecast != NULL ? self->forecast->rows[0].p50 : ELECTOR_NEVER;
-  self->has_two_leaders = self->forecast != NULL && self->forecast->rows[0].n_split > 0;
+  self->lacks_leader = self->calm.n_runs > 0 && g_error_matches (error, ELECTOR_ERROR, ELECTOR_ERROR_RANGE)
+                       && elector_config_get_leader_timeout (config) <= ELECTOR_FORECAST_TIMEOUT_MAX;
+  if (self->forecast == NULL)
+    return;
+  row = &self->forecast->rows[0];
+  self->failover = row->p50;
+  self->has_two_leaders = row->split_example != NULL;
+  self->example = copy_with_protocol (self->has_two_leaders ? row->split_example : row->example, config->protocol);
+}
+
+ElectorTradeOff *
+elector_trade_off_new (ElectorScenario *scenario, GCancellable *cancellable)
+{
+  ElectorTradeOff *self = g_new0 (ElectorTradeOff, 1);
+  ElectorScript *script = elector_scenario_get_config (scenario)->protocol->script;
+  g_autoptr (ElectorScenario) apart = NULL;
+
+  self->scenario = g_object_ref (scenario);
+  self->failover = ELECTOR_NEVER;
+  if (script != NULL)
+    apart =
+        copy_with_protocol (scenario, elector_script_get_protocol (elector_script_begin_trials (script, cancellable)));
+  measure (self, script != NULL ? apart : scenario, cancellable);
+  if (script != NULL)
+    elector_script_end_trials (script);
   return self;
 }
 
@@ -57,32 +101,49 @@ void
 elector_trade_off_free (ElectorTradeOff *self)
 {
   g_object_unref (self->scenario);
+  g_clear_object (&self->example);
   g_clear_pointer (&self->forecast, elector_forecast_unref);
   g_free (self->problem);
   g_free (self);
 }
 
-GPtrArray *
-elector_trade_off_list_points (ElectorScenario *scenario)
+gboolean
+elector_trade_off_axis_equal (const ElectorTradeOffAxis *self, const ElectorTradeOffAxis *other)
 {
+  return other != NULL && self->is_upper == other->is_upper && self->tunable.kind == other->tunable.kind
+         && self->tunable.setting == other->tunable.setting && self->tunable.index == other->tunable.index;
+}
+
+ElectorTime
+elector_trade_off_axis_get (const ElectorTradeOffAxis *self, ElectorScenario *scenario)
+{
+  ElectorRange range = elector_tunable_get (&self->tunable, scenario);
+
+  return self->is_upper ? range.high : range.low;
+}
+
+/* The axis is logarithmic unless it shows a share, so only a share can be 0. */
+GPtrArray *
+elector_trade_off_list_points (ElectorScenario *scenario, const ElectorTradeOffAxis *axis)
+{
+  g_autoptr (GArray) steps = elector_tunable_list_steps (&axis->tunable, axis->is_upper);
+  g_autoptr (GPtrArray) accepted = g_ptr_array_new_with_free_func (g_object_unref);
   GPtrArray *points = g_ptr_array_new_with_free_func (g_object_unref);
   guint n_points = elector_scenario_get_config (scenario)->protocol->script != NULL ? 7 : 13;
-  g_autoptr (GArray) steps = NULL;
-  ElectorTunable timeout;
 
-  if (!elector_tunables_find_timeout (scenario, &timeout))
-    return points;
-  steps = elector_tunable_list_steps (&timeout, FALSE);
-  for (guint i = 0; i < n_points; i++)
+  for (guint i = 0; i < steps->len; i++)
     {
-      g_autofree char *text =
-          elector_tunable_format (&timeout, g_array_index (steps, ElectorTime, i * (steps->len - 1) / (n_points - 1)));
+      ElectorTime value = g_array_index (steps, ElectorTime, i);
       g_auto (ElectorScenarioParts) parts = { 0 };
 
       elector_scenario_parts_copy (&parts, scenario);
-      if (elector_tunable_set (&timeout, &parts, FALSE, text, NULL))
-        g_ptr_array_add (points, elector_scenario_new (&parts));
+      if ((value > 0 || elector_tunable_is_share (&axis->tunable))
+          && elector_tunable_move (&axis->tunable, &parts, axis->is_upper, value))
+        g_ptr_array_add (accepted, elector_scenario_new (&parts));
     }
+  n_points = MIN (n_points, accepted->len);
+  for (guint i = 0; i < n_points; i++)
+    g_ptr_array_add (points, g_object_ref (accepted->pdata[i * (accepted->len - 1) / MAX (n_points - 1, 1)]));
   return points;
 }
 
@@ -112,12 +173,13 @@ ElectorScenario *
 elector_trade_off_make_example (const ElectorTradeOff *self, ElectorFigureKind kind, ElectorTime *start)
 {
   const ElectorConfig *config = elector_scenario_get_config (self->scenario);
+  g_autofree char *name = elector_scenario_format_system (self->scenario);
   ElectorScenarioParts parts;
 
-  if (kind == ELECTOR_FIGURE_FAILOVER && self->forecast != NULL)
+  if (kind == ELECTOR_FIGURE_FAILOVER && self->example != NULL)
     {
-      *start = elector_scenario_get_start (self->forecast->rows[0].example);
-      return g_object_ref (self->forecast->rows[0].example);
+      *start = elector_scenario_get_start (self->example);
+      return g_object_ref (self->example);
     }
   if (kind == ELECTOR_FIGURE_MESSAGES || elector_trade_off_get_rate (self) == 0
       || (kind == ELECTOR_FIGURE_FAILOVER && !is_leaderless (self)))
@@ -126,7 +188,7 @@ elector_trade_off_make_example (const ElectorTradeOff *self, ElectorFigureKind k
   elector_scenario_parts_copy (&parts, self->scenario);
   parts.seed += self->calm.first_run;
   g_free (parts.title);
-  parts.title = g_strdup_printf ("%s: %s", _ (config->protocol->name), _ ("a run without a crash"));
+  parts.title = g_strdup_printf ("%s: %s", name, _ ("a run without a crash"));
   return elector_scenario_new (&parts);
 }
 
@@ -151,8 +213,8 @@ describe_failover (const ElectorTradeOff *self, ElectorFigureText *text)
 {
   const ElectorForecastRow *row = &self->forecast->rows[0];
   g_autofree char *limit = elector_format_measured (self->forecast->limit);
-  g_autofree char *method =
-      g_strdup_printf (_ ("The median outage after a crash of the leader. Runs: %u."), self->forecast->n_runs);
+  g_autofree char *method = g_strdup_printf (
+      _ ("The median time without a leader after the leader’s host is lost. Runs: %u."), self->forecast->n_runs);
 
   text->method = g_strjoin (" ", method, row->reason != NULL ? row->reason : row->limit, NULL);
   text->value = self->failover != ELECTOR_NEVER ? elector_format_measured (self->failover)
@@ -161,9 +223,15 @@ describe_failover (const ElectorTradeOff *self, ElectorFigureText *text)
                     ? g_strdup (C_ ("failover", "never"))
                     : g_strconcat ("> ", limit, NULL);
   if (self->has_two_leaders)
-    text->note = g_strdup (_ ("with two leaders"));
+    {
+      text->note = g_strdup_printf (_ ("two leaders in %u of %u runs"), row->n_split, self->forecast->n_runs);
+      text->invitation = _ ("Click to watch a run with two leaders.");
+    }
   else if (row->n_unrecovered > 0)
-    text->note = g_strdup_printf (_ ("%u of %u runs end leaderless"), row->n_unrecovered, self->forecast->n_runs);
+    {
+      text->note = g_strdup_printf (_ ("%u of %u runs end leaderless"), row->n_unrecovered, self->forecast->n_runs);
+      text->invitation = _ ("Click to watch a run that ends without a leader.");
+    }
   else if (row->outcome != ELECTOR_FORECAST_RECOVERS || self->calm.n_unagreed > 0)
     text->note = g_strdup (_ ("may not last"));
   text->is_bad = text->note != NULL;
@@ -179,11 +247,11 @@ describe_elections (const ElectorTradeOff *self, ElectorFigureText *text)
   g_autofree char *span = format_span (self->calm.time);
 
   text->is_bad = rate > 0;
-  text->value = rate == 0   ? g_strdup (C_ ("elections", "none"))
+  text->value = rate == 0   ? g_strdup (C_ ("continued by “needless elections”", "no"))
                 : rate >= 1 ? g_strdup_printf (_ ("%s a minute"), number)
                             : g_strdup_printf (_ ("%s an hour"), number);
   if (rate == 0)
-    /* Translators: continues "none", with a duration */
+    /* Translators: continues "no needless elections", with a duration */
     text->note = g_strdup_printf (C_ ("elections", "in %s"), span);
   else if (counts_elections (self))
     /* Translators: so many of the needless elections */
@@ -195,7 +263,7 @@ elector_trade_off_describe (const ElectorTradeOff *self, ElectorFigureKind kind)
 {
   const char *titles[] = { _ ("failover"), counts_elections (self) ? _ ("needless elections") : _ ("leader changes"),
                            _ ("messages/s") };
-  ElectorFigureText text = { titles[kind] };
+  ElectorFigureText text = { titles[kind], .invitation = _ ("Click to watch such a run.") };
 
   if (self == NULL)
     return text;
@@ -203,8 +271,10 @@ elector_trade_off_describe (const ElectorTradeOff *self, ElectorFigureKind kind)
     describe_failover (self, &text);
   else if (kind == ELECTOR_FIGURE_FAILOVER && self->lacks_leader)
     /* Translators: no leader lasts */
-    text = (ElectorFigureText) { text.title, g_strdup (_ ("no leader")), g_strdup (_ ("none lasts")),
-                                 g_strdup (self->problem), TRUE };
+    text = (ElectorFigureText) {
+      text.title,     g_strdup (_ ("no leader")), g_strdup (_ ("none lasts")), g_strdup (self->problem), TRUE,
+      text.invitation
+    };
   else if (kind == ELECTOR_FIGURE_FAILOVER || self->calm.time == 0)
     {
       text.is_bad = is_leaderless (self) && kind != ELECTOR_FIGURE_MESSAGES;
@@ -225,6 +295,20 @@ elector_trade_off_describe (const ElectorTradeOff *self, ElectorFigureKind kind)
         text.value = format_number ((double) self->calm.messages * ELECTOR_SEC / (double) self->calm.time);
     }
   return text;
+}
+
+/* A short failover was no better if it had two leaders, so its warning is repeated. */
+char *
+elector_trade_off_describe_past (const ElectorTradeOff *self, ElectorFigureKind kind)
+{
+  g_auto (ElectorFigureText) text = elector_trade_off_describe (self, kind);
+
+  if (kind == ELECTOR_FIGURE_ELECTIONS && self->calm.time > 0 && !text.is_bad)
+    return g_strdup (C_ ("elections", "was none"));
+  if (kind == ELECTOR_FIGURE_FAILOVER && self->has_two_leaders)
+    return g_strdup_printf (_ ("was %s, with two leaders"), text.value);
+  /* Translators: the value of a figure before the last change */
+  return g_strdup_printf (_ ("was %s"), self->calm.time == 0 && !text.is_bad ? _ ("unknown") : text.value);
 }
 
 void

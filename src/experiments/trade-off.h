@@ -12,23 +12,34 @@
 typedef struct
 {
   ElectorScenario *scenario; /* a healthy cluster; its seed is that of the first run */
-  ElectorTime timeout;       /* the lower end of the declared one, or 0 */
   ElectorForecast *forecast; /* whose only row is a crash of the leader; or NULL */
   char *problem;             /* translated: why there is no forecast */
   gboolean lacks_leader;     /* That is because some run had none to crash. */
   ElectorTime failover;      /* the median outage of that row, or ELECTOR_NEVER */
   gboolean has_two_leaders;  /* in some run of that row */
+  ElectorScenario *example;  /* a run of that row that shows what the figure says, or NULL */
   ElectorCalmRuns calm;
 } ElectorTradeOff;
 
-/* If it is cancelled, the result is incomplete. */
+/* What a plot varies: one slider. */
+typedef struct
+{
+  ElectorTunable tunable;
+  gboolean is_upper;
+} ElectorTradeOffAxis;
+
+/* If it is cancelled, the result is incomplete. A program runs in its stand-in, so that a step that hangs does not stop
+ * the program's other runs. The scenarios of the forecast then must not be used. */
 ElectorTradeOff *elector_trade_off_new (ElectorScenario *scenario, GCancellable *cancellable);
 void elector_trade_off_free (ElectorTradeOff *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorTradeOff, elector_trade_off_free)
 
-/* Returns the scenario with timeouts from the whole range of its slider, as far as the product accepts them. The list
- * is empty without a declared timeout. */
-GPtrArray *elector_trade_off_list_points (ElectorScenario *scenario);
+/* other may be NULL. Both are axes of one algorithm. */
+gboolean elector_trade_off_axis_equal (const ElectorTradeOffAxis *self, const ElectorTradeOffAxis *other);
+ElectorTime elector_trade_off_axis_get (const ElectorTradeOffAxis *self, ElectorScenario *scenario);
+
+/* Returns the scenario with values from the whole range of a slider, as far as the product accepts them. */
+GPtrArray *elector_trade_off_list_points (ElectorScenario *scenario, const ElectorTradeOffAxis *axis);
 
 /* Needless elections a minute; infinite if the nodes never agree. For a program that reports no elections, changes of
  * the leader count. */
@@ -50,6 +61,7 @@ typedef struct
   char *note;   /* a few words, or NULL */
   char *method; /* sentences */
   gboolean is_bad;
+  const char *invitation; /* a sentence that says which run a click opens */
 } ElectorFigureText;
 
 void elector_figure_text_clear (ElectorFigureText *self);
@@ -57,6 +69,9 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorFigureText, elector_figure_text_clear)
 
 /* If self is NULL, only the title is set. */
 ElectorFigureText elector_trade_off_describe (const ElectorTradeOff *self, ElectorFigureKind kind);
+
+/* Like "was 1.2 s", for the result before a change. */
+char *elector_trade_off_describe_past (const ElectorTradeOff *self, ElectorFigureKind kind);
 
 /* Returns a run that shows a figure from *start on, or NULL if there is nothing to show. */
 ElectorScenario *elector_trade_off_make_example (const ElectorTradeOff *self, ElectorFigureKind kind,

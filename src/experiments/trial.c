@@ -589,6 +589,24 @@ elector_setting_write_scenario (const ElectorSetting *self, guint64 seed)
 
 /* --- Runs without a crash --- */
 
+/* A cluster that keeps electing gets no more than so many quiet periods to settle. */
+#define SETTLING_PERIODS 4
+
+/* The first election can have sequels: its messages are still in flight, and a node with a higher priority takes over
+ * one timeout later. So the cluster has settled only after one and a half timeouts without an election. */
+static void
+settle (Trial *self)
+{
+  ElectorTime period = elector_config_get_leader_timeout (&self->world.config) * 3 / 2;
+  gint64 before = -1;
+
+  for (guint i = 0; i < SETTLING_PERIODS && !is_stopped (self) && before < self->counts.elections + self->n_changes; i++)
+    {
+      before = self->counts.elections + self->n_changes;
+      run_to (self, self->world.time + period);
+    }
+}
+
 static void
 count_calm (Trial *self, ElectorTime span, ElectorCalmRuns *runs)
 {
@@ -608,15 +626,15 @@ count_calm (Trial *self, ElectorTime span, ElectorCalmRuns *runs)
       runs->first_run = runs->n_runs;
     }
   runs->time += is_stopped (self) ? self->world.time - start : span;
-  runs->elections += self->counts.elections;
+  /* An election that began before the counting counts too if it changes the leader. */
+  runs->elections += MAX (self->counts.elections, self->n_changes);
   runs->changes += self->n_changes;
   for (guint i = 0; i < ELECTOR_MAX_MESSAGE_TYPES; i++)
     runs->messages += self->counts.messages[i];
 }
 
 /* Adds the run with the next seed. It counts for span, or until all runs together have had max_events. Counting begins
- * one timeout after the first agreement, when the messages of that election have arrived. Errors: G_IO_ERROR_CANCELLED,
- * and that of a failed step. */
+ * when the cluster has settled after its first election. Errors: G_IO_ERROR_CANCELLED, and that of a failed step. */
 void
 elector_calm_runs_add (ElectorCalmRuns *self, ElectorScenario *scenario, ElectorTime span, guint max_events,
                        GCancellable *cancellable, GError **error)
@@ -636,7 +654,7 @@ elector_calm_runs_add (ElectorCalmRuns *self, ElectorScenario *scenario, Elector
     self->n_unagreed += !is_stopped (&state);
   else
     {
-      run_to (&state, state.world.time + elector_config_get_leader_timeout (config));
+      settle (&state);
       if (!is_stopped (&state))
         count_calm (&state, span, self);
     }

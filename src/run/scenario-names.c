@@ -225,7 +225,7 @@ elector_names_find_parameter (const ElectorProtocol *protocol, const char *name,
 }
 
 static char *
-format_bugs (const ElectorConfig *config, gboolean is_by_design)
+format_bugs (const ElectorConfig *config, guint32 by_design)
 {
   const ElectorProtocol *protocol = config->protocol;
   GString *text = g_string_new (NULL);
@@ -235,7 +235,7 @@ format_bugs (const ElectorConfig *config, gboolean is_by_design)
       {
         g_string_append (text, text->len > 0 ? " · " : "");
         /* Translators: %s is the name of an option */
-        g_string_append_printf (text, is_by_design ? _ ("Variant: %s") : _ ("Bug: %s"),
+        g_string_append_printf (text, (by_design >> i & 1) != 0 ? _ ("Variant: %s") : _ ("Bug: %s"),
                                 elector_rule_get_title (&protocol->rules[i]));
       }
   return g_string_free (text, text->len == 0);
@@ -245,12 +245,12 @@ format_bugs (const ElectorConfig *config, gboolean is_by_design)
 char *
 elector_names_format_bugs (const ElectorConfig *config)
 {
-  return format_bugs (config, FALSE);
+  return format_bugs (config, 0);
 }
 
-/* The same without calling them bugs. */
+/* The same, but the options in the bit set by_design are called variants. */
 char *
-elector_names_format_deviations (const ElectorConfig *config)
+elector_names_format_deviations (const ElectorConfig *config, guint32 by_design)
 {
-  return format_bugs (config, TRUE);
+  return format_bugs (config, by_design);
 }

@@ -16,5 +16,5 @@ int elector_names_find_rule (const ElectorProtocol *protocol, const char *name, 
 int elector_names_find_parameter (const ElectorProtocol *protocol, const char *name, GError **error);
 
 char *elector_names_format_bugs (const ElectorConfig *config);
-char *elector_names_format_deviations (const ElectorConfig *config);
+char *elector_names_format_deviations (const ElectorConfig *config, guint32 by_design);
 gboolean elector_names_hint_at_setting (GError **error, const ElectorProtocol *protocol, const char *name);

@@ -15,6 +15,10 @@
 /* A slider reaches from the default divided by this to the default multiplied by it. */
 #define SPAN 10
 
+/* Stalls come this often, or seldom enough that a node works for most of the time. */
+#define STALL_INTERVAL (30 * ELECTOR_SEC)
+#define DURATIONS_PER_INTERVAL 5
+
 /* --- Listing --- */
 
 /* A copy of a built-in algorithm inherits what that declares about a parameter of the same name. */
@@ -129,6 +133,97 @@ elector_tunable_format_title (const ElectorTunable *self)
   return g_strdelimit (elector_text_capitalize (self->declared.id), "-_", ' ');
 }
 
+/* --- The network --- */
+
+ElectorTunable
+elector_tunable_for_network (ElectorTunableKind kind, ElectorScenario *scenario)
+{
+  static const char *const titles[ELECTOR_N_TUNABLE_KINDS] = { NULL, N_ ("Message delay"), N_ ("Message loss"),
+                                                               N_ ("Packet loss"), N_ ("Node stalls") };
+  ElectorTunable self = { .declared.title = titles[kind], .kind = kind };
+  ElectorTime own = scenario != NULL ? MAX (elector_scenario_get_network (scenario)->delay.low, ELECTOR_MSEC) : 0;
+  ElectorNetworkConfig standard;
+
+  elector_network_config_init (&standard);
+  if (kind == ELECTOR_TUNABLE_DELAY)
+    self.declared.standard = (ElectorRange) { MIN (own, standard.delay.low), MAX (own, standard.delay.low) };
+  return self;
+}
+
+gboolean
+elector_tunable_is_share (const ElectorTunable *self)
+{
+  return self->kind == ELECTOR_TUNABLE_LOSS || self->kind == ELECTOR_TUNABLE_PACKET_LOSS;
+}
+
+ElectorStalls
+elector_tunable_make_stalls (ElectorTime duration)
+{
+  ElectorTime interval = CLAMP (DURATIONS_PER_INTERVAL * duration, STALL_INTERVAL, ELECTOR_MAX_DURATION);
+
+  return (ElectorStalls) { duration, duration > 0 ? interval : 0 };
+}
+
+ElectorFault
+elector_tunable_make_fault (const ElectorTunable *self, ElectorTime value, ElectorRange delay)
+{
+  if (self->kind == ELECTOR_TUNABLE_DELAY)
+    return (ElectorFault) { .kind = ELECTOR_FAULT_DELAY, .delay = elector_range_scale_to (delay, value) };
+  if (self->kind == ELECTOR_TUNABLE_STALLS)
+    return (ElectorFault) { .kind = ELECTOR_FAULT_STALL, .stalls = elector_tunable_make_stalls (value) };
+  return (ElectorFault) { .kind = self->kind == ELECTOR_TUNABLE_LOSS ? ELECTOR_FAULT_LOSS : ELECTOR_FAULT_PACKET_LOSS,
+                          .per_million = (guint) value };
+}
+
+void
+elector_scenario_parts_set_condition (ElectorScenarioParts *self, const ElectorFault *fault)
+{
+  for (guint i = self->faults->len; i > 0; i--)
+    if (g_array_index (self->faults, ElectorFault, i - 1).kind == fault->kind)
+      g_array_remove_index (self->faults, i - 1);
+  if (fault->kind == ELECTOR_FAULT_DELAY)
+    self->network.delay = fault->delay;
+  else if (fault->kind == ELECTOR_FAULT_LOSS)
+    self->network.loss = fault->per_million;
+  else if (fault->kind == ELECTOR_FAULT_PACKET_LOSS)
+    self->network.packet_loss = fault->per_million;
+  else if (fault->kind == ELECTOR_FAULT_STALL && fault->stalls.duration > 0)
+    g_array_append_val (self->faults, *fault);
+}
+
+/* If the stalls differ by node, the longest counts. */
+static ElectorRange
+get_condition (const ElectorTunable *self, ElectorScenario *scenario)
+{
+  const ElectorNetworkConfig *network = elector_scenario_get_network (scenario);
+  guint n_faults = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+  ElectorTime value = 0;
+
+  if (self->kind == ELECTOR_TUNABLE_DELAY)
+    return network->delay;
+  if (elector_tunable_is_share (self))
+    value = self->kind == ELECTOR_TUNABLE_LOSS ? network->loss : network->packet_loss;
+  for (guint i = 0; self->kind == ELECTOR_TUNABLE_STALLS && i < n_faults; i++)
+    if (faults[i].kind == ELECTOR_FAULT_STALL)
+      value = MAX (value, faults[i].stalls.duration);
+  return (ElectorRange) { value, value };
+}
+
+static GArray *
+list_fixed_steps (const ElectorTunable *self)
+{
+  static const int percents[] = { 0, 1, 2, 5, 10, 15, 20, 25, 30, 40, 50, -1 };
+  static const int tenths_of_seconds[] = { 0, 1, 2, 3, 5, 10, 15, 20, 30, 40, 50, 80, 100, 150, 200, 300, 600, -1 };
+  gboolean is_share = elector_tunable_is_share (self);
+  GArray *steps = g_array_new (FALSE, FALSE, sizeof (ElectorTime));
+
+  for (const int *step = is_share ? percents : tenths_of_seconds; *step >= 0; step++)
+    g_array_append_vals (steps, &(ElectorTime) { *step * (is_share ? ELECTOR_PER_MILLION / 100 : ELECTOR_SEC / 10) },
+                         1);
+  return steps;
+}
+
 /* --- Values --- */
 
 ElectorRange
@@ -136,6 +231,8 @@ elector_tunable_get (const ElectorTunable *self, ElectorScenario *scenario)
 {
   ElectorTime value = 0;
 
+  if (self->kind != ELECTOR_TUNABLE_ALGORITHM)
+    return get_condition (self, scenario);
   if (self->setting == NULL)
     return elector_scenario_get_config (scenario)->parameters[self->index];
   value = llround (elector_scenario_get_preset (scenario)->values[self->index] * get_setting_scale (self->setting));
@@ -143,8 +240,8 @@ elector_tunable_get (const ElectorTunable *self, ElectorScenario *scenario)
 }
 
 /* A whole number stays whole, because a program may count with it. */
-GArray *
-elector_tunable_list_steps (const ElectorTunable *self, gboolean is_upper)
+static GArray *
+list_steps_around_default (const ElectorTunable *self, gboolean is_upper)
 {
   static const ElectorTime mantissas[] = { 10, 12, 15, 20, 25, 30, 35, 40, 50, 60, 70, 80 };
   const ElectorParameter *declared = &self->declared;
@@ -171,12 +268,22 @@ elector_tunable_list_steps (const ElectorTunable *self, gboolean is_upper)
   return g_array_insert_val (steps, n_below, standard);
 }
 
+GArray *
+elector_tunable_list_steps (const ElectorTunable *self, gboolean is_upper)
+{
+  if (self->kind == ELECTOR_TUNABLE_ALGORITHM || self->kind == ELECTOR_TUNABLE_DELAY)
+    return list_steps_around_default (self, is_upper || self->kind == ELECTOR_TUNABLE_DELAY);
+  return list_fixed_steps (self);
+}
+
 char *
 elector_tunable_format (const ElectorTunable *self, ElectorTime value)
 {
   gboolean is_short = value < ELECTOR_SEC;
   char number[G_ASCII_DTOSTR_BUF_SIZE];
 
+  if (elector_tunable_is_share (self))
+    return elector_format_share ((guint) value);
   if (self->setting != NULL)
     return elector_preset_setting_format (self->setting, (double) value / get_setting_scale (self->setting));
   if (self->declared.is_number)
@@ -221,5 +328,18 @@ elector_tunable_set (const ElectorTunable *self, ElectorScenarioParts *parts, gb
     range->high = value.high;
   else
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("the upper end cannot be below the lower one"));
+  return TRUE;
+}
+
+gboolean
+elector_tunable_move (const ElectorTunable *self, ElectorScenarioParts *parts, gboolean is_upper, ElectorTime value)
+{
+  g_autofree char *text = elector_tunable_format (self, value);
+  ElectorFault fault;
+
+  if (self->kind == ELECTOR_TUNABLE_ALGORITHM)
+    return elector_tunable_set (self, parts, is_upper, text, NULL);
+  fault = elector_tunable_make_fault (self, value, parts->network.delay);
+  elector_scenario_parts_set_condition (parts, &fault);
   return TRUE;
 }

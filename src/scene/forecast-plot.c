@@ -80,18 +80,34 @@ elector_forecast_plot_new (const ElectorForecast *own, const ElectorForecast *de
   return scene;
 }
 
-/* A shade reaches halfway to the neighbors of its point. It is full from 1,000 elections a minute on. */
-static void
-add_trade_off (ElectorPlotScene *scene, ElectorPlotCurve *curve, const GPtrArray *points, guint i)
+static double
+get_place (const ElectorTradeOffAxis *axis, ElectorScenario *scenario)
 {
-  const ElectorTradeOff *point = points->pdata[i];
-  const ElectorTradeOff *before = points->pdata[i > 0 ? i - 1 : i];
-  const ElectorTradeOff *after = points->pdata[i + 1 < points->len ? i + 1 : i];
+  double value = (double) elector_trade_off_axis_get (axis, scenario);
+
+  return axis->tunable.declared.is_number ? value / ELECTOR_PER_MILLION : value;
+}
+
+/* The shade is full from 1,000 elections a minute on. */
+static double
+get_strength (const ElectorTradeOff *point)
+{
   double rate = elector_trade_off_get_rate (point);
-  ElectorPlotDot dot = { MAX ((double) point->timeout, 1), (double) point->failover, (guint64) point->timeout };
+
+  return rate > 0 ? CLAMP (0.4 + log10 (rate) / 5, 0.2, 1) : 0;
+}
+
+/* Nothing is known between two points, so the range between them is unshaded only if neither has needless elections. */
+static void
+add_trade_off (ElectorPlotScene *scene, const ElectorTradeOffAxis *axis, const ElectorTradeOff *before,
+               const ElectorTradeOff *point)
+{
+  ElectorPlotCurve *curve = scene->curves->pdata[0];
+  ElectorPlotDot dot = { get_place (axis, point->scenario), (double) point->failover,
+                         (guint64) elector_trade_off_axis_get (axis, point->scenario) };
   ElectorPlotVertex vertex = { dot.x, dot.y, .follows_gap = before->failover == ELECTOR_NEVER };
-  ElectorPlotShade shade = { sqrt (dot.x * MAX ((double) before->timeout, 1)), sqrt (dot.x * (double) after->timeout),
-                             rate > 0 ? CLAMP (0.4 + log10 (rate) / 5, 0.2, 1) : 0 };
+  ElectorPlotShade shade = { get_place (axis, before->scenario), dot.x,
+                             MAX (get_strength (before), get_strength (point)) };
 
   g_array_append_val (scene->shades, shade);
   if (point->failover == ELECTOR_NEVER)
@@ -102,39 +118,53 @@ add_trade_off (ElectorPlotScene *scene, ElectorPlotCurve *curve, const GPtrArray
     g_array_append_val (curve->marks, dot);
 }
 
+static ElectorPlotScene *
+new_trade_off_scene (const ElectorTradeOffAxis *axis)
+{
+  const ElectorTunable *tunable = &axis->tunable;
+  g_autofree char *name =
+      tunable->setting != NULL ? g_strdup (tunable->setting->name) : elector_tunable_format_title (tunable);
+  g_autofree char *title = g_strjoin (", ", name, axis->is_upper ? _ ("at random up to") : NULL, NULL);
+  ElectorPlotUnit unit = elector_tunable_is_share (tunable) ? ELECTOR_PLOT_PER_MILLION
+                         : tunable->declared.is_number      ? ELECTOR_PLOT_NUMBER
+                                                            : ELECTOR_PLOT_DURATION;
+  ElectorPlotScene *scene = elector_plot_scene_new (title, unit, _ ("failover"), ELECTOR_PLOT_DURATION);
+
+  scene->shades = g_array_new (FALSE, FALSE, sizeof (ElectorPlotShade));
+  scene->mark_name = _ ("two leaders");
+  elector_plot_scene_add_curve (scene, scene->y.title)->shows_dots = TRUE;
+  return scene;
+}
+
 ElectorPlotScene *
-elector_trade_off_plot_new (const GPtrArray *points, ElectorScenario *scenario, const ElectorTradeOff *present)
+elector_trade_off_plot_new (const GPtrArray *points, const ElectorTradeOffAxis *axis, ElectorScenario *scenario,
+                            const ElectorTradeOff *present)
 {
   g_auto (ElectorFigureText) elections = elector_trade_off_describe (points->pdata[0], ELECTOR_FIGURE_ELECTIONS);
   g_autoptr (GPtrArray) all = g_ptr_array_new ();
-  g_autofree char *title = NULL;
-  ElectorPlotScene *scene = NULL;
-  ElectorPlotCurve *curve = NULL;
-  ElectorTunable timeout;
+  ElectorPlotScene *scene = new_trade_off_scene (axis);
+  double place = get_place (axis, scenario);
   int n_below = 0;
 
-  if (!elector_tunables_find_timeout (scenario, &timeout))
-    return NULL;
+  if (place == 0 && !elector_tunable_is_share (&axis->tunable)) /* It has no place on a logarithmic axis. */
+    {
+      place = -1;
+      present = NULL;
+    }
   for (guint i = 0; i < points->len; i++)
     {
       ElectorTradeOff *point = points->pdata[i];
 
-      n_below += present != NULL && point->timeout < present->timeout;
-      if (present == NULL || point->timeout != present->timeout)
+      n_below += get_place (axis, point->scenario) < place;
+      if (present == NULL || get_place (axis, point->scenario) != place)
         g_ptr_array_add (all, point);
     }
   if (present != NULL)
     g_ptr_array_insert (all, n_below, (gpointer) present);
-  title = timeout.setting != NULL ? g_strdup (timeout.setting->name) : elector_tunable_format_title (&timeout);
-  scene = elector_plot_scene_new (title, ELECTOR_PLOT_DURATION, _ ("failover"), ELECTOR_PLOT_DURATION);
-  scene->shades = g_array_new (FALSE, FALSE, sizeof (ElectorPlotShade));
   scene->shade_name = elections.title;
-  scene->mark_name = _ ("two leaders");
-  scene->present.x = MAX ((double) elector_tunable_get (&timeout, scenario).low, 1);
+  scene->present.x = place;
   scene->present.y = present != NULL && present->failover != ELECTOR_NEVER ? (double) present->failover : -1;
-  curve = elector_plot_scene_add_curve (scene, scene->y.title);
-  curve->shows_dots = TRUE;
   for (guint i = 0; i < all->len; i++)
-    add_trade_off (scene, curve, all, i);
+    add_trade_off (scene, axis, all->pdata[i > 0 ? i - 1 : i], all->pdata[i]);
   return scene;
 }

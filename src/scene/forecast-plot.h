@@ -15,7 +15,8 @@ ElectorPlotScene *elector_forecast_plot_new (const ElectorForecast *own, const E
 /* The share for any pause, like "12%". Between two pauses that were tried, it is a range. */
 char *elector_forecast_format_share (const ElectorForecast *forecast, ElectorTime pause);
 
-/* The failover against the timeout, shaded by the rate of needless elections. points has at least one ElectorTradeOff,
- * by timeout. The timeout of scenario is marked, and present is its result or NULL. The id of a dot is its timeout. */
-ElectorPlotScene *elector_trade_off_plot_new (const GPtrArray *points, ElectorScenario *scenario,
-                                              const ElectorTradeOff *present);
+/* The failover against the value of a slider, shaded by the rate of needless elections. points has at least one
+ * ElectorTradeOff, in ascending order. The value in scenario is marked, and present is its result or NULL. The id of a
+ * dot is its value. */
+ElectorPlotScene *elector_trade_off_plot_new (const GPtrArray *points, const ElectorTradeOffAxis *axis,
+                                              ElectorScenario *scenario, const ElectorTradeOff *present);

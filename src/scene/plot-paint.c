@@ -325,7 +325,8 @@ paint_present (const ElectorPlotScene *scene, ElectorPen *pen)
   if (elector_plot_scene_get_curve (scene, 0)->dots->len == 0)
     elector_pen_write (pen, _("No recovery measured"), &ink, scene->left + scene->width - GAP, scene->top + scene->height / 2, 1,
                        scene->width);
-  elector_pen_fill (pen, ELECTOR_COLOR_FOREGROUND, 1, x, scene->top, 1, scene->height);
+  if (scene->present.x >= 0)
+    elector_pen_fill (pen, ELECTOR_COLOR_FOREGROUND, 1, x, scene->top, 1, scene->height);
   if (scene->present.y < 0)
     return;
   cairo_new_sub_path (pen->cr);

@@ -16,6 +16,9 @@
 #define SHADED_DIGITS 6.0
 #define SHADED_LOG_FACTOR 5.0
 
+/* A linear axis begins at 0 if its values differ by less than this share. */
+#define MIN_SPREAD 0.001
+
 #define GAP 8.0
 #define AREA_MIN 20.0
 
@@ -189,7 +192,10 @@ scale_linear (ElectorPlotAxis *self, guint n_max)
       self->low = 0;
       self->high = 1;
     }
-  else if (self->low > 0 && self->low < 0.7 * self->high)
+  /* Values that are all but equal would give every tick the same label. */
+  else if (self->low > 0
+           && (self->low < 0.7 * self->high
+               || (self->unit != ELECTOR_PLOT_NUMBER && self->high - self->low < MIN_SPREAD * self->high)))
     self->low = 0;
   if (self->high <= self->low)
     self->high = self->low + 1;
@@ -246,10 +252,19 @@ static void
 scale_to_shades (ElectorPlotScene *self, guint n_max)
 {
   ElectorPlotAxis *axis = &self->x;
-  double low = MIN (g_array_index (self->shades, ElectorPlotShade, 0).from, self->present.x);
+  double first = g_array_index (self->shades, ElectorPlotShade, 0).from;
+  double low = self->present.x >= 0 ? MIN (first, self->present.x) : first;
   double high = MAX (g_array_index (self->shades, ElectorPlotShade, self->shades->len - 1).to, self->present.x);
 
   g_array_set_size (axis->ticks, 0);
+  if (low == 0)
+    {
+      axis->is_log = FALSE;
+      axis->low = 0;
+      axis->high = high;
+      scale_linear (axis, n_max);
+      return;
+    }
   axis->low = round_up (low);
   axis->high = round_down (high);
   scale_log (axis, n_max);
@@ -285,6 +300,9 @@ elector_plot_scene_place (ElectorPlotScene *self, double width, double height, d
   self->top = line_height + 2 * GAP;
   self->height = height - self->top - (self->y.unit == ELECTOR_PLOT_ROW ? 1 : 2) * line_height - 3 * GAP;
   self->height = MAX (self->height + (self->shades != NULL ? 2 * GAP : 0), AREA_MIN);
+  /* A setting may hardly change the failover, and a narrow axis would magnify the noise. */
+  if (self->shades != NULL && self->y.low <= self->y.high && self->y.high <= SHADED_LOG_FACTOR * self->y.low)
+    self->y.low = 0;
   if (self->y.unit == ELECTOR_PLOT_ROW)
     scale_rows (self);
   else if (self->shades != NULL && self->y.low > 0 && self->y.high > SHADED_LOG_FACTOR * self->y.low)

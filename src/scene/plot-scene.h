@@ -79,11 +79,12 @@ typedef struct
   gboolean needs_legend; /* even in little room */
   gboolean is_sparse;    /* few curves and dots: the dots are large, and names stand inside the axes */
 
-  /* A plot with shades has one curve. Its x axis is logarithmic and ends with them, and its top line is a legend. */
+  /* A plot with shades has one curve. Its x axis ends with them, and is logarithmic unless it begins at 0. Its top
+   * line is a legend. */
   GArray *shades;         /* of ElectorPlotShade, by x; owned, or NULL */
   const char *shade_name; /* static, like the next */
   const char *mark_name;
-  ElectorPlotDot present; /* gets a vertical line, and a large dot unless y is negative */
+  ElectorPlotDot present; /* gets a vertical line unless x is negative, and a large dot unless y is */
 
   /* The area inside the axes, once it has been placed. */
   double left;

@@ -104,12 +104,10 @@ copy_faults (ElectorSimulation *simulation)
   return elector_rerun_new (branches, FALSE);
 }
 
-/* Starts protocol from the beginning, in a context that no step of Undo holds yet. */
-void
-elector_editor_start (ElectorEditor *self, const ElectorProtocol *protocol, ElectorContext *context)
+static void
+start_scenario (ElectorEditor *self, ElectorScenario *scenario, ElectorContext *context)
 {
   g_auto (ElectorSnapshot) own = { 0 };
-  g_autoptr (ElectorScenario) scenario = elector_editor_make_start (self, protocol, context);
   g_autoptr (ElectorRun) run = elector_run_new (scenario);
   g_autoptr (ElectorBranches) branches = elector_branches_new_at (run, -1);
   g_autoptr (ElectorRerun) left = NULL;
@@ -132,16 +130,49 @@ elector_editor_start (ElectorEditor *self, const ElectorProtocol *protocol, Elec
     g_signal_emit_by_name (self, "notice", _ ("This algorithm needs another number of nodes"));
 }
 
-/* Opens a registered algorithm, unless the user's run has it already. */
+/* Starts protocol from the beginning, in a context that no step of Undo holds yet. */
+void
+elector_editor_start (ElectorEditor *self, const ElectorProtocol *protocol, ElectorContext *context)
+{
+  g_autoptr (ElectorScenario) scenario = elector_editor_make_start (self, protocol, context);
+
+  start_scenario (self, scenario, context);
+}
+
+/* Whether the stage shows the user's own run, with neither edited code nor a script of messages. */
+static gboolean
+shows_plain_run (ElectorEditor *self)
+{
+  return self->draft == NULL && elector_simulation_get_context (self->simulation)->visit == NULL
+         && !elector_scenario_has_hold (elector_simulation_get_scenario (self->simulation));
+}
+
+/* Opens a registered algorithm, unless the user's run has it already and is no product. */
 void
 elector_editor_choose (ElectorEditor *self, const ElectorProtocol *protocol)
 {
   g_autoptr (ElectorContext) context = elector_context_new ();
 
-  if (protocol != self->running || self->draft != NULL
-      || elector_simulation_get_context (self->simulation)->visit != NULL
-      || elector_scenario_has_hold (elector_simulation_get_scenario (self->simulation)))
+  if (protocol != self->running || !shows_plain_run (self)
+      || elector_scenario_find_system (elector_simulation_get_scenario (self->simulation)) != NULL)
     elector_editor_start (self, protocol, context);
+}
+
+/* Opens a product with its preset, unless the user's run began as that. The run inherits nothing, because its figures
+ * would otherwise be taken for those of the product. Errors: those of loading the preset's algorithm. */
+gboolean
+elector_editor_choose_product (ElectorEditor *self, const ElectorSystemPreset *preset, GError **error)
+{
+  g_autoptr (ElectorContext) context = elector_context_new ();
+  g_autoptr (ElectorScenario) scenario = NULL;
+
+  if (shows_plain_run (self)
+      && elector_scenario_get_product (elector_simulation_get_scenario (self->simulation)) == preset)
+    return TRUE;
+  scenario = elector_scenario_new_preset (preset, ELECTOR_PRESET_MEMBERS, NULL, NULL, error);
+  if (scenario != NULL)
+    start_scenario (self, scenario, context);
+  return scenario != NULL;
 }
 
 /* Returns the inputs of the run that the algorithm on the stage has replaced, or NULL if that run has no faults to

@@ -3,6 +3,7 @@
 #include "session/elector-editor-private.h"
 
 #include "protocols/registry.h"
+#include "run/scenario-preset.h"
 #include "session/program-job.h"
 
 #include <glib/gi18n-lib.h>
@@ -511,7 +512,7 @@ elector_editor_dup_title (ElectorEditor *self)
 {
   if (self->draft != NULL)
     return elector_draft_format_title (elector_draft_get_name (self->draft));
-  return g_strdup (_ (self->running->name));
+  return elector_scenario_format_system (elector_simulation_get_scenario (self->simulation));
 }
 
 /* Whether the draft differs from its original, but up to the cursor sends the same messages and has the same leaders.

@@ -67,6 +67,7 @@ GPtrArray *elector_editor_list_protocols (ElectorEditor *self);
 GArray *elector_editor_list_drafts (ElectorEditor *self);
 ElectorRerun *elector_editor_get_left_run (ElectorEditor *self);
 void elector_editor_choose (ElectorEditor *self, const ElectorProtocol *protocol);
+gboolean elector_editor_choose_product (ElectorEditor *self, const ElectorSystemPreset *preset, GError **error);
 gboolean elector_editor_open (ElectorEditor *self, const char *key, GError **error);
 gboolean elector_editor_open_file (ElectorEditor *self, GFile *file, GError **error);
 gboolean elector_editor_open_named (ElectorEditor *self, const char *name, const char *text, guint32 rules,

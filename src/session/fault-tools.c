@@ -3,6 +3,7 @@
 #include "fault-tools.h"
 
 #include "core/sites.h"
+#include "run/tunable.h"
 #include "sim/world.h"
 
 gboolean
@@ -122,13 +123,19 @@ elector_tools_set_quality (ElectorSimulation *simulation, const ElectorFault *fa
          && elector_simulation_intervene (simulation, fault);
 }
 
-/* Returns stalls that come every 20 timeouts, or none for 0 quarters. */
+/* Returns the shortest stalls of Setup's slider that last for so many quarters of the leader's timeout, or else its
+ * longest. */
 ElectorStalls
 elector_tools_make_stalls (const ElectorConfig *config, guint quarters)
 {
-  ElectorTime timeout = CLAMP (elector_config_get_leader_timeout (config), 4 * ELECTOR_MSEC, ELECTOR_MAX_DURATION / 20);
+  ElectorTunable stalls = elector_tunable_for_network (ELECTOR_TUNABLE_STALLS, NULL);
+  g_autoptr (GArray) steps = elector_tunable_list_steps (&stalls, FALSE);
+  ElectorTime wanted = MAX (elector_config_get_leader_timeout (config), 4 * ELECTOR_MSEC) * quarters / 4;
+  guint i = 0;
 
-  return quarters > 0 ? (ElectorStalls) { timeout * quarters / 4, 20 * timeout } : (ElectorStalls) { 0 };
+  while (i + 1 < steps->len && g_array_index (steps, ElectorTime, i) < wanted)
+    i++;
+  return elector_tunable_make_stalls (g_array_index (steps, ElectorTime, i));
 }
 
 /* Lets a fault name the message that is under way in this slot. */

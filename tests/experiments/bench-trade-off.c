@@ -23,7 +23,10 @@ measure (ElectorScenarioParts *parts, const char *name, const char *value)
   double start = get_msec ();
   g_autoptr (ElectorTradeOff) figures = elector_trade_off_new (scenario, NULL);
   double middle = get_msec ();
-  g_autoptr (GPtrArray) points = elector_trade_off_list_points (scenario);
+  ElectorTradeOffAxis axis = { 0 };
+  g_autoptr (GPtrArray) points = elector_tunables_find_timeout (scenario, &axis.tunable)
+                                     ? elector_trade_off_list_points (scenario, &axis)
+                                     : g_ptr_array_new ();
 
   for (guint i = 0; i < points->len; i++)
     elector_trade_off_free (elector_trade_off_new (points->pdata[i], NULL));

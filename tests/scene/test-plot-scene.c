@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "scene/plot-scene.h"
+#include "scene/forecast-plot.h"
 
 #include "base/rng.h"
 
@@ -190,6 +190,58 @@ test_zero (void)
   g_assert_cmpfloat (elector_plot_scene_get_y (scene, 1), <, elector_plot_scene_get_y (scene, 0) - 16);
 }
 
+/* etcd survives stalls of 2.4 s with a timeout of 3 s, but not with one of 2.4 s or less. */
+static void
+test_shades (void)
+{
+  g_autoptr (ElectorScenario) etcd = elector_scenario_new_from_data (
+      "[elector]\nversion=1\n[run]\npreset=etcd\n[faults]\n1=0s stall 2.4s every 30s\n", -1, "stalls", NULL);
+  g_autoptr (GPtrArray) results = g_ptr_array_new_with_free_func ((GDestroyNotify) elector_trade_off_free);
+  g_autoptr (ElectorPlotScene) scene = NULL;
+  ElectorTradeOffAxis axis = { 0 };
+
+  elector_tunables_find_timeout (etcd, &axis.tunable);
+  for (ElectorTime timeout = 1500; timeout <= 6000; timeout *= 2)
+    {
+      g_autoptr (ElectorScenario) scenario = NULL;
+      ElectorScenarioParts parts;
+
+      elector_scenario_parts_copy (&parts, etcd);
+      elector_tunable_move (&axis.tunable, &parts, FALSE, timeout * ELECTOR_MSEC);
+      scenario = elector_scenario_new (&parts);
+      g_ptr_array_add (results, elector_trade_off_new (scenario, NULL));
+    }
+  scene = elector_trade_off_plot_new (results, &axis, etcd, NULL);
+  for (double timeout = 1550; timeout < 6000; timeout += 100)
+    {
+      double strength = 0;
+
+      for (guint i = 0; i < scene->shades->len; i++)
+        if (g_array_index (scene->shades, ElectorPlotShade, i).from < timeout * ELECTOR_MSEC)
+          strength = g_array_index (scene->shades, ElectorPlotShade, i).strength;
+      g_assert_cmpint (strength > 0, ==, timeout < 3000);
+    }
+}
+
+static void
+test_one_value (void)
+{
+  for (int spread = 0; spread <= 20; spread += 20)
+    {
+      g_autoptr (ElectorPlotScene) scene =
+          elector_plot_scene_new ("x", ELECTOR_PLOT_NUMBER, "y", ELECTOR_PLOT_DURATION);
+      ElectorPlotDot dots[] = { { 1, 72312100 }, { 2, 72312100 + spread } };
+      g_autofree char *first = NULL;
+      g_autofree char *second = NULL;
+
+      g_array_append_vals (elector_plot_scene_add_curve (scene, "curve")->dots, dots, 2);
+      elector_plot_scene_place (scene, 400, 300, 0, 8, 16);
+      first = elector_plot_scene_format_y (scene, g_array_index (scene->y.ticks, double, 0));
+      second = elector_plot_scene_format_y (scene, g_array_index (scene->y.ticks, double, 1));
+      g_assert_cmpstr (first, !=, second);
+    }
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -200,5 +252,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/plot-scene/move", test_move);
   g_test_add_func ("/plot-scene/degenerate", test_degenerate);
   g_test_add_func ("/plot-scene/zero", test_zero);
+  g_test_add_func ("/plot-scene/shades", test_shades);
+  g_test_add_func ("/plot-scene/one-value", test_one_value);
   return g_test_run ();
 }

@@ -103,6 +103,32 @@ get_cell (Lab *lab, guint site, guint role)
   return elector_member_grid_get_button (ui_fixture_get_child (lab->view, "members"), site, role);
 }
 
+static void
+test_from_setup (Lab *lab, gconstpointer unused)
+{
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_from_data (
+      "[elector]\nversion=1\n[run]\npreset=kubernetes\nnodes=2\n[settings]\nLeaseDuration=20s\nReleaseOnCancel=true\n",
+      -1, "lease", NULL);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (lab->window);
+
+  elector_simulation_set_scenario (simulation, scenario);
+  ui_fixture_do (simulation, "delay 10ms");
+  ui_fixture_do (simulation, "packet-loss 1%");
+  ui_fixture_act (lab->window, "win.show-forecast");
+  ui_fixture_wait_until (is_idle, lab->view);
+  g_assert_true (shows (lab->view, "lease-duration=20s"));
+  g_assert_true (gtk_switch_get_active (get_field (lab->view, "ReleaseOnCancel")));
+  g_assert_cmpstr (gtk_editable_get_text (get_field (lab->view, "Latency")), ==, "10ms");
+  g_assert_cmpstr (gtk_editable_get_text (get_field (lab->view, "Packet Loss")), ==, "1%");
+  g_assert_cmpint (gtk_spin_button_get_value_as_int (get_cell (lab, 1, 0)), ==, 2);
+  g_assert_false (shows (lab->window, "leaves out"));
+  type (lab, "Packet Loss", "much");
+  assert_refused (lab->view, "Packet Loss", TRUE);
+  ui_fixture_do (simulation, "stall 1s every 30s");
+  ui_fixture_act (lab->window, "win.show-forecast");
+  g_assert_true (shows (lab->window, "leaves out: stalls"));
+}
+
 /* setting may be NULL. */
 static ElectorForecast *
 forecast_etcd (const char *setting)
@@ -404,5 +430,6 @@ main (int argc, char **argv)
   g_test_add ("/lab/hidden", Lab, NULL, open_lab, test_hidden, close_lab);
   g_test_add ("/lab/all-presets", Lab, NULL, open_lab, test_all_presets, close_lab);
   g_test_add_func ("/lab/share", test_share);
+  g_test_add ("/lab/from-setup", Lab, NULL, open_lab, test_from_setup, close_lab);
   return g_test_run ();
 }

@@ -4,8 +4,10 @@
 #include "core/parameter.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
+#include "run/run-file.h"
 #include "run/scenario-preset.h"
 #include "ui-fixture.h"
+#include "ui/views/code/elector-algorithm-chooser.h"
 #include "ui/views/code/elector-code-view.h"
 #include "ui/widgets/elector-plot.h"
 #include "ui/views/setup/elector-effect-view.h"
@@ -138,6 +140,25 @@ static void
 choose (const char *algorithm)
 {
   gtk_widget_activate_action (panel, "win.choose-algorithm", "s", algorithm);
+}
+
+static void
+choose_product (const char *id)
+{
+  gtk_widget_activate_action (panel, "win.choose-product", "s", id);
+  elector_view_update (ui_fixture_get_child (panel, "network"));
+}
+
+static gboolean
+is_named (const char *name)
+{
+  return ui_fixture_find_label (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_ALGORITHM_CHOOSER), name) != NULL;
+}
+
+static ElectorPlotScene *
+get_plot (void)
+{
+  return elector_plot_get_scene (ELECTOR_PLOT (ui_fixture_find (panel, ELECTOR_TYPE_PLOT)));
 }
 
 static void
@@ -310,10 +331,14 @@ test_program (gpointer unused, gconstpointer data)
   choose ("zookeeper");
   elector_view_update (panel);
   g_assert_true (gtk_widget_is_visible (find_row (panel, "Max resend")));
-  g_assert_false (elector_effect_view_is_busy (ui_fixture_get_child (panel, "effect")));
-  click ("Measure");
-  while (!shows (ui_fixture_get_child (panel, "effect"), "none"))
-    g_main_context_iteration (NULL, TRUE);
+  g_assert_true (is_named ("ZooKeeper (shortened timeouts)"));
+  choose_product ("zookeeper");
+  g_assert_true (is_named ("ZooKeeper"));
+  measure ();
+  g_assert_nonnull (ui_fixture_find_label (panel, "no"));
+  g_assert_null (get_plot ());
+  click ("Measure the Plot");
+  g_assert_true (elector_effect_view_is_busy (ui_fixture_get_child (panel, "effect")));
   click ("Stop Measuring");
   g_assert_false (elector_effect_view_is_busy (ui_fixture_get_child (panel, "effect")));
 }
@@ -372,12 +397,14 @@ test_undeclared (gpointer unused, gconstpointer data)
   scenario = elector_scenario_new_standard (&protocol, 3, 1);
   elector_simulation_set_scenario (simulation, scenario);
   g_assert_true (shows (find_row (panel, "A <rule>"), rule.effect));
+  measure ();
+  g_assert_false (gtk_widget_get_visible (ui_fixture_find (panel, ELECTOR_TYPE_PLOT)));
   enter ("Max tries", "2s");
   g_assert_true (shows (panel, "without a unit"));
   enter ("Max tries", "2.5");
   g_assert_cmpint (state->config->parameters[1].low, ==, 2500000);
   measure ();
-  g_assert_false (gtk_widget_get_visible (ui_fixture_find (panel, ELECTOR_TYPE_PLOT)));
+  g_assert_cmpfloat (get_plot ()->present.x, ==, 2.5);
 }
 
 static void
@@ -418,11 +445,16 @@ test_texts (gpointer unused, gconstpointer data)
 static void
 test_preset (gpointer unused, gconstpointer data)
 {
-  GtkDropDown *presets = GTK_DROP_DOWN (ui_fixture_find (panel, GTK_TYPE_DROP_DOWN));
   g_autoptr (ElectorScenario) bundled = elector_library_load ("etcd", NULL);
 
-  gtk_drop_down_set_selected (presets, 1);
-  settle ();
+  choose_product ("etcd");
+  g_assert_true (is_named ("etcd"));
+  g_assert_false (shows (gtk_widget_get_parent (ui_fixture_find_label (panel, "Bugs")), "Timer reset"));
+  g_assert_false (gtk_widget_get_visible (find_row (panel, "Message loss")));
+  g_assert_true (gtk_widget_get_visible (find_row (panel, "Packet loss")));
+  ui_fixture_do (simulation, "loss 5%");
+  elector_view_update (ui_fixture_get_child (panel, "network"));
+  g_assert_true (gtk_widget_get_visible (find_row (panel, "Message loss")));
   enter ("heartbeat-interval (ms)", "500");
   g_assert_true (shows (find_row (panel, "heartbeat-interval (ms)"), "at least 5 times"));
   assert_timeout (900, 1900);
@@ -430,19 +462,123 @@ test_preset (gpointer unused, gconstpointer data)
   await_other_scenario ();
   g_assert_cmpstr (get_text ("election-timeout (ms)"), ==, "500");
   g_assert_true (shows (find_row (panel, "election-timeout (ms)"), "at least 5 times"));
+  g_assert_false (shows (find_row (panel, "heartbeat-interval (ms)"), "at least 5 times"));
+  g_assert_cmpstr (get_text ("heartbeat-interval (ms)"), ==, "100");
   turn ("pre-vote", FALSE);
+  g_assert_false (shows (panel, "at least 5 times"));
   resize (5);
   assert_timeout (400, 900);
   click ("Restore Defaults");
   assert_timeout (900, 1900);
   g_assert_true (gtk_switch_get_active (get ("pre-vote", GTK_TYPE_SWITCH)));
   g_assert_false (shows (panel, "at least 5 times"));
-  gtk_drop_down_set_selected (presets, 0);
-  settle ();
+  choose ("raft");
+  g_assert_true (is_named ("Raft"));
   assert_timeout (600, 1200);
+  ui_fixture_act (window, "win.undo-run");
+  g_assert_true (is_named ("etcd"));
   elector_simulation_set_scenario (simulation, bundled);
   enter ("election-timeout (ms)", "5s");
   assert_timeout (4900, 9900);
+}
+
+/* The faults move between a product and its algorithm, and the settings do not. */
+static void
+test_repeat_product (gpointer unused, gconstpointer data)
+{
+  crash_leader ();
+  choose_product ("etcd");
+  ui_fixture_act (window, "win.repeat-actions");
+  settle ();
+  g_assert_true (is_named ("etcd"));
+  assert_timeout (900, 1900);
+  assert_plays_failover ();
+  choose ("raft");
+  ui_fixture_act (window, "win.repeat-actions");
+  settle ();
+  g_assert_true (is_named ("Raft"));
+  assert_timeout (600, 1200);
+  g_assert_cmpuint (
+      state->config->rules + elector_scenario_count_own_faults (elector_simulation_get_scenario (simulation)), ==, 0);
+  assert_plays_failover ();
+}
+
+static void
+test_saved_product (gpointer unused, gconstpointer data)
+{
+  for (guint i = 0; elector_preset_get (i) != NULL; i++)
+    {
+      const ElectorSystemPreset *preset = elector_preset_get (i);
+      g_autofree char *title = elector_preset_setting_format_title (&preset->settings[0]);
+      g_autoptr (ElectorBranches) opened = NULL;
+      g_autofree char *saved = NULL;
+      g_autofree char *again = NULL;
+      ElectorScenario *scenario = NULL;
+
+      choose_product (preset->id);
+      enter (title, "20s");
+      saved = elector_run_file_format (elector_simulation_get_branches (simulation));
+      opened = elector_run_file_parse (saved, -1, "saved", NULL);
+      again = elector_run_file_format (opened);
+      scenario = elector_run_get_scenario (elector_branch_get_run (elector_branches_get_current (opened)));
+      g_assert_cmpstr (again, ==, saved);
+      g_assert_true (elector_scenario_get_product (scenario) == preset);
+      g_assert_cmpfloat (elector_scenario_get_preset (scenario)->values[0], ==, 20000);
+    }
+}
+
+/* Raft sends 8 messages for each heartbeat. */
+static void
+test_past (gpointer unused, gconstpointer data)
+{
+  GtkRange *slider = get ("Heartbeat", GTK_TYPE_SCALE);
+
+  measure ();
+  g_assert_false (shows (panel, "was "));
+  for (int i = 0; i < 3; i++)
+    {
+      gtk_range_set_value (slider, gtk_range_get_value (slider) + 1);
+      elector_view_update (panel);
+    }
+  await_other_scenario ();
+  measure ();
+  g_assert_cmpstr (get_text ("Heartbeat"), ==, "200 ms");
+  g_assert_nonnull (ui_fixture_find_label (panel, "40"));
+  g_assert_nonnull (ui_fixture_find_label (panel, "was 80"));
+  g_assert_nonnull (ui_fixture_find_label (panel, "was none"));
+  g_assert_cmpstr (get_plot ()->x.title, ==, "Heartbeat");
+  click ("failover");
+  measure ();
+  g_assert_nonnull (ui_fixture_find_label (panel, "was 80"));
+  g_signal_emit_by_name (ui_fixture_find (panel, ELECTOR_TYPE_PLOT), "activated", (guint64) 400000);
+  settle ();
+  measure ();
+  g_assert_nonnull (ui_fixture_find_label (panel, "was 40"));
+  ui_fixture_act (window, "win.undo-run");
+  ui_fixture_act (window, "win.back");
+  enter ("Message loss", "1%");
+  measure ();
+  g_assert_cmpstr (get_plot ()->x.title, ==, "Message loss");
+  g_signal_emit_by_name (ui_fixture_find (panel, ELECTOR_TYPE_PLOT), "activated", (guint64) 300000);
+  g_assert_cmpuint (state->network.config.loss, ==, 300000);
+  choose_product ("etcd");
+  measure ();
+  g_assert_false (shows (panel, "was "));
+  g_assert_cmpstr (get_plot ()->x.title, ==, "election-timeout");
+}
+
+static void
+test_stall_steps (gpointer unused, gconstpointer data)
+{
+  for (guint i = 0; i < 2; i++)
+    {
+      choose_product (i == 0 ? "etcd" : "mongodb");
+      gtk_range_set_value (get ("Node stalls", GTK_TYPE_SCALE), 7);
+      while (state->nodes[0].stalls.duration == 0)
+        g_main_context_iteration (NULL, TRUE);
+      g_assert_cmpint (state->nodes[0].stalls.duration, ==, 2 * ELECTOR_SEC);
+      g_assert_cmpint (state->nodes[0].stalls.interval, ==, 30 * ELECTOR_SEC);
+    }
 }
 
 int
@@ -454,11 +590,20 @@ main (int argc, char **argv)
     GTestFixtureFunc test;
     const char *scenario;
   } tests[] = {
-    { "/setup/slider", test_slider, RAFT },     { "/setup/field", test_field, RAFT },
-    { "/setup/replay", test_replay, RAFT },     { "/setup/defaults", test_defaults, RAFT },
-    { "/setup/effect", test_effect, RAFT },     { "/setup/program", test_program, RAFT },
-    { "/setup/options", test_options, SYSTEM }, { "/setup/undeclared", test_undeclared, SYSTEM },
-    { "/setup/texts", test_texts, SYSTEM },     { "/setup/preset", test_preset, SYSTEM },
+    { "/setup/slider", test_slider, RAFT },
+    { "/setup/field", test_field, RAFT },
+    { "/setup/replay", test_replay, RAFT },
+    { "/setup/defaults", test_defaults, RAFT },
+    { "/setup/effect", test_effect, RAFT },
+    { "/setup/program", test_program, RAFT },
+    { "/setup/options", test_options, SYSTEM },
+    { "/setup/undeclared", test_undeclared, SYSTEM },
+    { "/setup/texts", test_texts, SYSTEM },
+    { "/setup/preset", test_preset, SYSTEM },
+    { "/setup/repeat-product", test_repeat_product, RAFT },
+    { "/setup/saved-product", test_saved_product, RAFT },
+    { "/setup/past", test_past, RAFT },
+    { "/setup/stall-steps", test_stall_steps, RAFT },
   };
 
   ui_fixture_init (&argc, &argv);

@@ -3,6 +3,7 @@
 #include "window-private.h"
 
 #include "protocols/registry.h"
+#include "run/actions.h"
 #include "run/elector-library.h"
 #include "session/draft-folder.h"
 #include "ui/window/window-assignment.h"
@@ -326,6 +327,24 @@ show_preset_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
   adw_view_stack_set_visible_child_name (self->pages, "lab");
   elector_lab_page_show_preset (self->lab, g_variant_get_string (parameter, NULL));
+}
+
+/* Shows what the product on the stage survives, with its settings and with the network at the cursor. */
+static void
+show_forecast_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorWindow *self = ELECTOR_WINDOW (widget);
+  const ElectorState *state = elector_simulation_get_state (self->simulation);
+  g_autoptr (ElectorScenario) cluster = NULL;
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_init_conditions (&parts, elector_simulation_get_scenario (self->simulation),
+                                          state->config->n_nodes, state);
+  cluster = elector_scenario_new (&parts);
+  if (elector_scenario_get_preset (cluster)->preset == NULL)
+    return;
+  adw_view_stack_set_visible_child_name (self->pages, "lab");
+  elector_lab_page_show_cluster (self->lab, cluster);
 }
 
 /* Asks whether something can go wrong after what is on the stage. */
@@ -913,6 +932,7 @@ install_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "win.export-run", NULL, export_action);
   gtk_widget_class_install_action (klass, "win.show-page", "s", show_page_action);
   gtk_widget_class_install_action (klass, "win.show-preset", "s", show_preset_action);
+  gtk_widget_class_install_action (klass, "win.show-forecast", NULL, show_forecast_action);
   gtk_widget_class_install_action (klass, "win.find-purpose", "(ss)", find_purpose_action);
   gtk_widget_class_install_action (klass, "win.ask-from-here", NULL, ask_from_here_action);
   gtk_widget_class_install_action (klass, "win.close-error", NULL, close_error_action);

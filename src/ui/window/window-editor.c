@@ -62,6 +62,17 @@ choose_action (GtkWidget *widget, const char *name, GVariant *parameter)
 }
 
 static void
+choose_product_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  g_autoptr (GError) error = NULL;
+  const ElectorSystemPreset *preset = elector_preset_find (g_variant_get_string (parameter, NULL), &error);
+
+  if (preset != NULL)
+    elector_editor_choose_product (get_editor (widget), preset, &error);
+  elector_window_complain (ELECTOR_WINDOW (widget), error);
+}
+
+static void
 repeat_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   elector_simulate_page_repeat_actions (
@@ -520,6 +531,7 @@ elector_window_install_editor_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "win.find-bugs-in", "s", find_bugs_action);
   gtk_widget_class_install_action (klass, "win.show-api", NULL, show_api_action);
   gtk_widget_class_install_action (klass, "win.choose-algorithm", "s", choose_action);
+  gtk_widget_class_install_action (klass, "win.choose-product", "s", choose_product_action);
   gtk_widget_class_install_action (klass, "win.repeat-actions", NULL, repeat_action);
   gtk_widget_class_install_action (klass, "win.new-algorithm", NULL, new_action);
   gtk_widget_class_install_action (klass, "win.new-lock", NULL, new_action);

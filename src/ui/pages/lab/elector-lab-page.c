@@ -520,6 +520,14 @@ elector_lab_page_show_preset (ElectorLabPage *self, const char *preset)
   elector_settings_view_choose (self->settings, preset);
 }
 
+/* Shows "What survives?" for a scenario that has a preset. */
+void
+elector_lab_page_show_cluster (ElectorLabPage *self, ElectorScenario *scenario)
+{
+  select_row (self, self->cluster, 0);
+  elector_settings_view_take_over (self->settings, scenario);
+}
+
 static void
 choose_protocol (ElectorLabPage *self, const ElectorProtocol *protocol)
 {

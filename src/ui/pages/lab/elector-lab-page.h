@@ -18,5 +18,6 @@ void elector_lab_page_find_purpose (ElectorLabPage *self, const ElectorProtocol 
 void elector_lab_page_answer (ElectorLabPage *self);
 gboolean elector_lab_page_open_counterexample (ElectorLabPage *self);
 void elector_lab_page_open (ElectorLabPage *self, ElectorExperiment *experiment);
+void elector_lab_page_show_cluster (ElectorLabPage *self, ElectorScenario *scenario);
 void elector_lab_page_show_preset (ElectorLabPage *self, const char *preset);
 gboolean elector_lab_page_can_present (ElectorLabPage *self);

@@ -2,6 +2,8 @@
 
 #include "elector-member-grid.h"
 
+#include "core/sites.h"
+#include "core/stores.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 
@@ -121,6 +123,15 @@ elector_member_grid_show (ElectorMemberGrid *self, const ElectorSystemPreset *pr
       add_site (self, site, titles);
     }
   add_replication_factor (self, titles);
+}
+
+void
+elector_member_grid_set_members (ElectorMemberGrid *self, const ElectorConfig *config)
+{
+  *self->shown = (ElectorDeployment) { self->shown->preset };
+  for (guint node = 1; node <= config->n_nodes; node++)
+    if (!elector_config_is_server (config, node))
+      self->shown->members[MAX (elector_config_get_site (config, node), 1)].of[0]++;
 }
 
 gboolean

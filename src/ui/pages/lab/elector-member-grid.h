@@ -17,6 +17,9 @@ G_DECLARE_FINAL_TYPE (ElectorMemberGrid, elector_member_grid, ELECTOR, MEMBER_GR
  * default members from the previous preset, or else has one. */
 void elector_member_grid_show (ElectorMemberGrid *self, const ElectorSystemPreset *preset, guint n_sites);
 
+/* Replaces the numbers of the preset that is shown by the nodes of config. The next call of the above shows them. */
+void elector_member_grid_set_members (ElectorMemberGrid *self, const ElectorConfig *config);
+
 /* Leaves empty sites out. Errors: those of elector_deployment_complete(). */
 gboolean elector_member_grid_read (ElectorMemberGrid *self, ElectorDeployment *deployment, GError **error);
 

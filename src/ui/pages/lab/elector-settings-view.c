@@ -47,6 +47,7 @@ struct _ElectorSettingsView
   GtkDropDown *system;
   GtkSpinButton *sites;
   GtkEditable *rtt;
+  GtkEditable *packet_loss;
   ElectorMemberGrid *members;
   GtkLabel *warning;
   GtkLabel *status;
@@ -112,6 +113,14 @@ job_done (gpointer owner, gpointer data)
   update (self);
 }
 
+static guint
+count_runs (ElectorSettingsView *self, ElectorScenario *scenario)
+{
+  return elector_scenario_has_loss (scenario, ELECTOR_FAULT_PACKET_LOSS)
+             ? MIN (self->n_runs, ELECTOR_FORECAST_PACKET_LOSS_RUNS)
+             : self->n_runs;
+}
+
 /* Returns the cached result. Otherwise it returns NULL, and starts a job that ends with another update(). */
 static const Result *
 request (ElectorSettingsView *self, ElectorScenario *scenario, gboolean of_pauses)
@@ -130,7 +139,7 @@ request (ElectorSettingsView *self, ElectorScenario *scenario, gboolean of_pause
     return result;
   result = g_atomic_rc_box_new0 (Result);
   result->plan = (ElectorForecastPlan) { .scenario = g_object_ref (scenario),
-                                         .n_runs = self->n_runs,
+                                         .n_runs = count_runs (self, scenario),
                                          .n_jobs = g_get_num_processors (),
                                          .skips_pauses = !of_pauses,
                                          .skips_failures = of_pauses,
@@ -206,11 +215,34 @@ read_distances (ElectorSettingsView *self)
   return FALSE;
 }
 
+/* Returns the form's changes, followed by the packet loss unless its field is empty. */
+static GStrv
+read_changes (ElectorSettingsView *self)
+{
+  g_auto (GStrv) changes = elector_preset_form_get_changes (self->form);
+  g_autofree char *share = g_strstrip (g_strdup (gtk_editable_get_text (self->packet_loss)));
+  g_autofree char *loss = g_strconcat ("packet-loss=", share, NULL);
+  g_autoptr (GStrvBuilder) all = g_strv_builder_new ();
+
+  g_strv_builder_addv (all, (const char **) changes);
+  if (*share != '\0')
+    g_strv_builder_add (all, loss);
+  return g_strv_builder_end (all);
+}
+
+static gpointer
+find_culprit (ElectorSettingsView *self, guint change)
+{
+  gpointer control = elector_preset_form_get_changed (self->form, change);
+
+  return control == NULL && change != G_MAXUINT ? self->packet_loss : control;
+}
+
 /* Returns NULL after a refusal. */
 static ElectorScenario *
 read_form (ElectorSettingsView *self)
 {
-  g_auto (GStrv) changes = elector_preset_form_get_changes (self->form);
+  g_auto (GStrv) changes = read_changes (self);
   g_autoptr (GError) error = NULL;
   guint culprit = G_MAXUINT;
   g_autoptr (ElectorScenario) settings = elector_scenario_new_preset (self->preset, ELECTOR_PRESET_MEMBERS,
@@ -222,7 +254,7 @@ read_form (ElectorSettingsView *self)
   if (scenario == NULL)
     {
       elector_label_tell (self->warning, NULL);
-      refuse (self, settings != NULL ? NULL : elector_preset_form_get_changed (self->form, culprit), error);
+      refuse (self, settings != NULL ? NULL : find_culprit (self, culprit), error);
       return NULL;
     }
   show_warnings (self, scenario);
@@ -231,9 +263,9 @@ read_form (ElectorSettingsView *self)
 }
 
 static void
-show_parts (ElectorSettingsView *self, ElectorForecast *const *parts, gboolean is_default)
+show_parts (ElectorSettingsView *self, ElectorForecast *const *parts, guint n_runs, gboolean is_default)
 {
-  g_autofree char *runs = elector_format_count (self->n_runs);
+  g_autofree char *runs = elector_format_count (n_runs);
   g_autofree char *status = g_strdup_printf (is_default ? _ ("From up to %s simulated runs with the default settings")
                                              : parts[ELECTOR_PART_DEFAULT_FAILURES] == NULL
                                                  ? _ ("From up to %s simulated runs; the defaults give no result")
@@ -284,7 +316,7 @@ update (ElectorSettingsView *self)
       if (elector_deployment_is_only_counted (&self->deployment))
         break;
     }
-  show_parts (self, parts, defaults == NULL);
+  show_parts (self, parts, count_runs (self, scenario), defaults == NULL);
 }
 
 /* Stops, or continues with the part that was stopped. */
@@ -349,30 +381,33 @@ read_values (ElectorSettingsView *self)
 
 /* Each system keeps what was typed for it. A new one starts with its defaults, and the members of the previous one. */
 static void
+use_preset (ElectorSettingsView *self, const ElectorSystemPreset *preset)
+{
+  g_autoptr (ElectorScenario) scenario = NULL;
+  const char *const *typed = g_hash_table_lookup (self->typed, preset);
+
+  if (preset == self->preset)
+    return;
+  if (self->preset != NULL)
+    g_hash_table_insert (self->typed, (gpointer) self->preset, read_values (self));
+  self->preset = preset;
+  scenario = elector_scenario_new_preset (preset, ELECTOR_PRESET_MEMBERS, NULL, NULL, NULL);
+  elector_preset_form_fill (self->form, scenario);
+  if (typed != NULL)
+    {
+      gtk_spin_button_set_value (self->sites, g_ascii_strtod (typed[0], NULL));
+      elector_preset_form_set_values (self->form, typed + 1);
+    }
+  sites_cb (self);
+  elector_forecast_view_show (self->forecast, (ElectorForecast *[ELECTOR_N_FORECAST_PARTS]) { NULL });
+}
+
+static void
 system_cb (ElectorSettingsView *self)
 {
-  const ElectorSystemPreset *preset = elector_preset_get (gtk_drop_down_get_selected (self->system));
-
   if (!gtk_widget_get_mapped (GTK_WIDGET (self)))
     return;
-  if (preset != self->preset)
-    {
-      g_autoptr (ElectorScenario) scenario =
-          elector_scenario_new_preset (preset, ELECTOR_PRESET_MEMBERS, NULL, NULL, NULL);
-      const char *const *typed = g_hash_table_lookup (self->typed, preset);
-
-      if (self->preset != NULL)
-        g_hash_table_insert (self->typed, (gpointer) self->preset, read_values (self));
-      self->preset = preset;
-      elector_preset_form_fill (self->form, scenario);
-      if (typed != NULL)
-        {
-          gtk_spin_button_set_value (self->sites, g_ascii_strtod (typed[0], NULL));
-          elector_preset_form_set_values (self->form, typed + 1);
-        }
-      sites_cb (self);
-      elector_forecast_view_show (self->forecast, (ElectorForecast *[ELECTOR_N_FORECAST_PARTS]) { NULL });
-    }
+  use_preset (self, elector_preset_get (gtk_drop_down_get_selected (self->system)));
   changed_cb (self, TRUE);
 }
 
@@ -383,6 +418,66 @@ elector_settings_view_choose (ElectorSettingsView *self, const char *preset)
     if (g_str_equal (elector_preset_get (i)->id, preset))
       gtk_drop_down_set_selected (self->system, i);
   gtk_widget_grab_focus (GTK_WIDGET (self->system));
+}
+
+/* Says what a scenario has that the form cannot hold. */
+static void
+tell_omissions (ElectorSettingsView *self, ElectorScenario *scenario)
+{
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  const ElectorNetworkConfig *network = elector_scenario_get_network (scenario);
+  g_auto (GStrv) changes = read_changes (self);
+  g_autoptr (ElectorScenario) own =
+      elector_scenario_new_preset (self->preset, ELECTOR_PRESET_MEMBERS, (const char *const *) changes, NULL, NULL);
+  const ElectorConfig *taken = own != NULL ? elector_scenario_get_config (own) : config;
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+  g_auto (GStrv) names = NULL;
+  g_autofree char *list = NULL;
+  g_autofree char *text = NULL;
+
+  if (elector_scenario_count_own_faults (scenario) > 0)
+    g_strv_builder_add (builder, _ ("stalls and faults of single links"));
+  if (network->loss > 0 || network->duplicate > 0)
+    g_strv_builder_add (builder, _ ("lost and duplicated messages"));
+  if (config->rules != taken->rules || memcmp (config->parameters, taken->parameters, sizeof config->parameters) != 0)
+    g_strv_builder_add (builder, _ ("options and parameters that have no field here"));
+  names = g_strv_builder_end (builder);
+  list = g_strjoinv ("; ", names);
+  /* Translators: %s is a list of settings */
+  text = g_strdup_printf (_ ("The forecast leaves out: %s"), list);
+  if (*list != '\0')
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s", text);
+}
+
+void
+elector_settings_view_take_over (ElectorSettingsView *self, ElectorScenario *scenario)
+{
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (scenario)->preset;
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  guint share = elector_scenario_get_network (scenario)->packet_loss;
+  g_autofree char *loss = share > 0 ? elector_format_share (share) : g_strdup ("");
+  g_autoptr (GStrvBuilder) values = g_strv_builder_new ();
+  g_auto (GStrv) texts = NULL;
+
+  elector_settings_view_choose (self, preset->id);
+  use_preset (self, preset);
+  for (guint i = 0; i <= preset->n_settings; i++)
+    {
+      g_autofree char *value = i < preset->n_settings
+                                   ? elector_scenario_format_setting (scenario, i)
+                                   : elector_format_range (&elector_scenario_get_network (scenario)->delay);
+
+      g_strv_builder_add (values, value);
+    }
+  texts = g_strv_builder_end (values);
+  elector_preset_form_set_values (self->form, (const char *const *) texts);
+  gtk_editable_set_text (self->rtt, "");
+  gtk_editable_set_text (self->packet_loss, loss);
+  gtk_spin_button_set_value (self->sites, MAX (elector_config_count_sites (config), 1));
+  elector_member_grid_set_members (self->members, config);
+  sites_cb (self);
+  changed_cb (self, TRUE);
+  tell_omissions (self, scenario);
 }
 
 /* --- The widget --- */
@@ -425,8 +520,8 @@ elector_settings_view_class_init (ElectorSettingsViewClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_settings_view_dispose;
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_FORECAST_VIEW, ELECTOR_TYPE_MEMBER_GRID, ELECTOR_TYPE_PRESET_FORM);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-settings-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorSettingsView, form, system, sites, rtt, members, warning, status,
-                         forecast, stop_button);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorSettingsView, form, system, sites, rtt, packet_loss, members, warning,
+                         status, forecast, stop_button);
   ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, members_cb, sites_cb, stop, stop_cb, system_cb);
 }
 
@@ -446,5 +541,6 @@ elector_settings_view_init (ElectorSettingsView *self)
   elector_preset_form_add_field (self->form, _ ("System"), self->system);
   elector_preset_form_add_field (self->form, _ ("Sites"), self->sites);
   elector_preset_form_add_field (self->form, _ ("Round Trip"), self->rtt);
+  elector_preset_form_add_field (self->form, _ ("Packet Loss"), self->packet_loss);
   show_status (self, "", NULL);
 }

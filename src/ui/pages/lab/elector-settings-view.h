@@ -13,6 +13,9 @@ G_DECLARE_FINAL_TYPE (ElectorSettingsView, elector_settings_view, ELECTOR, SETTI
 /* Chooses a preset by its id, and moves the focus there. */
 void elector_settings_view_choose (ElectorSettingsView *self, const char *preset);
 
+/* Fills the form from a scenario that has a preset, and tells the user of any settings that have no field. */
+void elector_settings_view_take_over (ElectorSettingsView *self, ElectorScenario *scenario);
+
 /* In presentation mode, only the answer is shown. */
 void elector_settings_view_set_presented (ElectorSettingsView *self, gboolean is_presented);
 

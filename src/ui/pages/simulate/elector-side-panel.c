@@ -3,6 +3,7 @@
 #include "elector-side-panel.h"
 
 #include "run/scenario-names.h"
+#include "run/scenario-preset.h"
 #include "ui/views/code/elector-algorithm-chooser.h"
 #include "ui/views/debug/elector-output-view.h"
 #include "ui/views/debug/elector-variable-table.h"
@@ -359,14 +360,16 @@ update_bugs (ElectorSidePanel *self, ElectorSimulation *simulation)
 {
   const ElectorConfig *config = elector_simulation_get_state (simulation)->config;
   ElectorScenario *scenario = elector_simulation_get_scenario (simulation);
-  gboolean is_real =
-    g_strcmp0 (elector_scenario_get_tag (scenario), "systems") == 0 || elector_scenario_get_preset (scenario)->preset != NULL;
-  g_autofree char *text = is_real ? elector_names_format_deviations (config) : elector_names_format_bugs (config);
+  /* A run that an earlier release has saved names no product, but it has the tag. */
+  gboolean is_unnamed_product =
+      g_strcmp0 (elector_scenario_get_tag (scenario), "systems") == 0 && elector_scenario_find_system (scenario) == NULL;
+  guint32 by_design = is_unnamed_product ? G_MAXUINT32 : ~elector_scenario_list_bugs (scenario);
+  g_autofree char *text = elector_names_format_deviations (config, by_design);
 
   if (elector_lesson_bar_get_lesson (self->lesson_bar) != NULL || elector_side_panel_shows_setup (self))
     g_clear_pointer (&text, g_free);
   elector_label_tell (self->bugs, text);
-  elector_css_class_set (self->bugs, "warning", !is_real);
+  elector_css_class_set (self->bugs, "warning", (config->rules & ~by_design) != 0);
 }
 
 /* Where a simulated run has its code, one that was recorded has the lines of its logs. */

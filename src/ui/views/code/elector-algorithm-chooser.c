@@ -3,6 +3,7 @@
 #include "elector-algorithm-chooser.h"
 
 #include "protocols/registry.h"
+#include "run/scenario-preset.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
@@ -24,22 +25,25 @@ struct _ElectorAlgorithmChooser
 
 ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorAlgorithmChooser, elector_algorithm_chooser, ADW_TYPE_BIN)
 
-/* The bundled algorithms, in the order of the menu. */
-static const struct
+typedef struct
 {
   const char *id;
-  const char *note;    /* or NULL */
-  const char *heading; /* of the group that begins here, or NULL */
-} bundled[] = {
-  { "bully", N_ ("highest id"), N_ ("Textbook") },
+  const char *note; /* or NULL */
+} Entry;
+
+static const Entry algorithms[] = {
+  { "bully", N_ ("highest id") },
   { "ring", N_ ("Chang–Roberts") },
   { "ring-list" },
   { "hirschberg-sinclair", N_ ("two-way ring") },
-  { "raft", N_ ("etcd, MongoDB"), N_ ("Real Systems") },
-  { "lease", N_ ("Kubernetes") },
-  { "kraft", N_ ("Kafka’s controllers") },
-  { "kafka-partition" },
-  { "zookeeper" },
+  { "raft", N_ ("majority vote") },
+  { "lease", N_ ("lock with a timeout") },
+};
+
+/* These are presets. An algorithm that models only a product is not listed by itself. */
+static const Entry products[] = {
+  { "etcd", N_ ("Raft") }, { "kubernetes", N_ ("Lease") }, { "mongodb", N_ ("Raft") },
+  { "zookeeper" },         { "kafka", N_ ("KRaft") },      { "kafka-partition" },
 };
 
 static void
@@ -100,14 +104,8 @@ add_heading (ElectorAlgorithmChooser *self, const char *text)
 }
 
 static void
-add_protocol (ElectorAlgorithmChooser *self, const ElectorProtocol *protocol, const char *note)
+add_item (ElectorAlgorithmChooser *self, GtkWidget *item, const char *note)
 {
-  ElectorScenario *scenario = elector_simulation_get_scenario (elector_editor_get_simulation (self->editor));
-  gboolean is_current =
-      elector_editor_get_draft (self->editor) == NULL && protocol == elector_scenario_get_config (scenario)->protocol;
-  const char *summary = protocol->summary != NULL && *protocol->summary != '\0' ? _ (protocol->summary) : NULL;
-  GtkWidget *item = new_item (self, _ (protocol->name), summary, is_current, "win.choose-algorithm", protocol->id);
-
   gtk_box_append (self->list, item);
   if (note == NULL)
     return;
@@ -115,6 +113,36 @@ add_protocol (ElectorAlgorithmChooser *self, const ElectorProtocol *protocol, co
                   g_object_new (GTK_TYPE_LABEL, "label", _ (note), "xalign", 1.0, "hexpand", TRUE, "margin-start", 12,
                                 "css-classes", (const char *[]) { "caption", "dim-label", NULL }, NULL));
   gtk_accessible_update_property (GTK_ACCESSIBLE (item), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, _ (note), -1);
+}
+
+/* Whether the stage runs this algorithm as this product, or as none. */
+static gboolean
+is_current (ElectorAlgorithmChooser *self, const char *algorithm, const ElectorSystemPreset *preset)
+{
+  ElectorScenario *scenario = elector_simulation_get_scenario (elector_editor_get_simulation (self->editor));
+
+  return elector_editor_get_draft (self->editor) == NULL && elector_scenario_find_system (scenario) == preset
+         && g_str_equal (elector_scenario_get_config (scenario)->protocol->id, algorithm);
+}
+
+static void
+add_protocol (ElectorAlgorithmChooser *self, const ElectorProtocol *protocol, const char *note)
+{
+  const char *summary = protocol->summary != NULL && *protocol->summary != '\0' ? _ (protocol->summary) : NULL;
+
+  add_item (self,
+            new_item (self, _ (protocol->name), summary, is_current (self, protocol->id, NULL), "win.choose-algorithm",
+                      protocol->id),
+            note);
+}
+
+static void
+add_product (ElectorAlgorithmChooser *self, const ElectorSystemPreset *preset, const char *note)
+{
+  add_item (self,
+            new_item (self, _ (preset->title), _ (preset->summary), is_current (self, preset->algorithm, preset),
+                      "win.choose-product", preset->id),
+            note);
 }
 
 /* The list is made when the popover opens: drafts may have come and gone in their folder. */
@@ -126,14 +154,21 @@ fill_cb (GtkMenuButton *button, gpointer user_data)
   g_autoptr (GArray) drafts = elector_editor_list_drafts (self->editor);
 
   elector_children_remove (self->list);
-  for (gsize i = 0; i < G_N_ELEMENTS (bundled); i++)
+  add_heading (self, _ ("Algorithms"));
+  for (gsize i = 0; i < G_N_ELEMENTS (algorithms); i++)
     {
-      const ElectorProtocol *protocol = elector_registry_find_protocol (bundled[i].id);
+      const ElectorProtocol *protocol = elector_registry_find_protocol (algorithms[i].id);
 
-      if (bundled[i].heading != NULL)
-        add_heading (self, _ (bundled[i].heading));
       if (g_ptr_array_remove (protocols, (gpointer) protocol))
-        add_protocol (self, protocol, bundled[i].note);
+        add_protocol (self, protocol, algorithms[i].note);
+    }
+  add_heading (self, _ ("Products"));
+  for (gsize i = 0; i < G_N_ELEMENTS (products); i++)
+    {
+      const ElectorSystemPreset *preset = elector_preset_find (products[i].id, NULL);
+
+      g_ptr_array_remove (protocols, (gpointer) elector_registry_find_protocol (preset->algorithm));
+      add_product (self, preset, products[i].note);
     }
   if (protocols->len + drafts->len > 0)
     add_heading (self, _ ("Your Algorithms"));
@@ -146,13 +181,14 @@ fill_cb (GtkMenuButton *button, gpointer user_data)
 static void
 update_name (ElectorAlgorithmChooser *self)
 {
-  g_autofree char *title = elector_editor_dup_title (self->editor), *label = NULL;
+  g_autofree char *title = self->editor != NULL ? elector_editor_dup_title (self->editor) : NULL, *label = NULL;
 
-  if (g_str_equal (title, gtk_label_get_label (self->name)))
+  if (title == NULL || g_str_equal (title, gtk_label_get_label (self->name)))
     return;
   /* Translators: the name of an algorithm */
   label = g_strdup_printf (_ ("Algorithm: %s"), title);
   gtk_label_set_label (self->name, title);
+  gtk_widget_set_tooltip_text (self->button, label);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->button), GTK_ACCESSIBLE_PROPERTY_LABEL, label, -1);
 }
 
@@ -193,6 +229,8 @@ elector_algorithm_chooser_set_editor (ElectorAlgorithmChooser *self, ElectorEdit
 {
   g_set_weak_pointer (&self->editor, editor);
   g_signal_connect_object (editor, "changed", G_CALLBACK (update_name), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (elector_editor_get_simulation (editor), "notify::scenario", G_CALLBACK (update_name), self,
+                           G_CONNECT_SWAPPED);
   gtk_popover_menu_add_child (GTK_POPOVER_MENU (self->popover), GTK_WIDGET (self->list), "list");
   gtk_menu_button_set_create_popup_func (GTK_MENU_BUTTON (self->button), fill_cb, self, NULL);
   update_name (self);

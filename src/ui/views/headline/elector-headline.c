@@ -6,6 +6,7 @@
 #include "core/node-ids.h"
 #include "elector-guarantees-button.h"
 #include "run/scenario-names.h"
+#include "run/scenario-preset.h"
 #include "run/scenario-point.h"
 #include "session/node-errors.h"
 #include "ui/views/replay/loss-summary.h"
@@ -106,7 +107,8 @@ tell_algorithm (ElectorHeadline *self, const ElectorHeader *header, ElectorSimul
   const ElectorConfig *config = elector_simulation_get_state (simulation)->config;
   gboolean is_real = g_strcmp0 (elector_scenario_get_tag (elector_simulation_get_scenario (simulation)), "systems") == 0;
   g_autofree char *bugs = is_real ? NULL : elector_names_format_bugs (config);
-  g_autofree char *text = g_strjoin (" · ", _(config->protocol->name), bugs, NULL);
+  g_autofree char *name = elector_scenario_format_system (elector_simulation_get_scenario (simulation));
+  g_autofree char *text = g_strjoin (" · ", name, bugs, NULL);
 
   set_caption (self, header, text);
 }

@@ -3,6 +3,7 @@
 #include "elector-effect-view.h"
 
 #include "scene/forecast-plot.h"
+#include "script/script.h"
 #include "ui/widgets/elector-plot.h"
 #include "ui/widgets/background-job.h"
 #include "ui/widgets/helpers.h"
@@ -15,14 +16,15 @@ typedef struct
 {
   char *key; /* equal for equal scenarios */
   GPtrArray *scenarios;
-  GPtrArray *results; /* of ElectorTradeOff; only the job touches it until that is done */
+  ElectorTradeOffAxis axis; /* of the points of a plot */
+  GPtrArray *results;       /* of ElectorTradeOff; only the job touches it until that is done */
 } Batch;
 
-/* The figures, or the plot. It is up to date if shown is wanted. */
+/* The figures, their values before the last change, or the plot. It is up to date if shown is wanted. */
 typedef struct
 {
-  Batch *wanted;
-  Batch *shown; /* or NULL */
+  Batch *wanted; /* or NULL */
+  Batch *shown;  /* or NULL */
   ElectorBackgroundJob *job;
 } Part;
 
@@ -33,6 +35,7 @@ typedef struct
   GtkLabel *value;
   GtkLabel *title;
   GtkLabel *note;
+  GtkLabel *past;
 } Figure;
 
 struct _ElectorEffectView
@@ -41,7 +44,9 @@ struct _ElectorEffectView
 
   const ElectorProtocol *protocol;
   Part present;
+  Part past;
   Part points;
+  Batch *finals[2];  /* the last scenario that was final, and the one before; with results once they are known */
   gboolean is_asked; /* Measure was pressed for the wanted scenario. */
 
   Figure figures[ELECTOR_N_FIGURES];
@@ -56,7 +61,7 @@ G_DEFINE_FINAL_TYPE (ElectorEffectView, elector_effect_view, GTK_TYPE_BOX)
 
 /* Takes over scenarios. */
 static Batch *
-batch_new (GPtrArray *scenarios)
+batch_new (GPtrArray *scenarios, const ElectorTradeOffAxis *axis)
 {
   Batch *self = g_rc_box_new (Batch);
   GString *key = g_string_new (NULL);
@@ -69,7 +74,9 @@ batch_new (GPtrArray *scenarios)
                               text);
     }
   *self = (Batch) { g_string_free (key, FALSE), scenarios,
-                    g_ptr_array_new_with_free_func ((GDestroyNotify) elector_trade_off_free) };
+                    .results = g_ptr_array_new_with_free_func ((GDestroyNotify) elector_trade_off_free) };
+  if (axis != NULL)
+    self->axis = *axis;
   return self;
 }
 
@@ -89,6 +96,8 @@ batch_unref (gpointer self)
   g_rc_box_release_full (self, batch_clear);
 }
 
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (Batch, batch_unref)
+
 static void
 batch_run (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *job)
 {
@@ -99,20 +108,33 @@ batch_run (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *job)
 }
 
 static gboolean
-is_current (const Part *part)
+is_same (const Batch *one, const Batch *other)
 {
-  return part->shown != NULL && g_str_equal (part->shown->key, part->wanted->key);
+  return one != NULL && other != NULL ? g_str_equal (one->key, other->key) : one == other;
 }
 
-/* Takes over scenarios, and returns whether they are new. */
-static gboolean
-want (Part *part, GPtrArray *scenarios)
+static void
+set_batch (Batch **place, Batch *batch)
 {
-  Batch *batch = batch_new (scenarios);
-  gboolean is_new = part->wanted == NULL || !g_str_equal (batch->key, part->wanted->key);
+  Batch *old = *place;
 
-  g_clear_pointer (&part->wanted, batch_unref);
-  part->wanted = batch;
+  *place = batch != NULL ? g_rc_box_acquire (batch) : NULL;
+  g_clear_pointer (&old, batch_unref);
+}
+
+static gboolean
+is_current (const Part *part)
+{
+  return is_same (part->shown, part->wanted);
+}
+
+/* Returns whether batch is new. */
+static gboolean
+want (Part *part, Batch *batch)
+{
+  gboolean is_new = !is_same (batch, part->wanted);
+
+  set_batch (&part->wanted, batch);
   return is_new;
 }
 
@@ -132,13 +154,32 @@ get_present (ElectorEffectView *self)
   return self->present.shown != NULL ? self->present.shown->results->pdata[0] : NULL;
 }
 
+/* Returns NULL unless both the present and the past are known. While a slider moves, the present may lag behind it. */
 static char *
-format_figure (const ElectorTradeOff *result, ElectorFigureKind kind)
+format_past (ElectorEffectView *self, ElectorFigureKind kind)
+{
+  if (self->past.shown == NULL || !is_current (&self->past) || self->present.shown == NULL
+      || is_same (self->past.shown, self->present.shown))
+    return NULL;
+  return elector_trade_off_describe_past (self->past.shown->results->pdata[0], kind);
+}
+
+/* past may be NULL. */
+static char *
+format_figure (const ElectorTradeOff *result, ElectorFigureKind kind, const char *past)
 {
   g_auto (ElectorFigureText) text = elector_trade_off_describe (result, kind);
+  const char *parts[] = { text.note, past };
+  GString *line = g_string_new (text.title);
 
-  return g_strconcat (text.title, text.value != NULL ? ": " : NULL, text.value, text.note != NULL ? ", " : NULL,
-                      text.note, NULL);
+  if (kind == ELECTOR_FIGURE_ELECTIONS && result != NULL && result->calm.time > 0 && !text.is_bad)
+    g_string_printf (line, "%s %s", text.value, text.title);
+  else if (text.value != NULL)
+    g_string_append_printf (line, ": %s", text.value);
+  for (gsize i = 0; i < G_N_ELEMENTS (parts); i++)
+    if (parts[i] != NULL)
+      g_string_append_printf (line, ", %s", parts[i]);
+  return g_string_free (line, FALSE);
 }
 
 static void
@@ -147,15 +188,17 @@ show_figure (ElectorEffectView *self, ElectorFigureKind kind)
   const Figure *figure = &self->figures[kind];
   const ElectorTradeOff *result = get_present (self);
   g_auto (ElectorFigureText) text = elector_trade_off_describe (result, kind);
-  g_autofree char *name = format_figure (result, kind);
+  g_autofree char *past = format_past (self, kind);
+  g_autofree char *name = format_figure (result, kind, past);
   g_autoptr (ElectorScenario) example =
       result != NULL ? elector_trade_off_make_example (result, kind, &(ElectorTime) { 0 }) : NULL;
-  g_autofree char *tooltip =
-      g_strjoin ("\n", text.method, example != NULL ? _ ("Click to watch such a run.") : NULL, NULL);
+  g_autofree char *tooltip = g_strjoin ("\n", text.method, example != NULL ? text.invitation : NULL, NULL);
 
   gtk_label_set_text (figure->value, text.value != NULL ? text.value : "–");
   gtk_label_set_text (figure->title, text.title);
   gtk_label_set_text (figure->note, text.note != NULL ? text.note : "");
+  gtk_widget_set_visible (GTK_WIDGET (figure->note), text.note != NULL || past == NULL);
+  elector_label_tell (figure->past, past);
   elector_css_class_set (figure->value, "error", text.is_bad);
   gtk_widget_set_visible (figure->icon, example != NULL);
   gtk_widget_set_tooltip_text (gtk_widget_get_parent (GTK_WIDGET (figure->value)), tooltip);
@@ -164,23 +207,33 @@ show_figure (ElectorEffectView *self, ElectorFigureKind kind)
                                     GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, tooltip, -1);
 }
 
-/* The id of a dot is its timeout. */
+/* The id of a dot is its value. */
 static char *
 describe_point (const ElectorPlotPick *pick, guint64 id, gpointer user_data)
 {
   ElectorEffectView *self = user_data;
-  const GPtrArray *points = self->points.shown->results;
+  const Batch *points = self->points.shown;
   const ElectorTradeOff *point = get_present (self);
-  g_autofree char *timeout = elector_tunable_format (&(ElectorTunable) { 0 }, (ElectorTime) id);
+  ElectorTunable plain = points->axis.tunable;
+  g_autofree char *value = NULL;
   g_autofree char *failover = NULL;
-  g_auto (ElectorFigureText) elections = { 0 };
+  g_autofree char *elections = NULL;
 
-  for (guint i = 0; i < points->len; i++)
-    if (((const ElectorTradeOff *) points->pdata[i])->timeout == (ElectorTime) id)
-      point = points->pdata[i];
-  failover = format_figure (point, ELECTOR_FIGURE_FAILOVER);
-  elections = elector_trade_off_describe (point, ELECTOR_FIGURE_ELECTIONS);
-  return g_strdup_printf ("%s\n%s\n%s: %s", timeout, failover, elections.title, elections.value);
+  for (guint i = 0; i < points->results->len; i++)
+    if (elector_trade_off_axis_get (&points->axis, points->scenarios->pdata[i]) == (ElectorTime) id)
+      point = points->results->pdata[i];
+  plain.setting = NULL; /* A product may write a duration without its unit. */
+  value = elector_tunable_format (&plain, (ElectorTime) id);
+  failover = format_figure (point, ELECTOR_FIGURE_FAILOVER, NULL);
+  elections = format_figure (point, ELECTOR_FIGURE_ELECTIONS, NULL);
+  return g_strjoin ("\n", value, failover, elections, NULL);
+}
+
+/* A program takes seconds to measure, so it waits for the button. Only the figures of a shipped one do not. */
+static gboolean
+needs_asking (ElectorEffectView *self, const Part *part)
+{
+  return self->protocol->script != NULL && (part == &self->points || elector_protocol_is_users (self->protocol));
 }
 
 static void
@@ -189,21 +242,27 @@ show (ElectorEffectView *self)
   const Batch *points = self->points.shown;
   gboolean is_done = is_current (&self->present) && is_current (&self->points);
   ElectorPlotScene *scene = NULL;
+  g_autofree char *name = NULL;
 
   for (ElectorFigureKind kind = 0; kind < ELECTOR_N_FIGURES; kind++)
     show_figure (self, kind);
-  if (points != NULL && points->results->len > 0)
-    scene = elector_trade_off_plot_new (points->results, self->present.wanted->scenarios->pdata[0],
+  if (points != NULL)
+    scene = elector_trade_off_plot_new (points->results, &points->axis, self->present.wanted->scenarios->pdata[0],
                                         is_done ? get_present (self) : NULL);
+  /* Translators: %s is the title of a slider */
+  name = scene != NULL ? g_strdup_printf (_ ("Plot of the failover time by %s"), scene->x.title) : NULL;
   elector_plot_set_scene (ELECTOR_PLOT (self->plot), scene, describe_point, self);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->plot), GTK_ACCESSIBLE_PROPERTY_LABEL,
-                                  _ ("Plot of the failover time by timeout"), -1);
-  gtk_widget_set_visible (self->plot,
-                          self->points.wanted->scenarios->len > 0 && (scene != NULL || self->protocol->script == NULL));
+                                  name != NULL ? name : _ ("Plot of the failover time"), -1);
+  gtk_widget_set_visible (self->plot, self->points.wanted != NULL && (scene != NULL || self->protocol->script == NULL));
   elector_css_class_set (self->grid, "outdated", self->present.shown != NULL && !is_current (&self->present));
   elector_css_class_set (self->plot, "outdated", !is_current (&self->points));
-  gtk_widget_set_visible (GTK_WIDGET (self->measure), self->protocol->script != NULL && !is_done);
-  gtk_button_set_label (self->measure, self->is_asked ? _ ("Stop Measuring") : C_ ("button", "Measure"));
+  gtk_widget_set_visible (GTK_WIDGET (self->measure),
+                          (needs_asking (self, &self->present) && !is_current (&self->present))
+                              || (needs_asking (self, &self->points) && !is_current (&self->points)));
+  gtk_button_set_label (self->measure, self->is_asked                        ? _ ("Stop Measuring")
+                                       : needs_asking (self, &self->present) ? C_ ("button", "Measure")
+                                                                             : _ ("Measure the Plot"));
 }
 
 /* --- Measuring --- */
@@ -217,16 +276,25 @@ speak (ElectorEffectView *self)
   g_autofree char *text = NULL;
 
   for (ElectorFigureKind kind = 0; kind < ELECTOR_N_FIGURES; kind++)
-    figures[kind] = format_figure (get_present (self), kind);
+    {
+      g_autofree char *past = format_past (self, kind);
+
+      figures[kind] = format_figure (get_present (self), kind, past);
+    }
   text = g_strjoinv ("; ", figures);
   elector_speech_say (self, text);
 }
 
+/* Results are kept for the final scenarios, so the past seldom has to be measured. */
 static void
 take (ElectorEffectView *self, Part *part, Batch *batch)
 {
-  g_clear_pointer (&part->shown, batch_unref);
-  part->shown = g_rc_box_acquire (batch);
+  set_batch (&part->shown, batch);
+  for (gsize i = 0; part != &self->points && i < G_N_ELEMENTS (self->finals); i++)
+    if (is_same (self->finals[i], batch))
+      set_batch (&self->finals[i], batch);
+  if (part == &self->present && is_same (self->past.wanted, batch))
+    set_batch (&self->past.shown, batch);
   proceed (self);
 }
 
@@ -241,57 +309,123 @@ present_done_cb (gpointer owner, gpointer batch)
 }
 
 static void
+past_done_cb (gpointer owner, gpointer batch)
+{
+  take (owner, &ELECTOR_EFFECT_VIEW (owner)->past, batch);
+}
+
+static void
 points_done_cb (gpointer owner, gpointer batch)
 {
   take (owner, &ELECTOR_EFFECT_VIEW (owner)->points, batch);
 }
 
-/* The figures come first. Their job runs to its end even if a slider has moved on, so that they follow a fast drag. */
+/* Measures the first part that is not up to date. The job of the figures runs to its end even if a slider has moved on,
+ * so that they follow a fast drag. */
 static void
 proceed (ElectorEffectView *self)
 {
-  Part *part = is_current (&self->present) ? &self->points : &self->present;
-  ElectorBackgroundFuncs funcs = { batch_run, NULL, part == &self->points ? points_done_cb : present_done_cb,
-                                   batch_unref };
+  const struct
+  {
+    Part *part;
+    ElectorBackgroundFuncs funcs;
+  } order[] = {
+    { &self->present, { batch_run, NULL, present_done_cb, batch_unref } },
+    { &self->past, { batch_run, NULL, past_done_cb, batch_unref } },
+    { &self->points, { batch_run, NULL, points_done_cb, batch_unref } },
+  };
+  gboolean is_mapped = gtk_widget_get_mapped (GTK_WIDGET (self));
+  gboolean is_next = TRUE;
 
   if (self->protocol == NULL)
     return;
-  self->is_asked &= gtk_widget_get_mapped (GTK_WIDGET (self));
-  if (self->protocol->script != NULL ? !self->is_asked : !gtk_widget_get_mapped (GTK_WIDGET (self)))
+  self->is_asked &= is_mapped;
+  for (gsize i = 0; i < G_N_ELEMENTS (order); i++)
     {
-      elector_background_job_abandon (&self->present.job);
-      elector_background_job_abandon (&self->points.job);
+      Part *part = order[i].part;
+
+      if (part->wanted == NULL)
+        set_batch (&part->shown, NULL);
+      if (!is_mapped || (needs_asking (self, part) && !self->is_asked))
+        elector_background_job_abandon (&part->job);
+      else if (is_next && part->job == NULL && !is_current (part))
+        elector_background_job_start (&part->job, &order[i].funcs,
+                                      batch_new (g_ptr_array_ref (part->wanted->scenarios), &part->wanted->axis), self);
+      is_next &= is_current (part);
     }
-  else if (part->job == NULL && !is_current (part))
-    elector_background_job_start (&part->job, &funcs, batch_new (g_ptr_array_ref (part->wanted->scenarios)), self);
-  if (gtk_widget_get_mapped (GTK_WIDGET (self)))
+  if (is_mapped)
     show (self);
 }
 
 void
-elector_effect_view_set_scenario (ElectorEffectView *self, ElectorScenario *scenario)
+elector_effect_view_forget_past (ElectorEffectView *self)
+{
+  forget (&self->past);
+  for (gsize i = 0; i < G_N_ELEMENTS (self->finals); i++)
+    set_batch (&self->finals[i], NULL);
+}
+
+static void
+update_past (ElectorEffectView *self, Batch *batch, gboolean is_final)
+{
+  Batch *past = NULL;
+
+  if (is_same (batch, self->present.shown))
+    batch = self->present.shown;
+  if (is_final && !is_same (batch, self->finals[0]))
+    {
+      set_batch (&self->finals[1], self->finals[0]);
+      set_batch (&self->finals[0], batch);
+    }
+  past = self->finals[is_same (batch, self->finals[0])];
+  if (!want (&self->past, past))
+    return;
+  elector_background_job_abandon (&self->past.job);
+  set_batch (&self->past.shown, past != NULL && past->results->len > 0 ? past : NULL);
+}
+
+/* Returns whether the points have changed. A plot of another slider is not shown as if it were merely outdated. */
+static gboolean
+update_points (ElectorEffectView *self, ElectorScenario *scenario, const ElectorTradeOffAxis *axis)
+{
+  g_autoptr (Batch) points = axis != NULL ? batch_new (elector_trade_off_list_points (scenario, axis), axis) : NULL;
+
+  if (!want (&self->points, points != NULL && points->scenarios->len > 0 ? points : NULL))
+    return FALSE;
+  elector_background_job_abandon (&self->points.job);
+  if (self->points.shown != NULL && !elector_trade_off_axis_equal (&self->points.shown->axis, axis))
+    set_batch (&self->points.shown, NULL);
+  return TRUE;
+}
+
+void
+elector_effect_view_set_scenario (ElectorEffectView *self, ElectorScenario *scenario, const ElectorTradeOffAxis *axis,
+                                  gboolean is_final)
 {
   GPtrArray *one = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (Batch) batch = NULL;
+  gboolean is_new = FALSE;
 
   if (self->protocol != elector_scenario_get_config (scenario)->protocol)
     {
       forget (&self->present);
       forget (&self->points);
+      elector_effect_view_forget_past (self);
       self->protocol = elector_scenario_get_config (scenario)->protocol;
     }
   g_ptr_array_add (one, g_object_ref (scenario));
-  if (!want (&self->present, one))
-    return;
-  if (want (&self->points, elector_trade_off_list_points (scenario)))
-    elector_background_job_abandon (&self->points.job);
-  self->is_asked = FALSE;
+  batch = batch_new (one, NULL);
+  is_new = want (&self->present, batch);
+  is_new |= update_points (self, scenario, axis);
+  self->is_asked &= !is_new;
+  update_past (self, batch, is_final);
   proceed (self);
 }
 
 gboolean
 elector_effect_view_is_busy (ElectorEffectView *self)
 {
-  return self->present.job != NULL || self->points.job != NULL;
+  return self->present.job != NULL || self->past.job != NULL || self->points.job != NULL;
 }
 
 static void
@@ -341,6 +475,7 @@ elector_effect_view_dispose (GObject *object)
   self->protocol = NULL;
   forget (&self->present);
   forget (&self->points);
+  elector_effect_view_forget_past (self);
   g_clear_object (&self->plot);
   G_OBJECT_CLASS (elector_effect_view_parent_class)->dispose (object);
 }
@@ -377,6 +512,7 @@ make_figure (ElectorEffectView *self, Figure *figure, gboolean has_run)
   gtk_box_append (GTK_BOX (line), figure->icon);
   gtk_box_append (GTK_BOX (box), line);
   figure->note = add_label (box, "caption");
+  figure->past = add_label (box, "caption-heading");
   if (!has_run)
     return box;
   figure->button = g_object_new (GTK_TYPE_BUTTON, "child", box, "has-frame", FALSE, NULL);

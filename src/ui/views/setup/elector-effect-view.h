@@ -3,19 +3,24 @@
 /* The figures of experiments/trade-off.h, and their plot. They are measured in the background, and only while mapped.
  *
  * Signal "show-run" (ElectorScenario *, gint64 start): a figure was clicked.
- * Signal "chosen" (gint64 timeout): a point of the plot was clicked. */
+ * Signal "chosen" (gint64 value): a point of the plot was clicked. */
 
 #pragma once
 
-#include "run/elector-scenario.h"
+#include "experiments/trade-off.h"
 
 #include <gtk/gtk.h>
 
 #define ELECTOR_TYPE_EFFECT_VIEW (elector_effect_view_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorEffectView, elector_effect_view, ELECTOR, EFFECT_VIEW, GtkBox)
 
-/* scenario is a healthy cluster. One that equals the last is not measured again. */
-void elector_effect_view_set_scenario (ElectorEffectView *self, ElectorScenario *scenario);
+/* scenario is a healthy cluster. One that equals the last is not measured again. The figures are compared with those of
+ * the last other scenario that was final, so a whole drag is one change. axis is NULL if there is no plot. */
+void elector_effect_view_set_scenario (ElectorEffectView *self, ElectorScenario *scenario,
+                                       const ElectorTradeOffAxis *axis, gboolean is_final);
+
+/* The next scenario is another run, and is compared with nothing. */
+void elector_effect_view_forget_past (ElectorEffectView *self);
 gboolean elector_effect_view_is_busy (ElectorEffectView *self);
 
 /* Moves the plot to the end of another box, or back with NULL. */

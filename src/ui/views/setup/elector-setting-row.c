@@ -40,6 +40,9 @@ struct _ElectorSettingRow
 
 G_DEFINE_FINAL_TYPE (ElectorSettingRow, elector_setting_row, GTK_TYPE_BOX)
 
+/* The one row that shows a refusal, or NULL. It is a weak pointer. */
+static ElectorSettingRow *refusing;
+
 /* --- Showing --- */
 
 static gint64
@@ -84,6 +87,18 @@ show_reason (ElectorSettingRow *self, const GError *error)
   if (text != NULL && !g_str_equal (text, gtk_label_get_text (self->reason)))
     elector_speech_say (self, text);
   elector_label_tell (self->reason, text);
+  if (text != NULL || refusing == self)
+    g_set_weak_pointer (&refusing, text != NULL ? self : NULL);
+}
+
+/* A row that the user has taken up again keeps its text and its slider. */
+void
+elector_setting_row_dismiss_refusal (void)
+{
+  if (refusing != NULL && (refusing->is_moved || refusing->is_typed))
+    show_reason (refusing, NULL);
+  else if (refusing != NULL)
+    elector_setting_row_reset (refusing);
 }
 
 void
@@ -109,6 +124,14 @@ elector_setting_row_reset (ElectorSettingRow *self)
 
 /* --- Changing --- */
 
+static gboolean
+change (ElectorSettingRow *self, const char *text, gboolean is_final, GError **error)
+{
+  if (refusing != self)
+    elector_setting_row_dismiss_refusal ();
+  return self->funcs->change (self->owner, self->id, text, is_final, error);
+}
+
 /* The limit that has stopped a slider stays in view. */
 static void
 apply (ElectorSettingRow *self)
@@ -119,8 +142,7 @@ apply (ElectorSettingRow *self)
 
   g_clear_handle_id (&self->debounce, g_source_remove);
   self->is_typed = FALSE;
-  if ((!self->is_moved && g_str_equal (text, self->shown))
-      || self->funcs->change (self->owner, self->id, text, TRUE, &error))
+  if ((!self->is_moved && g_str_equal (text, self->shown)) || change (self, text, TRUE, &error))
     fill_present (kept);
   else
     elector_widget_set_valid (self->field, FALSE);
@@ -172,7 +194,7 @@ moved_cb (ElectorSettingRow *self)
     {
       g_autofree char *tried = self->funcs->format (self->owner, self->id, get_step (self, position));
 
-      if (self->funcs->change (self->owner, self->id, tried, FALSE, limit == NULL ? &limit : NULL))
+      if (change (self, tried, FALSE, limit == NULL ? &limit : NULL))
         {
           g_free (text);
           text = g_steal_pointer (&tried);

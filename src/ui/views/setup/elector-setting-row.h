@@ -38,3 +38,6 @@ void elector_setting_row_show (ElectorSettingRow *self, const char *text, gint64
 
 /* Drops typed text, a move that has not been applied, and the reason for a refusal. */
 void elector_setting_row_reset (ElectorSettingRow *self);
+
+/* A refusal goes with the next change. The rows see to that among themselves, and other controls call this. */
+void elector_setting_row_dismiss_refusal (void);

@@ -3,6 +3,7 @@
 #include "setup-private.h"
 
 #include "run/actions.h"
+#include "run/scenario-preset.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
@@ -19,28 +20,11 @@ get_shown (ElectorSetupPanel *self)
 
 /* --- The effect --- */
 
-static void
-add_network_move (ElectorScenarioParts *parts, const ElectorFault *move)
-{
-  for (guint i = parts->faults->len; i > 0; i--)
-    if (g_array_index (parts->faults, ElectorFault, i - 1).kind == move->kind)
-      g_array_remove_index (parts->faults, i - 1);
-  if (move->kind == ELECTOR_FAULT_DELAY)
-    parts->network.delay = move->delay;
-  else if (move->kind == ELECTOR_FAULT_LOSS)
-    parts->network.loss = move->per_million;
-  else if (move->kind == ELECTOR_FAULT_PACKET_LOSS)
-    parts->network.packet_loss = move->per_million;
-  else if (move->kind == ELECTOR_FAULT_STALL && move->stalls.duration > 0)
-    g_array_append_val (parts->faults, *move);
-}
-
 /* The figures depend neither on the seed nor on the initial state of the run on the stage. */
-static void
-update_effect (ElectorSetupPanel *self)
+static ElectorScenario *
+make_healthy_cluster (ElectorSetupPanel *self)
 {
   g_autoptr (ElectorScenario) plain = NULL;
-  g_autoptr (ElectorScenario) scenario = NULL;
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, get_shown (self));
@@ -50,9 +34,23 @@ update_effect (ElectorSetupPanel *self)
   plain = elector_scenario_new (&parts);
   elector_scenario_parts_init_conditions (&parts, plain, elector_scenario_get_config (plain)->n_nodes,
                                           elector_simulation_get_state (elector_view_get_simulation (self)));
-  add_network_move (&parts, &self->network_move);
-  scenario = elector_scenario_new (&parts);
-  elector_effect_view_set_scenario (self->effect, scenario);
+  elector_scenario_parts_set_condition (&parts, &self->network_move);
+  return elector_scenario_new (&parts);
+}
+
+/* The example of a figure leaves the figures as they are. */
+static void
+update_effect (ElectorSetupPanel *self)
+{
+  g_autoptr (ElectorScenario) scenario = NULL;
+
+  if (self->has_figures && elector_setup_shows_example (self))
+    return;
+  scenario = make_healthy_cluster (self);
+  self->has_figures = TRUE;
+  elector_effect_view_set_scenario (self->effect, scenario, self->has_axis ? &self->axis : NULL,
+                                    self->preview == NULL && self->job == NULL
+                                        && self->network_move.kind == ELECTOR_FAULT_NONE);
 }
 
 /* This runs in every frame, so it only compares the conditions. */
@@ -83,9 +81,11 @@ queue_effect (ElectorSetupPanel *self)
 }
 
 static void
-network_moved_cb (ElectorSetupPanel *self, const ElectorFault *move)
+network_moved_cb (ElectorSetupPanel *self, guint kind, const ElectorFault *move)
 {
   elector_setup_leave_example (self);
+  self->axis = (ElectorTradeOffAxis) { elector_tunable_for_network (kind, self->target) };
+  self->has_axis = TRUE;
   self->network_move = move != NULL ? *move : (ElectorFault) { .kind = ELECTOR_FAULT_NONE };
   queue_effect (self);
 }
@@ -116,8 +116,29 @@ elector_setup_show (ElectorSetupPanel *self)
   self->is_updating = TRUE;
   elector_setup_show_algorithm (self, get_shown (self));
   elector_setup_show_cluster (self, get_shown (self));
+  gtk_widget_set_visible (self->product_box, elector_scenario_find_system (get_shown (self)) != NULL);
   self->is_updating = FALSE;
   queue_effect (self);
+}
+
+/* Returns the visit that the figures describe, or NULL if they describe the user's run. */
+static const ElectorVisit *
+get_measured_visit (const ElectorContext *context)
+{
+  return elector_context_is_visit (context, ELECTOR_VISIT_FIGURE) ? NULL : context->visit;
+}
+
+/* The figures of another run are not compared with those of the last. */
+static void
+follow_context (ElectorSetupPanel *self, ElectorContext *context)
+{
+  if (self->context == NULL || self->context->document != context->document
+      || get_measured_visit (self->context) != get_measured_visit (context))
+    {
+      elector_effect_view_forget_past (self->effect);
+      self->has_figures = FALSE;
+    }
+  g_set_object (&self->context, context);
 }
 
 /* Another scenario on the stage makes a replay obsolete, unless it only brings a new version of the user's code. */
@@ -130,7 +151,9 @@ scenario_cb (ElectorSetupPanel *self)
   g_set_object (&self->target, elector_simulation_get_scenario (elector_view_get_simulation (self)));
   g_clear_object (&self->preview);
   self->flags = 0;
-  g_set_object (&self->context, elector_simulation_get_context (elector_view_get_simulation (self)));
+  follow_context (self, elector_simulation_get_context (elector_view_get_simulation (self)));
+  if (!self->is_applying)
+    elector_setting_row_dismiss_refusal ();
   gtk_widget_set_sensitive (
       GTK_WIDGET (self),
       elector_run_get_observation (elector_simulation_get_run (elector_view_get_simulation (self))) == NULL);
@@ -187,10 +210,10 @@ elector_setup_panel_class_init (ElectorSetupPanelClass *klass)
   ELECTOR_VIEW_CLASS (klass)->changed = elector_setup_panel_changed;
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_EFFECT_VIEW, ELECTOR_TYPE_NETWORK_ROWS, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-setup-panel.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupPanel, content, nodes, main_rows, margin, warning, notice, network,
-                         effect);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupPanel, content, nodes, main_rows, margin, warning, notice,
+                         product_box, network, effect);
   ELECTOR_BIND_CALLBACKS (widget_class, network_moved_cb, elector_setup_restore_defaults, elector_setup_show_example,
-                          elector_setup_finish_change, elector_setup_choose_timeout);
+                          elector_setup_finish_change, elector_setup_choose_point);
 }
 
 static void
@@ -217,7 +240,7 @@ add_fold (ElectorSetupPanel *self, ElectorSetupFold *fold, const char *title)
 static void
 elector_setup_panel_init (ElectorSetupPanel *self)
 {
-  const char *titles[] = { _ ("More parameters"), _ ("Features"), _ ("Bugs"), _ ("Preset, sites, ids and seed") };
+  const char *titles[] = { _ ("More parameters"), _ ("Features"), _ ("Bugs"), _ ("Sites, ids and seed") };
 
   self->sliders = g_ptr_array_new ();
   self->switches = g_ptr_array_new ();

@@ -42,6 +42,8 @@ change (gpointer owner, guint id, const char *text, gboolean is_final, GError **
   elector_setup_begin_change (self, &parts);
   if (!elector_tunable_set (get_tunable (self, id), &parts, id % 2 == 1, text, error))
     return FALSE;
+  self->axis = (ElectorTradeOffAxis) { *get_tunable (self, id), id % 2 == 1 };
+  self->has_axis = TRUE;
   if (is_final)
     {
       elector_setup_apply (self, &parts);
@@ -54,17 +56,18 @@ change (gpointer owner, guint id, const char *text, gboolean is_final, GError **
 }
 
 void
-elector_setup_choose_timeout (ElectorSetupPanel *self, gint64 value)
+elector_setup_choose_point (ElectorSetupPanel *self, gint64 value)
 {
-  g_autofree char *text = NULL;
   ElectorScenarioParts parts;
-  ElectorTunable timeout;
 
-  if (!elector_tunables_find_timeout (self->target, &timeout))
-    return;
-  text = elector_tunable_format (&timeout, value);
+  elector_setting_row_dismiss_refusal ();
+  if (self->axis.tunable.kind != ELECTOR_TUNABLE_ALGORITHM)
+    {
+      elector_network_rows_set (self->network, self->axis.tunable.kind, value);
+      return;
+    }
   elector_setup_begin_change (self, &parts);
-  elector_tunable_set (&timeout, &parts, FALSE, text, NULL);
+  elector_tunable_move (&self->axis.tunable, &parts, self->axis.is_upper, value);
   elector_setup_apply (self, &parts);
 }
 
@@ -181,6 +184,7 @@ switched_cb (ElectorSetupPanel *self, GParamSpec *pspec, GtkSwitch *widget)
 
   if (self->is_updating)
     return;
+  elector_setting_row_dismiss_refusal ();
   elector_setup_begin_change (self, &parts);
   elector_scenario_parts_set_rule (&parts, self->protocol->rules[get_rule (widget)].id, is_on, NULL);
   elector_setup_apply (self, &parts);
@@ -207,7 +211,7 @@ static void
 add_switch (ElectorSetupPanel *self, guint index, const ElectorPresetSetting *setting)
 {
   const ElectorRule *rule = &self->protocol->rules[index];
-  GtkBox *fold = self->folds[elector_rule_is_bug (rule) ? ELECTOR_SETUP_BUGS : ELECTOR_SETUP_FEATURES].rows;
+  GtkBox *fold = self->folds[(self->bugs >> index & 1) != 0 ? ELECTOR_SETUP_BUGS : ELECTOR_SETUP_FEATURES].rows;
   g_autofree char *title = setting != NULL ? elector_preset_setting_format_title (setting)
                                            : elector_text_capitalize (elector_rule_get_title (rule));
   g_autofree char *description = elector_text_capitalize (rule->title != NULL ? _ (rule->summary) : _ (rule->effect));
@@ -239,7 +243,7 @@ show_option_fold (ElectorSetupPanel *self, guint32 rules, gboolean is_for_bugs)
   gboolean has_rows = FALSE;
 
   for (guint i = 0; i < self->protocol->n_rules; i++)
-    if (elector_rule_is_bug (&self->protocol->rules[i]) == is_for_bugs)
+    if (((self->bugs >> i & 1) != 0) == is_for_bugs)
       {
         has_rows = TRUE;
         if ((rules >> i & 1) != 0)
@@ -263,6 +267,9 @@ replace_rows (ElectorSetupPanel *self, ElectorScenario *scenario)
   self->protocol = elector_scenario_get_config (scenario)->protocol;
   self->product = elector_scenario_get_preset (scenario)->preset;
   self->tunables = elector_tunables_list (scenario);
+  self->bugs = elector_scenario_list_bugs (scenario);
+  self->axis = (ElectorTradeOffAxis) { 0 };
+  self->has_axis = elector_tunables_find_timeout (scenario, &self->axis.tunable);
   self->model = GTK_LABEL (elector_label_new (NULL, "caption"));
   gtk_box_append (
       self->folds[ELECTOR_SETUP_BUGS].rows,

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The rows of Setup that every algorithm has: the nodes with their sites, ids and initial state, the preset and the
- * seed. */
+/* The rows of Setup that every algorithm has: the nodes with their sites, ids and initial state, and the seed. */
 
 #include "setup-private.h"
 
@@ -9,7 +8,6 @@
 #include "core/node-ids.h"
 #include "core/sites.h"
 #include "run/scenario-preset.h"
-#include "ui/widgets/elector-preset-form.h"
 #include "ui/widgets/helpers.h"
 
 #include <glib/gi18n.h>
@@ -88,34 +86,10 @@ nodes_cb (ElectorSetupPanel *self)
 
   if (self->is_updating)
     return;
+  elector_setting_row_dismiss_refusal ();
   elector_setup_begin_change (self, &parts);
   elector_scenario_parts_resize (&parts, n_nodes);
   elector_setup_apply (self, &parts);
-}
-
-/* A preset opens a new document. The first entry is "None": the algorithm with its own defaults. */
-static void
-preset_cb (ElectorSetupPanel *self)
-{
-  guint selected = gtk_drop_down_get_selected (self->preset);
-  g_autoptr (ElectorScenario) scenario = NULL;
-  ElectorSimulation *simulation = elector_view_get_simulation (self);
-  gboolean plays = FALSE;
-
-  if (self->is_updating)
-    return;
-  if (selected > 0)
-    scenario =
-        elector_scenario_new_preset (elector_preset_get (selected - 1), ELECTOR_PRESET_MEMBERS, NULL, NULL, NULL);
-  else if (self->product != NULL)
-    scenario = elector_scenario_new_standard (self->protocol, elector_scenario_get_config (self->target)->n_nodes,
-                                              elector_scenario_get_seed (self->target));
-  if (scenario == NULL || (selected > 0 && elector_preset_get (selected - 1) == self->product))
-    return;
-  plays = elector_simulation_get_playing (simulation);
-  elector_simulation_set_scenario (simulation, scenario);
-  elector_simulation_seek_time (simulation, 0); /* Its first campaign has then begun. */
-  elector_simulation_set_playing (simulation, plays);
 }
 
 /* Returns NULL for an empty field. */
@@ -136,15 +110,11 @@ elector_setup_show_cluster (ElectorSetupPanel *self, ElectorScenario *scenario)
   const ElectorConfig *config = elector_scenario_get_config (scenario);
   g_autoptr (ElectorScenario) standard =
       elector_scenario_new_standard (config->protocol, config->n_nodes, ELECTOR_STANDARD_SEED);
-  g_autoptr (GString) changes = g_string_new (self->product != NULL ? _ (self->product->title) : NULL);
-  guint index = 0;
+  g_autoptr (GString) changes = g_string_new (NULL);
 
   gtk_spin_button_set_range (self->nodes, elector_protocol_clamp_size (config->protocol, 1),
                              elector_protocol_clamp_size (config->protocol, MAX (config->n_nodes, NODES_MAX)));
   gtk_spin_button_set_value (self->nodes, config->n_nodes);
-  while (elector_preset_get (index) != self->product)
-    index++;
-  gtk_drop_down_set_selected (self->preset, self->product != NULL ? index + 1 : 0);
   for (guint i = 0; i < ELECTOR_SETUP_N_TEXTS; i++)
     {
       g_autofree char *text = format_text (scenario, texts[i].id);
@@ -167,15 +137,7 @@ elector_setup_init_cluster (ElectorSetupPanel *self)
 {
   static const ElectorSettingFuncs funcs = { NULL, change };
   GtkBox *fold = self->folds[ELECTOR_SETUP_CLUSTER].rows;
-  GtkBox *row = g_object_new (GTK_TYPE_BOX, "tooltip-text", _ ("Start over with a real system"), NULL);
-  GtkStringList *presets = elector_preset_form_list_presets ();
 
-  gtk_string_list_splice (presets, 0, 0, (const char *[]) { C_ ("preset", "None"), NULL });
-  self->preset = GTK_DROP_DOWN (gtk_drop_down_new (G_LIST_MODEL (presets), NULL));
-  gtk_box_append (row, g_object_new (GTK_TYPE_LABEL, "label", _ ("Preset"), "xalign", 0.0, "hexpand", TRUE,
-                                     "mnemonic-widget", self->preset, NULL));
-  gtk_box_append (row, GTK_WIDGET (self->preset));
-  gtk_box_append (fold, GTK_WIDGET (row));
   for (guint i = 0; i < ELECTOR_SETUP_N_TEXTS; i++)
     {
       /* Translators: an example in an empty field */
@@ -188,5 +150,4 @@ elector_setup_init_cluster (ElectorSetupPanel *self)
     }
   elector_wheel_ignore (self->nodes);
   g_signal_connect_swapped (self->nodes, "value-changed", G_CALLBACK (nodes_cb), self);
-  g_signal_connect_swapped (self->preset, "notify::selected", G_CALLBACK (preset_cb), self);
 }

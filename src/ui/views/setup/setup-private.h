@@ -46,20 +46,24 @@ struct _ElectorSetupPanel
   ElectorScenario *preview;  /* what a slider that is being moved would make of target, or NULL */
   ElectorFault network_move; /* likewise for the network; its kind is NONE without one */
   GBytes *conditions;        /* the network and the stalls that the effect was last given */
+  gboolean has_figures;      /* The effect was given a scenario of this run. */
   gboolean is_updating;      /* The widgets follow the scenario. */
+  gboolean is_applying;      /* The job's result is being put on the stage. */
   guint back_step;           /* the step of Undo in which a control has left the example of a figure, or 0 */
 
   /* The rows of one algorithm and preset. */
   const ElectorProtocol *protocol;
   const ElectorSystemPreset *product;
   GArray *tunables;
-  GPtrArray *sliders;  /* of ElectorSettingRow, borrowed: two for each tunable. The second may be NULL. */
-  GPtrArray *switches; /* borrowed */
-  GtkLabel *model;     /* what the preset's settings are in the model */
+  GPtrArray *sliders;       /* of ElectorSettingRow, borrowed: two for each tunable. The second may be NULL. */
+  GPtrArray *switches;      /* borrowed */
+  guint32 bugs;             /* the options that are bugs, as bits */
+  ElectorTradeOffAxis axis; /* the slider that was touched last, or else the timeout */
+  gboolean has_axis;
+  GtkLabel *model; /* what the preset's settings are in the model */
 
   ElectorSetupFold folds[ELECTOR_SETUP_N_FOLDS];
   ElectorSettingRow *texts[ELECTOR_SETUP_N_TEXTS];
-  GtkDropDown *preset;
 
   /* Template children */
   GtkBox *content;
@@ -68,6 +72,7 @@ struct _ElectorSetupPanel
   GtkLabel *margin;
   GtkLabel *warning;
   GtkLabel *notice;
+  GtkWidget *product_box;
   ElectorNetworkRows *network;
   ElectorEffectView *effect;
 };
@@ -84,11 +89,12 @@ void elector_setup_finish_change (ElectorSetupPanel *self);
 gboolean elector_setup_follow_code (ElectorSetupPanel *self);
 void elector_setup_restore_defaults (ElectorSetupPanel *self);
 void elector_setup_show_example (ElectorSetupPanel *self, ElectorScenario *example, gint64 start);
+gboolean elector_setup_shows_example (ElectorSetupPanel *self);
 void elector_setup_leave_example (ElectorSetupPanel *self);
 
 /* setup-algorithm.c */
 void elector_setup_show_algorithm (ElectorSetupPanel *self, ElectorScenario *scenario);
-void elector_setup_choose_timeout (ElectorSetupPanel *self, gint64 value);
+void elector_setup_choose_point (ElectorSetupPanel *self, gint64 value);
 void elector_setup_reset_sliders (ElectorSetupPanel *self);
 
 /* setup-cluster.c */

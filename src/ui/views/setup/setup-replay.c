@@ -64,7 +64,9 @@ done_cb (gpointer owner, gpointer data)
       start_job (self, NULL);
       return;
     }
+  self->is_applying = TRUE;
   elector_simulation_change (simulation, job->branches);
+  self->is_applying = FALSE;
   elector_setup_finish_change (self);
   if (elector_run_get_last (elector_simulation_get_run (simulation)) != NULL)
     elector_simulation_set_playing (simulation, TRUE);
@@ -159,21 +161,45 @@ elector_setup_follow_code (ElectorSetupPanel *self)
   return TRUE;
 }
 
-/* The title is needed only as the reason for a scenario's faults. */
+/* Removes the first election and the clients of a preset. */
+static void
+remove_preset_faults (ElectorScenarioParts *parts, ElectorScenario *scenario)
+{
+  guint n_left = parts->faults->len - elector_scenario_count_own_faults (scenario);
+
+  for (guint i = 0; n_left > 0; i++)
+    {
+      ElectorFaultKind kind = g_array_index (parts->faults, ElectorFault, i).kind;
+
+      if (kind != ELECTOR_FAULT_CAMPAIGN && kind != ELECTOR_FAULT_WRITES)
+        continue;
+      g_array_remove_index (parts->faults, i--);
+      n_left--;
+    }
+}
+
+/* The run on the stage keeps its algorithm and its product. The title is needed only as the reason for a scenario's
+ * faults. */
 void
 elector_setup_panel_repeat (ElectorSetupPanel *self, ElectorRerun *inputs)
 {
-  const ElectorProtocol *protocol = elector_scenario_get_config (self->target)->protocol;
+  const ElectorConfig *config = elector_scenario_get_config (self->target);
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, elector_rerun_get_scenario (inputs));
-  if (elector_scenario_count_own_faults (elector_rerun_get_scenario (inputs)) == 0)
+  remove_preset_faults (&parts, elector_rerun_get_scenario (inputs));
+  if (parts.faults->len == 0)
+    g_clear_pointer (&parts.title, g_free);
+  elector_scenario_parts_resize (&parts, elector_protocol_clamp_size (config->protocol, parts.config.n_nodes));
+  elector_scenario_parts_set_protocol (&parts, config->protocol);
+  if (parts.use.preset != elector_scenario_get_preset (self->target)->preset)
     {
-      g_clear_pointer (&parts.title, g_free);
-      g_array_set_size (parts.faults, 0);
+      memcpy (parts.config.parameters, config->parameters, sizeof parts.config.parameters);
+      parts.config.rules = config->rules;
+      parts.config.vocabulary = config->vocabulary;
+      parts.use = *elector_scenario_get_preset (self->target);
     }
-  elector_scenario_parts_resize (&parts, elector_protocol_clamp_size (protocol, parts.config.n_nodes));
-  elector_scenario_parts_set_protocol (&parts, protocol);
+  elector_scenario_parts_add_preset_faults (&parts);
   retarget (self, &parts, inputs);
 }
 
@@ -198,6 +224,7 @@ elector_setup_restore_defaults (ElectorSetupPanel *self)
   for (guint i = parts.faults->len; i > 0; i--)
     if (elector_fault_sets_conditions (&g_array_index (parts.faults, ElectorFault, i - 1)))
       g_array_remove_index (parts.faults, i - 1);
+  elector_setting_row_dismiss_refusal ();
   elector_setup_reset_sliders (self);
   elector_network_rows_reset (self->network);
   self->network_move.kind = ELECTOR_FAULT_NONE;
@@ -208,8 +235,8 @@ elector_setup_restore_defaults (ElectorSetupPanel *self)
 /* --- The run of a figure --- */
 
 /* Whether the stage shows an example for the settings and the code of the user's run. */
-static gboolean
-shows_example (ElectorSetupPanel *self)
+gboolean
+elector_setup_shows_example (ElectorSetupPanel *self)
 {
   const ElectorContext *context = elector_simulation_get_context (elector_view_get_simulation (self));
 
@@ -223,7 +250,7 @@ void
 elector_setup_show_example (ElectorSetupPanel *self, ElectorScenario *example, gint64 start)
 {
   ElectorSimulation *simulation = elector_view_get_simulation (self);
-  gboolean is_own = elector_simulation_get_context (simulation)->visit == NULL || shows_example (self);
+  gboolean is_own = elector_simulation_get_context (simulation)->visit == NULL || elector_setup_shows_example (self);
 
   if (self->job != NULL)
     return;
@@ -237,7 +264,7 @@ elector_setup_show_example (ElectorSetupPanel *self, ElectorScenario *example, g
 void
 elector_setup_leave_example (ElectorSetupPanel *self)
 {
-  if (!shows_example (self))
+  if (!elector_setup_shows_example (self))
     return;
   elector_simulation_go_back (elector_view_get_simulation (self));
   self->back_step = elector_branches_count_steps (get_branches (self));
