@@ -209,7 +209,7 @@ is_commit_on_majority (const ElectorSafety *safety, ElectorNodeId node)
   return n > safety->n_nodes / 2;
 }
 
-/* A majority commits only an entry of the leader's own term. */
+/* A majority commits only an entry of the leader's own term. The caption calls such an entry a new write. */
 static gboolean
 commits_own_write (const ElectorSafety *safety, ElectorNodeId node)
 {

@@ -21,7 +21,7 @@ ABOUT_NODE = ('sent-to', 'sends-to', 'follows', 'appoints', 'fences', 'unfences'
 
 # A sentence with one of these phrases must have one of these assertions.
 PHRASES = {
-    r'a majority has it': {'replicated'},
+    r'A majority has stored': {'replicated'},
     r'No majority stores': {'minority-commit'},
     r'was committed': {'discards-committed'},
     r'lacks committed': {'lacks-committed'},

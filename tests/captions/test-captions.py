@@ -74,8 +74,8 @@ class Captions(Case):
         for name in 'no-fencing', 'fencing':
             texts = self.play(name)
             self.assertIn('Node 2 accepts a write without replicating it.', texts)
-            self.assertNotIn('a majority has it', ' '.join(texts))
-        self.assertIn('Node 5 commits a write of its term: a majority has it.', self.play('same-order'))
+            self.assertNotIn('A majority has stored', ' '.join(texts))
+        self.assertIn('A majority has stored a new write, so node 5 commits it.', self.play('same-order'))
 
     def test_rejections_name_the_candidate(self):
         for arguments in ('-n', '50', '-u', '1s'), ('-f', '1.2s partition 5|1,2,3,4', '-u', '4s'):
@@ -266,7 +266,7 @@ class PlantedFaults(Case):
     def test_majority_has_it(self):
         self.play('no-fencing')
         caption = self.find('Node 2 accepts a write')
-        caption['text'] = 'Node 2 commits a write of its term: a majority has it.'
+        caption['text'] = 'A majority has stored a new write, so node 2 commits it.'
         self.assert_found("needs one of ['replicated']")
         caption['assertions'] = {'record': 'accept', 'replicated': True}
         self.assert_found('replicated=True is false')

@@ -131,7 +131,7 @@ test_write_outcomes (void)
   } cases[] = {
     { "bully", "crash 1", "Node 5 accepts a write." },
     { "bully", "crash 5", "The write fails: it is lost between node 3 and node 5." },
-    { "raft", "loss 1-2 1%", "commits a write of its term: a majority has it." },
+    { "raft", "loss 1-2 1%", "commits it." },
     { "lease", "crash 1", "accepts a write." },
   };
 

@@ -511,8 +511,8 @@ test_reasons (void)
   ElectorSimulation *shown = elector_view_get_simulation (ui_fixture_find (card, ELECTOR_TYPE_VIGNETTE));
   const ElectorState *state = elector_simulation_get_state (shown);
 
-  g_assert_true (g_str_has_suffix (elector_beat_get_sentence (elector_simulation_get_beat (shown), state->config),
-                                   "a majority has it."));
+  g_assert_cmpstr (elector_beat_get_sentence (elector_simulation_get_beat (shown), state->config), ==,
+                   "A majority has stored a new write, so node 5 commits it.");
   g_assert_true (elector_log_grid_is_wanted (elector_simulation_get_scenario (shown), elector_simulation_get_trace (shown),
                                              elector_simulation_get_position (shown)));
   for (ElectorNodeId id = 1; id <= 5; id++)
