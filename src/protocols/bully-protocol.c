@@ -241,8 +241,8 @@ const ElectorProtocol elector_bully = {
   .promises = {
     [ELECTOR_PROPERTY_SINGLE_LEADER] = {
       ELECTOR_PROMISE_NEVER,
-      N_("The bully algorithm does not rule out two leaders: there can be two until every node has heard from a new "
-         "one, or during a partition.") },
+      N_("The bully algorithm does not rule out two leaders. Two nodes can lead during a partition, or until every "
+         "node has heard from a new leader.") },
     [ELECTOR_PROPERTY_AGREEMENT] = {
       ELECTOR_PROMISE_ASSUMING,
       N_("The bully algorithm guarantees agreement only while every message arrives in time, no link is cut and no "

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Tests "Can it happen?": the questions, their answers, and the table of rules. */
+/* Tests "What can go wrong?": the questions, their answers, and the table of rules. */
 
 #include "ui/pages/lab/elector-question-view.h"
 

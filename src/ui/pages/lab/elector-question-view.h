@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* One question of "Can it happen?", and its answer: yes, and the way there in pictures, or no, and the rules on which
- * that rests. Each of them is left out in turn, and the question asked again. */
+/* One question of "What can go wrong?", and its answer: yes, with the counterexample in pictures, or no, with the rules
+ * on which that rests. Each of them is left out in turn, and the question asked again. */
 
 #pragma once
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The answers to "Can it happen?": how they look, and what each rule of an algorithm does to them. */
+/* The answers to "What can go wrong?": how they look, and what each rule of an algorithm does to them. */
 
 #pragma once
 

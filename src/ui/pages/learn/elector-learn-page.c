@@ -250,8 +250,8 @@ format_sentence (ElectorLearnPage *self)
   const ElectorBeat *beat = elector_simulation_get_beat (self->simulation);
 
   if (!elector_branches_have_work (elector_simulation_get_branches (self->simulation)) || beat == NULL)
-    return g_strdup (_("Five computers, called nodes, work as one. One of them, the leader, makes the decisions, and "
-                       "the others follow. If it crashes, they choose a new leader."));
+    return g_strdup (_("Each circle is a computer, called a node. The leader makes the decisions, and the other nodes "
+                       "follow it. If the leader crashes, they elect a new leader."));
   for (guint i = 0; i < state->config->n_nodes; i++)
     if (state->nodes[i].status.condition == ELECTOR_CONDITION_CRASHED && state->n_leaders > 0
         && !elector_beat_is_told (beat, state->time))
@@ -382,14 +382,18 @@ add_reasons (ElectorLearnPage *self)
 
   add_card (self, self->reasons,
             elector_card_new (_("Consistency"),
-                              _("The leader decides the order of writes, so all nodes store them in the same order."),
+                              _("A write changes the data, and is final once it is committed. The leader orders all "
+                                "writes, so every node stores the same data."),
                               "same-order", 2480 * ELECTOR_MSEC));
   if (leases != NULL)
     add_card (self, self->reasons,
               elector_card_new_for_story (_("Coordination"),
-                                          _("One scheduler assigns the work. Two would assign a job twice."), leases));
+                                          _("The leader assigns each job to one worker. With two leaders, a job can "
+                                            "be assigned twice."), leases));
   add_card (self, self->reasons,
-            elector_card_new (_("Split brain"), _("Two leaders overwrite each other’s writes, and data is lost."),
+            elector_card_new (_("Split brain"),
+                              _("If the network breaks in two, each side may elect a leader. The two leaders then "
+                                "overwrite each other’s data."),
                               "partition-bully", 2 * ELECTOR_SEC));
 }
 
