@@ -371,6 +371,10 @@ print_text (const ElectorResults *results)
   guint width = get_name_width (experiment);
 
   elector_cli_print_line (ELECTOR_CLI_HEADLINE, "", experiment->title);
+  if (experiment->sweep != NULL && experiment->sweep->keeps_ratio && experiment->axis != NULL)
+    /* Translators: the name of a parameter */
+    g_print (_("The algorithm’s other durations, such as its timeouts, change in proportion to “%s”.\n"),
+             experiment->axis);
   if (g_strcmp0 (experiment->axis, "delay") != 0)
     g_print (_("One-way latency: %s, uniformly distributed."), latency);
   else

@@ -220,12 +220,15 @@ fill_heartbeat (ElectorExperiment *self)
   elector_experiment_add_sweep (self, &sweep, NULL); /* cannot fail: the values are right */
 }
 
+/* If several parameters vary together, the finding names them all. Otherwise a reader would credit one of them with
+ * the whole effect. */
 static const ElectorPreset presets[] = {
   { "raft-timeouts", N_("Failover time"), N_("With Raft, how long does a failover take?"),
-    N_("A little randomness helps: the nodes must not all have the same timeout."),
+    N_("A little randomness in the timeouts speeds up the failover. In this experiment, the heartbeat interval "
+       "shrinks with the timeouts."),
     N_("Each node waits for a random election timeout before it requests votes; each row is one range of timeouts. "
-       "This reproduces figure 16 of the Raft paper. Messages take 2 to 4 ms, including the disk write, and the logs "
-       "differ in length."),
+       "The heartbeat interval is half of the shortest timeout. This reproduces figure 16 of the Raft paper. Messages "
+       "take 2 to 4 ms, including the disk write, and the logs differ in length."),
     "first-heartbeat", fill_raft_timeouts },
   { "raft-wan", N_("Wide-area network"), N_("How long does a failover take when the nodes are on two "
                                                    "continents?"),
@@ -240,9 +243,10 @@ static const ElectorPreset presets[] = {
        "cross marks the value of the formula."),
     "messages", fill_messages },
   { "heartbeat", N_("Heartbeat interval"), N_("How often should a leader send heartbeats?"),
-    N_("The shorter the heartbeat interval, the faster the failover."),
-    N_("The failover time at different heartbeat intervals, with the timeouts scaled in proportion. The band contains "
-       "80 of 100 runs. One-way latency: 40 to 70 ms."),
+    N_("The failover gets faster when the heartbeat interval and the timeouts shrink together."),
+    N_("Here the timeouts are proportional to the heartbeat interval. A shorter interval alone does not speed up the "
+       "failover, because the nodes notice a crash only when a timeout expires. The band contains 80 of 100 runs. "
+       "One-way latency: 40 to 70 ms."),
     "downtime", fill_heartbeat },
 };
 

@@ -457,6 +457,10 @@ class Experiment(Case):
             self.assertGreater(float(rows[5][name]), 75000)
             self.assertGreater(curves[5][name], 75000)
 
+    def test_scaled_timeouts(self):
+        self.assertIn(b'in proportion to', call('experiment', 'heartbeat', '--runs=1')[1])
+        self.assertNotIn(b'in proportion to', call('experiment', 'raft-wan', '--runs=1')[1])
+
     def test_jobs(self):
         one = call('experiment', 'heartbeat', '--runs=5', '--jobs=1', '--format=json')
         self.assertEqual(one, call('experiment', 'heartbeat', '--runs=5', '--jobs=7', '--format=json'))

@@ -360,6 +360,54 @@ test_counts (gconstpointer protocol)
     }
 }
 
+/* Adds a word for each quantity in which two settings of one algorithm differ: "timeout" for "election-timeout". */
+static void
+add_differences (GHashTable *words, const ElectorSetting *a, const ElectorSetting *b)
+{
+  const ElectorConfig *first = elector_scenario_get_config (a->scenario);
+  const ElectorConfig *second = elector_scenario_get_config (b->scenario);
+  ElectorRange latencies[] = { elector_setting_get_latency (a), elector_setting_get_latency (b) };
+
+  if (first->protocol != second->protocol)
+    return;
+  if (first->n_nodes != second->n_nodes)
+    g_hash_table_add (words, (gpointer) "nodes");
+  if (memcmp (&latencies[0], &latencies[1], sizeof (ElectorRange)) != 0)
+    g_hash_table_add (words, (gpointer) "latency");
+  for (guint i = 0; i < first->protocol->n_parameters; i++)
+    {
+      const char *id = first->protocol->parameters[i].id;
+
+      if (memcmp (&first->parameters[i], &second->parameters[i], sizeof (ElectorRange)) != 0)
+        g_hash_table_add (words, (gpointer) (strchr (id, '-') != NULL ? strrchr (id, '-') + 1 : id));
+    }
+}
+
+/* If several quantities vary in a bundled experiment, its finding names them all. */
+static void
+test_findings (void)
+{
+  guint n_presets, n_checked = 0;
+  const ElectorPreset *presets = elector_experiment_get_presets (&n_presets);
+
+  for (guint i = 0; i < n_presets; i++)
+    {
+      g_autoptr (ElectorExperiment) experiment = elector_experiment_new_preset (presets[i].id);
+      g_autoptr (GHashTable) varied = g_hash_table_new (g_str_hash, g_str_equal);
+      g_autofree const char **words = NULL;
+      guint n_words;
+
+      for (guint k = 1; k < experiment->settings->len; k++)
+        add_differences (varied, elector_experiment_get_setting (experiment, k - 1),
+                         elector_experiment_get_setting (experiment, k));
+      words = (const char **) g_hash_table_get_keys_as_array (varied, &n_words);
+      for (guint k = 0; k < n_words && n_words > 1; k++, n_checked++)
+        if (strstr (presets[i].finding, words[k]) == NULL)
+          g_test_fail_printf ("the finding of “%s” does not mention “%s”", presets[i].id, words[k]);
+    }
+  g_assert_cmpuint (n_checked, >=, 4);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -371,6 +419,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/experiment/repeatable", test_repeatable);
   g_test_add_func ("/experiment/shown-runs", test_shown_runs);
   g_test_add_func ("/experiment/quantities", test_quantities);
+  g_test_add_func ("/experiment/findings", test_findings);
   g_test_add_func ("/experiment/late", test_late);
   g_test_add_func ("/experiment/scenario", test_scenario);
   for (guint i = 0; i < elector_registry_get_n_protocols (); i++)

@@ -483,6 +483,13 @@ test_file_form (void)
   g_assert_null (format (&lab));
   select_entry (&lab, 3);
   g_assert_true (gtk_widget_get_visible (ui_fixture_find (lab.view, GTK_TYPE_BUTTON)));
+
+  open_text (&lab,
+             "[elector]\nversion=1\n[run]\nnodes=3\n[experiment]\nmeasure=first-leader\nsweep=heartbeat\n"
+             "values=50ms,100ms\nkeep-ratio=true\nruns=1\n",
+             "ratio.elector");
+  g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (lab.view, "description")), ==,
+                   "3 nodes · heartbeat: 50ms, 100ms · the other durations change in proportion");
   lab_clear (&lab);
 }
 

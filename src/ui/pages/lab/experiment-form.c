@@ -121,6 +121,8 @@ elector_experiment_describe (const ElectorExperiment *experiment)
       g_string_append (text, g_str_equal (sweep->axis, "nodes") ? "" : " · ");
       /* Translators: the name of a parameter, and its values */
       g_string_append_printf (text, _("%s: %s"), sweep->axis, values);
+      if (sweep->keeps_ratio)
+        g_string_append (text, _(" · the other durations change in proportion"));
     }
   if (sweep->crashes)
     {
