@@ -62,6 +62,35 @@ elector_textbook_algorithm_find (const ElectorProtocol *protocol)
   return &other;
 }
 
+const ElectorExerciseExample *
+elector_textbook_get_example (const ElectorProtocol *protocol)
+{
+  static const ElectorExerciseExample messages = {
+    .title = N_ ("Who wins, and how many messages are sent?"),
+    .ids = "0..7",
+    .logs = "",
+    .crashed = "7",
+    .initiators = "4",
+  };
+
+  /* Figure 7 of the Raft paper: the leader, and then (a) to (f). */
+  static const ElectorExerciseExample candidates = {
+    .title = N_ ("Who can be elected leader with the logs of Figure 7?"),
+    .ids = "1..7",
+    .logs = "1 1 1 4 4 5 5 6 6 6\n"
+            "1 1 1 4 4 5 5 6 6\n"
+            "1 1 1 4\n"
+            "1 1 1 4 4 5 5 6 6 6 6\n"
+            "1 1 1 4 4 5 5 6 6 6 7 7\n"
+            "1 1 1 4 4 4 4\n"
+            "1 1 1 2 2 2 3 3 3 3 3",
+    .crashed = "1",
+    .initiators = "all",
+  };
+
+  return protocol->loads_log ? &candidates : &messages;
+}
+
 ElectorPurpose
 elector_textbook_algorithm_get_purpose (const ElectorProtocol *protocol, guint type)
 {

@@ -40,5 +40,17 @@ typedef struct
 /* Returns the row with the protocol's id, or an empty one. */
 const ElectorTextbookAlgorithm *elector_textbook_algorithm_find (const ElectorProtocol *protocol);
 
+/* An exercise as a user would type it. */
+typedef struct
+{
+  const char *title; /* marked for translation */
+  const char *ids;
+  const char *logs; /* one on each line; may be empty */
+  const char *crashed;
+  const char *initiators;
+} ElectorExerciseExample;
+
+const ElectorExerciseExample *elector_textbook_get_example (const ElectorProtocol *protocol);
+
 /* Returns ELECTOR_N_PURPOSES for a type that the row does not name. */
 ElectorPurpose elector_textbook_algorithm_get_purpose (const ElectorProtocol *protocol, guint type);

@@ -12,6 +12,17 @@
 #define N_TERMS 4
 #define MAX_LOG_LENGTH (3 * N_TERMS)
 
+gboolean
+elector_practice_read_example (ElectorExercise *exercise, const ElectorProtocol *protocol, GError **error)
+{
+  const ElectorExerciseExample *example = elector_textbook_get_example (protocol);
+
+  return elector_exercise_accepts (protocol, error) && elector_exercise_init (exercise, protocol, example->ids, error)
+         && elector_exercise_set_given (exercise, ELECTOR_GIVEN_LOGS, example->logs, error)
+         && elector_exercise_set_crashed (exercise, example->crashed, error)
+         && elector_exercise_set_initiators (exercise, example->initiators, error);
+}
+
 static guint
 draw (ElectorRng *rng, guint low, guint high)
 {

@@ -48,9 +48,19 @@ switch_action (GtkWidget *widget, const char *name, GVariant *parameter)
   gtk_adjustment_set_value (adjustment, position);
 }
 
+static void
+show_example_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  GtkWidget *page = gtk_stack_get_child_by_name (show_stack (ELECTOR_WINDOW (widget)), "exercise");
+
+  switch_action (widget, "win.show-exercise", NULL);
+  elector_exercise_page_show_example (ELECTOR_EXERCISE_PAGE (page), g_variant_get_string (parameter, NULL));
+}
+
 void
 elector_exercise_install_actions (GtkWidgetClass *klass)
 {
   gtk_widget_class_install_action (klass, "win.show-exercise", NULL, switch_action);
+  gtk_widget_class_install_action (klass, "win.show-example-exercise", "s", show_example_action);
   gtk_widget_class_install_action (klass, "win.close-exercise", NULL, switch_action);
 }

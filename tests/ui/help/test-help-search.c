@@ -3,8 +3,10 @@
 /* Needs no display. With "--query TEXT…", prints the first results of each query instead of testing. */
 
 #include "lessons/elector-lesson.h"
+#include "protocols/registry.h"
 #include "run/elector-library.h"
 #include "script/shipped/shipped.h"
+#include "textbook/exercise.h"
 #include "ui/views/help/help-search.h"
 #include "ui/views/help/text-index.h"
 #include "ui/views/help/text-words.h"
@@ -122,6 +124,8 @@ list_results (const char *query, guint limit)
         g_string_append_printf (list, "option %s\n", topic->id);
       else if (topic->kind == ELECTOR_HELP_TOPIC_PRESET)
         g_string_append_printf (list, "preset %s\n", topic->id);
+      else if (topic->kind == ELECTOR_HELP_TOPIC_EXERCISE)
+        g_string_append_printf (list, "exercise %s\n", topic->id);
       else if (topic->kind == ELECTOR_HELP_TOPIC_CODE)
         g_string_append_printf (list, "code %s %u: %s\n", topic->id, topic->step + 1, topic->title);
       else if (topic->kind == ELECTOR_HELP_TOPIC_STEP)
@@ -153,6 +157,29 @@ test_presets (void)
   assert_finds ("electionTimeoutMillis", 3, "preset mongodb");
   assert_finds ("does my etcd cluster survive a lost site", 3, "preset etcd");
   assert_finds ("my zookeeper settings", 3, "preset zookeeper");
+}
+
+static void
+test_exercises (void)
+{
+  assert_finds ("figure 7 who can be elected", 2, "exercise raft");
+  assert_finds ("which nodes can be elected in figure 7", 3, "exercise raft");
+  assert_finds ("who can be leader with the logs of figure 7", 3, "exercise raft");
+  assert_finds ("bully how many messages are sent", 3, "exercise bully");
+  assert_finds ("how many messages does an election take", 2, "lesson election-cost.*");
+  assert_finds ("chang roberts exercise who wins", 3, "exercise ring");
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    {
+      const ElectorProtocol *protocol = elector_registry_get_protocol (i);
+      g_autofree char *query = g_strconcat (_ (protocol->name), " exercise", NULL);
+      g_autofree char *result = g_strconcat ("exercise ", protocol->id, NULL);
+      g_autofree char *list = list_results (query, 20);
+
+      if (elector_exercise_accepts (protocol, NULL))
+        assert_finds (query, 3, result);
+      else
+        g_assert_null (strstr (list, result));
+    }
 }
 
 static void
@@ -371,5 +398,6 @@ main (int argc, char **argv)
   g_test_add_func ("/help-search/no-answers", test_no_answers);
   g_test_add_func ("/help-search/titles", test_titles);
   g_test_add_func ("/help-search/presets", test_presets);
+  g_test_add_func ("/help-search/exercises", test_exercises);
   return g_test_run ();
 }

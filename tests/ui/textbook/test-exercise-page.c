@@ -8,6 +8,7 @@
 #include "ui/pages/textbook/elector-exercise-figure.h"
 #include "ui/pages/textbook/elector-exercise-page.h"
 #include "ui/pages/textbook/exercise-print.h"
+#include "ui/views/help/elector-help-window.h"
 #include "ui/widgets/elector-presentable.h"
 #include "ui/widgets/speech.h"
 
@@ -578,6 +579,51 @@ test_undrawn_slides (Fixture *self, gconstpointer data)
     }
 }
 
+static void
+open_result (Fixture *self, const char *query)
+{
+  g_autoptr (GPtrArray) topics = elector_help_search (query, 5);
+  guint i = 0;
+
+  while (i < topics->len && ((ElectorHelpTopic *) topics->pdata[i])->kind != ELECTOR_HELP_TOPIC_EXERCISE)
+    i++;
+  g_assert_cmpuint (i, <, topics->len);
+  ui_fixture_act (self->window, "win.close-exercise");
+  elector_help_window_open_topic (GTK_WINDOW (self->window), topics->pdata[i]);
+  g_assert_true (gtk_widget_get_child_visible (GTK_WIDGET (self->page)));
+}
+
+/* A result of the help's search opens its example, also during practice, and the user's own exercise is not lost. */
+static void
+test_search_result (Fixture *self, gconstpointer data)
+{
+  GtkWidget *restore = ui_fixture_get_child (self->form, "restore");
+  g_autofree char *own = NULL;
+  g_autofree char *example = NULL;
+
+  open_result (self, "figure 7 who can be elected");
+  example = g_strdup (get_headline (self));
+  g_assert_cmpuint (count_cards (self), ==, 6);
+  g_assert_false (gtk_widget_get_visible (restore));
+
+  choose (self, "Bully");
+  set_field (self, "ids", "3, 32, 5");
+  set_field (self, "crashed", "32");
+  set_field (self, "detected", "32");
+  own = g_strdup (get_headline (self));
+  gtk_toggle_button_set_active (ui_fixture_get_child (self->page, "practice"), TRUE);
+  open_result (self, "figure 7 who can be elected");
+  g_assert_cmpstr (get_headline (self), ==, example);
+  open_result (self, "bully exercise how many messages");
+  g_assert_cmpstr (get_headline (self), ==, "Node 6 wins after 15 messages in 4 rounds");
+
+  g_assert_true (gtk_widget_get_visible (restore));
+  g_signal_emit_by_name (restore, "clicked");
+  g_assert_cmpstr (get_headline (self), ==, own);
+  g_assert_cmpstr (get_field (self, "ids"), ==, "3, 32, 5");
+  g_assert_false (gtk_widget_get_visible (restore));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -586,6 +632,7 @@ main (int argc, char **argv)
   g_test_add ("/exercise/hidden-answer", Fixture, NULL, set_up_hidden, test_hidden_answer, tear_down);
   g_test_add ("/exercise/typing", Fixture, NULL, set_up, test_typing, tear_down);
   g_test_add ("/exercise/practice-keeps-typed", Fixture, NULL, set_up, test_practice_keeps_typed, tear_down);
+  g_test_add ("/exercise/search-result", Fixture, NULL, set_up, test_search_result, tear_down);
   g_test_add ("/exercise/clicking", Fixture, NULL, set_up, test_clicking, tear_down);
   g_test_add ("/exercise/play", Fixture, NULL, set_up, test_play, tear_down);
   g_test_add ("/exercise/practice", Fixture, NULL, set_up, test_practice, tear_down);

@@ -4,20 +4,12 @@
 
 #include "protocols/registry.h"
 #include "script/script.h"
+#include "textbook/algorithms.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n.h>
 #include <string.h>
-
-/* Figure 7 of the Raft paper: the leader, and then (a) to (f). */
-static const char example_logs[] = "1 1 1 4 4 5 5 6 6 6\n"
-                                   "1 1 1 4 4 5 5 6 6\n"
-                                   "1 1 1 4\n"
-                                   "1 1 1 4 4 5 5 6 6 6 6\n"
-                                   "1 1 1 4 4 5 5 6 6 6 7 7\n"
-                                   "1 1 1 4 4 4 4\n"
-                                   "1 1 1 2 2 2 3 3 3 3 3";
 
 /* The fields as the user wrote them, valid or not. */
 typedef struct
@@ -35,7 +27,7 @@ struct _ElectorExerciseForm
   GPtrArray *protocols; /* of const ElectorProtocol, as in the drop-down list */
   gboolean is_example;  /* The crashed nodes and the initiators are still those of an example. */
   Texts *drawn;         /* what elector_exercise_form_lend() has written last, or NULL */
-  Texts *typed;         /* what that has replaced, or NULL */
+  Texts *typed;         /* the user's exercise that a drawn one or an example has replaced, or NULL */
 
   /* Template children */
   GtkDropDown *algorithm;
@@ -47,6 +39,7 @@ struct _ElectorExerciseForm
   GtkEditable *initiators;
   GtkEditable *detected;
   GtkCheckButton *known;
+  GtkWidget *restore;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorExerciseForm, elector_exercise_form, ADW_TYPE_BIN)
@@ -60,9 +53,16 @@ changed_cb (ElectorExerciseForm *self)
 }
 
 static void
+set_is_example (ElectorExerciseForm *self, gboolean is_example)
+{
+  self->is_example = is_example;
+  gtk_widget_set_visible (self->restore, is_example && self->typed != NULL);
+}
+
+static void
 nodes_changed_cb (ElectorExerciseForm *self)
 {
-  self->is_example = FALSE;
+  set_is_example (self, FALSE);
   changed_cb (self);
 }
 
@@ -140,26 +140,26 @@ static void
 logs_changed_cb (ElectorExerciseForm *self)
 {
   given_changed (self, ELECTOR_GIVEN_LOGS);
-  self->is_example = FALSE;
+  set_is_example (self, FALSE);
 }
 
 static void
 zxids_changed_cb (ElectorExerciseForm *self)
 {
   given_changed (self, ELECTOR_GIVEN_ZXIDS);
-  self->is_example = FALSE;
+  set_is_example (self, FALSE);
 }
 
 static void
 write_example (ElectorExerciseForm *self)
 {
-  gboolean has_logs = elector_exercise_form_get_protocol (self)->loads_log;
+  const ElectorExerciseExample *example = elector_textbook_get_example (elector_exercise_form_get_protocol (self));
 
-  gtk_editable_set_text (self->ids, has_logs ? "1..7" : "0..7");
-  gtk_text_buffer_set_text (gtk_text_view_get_buffer (self->logs), has_logs ? example_logs : "", -1);
-  gtk_editable_set_text (self->crashed, has_logs ? "1" : "7");
-  gtk_editable_set_text (self->initiators, has_logs ? "all" : "4");
-  self->is_example = TRUE;
+  gtk_editable_set_text (self->ids, example->ids);
+  gtk_text_buffer_set_text (gtk_text_view_get_buffer (self->logs), example->logs, -1);
+  gtk_editable_set_text (self->crashed, example->crashed);
+  gtk_editable_set_text (self->initiators, example->initiators);
+  set_is_example (self, TRUE);
 }
 
 static void
@@ -326,13 +326,20 @@ read_texts (ElectorExerciseForm *self)
 }
 
 static void
+select_algorithm (ElectorExerciseForm *self, const char *id)
+{
+  for (guint i = 0; i < self->protocols->len; i++)
+    if (g_str_equal (((const ElectorProtocol *) self->protocols->pdata[i])->id, id))
+      gtk_drop_down_set_selected (self->algorithm, i);
+}
+
+static void
 write_texts (ElectorExerciseForm *self, const Texts *texts)
 {
   GtkEditable *fields[] = { self->zxids, self->ids, self->crashed, self->initiators, self->detected };
 
-  for (guint i = 0; i < self->protocols->len; i++)
-    if (g_str_equal (((const ElectorProtocol *) self->protocols->pdata[i])->id, texts->algorithm))
-      gtk_drop_down_set_selected (self->algorithm, i);
+  set_is_example (self, FALSE);
+  select_algorithm (self, texts->algorithm);
   gtk_text_buffer_set_text (gtk_text_view_get_buffer (self->logs), texts->logs, -1);
   for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
     gtk_editable_set_text (fields[i], texts->lines[i]);
@@ -359,14 +366,30 @@ elector_exercise_form_is_typed (ElectorExerciseForm *self)
   return !self->is_example && !is_drawn (self);
 }
 
+static void
+keep_typed (ElectorExerciseForm *self)
+{
+  if (!elector_exercise_form_is_typed (self))
+    return;
+  g_clear_pointer (&self->typed, texts_free);
+  self->typed = read_texts (self);
+}
+
+void
+elector_exercise_form_show_example (ElectorExerciseForm *self, const char *algorithm)
+{
+  keep_typed (self);
+  gtk_editable_set_text (self->zxids, "");
+  gtk_editable_set_text (self->detected, "");
+  gtk_check_button_set_active (self->known, FALSE);
+  select_algorithm (self, algorithm);
+  write_example (self);
+}
+
 void
 elector_exercise_form_lend (ElectorExerciseForm *self, const ElectorExercise *exercise)
 {
-  if (elector_exercise_form_is_typed (self))
-    {
-      g_clear_pointer (&self->typed, texts_free);
-      self->typed = read_texts (self);
-    }
+  keep_typed (self);
   elector_exercise_form_write (self, exercise);
   g_clear_pointer (&self->drawn, texts_free);
   self->drawn = read_texts (self);
@@ -375,9 +398,17 @@ elector_exercise_form_lend (ElectorExerciseForm *self, const ElectorExercise *ex
 void
 elector_exercise_form_restore (ElectorExerciseForm *self)
 {
-  if (self->typed != NULL && is_drawn (self))
+  if (self->typed != NULL && !elector_exercise_form_is_typed (self))
     write_texts (self, self->typed);
   g_clear_pointer (&self->typed, texts_free);
+}
+
+/* The button disappears, so it passes the focus on. */
+static void
+restore_cb (ElectorExerciseForm *self)
+{
+  gtk_widget_grab_focus (GTK_WIDGET (self->algorithm));
+  elector_exercise_form_restore (self);
 }
 
 void
@@ -421,9 +452,9 @@ elector_exercise_form_class_init (ElectorExerciseFormClass *klass)
       g_signal_new ("changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-exercise-form.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorExerciseForm, algorithm, ids, logs_frame, logs, zxids, crashed,
-                         initiators, detected, known);
+                         initiators, detected, known, restore);
   ELECTOR_BIND_CALLBACKS (widget_class, algorithm_changed_cb, changed_cb, ids_changed_cb, logs_changed_cb,
-                          nodes_changed_cb, zxids_changed_cb);
+                          nodes_changed_cb, restore_cb, zxids_changed_cb);
 }
 
 static void

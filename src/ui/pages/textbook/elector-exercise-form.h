@@ -24,7 +24,8 @@ void elector_exercise_form_cycle_node (ElectorExerciseForm *self, guint node);
 /* Whether the exercise is the user's own: neither an example nor a drawn one. */
 gboolean elector_exercise_form_is_typed (ElectorExerciseForm *self);
 
-/* Writes a drawn exercise, and keeps what the user has typed. Restoring brings that back, unless the user has changed
- * the drawn exercise since. */
+/* The first two write an algorithm's example or a drawn exercise, and keep what the user has typed. Restoring brings
+ * the typed exercise back, unless the user has edited its replacement. */
+void elector_exercise_form_show_example (ElectorExerciseForm *self, const char *algorithm);
 void elector_exercise_form_lend (ElectorExerciseForm *self, const ElectorExercise *exercise);
 void elector_exercise_form_restore (ElectorExerciseForm *self);

@@ -501,6 +501,13 @@ checked_cb (ElectorExercisePage *self, guint n_correct, guint n_questions)
     elector_label_tell (self->hint, explanation);
 }
 
+void
+elector_exercise_page_show_example (ElectorExercisePage *self, const char *algorithm)
+{
+  gtk_toggle_button_set_active (self->practice, FALSE);
+  elector_exercise_form_show_example (self->form, algorithm);
+}
+
 /* --- Actions --- */
 
 static void

@@ -13,6 +13,9 @@
 #define ELECTOR_TYPE_EXERCISE_PAGE (elector_exercise_page_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorExercisePage, elector_exercise_page, ELECTOR, EXERCISE_PAGE, AdwBin)
 
+/* Ends the practice mode, and shows the example of the algorithm with this id. */
+void elector_exercise_page_show_example (ElectorExercisePage *self, const char *algorithm);
+
 /* Whether the page does not yet show the result for what is in its form. */
 gboolean elector_exercise_page_is_busy (ElectorExercisePage *self);
 

@@ -554,7 +554,7 @@ elector_help_window_present_link (GtkWindow *owner, const char *link)
   return present_location (owner, location);
 }
 
-/* Shows a section in the help, and a lesson, a scenario or a line of code in the owner. */
+/* Shows a section in the help, and any other topic in the owner. */
 void
 elector_help_window_open_topic (GtkWindow *owner, const ElectorHelpTopic *topic)
 {
@@ -575,6 +575,9 @@ elector_help_window_open_topic (GtkWindow *owner, const ElectorHelpTopic *topic)
       break;
     case ELECTOR_HELP_TOPIC_PRESET:
       gtk_widget_activate_action (GTK_WIDGET (owner), "win.show-preset", "s", topic->id);
+      break;
+    case ELECTOR_HELP_TOPIC_EXERCISE:
+      gtk_widget_activate_action (GTK_WIDGET (owner), "win.show-example-exercise", "s", topic->id);
       break;
     case ELECTOR_HELP_TOPIC_SCENARIO:
       gtk_widget_activate_action (GTK_WIDGET (owner), "win.show-moment", "(sxb)", topic->id, (gint64) -1, TRUE);

@@ -8,6 +8,9 @@
 #include "run/elector-listing.h"
 #include "run/preset.h"
 #include "text-index.h"
+#include "textbook/algorithms.h"
+#include "textbook/practice.h"
+#include "textbook/wording.h"
 
 #include <glib/gi18n.h>
 #include <string.h>
@@ -316,6 +319,33 @@ add_lines (Catalog *catalog, const ElectorProtocol *protocol, guint32 rules, GHa
     }
 }
 
+/* Adds the algorithm's example, if it has textbook exercises. Exercises that ask the same question form a group. */
+static void
+add_exercise (Catalog *catalog, const ElectorProtocol *protocol)
+{
+  const ElectorExerciseExample *example = elector_textbook_get_example (protocol);
+  ElectorHelpTopic topic = { .kind = ELECTOR_HELP_TOPIC_EXERCISE };
+  g_autofree char *question = NULL;
+  ElectorExercise exercise;
+
+  if (!elector_practice_read_example (&exercise, protocol, NULL))
+    return;
+  question = elector_exercise_format_question (&exercise);
+  topic.id = g_strdup (protocol->id);
+  topic.title = g_strdup (_ (example->title));
+  /* Translators: the name of an algorithm */
+  topic.place = g_strdup_printf (_ ("%s, textbook exercise"), _ (protocol->name));
+  topic.text = g_strjoin (" ", question, elector_exercise_get_task (&exercise), NULL);
+  add_topic (catalog, topic, (ElectorTextDocument) { .weight = WEIGHT_HOW_TO, .group = example });
+  add_translatable (catalog, ELECTOR_TEXT_TITLE, example->title);
+  add_translatable (catalog, ELECTOR_TEXT_CONTEXT, protocol->name);
+  add_translatable (catalog, ELECTOR_TEXT_CONTEXT, "Textbook Exercise");
+  elector_text_index_add_text (catalog->index, ELECTOR_TEXT_BODY, question, NULL);
+
+  /* The title of the algorithm's page has the textbooks' name, as in "Ring (Chang–Roberts)". */
+  elector_text_index_add_text (catalog->index, ELECTOR_TEXT_BODY, elector_help_find_algorithm (protocol)->title, NULL);
+}
+
 /* The lines of a bug are left out, because they are no answer. */
 static void
 add_algorithms (Catalog *catalog)
@@ -327,6 +357,7 @@ add_algorithms (Catalog *catalog)
 
       if ((protocol->source == NULL && protocol->listing == NULL) || elector_help_find_algorithm (protocol) == NULL)
         continue;
+      add_exercise (catalog, protocol);
       add_lines (catalog, protocol, 0, labels);
       for (guint k = 0; k < protocol->n_rules; k++)
         {

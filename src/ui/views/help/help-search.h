@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* One search over the manual, the lessons, the challenges, the scenarios, and the options and code of each algorithm.
- * It does not use GTK. Its index is built on first use and never freed. */
+/* One search over the manual, the lessons, the challenges, the scenarios, the presets, and the options, code and
+ * textbook exercise of each algorithm. It does not use GTK. Its index is built on first use and never freed. */
 
 #pragma once
 
@@ -13,16 +13,17 @@ typedef enum
   ELECTOR_HELP_TOPIC_LESSON,  /* A whole lesson, or a challenge. */
   ELECTOR_HELP_TOPIC_STEP,
   ELECTOR_HELP_TOPIC_SCENARIO,
-  ELECTOR_HELP_TOPIC_OPTION, /* It leads to the table of options in the manual. */
-  ELECTOR_HELP_TOPIC_CODE,   /* A line of a listing, with its explanation. */
-  ELECTOR_HELP_TOPIC_PRESET, /* It leads to "What survives?" in the Lab. */
+  ELECTOR_HELP_TOPIC_OPTION,   /* It leads to the table of options in the manual. */
+  ELECTOR_HELP_TOPIC_CODE,     /* A line of a listing, with its explanation. */
+  ELECTOR_HELP_TOPIC_PRESET,   /* It leads to "What survives?" in the Lab. */
+  ELECTOR_HELP_TOPIC_EXERCISE, /* An algorithm's example on the page Textbook Exercise. */
 } ElectorHelpTopicKind;
 
 typedef struct
 {
   ElectorHelpTopicKind kind;
   ElectorHelpLocation location; /* Of a section or an option. */
-  char *id;                     /* Of a lesson, a scenario, a preset or an option; of a line, that of its algorithm. */
+  char *id;                     /* Of a lesson, scenario, preset or option; for a line or exercise, its algorithm's. */
   guint step;                   /* A step or a line, from 0. */
   guint32 rules;                /* The options with which the listing has that line. */
   char *title;
