@@ -493,8 +493,8 @@ holds (const ElectorSystemPreset *self, const char *condition, const double *val
   return allows_equal ? left <= right : left < right;
 }
 
-/* Refuses what the product refuses, and then sets *blamed to the settings concerned. A condition counts if it reads a
- * changed setting and no unknown one. Errors: ELECTOR_ERROR. */
+/* Applies the preset's minimums and refusals. On failure, *blamed has the settings concerned. A condition counts if it
+ * reads a changed setting and no unknown one. Errors: ELECTOR_ERROR. */
 gboolean
 elector_preset_check (const ElectorSystemPreset *self, const double *values, guint32 changed, guint32 unknown,
                       guint32 *blamed, GError **error)

@@ -10,6 +10,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import unicodedata
 import unittest
 from email.utils import parsedate_to_datetime
 from pathlib import Path
@@ -166,7 +167,8 @@ class Examples(unittest.TestCase):
         self.assertEqual(call(*command.split()).returncode, 1)
 
     def test_manual(self):
-        for name in ('user-guide.md', 'model-checking.md', 'finding-failures.md', 'textbook-exercises.md'):
+        for name in ('user-guide.md', 'algorithms.md', 'model-checking.md', 'finding-failures.md',
+                     'textbook-exercises.md'):
             self.assertGreater(self.run_examples(DOCS / name), 0, name)
 
     def test_model_checker_results(self):
@@ -175,6 +177,12 @@ class Examples(unittest.TestCase):
         for options, outcome in rows.items():
             with self.subTest(options=options):
                 self.assertEqual(call('check', *options.split()).returncode, {'holds': 0, 'counterexample': 1}[outcome])
+
+    def test_collision_probability(self):
+        section = find_section(DOCS / 'model-checking.md', 'Reductions')
+        command, = re.findall(r'^elector-cli (.*)', section, re.MULTILINE)
+        digit, exponent = re.search(r'(\d) × 10⁻(\w+)', section).groups()
+        self.assertIn(f'below {digit}e-{unicodedata.normalize("NFKC", exponent)}.', call(*command.split()).stdout)
 
 
 class Reference(unittest.TestCase):
@@ -191,6 +199,17 @@ class Reference(unittest.TestCase):
         self.assertIn('raft', self.algorithms)
         self.assertCountEqual(find_rows(read(self.page).partition('\n## ')[0], 'Algorithm'), self.algorithms)
         self.assertCountEqual([path.stem for path in SUMMARIES.glob('*.md')], self.algorithms)
+
+    def test_presets(self):
+        presets = re.findall(r'^(\S+)  ', call('list', 'presets').stdout, re.MULTILINE)
+        self.assertCountEqual(find_rows(find_section(self.page, 'Presets'), 'Preset'), presets)
+
+    def test_refusals(self):
+        """The table of refusals has a row for exactly those presets that have a rule besides their minimums."""
+        table = find_section(self.page, 'Presets').partition('\n| Product | Rule |')[2]
+        presets = [read(path) for path in (ROOT / 'data/presets').glob('*.preset')]
+        self.assertCountEqual(re.findall(r'^\| (.*?) \|', table, re.MULTILINE),
+                              [re.search(r'\ntitle=(.*)', text)[1] for text in presets if '\n[refusal ' in text])
 
     def test_parameters_and_rules(self):
         for name, text in self.algorithms.items():
