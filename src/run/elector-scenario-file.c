@@ -645,10 +645,6 @@ elector_scenario_write (ElectorScenario *self, GKeyFile *keys, gboolean is_run)
   parts.network = *elector_scenario_get_network (self);
   write_header (keys, &parts, is_run ? ELECTOR_RUN_VERSION : ELECTOR_SCENARIO_VERSION);
   write_system (keys, &parts, is_run);
-  if (is_run && elector_scenario_find_system (self) != NULL)
-    g_key_file_set_string (keys, "run", "product", parts.use.preset->id);
-  if (is_run && elector_scenario_find_system (self) != NULL && parts.use.is_complete)
-    g_key_file_set_boolean (keys, "run", "from-preset", TRUE);
   write_faults (self, keys);
   elector_program_write (self, keys);
 }

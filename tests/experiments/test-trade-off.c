@@ -281,7 +281,7 @@ test_seeded_examples (void)
   static const char *const ids[] = { "bully", "raft", "etcd", "kubernetes", "mongodb", "kafka", "kafka-partition" };
   g_autoptr (ElectorScenario) lease =
       make_product ("kubernetes", "leader-elect-retry-period=7s leader-elect-renew-deadline=12s loss=30%");
-  guint n_cases = g_getenv ("ELECTOR_CASES") != NULL ? (guint) atoi (g_getenv ("ELECTOR_CASES")) : 28;
+  guint n_cases = g_getenv ("ELECTOR_CASES") != NULL ? (guint) g_ascii_strtoull (g_getenv ("ELECTOR_CASES"), NULL, 10) : 28;
   guint n_claims[4] = { 0 };
 
   g_assert_cmpuint (assert_examples (lease), ==, 1);
