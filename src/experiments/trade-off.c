@@ -141,7 +141,9 @@ elector_trade_off_list_points (ElectorScenario *scenario, const ElectorTradeOffA
           && elector_tunable_move (&axis->tunable, &parts, axis->is_upper, value))
         g_ptr_array_add (accepted, elector_scenario_new (&parts));
     }
-  n_points = MIN (n_points, accepted->len);
+  /* Leaving out just a few would make the gaps uneven. */
+  if (accepted->len <= n_points * 4 / 3)
+    n_points = accepted->len;
   for (guint i = 0; i < n_points; i++)
     g_ptr_array_add (points, g_object_ref (accepted->pdata[i * (accepted->len - 1) / MAX (n_points - 1, 1)]));
   return points;

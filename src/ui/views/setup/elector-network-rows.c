@@ -52,7 +52,7 @@ format (gpointer owner, guint id, gint64 value)
 static void
 show_interval (ElectorNetworkRows *self, ElectorTime interval)
 {
-  g_autofree char *time = elector_format_measured (interval);
+  g_autofree char *time = elector_tunable_format (&(ElectorTunable) { 0 }, interval);
   /* Translators: the title of a slider, with a duration; keep it short */
   g_autofree char *title = interval > 0 ? g_strdup_printf (_ ("Stall every %s"), time) : g_strdup (_ ("Node stalls"));
 
