@@ -42,6 +42,7 @@ typedef struct
   guint8 has_effect;
   guint8 has_failed; /* the leader */
   guint8 has_one_outage;
+  guint8 has_error; /* of the program */
 } Sample;
 
 typedef struct
@@ -178,6 +179,7 @@ take_sample (const ElectorForecastTable *self, const ElectorForecastFailure *fai
   sample.changes = count_changes (branch);
   sample.has_one_outage = sample.outage == branch->first_outage;
   sample.has_failed = (guint8) branch->has_failed;
+  sample.has_error = branch->world.error != NULL;
   if (run->error != NULL)
     sample.outcome = ELECTOR_FORECAST_UNKNOWN;
   else if (branch->watch.n_working == 0)
@@ -305,6 +307,7 @@ count_outages (const ElectorForecastTable *self, ElectorForecastRow *row, const 
   for (guint i = 0; i < self->forecast->n_runs; i++)
     {
       has_failed |= samples[i].has_failed;
+      row->n_errors += samples[i].has_error;
       row->n_unrecovered += samples[i].outage == ELECTOR_NEVER;
       row->n_split += samples[i].overlap > 0 || samples[i].outcome == ELECTOR_FORECAST_SPLIT_BRAIN;
       if (samples[i].outage > 0)
@@ -574,9 +577,18 @@ explain_changes (const ElectorForecastTable *self, ElectorForecastRow *row, cons
 
 /* --- The conclusion --- */
 
-/* Returns the run with the longest time with two leaders. The row's own example may have a worse outcome instead. */
+/* An error comes first, and then the longest time with two leaders. */
+static ElectorTime
+rank_warning (const Sample *sample)
+{
+  return sample->has_error                                 ? G_MAXINT64
+         : sample->outcome == ELECTOR_FORECAST_SPLIT_BRAIN ? G_MAXINT64 - 1
+                                                           : sample->overlap;
+}
+
+/* The row's own example has the worst outcome, which may be neither of those. */
 static ElectorScenario *
-export_split (const ElectorForecastTable *self, guint index, const char *title, GCancellable *cancellable)
+export_warning (const ElectorForecastTable *self, guint index, const char *title, GCancellable *cancellable)
 {
   const ElectorForecastRow *row = &self->forecast->rows[index];
   const ElectorForecastFailure *failure = &self->failures[index];
@@ -584,12 +596,12 @@ export_split (const ElectorForecastTable *self, guint index, const char *title, 
   g_auto (ElectorForecastRun) run = { 0 };
   g_auto (ElectorForecastBranch) end = { 0 };
   g_autoptr (GArray) faults = NULL;
-  guint longest = 0;
+  guint worst = 0;
 
-  for (guint i = 1; i < row->n_runs && samples[longest].outcome != ELECTOR_FORECAST_SPLIT_BRAIN; i++)
-    if (samples[i].outcome == ELECTOR_FORECAST_SPLIT_BRAIN || samples[i].overlap > samples[longest].overlap)
-      longest = i;
-  elector_forecast_run_init (&run, get_source (self, failure), longest, cancellable);
+  for (guint i = 1; i < row->n_runs; i++)
+    if (rank_warning (&samples[i]) > rank_warning (&samples[worst]))
+      worst = i;
+  elector_forecast_run_init (&run, get_source (self, failure), worst, cancellable);
   if (run.error != NULL)
     return NULL;
   faults = elector_forecast_failure_draw (failure, row, &run);
@@ -619,8 +631,8 @@ conclude (const ElectorForecastTable *self, guint index, GCancellable *cancellab
   row->outcome =
       run.error == NULL ? take_sample (self, failure, FALSE, &run, faults, &end).outcome : ELECTOR_FORECAST_UNKNOWN;
   row->example = elector_forecast_run_export (&run, faults, end.world.time, title);
-  if (self->plan->only_crash && row->n_split > 0)
-    row->split_example = export_split (self, index, title, cancellable);
+  if (self->plan->only_crash && row->n_split + row->n_errors > 0)
+    row->warning_example = export_warning (self, index, title, cancellable);
   if (run.error != NULL)
     {
       row->reason = g_strdup (run.error->message);

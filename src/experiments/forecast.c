@@ -448,7 +448,7 @@ clear_forecast (gpointer data)
     {
       g_free (self->rows[i].reason);
       g_clear_object (&self->rows[i].example);
-      g_clear_object (&self->rows[i].split_example);
+      g_clear_object (&self->rows[i].warning_example);
     }
   g_free (self->rows);
   g_free (self->deployment);

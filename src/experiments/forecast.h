@@ -115,14 +115,17 @@ typedef struct
   guint n_split;                  /* runs in which two leaders work at once */
   ElectorTime p50;                /* of their total outage; ELECTOR_NEVER if there is none, or if it had no end */
   ElectorTime p99;
-  ElectorTime watched;            /* for how long every run was watched; 0 if each ended with its outcome */
-  char *reason;                   /* translated: why it is down, unknown or split, or else a warning; or NULL */
-  const char *limit;              /* translated: how the product's outage may differ; or NULL */
-  gboolean may_be_longer;         /* By that limit, the times are lower bounds. */
-  ElectorScenario *example;       /* a run with this outcome, which starts at its fault; NULL if it was counted */
-  ElectorScenario *split_example; /* With only_crash, a run with two leaders if there is one; otherwise NULL. */
-  gboolean no_failover;           /* The cluster serves after this failure, but may be unable to replace its leader. */
+  ElectorTime watched;      /* for how long every run was watched; 0 if each ended with its outcome */
+  char *reason;             /* translated: why it is down, unknown or split, or else a warning; or NULL */
+  const char *limit;        /* translated: how the product's outage may differ; or NULL */
+  gboolean may_be_longer;   /* By that limit, the times are lower bounds. */
+  ElectorScenario *example; /* a run with this outcome, which starts at its fault; NULL if it was counted */
+  gboolean no_failover;     /* The cluster serves after this failure, but may be unable to replace its leader. */
   ElectorForecastStability stability;
+  guint n_errors; /* runs in which a program failed */
+
+  /* With only_crash: a run in which the program fails, or else one with two leaders; or NULL. */
+  ElectorScenario *warning_example;
 } ElectorForecastRow;
 
 /* Kept with g_atomic_rc_box_acquire(). */

@@ -9,6 +9,7 @@
 #include "base/units.h"
 #include "core/node-text.h"
 #include "run/run-file.h"
+#include "script/script.h"
 #include "trace/elector-trace.h"
 #include "trace/outages.h"
 
@@ -133,6 +134,24 @@ make_run (gpointer data, guint worker, guint i)
   g_atomic_int_inc (&self->n_done);
 }
 
+/* Returns the scripts of the experiment that have not failed so far. */
+static GPtrArray *
+list_sound_scripts (const ElectorExperiment *experiment)
+{
+  GPtrArray *scripts = g_ptr_array_new ();
+
+  for (guint i = 0; i < experiment->settings->len; i++)
+    {
+      ElectorScenario *scenario = elector_experiment_get_setting (experiment, i)->scenario;
+      ElectorScript *script = elector_scenario_get_config (scenario)->protocol->script;
+      g_autoptr (GError) failure = script != NULL ? elector_script_dup_failure (script) : NULL;
+
+      if (script != NULL && failure == NULL)
+        g_ptr_array_add (scripts, script);
+    }
+  return scripts;
+}
+
 /* Makes the runs, with n_jobs >= 1 threads, this one being one of them. Returns when all threads have ended: FALSE when
  * it was canceled or a step failed (see self->error), and then some runs are missing. Call it once. */
 gboolean
@@ -140,9 +159,13 @@ elector_results_run (ElectorResults *self, guint n_jobs, GCancellable *cancellab
 {
   gboolean has_trace = elector_experiment_needs_trace (self->experiment->quantity);
   guint64 memory = THREAD_MEMORY + (has_trace ? ELECTOR_TRACE_LIMIT : 0);
+  g_autoptr (GPtrArray) scripts = list_sound_scripts (self->experiment);
 
   self->cancellable = cancellable;
   elector_share_out (elector_memory_limit_threads (n_jobs, memory), make_run, self, elector_results_get_n_runs (self));
+  /* A step that has hung here must not stop the program's other runs, such as the one on the stage. */
+  for (guint i = 0; i < scripts->len; i++)
+    elector_script_clear_failure (scripts->pdata[i]);
   return elector_results_get_n_done (self) == elector_results_get_n_runs (self);
 }
 

@@ -74,9 +74,10 @@ measure (ElectorTradeOff *self, ElectorScenario *scenario, GCancellable *cancell
   if (self->forecast == NULL)
     return;
   row = &self->forecast->rows[0];
-  self->failover = row->p50;
-  self->has_two_leaders = row->split_example != NULL;
-  self->example = copy_with_protocol (self->has_two_leaders ? row->split_example : row->example, config->protocol);
+  self->failover = row->n_errors == 0 ? row->p50 : ELECTOR_NEVER;
+  self->has_two_leaders = row->n_errors == 0 && row->n_split > 0;
+  self->example =
+      copy_with_protocol (row->warning_example != NULL ? row->warning_example : row->example, config->protocol);
 }
 
 ElectorTradeOff *
@@ -219,12 +220,17 @@ describe_failover (const ElectorTradeOff *self, ElectorFigureText *text)
       _ ("The median time without a leader after the leader’s host is lost. Runs: %u."), self->forecast->n_runs);
 
   text->method = g_strjoin (" ", method, row->reason != NULL ? row->reason : row->limit, NULL);
-  text->value = self->failover != ELECTOR_NEVER ? elector_format_measured (self->failover)
-                : row->n_unrecovered == 0       ? g_strdup (_ ("unknown"))
+  text->value = self->failover != ELECTOR_NEVER                ? elector_format_measured (self->failover)
+                : row->n_unrecovered == 0 || row->n_errors > 0 ? g_strdup (_ ("unknown"))
                 : row->outcome == ELECTOR_FORECAST_DOWN && row->n_unrecovered == self->forecast->n_runs
                     ? g_strdup (C_ ("failover", "never"))
                     : g_strconcat ("> ", limit, NULL);
-  if (self->has_two_leaders)
+  if (row->n_errors > 0)
+    {
+      text->note = g_strdup (_ ("the program fails"));
+      text->invitation = _ ("Click to watch a run in which the program fails.");
+    }
+  else if (self->has_two_leaders)
     {
       text->note = g_strdup_printf (_ ("two leaders in %u of %u runs"), row->n_split, self->forecast->n_runs);
       text->invitation = _ ("Click to watch a run with two leaders.");

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "core/parameter.h"
+#include "experiments/results.h"
 #include "experiments/trade-off.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
@@ -281,7 +282,8 @@ test_seeded_examples (void)
   static const char *const ids[] = { "bully", "raft", "etcd", "kubernetes", "mongodb", "kafka", "kafka-partition" };
   g_autoptr (ElectorScenario) lease =
       make_product ("kubernetes", "leader-elect-retry-period=7s leader-elect-renew-deadline=12s loss=30%");
-  guint n_cases = g_getenv ("ELECTOR_CASES") != NULL ? (guint) g_ascii_strtoull (g_getenv ("ELECTOR_CASES"), NULL, 10) : 28;
+  guint n_cases =
+      g_getenv ("ELECTOR_CASES") != NULL ? (guint) g_ascii_strtoull (g_getenv ("ELECTOR_CASES"), NULL, 10) : 28;
   guint n_claims[4] = { 0 };
 
   g_assert_cmpuint (assert_examples (lease), ==, 1);
@@ -379,8 +381,20 @@ test_failing_program (void)
   g_autoptr (ElectorTradeOff) self = elector_trade_off_new (scenario, NULL);
   g_autoptr (ElectorRun) run = elector_run_new (scenario);
 
-  g_assert_nonnull (strstr (self->forecast->rows[0].reason, "late.py"));
+  assert_figure (self, ELECTOR_FIGURE_FAILOVER, "unknown", "the program fails", TRUE);
   g_assert_null (elector_script_dup_failure (script));
+
+  /* An experiment has no stand-in, and must leave the program usable too. */
+  g_autoptr (ElectorExperiment) experiment = elector_experiment_new ("late", elector_quantity_find ("messages"));
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, scenario);
+  elector_scenario_parts_add_fault (&parts, "1s crash 1", NULL);
+  elector_experiment_add (experiment, &parts, NULL, NULL);
+  experiment->n_runs = 1;
+  g_autoptr (ElectorResults) results = elector_results_new (experiment, 1, 1, NULL);
+
+  g_assert_false (elector_results_run (results, 1, NULL));
   elector_run_advance (run, 70 * ELECTOR_SEC);
   g_assert_null (elector_run_get_error (run));
 }
