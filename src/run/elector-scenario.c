@@ -539,7 +539,8 @@ elector_scenario_new (ElectorScenarioParts *parts)
   if (parts->origin != NULL && !is_same_run (parts, &parts->origin->parts))
     elector_scenario_parts_drop_point (parts);
   g_clear_object (&parts->origin);
-  if (parts->use.preset != NULL && !g_str_equal (parts->use.preset->algorithm, parts->config.protocol->id))
+  if (parts->use.preset != NULL
+      && (parts->config.protocol == NULL || !g_str_equal (parts->use.preset->algorithm, parts->config.protocol->id)))
     parts->use = (ElectorPresetUse) { 0 };
   self->parts = *parts;
   self->network = parts->network;

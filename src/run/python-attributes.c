@@ -13,6 +13,7 @@
 
 const ElectorPythonMember elector_python_members[] = {
   { "after", "(seconds, method)", N_ ("Starts or restarts a timer"), TRUE, FALSE },
+  { "after_same", "(seconds, method)", N_ ("Restarts a timer with the duration that it had before"), TRUE, FALSE },
   { "broadcast", "(\"NAME\", **fields)", N_ ("Sends to all other nodes"), TRUE, TRUE },
   { "cancel", "(method)", N_ ("Stops a timer"), TRUE, FALSE },
   { "send", "(to, \"NAME\", **fields)", N_ ("Sends to one node"), TRUE, FALSE },

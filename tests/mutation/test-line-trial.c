@@ -499,6 +499,17 @@ test_changes (void)
   g_assert_cmpuint (trial->last_line, ==, 0);
 }
 
+/* A click on a line prepares its trial, also in the scenario of a product. */
+static void
+test_product (void)
+{
+  g_autoptr (ElectorScenario) scenario = elector_library_load ("etcd", NULL);
+  g_autoptr (ElectorMutation) mutation =
+      elector_mutation_new_without_line (scenario, find_line (scenario, "self.disk.term += 1"), NULL);
+
+  g_assert_nonnull (mutation);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -516,6 +527,7 @@ main (int argc, char **argv)
   g_test_add_func ("/line-trial/hang", test_hang);
   g_test_add_func ("/line-trial/flood", test_flood);
   g_test_add_func ("/line-trial/check", test_check);
+  g_test_add_func ("/line-trial/product", test_product);
   g_test_add_func ("/line-trial/given-run", test_given_run);
   g_test_add_func ("/line-trial/election-restriction", test_election_restriction);
 #ifndef __SANITIZE_ADDRESS__ /* Its walks take minutes, and the tests of the search cover their code. */

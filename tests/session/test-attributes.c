@@ -34,6 +34,7 @@ test_warnings (void)
     { "self.term = self.current_term = 0", NULL },
     { "self.vote_term = self.terminated = 0", NULL },
     { "self.unused = 1", NULL },
+    { "self.after_same((1, 2), self.start)", NULL },
     { "self.leader = self.leaders = 1; print(f'{self.leaders}')", NULL },
     { "print('self.leeder')  # self.leeder", NULL },
     { "for self.i in [1]: print(self.i)", NULL },
