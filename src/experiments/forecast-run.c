@@ -20,6 +20,9 @@
 /* Between distant sites, the first election can take many attempts, so it gets this many times the usual limit. */
 #define DISTANT_PATIENCE 20
 
+/* Stalls that overlap can leave no majority, so the cluster gets at least this many times their duration. */
+#define STALL_PATIENCE 10
+
 /* --- Branches --- */
 
 static guint32
@@ -317,6 +320,9 @@ elector_forecast_run_init (ElectorForecastRun *self, const ElectorForecast *fore
   healthy->world.is_strict = TRUE;
   elector_world_schedule (&healthy->world, faults, n_faults);
   elector_world_boot (&healthy->world);
+  for (guint i = 0; i < n_faults; i++)
+    if (faults[i].kind == ELECTOR_FAULT_STALL)
+      limit = MAX (limit, MIN (STALL_PATIENCE * faults[i].stalls.duration, ELECTOR_MAX_DURATION / 2));
   elector_rng_seed (&self->rng, healthy->world.seed, config->n_nodes + 1);
   for (guint i = 0; self->error == NULL && (i < DRAWS_MIN || time < limit); i++)
     {

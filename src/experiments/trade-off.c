@@ -12,6 +12,7 @@
 #include <math.h>
 
 #define MINUTE (60 * ELECTOR_SEC)
+#define NO_VALUE "–"
 #define CRASHES 100
 #define CALM_RUNS 10
 
@@ -121,6 +122,24 @@ elector_trade_off_axis_get (const ElectorTradeOffAxis *self, ElectorScenario *sc
   ElectorRange range = elector_tunable_get (&self->tunable, scenario);
 
   return self->is_upper ? range.high : range.low;
+}
+
+gboolean
+elector_trade_off_axis_reaches (const ElectorTradeOffAxis *self, ElectorScenario *scenario)
+{
+  ElectorTime value = elector_trade_off_axis_get (self, scenario);
+  g_auto (ElectorScenarioParts) parts = { 0 };
+  g_autoptr (ElectorScenario) point = NULL;
+  g_autofree char *own = elector_scenario_to_data (scenario);
+  g_autofree char *other = NULL;
+
+  elector_scenario_parts_copy (&parts, scenario);
+  if ((value == 0 && !elector_tunable_is_share (&self->tunable))
+      || !elector_tunable_move (&self->tunable, &parts, self->is_upper, value))
+    return FALSE;
+  point = elector_scenario_new (&parts);
+  other = elector_scenario_to_data (point);
+  return g_str_equal (own, other);
 }
 
 /* The axis is logarithmic unless it shows a share, so only a share can be 0. */
@@ -245,19 +264,25 @@ describe_failover (const ElectorTradeOff *self, ElectorFigureText *text)
   text->is_bad = text->note != NULL;
 }
 
+/* Rates are per hour below one a minute. */
+static char *
+format_rate (double rate, gboolean is_hourly)
+{
+  g_autofree char *number = format_number (is_hourly ? rate * 60 : rate);
+
+  return g_strdup_printf (is_hourly ? _ ("%s an hour") : _ ("%s a minute"), number);
+}
+
 static void
 describe_elections (const ElectorTradeOff *self, ElectorFigureText *text)
 {
   double rate = elector_trade_off_get_rate (self);
   double unit = rate >= 1 ? MINUTE : ELECTOR_HOUR;
-  g_autofree char *number = format_number (rate * unit / MINUTE);
   g_autofree char *changes = format_number ((double) self->calm.changes * unit / (double) self->calm.time);
   g_autofree char *span = format_span (self->calm.time);
 
   text->is_bad = rate > 0;
-  text->value = rate == 0   ? g_strdup (C_ ("continued by “needless elections”", "no"))
-                : rate >= 1 ? g_strdup_printf (_ ("%s a minute"), number)
-                            : g_strdup_printf (_ ("%s an hour"), number);
+  text->value = rate == 0 ? g_strdup (C_ ("continued by “needless elections”", "no")) : format_rate (rate, rate < 1);
   if (rate == 0)
     /* Translators: continues "no needless elections", with a duration */
     text->note = g_strdup_printf (C_ ("elections", "in %s"), span);
@@ -286,7 +311,7 @@ elector_trade_off_describe (const ElectorTradeOff *self, ElectorFigureKind kind)
   else if (kind == ELECTOR_FIGURE_FAILOVER || self->calm.time == 0)
     {
       text.is_bad = is_leaderless (self) && kind != ELECTOR_FIGURE_MESSAGES;
-      text.value = g_strdup (text.is_bad ? _ ("no leader") : "–");
+      text.value = g_strdup (text.is_bad ? _ ("no leader") : NO_VALUE);
       text.note = g_strdup (text.is_bad ? _ ("the nodes do not agree") : is_leaderless (self) ? NULL : _ ("unknown"));
       text.method = g_strdup (is_leaderless (self)    ? _ ("The nodes agreed on no leader, although none crashed.")
                               : self->problem != NULL ? self->problem
@@ -307,16 +332,23 @@ elector_trade_off_describe (const ElectorTradeOff *self, ElectorFigureKind kind)
 
 /* A short failover was no better if it had two leaders, so its warning is repeated. */
 char *
-elector_trade_off_describe_past (const ElectorTradeOff *self, ElectorFigureKind kind)
+elector_trade_off_describe_past (const ElectorTradeOff *self, const ElectorTradeOff *present, ElectorFigureKind kind)
 {
   g_auto (ElectorFigureText) text = elector_trade_off_describe (self, kind);
+  double rate = elector_trade_off_get_rate (self);
+  double present_rate = elector_trade_off_get_rate (present);
+  g_autofree char *value = NULL;
 
-  if (kind == ELECTOR_FIGURE_ELECTIONS && self->calm.time > 0 && !text.is_bad)
+  if (kind == ELECTOR_FIGURE_ELECTIONS && self->calm.time > 0 && rate == 0)
     return g_strdup (C_ ("elections", "was none"));
   if (kind == ELECTOR_FIGURE_FAILOVER && self->has_two_leaders)
     return g_strdup_printf (_ ("was %s, with two leaders"), text.value);
+  if (kind == ELECTOR_FIGURE_ELECTIONS && self->calm.time > 0 && present_rate > 0)
+    value = format_rate (rate, present_rate < 1);
+  else
+    value = g_strdup (g_str_equal (text.value, NO_VALUE) ? _ ("unknown") : text.value);
   /* Translators: the value of a figure before the last change */
-  return g_strdup_printf (_ ("was %s"), self->calm.time == 0 && !text.is_bad ? _ ("unknown") : text.value);
+  return g_strdup_printf (_ ("was %s"), value);
 }
 
 void

@@ -38,6 +38,10 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorTradeOff, elector_trade_off_free)
 gboolean elector_trade_off_axis_equal (const ElectorTradeOffAxis *self, const ElectorTradeOffAxis *other);
 ElectorTime elector_trade_off_axis_get (const ElectorTradeOffAxis *self, ElectorScenario *scenario);
 
+/* Whether a scenario lies on the curve of its own plot. It does not if the slider would replace a range that was typed,
+ * or the interval of its stalls. */
+gboolean elector_trade_off_axis_reaches (const ElectorTradeOffAxis *self, ElectorScenario *scenario);
+
 /* Returns the scenario with values from the whole range of a slider, as far as the product accepts them. */
 GPtrArray *elector_trade_off_list_points (ElectorScenario *scenario, const ElectorTradeOffAxis *axis);
 
@@ -70,8 +74,9 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorFigureText, elector_figure_text_clear)
 /* If self is NULL, only the title is set. */
 ElectorFigureText elector_trade_off_describe (const ElectorTradeOff *self, ElectorFigureKind kind);
 
-/* Like "was 1.2 s", for the result before a change. */
-char *elector_trade_off_describe_past (const ElectorTradeOff *self, ElectorFigureKind kind);
+/* Like "was 1.2 s", for the result before a change. A rate has the unit of the present one. */
+char *elector_trade_off_describe_past (const ElectorTradeOff *self, const ElectorTradeOff *present,
+                                       ElectorFigureKind kind);
 
 /* Returns a run that shows a figure from *start on, or NULL if there is nothing to show. */
 ElectorScenario *elector_trade_off_make_example (const ElectorTradeOff *self, ElectorFigureKind kind,

@@ -39,6 +39,7 @@ typedef struct
   const char *file;  /* interned, or NULL: where the faults with a line are from */
   ElectorNodeId leader; /* the node that the faults take for the leader, or 0; they follow it to another size or seed */
   ElectorPresetUse use; /* see run/scenario-preset.h; files store the parameters that it has resolved */
+  ElectorPresetUse former_use; /* of the algorithm whose edited copy runs here; it returns with that algorithm */
   guint revision;       /* of the model, as its file records it; otherwise 0 */
 } ElectorScenarioParts;
 

@@ -9,7 +9,6 @@
 #include "core/node-ids.h"
 #include "platform/platform.h"
 #include "run/scenario-preset.h"
-#include "run/scenario-preset.h"
 #include "run/scenario-program.h"
 
 #include <glib/gi18n-lib.h>
@@ -442,7 +441,7 @@ elector_run_file_format (ElectorBranches *branches)
   elector_scenario_write (scenario, keys, TRUE);
   if (preset != NULL)
     g_key_file_set_string (keys, "run", "product", preset->id);
-  if (elector_scenario_get_product (scenario) != NULL && elector_scenario_find_system (scenario) != NULL)
+  if (elector_scenario_get_product (scenario) != NULL)
     g_key_file_set_boolean (keys, "run", "from-preset", TRUE);
   elector_scenario_write_revision (scenario, keys);
   head = g_key_file_to_data (keys, NULL, NULL);

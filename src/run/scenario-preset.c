@@ -321,15 +321,6 @@ elector_scenario_new_with_defaults (ElectorScenario *other)
 
 /* --- In words --- */
 
-const ElectorSystemPreset *
-elector_scenario_find_system (ElectorScenario *self)
-{
-  const ElectorSystemPreset *preset = elector_scenario_get_preset (self)->preset;
-
-  return preset != NULL && g_str_equal (preset->algorithm, elector_scenario_get_config (self)->protocol->id) ? preset
-                                                                                                             : NULL;
-}
-
 /* An algorithm that has the name of a product would be taken for that product. */
 static gboolean
 has_shortened_timeouts (const ElectorConfig *config)
@@ -345,7 +336,7 @@ has_shortened_timeouts (const ElectorConfig *config)
 char *
 elector_scenario_format_system (ElectorScenario *self)
 {
-  const ElectorSystemPreset *preset = elector_scenario_find_system (self);
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (self)->preset;
   const ElectorConfig *config = elector_scenario_get_config (self);
 
   if (preset != NULL)
@@ -359,7 +350,7 @@ elector_scenario_format_system (ElectorScenario *self)
 guint32
 elector_scenario_list_bugs (ElectorScenario *self)
 {
-  const ElectorSystemPreset *preset = elector_scenario_find_system (self);
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (self)->preset;
   const ElectorProtocol *protocol = elector_scenario_get_config (self)->protocol;
   guint32 bugs = 0;
 

@@ -36,11 +36,7 @@ gboolean elector_scenario_parts_set_all (ElectorScenarioParts *self, const char 
 
 guint elector_scenario_count_own_faults (ElectorScenario *self);
 
-/* The product that a scenario models, whether it began as the preset or only takes its names. It is NULL for an edited
- * copy of the product's algorithm. */
-const ElectorSystemPreset *elector_scenario_find_system (ElectorScenario *self);
-
-/* The translated name of that product, or else of the algorithm. */
+/* The translated name of the product that a scenario models, or else of its algorithm. */
 char *elector_scenario_format_system (ElectorScenario *self);
 
 /* The options that are bugs, as bits, whether or not they are on. A product's own options are none. */

@@ -57,6 +57,10 @@ elector_scenario_parts_adopt_protocol (ElectorScenarioParts *self, const Elector
   elector_scenario_parts_set_protocol (self, protocol);
   self->config.vocabulary = old.vocabulary;
   elector_config_carry_parameters (&self->config, &old);
+  if (self->use.preset != NULL)
+    self->former_use = self->use;
+  else if (self->former_use.preset != NULL && g_str_equal (self->former_use.preset->algorithm, protocol->id))
+    self->use = self->former_use;
 }
 
 static char *

@@ -229,12 +229,19 @@ list_fixed_steps (const ElectorTunable *self)
 ElectorRange
 elector_tunable_get (const ElectorTunable *self, ElectorScenario *scenario)
 {
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
   ElectorTime value = 0;
 
   if (self->kind != ELECTOR_TUNABLE_ALGORITHM)
     return get_condition (self, scenario);
   if (self->setting == NULL)
-    return elector_scenario_get_config (scenario)->parameters[self->index];
+    return config->parameters[self->index];
+  if (elector_preset_is_overridden (elector_scenario_get_preset (scenario), config, self->index))
+    {
+      int parameter = elector_protocol_find_parameter (config->protocol, self->setting->parameter);
+
+      return (ElectorRange) { config->parameters[parameter].low, config->parameters[parameter].low };
+    }
   value = llround (elector_scenario_get_preset (scenario)->values[self->index] * get_setting_scale (self->setting));
   return (ElectorRange) { value, value };
 }

@@ -48,6 +48,8 @@ ElectorStalls elector_tunable_make_stalls (ElectorTime duration);
 
 gboolean elector_tunable_is_share (const ElectorTunable *self);
 char *elector_tunable_format_title (const ElectorTunable *self);
+
+/* A setting whose parameter was set directly has the lower end of that parameter. */
 ElectorRange elector_tunable_get (const ElectorTunable *self, ElectorScenario *scenario);
 
 /* Returns the positions of a slider for one end, as ascending ElectorTime items. */

@@ -109,6 +109,7 @@ add_trade_off (ElectorPlotScene *scene, const ElectorTradeOffAxis *axis, const E
   ElectorPlotShade shade = { get_place (axis, before->scenario), dot.x,
                              MAX (get_strength (before), get_strength (point)) };
 
+  shade.is_unknown = shade.strength == 0 && (before->calm.time == 0 || point->calm.time == 0);
   g_array_append_val (scene->shades, shade);
   if (point->failover == ELECTOR_NEVER)
     return;
@@ -146,7 +147,7 @@ elector_trade_off_plot_new (const GPtrArray *points, const ElectorTradeOffAxis *
   double place = get_place (axis, scenario);
   int n_below = 0;
 
-  if (place == 0 && !elector_tunable_is_share (&axis->tunable)) /* It has no place on a logarithmic axis. */
+  if (!elector_trade_off_axis_reaches (axis, scenario))
     {
       place = -1;
       present = NULL;

@@ -287,13 +287,25 @@ paint_name_inside (const ElectorPlotScene *scene, ElectorPen *pen, guint i)
                      G_MAXDOUBLE);
 }
 
+/* Paints an entry of the legend that ends at right, and returns where it begins. */
+static double
+paint_shade_name (ElectorPen *pen, const char *name, gboolean is_unknown, double right, double y)
+{
+  double line = get_line_height (pen), left = right - elector_pen_measure (pen, name, &ink, NULL) - line;
+
+  write_text (pen, name, right, y, 1);
+  elector_pen_fill (pen, is_unknown ? ELECTOR_COLOR_FOREGROUND : ELECTOR_COLOR_CUT, SHADE_ALPHA / (1 + is_unknown), left,
+                    y - line / 3, line * 2 / 3, line * 2 / 3);
+  return left;
+}
+
 /* Each entry of the legend stands only if the plot has such a thing. */
 static void
 paint_shades (const ElectorPlotScene *scene, ElectorPen *pen)
 {
-  double line = get_line_height (pen), right = scene->left + scene->width + NAME_GAP, y = GAP / 2 + line / 2;
+  double right = scene->left + scene->width + NAME_GAP, y = GAP / 2 + get_line_height (pen) / 2;
   ElectorSign cross = elector_sign_for_mark (ELECTOR_MARK_LOST, MARK_SIZE);
-  gboolean is_shaded = FALSE;
+  gboolean is_shaded = FALSE, has_unknown = FALSE;
 
   for (guint i = 0; i < scene->shades->len; i++)
     {
@@ -301,15 +313,15 @@ paint_shades (const ElectorPlotScene *scene, ElectorPen *pen)
       double from = elector_pen_snap (pen, elector_plot_scene_get_x (scene, shade->from));
 
       is_shaded |= shade->strength > 0;
-      elector_pen_fill (pen, ELECTOR_COLOR_CUT, SHADE_ALPHA * shade->strength, from, scene->top,
+      has_unknown |= shade->is_unknown;
+      elector_pen_fill (pen, shade->is_unknown ? ELECTOR_COLOR_FOREGROUND : ELECTOR_COLOR_CUT,
+                        SHADE_ALPHA * (shade->is_unknown ? 0.5 : shade->strength), from, scene->top,
                         elector_pen_snap (pen, elector_plot_scene_get_x (scene, shade->to)) - from, scene->height);
     }
   if (is_shaded)
-    {
-      write_text (pen, scene->shade_name, right, y, 1);
-      right -= elector_pen_measure (pen, scene->shade_name, &ink, NULL) + line;
-      elector_pen_fill (pen, ELECTOR_COLOR_CUT, SHADE_ALPHA, right, y - line / 3, line * 2 / 3, line * 2 / 3);
-    }
+    right = paint_shade_name (pen, scene->shade_name, FALSE, right, y);
+  if (has_unknown)
+    right = paint_shade_name (pen, _("unknown"), TRUE, right - GAP * is_shaded, y);
   if (elector_plot_scene_get_curve (scene, 0)->marks->len == 0)
     return;
   cross.color = get_color (0);

@@ -48,6 +48,7 @@ typedef struct
   double from;
   double to;
   double strength; /* 0 .. 1 */
+  gboolean is_unknown; /* It could not be measured, and is gray instead. */
 } ElectorPlotShade;
 
 /* A dot that stands for something of the caller's, which the id names. */

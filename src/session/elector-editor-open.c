@@ -154,7 +154,7 @@ elector_editor_choose (ElectorEditor *self, const ElectorProtocol *protocol)
   g_autoptr (ElectorContext) context = elector_context_new ();
 
   if (protocol != self->running || !shows_plain_run (self)
-      || elector_scenario_find_system (elector_simulation_get_scenario (self->simulation)) != NULL)
+      || elector_scenario_get_preset (elector_simulation_get_scenario (self->simulation))->preset != NULL)
     elector_editor_start (self, protocol, context);
 }
 

@@ -315,6 +315,31 @@ test_seeded_examples (void)
   g_assert_cmpuint (n_claims[0], >, n_cases / 4);
 }
 
+/* A majority is often stalled for longer than an election may otherwise take. */
+static void
+test_long_stalls (void)
+{
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_from_data (
+      "[elector]\nversion=1\n[run]\npreset=etcd\n[faults]\n1=0s stall 30s every 150s\n", -1, "stalls", NULL);
+  g_autoptr (ElectorTradeOff) self = elector_trade_off_new (scenario, NULL);
+
+  g_assert_null (self->problem);
+  g_assert_cmpint (self->failover, <, 2 * ELECTOR_SEC);
+}
+
+static void
+test_reach (void)
+{
+  g_autoptr (ElectorScenario) set = make_product ("etcd", "election-timeout=1050");
+  g_autoptr (ElectorScenario) typed = make_product ("etcd", "election-timeout=3.6s..7.6s");
+  ElectorTradeOffAxis axis = { 0 };
+
+  elector_tunables_find_timeout (set, &axis.tunable);
+  g_assert_true (elector_trade_off_axis_reaches (&axis, set));
+  g_assert_false (elector_trade_off_axis_reaches (&axis, typed));
+  g_assert_cmpint (elector_trade_off_axis_get (&axis, typed), ==, 3600 * ELECTOR_MSEC);
+}
+
 /* The node with the highest priority takes over once, and then keeps its role. */
 static void
 test_takeover (void)
@@ -412,6 +437,8 @@ main (int argc, char **argv)
   g_test_add_func ("/trade-off/example", test_example);
   g_test_add_func ("/trade-off/points", test_points);
   g_test_add_func ("/trade-off/seeded-examples", test_seeded_examples);
+  g_test_add_func ("/trade-off/long-stalls", test_long_stalls);
+  g_test_add_func ("/trade-off/reach", test_reach);
   g_test_add_func ("/trade-off/takeover", test_takeover);
   g_test_add_func ("/trade-off/part-of-whole", test_part_of_whole);
   g_test_add_func ("/trade-off/products", test_products);

@@ -418,6 +418,20 @@ test_revert_to_running_text (Fixture *self, gconstpointer data)
   g_assert_true (elector_editor_is_running_text (self->editor));
 }
 
+static void
+test_revert_product (Fixture *self, gconstpointer data)
+{
+  const ElectorSystemPreset *etcd = elector_preset_find ("etcd", NULL);
+
+  g_assert_true (elector_editor_choose_product (self->editor, etcd, NULL));
+  edit (self, "class Node:", "class Node:  # mine");
+  edit (self, "# mine", "# still mine");
+  g_assert_null (elector_scenario_get_product (elector_simulation_get_scenario (self->simulation)));
+  g_free (elector_editor_revert (self->editor, NULL));
+  editor_fixture_settle (self->editor);
+  g_assert_true (elector_scenario_get_product (elector_simulation_get_scenario (self->simulation)) == etcd);
+}
+
 static const char *
 wait_for_outlook (ElectorSimulation *simulation, ElectorTime time)
 {
@@ -474,6 +488,7 @@ main (int argc, char **argv)
   g_test_add ("/editor/options", Fixture, NULL, set_up, test_options, tear_down);
   g_test_add ("/editor/syntax-error", Fixture, NULL, set_up, test_syntax_error, tear_down);
   g_test_add ("/editor/revert-to-running-text", Fixture, NULL, set_up, test_revert_to_running_text, tear_down);
+  g_test_add ("/editor/revert-product", Fixture, NULL, set_up, test_revert_product, tear_down);
   g_test_add ("/editor/forecast-expires", Fixture, NULL, set_up, test_forecast_expires, tear_down);
   g_test_add ("/editor/exception", Fixture, NULL, set_up, test_exception, tear_down);
   g_test_add ("/editor/refused", Fixture, NULL, set_up, test_refused, tear_down);

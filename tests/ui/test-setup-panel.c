@@ -492,6 +492,7 @@ test_repeat_product (gpointer unused, gconstpointer data)
   settle ();
   g_assert_true (is_named ("etcd"));
   assert_timeout (900, 1900);
+  g_assert_cmpint (state->network.config.delay.low, ==, 2 * ELECTOR_MSEC);
   assert_plays_failover ();
   choose ("raft");
   ui_fixture_act (window, "win.repeat-actions");
@@ -568,6 +569,31 @@ test_past (gpointer unused, gconstpointer data)
 }
 
 static void
+test_seek (gpointer unused, gconstpointer data)
+{
+  pass (3);
+  measure ();
+  ui_fixture_do (simulation, "loss 1%");
+  measure ();
+  g_assert_cmpstr (get_plot ()->x.title, ==, "Message loss");
+  enter ("Heartbeat", "200ms");
+  pass (1);
+  measure ();
+  g_assert_nonnull (ui_fixture_find_label (panel, "was 80"));
+  elector_player_seek_time (ELECTOR_PLAYER (simulation), 0);
+  measure ();
+  g_assert_false (shows (panel, "was "));
+  pass (5);
+  measure ();
+  g_assert_nonnull (ui_fixture_find_label (panel, "was 80"));
+  click ("failover");
+  measure ();
+  ui_fixture_do (simulation, "loss 50%");
+  measure ();
+  g_assert_nonnull (ui_fixture_find_label (panel, "was 40"));
+}
+
+static void
 test_stall_steps (gpointer unused, gconstpointer data)
 {
   for (guint i = 0; i < 2; i++)
@@ -603,6 +629,7 @@ main (int argc, char **argv)
     { "/setup/repeat-product", test_repeat_product, RAFT },
     { "/setup/saved-product", test_saved_product, RAFT },
     { "/setup/past", test_past, RAFT },
+    { "/setup/seek", test_seek, RAFT },
     { "/setup/stall-steps", test_stall_steps, RAFT },
   };
 

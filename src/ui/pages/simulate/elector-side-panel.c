@@ -362,7 +362,7 @@ update_bugs (ElectorSidePanel *self, ElectorSimulation *simulation)
   ElectorScenario *scenario = elector_simulation_get_scenario (simulation);
   /* A run that an earlier release has saved names no product, but it has the tag. */
   gboolean is_unnamed_product =
-      g_strcmp0 (elector_scenario_get_tag (scenario), "systems") == 0 && elector_scenario_find_system (scenario) == NULL;
+      g_strcmp0 (elector_scenario_get_tag (scenario), "systems") == 0 && elector_scenario_get_preset (scenario)->preset == NULL;
   guint32 by_design = is_unnamed_product ? G_MAXUINT32 : ~elector_scenario_list_bugs (scenario);
   g_autofree char *text = elector_names_format_deviations (config, by_design);
 

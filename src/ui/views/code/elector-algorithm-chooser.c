@@ -9,6 +9,9 @@
 
 #include <glib/gi18n-lib.h>
 
+/* A title with more characters is set in small type, so that it fits the button. */
+#define LONG_TITLE 24
+
 struct _ElectorAlgorithmChooser
 {
   AdwBin parent_instance;
@@ -121,7 +124,7 @@ is_current (ElectorAlgorithmChooser *self, const char *algorithm, const ElectorS
 {
   ElectorScenario *scenario = elector_simulation_get_scenario (elector_editor_get_simulation (self->editor));
 
-  return elector_editor_get_draft (self->editor) == NULL && elector_scenario_find_system (scenario) == preset
+  return elector_editor_get_draft (self->editor) == NULL && elector_scenario_get_preset (scenario)->preset == preset
          && g_str_equal (elector_scenario_get_config (scenario)->protocol->id, algorithm);
 }
 
@@ -188,6 +191,7 @@ update_name (ElectorAlgorithmChooser *self)
   /* Translators: the name of an algorithm */
   label = g_strdup_printf (_ ("Algorithm: %s"), title);
   gtk_label_set_label (self->name, title);
+  elector_css_class_set (self->name, "caption", g_utf8_strlen (title, -1) > LONG_TITLE);
   gtk_widget_set_tooltip_text (self->button, label);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->button), GTK_ACCESSIBLE_PROPERTY_LABEL, label, -1);
 }

@@ -38,6 +38,15 @@ typedef struct
   GtkLabel *past;
 } Figure;
 
+/* The scenarios that were no preview. */
+enum
+{
+  LAST,
+  BEFORE_CHANGE, /* the last change */
+  AFTER_CHANGE,
+  N_FINALS
+};
+
 struct _ElectorEffectView
 {
   GtkBox parent_instance;
@@ -46,8 +55,8 @@ struct _ElectorEffectView
   Part present;
   Part past;
   Part points;
-  Batch *finals[2];  /* the last scenario that was final, and the one before; with results once they are known */
-  gboolean is_asked; /* Measure was pressed for the wanted scenario. */
+  Batch *finals[N_FINALS]; /* each is NULL, or has its results once they are known */
+  gboolean is_asked;       /* Measure was pressed for the wanted scenario. */
 
   Figure figures[ELECTOR_N_FIGURES];
   GtkGrid *grid;
@@ -161,7 +170,7 @@ format_past (ElectorEffectView *self, ElectorFigureKind kind)
   if (self->past.shown == NULL || !is_current (&self->past) || self->present.shown == NULL
       || is_same (self->past.shown, self->present.shown))
     return NULL;
-  return elector_trade_off_describe_past (self->past.shown->results->pdata[0], kind);
+  return elector_trade_off_describe_past (self->past.shown->results->pdata[0], get_present (self), kind);
 }
 
 /* past may be NULL. */
@@ -366,18 +375,23 @@ elector_effect_view_forget_past (ElectorEffectView *self)
 }
 
 static void
-update_past (ElectorEffectView *self, Batch *batch, gboolean is_final)
+update_past (ElectorEffectView *self, Batch *batch, ElectorEffectCause cause)
 {
   Batch *past = NULL;
 
   if (is_same (batch, self->present.shown))
     batch = self->present.shown;
-  if (is_final && !is_same (batch, self->finals[0]))
+  if (cause == ELECTOR_EFFECT_CHANGE && !is_same (batch, self->finals[LAST]))
     {
-      set_batch (&self->finals[1], self->finals[0]);
-      set_batch (&self->finals[0], batch);
+      set_batch (&self->finals[BEFORE_CHANGE], self->finals[LAST]);
+      set_batch (&self->finals[AFTER_CHANGE], batch);
     }
-  past = self->finals[is_same (batch, self->finals[0])];
+  if (cause != ELECTOR_EFFECT_PREVIEW && !is_same (batch, self->finals[LAST]))
+    set_batch (&self->finals[LAST], batch);
+  if (!is_same (batch, self->finals[LAST]))
+    past = self->finals[LAST];
+  else if (is_same (batch, self->finals[AFTER_CHANGE]))
+    past = self->finals[BEFORE_CHANGE];
   if (!want (&self->past, past))
     return;
   elector_background_job_abandon (&self->past.job);
@@ -400,7 +414,7 @@ update_points (ElectorEffectView *self, ElectorScenario *scenario, const Elector
 
 void
 elector_effect_view_set_scenario (ElectorEffectView *self, ElectorScenario *scenario, const ElectorTradeOffAxis *axis,
-                                  gboolean is_final)
+                                  ElectorEffectCause cause)
 {
   GPtrArray *one = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (Batch) batch = NULL;
@@ -418,7 +432,7 @@ elector_effect_view_set_scenario (ElectorEffectView *self, ElectorScenario *scen
   is_new = want (&self->present, batch);
   is_new |= update_points (self, scenario, axis);
   self->is_asked &= !is_new;
-  update_past (self, batch, is_final);
+  update_past (self, batch, cause);
   proceed (self);
 }
 

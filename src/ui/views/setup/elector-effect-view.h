@@ -14,10 +14,17 @@
 #define ELECTOR_TYPE_EFFECT_VIEW (elector_effect_view_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorEffectView, elector_effect_view, ELECTOR, EFFECT_VIEW, GtkBox)
 
-/* scenario is a healthy cluster. One that equals the last is not measured again. The figures are compared with those of
- * the last other scenario that was final, so a whole drag is one change. axis is NULL if there is no plot. */
+/* Why there is a new scenario. */
+typedef enum
+{
+  ELECTOR_EFFECT_PREVIEW, /* A slider is being moved. The whole drag is one change. */
+  ELECTOR_EFFECT_CHANGE,
+  ELECTOR_EFFECT_SEEK, /* The network is another one at the cursor, which is no change. */
+} ElectorEffectCause;
+
+/* scenario is a healthy cluster. One that equals the last is not measured again. axis is NULL if there is no plot. */
 void elector_effect_view_set_scenario (ElectorEffectView *self, ElectorScenario *scenario,
-                                       const ElectorTradeOffAxis *axis, gboolean is_final);
+                                       const ElectorTradeOffAxis *axis, ElectorEffectCause cause);
 
 /* The next scenario is another run, and is compared with nothing. */
 void elector_effect_view_forget_past (ElectorEffectView *self);

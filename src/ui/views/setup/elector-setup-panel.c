@@ -38,19 +38,51 @@ make_healthy_cluster (ElectorSetupPanel *self)
   return elector_scenario_new (&parts);
 }
 
-/* The example of a figure leaves the figures as they are. */
+static gboolean
+shows_untouched_example (ElectorSetupPanel *self)
+{
+  return elector_setup_shows_example (self) && !self->context->has_settings
+         && elector_run_get_last (elector_simulation_get_run (elector_view_get_simulation (self))) == NULL;
+}
+
+/* The network also has sliders outside Setup, so the plot follows the condition that an action has changed. */
+static void
+follow_network (ElectorSetupPanel *self, ElectorScenario *scenario, gboolean is_action)
+{
+  for (ElectorTunableKind kind = ELECTOR_TUNABLE_DELAY; kind < ELECTOR_N_TUNABLE_KINDS; kind++)
+    {
+      ElectorTradeOffAxis axis = { elector_tunable_for_network (kind, self->target) };
+      ElectorTime value = elector_trade_off_axis_get (&axis, scenario);
+
+      if (is_action && value != self->network_values[kind])
+        {
+          self->axis = axis;
+          self->has_axis = TRUE;
+        }
+      self->network_values[kind] = value;
+    }
+}
+
+/* The example of a figure leaves the figures as they are, until the user changes it. */
 static void
 update_effect (ElectorSetupPanel *self)
 {
+  guint revision = elector_branches_get_revision (elector_simulation_get_branches (elector_view_get_simulation (self)));
+  ElectorEffectCause cause = ELECTOR_EFFECT_PREVIEW;
   g_autoptr (ElectorScenario) scenario = NULL;
 
-  if (self->has_figures && elector_setup_shows_example (self))
+  if (self->has_figures && shows_untouched_example (self))
     return;
   scenario = make_healthy_cluster (self);
+  if (self->preview == NULL && self->job == NULL && self->network_move.kind == ELECTOR_FAULT_NONE)
+    {
+      cause = self->has_new_target || revision != self->revision ? ELECTOR_EFFECT_CHANGE : ELECTOR_EFFECT_SEEK;
+      follow_network (self, scenario, cause == ELECTOR_EFFECT_CHANGE && !self->has_new_target);
+      self->has_new_target = FALSE;
+      self->revision = revision;
+    }
   self->has_figures = TRUE;
-  elector_effect_view_set_scenario (self->effect, scenario, self->has_axis ? &self->axis : NULL,
-                                    self->preview == NULL && self->job == NULL
-                                        && self->network_move.kind == ELECTOR_FAULT_NONE);
+  elector_effect_view_set_scenario (self->effect, scenario, self->has_axis ? &self->axis : NULL, cause);
 }
 
 /* This runs in every frame, so it only compares the conditions. */
@@ -61,7 +93,9 @@ elector_setup_panel_update (ElectorView *view, ElectorSimulation *simulation)
   const ElectorState *state = elector_simulation_get_state (simulation);
   GByteArray *bytes = g_byte_array_new ();
   g_autoptr (GBytes) before = self->conditions;
+  guint revision = elector_branches_get_revision (elector_simulation_get_branches (simulation));
 
+  g_byte_array_append (bytes, (const guint8 *) &revision, sizeof revision);
   g_byte_array_append (bytes, (const guint8 *) &state->network.config, G_STRUCT_OFFSET (ElectorNetworkConfig, order));
   for (guint i = 0; i < state->network.n_links; i++)
     g_byte_array_append (bytes, (const guint8 *) &state->network.links[i].config,
@@ -116,7 +150,7 @@ elector_setup_show (ElectorSetupPanel *self)
   self->is_updating = TRUE;
   elector_setup_show_algorithm (self, get_shown (self));
   elector_setup_show_cluster (self, get_shown (self));
-  gtk_widget_set_visible (self->product_box, elector_scenario_find_system (get_shown (self)) != NULL);
+  gtk_widget_set_visible (self->product_box, elector_scenario_get_preset (get_shown (self))->preset != NULL);
   self->is_updating = FALSE;
   queue_effect (self);
 }
@@ -151,6 +185,7 @@ scenario_cb (ElectorSetupPanel *self)
   g_set_object (&self->target, elector_simulation_get_scenario (elector_view_get_simulation (self)));
   g_clear_object (&self->preview);
   self->flags = 0;
+  self->has_new_target = TRUE;
   follow_context (self, elector_simulation_get_context (elector_view_get_simulation (self)));
   if (!self->is_applying)
     elector_setting_row_dismiss_refusal ();

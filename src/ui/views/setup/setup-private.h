@@ -46,10 +46,13 @@ struct _ElectorSetupPanel
   ElectorScenario *preview;  /* what a slider that is being moved would make of target, or NULL */
   ElectorFault network_move; /* likewise for the network; its kind is NONE without one */
   GBytes *conditions;        /* the network and the stalls that the effect was last given */
-  gboolean has_figures;      /* The effect was given a scenario of this run. */
-  gboolean is_updating;      /* The widgets follow the scenario. */
-  gboolean is_applying;      /* The job's result is being put on the stage. */
-  guint back_step;           /* the step of Undo in which a control has left the example of a figure, or 0 */
+  ElectorTime network_values[ELECTOR_N_TUNABLE_KINDS]; /* as they were last given, apart from previews */
+  guint revision;                                      /* of the branches at that time */
+  gboolean has_new_target;                             /* since then */
+  gboolean has_figures;                                /* The effect was given a scenario of this run. */
+  gboolean is_updating;                                /* The widgets follow the scenario. */
+  gboolean is_applying;                                /* The job's result is being put on the stage. */
+  guint back_step; /* the step of Undo in which a control has left the example of a figure, or 0 */
 
   /* The rows of one algorithm and preset. */
   const ElectorProtocol *protocol;

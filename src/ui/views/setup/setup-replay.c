@@ -178,8 +178,8 @@ remove_preset_faults (ElectorScenarioParts *parts, ElectorScenario *scenario)
     }
 }
 
-/* The run on the stage keeps its algorithm and its product. The title is needed only as the reason for a scenario's
- * faults. */
+/* The run on the stage keeps its algorithm, and its product with the latency of that. The title is needed only as the
+ * reason for a scenario's faults. */
 void
 elector_setup_panel_repeat (ElectorSetupPanel *self, ElectorRerun *inputs)
 {
@@ -192,8 +192,10 @@ elector_setup_panel_repeat (ElectorSetupPanel *self, ElectorRerun *inputs)
     g_clear_pointer (&parts.title, g_free);
   elector_scenario_parts_resize (&parts, elector_protocol_clamp_size (config->protocol, parts.config.n_nodes));
   elector_scenario_parts_set_protocol (&parts, config->protocol);
-  if (parts.use.preset != elector_scenario_get_preset (self->target)->preset)
+  if (parts.use.preset != elector_scenario_get_preset (self->target)->preset || parts.former_use.preset != NULL)
     {
+      parts.former_use.preset = NULL;
+      parts.network.delay = elector_scenario_get_network (self->target)->delay;
       memcpy (parts.config.parameters, config->parameters, sizeof parts.config.parameters);
       parts.config.rules = config->rules;
       parts.config.vocabulary = config->vocabulary;
