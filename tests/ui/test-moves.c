@@ -8,6 +8,7 @@
 #include "ui/views/controls/elector-time-bar.h"
 #include "ui/views/timeline/elector-timeline.h"
 #include "run-fixture.h"
+#include "ui/views/controls/elector-troubles.h"
 #include "ui-fixture.h"
 
 #include <string.h>
@@ -468,6 +469,29 @@ test_partition_button (void)
     }
 }
 
+/* A leader that depends on a server is cut off from that server, and from all other nodes. */
+static void
+test_partition_from_servers (void)
+{
+  static const char *const algorithms[] = { "lease", "kafka-partition" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (algorithms); i++)
+    {
+      g_autofree char *text = g_strdup_printf ("[run]\nalgorithm=%s\nnodes=7\n[faults]\n1=0s crash 2\n2=0s crash 3\n"
+                                               "3=0s crash 4\n4=0s crash 5\n5=0s crash 6\n",
+                                               algorithms[i]);
+      g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate (text, 30 * ELECTOR_SEC);
+      g_autoptr (GtkWidget) troubles =
+          g_object_ref_sink (g_object_new (ELECTOR_TYPE_TROUBLES, "simulation", simulation, NULL));
+      const ElectorState *state = elector_simulation_get_state (simulation);
+
+      g_assert_true (elector_status_leads (&state->nodes[6].status)); /* The server follows it on the ring. */
+      g_signal_emit_by_name (ui_fixture_get_child (troubles, "split"), "clicked");
+      for (guint k = 0; k < 6; k++)
+        g_assert_cmpuint (state->network.groups[k], !=, state->network.groups[6]);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -488,5 +512,6 @@ main (int argc, char **argv)
   g_test_add_func ("/moves/crowded-bar", test_crowded_bar);
   g_test_add_func ("/moves/stalls", test_stalls);
   g_test_add_func ("/moves/partition-button", test_partition_button);
+  g_test_add_func ("/moves/partition-from-servers", test_partition_from_servers);
   return g_test_run ();
 }

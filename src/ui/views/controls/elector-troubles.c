@@ -3,6 +3,7 @@
 #include "elector-troubles.h"
 
 #include "core/node-ids.h"
+#include "core/stores.h"
 #include "session/fault-tools.h"
 #include "ui/views/setup/elector-network-rows.h"
 #include "ui/widgets/elector-wrap.h"
@@ -35,26 +36,27 @@ G_DEFINE_FINAL_TYPE (ElectorTroubles, elector_troubles, ELECTOR_TYPE_VIEW)
 
 /* --- Partitions and writes --- */
 
-/* Leaves the leader on the smaller side, with its next neighbors: so it can be seen what becomes of it. A controller
- * stays on the other side. */
+/* Cuts the leader off from the nodes that keep it in office. An elected leader keeps its next neighbors, as a minority.
+ * The holder of a lock and an appointed leader depend on servers, which a program need not declare, so such a leader is
+ * cut off alone. While nobody leads, the last node that is no server stands in for the leader. */
 static void
 partition (ElectorSimulation *simulation)
 {
   const ElectorState *state = elector_simulation_get_state (simulation);
   guint n_nodes = state->config->n_nodes;
+  guint n_cut_off = elector_protocol_elects (state->config->protocol) ? MAX (1, (n_nodes - 1) / 2) : 1;
   guint16 groups[ELECTOR_MAX_NODES] = { 0 };
   ElectorNodeId first;
 
   if (elector_state_find_leaders (state, &first, 1) == 0)
-    first = (ElectorNodeId) n_nodes;
-  for (guint i = 0; i < MAX (1, (n_nodes - 1) / 2); i++)
+    for (first = (ElectorNodeId) n_nodes; first > 1 && elector_config_is_server (state->config, first);)
+      first--;
+  for (guint i = 0; i < n_cut_off; i++)
     {
       guint position = (elector_config_get_ring_position (state->config, first) + i) % n_nodes;
 
       groups[elector_config_get_ring_node (state->config, position) - 1] = 1;
     }
-  if (elector_config_has_controller (state->config))
-    groups[ELECTOR_CONTROLLER - 1] = 0;
   elector_tools_partition (simulation, groups);
 }
 
