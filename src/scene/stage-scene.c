@@ -742,9 +742,33 @@ elector_stage_scene_hit_packet (const ElectorStageScene *self, const ElectorStat
   return nearest < ELECTOR_STAGE_PACKET_REACH;
 }
 
-/* Says on which side of a straight line, which goes on beyond its ends, each node's center lies: sides[i - 1] is
- * 1 for node i if it lies to the left, as seen by somebody who looks along the line, and 2 otherwise. Returns how many
- * lie to the left; with all or none of them, the line separates nobody. A line without length has all on one side. */
+/* Whether a line cuts through a group of a partition. Each pair of members on opposite sides of the line has a point
+ * where its link crosses the extended line. The line cuts the group if it reaches the range of those points. */
+static gboolean
+cuts_group (const ElectorStageScene *self, const ElectorSegment *line, const guint16 *sides, guint group)
+{
+  double dx = line->end.x - line->start.x, dy = line->end.y - line->start.y;
+  double first = G_MAXDOUBLE, last = -G_MAXDOUBLE; /* as shares of the line */
+
+  for (guint i = 0; i < self->n_nodes; i++)
+    for (guint k = 0; k < self->n_nodes && self->sides[i] == group && sides[i] == 1; k++)
+      if (self->sides[k] == group && sides[k] == 2)
+        {
+          ElectorPoint p = self->nodes[i], link = { self->nodes[k].x - p.x, self->nodes[k].y - p.y };
+          double share = ((p.x - line->start.x) * link.y - (p.y - line->start.y) * link.x) / (dx * link.y - dy * link.x);
+
+          first = MIN (first, share);
+          last = MAX (last, share);
+        }
+  return first <= 1 && last >= 0;
+}
+
+/* Says on which side of a straight line each node's center lies: sides[i - 1] is 1 for node i if it lies to the left,
+ * as seen by somebody who looks along the line, and 2 otherwise. Returns how many lie to the left; with all or none of
+ * them, the line separates nobody. A line without length has all on one side.
+ *
+ * In a whole network, the line goes on beyond its ends. In a partition, it divides only the groups that it cuts through,
+ * and the nodes of the other groups get the side 0. */
 guint
 elector_stage_scene_divide (const ElectorStageScene *self, const ElectorSegment *line, guint16 *sides)
 {
@@ -752,13 +776,13 @@ elector_stage_scene_divide (const ElectorStageScene *self, const ElectorSegment 
   guint n_left = 0;
 
   for (guint i = 0; i < self->n_nodes; i++)
-    {
-      double px = self->nodes[i].x - line->start.x, py = self->nodes[i].y - line->start.y;
-      gboolean left = dx * py - dy * px < 0;
-
-      sides[i] = left ? 1 : 2;
-      n_left += left;
-    }
+    sides[i] = dx * (self->nodes[i].y - line->start.y) - dy * (self->nodes[i].x - line->start.x) < 0 ? 1 : 2;
+  for (guint group = 1; group <= self->n_zones; group++)
+    if (!cuts_group (self, line, sides, group))
+      for (guint i = 0; i < self->n_nodes; i++)
+        sides[i] = self->sides[i] == group ? 0 : sides[i];
+  for (guint i = 0; i < self->n_nodes; i++)
+    n_left += sides[i] == 1;
   return n_left;
 }
 

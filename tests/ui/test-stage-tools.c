@@ -449,6 +449,32 @@ test_partition (void)
   g_assert_cmpuint (get_length (self), ==, length);
 }
 
+/* A further line splits the group that it cuts through, and no group that only its extension would reach. */
+static void
+test_second_line (void)
+{
+  g_autoptr (Fixture) self = fixture_new ("[run]\nnodes=9\nseed=1\n");
+  const ElectorStageScene *scene = self->scene;
+  guint16 groups[9];
+  guint length;
+  double y;
+
+  ui_fixture_do (self->simulation, "partition 1,2,3,4,5,6|7,8,9");
+  ui_fixture_wait_frame (self->stage);
+  ui_fixture_wait_frame (self->stage);
+  length = get_length (self);
+  y = scene->zones[1].center.y + 1;
+  drag (self, 1, y, 11, 0); /* reaches no group */
+  g_assert_cmpuint (get_length (self), ==, length);
+
+  g_assert_true (scene->nodes[6].y < y || scene->nodes[7].y < y || scene->nodes[8].y < y);
+  drag (self, scene->zones[0].center.x, y, 20, 0);
+  elector_groups_number (get_network (self)->groups, 9, groups);
+  g_assert_true (groups[6] == 3 && groups[7] == 3 && groups[8] == 3);
+  for (guint i = 0; i < 6; i++)
+    g_assert_cmpint (groups[i] == groups[0], ==, (scene->nodes[i].y < y) == (scene->nodes[0].y < y));
+}
+
 /* A node is carried to the other side of a split network; of a whole one it is not. */
 static void
 test_change_sides (void)
@@ -717,6 +743,7 @@ main (int argc, char **argv)
   g_test_add_func ("/stage-tools/click/link", test_click_link);
   g_test_add_func ("/stage-tools/click/nothing", test_click_nothing);
   g_test_add_func ("/stage-tools/partition", test_partition);
+  g_test_add_func ("/stage-tools/second-line", test_second_line);
   g_test_add_func ("/stage-tools/change-sides", test_change_sides);
   g_test_add_func ("/stage-tools/link-dialog", test_link_dialog);
   g_test_add_func ("/stage-tools/link-quality", test_link_quality);

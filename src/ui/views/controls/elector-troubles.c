@@ -79,7 +79,8 @@ set_heals (ElectorTroubles *self, gboolean heals)
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->split), GTK_ACCESSIBLE_PROPERTY_LABEL,
                                   heals ? _("Heal") : _("Partition"), -1);
   gtk_widget_set_tooltip_text (self->split,
-                               heals ? _("Heal the network: all nodes can reach each other again (Shift+H)")
+                               heals ? _("Heal the network: all nodes can reach each other again (Shift+H). To split a "
+                                         "group further, draw a line through it")
                                      : _("Cut the leader off from most nodes. To choose the sides, draw a line across "
                                          "the stage, or select nodes with Ctrl+Space and press Shift+I"));
 }

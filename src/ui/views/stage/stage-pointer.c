@@ -322,11 +322,37 @@ change_sides (ElectorStagePointer *self)
   elector_tools_partition (self->simulation, sides);
 }
 
-static guint
-divide (ElectorStagePointer *self, guint16 **sides)
+/* Returns the side of each node, as elector_stage_scene_divide() does, or NULL unless a line is being drawn that
+ * separates nodes. */
+static guint16 *
+divide (ElectorStagePointer *self)
 {
-  *sides = g_new (guint16, self->scene->n_nodes);
-  return elector_stage_scene_divide (self->scene, &self->line, *sides);
+  g_autofree guint16 *sides = NULL;
+  guint n_left;
+
+  if (!self->draws || self->carried != ELECTOR_NO_NODE)
+    return NULL;
+  sides = g_new (guint16, self->scene->n_nodes);
+  n_left = elector_stage_scene_divide (self->scene, &self->line, sides);
+  return n_left > 0 && n_left < self->scene->n_nodes ? g_steal_pointer (&sides) : NULL;
+}
+
+/* The group of node i + 1, counted from 0. A whole network is one group. */
+static guint
+get_group (const ElectorStageScene *scene, guint i)
+{
+  return scene->n_zones > 0 ? scene->sides[i] - 1U : 0;
+}
+
+/* The nodes to the left of the line leave their group, so every earlier separation stays. */
+static void
+split_groups (ElectorStagePointer *self, const guint16 *sides)
+{
+  g_autofree guint16 *groups = g_new (guint16, self->scene->n_nodes);
+
+  for (guint i = 0; i < self->scene->n_nodes; i++)
+    groups[i] = (guint16) (2 * get_group (self->scene, i) + (sides[i] == 1));
+  elector_tools_partition (self->simulation, groups);
 }
 
 static void
@@ -369,12 +395,11 @@ drag_end_cb (ElectorStagePointer *self, double dx, double dy, GtkGesture *gestur
 {
   g_autofree guint16 *sides = NULL;
   gboolean pressed = self->pressed, draws = self->draws;
-  guint n_left;
 
   if (!pressed || gesture != self->gesture || !is_ready (self))
     return;
   self->line.end = (ElectorPoint) { self->line.start.x + dx, self->line.start.y + dy };
-  n_left = divide (self, &sides);
+  sides = divide (self);
   elector_stage_pointer_reset (self);
   if (self->carried != ELECTOR_NO_NODE)
     {
@@ -383,8 +408,8 @@ drag_end_cb (ElectorStagePointer *self, double dx, double dy, GtkGesture *gestur
     }
   else if (!draws)
     click (self, self->line.start.x, self->line.start.y);
-  else if (n_left > 0 && n_left < self->scene->n_nodes)
-    elector_tools_partition (self->simulation, sides);
+  else if (sides != NULL)
+    split_groups (self, sides);
 }
 
 static gboolean
@@ -410,16 +435,33 @@ fill_along (ElectorPen *pen, const ElectorSegment *line, ElectorColor color, dou
   pen->pop (pen);
 }
 
-/* Writes "2 | 3", the number of nodes on each side, beside the end of the line. */
+/* Returns "2 | 3", the number of nodes on each side, for each group that the line divides. */
+static char *
+format_sizes (ElectorStagePointer *self, const guint16 *sides)
+{
+  double dx = self->line.end.x - self->line.start.x, dy = self->line.end.y - self->line.start.y;
+  guint first = (fabs (dy) > fabs (dx) ? dy < 0 : dx > 0) ? 1 : 2;
+  GString *text = g_string_new (NULL);
+
+  for (guint group = 0; group < MAX (self->scene->n_zones, 1); group++)
+    {
+      guint sizes[3] = { 0 };
+
+      for (guint i = 0; i < self->scene->n_nodes; i++)
+        sizes[sides[i]] += get_group (self->scene, i) == group;
+      if (sizes[first] > 0)
+        g_string_append_printf (text, "%s%u | %u", text->len > 0 ? ",  " : "\342\200\216", sizes[first],
+                                sizes[3 - first]);
+    }
+  return g_string_free (text, FALSE);
+}
+
+/* Writes those numbers beside the end of the line. */
 static void
-paint_label (ElectorStagePointer *self, ElectorPen *pen, guint n_left)
+paint_label (ElectorStagePointer *self, ElectorPen *pen, const guint16 *sides)
 {
   const ElectorInk ink = { LABEL_SIZE * pen->text_scale, FALSE, ELECTOR_COLOR_BACKGROUND, 1 };
-  guint n_right = self->scene->n_nodes - n_left;
-  double dx = self->line.end.x - self->line.start.x, dy = self->line.end.y - self->line.start.y;
-  gboolean left_first = fabs (dy) > fabs (dx) ? dy < 0 : dx > 0;
-  g_autofree char *text = g_strdup_printf ("\342\200\216%u | %u", left_first ? n_left : n_right,
-                                           left_first ? n_right : n_left);
+  g_autofree char *text = format_sizes (self, sides);
   double room = elector_pen_measure (pen, text, &ink, NULL) / 2 + LABEL_SIZE, y = self->line.end.y - LABEL_DISTANCE;
 
   elector_pen_write_pill (pen, text, &ink, ELECTOR_COLOR_FOREGROUND,
@@ -427,17 +469,24 @@ paint_label (ElectorStagePointer *self, ElectorPen *pen, guint n_left)
                           y < LABEL_SIZE ? self->line.end.y + LABEL_DISTANCE * 1.5 : y);
 }
 
-/* How many nodes lie to the left of the line that is drawn; 0 when none is, or when it separates nobody. */
-static guint
-count_left (ElectorStagePointer *self)
+/* Tints the two sides of the line: the whole stage, or in a partition only the nodes of the groups that it divides. */
+static void
+paint_sides (ElectorStagePointer *self, ElectorPen *pen, const guint16 *sides)
 {
-  g_autofree guint16 *sides = NULL;
-  guint n_left;
+  const ElectorStageScene *scene = self->scene;
+  ElectorSegment line = elector_stage_scene_extend (scene, &self->line);
+  double all = scene->width + scene->height, reach = elector_stage_get_clearance (scene->node_radius);
 
-  if (!self->draws || self->carried != ELECTOR_NO_NODE)
-    return 0;
-  n_left = divide (self, &sides);
-  return n_left < self->scene->n_nodes ? n_left : 0;
+  if (scene->n_zones == 0)
+    {
+      fill_along (pen, &line, ELECTOR_COLOR_FOLLOWER, 0.12, -all, 0);
+      fill_along (pen, &line, ELECTOR_COLOR_LEADER, 0.12, 0, all);
+      return;
+    }
+  for (guint i = 0; i < scene->n_nodes; i++)
+    if (sides[i] != 0)
+      pen->box (pen, sides[i] == 1 ? ELECTOR_COLOR_FOLLOWER : ELECTOR_COLOR_LEADER, 0.4, scene->nodes[i].x - reach,
+                scene->nodes[i].y - reach, 2 * reach, 2 * reach, reach, FALSE);
 }
 
 /* Draws what lies behind the nodes: what is below the pointer, and the two sides of the line that is drawn. */
@@ -446,6 +495,7 @@ elector_stage_pointer_snapshot_ground (ElectorStagePointer *self, ElectorPen *pe
 {
   const ElectorState *state = elector_simulation_get_state (self->simulation);
   const double reach = ELECTOR_STAGE_PACKET_REACH + 2;
+  g_autofree guint16 *sides = divide (self);
 
   if (is_ready (self))
     elector_stage_sites_paint_menus (pen, self->scene);
@@ -463,22 +513,16 @@ elector_stage_pointer_snapshot_ground (ElectorStagePointer *self, ElectorPen *pe
 
       fill_along (pen, &link, ELECTOR_COLOR_FOREGROUND, 0.3, -2.5, 2.5);
     }
-  if (count_left (self) > 0)
-    {
-      ElectorSegment line = elector_stage_scene_extend (self->scene, &self->line);
-      double all = self->scene->width + self->scene->height;
-
-      fill_along (pen, &line, ELECTOR_COLOR_FOLLOWER, 0.12, -all, 0);
-      fill_along (pen, &line, ELECTOR_COLOR_LEADER, 0.12, 0, all);
-    }
+  if (sides != NULL)
+    paint_sides (self, pen, sides);
 }
 
 /* Draws the line, or the node that is carried, over everything else. */
 void
 elector_stage_pointer_snapshot_line (ElectorStagePointer *self, ElectorPen *pen)
 {
-  guint n_left = count_left (self);
-  ElectorColor color = n_left > 0 ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND;
+  g_autofree guint16 *sides = divide (self);
+  ElectorColor color = sides != NULL ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND;
   ElectorSegment line;
 
   if (!self->draws)
@@ -493,10 +537,11 @@ elector_stage_pointer_snapshot_line (ElectorStagePointer *self, ElectorPen *pen)
       return;
     }
   line = elector_stage_scene_extend (self->scene, &self->line);
-  fill_along (pen, &line, color, 0.4, -1, 1);
+  if (self->scene->n_zones == 0)
+    fill_along (pen, &line, color, 0.4, -1, 1);
   fill_along (pen, &self->line, color, ELECTOR_LINE_ALPHA, -1.5, 1.5);
-  if (n_left > 0)
-    paint_label (self, pen, n_left);
+  if (sides != NULL)
+    paint_label (self, pen, sides);
 }
 
 /* --- Setting up --- */
