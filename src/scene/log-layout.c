@@ -508,6 +508,17 @@ elector_log_layout_get_box (const ElectorLogLayout *self, guint line, guint colu
                         self->line_pitch - gap_y };
 }
 
+/* Returns the rectangle around the entries, their indices and the heads of their lines. The title and the key lie
+ * outside it, because they are often wider than the entries. */
+ElectorBox
+elector_log_layout_get_outline (const ElectorLogLayout *self)
+{
+  double top = fmax (round (self->table.y - 1.5 * self->text_size), 1);
+  double right = fmin (round (self->table.x + self->table.width + get_margin (self->text_size)), self->width - 1);
+
+  return (ElectorBox) { 0, top, right, fmin (self->table.y + self->table.height + 1, self->height) - top };
+}
+
 /* --- Tooltips --- */
 
 /* Returns "term 2, write 5, committed". */

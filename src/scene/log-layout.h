@@ -81,6 +81,7 @@ gboolean elector_log_layout_equal (const ElectorLogLayout *self, const ElectorLo
 
 const ElectorLogCell *elector_log_layout_get_cell (const ElectorLogLayout *self, guint line, guint column);
 ElectorBox elector_log_layout_get_box (const ElectorLogLayout *self, guint line, guint column);
+ElectorBox elector_log_layout_get_outline (const ElectorLogLayout *self);
 char *elector_log_layout_describe_cell (const ElectorLogLayout *self, guint line, guint column);
 char *elector_log_layout_describe_point (const ElectorLogLayout *self, double x, double y);
 

@@ -80,6 +80,7 @@ elector_context_copy (const ElectorContext *other)
 
   self->has_settings = other->has_settings;
   self->chosen = other->chosen;
+  self->log_room = other->log_room;
   g_set_object (&self->draft, other->draft);
   self->awaits_draft = other->awaits_draft;
   g_set_object (&self->lesson, other->lesson);

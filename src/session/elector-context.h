@@ -63,6 +63,14 @@ typedef enum
   ELECTOR_CHOSEN_ALL = (1 << 5) - 1,
 } ElectorChosen;
 
+/* How much of the stage is reserved for the nodes' logs. */
+typedef enum
+{
+  ELECTOR_LOG_ROOM_UNDECIDED,
+  ELECTOR_LOG_ROOM_SHORT,
+  ELECTOR_LOG_ROOM_LONG,
+} ElectorLogRoom;
+
 /* All pointers are owned, and all but document may be NULL. */
 struct _ElectorContext
 {
@@ -72,6 +80,7 @@ struct _ElectorContext
   ElectorVisit *visit;
   gboolean has_settings; /* The user has changed a setting of this run. */
   ElectorChosen chosen;
+  ElectorLogRoom log_room; /* The stage decides this when it first shows the run. */
 
   GObject *draft;        /* the ElectorDraft that the user has opened or begun for this run */
   gboolean awaits_draft; /* The draft was opened and has not run yet, so the default algorithm stands in. */

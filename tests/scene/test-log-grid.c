@@ -610,6 +610,29 @@ test_wanted (void)
     }
 }
 
+/* The outline grows with the entries, and has no room for another column or line. */
+static void
+test_outline (void)
+{
+  g_autoptr (ElectorScenario) scenario =
+      run_fixture_make ("[run]\nalgorithm=raft\nnodes=3\n[faults]\n1=2s writes 1s\n");
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+
+  for (guint seconds = 2; seconds <= 20; seconds += 6)
+    {
+      g_autoptr (Shot) shot = shot_new (run, seconds * ELECTOR_SEC);
+      const ElectorLogLayout *layout = &shot->layout;
+      ElectorBox outline = elector_log_layout_get_outline (layout);
+      ElectorBox last = elector_log_layout_get_box (layout, layout->n_lines - 1, layout->n_columns - 1);
+      double right = outline.x + outline.width - last.x - last.width;
+      double below = outline.y + outline.height - last.y - last.height;
+
+      g_assert_true (right > 0 && right < layout->text_size);
+      g_assert_true (below > 0 && below < layout->text_size);
+      g_assert_true (outline.y < layout->table.y && outline.y > layout->table.y - 2 * layout->text_size);
+    }
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -626,5 +649,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/log-grid/rival-writes", test_rival_writes);
   g_test_add_func ("/log-grid/rival-no-op", test_rival_no_op);
   g_test_add_func ("/log-grid/wanted", test_wanted);
+  g_test_add_func ("/log-grid/outline", test_outline);
   return g_test_run ();
 }

@@ -6,6 +6,7 @@
 #include "ui-fixture.h"
 #include "run/code-lights.h"
 #include "run/step-text.h"
+#include "session/fault-tools.h"
 #include "ui/views/code/code-view-private.h"
 #include "ui/views/export/elector-export-dialog.h"
 #include "ui/pages/showdown/elector-showdown-page.h"
@@ -261,6 +262,32 @@ test_forecast_hides_logs (Fixture *self, gconstpointer data)
   g_assert_true (gtk_widget_get_mapped (ui_fixture_find (self->stage, ELECTOR_TYPE_LOG_GRID_VIEW)));
 }
 
+/* After a write the logs matter, and a change of a setting replays that write. */
+static void
+test_log_room (Fixture *self, gconstpointer data)
+{
+  g_autoptr (ElectorScenario) other = run_fixture_make ("[run]\nalgorithm=raft\n[faults]\n1=1s writes 100ms\n");
+  graphene_rect_t before, after;
+  ElectorScenarioParts parts;
+
+  show (self, "[run]\nalgorithm=raft\n");
+  before = locate_first_node (self);
+  press (self, "write", 1);
+  elector_scenario_parts_copy (&parts, elector_simulation_get_scenario (self->simulation));
+  parts.seed++;
+  elector_tools_repeat_with (self->simulation, &parts);
+  after = locate_first_node (self);
+  g_assert_true (graphene_rect_equal (&before, &after));
+
+  elector_simulation_visit (self->simulation, elector_visit_new (ELECTOR_VISIT_PLAIN, NULL), elector_run_new (other),
+                            0);
+  after = locate_first_node (self);
+  g_assert_cmpfloat (after.origin.x, <, before.origin.x); /* Planned writes get more room. */
+  elector_simulation_go_back (self->simulation);
+  after = locate_first_node (self);
+  g_assert_true (graphene_rect_equal (&before, &after));
+}
+
 static void
 test_showdown_caption (Fixture *self, gconstpointer data)
 {
@@ -346,6 +373,7 @@ main (int argc, char *argv[])
   g_test_add ("/steady-stage/write-targets", Fixture, NULL, set_up, test_write_targets, tear_down);
   g_test_add ("/steady-stage/line-from-the-header", Fixture, NULL, set_up, test_line_from_the_header, tear_down);
   g_test_add ("/steady-stage/forecast-hides-logs", Fixture, NULL, set_up, test_forecast_hides_logs, tear_down);
+  g_test_add ("/steady-stage/log-room", Fixture, NULL, set_up, test_log_room, tear_down);
   g_test_add ("/steady-stage/presentation-bar", Fixture, NULL, set_up, test_presentation_bar, tear_down);
   g_test_add ("/steady-stage/export", Fixture, NULL, set_up, test_export, tear_down);
   g_test_add ("/steady-stage/showdown-caption", Fixture, NULL, set_up, test_showdown_caption, tear_down);

@@ -9,9 +9,6 @@
 
 #include <glib/gi18n-lib.h>
 
-/* The frame keeps this distance from what is above the stage. */
-#define FRAME_TOP 2
-
 struct _ElectorLogGridView
 {
   GtkWidget parent_instance;
@@ -234,11 +231,10 @@ elector_log_grid_view_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 {
   const ElectorLogLayout *layout = &ELECTOR_LOG_GRID_VIEW (widget)->layout;
   ElectorPen *pen = elector_view_get_pen (gtk_widget_get_parent (widget), snapshot);
+  ElectorBox frame = elector_log_layout_get_outline (layout);
 
-  /* The frame shows what the room is for while the logs are short. A column of the Showdown may clip the last pixel. */
-  if (!layout->has_no_logs)
-    pen->box (pen, ELECTOR_COLOR_FOREGROUND, 0.15, 0, FRAME_TOP, layout->width - 1, layout->height - FRAME_TOP, 6,
-              TRUE);
+  if (layout->n_lines > 0)
+    pen->box (pen, ELECTOR_COLOR_FOREGROUND, 0.15, frame.x, frame.y, frame.width, frame.height, 6, TRUE);
   elector_log_layout_paint (layout, pen);
   GTK_WIDGET_CLASS (elector_log_grid_view_parent_class)->snapshot (widget, snapshot);
 }

@@ -83,8 +83,6 @@ struct _ElectorStage
   ElectorStagePointer pointer;
   GtkWidget *grid;       /* an ElectorLogGridView after the node views, or NULL; a narrow stage may hide it */
   GtkWidget *grid_button; /* requests the grid on a narrow stage; NULL unless the user has that choice */
-  gboolean has_short_logs; /* The scenario plans no writes, and its logs did not differ when it was opened. */
-  ElectorScenario *grid_scenario; /* for which that was decided; weak */
   gboolean needs_grid;   /* A stage that is one of several shows logs only on request. */
 };
 
@@ -614,12 +612,6 @@ update_grid (ElectorStage *self)
   gboolean has_choice = is_free_play (self) && elector_protocol_shows_log (state->config->protocol);
   gboolean wanted = elector_focus_shows_logs (self->step_focus, state, has_choice || has_logs (self));
 
-  /* The grid keeps its width throughout a run, so that no node moves. */
-  if (g_set_weak_pointer (&self->grid_scenario, elector_simulation_get_scenario (self->simulation)))
-    {
-      self->has_short_logs = !has_logs (self);
-      gtk_widget_queue_allocate (GTK_WIDGET (self));
-    }
   if (!wanted)
     g_clear_pointer (&self->grid, gtk_widget_unparent);
   else if (self->grid == NULL)
@@ -762,12 +754,25 @@ allocate_grid_button (ElectorStage *self, int width, int height)
   return is_shown || gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (self->grid_button));
 }
 
+/* Whether the grid needs little room, because the run planned no writes and its logs did not differ when it was opened.
+ * The answer is kept in the run's context, so that no fault, change of a setting, Undo or Back moves the nodes. */
+static gboolean
+has_short_logs (ElectorStage *self)
+{
+  if (!is_free_play (self))
+    return FALSE;
+  if (elector_simulation_get_context (self->simulation)->log_room == ELECTOR_LOG_ROOM_UNDECIDED)
+    elector_simulation_amend_context (self->simulation)->log_room = has_logs (self) ? ELECTOR_LOG_ROOM_LONG
+                                                                                    : ELECTOR_LOG_ROOM_SHORT;
+  return elector_simulation_get_context (self->simulation)->log_room == ELECTOR_LOG_ROOM_SHORT;
+}
+
 /* Gives the grid its part of an area, and leaves the rest to the nodes. */
 static void
 allocate_grid (ElectorStage *self, guint n_nodes, int *width, int *height)
 {
   ElectorPoint rest = { *width, *height };
-  ElectorBox area = elector_log_layout_split_stage (n_nodes, self->step_focus, self->has_short_logs && is_free_play (self),
+  ElectorBox area = elector_log_layout_split_stage (n_nodes, self->step_focus, has_short_logs (self),
                                                     elector_pen_get_font_size (elector_view_get_pen (self, NULL)),
                                                     &rest);
 
@@ -1137,7 +1142,6 @@ elector_stage_changed (ElectorView *view, ElectorSimulation *simulation)
   remove_views (self, 0, self->views->len);
   g_clear_pointer (&self->grid, gtk_widget_unparent);
   g_clear_pointer (&self->grid_button, gtk_widget_unparent);
-  g_clear_weak_pointer (&self->grid_scenario);
   if (nodes != NULL)
     items_changed_cb (self, 0, 0, g_list_model_get_n_items (nodes), nodes);
   elector_stage_pointer_set_simulation (&self->pointer, simulation);
