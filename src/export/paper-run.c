@@ -8,6 +8,7 @@
 #include "outlook/header.h"
 #include "scene/focus-paint.h"
 #include "scene/log-paint.h"
+#include "scene/resource-scene.h"
 #include "scene/stage-paint.h"
 #include "scene/timeline-scene.h"
 #include "script/script.h"
@@ -462,6 +463,7 @@ typedef struct
   double width;
   double column_width;
   double stage_height;
+  double band_height; /* of the writes or the resource, below the stage; 0 if neither is shown */
   gboolean has_logs; /* in any of the runs; then all have a grid */
   guint n_legend_rows;
   ElectorTime since; /* of timelines */
@@ -589,22 +591,28 @@ paint_column (ElectorPen *pen, const Sheet *self, guint i)
   const ElectorState *state = &self->states[i];
   g_autofree char *headline = elector_state_format_headline (state);
   ElectorTrace *trace = self->shot->sides[i].trace;
+  guint position = elector_trace_find_time (trace, self->time);
   g_auto (ElectorLogGrid) grid = { 0 };
+  g_autofree char *nodes = NULL;
+  g_autofree char *band = self->band_height > 0 ? elector_resource_describe (trace, position, state, NULL) : NULL;
   g_autofree char *description = NULL;
   double x = ELECTOR_PAPER_MARGIN + i * (self->column_width + COLUMN_GAP), y = HEAD_HEIGHT;
 
-  elector_log_grid_init_for (&grid, state, trace, elector_trace_find_time (trace, self->time));
+  elector_log_grid_init_for (&grid, state, trace, position);
   write_fitting (pen, self->shot->sides[i].name, &name_ink, x, y + 12, 0, self->column_width);
   write_fitting (pen, headline, &text_ink, x, y + 34, 0, self->column_width);
   write_two_leaders (pen, self, i, x, y + COLUMN_HEAD_HEIGHT + 4, self->column_width);
   y += COLUMN_HEAD_HEIGHT + get_note_height (self);
-  description = elector_paper_describe_stage (state, self->has_logs ? &grid : NULL);
+  nodes = elector_paper_describe_stage (state, self->has_logs ? &grid : NULL);
+  description = g_strjoin ("\n", nodes, band, NULL);
   elector_paper_begin_element (pen, ELECTOR_PAPER_FIGURE, description);
   pen->push (pen, x, y, 0);
   elector_paper_paint_stage (pen, state, self->has_logs ? &grid : NULL, NULL, self->time, self->column_width,
                              self->stage_height);
+  if (self->band_height > 0)
+    elector_resource_paint (pen, trace, position, state, NULL, self->stage_height, self->column_width);
   pen->pop (pen);
-  y += self->stage_height;
+  y += self->stage_height + self->band_height;
   elector_paper_paint_stage_legend (pen, state, 1, x, x + self->column_width, y + ELECTOR_PAPER_LEGEND_HEIGHT / 2);
   elector_paper_end_element (pen);
   y += self->n_legend_rows * ELECTOR_PAPER_LEGEND_HEIGHT + 4;
@@ -614,8 +622,9 @@ paint_column (ElectorPen *pen, const Sheet *self, guint i)
 static double
 get_stages_height (const Sheet *self)
 {
-  return HEAD_HEIGHT + COLUMN_HEAD_HEIGHT + self->stage_height + self->n_legend_rows * ELECTOR_PAPER_LEGEND_HEIGHT
-         + get_note_height (self) + 8 + self->quantities->len * QUANTITY_HEIGHT + ELECTOR_PAPER_MARGIN;
+  return HEAD_HEIGHT + COLUMN_HEAD_HEIGHT + self->stage_height + self->band_height
+         + self->n_legend_rows * ELECTOR_PAPER_LEGEND_HEIGHT + get_note_height (self) + 8
+         + self->quantities->len * QUANTITY_HEIGHT + ELECTOR_PAPER_MARGIN;
 }
 
 static void
@@ -655,6 +664,9 @@ elector_paper_print_stages (ElectorExportFormat format, const ElectorShowdownSho
     self.column_width = SINGLE_WIDTH_WITH_LOGS;
   self.width = 2 * ELECTOR_PAPER_MARGIN + shot->n_sides * (self.column_width + COLUMN_GAP) - COLUMN_GAP;
   init_states (&self);
+  /* As on the screen, a stage that is one of several has no band. */
+  if (shot->n_sides == 1 && elector_focus_shows_resource (NULL, &self.states[0]))
+    self.band_height = elector_resource_get_height (&(ElectorPen) { .text_scale = 1 }, self.states[0].config, NULL);
   bytes = elector_paper_print (format, self.width, get_stages_height (&self), get_title (&self), paint_stages, &self,
                                error);
   clear_states (&self);

@@ -6,7 +6,6 @@
 #include "scene/line-breaks.h"
 #include "scene/log-paint.h"
 #include "scene/resource-scene.h"
-#include "scene/write-strip.h"
 #include "scene/stage-paint.h"
 #include "session/description.h"
 
@@ -369,10 +368,8 @@ elector_focus_describe (const ElectorFocus *self, ElectorTrace *trace, guint pos
 {
   g_autofree char *subject = elector_describe_focus (state, self);
   g_autofree char *cluster = elector_describe_cluster (state, NULL);
-  g_autofree char *resource = !elector_focus_shows_resource (self, state) ? NULL
-                              : elector_write_strip_applies (state, self)
-                                  ? elector_write_strip_describe (trace, position, state)
-                                  : elector_resource_describe (trace, position, state);
+  g_autofree char *resource =
+      elector_focus_shows_resource (self, state) ? elector_resource_describe (trace, position, state, self) : NULL;
   const char *const lines[] = { subject, self->has_resource ? resource : NULL, cluster,
                                 self->has_resource ? NULL : resource };
   GString *text = g_string_new (NULL);

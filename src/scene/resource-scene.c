@@ -546,8 +546,8 @@ elector_resource_paint (ElectorPen *pen, ElectorTrace *trace, guint position, co
 }
 
 /* Returns the band in words: its heading, and its cells from the oldest to the newest. */
-char *
-elector_resource_describe (ElectorTrace *trace, guint position, const ElectorState *state)
+static char *
+describe_band (ElectorTrace *trace, guint position, const ElectorState *state)
 {
   g_autofree char *lost = format_lost (state);
   g_autoptr (GArray) cells = NULL;
@@ -570,4 +570,12 @@ elector_resource_describe (ElectorTrace *trace, guint position, const ElectorSta
         }
     }
   return g_string_free (g_string_append_c (text, '.'), FALSE);
+}
+
+/* Describes what elector_resource_paint() paints. focus may be NULL. */
+char *
+elector_resource_describe (ElectorTrace *trace, guint position, const ElectorState *state, const ElectorFocus *focus)
+{
+  return elector_write_strip_applies (state, focus) ? elector_write_strip_describe (trace, position, state)
+                                                    : describe_band (trace, position, state);
 }

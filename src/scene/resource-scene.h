@@ -49,4 +49,5 @@ double elector_token_paint (ElectorPen *pen, const char *text, const ElectorInk 
 
 void elector_resource_paint (ElectorPen *pen, ElectorTrace *trace, guint position, const ElectorState *state,
                              const ElectorFocus *focus, double y, double width);
-char *elector_resource_describe (ElectorTrace *trace, guint position, const ElectorState *state);
+char *elector_resource_describe (ElectorTrace *trace, guint position, const ElectorState *state,
+                                 const ElectorFocus *focus);

@@ -77,6 +77,15 @@ class Alternatives(Case):
         self.assertRegex(description, r'Node 1, Candidate\. Term 3\.')
         self.assertRegex(description, r'Node 5, Down\..*entry 2 of term 3')
 
+    def test_stage_has_the_writes(self):
+        path = os.path.join(self.folder, 'write.elector')
+        with open(path, 'w', encoding='utf-8') as stream:
+            stream.write('[elector]\nversion=1\n[run]\nalgorithm=raft\n[faults]\n1=2s write 1\n')
+        self.assertNotIn('Writes', self.read_svg('draw', path, '--what=stage', '--at=1900ms')[1])
+        alternatives = self.read_pdf('draw', path, '--what=stage', '--at=3s')[1]
+        self.assertRegex(alternatives[0], r'Writes: 1 sent; w1 to node \d: accepted')
+        self.assertRegex(self.pdfinfo('-struct-text'), r'w1 to node \d:\W*accepted')
+
     def test_timeline_has_the_key_events(self):
         captions = call('run', 'leader-crash', '--beats')[1].decode().split('\n\n')[0]
         events = [line.split('  ', 1)[1] for line in captions.splitlines()]
