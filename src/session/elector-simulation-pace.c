@@ -17,6 +17,13 @@
 /* The end of one stretch and the start of the next are sums that may be rounded differently; in seconds. */
 #define ROUNDING 1e-9
 
+/* A routine message is shown for at least so many seconds of real time. */
+#define MIN_VISIBLE 0.2
+
+/* At most so many messages between two nodes are shown one after the other, and at most so many are slowed in all. */
+#define MAX_QUEUED 4
+#define MAX_SLOWED 200
+
 /* Forgets what will happen: it will not. */
 void
 elector_simulation_forget_ahead (ElectorSimulation *self)
@@ -294,4 +301,113 @@ elector_simulation_follow_pace (ElectorSimulation *self, double seconds, Elector
   for (guint i = 0; i < n; i++)
     changed |= stay (group[i], *time, playing[i]);
   return changed || *time > self->state.time;
+}
+
+/* --- Heartbeats that are too fast to see ---
+ *
+ * A product's heartbeat takes 3 ms of its interval of 100 ms or more, which is a frame or two at the guided pace. Slowing
+ * the run down for each heartbeat would make every wait longer. So the run keeps its pace, and only the picture of such a
+ * message takes MIN_VISIBLE for its way. Messages between two nodes take turns, so a reply still follows its request. */
+
+/* Asks for elector_simulation_list_shown_flights(), which costs frames in low-power mode. */
+void
+elector_simulation_keep_heartbeats_visible (ElectorSimulation *self)
+{
+  if (self->slowed == NULL)
+    self->slowed = g_array_new (FALSE, FALSE, sizeof (ElectorSlowedFlight));
+}
+
+/* Returns the playing time from sent to time, in multiples of MIN_VISIBLE. A pause for reading at sent does not count. */
+static double
+get_age (ElectorSimulation *self, ElectorTime sent, ElectorTime time)
+{
+  return (elector_pace_get_playing_time (self->table, MAX (time, sent + 1))
+          - elector_pace_get_playing_time (self->table, sent + 1))
+         / (MIN_VISIBLE * self->pace);
+}
+
+/* Slows the message that the record at position sends. This advances the state to the end of that event, because only
+ * the state knows what a message means, and the next frame may come after its arrival. */
+static void
+slow_flight (ElectorSimulation *self, guint position)
+{
+  ElectorTrace *trace = elector_run_get_trace (self->run);
+  const ElectorRecord *send = elector_trace_get_record (trace, position);
+  ElectorSlowedFlight slowed = { .slot = send->a };
+
+  for (guint i = 0; i < self->slowed->len; i++)
+    {
+      const ElectorSlowedFlight *other = &g_array_index (self->slowed, ElectorSlowedFlight, i);
+
+      if ((other->flight.from == send->node && other->flight.to == send->peer)
+          || (other->flight.from == send->peer && other->flight.to == send->node))
+        slowed.lag = MAX (slowed.lag, other->lag + 1 - get_age (self, other->flight.sent, send->time));
+    }
+  if (slowed.lag > MAX_QUEUED - 1)
+    return;
+  elector_trace_seek (trace, &self->state, &self->state_position,
+                      MAX (elector_trace_find_event_end (trace, position), self->state_position), send->time);
+  slowed.flight = self->state.flights[slowed.slot];
+  g_array_append_val (self->slowed, slowed);
+}
+
+/* Updates the slowed messages before the cursor moves to position and time. Any other move than one of the guided pace
+ * ends them. So do a fault and a change of role, after which an old message would contradict the nodes. */
+void
+elector_simulation_slow_flights (ElectorSimulation *self, guint position, ElectorTime time, gboolean is_paced)
+{
+  ElectorTrace *trace = elector_run_get_trace (self->run);
+
+  if (self->slowed == NULL)
+    return;
+  if (!is_paced || self->table == NULL || self->group != NULL)
+    {
+      g_array_set_size (self->slowed, 0);
+      return;
+    }
+  for (guint i = MAX (self->state_position, elector_trace_get_first (trace)); i < position; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+
+      if (elector_record_is_fault (record) || record->kind == ELECTOR_RECORD_ROLE)
+        g_array_set_size (self->slowed, 0);
+      else if (record->kind == ELECTOR_RECORD_SEND && self->slowed->len < MAX_SLOWED
+               && (self->state.config->protocol->quiet_messages >> record->detail & 1) != 0
+               && get_age (self, record->time, record->time + record->b) < 1)
+        slow_flight (self, i);
+    }
+  for (guint i = self->slowed->len; i-- > 0;)
+    {
+      ElectorSlowedFlight *slowed = &g_array_index (self->slowed, ElectorSlowedFlight, i);
+
+      slowed->progress = get_age (self, slowed->flight.sent, time) - slowed->lag;
+      if (slowed->progress >= 1)
+        g_array_remove_index (self->slowed, i);
+    }
+}
+
+/* Returns the ElectorStateFlight items to paint in place of those of the state, or NULL if they are the same. A slowed
+ * message is due so late that its place at the cursor is right. A paused run shows only what is really in flight. */
+GArray *
+elector_simulation_list_shown_flights (ElectorSimulation *self)
+{
+  GArray *flights = NULL;
+
+  if (!self->playing || self->slowed == NULL || self->slowed->len == 0)
+    return NULL;
+  flights = g_array_new (FALSE, FALSE, sizeof (ElectorStateFlight));
+  g_array_append_vals (flights, self->state.flights, self->state.n_flights);
+  for (guint i = 0; i < self->slowed->len; i++)
+    {
+      const ElectorSlowedFlight *slowed = &g_array_index (self->slowed, ElectorSlowedFlight, i);
+      ElectorStateFlight *real = &g_array_index (flights, ElectorStateFlight, slowed->slot);
+      ElectorStateFlight shown = slowed->flight;
+
+      if (real->type == shown.type && real->number == shown.number)
+        real->from = ELECTOR_NO_NODE;
+      shown.due = shown.sent + 1 + (ElectorTime) ((double) (self->state.time - shown.sent) / MAX (slowed->progress, 0.001));
+      if (slowed->progress >= 0)
+        g_array_append_val (flights, shown);
+    }
+  return flights;
 }

@@ -25,6 +25,15 @@ typedef struct
   guint n_leaders;
 } ElectorLookahead;
 
+/* A routine message that the stage shows for longer than its flight lasts; see elector-simulation-pace.c. */
+typedef struct
+{
+  ElectorStateFlight flight;
+  guint slot;      /* that it has in the state while it is really in flight */
+  double lag;      /* how long it waits for earlier messages between the same nodes; its own way takes 1 */
+  double progress; /* at the cursor: below 1, and negative while it waits */
+} ElectorSlowedFlight;
+
 struct _ElectorSimulation
 {
   GObject parent_instance;
@@ -71,6 +80,7 @@ struct _ElectorSimulation
   guint told;             /* how many beats were told at told_time */
   ElectorTime told_time;
   double told_since;      /* for how many seconds time has stood still there */
+  GArray *slowed;         /* of ElectorSlowedFlight, the oldest first; NULL unless a view has asked for them */
 
   ElectorRelay relay; /* or NULL */
   gpointer relay_data;
@@ -99,6 +109,7 @@ void elector_simulation_watch (ElectorSimulation *self);
 void elector_simulation_forget_ahead (ElectorSimulation *self);
 void elector_simulation_forget_outlook (ElectorSimulation *self);
 gboolean elector_simulation_follow_pace (ElectorSimulation *self, double seconds, ElectorTime *time);
+void elector_simulation_slow_flights (ElectorSimulation *self, guint position, ElectorTime time, gboolean is_paced);
 const ElectorRecord *elector_simulation_find_fault (ElectorSimulation *self, const ElectorBeat *beat);
 ElectorTime elector_simulation_find_pause (ElectorSimulation *self);
 gboolean elector_simulation_can_step_back (ElectorSimulation *self);

@@ -69,6 +69,7 @@ elector_simulation_dispose (GObject *object)
     g_signal_handlers_disconnect_by_data (self->branches, self);
   g_clear_object (&self->branches);
   g_clear_object (&self->nodes);
+  g_clear_pointer (&self->slowed, g_array_unref);
   elector_state_clear (&self->state);
   G_OBJECT_CLASS (elector_simulation_parent_class)->dispose (object);
 }
@@ -271,15 +272,17 @@ limit_time (ElectorSimulation *self, ElectorTime time)
 }
 
 /* Puts the cursor after the first position records, at time; both fit each other. When another branch has just become
- * the current one, and its run is not shown yet, the branch keeps its own cursor. */
+ * the current one, and its run is not shown yet, the branch keeps its own cursor. is_paced: the guided pace has
+ * led there. */
 static void
-place (ElectorSimulation *self, guint position, ElectorTime time)
+place (ElectorSimulation *self, guint position, ElectorTime time, gboolean is_paced)
 {
   ElectorBranch *branch = elector_branches_get_current (self->branches);
   ElectorTrace *trace = elector_run_get_trace (self->run);
   guint before = self->state_position;
   gboolean could_step_back = elector_simulation_can_step_back (self);
 
+  elector_simulation_slow_flights (self, position, time, is_paced);
   elector_trace_seek (trace, &self->state, &self->state_position, position, limit_time (self, time));
   if (elector_branch_get_run (branch) == self->run)
     elector_branch_move (branch, self->state_position, self->state.time);
@@ -295,7 +298,7 @@ place (ElectorSimulation *self, guint position, ElectorTime time)
 void
 elector_simulation_move (ElectorSimulation *self, guint position, ElectorTime time)
 {
-  place (self, position, time);
+  place (self, position, time, FALSE);
   g_signal_emit_by_name (self, "moved");
 }
 
@@ -340,7 +343,7 @@ elector_simulation_show (ElectorSimulation *self, guint position, ElectorTime ti
   g_object_notify (G_OBJECT (self), "trace");
   note (self, &self->failed, FALSE, "error"); /* that was the error of another run */
   g_object_notify (G_OBJECT (self), "can-step-back");
-  place (self, position, time);
+  place (self, position, time, FALSE);
   g_object_thaw_notify (G_OBJECT (self));
   g_signal_emit_by_name (self, "context-changed");
   self->n_switches--;
@@ -528,7 +531,8 @@ get_paced_wait (ElectorSimulation *self, ElectorTime next)
 
   if (!self->low_power)
     return PACE_MSEC;
-  if (self->table == NULL || elector_state_count_flights (&self->state) > 0)
+  if (self->table == NULL || elector_state_count_flights (&self->state) > 0
+      || (self->slowed != NULL && self->slowed->len > 0))
     return LOW_POWER_MSEC_MIN;
   if (next == ELECTOR_NEVER)
     return LOW_POWER_MSEC_MAX;
@@ -681,7 +685,8 @@ elector_simulation_update (ElectorSimulation *self)
       reached = came_to == target;
       target = came_to;
     }
-  elector_simulation_move (self, elector_trace_find_time (elector_run_get_trace (self->run), target), target);
+  place (self, elector_trace_find_time (elector_run_get_trace (self->run), target), target, get_steady_speed (self) == 0);
+  g_signal_emit_by_name (self, "moved");
   note_late (self, !reached);
   if (self->dozes)
     doze (self);

@@ -70,6 +70,8 @@ void elector_simulation_set_stop (ElectorSimulation *self, ElectorTime stop);
 void elector_simulation_set_waits (ElectorSimulation *self, gboolean waits);
 gboolean elector_simulation_get_low_power (ElectorSimulation *self);
 void elector_simulation_set_low_power (ElectorSimulation *self, gboolean low_power);
+void elector_simulation_keep_heartbeats_visible (ElectorSimulation *self);
+GArray *elector_simulation_list_shown_flights (ElectorSimulation *self);
 void elector_simulation_set_dozes (ElectorSimulation *self, gboolean dozes);
 void elector_simulation_stir (ElectorSimulation *self);
 void elector_simulation_set_default_clock (ElectorClock clock);

@@ -954,6 +954,21 @@ paint_bands (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
 }
 
 static void
+paint_messages (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
+{
+  g_autoptr (GArray) flights = elector_simulation_list_shown_flights (self->simulation);
+  ElectorState shown = *state;
+
+  if (flights != NULL)
+    {
+      shown.flights = (ElectorStateFlight *) (gpointer) flights->data;
+      shown.n_flights = flights->len;
+    }
+  elector_stage_paint_messages (pen, &self->scene, &shown, get_focus (self), state->time,
+                                !elector_has_motion (GTK_WIDGET (self)));
+}
+
+static void
 elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 {
   ElectorStage *self = ELECTOR_STAGE (widget);
@@ -970,7 +985,7 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
       if (self->actor != ELECTOR_NO_NODE && self->actor <= self->scene.n_nodes)
         elector_focus_paint_halo (pen, &self->scene, self->actor, ELECTOR_COLOR_SLATE);
       elector_stage_paint_timers (pen, &self->scene, state, self->step_focus, time);
-      elector_stage_paint_messages (pen, &self->scene, state, get_focus (self), time, !elector_has_motion (widget));
+      paint_messages (self, pen, state);
       if (get_evidence (self) != NULL)
         elector_claim_evidence_paint (get_evidence (self), pen, &self->scene, state);
       elector_stage_zones_write (pen, &self->scene, state->config, self->step_focus);
@@ -1150,6 +1165,7 @@ elector_stage_changed (ElectorView *view, ElectorSimulation *simulation)
   update_tick (self);
   if (simulation != NULL)
     {
+      elector_simulation_keep_heartbeats_visible (simulation);
       g_signal_connect_object (simulation, "notify::playing", G_CALLBACK (update_tick), self, G_CONNECT_SWAPPED);
       g_signal_connect_object (simulation, "notify::low-power", G_CALLBACK (update_tick), self, G_CONNECT_SWAPPED);
       /* Nodes of another algorithm have other words beside them. */
