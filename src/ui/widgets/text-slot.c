@@ -66,6 +66,18 @@ count_lines (const Slot *self, const char *text, int width, double scale, int *l
   return pango_layout_get_line_count (layout);
 }
 
+/* Returns the width of the label's text in one line, and in its full size. */
+static int
+measure_text (const Slot *self)
+{
+  g_autoptr (PangoLayout) layout =
+      gtk_widget_create_pango_layout (GTK_WIDGET (self->label), gtk_label_get_text (self->label));
+  int width;
+
+  pango_layout_get_pixel_size (layout, &width, NULL);
+  return width;
+}
+
 static GtkSizeRequestMode
 get_request_mode (GtkWidget *widget)
 {
@@ -146,6 +158,9 @@ measure (GtkWidget *widget, GtkOrientation orientation, int for_size, int *minim
   if (orientation == GTK_ORIENTATION_HORIZONTAL)
     {
       gtk_widget_measure (GTK_WIDGET (self->label), orientation, -1, minimum, natural, NULL, NULL);
+      /* A text that was set smaller still asks for its full size, or it could never grow again. */
+      if (self->scale < 1 && self->buttons == NULL)
+        *natural = MAX (*natural, measure_text (self));
       return;
     }
   *minimum = get_reserved_height (self, for_size);
