@@ -49,6 +49,10 @@
 /* For the sake of labels, the width of the ring shrinks to this share of its height. */
 #define MIN_ASPECT 0.8
 
+/* A ring that spans less than this is widened, if its labels find other places with this share of their size. */
+#define MIN_SPAN 260.0
+#define WIDENED_LABEL_SHARE 0.8
+
 /* Up to this many nodes, all labels are beside them. */
 #define MAX_BESIDE 5
 
@@ -152,7 +156,7 @@ fit_ring (ElectorStageScene *self, double radius)
       bottom += self->label_size.y + 4;
     }
   ring_y = MAX (0, (self->height - top - bottom) / 2);
-  self->ring_x = MIN (MAX (labeled, MIN (ring_x, MIN_ASPECT * ring_y)), self->max_aspect * ring_y);
+  self->ring_x = MIN (MAX (labeled, MIN (ring_x, MAX (MIN_ASPECT * ring_y, self->min_span / 2 - radius))), self->max_aspect * ring_y);
   self->ring_y = MIN (ring_y, MAX_ASPECT * ring_x);
   self->center.x = self->width / 2;
   self->center.y = top + ring_y;
@@ -296,12 +300,15 @@ squeeze (ElectorStageScene *self, double share)
   return self->node_radius >= ELECTOR_STAGE_LABEL_RADIUS;
 }
 
-/* Shrinks the ring down to min_share, and the nodes, until all labels have a place in their present form. */
+/* Shrinks the ring down to min_share, and the nodes, until all labels have a place in their present form. A ring
+ * that was widened keeps its size. */
 static gboolean
 make_room (ElectorStageScene *self, double max_radius, double min_share)
 {
   double min_radius = MIN (MAX (self->label_scale * self->label_need.line, ELECTOR_STAGE_LABEL_RADIUS), max_radius);
 
+  if (self->min_span > 0)
+    min_share = 1 - SQUEEZE_STEP / 2;
   for (guint small = 0; small < 2; small++)
     {
       self->max_radius = small ? MAX (max_radius * SMALL_NODES, min_radius) : max_radius;
@@ -362,6 +369,23 @@ try_shape (ElectorStageScene *self, double max_radius, double max_aspect, gboole
   return label_all (self);
 }
 
+/* Labels beside a few nodes leave them little of a narrow stage. Widens such a ring, which has its labels, unless that
+ * costs the labels a line, or too much of their size. */
+static void
+widen (ElectorStageScene *self, double radius)
+{
+  double scale = self->label_scale, height = self->label_size.y / scale;
+
+  if (self->n_nodes == 1 || self->n_nodes > MAX_BESIDE || 2 * (self->ring_x + self->node_radius) >= MIN_SPAN)
+    return;
+  self->min_span = MIN_SPAN;
+  if (try_shape (self, radius, MAX_ASPECT, FALSE) && self->label_size.y / self->label_scale > height - 1
+      && self->label_scale >= WIDENED_LABEL_SHARE * scale)
+    return;
+  self->min_span = 0;
+  try_shape (self, radius, MAX_ASPECT, FALSE);
+}
+
 /* Labels above and below a ring leave it little of a low stage. Two arcs replace it then, unless their labels would lose
  * the second line. If they have no room, or if messages pass only between neighbors, the ring is stretched. */
 static gboolean
@@ -371,6 +395,8 @@ choose_shape (ElectorStageScene *self)
   gboolean is_labeled = try_shape (self, radius, MAX_ASPECT, FALSE);
   double height = is_labeled ? MIN (self->label_size.y / self->label_scale, 2 * self->label_need.line) : 0;
 
+  if (is_labeled)
+    widen (self, radius);
   if (!wastes_width (self))
     return is_labeled;
   return (!self->is_ring && try_shape (self, radius, ARCS_ASPECT, TRUE)

@@ -137,6 +137,7 @@ typedef struct
   gboolean labels_all; /* each node has a label; otherwise those have one that lead */
   double squeeze;        /* of the ring; below 1 where labels need the room */
   double max_aspect;     /* of the ring; larger than usual for the sake of many nodes or a low stage */
+  double min_span;       /* the width that the ring and its nodes keep, even if labels beside them would need it */
   gboolean has_arcs;     /* The ring is pulled apart into a right and a left arc, with all labels beside them. */
   ElectorPoint center;   /* of the ring */
   double ring_x;         /* half axes of the outermost row; 0 for a single node */

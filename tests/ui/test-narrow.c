@@ -213,6 +213,85 @@ test_stage (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* From the left edge of the leftmost node to the right edge of the rightmost. */
+static double
+measure_span (GtkWidget *stage)
+{
+  const ElectorStageScene *scene = elector_stage_get_scene (ELECTOR_STAGE (stage));
+  double left = G_MAXDOUBLE, right = 0;
+
+  for (guint i = 0; i < scene->n_nodes; i++)
+    {
+      left = MIN (left, scene->nodes[i].x - scene->node_radius);
+      right = MAX (right, scene->nodes[i].x + scene->node_radius);
+    }
+  return right - left;
+}
+
+/* On a screen of 800 × 600 the row below the stage folds, so that the nodes have room and the page does not scroll. The
+ * row unfolds again in a larger window. */
+static void
+test_small_screen (void)
+{
+  ElectorWindow *window = open_window ("simulate");
+  GtkWidget *page = get_page (window);
+  GtkWidget *stage = ui_fixture_get_child (page, "stage"), *legend = ui_fixture_get_child (page, "legend");
+  GtkWidget *troubles = ui_fixture_get_child (page, "troubles");
+  GtkAdjustment *scroll =
+    gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (ui_fixture_find (page, GTK_TYPE_SCROLLED_WINDOW)));
+
+  for (guint i = 0; i < 4; i++)
+    {
+      const char *algorithm = i == 1 || i == 2 ? "raft" : "bully";
+
+      if (i == 2)
+        ui_fixture_act (page, "simulate.setup");
+      else
+        gtk_widget_activate_action (page, "win.choose-algorithm", "s", algorithm);
+      resize (window, 800, 600);
+      g_test_message ("%s with %s: the nodes span %.0f pixels", algorithm, i < 2 ? "the code" : "Setup",
+                      measure_span (stage));
+      g_assert_cmpuint (elector_stage_get_scene (ELECTOR_STAGE (stage))->n_nodes, ==, 5);
+      g_assert_cmpfloat (measure_span (stage), >=, 240);
+      g_assert_true (elector_stage_get_scene (ELECTOR_STAGE (stage))->labels_all);
+      g_assert_cmpfloat (gtk_adjustment_get_upper (scroll), ==, gtk_adjustment_get_page_size (scroll));
+      g_assert_true (gtk_widget_get_mapped (ui_fixture_find_label (legend, _("Legend"))));
+      g_assert_true (gtk_widget_get_mapped (ui_fixture_find_label (ui_fixture_get_child (page, "headline"), _("Properties"))));
+      assert_inside (GTK_WIDGET (window), GTK_WIDGET (window));
+    }
+  resize (window, 1280, 768);
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_find_label (legend, _("Timeout"))));
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (troubles, "quality_label")));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* Whether the headline is set in its full size. */
+static gboolean
+has_full_headline (ElectorWindow *window)
+{
+  GtkLabel *answer = ui_fixture_get_child (ui_fixture_get_child (get_page (window), "headline"), "answer");
+  g_autoptr (PangoLayout) full = gtk_widget_create_pango_layout (GTK_WIDGET (answer), gtk_label_get_text (answer));
+  int width, full_width;
+
+  pango_layout_get_pixel_size (gtk_label_get_layout (answer), &width, NULL);
+  pango_layout_get_pixel_size (full, &full_width, NULL);
+  return width == full_width;
+}
+
+/* Beside the button Properties, a narrow page sets the headline smaller. It grows again with the page. */
+static void
+test_headline (void)
+{
+  ElectorWindow *window = open_window ("simulate");
+
+  set_scenario (window, "[run]\nnodes=5\n[faults]\n1=1s partition 1,2|3,4,5\n", 5 * ELECTOR_SEC);
+  assert_narrow (window);
+  g_assert_false (has_full_headline (window));
+  resize (window, 700, HEIGHT); /* The page is still narrow, so the headline keeps its style. */
+  g_assert_true (has_full_headline (window));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* All controls stand in one row. What that has no room for is behind its last button, and works there. */
 static void
 test_controls (void)
@@ -484,6 +563,8 @@ main (int argc, char **argv)
   g_test_add_func ("/narrow/learn", test_learn);
   g_test_add_func ("/narrow/simulate", test_simulate);
   g_test_add_func ("/narrow/stage", test_stage);
+  g_test_add_func ("/narrow/small-screen", test_small_screen);
+  g_test_add_func ("/narrow/headline", test_headline);
   g_test_add_func ("/narrow/controls", test_controls);
   g_test_add_func ("/narrow/inspector", test_inspector);
   g_test_add_func ("/narrow/lesson", test_lesson);

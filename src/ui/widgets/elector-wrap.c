@@ -2,6 +2,7 @@
 
 #include "elector-wrap.h"
 
+#include "base/types.h"
 #include "helpers.h"
 
 struct _ElectorWrap
@@ -12,6 +13,7 @@ struct _ElectorWrap
   int line_spacing;
   int max_columns;  /* or 0: lines, not columns */
   int column_width; /* the least */
+  int max_lines;    /* that its minimum width leaves room for; 0: any number */
   gboolean keeps_natural_widths;
 };
 
@@ -22,6 +24,7 @@ enum
   PROP_LINE_SPACING,
   PROP_MAX_COLUMNS,
   PROP_COLUMN_WIDTH,
+  PROP_MAX_LINES,
   N_PROPS
 };
 
@@ -129,6 +132,16 @@ find_line_end (ElectorWrap *self, GtkWidget *child, int width)
   return child;
 }
 
+static int
+count_lines (ElectorWrap *self, int width)
+{
+  int n = 0;
+
+  for (GtkWidget *child = get_first (GTK_WIDGET (self)); child != NULL; child = find_line_end (self, child, width))
+    n++;
+  return n;
+}
+
 static gboolean
 expands (ElectorWrap *self, GtkWidget *child)
 {
@@ -229,6 +242,8 @@ elector_wrap_measure (GtkWidget *widget, GtkOrientation orientation, int for_siz
     {
       get_line_width (self, minimum, natural);
       *minimum = get_narrowest (GTK_WIDGET (self));
+      if (self->max_lines > 0)
+        *minimum = ELECTOR_BISECT (width, *minimum, *natural, count_lines (self, (int) width) > self->max_lines);
     }
   else
     measure_height (self, for_size, minimum, natural);
@@ -284,7 +299,8 @@ get_field (gpointer self, guint prop_id)
 {
   ElectorWrap *wrap = self;
   int *const fields[N_PROPS] = { [PROP_SPACING] = &wrap->spacing,         [PROP_LINE_SPACING] = &wrap->line_spacing,
-                                 [PROP_MAX_COLUMNS] = &wrap->max_columns, [PROP_COLUMN_WIDTH] = &wrap->column_width };
+                                 [PROP_MAX_COLUMNS] = &wrap->max_columns, [PROP_COLUMN_WIDTH] = &wrap->column_width,
+                                 [PROP_MAX_LINES] = &wrap->max_lines };
 
   return fields[prop_id];
 }
@@ -314,7 +330,7 @@ elector_wrap_class_init (ElectorWrapClass *klass)
 {
   GObjectClass *object_class = G_OBJECT_CLASS (klass);
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
-  static const char *const names[] = { NULL, "spacing", "line-spacing", "max-columns", "column-width" };
+  static const char *const names[] = { NULL, "spacing", "line-spacing", "max-columns", "column-width", "max-lines" };
 
   object_class->dispose = elector_wrap_dispose;
   object_class->get_property = elector_wrap_get_property;

@@ -16,7 +16,8 @@
 #define ELECTOR_TYPE_WRAP (elector_wrap_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorWrap, elector_wrap, ELECTOR, WRAP, GtkWidget)
 
-/* Properties (int): "spacing", "line-spacing", "max-columns" (0, the default: lines, not columns), "column-width". */
+/* Properties (int): "spacing", "line-spacing", "max-columns" (0, the default: lines, not columns), "column-width",
+ * "max-lines" (0, the default: any number; otherwise the minimum width is enough for so many lines). */
 
 /* Begins a second line rather than shrinking the children to fit into one. Call it before the widget is shown. */
 void elector_wrap_keep_natural_widths (ElectorWrap *self);

@@ -73,6 +73,14 @@ typedef struct
   int fitting;     /* for the code: a width in which its lines fit */
 } Pane;
 
+/* The widths that decide how the row below the stage folds. A part that is hidden has none. */
+typedef struct
+{
+  int row;
+  int buttons; /* as they are folded now */
+  int legend;  /* with its entries */
+} ToolWidths;
+
 struct _ElectorSimulatePage
 {
   ElectorView parent_instance;
@@ -91,6 +99,7 @@ struct _ElectorSimulatePage
   Pane panes[4];                /* the outer one last */
   guint panes_idle;             /* gives them their sizes once they know how much there is */
   gint64 placed_frame;          /* the last frame in whose layout they were placed */
+  ToolWidths tool_widths;       /* for which the row below the stage was folded */
 
   /* Template children */
   ElectorFold *fold;
@@ -106,6 +115,7 @@ struct _ElectorSimulatePage
   ElectorStage *stage;
   ElectorTimeoutView *timeouts;
   AdwBin *steps_slot; /* for the steps of a counterexample, in the place of the stage */
+  GtkWidget *tools; /* the row of the next two */
   GtkWidget *troubles;
   ElectorLegend *legend;
   ElectorTimeline *timeline;
@@ -344,10 +354,39 @@ queue_place_panes (ElectorSimulatePage *self)
     self->panes_idle = g_idle_add_full (G_PRIORITY_HIGH_IDLE, place_panes_cb, self, NULL);
 }
 
+static ToolWidths
+measure_tools (ElectorSimulatePage *self)
+{
+  ToolWidths widths = { gtk_widget_get_width (self->tools), 0, elector_legend_measure (self->legend, FALSE) };
+
+  gtk_widget_measure (self->troubles, GTK_ORIENTATION_HORIZONTAL, -1, &widths.buttons, NULL, NULL, NULL);
+  return widths;
+}
+
+/* A second row below the stage would take its height from the nodes. So first the legend folds into one word, and then
+ * the buttons lose their labels. */
+static void
+fold_tools (ElectorSimulatePage *self)
+{
+  ToolWidths widths = measure_tools (self);
+  int room = widths.row, spacing = 0;
+
+  if (widths.row == 0 || memcmp (&widths, &self->tool_widths, sizeof widths) == 0)
+    return;
+  if (widths.buttons > 0 && widths.legend > 0)
+    g_object_get (self->tools, "spacing", &spacing, NULL);
+  if (widths.buttons > 0)
+    room -= spacing + elector_troubles_fit (ELECTOR_TROUBLES (self->troubles),
+                                            room - spacing - elector_legend_measure (self->legend, TRUE));
+  elector_legend_set_folded (self->legend, widths.legend > room);
+  self->tool_widths = measure_tools (self);
+}
+
 /* Places the panes before the frame is painted. GDK repeats a layout only a few times, so this happens once a frame. */
 static void
 layout_cb (ElectorSimulatePage *self, GdkFrameClock *clock)
 {
+  fold_tools (self);
   if (self->panes_idle == 0 || self->placed_frame == gdk_frame_clock_get_frame_counter (clock))
     return;
   self->placed_frame = gdk_frame_clock_get_frame_counter (clock);
@@ -1101,7 +1140,7 @@ elector_simulate_page_class_init (ElectorSimulatePageClass *klass)
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSimulatePage, fold, title, headline, side_paned, timeline_paned, stage,
                          troubles, legend, timeline, foot, progress, line, controls, panel, tabs_paned, stage_area,
                          tabs_slot, task_slot, steps_slot, buttons_slot, controls_slot, controls_overlay, time_slot,
-                         timeouts, task_paned, bar_slot, bar_time, bar_troubles);
+                         timeouts, task_paned, bar_slot, bar_time, bar_troubles, tools);
   ELECTOR_BIND_CALLBACKS (widget_class, current_cb, level_cb, position_cb, queue_place_panes, place_controls_cb,
                           maximized_cb, update_bar_time);
 }

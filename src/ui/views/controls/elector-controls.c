@@ -233,7 +233,7 @@ elector_controls_init (ElectorControls *self)
   for (guint i = 0; i < ELECTOR_N_SPEEDS; i++)
     gtk_string_list_append (speeds, elector_player_get_speed_name (i));
   gtk_drop_down_set_model (self->speed, G_LIST_MODEL (speeds));
-  g_object_set (gtk_widget_get_first_child (self->troubles), "max-columns", 1, NULL);
+  g_object_set (gtk_widget_get_first_child (self->troubles), "orientation", GTK_ORIENTATION_VERTICAL, NULL);
   g_signal_connect_object (self->diagram, "toggled", G_CALLBACK (update_simple), self, G_CONNECT_SWAPPED);
   elector_fold_set_breaks (self->fold, WIDE, (const int[WIDE]) { 0 });
 }

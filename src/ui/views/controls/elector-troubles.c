@@ -6,7 +6,6 @@
 #include "core/stores.h"
 #include "session/fault-tools.h"
 #include "ui/views/setup/elector-network-rows.h"
-#include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 #include "elector-client-box.h"
@@ -18,11 +17,15 @@ struct _ElectorTroubles
   ElectorView parent_instance;
 
   ElectorNodeId targets[2]; /* the leaders that the two buttons name, or zeros */
-  gboolean is_cramped; /* The row has wrapped since there are two leaders. */
+  gboolean is_cramped; /* The buttons of two leaders have not had room for their labels. */
+  gboolean is_folded;  /* A button that has an icon has no label. */
+  int width;           /* of the row when it was last fitted */
 
   /* Template children */
   GtkWidget *split; /* Partition, or Heal */
   GtkStack *faces;
+  GtkWidget *partition_label;
+  GtkWidget *heal_label;
   GtkWidget *write;
   GtkWidget *write_other;
   GtkMenuButton *write_menu;
@@ -138,22 +141,30 @@ is_in_menu (ElectorTroubles *self)
   return gtk_widget_get_ancestor (GTK_WIDGET (self), GTK_TYPE_POPOVER) != NULL;
 }
 
-static gboolean
-has_wrapped (ElectorTroubles *self)
+static GtkLabel *
+get_label (GtkWidget *button)
 {
-  return !is_in_menu (self)
-         && gtk_widget_get_height (GTK_WIDGET (self)) > 2 * gtk_widget_get_allocated_height (self->split);
+  return GTK_LABEL (gtk_button_get_child (GTK_BUTTON (button)));
 }
 
-/* Two leaders have a button each, and more have a menu. The second button takes the room of the label "Delay and Loss",
- * because a longer row could wrap, and so move the nodes. For the same reason, a row that has wrapped has the menu. */
+static gboolean
+lacks_room_for_pair (ElectorTroubles *self)
+{
+  return gtk_widget_get_mapped (self->write_other) && gtk_widget_get_width (self->write_other) > 0
+         && (pango_layout_is_ellipsized (gtk_label_get_layout (get_label (self->write)))
+             || pango_layout_is_ellipsized (gtk_label_get_layout (get_label (self->write_other))));
+}
+
+/* Two leaders have a button each, and more have a menu. The second button takes the room of the label "Delay and Loss".
+ * The pair does not raise the row's minimum width, which could fold the legend and move the nodes: if the pair lacks
+ * room, the menu replaces it. */
 static void
 update_writes (ElectorTroubles *self, const ElectorState *state)
 {
   GtkWidget *buttons[] = { self->write, self->write_other };
   gboolean has_pair = FALSE;
 
-  self->is_cramped = state->n_leaders == 2 && (self->is_cramped || has_wrapped (self));
+  self->is_cramped = state->n_leaders == 2 && (self->is_cramped || lacks_room_for_pair (self));
   has_pair = state->n_leaders == 2 && !self->is_cramped;
   self->targets[0] = self->targets[1] = ELECTOR_NO_NODE;
   if (has_pair)
@@ -164,11 +175,12 @@ update_writes (ElectorTroubles *self, const ElectorState *state)
 
       if (g_strcmp0 (label, gtk_button_get_label (GTK_BUTTON (buttons[i]))) != 0)
         gtk_button_set_label (GTK_BUTTON (buttons[i]), label);
+      gtk_label_set_ellipsize (get_label (buttons[i]), has_pair ? PANGO_ELLIPSIZE_END : PANGO_ELLIPSIZE_NONE);
     }
   gtk_widget_set_visible (self->write, state->n_leaders < 2 || has_pair);
   gtk_widget_set_visible (self->write_other, has_pair);
   gtk_widget_set_visible (GTK_WIDGET (self->write_menu), state->n_leaders >= 2 && !has_pair);
-  gtk_widget_set_visible (self->quality_label, !has_pair || is_in_menu (self));
+  gtk_widget_set_visible (self->quality_label, !self->is_folded && (!has_pair || is_in_menu (self)));
 }
 
 /* --- The widget --- */
@@ -198,14 +210,14 @@ elector_troubles_update (ElectorView *view, ElectorSimulation *simulation)
   elector_client_box_set_has_fencing (self->client_box, has_terms || state->client.fencing);
 }
 
-/* The row may wrap while the run is paused. With a layout manager, the widget gets no size_allocate(). */
+/* The row may shrink while the run is paused. With a layout manager, the widget gets no size_allocate(). */
 static void
 elector_troubles_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 {
   ElectorTroubles *self = ELECTOR_TROUBLES (widget);
 
   GTK_WIDGET_CLASS (elector_troubles_parent_class)->snapshot (widget, snapshot);
-  if (gtk_widget_get_visible (self->write_other) && has_wrapped (self))
+  if (lacks_room_for_pair (self))
     elector_view_queue_update (self);
 }
 
@@ -216,10 +228,10 @@ elector_troubles_class_init (ElectorTroublesClass *klass)
 
   widget_class->snapshot = elector_troubles_snapshot;
   ELECTOR_VIEW_CLASS (klass)->update = elector_troubles_update;
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLIENT_BOX, ELECTOR_TYPE_NETWORK_ROWS, ELECTOR_TYPE_WRAP);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLIENT_BOX, ELECTOR_TYPE_NETWORK_ROWS);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-troubles.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, faces, write, client, client_box, quality,
-                         write_other, write_menu, quality_label);
+                         write_other, write_menu, quality_label, partition_label, heal_label);
   gtk_widget_class_install_action (widget_class, "troubles.write", "u", write_action);
   ELECTOR_BIND_CALLBACKS (widget_class, split_cb, write_cb);
 }
@@ -238,4 +250,33 @@ elector_troubles_set_brief (ElectorTroubles *self)
 {
   gtk_widget_set_visible (GTK_WIDGET (self->client), FALSE);
   gtk_widget_set_visible (GTK_WIDGET (self->quality), FALSE);
+}
+
+static int
+fold (ElectorTroubles *self, gboolean is_folded)
+{
+  int width;
+
+  self->is_folded = is_folded;
+  gtk_widget_set_visible (self->partition_label, !is_folded);
+  gtk_widget_set_visible (self->heal_label, !is_folded);
+  gtk_widget_set_visible (self->quality_label, !is_folded);
+  gtk_widget_measure (GTK_WIDGET (self), GTK_ORIENTATION_HORIZONTAL, -1, &width, NULL, NULL, NULL);
+  return width;
+}
+
+/* Hides the labels of the buttons that have an icon if the row would be wider than room. Returns its width. */
+int
+elector_troubles_fit (ElectorTroubles *self, int room)
+{
+  int width;
+
+  /* A second leader must not change how the row folds, so the row keeps the width that it had with one. */
+  if (self->targets[0] != ELECTOR_NO_NODE && self->width > 0 && (self->width <= room || self->is_folded))
+    return self->width;
+  width = fold (self, FALSE);
+  self->width = width <= room ? width : fold (self, TRUE);
+  if (self->targets[0] != ELECTOR_NO_NODE)
+    elector_view_update (self);
+  return self->width;
 }

@@ -10,3 +10,4 @@
 G_DECLARE_FINAL_TYPE (ElectorTroubles, elector_troubles, ELECTOR, TROUBLES, ElectorView)
 
 void elector_troubles_set_brief (ElectorTroubles *self);
+int elector_troubles_fit (ElectorTroubles *self, int room);

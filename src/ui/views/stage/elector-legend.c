@@ -37,6 +37,7 @@ struct _ElectorLegend
   GtkWidget *signs; /* opens the window with all of them */
   GtkWidget *timeout; /* its entry, which a narrow legend has no room for */
   GtkWidget *more;  /* says so */
+  GtkWidget *link;  /* replaces the signs while the legend is folded */
 };
 
 G_DEFINE_FINAL_TYPE (ElectorLegend, elector_legend, GTK_TYPE_BOX)
@@ -131,7 +132,7 @@ static void
 elector_legend_init (ElectorLegend *self)
 {
   static const ElectorRole roles[] = { ELECTOR_ROLE_LEADER, ELECTOR_ROLE_FOLLOWER, ELECTOR_ROLE_CANDIDATE };
-  GtkWidget *entries = g_object_new (ELECTOR_TYPE_WRAP, "spacing", SPACING, "halign", GTK_ALIGN_END, NULL);
+  GtkWidget *entries = g_object_new (ELECTOR_TYPE_WRAP, "spacing", SPACING, "max-lines", 2, "halign", GTK_ALIGN_END, NULL);
 
   gtk_orientable_set_orientation (GTK_ORIENTABLE (self), GTK_ORIENTATION_VERTICAL);
   self->hint = g_object_new (GTK_TYPE_LABEL, "xalign", 1.0, "wrap", TRUE, NULL);
@@ -150,6 +151,10 @@ elector_legend_init (ElectorLegend *self)
   gtk_widget_add_css_class (self->more, "legend-more");
   gtk_widget_set_parent (self->more, entries);
   gtk_box_append (GTK_BOX (self), self->signs);
+  self->link = g_object_new (GTK_TYPE_BUTTON, "label", _("Legend"), "halign", GTK_ALIGN_END, "action-name", "win.signs",
+                             "tooltip-text", _("Show the Full Legend"), "has-frame", FALSE, "visible", FALSE, NULL);
+  gtk_widget_add_css_class (gtk_button_get_child (GTK_BUTTON (self->link)), "legend-more");
+  gtk_box_append (GTK_BOX (self), self->link);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Legend"), -1);
 }
 
@@ -162,6 +167,26 @@ elector_legend_set_config (ElectorLegend *self, const ElectorConfig *config)
       gtk_label_set_label (self->roles[i], elector_node_label_get_legend (config, ELECTOR_NO_NODE, (ElectorRole) i));
   gtk_widget_set_visible (gtk_widget_get_parent (GTK_WIDGET (self->roles[ELECTOR_ROLE_CANDIDATE])),
                           !elector_config_has_controller (config));
+}
+
+/* Returns the minimum width of the legend in either form, or 0 if the legend is hidden. Its entries take up to two lines. */
+int
+elector_legend_measure (ElectorLegend *self, gboolean is_folded)
+{
+  int width = 0;
+
+  if (gtk_widget_get_visible (GTK_WIDGET (self)))
+    gtk_widget_measure (gtk_button_get_child (GTK_BUTTON (is_folded ? self->link : self->signs)),
+                        GTK_ORIENTATION_HORIZONTAL, -1, &width, NULL, NULL, NULL);
+  return width;
+}
+
+/* A folded legend is one word, which opens the full legend. */
+void
+elector_legend_set_folded (ElectorLegend *self, gboolean is_folded)
+{
+  gtk_widget_set_visible (self->signs, !is_folded);
+  gtk_widget_set_visible (self->link, is_folded);
 }
 
 /* What one can do with the nodes now, in a sentence; "" keeps its line free, and NULL does not. all: a click shows all

@@ -12,5 +12,7 @@
 G_DECLARE_FINAL_TYPE (ElectorLegend, elector_legend, ELECTOR, LEGEND, GtkBox)
 
 void elector_legend_set_config (ElectorLegend *self, const ElectorConfig *config);
+int elector_legend_measure (ElectorLegend *self, gboolean is_folded);
+void elector_legend_set_folded (ElectorLegend *self, gboolean is_folded);
 void elector_legend_set_hint (ElectorLegend *self, const char *hint, gboolean all, gboolean says_so);
 void elector_legend_present_signs (GtkWindow *parent, ElectorSimulation *simulation);
