@@ -9,6 +9,7 @@
 #include "run/scenario-preset.h"
 #include "script/script.h"
 #include "script/shipped/shipped.h"
+#include "size.h"
 
 static ElectorTradeOff *
 measure (const char *algorithm, guint n_nodes, const char *settings)
@@ -275,15 +276,14 @@ move_at_random (ElectorScenarioParts *parts, const ElectorTunable *tunable, GRan
                         g_array_index (steps, ElectorTime, g_rand_int_range (rand, 0, (int) steps->len)));
 }
 
-/* Each case moves one slider of the algorithm and one of the network. Set ELECTOR_CASES for more of them. */
+/* Each case moves one slider of the algorithm and one of the network. */
 static void
 test_seeded_examples (void)
 {
   static const char *const ids[] = { "bully", "raft", "etcd", "kubernetes", "mongodb", "kafka", "kafka-partition" };
   g_autoptr (ElectorScenario) lease =
       make_product ("kubernetes", "leader-elect-retry-period=7s leader-elect-renew-deadline=12s loss=30%");
-  guint n_cases =
-      g_getenv ("ELECTOR_CASES") != NULL ? (guint) g_ascii_strtoull (g_getenv ("ELECTOR_CASES"), NULL, 10) : 28;
+  guint n_cases = elector_test_get_stride () == 1 ? 1400 : 28;
   guint n_claims[4] = { 0 };
 
   g_assert_cmpuint (assert_examples (lease), ==, 1);

@@ -102,7 +102,7 @@ class Visits(unittest.TestCase):
     def test_figure(self):
         self.make_run()
         self.hands.press('ctrl+comma')
-        self.program.wait_for('needless elections: none, in 10 minutes')
+        self.program.wait_for('no needless elections, in 10 minutes')
         self.press('failover: ')
         self.kill_and_restore('Back to My Run')
 

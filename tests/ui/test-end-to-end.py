@@ -436,7 +436,7 @@ class Keyboard(unittest.TestCase):
         hands.press('space')
         program.wait_until_paused()
         hands.press('ctrl+comma')
-        program.wait_for('needless elections: none, in 10 minutes')
+        program.wait_for('no needless elections, in 10 minutes')
         rows = program.wait_for('Features').parent
         slider = pyatspi.findDescendant(rows, lambda it: it.getRole() == pyatspi.ROLE_SLIDER)
         hands.call(*hands.point_at(slider), 'click', '--repeat', '3', '5')

@@ -413,8 +413,9 @@ test_order (void)
   append_labels (menu, ui_fixture_get_child (chooser, "list"));
   g_assert_cmpstr (
       menu->str, ==,
-      "Textbook|Bully|highest id|Ring|Chang–Roberts|Ring with a list|Hirschberg–Sinclair|two-way ring|"
-      "Real Systems|Raft|etcd, MongoDB|Lease|Kubernetes|KRaft|Kafka’s controllers|Kafka partition|ZooKeeper|");
+      "Algorithms|Bully|highest id|Ring|Chang–Roberts|Ring with a list|Hirschberg–Sinclair|two-way ring|"
+      "Raft|majority vote|Lease|lock with a timeout|"
+      "Products|etcd|Raft|Kubernetes|Lease|MongoDB|Raft|ZooKeeper|Kafka controllers|KRaft|Kafka partition|");
   gtk_menu_button_popdown (ui_fixture_get_child (chooser, "button"));
   ui_fixture_close (GTK_WINDOW (window));
 }

@@ -436,11 +436,11 @@ test_stalls (void)
   g_assert_cmpuint (state->nodes[0].stalls.duration, ==, 0);
   g_assert_cmpuint (state->nodes[1].stalls.duration, ==, 1000);
   gtk_range_set_value (ui_fixture_find_in_row (troubles, "Node stalls", GTK_TYPE_SCALE), 8);
-  g_assert_cmpstr (gtk_editable_get_text (value), ==, "2.4 s");
+  g_assert_cmpstr (gtk_editable_get_text (value), ==, "3 s");
   while (state->nodes[0].stalls.duration == 0)
     g_main_context_iteration (NULL, TRUE);
   for (guint i = 0; i < 3; i++)
-    g_assert_cmpuint (state->nodes[i].stalls.duration, ==, 2400 * ELECTOR_MSEC);
+    g_assert_cmpuint (state->nodes[i].stalls.duration, ==, 3 * ELECTOR_SEC);
 }
 
 /* Partition becomes Heal and back. It keeps its size and the focus, and Write stays where it is. */

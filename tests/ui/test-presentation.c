@@ -448,7 +448,7 @@ test_failover_chart (void)
   open_window (&self, 800, 600);
   show_step (&self, "real-systems", 3);
   settle (&self);
-  g_assert_nonnull (ui_fixture_find_label (self.page, "Node 3 is in charge · Raft"));
+  g_assert_nonnull (ui_fixture_find_label (self.page, "Node 3 is in charge · etcd"));
   show_step (&self, "real-systems", 8);
   settle (&self);
   g_assert_cmpint (gtk_widget_get_height (ui_fixture_get_child (self.page, "timeouts")), >=, 180);

@@ -31,6 +31,17 @@ settle (void)
     g_main_context_iteration (NULL, TRUE);
 }
 
+/* A plot takes many times longer than the figures, so a test that needs none stops at a text of the figures. */
+static void
+await_figure (const char *text)
+{
+  elector_view_update (panel);
+  while (ui_fixture_find_label (panel, text) == NULL
+         && elector_effect_view_is_busy (ui_fixture_get_child (panel, "effect")))
+    g_main_context_iteration (NULL, TRUE);
+  g_assert_nonnull (ui_fixture_find_label (panel, text));
+}
+
 static void
 measure (void)
 {
@@ -534,7 +545,7 @@ test_past (gpointer unused, gconstpointer data)
 {
   GtkRange *slider = get ("Heartbeat", GTK_TYPE_SCALE);
 
-  measure ();
+  await_figure ("80");
   g_assert_false (shows (panel, "was "));
   for (int i = 0; i < 3; i++)
     {
@@ -549,12 +560,10 @@ test_past (gpointer unused, gconstpointer data)
   g_assert_nonnull (ui_fixture_find_label (panel, "was none"));
   g_assert_cmpstr (get_plot ()->x.title, ==, "Heartbeat");
   click ("failover");
-  measure ();
-  g_assert_nonnull (ui_fixture_find_label (panel, "was 80"));
+  await_figure ("was 80");
   g_signal_emit_by_name (ui_fixture_find (panel, ELECTOR_TYPE_PLOT), "activated", (guint64) 400000);
   settle ();
-  measure ();
-  g_assert_nonnull (ui_fixture_find_label (panel, "was 40"));
+  await_figure ("was 40");
   ui_fixture_act (window, "win.undo-run");
   ui_fixture_act (window, "win.back");
   enter ("Message loss", "1%");
@@ -572,25 +581,22 @@ static void
 test_seek (gpointer unused, gconstpointer data)
 {
   pass (3);
-  measure ();
+  await_figure ("80");
   ui_fixture_do (simulation, "loss 1%");
   measure ();
   g_assert_cmpstr (get_plot ()->x.title, ==, "Message loss");
   enter ("Heartbeat", "200ms");
   pass (1);
-  measure ();
-  g_assert_nonnull (ui_fixture_find_label (panel, "was 80"));
+  await_figure ("was 80");
   elector_player_seek_time (ELECTOR_PLAYER (simulation), 0);
-  measure ();
+  await_figure ("40");
   g_assert_false (shows (panel, "was "));
   pass (5);
-  measure ();
-  g_assert_nonnull (ui_fixture_find_label (panel, "was 80"));
+  await_figure ("was 80");
   click ("failover");
-  measure ();
+  elector_view_update (panel);
   ui_fixture_do (simulation, "loss 50%");
-  measure ();
-  g_assert_nonnull (ui_fixture_find_label (panel, "was 40"));
+  await_figure ("was 40");
 }
 
 static void

@@ -255,9 +255,9 @@ class WithoutSight(unittest.TestCase):
         self.start()
         self.program.act('win.toggle-play')
         self.hands.press('ctrl+comma')
-        for fold in ('More parameters', 'Features', 'Bugs', 'Preset, sites, ids and seed'):
+        for fold in ('More parameters', 'Features', 'Bugs', 'Sites, ids and seed'):
             self.program.wait_for(fold).queryAction().doAction(0)
-        self.program.wait_for('needless elections: none, in 10 minutes')
+        self.program.wait_for('no needless elections, in 10 minutes')
         self.check(self.program.wait_for('Features').parent)
         for action in ('win.export', 'win.make-slides', 'win.signs', 'win.run-program', 'win.help',
                        'win.show-help-overlay'):
