@@ -15,7 +15,8 @@ foreach name : [
     ),
     env: run_env,
     protocol: 'tap',
-    suite: ['experiments', 'quick', 'sanitized-ci'],
+    # The test "setup-panel" takes the same measurements under the sanitizers.
+    suite: ['experiments', 'quick', name == 'trade-off' ? 'sanitized-release' : 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach

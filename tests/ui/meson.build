@@ -37,7 +37,7 @@ foreach name, tiers : {
   'logs': ['ci'],
   'main-menu': ['ci'],
   'moves': ['ci'],
-  'preset-settings': ['quick', 'sanitized-ci'],
+  'preset-settings': ['quick', 'sanitized-release'],
   'question-view': ['release', 'sanitized-ci'],
   'setup': ['ci'],
   'setup-panel': ['release', 'sanitized-ci'],
