@@ -586,7 +586,7 @@ rank_warning (const Sample *sample)
                                                            : sample->overlap;
 }
 
-/* The row's own example has the worst outcome, which may be neither of those. */
+/* Returns the run with the worst warning. The row's own example has the worst outcome, and may show no warning. */
 static ElectorScenario *
 export_warning (const ElectorForecastTable *self, guint index, const char *title, GCancellable *cancellable)
 {

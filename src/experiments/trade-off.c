@@ -6,6 +6,7 @@
 #include "base/text-template.h"
 #include "base/units.h"
 #include "run/scenario-preset.h"
+#include "run/scenario-program.h"
 #include "script/script.h"
 
 #include <glib/gi18n-lib.h>
@@ -48,7 +49,7 @@ copy_with_protocol (ElectorScenario *scenario, const ElectorProtocol *protocol)
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, scenario);
-  parts.config.protocol = protocol;
+  elector_scenario_parts_use_copy (&parts, protocol);
   return elector_scenario_new (&parts);
 }
 
@@ -195,7 +196,7 @@ ElectorScenario *
 elector_trade_off_make_example (const ElectorTradeOff *self, ElectorFigureKind kind, ElectorTime *start)
 {
   const ElectorConfig *config = elector_scenario_get_config (self->scenario);
-  g_autofree char *name = elector_scenario_format_system (self->scenario);
+  g_autofree char *name = NULL;
   ElectorScenarioParts parts;
 
   if (kind == ELECTOR_FIGURE_FAILOVER && self->example != NULL)
@@ -209,6 +210,7 @@ elector_trade_off_make_example (const ElectorTradeOff *self, ElectorFigureKind k
   *start = MAX (self->calm.first_time - elector_config_get_leader_timeout (config) / 2, 0);
   elector_scenario_parts_copy (&parts, self->scenario);
   parts.seed += self->calm.first_run;
+  name = elector_scenario_format_system (self->scenario);
   g_free (parts.title);
   parts.title = g_strdup_printf ("%s: %s", name, _ ("a run without a crash"));
   return elector_scenario_new (&parts);

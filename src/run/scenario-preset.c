@@ -270,6 +270,22 @@ elector_scenario_parts_add_preset_faults (ElectorScenarioParts *self)
     elector_scenario_parts_add_fault (self, self->use.preset->load, NULL);
 }
 
+/* Whether a fault is the first election or the clients of a scenario that began as a preset. */
+static gboolean
+is_preset_fault (const ElectorPresetUse *use, const ElectorFault *fault)
+{
+  return use->is_complete && fault->time == 0
+         && (fault->kind == ELECTOR_FAULT_CAMPAIGN || fault->kind == ELECTOR_FAULT_WRITES);
+}
+
+void
+elector_scenario_parts_remove_preset_faults (ElectorScenarioParts *self)
+{
+  for (guint i = self->faults->len; i > 0; i--)
+    if (is_preset_fault (&self->use, &g_array_index (self->faults, ElectorFault, i - 1)))
+      g_array_remove_index (self->faults, i - 1);
+}
+
 /* Counts the faults, apart from those that set a preset going. */
 guint
 elector_scenario_count_own_faults (ElectorScenario *self)
@@ -278,8 +294,8 @@ elector_scenario_count_own_faults (ElectorScenario *self)
   const ElectorFault *faults = elector_scenario_get_faults (self, &n_faults);
   guint n_own = n_faults;
 
-  for (guint i = 0; elector_scenario_get_preset (self)->is_complete && i < n_faults && faults[i].time == 0; i++)
-    n_own -= faults[i].kind == ELECTOR_FAULT_CAMPAIGN || faults[i].kind == ELECTOR_FAULT_WRITES;
+  for (guint i = 0; i < n_faults && faults[i].time == 0; i++)
+    n_own -= is_preset_fault (elector_scenario_get_preset (self), &faults[i]);
   return n_own;
 }
 

@@ -26,6 +26,7 @@ gboolean elector_scenario_parts_set_sites (ElectorScenarioParts *self, const cha
                                            GError **error);
 void elector_scenario_parts_use_names (ElectorScenarioParts *self, const ElectorSystemPreset *preset);
 void elector_scenario_parts_add_preset_faults (ElectorScenarioParts *self);
+void elector_scenario_parts_remove_preset_faults (ElectorScenarioParts *self);
 gboolean elector_scenario_parts_knows_setting (const ElectorScenarioParts *self, const char *name);
 
 /* Sets parameters of the network, of the algorithm and of the product together, so that their order does not matter.

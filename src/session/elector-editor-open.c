@@ -147,7 +147,7 @@ shows_plain_run (ElectorEditor *self)
          && !elector_scenario_has_hold (elector_simulation_get_scenario (self->simulation));
 }
 
-/* Opens a registered algorithm, unless the user's run has it already and is no product. */
+/* Opens a registered algorithm, unless the user's run has it already without a preset. */
 void
 elector_editor_choose (ElectorEditor *self, const ElectorProtocol *protocol)
 {

@@ -221,6 +221,13 @@ test_shades (void)
           strength = g_array_index (scene->shades, ElectorPlotShade, i).strength;
       g_assert_cmpint (strength > 0, ==, timeout < 3000);
     }
+
+  /* A point that could not be measured does not look safe. */
+  g_assert_false (g_array_index (scene->shades, ElectorPlotShade, 2).is_unknown);
+  ((ElectorTradeOff *) results->pdata[2])->calm = (ElectorCalmRuns) { 0 };
+  g_clear_pointer (&scene, elector_plot_scene_free);
+  scene = elector_trade_off_plot_new (results, &axis, etcd, NULL);
+  g_assert_true (g_array_index (scene->shades, ElectorPlotShade, 2).is_unknown);
 }
 
 static void

@@ -220,6 +220,24 @@ elector_preset_form_set_values (ElectorPresetForm *self, const char *const *valu
   self->is_filling = FALSE;
 }
 
+/* The last field is the latency. */
+static char *
+format_field (ElectorPresetForm *self, ElectorScenario *scenario, guint i)
+{
+  return self->fields[i].setting != NULL ? elector_scenario_format_setting (scenario, i)
+                                         : elector_format_range (&elector_scenario_get_network (scenario)->delay);
+}
+
+void
+elector_preset_form_enter (ElectorPresetForm *self, ElectorScenario *scenario)
+{
+  g_auto (GStrv) values = g_new0 (char *, self->n_fields + 1);
+
+  for (guint i = 0; i < self->n_fields; i++)
+    values[i] = format_field (self, scenario, i);
+  elector_preset_form_set_values (self, (const char *const *) values);
+}
+
 void
 elector_preset_form_fill (ElectorPresetForm *self, ElectorScenario *scenario)
 {
@@ -231,9 +249,7 @@ elector_preset_form_fill (ElectorPresetForm *self, ElectorScenario *scenario)
     replace_fields (self, preset);
   for (guint i = 0; i < self->n_fields; i++)
     {
-      g_autofree char *value = i < preset->n_settings
-                                   ? elector_scenario_format_setting (scenario, i)
-                                   : elector_format_range (&elector_scenario_get_network (scenario)->delay);
+      g_autofree char *value = format_field (self, scenario, i);
 
       if (g_strcmp0 (value, self->fields[i].filled) != 0)
         set_value (&self->fields[i], value);

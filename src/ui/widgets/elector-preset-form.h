@@ -28,7 +28,10 @@ void elector_preset_form_fill (ElectorPresetForm *self, ElectorScenario *scenari
 void elector_preset_form_get_values (ElectorPresetForm *self, GStrvBuilder *values);
 void elector_preset_form_set_values (ElectorPresetForm *self, const char *const *values);
 
-/* What differs from that scenario, for elector_scenario_parts_set_all(). */
+/* Enters the settings of another scenario with the same preset, as if the user had typed them. It emits no signal. */
+void elector_preset_form_enter (ElectorPresetForm *self, ElectorScenario *scenario);
+
+/* What differs from the filled-in scenario, for elector_scenario_parts_set_all(). */
 GStrv elector_preset_form_get_changes (ElectorPresetForm *self);
 
 /* The control of one of those changes; NULL if there are not so many. */

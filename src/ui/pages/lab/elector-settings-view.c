@@ -456,21 +456,10 @@ elector_settings_view_take_over (ElectorSettingsView *self, ElectorScenario *sce
   const ElectorConfig *config = elector_scenario_get_config (scenario);
   guint share = elector_scenario_get_network (scenario)->packet_loss;
   g_autofree char *loss = share > 0 ? elector_format_share (share) : g_strdup ("");
-  g_autoptr (GStrvBuilder) values = g_strv_builder_new ();
-  g_auto (GStrv) texts = NULL;
 
   elector_settings_view_choose (self, preset->id);
   use_preset (self, preset);
-  for (guint i = 0; i <= preset->n_settings; i++)
-    {
-      g_autofree char *value = i < preset->n_settings
-                                   ? elector_scenario_format_setting (scenario, i)
-                                   : elector_format_range (&elector_scenario_get_network (scenario)->delay);
-
-      g_strv_builder_add (values, value);
-    }
-  texts = g_strv_builder_end (values);
-  elector_preset_form_set_values (self->form, (const char *const *) texts);
+  elector_preset_form_enter (self->form, scenario);
   gtk_editable_set_text (self->rtt, "");
   gtk_editable_set_text (self->packet_loss, loss);
   gtk_spin_button_set_value (self->sites, MAX (elector_config_count_sites (config), 1));

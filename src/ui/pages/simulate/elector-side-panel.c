@@ -360,7 +360,7 @@ update_bugs (ElectorSidePanel *self, ElectorSimulation *simulation)
 {
   const ElectorConfig *config = elector_simulation_get_state (simulation)->config;
   ElectorScenario *scenario = elector_simulation_get_scenario (simulation);
-  /* A run that an earlier release has saved names no product, but it has the tag. */
+  /* The edited copy of a real system's scenario has lost its preset, but still has the tag. */
   gboolean is_unnamed_product =
       g_strcmp0 (elector_scenario_get_tag (scenario), "systems") == 0 && elector_scenario_get_preset (scenario)->preset == NULL;
   guint32 by_design = is_unnamed_product ? G_MAXUINT32 : ~elector_scenario_list_bugs (scenario);

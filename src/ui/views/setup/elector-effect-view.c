@@ -38,7 +38,7 @@ typedef struct
   GtkLabel *past;
 } Figure;
 
-/* The scenarios that were no preview. */
+/* The scenarios that are remembered for the comparison. A preview is never among them. */
 enum
 {
   LAST,

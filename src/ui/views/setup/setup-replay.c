@@ -161,25 +161,8 @@ elector_setup_follow_code (ElectorSetupPanel *self)
   return TRUE;
 }
 
-/* Removes the first election and the clients of a preset. */
-static void
-remove_preset_faults (ElectorScenarioParts *parts, ElectorScenario *scenario)
-{
-  guint n_left = parts->faults->len - elector_scenario_count_own_faults (scenario);
-
-  for (guint i = 0; n_left > 0; i++)
-    {
-      ElectorFaultKind kind = g_array_index (parts->faults, ElectorFault, i).kind;
-
-      if (kind != ELECTOR_FAULT_CAMPAIGN && kind != ELECTOR_FAULT_WRITES)
-        continue;
-      g_array_remove_index (parts->faults, i--);
-      n_left--;
-    }
-}
-
-/* The run on the stage keeps its algorithm, and its product with the latency of that. The title is needed only as the
- * reason for a scenario's faults. */
+/* The run on the stage keeps its algorithm and its product. A product's latency does not move to another system. The
+ * title is needed only as the reason for a scenario's faults. */
 void
 elector_setup_panel_repeat (ElectorSetupPanel *self, ElectorRerun *inputs)
 {
@@ -187,7 +170,7 @@ elector_setup_panel_repeat (ElectorSetupPanel *self, ElectorRerun *inputs)
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, elector_rerun_get_scenario (inputs));
-  remove_preset_faults (&parts, elector_rerun_get_scenario (inputs));
+  elector_scenario_parts_remove_preset_faults (&parts);
   if (parts.faults->len == 0)
     g_clear_pointer (&parts.title, g_free);
   elector_scenario_parts_resize (&parts, elector_protocol_clamp_size (config->protocol, parts.config.n_nodes));
