@@ -123,19 +123,29 @@ elector_tools_set_quality (ElectorSimulation *simulation, const ElectorFault *fa
          && elector_simulation_intervene (simulation, fault);
 }
 
-/* Returns the shortest stalls of Setup's slider that last for so many quarters of the leader's timeout, or else its
- * longest. */
-ElectorStalls
-elector_tools_make_stalls (const ElectorConfig *config, guint quarters)
+/* Returns the ElectorStalls of a node's menu: none, and then from a quarter of the leader's timeout to four timeouts.
+ * Each duration is rounded up to a step of Setup's slider, and no step is listed twice. */
+GArray *
+elector_tools_list_stalls (const ElectorConfig *config)
 {
-  ElectorTunable stalls = elector_tunable_for_network (ELECTOR_TUNABLE_STALLS, NULL);
-  g_autoptr (GArray) steps = elector_tunable_list_steps (&stalls, FALSE);
-  ElectorTime wanted = MAX (elector_config_get_leader_timeout (config), 4 * ELECTOR_MSEC) * quarters / 4;
+  ElectorTunable tunable = elector_tunable_for_network (ELECTOR_TUNABLE_STALLS, NULL);
+  g_autoptr (GArray) steps = elector_tunable_list_steps (&tunable, FALSE);
+  ElectorTime timeout = MAX (elector_config_get_leader_timeout (config), 4 * ELECTOR_MSEC);
+  GArray *list = g_array_new (FALSE, FALSE, sizeof (ElectorStalls));
   guint i = 0;
 
-  while (i + 1 < steps->len && g_array_index (steps, ElectorTime, i) < wanted)
-    i++;
-  return elector_tunable_make_stalls (g_array_index (steps, ElectorTime, i));
+  for (guint quarters = 0; quarters <= 16; quarters = MAX (2 * quarters, 1))
+    {
+      guint last = i;
+      ElectorStalls stalls;
+
+      while (i + 1 < steps->len && g_array_index (steps, ElectorTime, i) < timeout * quarters / 4)
+        i++;
+      stalls = elector_tunable_make_stalls (g_array_index (steps, ElectorTime, i));
+      if (quarters == 0 || i > last)
+        g_array_append_val (list, stalls);
+    }
+  return list;
 }
 
 /* Lets a fault name the message that is under way in this slot. */

@@ -30,9 +30,6 @@ gboolean elector_tools_crash_site (ElectorSimulation *simulation, guint site, gb
 gboolean elector_tools_partition (ElectorSimulation *simulation, const guint16 *groups);
 gboolean elector_tools_set_quality (ElectorSimulation *simulation, const ElectorFault *fault);
 
-/* The stalls in a node's menu last for up to about so many quarters of the leader's timeout. */
-#define ELECTOR_TOOLS_MAX_QUARTERS 16
-
-ElectorStalls elector_tools_make_stalls (const ElectorConfig *config, guint quarters);
+GArray *elector_tools_list_stalls (const ElectorConfig *config);
 
 void elector_tools_name_message (const ElectorState *state, guint slot, ElectorFault *fault);

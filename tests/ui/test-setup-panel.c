@@ -6,6 +6,7 @@
 #include "run/elector-library.h"
 #include "run/run-file.h"
 #include "run/scenario-preset.h"
+#include "session/fault-tools.h"
 #include "ui-fixture.h"
 #include "ui/views/code/elector-algorithm-chooser.h"
 #include "ui/views/code/elector-code-view.h"
@@ -610,6 +611,19 @@ test_stall_steps (gpointer unused, gconstpointer data)
         g_main_context_iteration (NULL, TRUE);
       g_assert_cmpint (state->nodes[0].stalls.duration, ==, 2 * ELECTOR_SEC);
       g_assert_cmpint (state->nodes[0].stalls.interval, ==, 30 * ELECTOR_SEC);
+    }
+
+  /* A node's menu lists no step twice, even if several shares of the timeout round to it. */
+  for (guint i = 0; i < 2; i++)
+    {
+      g_autoptr (GArray) menu = NULL;
+
+      enter ("electionTimeoutMillis (ms)", i == 0 ? "50" : "60000");
+      menu = elector_tools_list_stalls (state->config);
+      g_assert_cmpuint (menu->len, >=, 3);
+      for (guint k = 1; k < menu->len; k++)
+        g_assert_cmpint (g_array_index (menu, ElectorStalls, k).duration, >,
+                         g_array_index (menu, ElectorStalls, k - 1).duration);
     }
 }
 

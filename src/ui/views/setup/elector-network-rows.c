@@ -105,8 +105,12 @@ elector_network_rows_update (ElectorView *view, ElectorSimulation *simulation)
     }
   /* The slider must not stand at "none", or it could not be moved there. */
   if (!are_alike)
-    values[ELECTOR_TUNABLE_STALLS] =
-        MAX (values[ELECTOR_TUNABLE_STALLS], elector_tools_make_stalls (state->config, 1).duration);
+    {
+      g_autoptr (GArray) offered = elector_tools_list_stalls (state->config);
+
+      values[ELECTOR_TUNABLE_STALLS] =
+          MAX (values[ELECTOR_TUNABLE_STALLS], g_array_index (offered, ElectorStalls, 1).duration);
+    }
   update_delay_steps (self, elector_simulation_get_scenario (simulation));
   show_interval (self, are_alike ? stalls.interval : 0);
   for (guint id = FIRST_ROW; id < ELECTOR_N_TUNABLE_KINDS; id++)

@@ -237,16 +237,17 @@ static GMenu *
 create_stalls (const ElectorState *state, ElectorNodeId node)
 {
   GMenu *menu = g_menu_new ();
+  g_autoptr (GArray) list = elector_tools_list_stalls (state->config);
 
-  for (guint quarters = 0; quarters <= ELECTOR_TOOLS_MAX_QUARTERS; quarters = MAX (2 * quarters, 1))
+  for (guint i = 0; i < list->len; i++)
     {
-      ElectorStalls stalls = elector_tools_make_stalls (state->config, quarters);
+      ElectorStalls stalls = g_array_index (list, ElectorStalls, i);
       g_autofree char *duration = elector_localize_decimals (elector_format_duration (stalls.duration));
       g_autofree char *interval = elector_localize_decimals (elector_format_duration (stalls.interval));
       /* Translators: how long a stall lasts, and how often one comes */
       g_autofree char *label = g_strdup_printf (_("%s Every %s"), duration, interval);
 
-      append_fault (menu, state->config, quarters > 0 ? label : _("No Stalls"),
+      append_fault (menu, state->config, i > 0 ? label : _("No Stalls"),
                     (ElectorFault) { .kind = ELECTOR_FAULT_STALL, .node = node, .stalls = stalls },
                     !elector_stalls_equal (stalls, elector_state_get_node (state, node)->stalls));
     }
