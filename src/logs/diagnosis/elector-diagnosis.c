@@ -223,3 +223,24 @@ elector_incident_shows_election (const ElectorIncident *self)
          || !(doubt->kind == ELECTOR_FACT_BLOCKED
               || (doubt->kind == ELECTOR_FACT_TIMEOUT && elector_fact_has (doubt, ELECTOR_FACT_IS_UNRENEWED)));
 }
+
+/* Returns whether writes were lost. Sets member, unless it is NULL, to the member that had accepted them, or to 0.
+ *
+ * A loss is certain if a member logs that it rolled back writes, or if the leader came back without any data and led
+ * again. Every other sign of a loss also appears when no client was writing, so it makes a loss only possible. */
+ElectorWriteLoss
+elector_incident_get_write_loss (const ElectorIncident *self, guint *member)
+{
+  const ElectorTenure *before = self->vacancy->before;
+  const ElectorFact *line = self->rollback;
+  ElectorWriteLoss loss = ELECTOR_WRITE_LOSS_NONE;
+
+  if (self->came_back_empty
+      || (line != NULL && line->kind == ELECTOR_FACT_ROLLBACK && !elector_fact_has (line, ELECTOR_FACT_IS_TENTATIVE)))
+    loss = ELECTOR_WRITE_LOSS_CERTAIN;
+  else if (line != NULL || (before != NULL && before->overlaps_next))
+    loss = ELECTOR_WRITE_LOSS_POSSIBLE;
+  if (member != NULL)
+    *member = loss == ELECTOR_WRITE_LOSS_NONE ? 0 : before != NULL ? before->leader : line->member;
+  return loss;
+}

@@ -16,6 +16,14 @@
 typedef struct _ElectorClusterReport ElectorClusterReport;
 typedef struct _ElectorIncident ElectorIncident;
 
+/* Whether writes that a leader had accepted were lost in an incident. */
+typedef enum
+{
+  ELECTOR_WRITE_LOSS_NONE, /* No line points to a loss. */
+  ELECTOR_WRITE_LOSS_POSSIBLE,
+  ELECTOR_WRITE_LOSS_CERTAIN,
+} ElectorWriteLoss;
+
 /* What happened in a lower layer while a lock could not be renewed. */
 typedef struct
 {
@@ -67,3 +75,4 @@ elector_cluster_report_get_incident (const ElectorClusterReport *self, guint i)
 
 gboolean elector_incident_is_only_lost_contact (const ElectorIncident *self);
 gboolean elector_incident_shows_election (const ElectorIncident *self);
+ElectorWriteLoss elector_incident_get_write_loss (const ElectorIncident *self, guint *member);
