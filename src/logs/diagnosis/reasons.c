@@ -281,6 +281,22 @@ find_proof (const ElectorMember *member, ElectorFactKinds kinds, ElectorLineProo
   return found;
 }
 
+/* Whether a process that ended before a time left all its data on disk. That takes a finished save after the last
+ * request to stop, and no error in between: a server whose shutdown has failed accepts writes again. If the log has
+ * only the orderly exit, nothing suggests a loss. */
+static gboolean
+has_saved_at_exit (const ElectorMember *member, const ElectorMemberProcess *process, gint64 to)
+{
+  const ElectorFact *last;
+
+  if (process->signal == NULL)
+    return process->exit == ELECTOR_PROCESS_END_SHUTDOWN;
+  last = elector_member_find_last (member, ELECTOR_FACT_BIT (SIGNAL) | ELECTOR_FACT_BIT (ERROR), process->signal->time,
+                                   to);
+  return last->kind == ELECTOR_FACT_SIGNAL
+         && find_proof (member, G_MAXUINT64, ELECTOR_LINE_PROOF_SAVED_DATA, last->time, to, FALSE) != NULL;
+}
+
 /* Whether the leader's line that it lacks a replica's history is due to its restart; if so, sets came_back_empty.
  *
  * A tentative line is also logged with all data. So the whole log must show that none was loaded, or only a snapshot
@@ -305,10 +321,7 @@ has_lost_data (const ElectorCase *loss, const ElectorFact *line, gboolean *came_
       if (loaded == NULL || leader->is_filtered)
         return *came_back_empty;
       if (!elector_fact_has (loaded, ELECTOR_FACT_IS_TENTATIVE) || previous == NULL
-          || (previous->signal != NULL ? find_proof (leader, G_MAXUINT64, ELECTOR_LINE_PROOF_SAVED_DATA,
-                                                     previous->signal->time, start, FALSE)
-                                             != NULL
-                                       : previous->exit == ELECTOR_PROCESS_END_SHUTDOWN))
+          || has_saved_at_exit (leader, previous, start))
         return FALSE;
     }
   return line->time - process->primary->time <= RECONNECT_TIME;

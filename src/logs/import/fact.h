@@ -105,7 +105,7 @@ typedef enum
       1 << 3, /* a refusal has just happened, and is not an earlier one that a prober repeats */
   ELECTOR_LINE_PROOF_NO_WRITES = 1 << 4,  /* the leader rejects writes from now on */
   ELECTOR_LINE_PROOF_WRITES = 1 << 5,     /* it accepts them from now on */
-  ELECTOR_LINE_PROOF_SAVED_DATA = 1 << 6, /* the process has loaded data from its disk, or saves it at its exit */
+  ELECTOR_LINE_PROOF_SAVED_DATA = 1 << 6, /* the process has loaded data from its disk, or has finished saving it */
 } ElectorLineProof;
 
 #define ELECTOR_N_PROOFS 7

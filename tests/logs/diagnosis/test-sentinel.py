@@ -8,6 +8,7 @@ Each folder of reports/sentinel-7 and reports/sentinel-8 has a truth.txt with wh
 import lzma
 import unittest
 
+import harness
 from harness import HERE, DiagnosisTest, changes, nonempty, read_recording
 
 
@@ -43,9 +44,19 @@ class Sentinel(DiagnosisTest):
 
         # Before Redis 7, the ids also differ after a restart from a current snapshot.
         line = next(line for line in files["n1.log"].splitlines(True) if "User requested shutdown" in line)
-        saving = line.replace("User requested shutdown...", "Saving the final RDB snapshot before exiting.")
-        files["n1.log"] = files["n1.log"].replace(line, line + saving)
+        saved = line.replace("User requested shutdown...", "DB saved on disk")
+        files["n1.log"] = files["n1.log"].replace(line, line + saved)
         self.assertIsNone(self.diagnose(files)["incidents"][0]["lost_writes"])
+
+    def test_only_a_finished_save_keeps_the_data(self):
+        files = harness.load("redis-killed-while-saving")
+        saving = "Saving the final RDB snapshot before exiting.\n"
+        saved = "13459:M 02 Jan 2027 19:04:54.000 * DB saved on disk\n"
+        failed = "13459:M 02 Jan 2027 19:04:53.700 # Error trying to save the DB, can't exit.\n"
+        for added, is_lost in ("", True), (saved, False), (saved.replace(":M", ":C"), True), (failed + saved, True):
+            with self.subTest(added):
+                answer = self.diagnose({**files, "n1.log": files["n1.log"].replace(saving, saving + added)})
+                self.assertEqual("older snapshot" in (answer["incidents"][0]["lost_writes"] or ""), is_lost)
 
     def test_no_lost_writes_with_saved_data_or_after_an_ordinary_failover(self):
         for name in "aof", "saved", "kill":
