@@ -233,14 +233,15 @@ elector_incident_get_write_loss (const ElectorIncident *self, guint *member)
 {
   const ElectorTenure *before = self->vacancy->before;
   const ElectorFact *line = self->rollback;
+  guint owner = before != NULL ? before->leader : line != NULL ? line->member : 0;
   ElectorWriteLoss loss = ELECTOR_WRITE_LOSS_NONE;
 
   if (self->came_back_empty
       || (line != NULL && line->kind == ELECTOR_FACT_ROLLBACK && !elector_fact_has (line, ELECTOR_FACT_IS_TENTATIVE)))
     loss = ELECTOR_WRITE_LOSS_CERTAIN;
-  else if (line != NULL || (before != NULL && before->overlaps_next))
+  else if (line != NULL || self->may_still_lead || (before != NULL && before->overlaps_next))
     loss = ELECTOR_WRITE_LOSS_POSSIBLE;
   if (member != NULL)
-    *member = loss == ELECTOR_WRITE_LOSS_NONE ? 0 : before != NULL ? before->leader : line->member;
+    *member = loss != ELECTOR_WRITE_LOSS_NONE ? owner : 0;
   return loss;
 }

@@ -393,6 +393,10 @@ elector_incident_format_rollback (const ElectorIncident *self, ElectorLogSet *lo
     return elector_incident_fill_in (
         self,
         _ ("Possibly. {leader} remained a leader after it was replaced, and its successor lacks any writes that it accepted then."));
+  if (self->rollback == NULL && self->may_still_lead)
+    return elector_incident_fill_in (
+        self,
+        _ ("Possibly. No line shows that {leader} has stopped or was demoted. If it is still running, it is a second leader, and any writes that it accepts will be lost."));
   if (self->rollback == NULL)
     return NULL;
   name = elector_cluster_get_member (get_cluster (self), self->rollback->member)->name;

@@ -436,4 +436,6 @@ elector_incident_find_reasons (ElectorIncident *self)
       search.from = start != NULL ? start->time : search.from;
     }
   visit_lines (&search, consider_rollback);
+  if (vacancy->before != NULL && vacancy->after != NULL)
+    self->may_still_lead = elector_tenure_may_continue (vacancy->before, vacancy->after, search.loss.cluster);
 }

@@ -8,6 +8,9 @@
 /* A running leader logs the loss of a replica within this time of its promotion. */
 #define PROMOTION_TIME (ELECTOR_SEC / 4)
 
+/* A monitor that was paused reports no failure for this long. Sentinel calls that its TILT mode. */
+#define TILT_TIME (30 * ELECTOR_SEC + ELECTOR_MONITOR_SPREAD)
+
 /* Returns when a line shows that a member which led at a time has stopped leading, or G_MAXINT64. */
 static gint64
 find_end (const ElectorMember *member, gint64 time, const ElectorFact *step_down)
@@ -121,51 +124,83 @@ elector_cluster_find_leader_log (const ElectorCluster *cluster, guint leader, gi
   return n_found == 1 ? found : leader;
 }
 
-/* Returns a monitor on the leader's side of a partition, or NULL. When the last of the others misses the leader, it
- * misses a replica instead. Its whole log does not miss the leader later either, and learns of the promotion late. */
-static const ElectorMember *
-find_witness (const ElectorCluster *cluster, guint leader, gint64 promotion)
+/* When the last of the monitors that missed a leader before its replacement did so. G_MININT64: none did. */
+typedef struct
 {
-  const ElectorFactKinds views = ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACTS_PROCESS_END;
-  gint64 missed = G_MININT64, due = promotion + 2 * ELECTOR_MONITOR_SPREAD;
+  gint64 reported;
+  gint64 earliest; /* A pause delays a monitor's report, so here the pause counts instead. */
+} LastTimeout;
+
+static LastTimeout
+find_last_timeout (const ElectorCluster *cluster, guint leader, gint64 promotion)
+{
+  LastTimeout last = { G_MININT64, G_MININT64 };
 
   for (guint i = 1; i <= cluster->members->len; i++)
     {
       const ElectorMember *member = elector_cluster_get_member (cluster, i);
       const ElectorFact *timeout =
           member->is_observer ? elector_member_find_monitor_timeout (member, leader, promotion - 1) : NULL;
+      const ElectorFact *pause;
 
-      if (timeout != NULL)
-        missed = MAX (missed, timeout->time - ELECTOR_MONITOR_SPREAD);
-    }
-  for (guint i = 1; i <= cluster->members->len && missed != G_MININT64; i++)
-    {
-      const ElectorMember *member = elector_cluster_get_member (cluster, i);
-      const ElectorFact *before, *after;
-
-      if (!member->is_observer || member->is_filtered
-          || elector_member_find_first (member, ELECTOR_FACT_BIT (SILENT), missed, due) == NULL)
+      if (timeout == NULL)
         continue;
-      before = elector_member_find_last (member, views, G_MININT64, due);
-      after = elector_member_find_first (member, views, due, G_MAXINT64);
-      if (before != NULL && before->kind == ELECTOR_FACT_LEADER && before->peer == leader
-          && (after == NULL || after->kind != ELECTOR_FACT_TIMEOUT))
-        return member;
+      pause = elector_member_find_last (member, ELECTOR_FACT_BIT (PAUSE), timeout->time - TILT_TIME, timeout->time);
+      last.reported = MAX (last.reported, timeout->time);
+      last.earliest = MAX (last.earliest, pause != NULL ? pause->time : timeout->time);
     }
-  return NULL;
+  return last;
+}
+
+/* Whether a monitor's whole log shows that it still reached a leader which the other monitors had missed. The monitor
+ * never misses that leader, although it was able to report a failure. There are two ways to show that:
+ *
+ * - On the leader's side of a partition, it misses a replica when the others miss the leader. It learns of the
+ *   promotion late or never.
+ * - Otherwise it learns of the promotion at once. By then it has run, without a pause, for long enough to miss the
+ *   leader too. Its timeout may be longer than theirs, so it must not miss that server afterwards either. */
+static gboolean
+is_witness (const ElectorMember *monitor, guint leader, LastTimeout missed, gint64 promotion)
+{
+  const ElectorFactKinds views = ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACTS_PROCESS_END;
+  gint64 due = promotion + 2 * ELECTOR_MONITOR_SPREAD;
+  const ElectorFact *view = elector_member_find_last (monitor, views, G_MININT64, due);
+  const ElectorFact *next = elector_member_find_first (monitor, views, due, G_MAXINT64);
+
+  if (!monitor->is_observer || monitor->is_filtered || view == NULL || view->kind != ELECTOR_FACT_LEADER)
+    return FALSE;
+  if (view->peer == leader)
+    return (next == NULL || next->kind != ELECTOR_FACT_TIMEOUT)
+           && elector_member_find_first (monitor, ELECTOR_FACT_BIT (SILENT), missed.reported - ELECTOR_MONITOR_SPREAD,
+                                         due)
+                  != NULL;
+  next = view;
+  view = elector_member_find_last (monitor, views, G_MININT64, next->time - 1);
+  if (view == NULL || view->kind != ELECTOR_FACT_LEADER || view->peer != leader || view->time > missed.earliest
+      || next->time < missed.earliest + ELECTOR_MONITOR_SPREAD
+      || elector_member_find_first (monitor, ELECTOR_FACT_BIT (PAUSE), missed.earliest - TILT_TIME, due) != NULL)
+    return FALSE;
+  for (guint i = elector_member_seek (monitor, next->time); i < monitor->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (monitor, i);
+
+      if (fact->peer == leader && fact->kind != ELECTOR_FACT_MEMBER)
+        return fact->kind != ELECTOR_FACT_SILENT;
+    }
+  return TRUE;
 }
 
 /* Whether a leader that the monitors missed was still running after the promotion; if so, bounds second. Silence proves
  * nothing, and nor does an arbitrary line, which a child process may write. It takes a witness, or a line in which the
- * same process drops a replica or is demoted. */
+ * same process loses a replica or is demoted. */
 static gboolean
 outlives_promotion (const ElectorCluster *cluster, gint64 promotion, ElectorSecondLeader *second)
 {
   const ElectorFactKinds ends = ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACTS_PROCESS_END;
   const ElectorMember *log =
       elector_cluster_get_member (cluster, elector_cluster_find_leader_log (cluster, second->member, promotion));
-  const ElectorMember *witness = find_witness (cluster, second->member, promotion);
-  const ElectorFact *own = elector_member_find_first (log, ends | ELECTOR_FACT_BIT (ERROR), promotion, second->to);
+  const ElectorFact *own = elector_member_find_first (
+      log, ends | ELECTOR_FACT_BIT (ERROR) | ELECTOR_FACT_BIT (DISCONNECTED), promotion, second->to);
   const ElectorFact *contact =
       find_report (cluster, ELECTOR_FACT_BIT (REACHABLE), second->member, promotion, second->to);
   const ElectorFact *bounds[] = {
@@ -175,12 +210,15 @@ outlives_promotion (const ElectorCluster *cluster, gint64 promotion, ElectorSeco
     contact != NULL ? find_report (cluster, ELECTOR_FACT_BIT (SILENT), second->member, contact->time, second->to)
                     : NULL,
   };
+  LastTimeout missed = find_last_timeout (cluster, second->member, promotion);
   gboolean is_logged = elector_member_find_process (log, promotion) != NULL && !log->is_filtered;
+  gboolean is_running = is_logged && own != NULL
+                        && (elector_fact_is (own, ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (DISCONNECTED))
+                            || elector_fact_has (own, ELECTOR_FACT_IS_ABSENT));
 
-  if (elector_member_is_stopping (log, promotion) || find_end (log, promotion, NULL) <= promotion
-      || (witness == NULL
-          && (!is_logged || own == NULL
-              || (own->kind != ELECTOR_FACT_ROLE && !elector_fact_has (own, ELECTOR_FACT_IS_ABSENT)))))
+  for (guint i = 1; i <= cluster->members->len && missed.reported != G_MININT64 && !is_running; i++)
+    is_running = is_witness (elector_cluster_get_member (cluster, i), second->member, missed, promotion);
+  if (!is_running || elector_member_is_stopping (log, promotion) || find_end (log, promotion, NULL) <= promotion)
     return FALSE;
   for (guint i = 0; i < G_N_ELEMENTS (bounds); i++)
     if (bounds[i] != NULL)
@@ -188,6 +226,38 @@ outlives_promotion (const ElectorCluster *cluster, gint64 promotion, ElectorSeco
 
   /* Once the partition has healed, only its own log shows that it was not demoted. */
   return second->to != G_MAXINT64 || contact == NULL || is_logged;
+}
+
+/* Whether monitors have replaced a leader, and no line shows what became of it: neither that it ran on, nor that it
+ * was demoted, ended, refused a connection or answered a monitor again. It may then be dead, frozen or cut off, and in
+ * the last two cases it still takes itself for the leader. Unless some monitor's log is whole, those lines may only
+ * have been filtered out. */
+gboolean
+elector_tenure_may_continue (const ElectorTenure *self, const ElectorTenure *next, const ElectorCluster *cluster)
+{
+  const ElectorFactKinds answers = ELECTOR_FACT_BIT (REACHABLE) | ELECTOR_FACT_BIT (LED) | ELECTOR_FACT_BIT (RESTARTED);
+  const ElectorMember *log =
+      elector_cluster_get_member (cluster, elector_cluster_find_leader_log (cluster, self->leader, next->start));
+  gint64 missed = find_last_timeout (cluster, self->leader, next->start).reported;
+  gboolean is_covered = FALSE;
+
+  if (missed == G_MININT64 || next->leader == self->leader || next->is_configured || next->is_new_run
+      || self->overlaps_next || find_end (log, self->start, self->step_down) != G_MAXINT64
+      || elector_member_find_first (log, ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACTS_PROCESS_END, missed, G_MAXINT64)
+             != NULL
+      || find_report (cluster, answers, self->leader, next->start, G_MAXINT64) != NULL)
+    return FALSE;
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+      const ElectorFact *error = elector_member_find_last (
+          member, ELECTOR_FACT_BIT (ERROR), missed - cluster->product->defaults[ELECTOR_SETTING_TIMEOUT], next->start);
+
+      if (error != NULL && elector_fact_has (error, ELECTOR_FACT_IS_REFUSED))
+        return FALSE;
+      is_covered |= member->is_observer && elector_member_has_whole_log (member, next->start);
+    }
+  return is_covered;
 }
 
 /* Monitors promote the successor first, and demote the old leader later. That is second in between if the process that

@@ -17,6 +17,8 @@ typedef struct
 } ElectorSecondLeader;
 
 guint elector_cluster_find_leader_log (const ElectorCluster *cluster, guint leader, gint64 time);
+gboolean elector_tenure_may_continue (const ElectorTenure *self, const ElectorTenure *next,
+                                      const ElectorCluster *cluster);
 
 /* Takes the second leaders out of the tenures, and returns them as ElectorSecondLeader. */
 GArray *elector_second_leaders_extract (const ElectorCluster *cluster, GPtrArray *tenures);

@@ -93,7 +93,42 @@ class Sentinel(DiagnosisTest):
             with self.subTest(name):
                 files = load(name, version=7)
                 files["n1.log"] += "99:C 02 Jan 2027 11:16:50.000 * DB saved on disk\n"
-                self.assertEqual(self.diagnose(files)["second_leaders"], [])
+                answer = self.diagnose(files)
+                self.assertEqual(answer["second_leaders"], [])
+                self.assertIn("If it is still running, it is a second leader", answer["incidents"][0]["lost_writes"])
+
+    def test_refusal_shows_that_a_master_without_a_log_has_ended(self):
+        files = load("kill", "[ns][23]")
+        files = {name: "".join(line for line in text.splitlines(True) if " 12:47:" not in line)
+                 for name, text in files.items()}
+        self.assertIsNone(self.diagnose(files)["incidents"][0]["lost_writes"])
+
+    def test_master_that_one_sentinel_still_reaches_is_second(self):
+        answer = self.diagnose(harness.load("sentinel-blocked-port"))
+        self.assertEqual([(entry["member"], entry["end"] is None) for entry in answer["second_leaders"]],
+                         [("n1", False), ("n2", True)])
+        self.assertIn("n2 remained a leader", answer["incidents"][1]["lost_writes"])
+
+    def test_sentinel_that_could_not_yet_miss_the_master_is_no_witness(self):
+        files = harness.load("sentinel-blocked-port")
+        tilt = "2269:X 02 Jan 2027 00:32:40.000 # +tilt #tilt mode entered\n"
+        epoch = "2269:X 02 Jan 2027 00:33:02.376 # +new-epoch"
+        missed = ("2269:X 02 Jan 2027 00:33:08.000 # "
+                  "+sdown slave 192.0.2.12:6379 192.0.2.12 6379 @ main 192.0.2.11 6379\n")
+        for case, name, text in [("paused", "s2.log", files["s2.log"].replace(epoch, tilt + epoch)),
+                                 ("longer timeout", "s2.log", files["s2.log"] + missed),
+                                 ("quick failover", "s1.log", files["s1.log"].replace("+tilt", "+other"))]:
+            with self.subTest(case):
+                answer = self.diagnose({**files, name: text})
+                self.assertEqual([entry["member"] for entry in answer["second_leaders"]], ["n1"])
+                self.assertIn("No line shows that n2 has stopped", answer["incidents"][1]["lost_writes"])
+
+    def test_master_that_loses_a_replica_after_the_promotion_is_second(self):
+        files = harness.load("sentinel-blocked-port")
+        del files["s2.log"]
+        files["n2.log"] += "2270:M 02 Jan 2027 00:33:02.975 * Connection with replica 192.0.2.13:6379 lost.\n"
+        last = self.diagnose(files)["second_leaders"][-1]
+        self.assertEqual((last["member"], last["end"]), ("n2", None))
 
     def test_interrupted_failover_is_no_leader_change(self):
         answer = self.diagnose(load("interrupted"))
