@@ -283,13 +283,33 @@ list_links (Printer *self)
       json_t *object = new_element (self);
 
       json_object_set_new (object, "from", member_to_json (self, link->member));
-      json_object_set_new (object, "to", member_to_json (self, link->peer));
+      json_object_set_new (object, "to",
+                           link->peer == ELECTOR_STORE_PEER ? json_string ("the store") : member_to_json (self, link->peer));
       json_object_set_new (object, "start", time_to_json (self, link->from, TRUE));
-      json_object_set_new (object, "end", time_to_json (self, link->to, link->to != G_MAXINT64));
+      json_object_set_new (object, "end", time_to_json (self, elector_broken_link_get_known_end (link), link->state != ELECTOR_LINK_BROKEN));
       json_object_set_new (object, "cut_off", json_boolean (link->is_cut));
       json_object_set_new (object, "evidence", lines_to_json (self, &link->first, 1));
+      json_object_set_new (object, "repaired", json_boolean (link->state == ELECTOR_LINK_REPAIRED));
+      json_object_set_new (object, "last_logged", time_to_json (self, link->last->time, TRUE));
+      json_object_set_new (object, "to_store", json_boolean (link->peer == ELECTOR_STORE_PEER));
       print_element (self, object);
     }
+}
+
+static void
+add_final_state (const Printer *self, json_t *object)
+{
+  g_auto (ElectorFinalState) state = { 0 };
+  g_auto (GStrv) summary = elector_cluster_report_summarize (self->report);
+  json_t *campaigning = json_array ();
+
+  elector_final_state_init (&state, self->report);
+  for (guint i = 1; i <= self->report->cluster->members->len; i++)
+    if (elector_node_set_has (&state.campaigning, i))
+      json_array_append_new (campaigning, member_to_json (self, i));
+  json_object_set_new (object, "summary", elector_json_strings (summary));
+  json_object_set_new (object, "leader", member_to_json (self, state.is_confirmed ? state.leader : 0));
+  json_object_set_new (object, "campaigning", campaigning);
 }
 
 static void
@@ -314,6 +334,7 @@ list_cluster (Printer *self)
                        elector_json_take_string (elector_cluster_report_format_final_state (self->report)));
   json_object_set_new (object, "not_understood",
                        lines_to_json (self, &leadership->unread, leadership->unread != NULL ? 1 : 0));
+  add_final_state (self, object);
   print_element (self, object);
 }
 

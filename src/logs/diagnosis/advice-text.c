@@ -2,6 +2,8 @@
 
 #include "logs/diagnosis/advice-text.h"
 
+#include "base/text-template.h"
+#include "logs/diagnosis/cluster-text.h"
 #include "logs/diagnosis/incident-text.h"
 #include "logs/diagnosis/time-text.h"
 #include "logs/import/operations.h"
@@ -116,6 +118,21 @@ elector_incident_format_next_step (const ElectorIncident *self)
       get_name (self, vacancy->before->leader));
 }
 
+static gboolean
+was_culprit_down (const ElectorIncident *self)
+{
+  for (guint i = 0; i < self->finding.evidence.n_culprits; i++)
+    {
+      const ElectorMember *member =
+          elector_cluster_get_member (self->report->cluster, self->finding.evidence.culprits[i]);
+      const ElectorMemberProcess *process = elector_member_find_process (member, self->vacancy->detected);
+
+      if (process != NULL && (process->down_from <= self->vacancy->horizon || process->ready > self->vacancy->detected))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Returns the untranslated remedy that fits the incident's own lines best, or NULL. */
 static const char *
 choose_fix (const ElectorIncident *self)
@@ -130,8 +147,20 @@ choose_fix (const ElectorIncident *self)
       && finding->contributing != ELECTOR_ROOT_CAUSE_QUORUM_LOSS)
     return N_ ("None if {leader} was stopped on purpose, which looks the same in these logs. Otherwise find out from "
                "the journal of its host why its process ended.");
+  if (finding->cause == ELECTOR_ROOT_CAUSE_UNKNOWN && (finding->observed & ELECTOR_OBSERVATION_BIT (UNANSWERED)) != 0)
+    return N_ ("Check that the other members run, that their peer port is reachable, and that their certificates are "
+               "valid.");
   switch (finding->observation)
     {
+    case ELECTOR_OBSERVED_DOWN_AND_CUT:
+      return N_ ("Keep {down} running, and check the network between {leader} and {cut}.");
+    case ELECTOR_OBSERVED_SHORT_CUTS:
+      return N_ ("Check the network between the members for packet loss.");
+    case ELECTOR_OBSERVED_PEERS_UNRESPONSIVE:
+    case ELECTOR_OBSERVED_PEERS_SILENT:
+      return was_culprit_down (self) ? fixes[finding->cause]
+                                     : N_ ("Find out why these members did not respond: {culprits}. Check their load and "
+                                           "their network.");
     case ELECTOR_OBSERVED_STORE_DOWN:
       return N_ ("Check the store that holds the lock, and what it depends on, at that time.");
     case ELECTOR_OBSERVED_HOLDER_CUT_OFF:
@@ -170,7 +199,7 @@ format_cause_fix (const ElectorIncident *self)
   return choose_fix (self) != NULL ? elector_incident_fill_in (self, _ (choose_fix (self))) : NULL;
 }
 
-/* Names the voters that an election lacks or lacked, or returns NULL. */
+/* Names the voters that a past election lacked, or returns NULL. */
 static char *
 format_absent (const ElectorIncident *self)
 {
@@ -193,26 +222,91 @@ format_absent (const ElectorIncident *self)
       }
   if (outage->n_needed == 1)
     /* Translators: members, like "n1 or n3" */
-    return g_strdup_printf (self->vacancy->after == NULL ? _ ("Bring back %s.") : _ ("A majority needed %s back."),
-                            names->str);
-  return g_strdup_printf (self->vacancy->after == NULL ? _ ("Bring back at least %u of these members: %s.")
-                                                       : _ ("A majority needed %u of these members back: %s."),
-                          outage->n_needed, names->str);
+    return g_strdup_printf (_ ("A majority needed %s back."), names->str);
+  return g_strdup_printf (_ ("A majority needed %u of these members back: %s."), outage->n_needed, names->str);
 }
 
-/* Returns the operational remedy, or NULL if none is needed or known. */
-char *
-elector_incident_format_fix (const ElectorIncident *self)
+/* Returns a sentence with a command for each fault, or NULL if there are none. */
+static char *
+format_commands (const ElectorClusterReport *report, const ElectorClusterFaults *faults, const char *conjunction)
 {
-  g_autofree char *absent = format_absent (self);
-  g_autofree char *remedy = format_cause_fix (self);
-  g_autofree char *fix = absent != NULL ? g_strjoin (" ", absent, remedy, NULL) : g_steal_pointer (&remedy);
+  g_autoptr (GPtrArray) commands = g_ptr_array_new_null_terminated (0, g_free, TRUE);
+  g_auto (GStrv) links = elector_cluster_report_describe_links (report, faults->links, ELECTOR_LINK_WORDING_REPAIR);
+  g_autofree char *joined = NULL, *capitalized = NULL;
+
+  /* Translators: commands to the reader. The first letter may be made a capital, so it must not be that of a member's
+   * name. */
+  for (guint i = 1; i <= report->cluster->members->len; i++)
+    if (elector_node_set_has (&faults->down, i) || elector_node_set_has (&faults->unresponsive, i))
+      g_ptr_array_add (commands,
+                       g_strdup_printf (elector_node_set_has (&faults->down, i) ? _ ("start %s") : _ ("bring back %s"),
+                                        elector_cluster_get_member (report->cluster, i)->name));
+  for (guint i = 0; links[i] != NULL; i++)
+    g_ptr_array_add (commands, g_strdup (links[i]));
+  if (commands->len == 0)
+    return NULL;
+  joined = g_strjoinv (conjunction, (char **) commands->pdata);
+  capitalized = elector_text_capitalize (joined);
+  return g_strconcat (capitalized, ".", NULL);
+}
+
+/* Returns what to do about the members and links that are broken at the end, or NULL. If one repair restores a majority,
+ * it offers each such repair. Otherwise it asks for all. Members that were removed, or that others replace, need none. */
+char *
+elector_cluster_report_format_repairs (const ElectorClusterReport *self, const ElectorFinalState *state)
+{
+  g_autoptr (GPtrArray) links = g_ptr_array_new ();
+  ElectorClusterFaults ways = { .links = links }, all = state->faults;
+  guint n_needed = state->leader == 0 ? elector_final_state_find_repairs (state, self, &ways) : 0;
+  g_autofree char *commands = format_commands (self, &ways, _ (", or "));
+  g_autofree char *count = NULL;
+
+  if (commands != NULL)
+    return g_steal_pointer (&commands);
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    if (elector_node_set_has (&state->removed, i) || (!self->cluster->system->has_fixed_members && state->leader != 0))
+      elector_node_set_remove (&all.down, i);
+  commands = format_commands (self, &all, _ (", and "));
+  if (commands == NULL || all.links->len > 0 || n_needed < 2 || n_needed >= all.down.n + all.unresponsive.n)
+    return g_steal_pointer (&commands);
+  count = g_strdup_printf (_ ("A majority needs %u of them."), n_needed);
+  return g_strjoin (" ", commands, count, NULL);
+}
+
+/* Returns how to keep the cause from recurring, or NULL if no remedy is needed or known. */
+char *
+elector_incident_format_remedy (const ElectorIncident *self)
+{
+  g_autofree char *fix = format_cause_fix (self);
   const char *failover = _ ("For a failover, first remove what blocked it.");
 
   if (self->blocked == NULL || elector_fact_has (self->blocked, ELECTOR_FACT_IS_HELD)
       || (elector_fact_has (self->blocked, ELECTOR_FACT_IS_TENTATIVE) && self->vacancy->after != NULL))
     return g_steal_pointer (&fix);
   return fix != NULL ? g_strjoin (" ", fix, failover, NULL) : g_strdup (failover);
+}
+
+/* Returns the repairs that restore a majority, if the incident has not ended for lack of one; or NULL. */
+static char *
+format_open_repairs (const ElectorIncident *self)
+{
+  g_auto (ElectorFinalState) state = { 0 };
+  g_autoptr (GPtrArray) links = g_ptr_array_new ();
+
+  elector_final_state_init (&state, self->report);
+  if (elector_final_state_find_repairs (&state, self->report, &(ElectorClusterFaults) { .links = links }) == 0)
+    return NULL;
+  return elector_cluster_report_format_repairs (self->report, &state);
+}
+
+/* Returns what a majority needs or needed, and the remedy; or NULL. */
+char *
+elector_incident_format_fix (const ElectorIncident *self)
+{
+  g_autofree char *repairs = self->vacancy->after == NULL ? format_open_repairs (self) : format_absent (self);
+  g_autofree char *remedy = elector_incident_format_remedy (self);
+
+  return repairs != NULL ? g_strjoin (" ", repairs, remedy, NULL) : g_steal_pointer (&remedy);
 }
 
 static char *
@@ -344,4 +438,11 @@ gboolean
 elector_incident_has_trade_off (const ElectorIncident *self)
 {
   return self->workaround != NULL && elector_workaround_is_trade_off (self->workaround);
+}
+
+/* Whether the settings lengthen the failover as well as the outage. A report shows them only on request. */
+gboolean
+elector_incident_has_poor_trade_off (const ElectorIncident *self)
+{
+  return elector_incident_has_trade_off (self) && self->workaround->after.failover > self->workaround->before.failover;
 }

@@ -118,7 +118,7 @@ elector_case_init (ElectorCase *self, const ElectorLeadership *leadership, const
 
   *self = (ElectorCase) {
     .cluster = leadership->cluster,
-    .delays = leadership->delays,
+    .leadership = leadership,
     .vacancy = &self->view,
     .view = *vacancy,
     .timeout = vacancy->timers->timeout,
@@ -191,11 +191,11 @@ elector_case_find_longest (const ElectorCase *self, const ElectorMember *member,
   gint64 from = MAX (vacancy->silent_since - 2 * self->timeout, self->earliest);
   gint64 to = MAX (vacancy->horizon, self->step_down != NULL ? self->step_down->time : 0) + PROBE_TIME;
   const ElectorFact *longest = NULL;
-  const ElectorFact *const *delays = (const ElectorFact *const *) self->delays->pdata;
+  const ElectorFact *const *delays = (const ElectorFact *const *) self->leadership->delays->pdata;
   guint n_late = 0;
 
-  for (guint i = ELECTOR_BISECT (j, 0, self->delays->len, delays[j]->time < from);
-       i < self->delays->len && n_late < DELAY_LOOKAHEAD; i++)
+  for (guint i = ELECTOR_BISECT (j, 0, self->leadership->delays->len, delays[j]->time < from);
+       i < self->leadership->delays->len && n_late < DELAY_LOOKAHEAD; i++)
     {
       const ElectorFact *fact = delays[i];
       ElectorTime duration = elector_fact_get_duration (fact);

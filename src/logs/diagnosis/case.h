@@ -10,7 +10,7 @@
 typedef struct
 {
   const ElectorCluster *cluster;
-  GPtrArray *delays;             /* of the leadership */
+  const ElectorLeadership *leadership;
   const ElectorVacancy *vacancy; /* points to view */
   ElectorVacancy view;           /* a broken vacancy ends at its break, without a successor */
   const ElectorMember *leader;   /* the old one, or NULL; points to gated */

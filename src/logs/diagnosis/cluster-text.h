@@ -6,7 +6,17 @@
 
 #pragma once
 
-#include "logs/diagnosis/elector-diagnosis.h"
+#include "logs/diagnosis/final-state.h"
+
+typedef enum
+{
+  ELECTOR_LINK_WORDING_HISTORY, /* "n1 could not reach n2, as logged from 10:00:00 on." */
+  ELECTOR_LINK_WORDING_STATE,   /* "n1 cannot reach n2" */
+  ELECTOR_LINK_WORDING_REPAIR,  /* "repair the link between n1 and n2" */
+} ElectorLinkWording;
+
+/* In summary-text.c. Returns the first lines of a report: who leads, what happened, and what to do. */
+char **elector_cluster_report_summarize (const ElectorClusterReport *self);
 
 char *elector_cluster_report_format_subject (const ElectorClusterReport *self);
 char *elector_cluster_report_format_answer (const ElectorClusterReport *self);
@@ -27,5 +37,13 @@ char **elector_cluster_report_list_caveats (const ElectorClusterReport *self);
 char *elector_cluster_report_format_final_state (const ElectorClusterReport *self);
 char **elector_cluster_report_list_members (const ElectorClusterReport *self);
 
-/* Returns sentences on the broken links; or with is_final, clauses on those that are broken at the end. */
-char **elector_cluster_report_list_links (const ElectorClusterReport *self, gboolean is_final);
+/* Returns "n1", or "n1, n2 and n3". */
+char *elector_cluster_report_format_members (const ElectorClusterReport *self, const ElectorNodeSet *members);
+
+/* Returns clauses like "n2 is down; n1 cannot reach n3", which may be none. */
+char *elector_cluster_report_format_faults (const ElectorClusterReport *self, const ElectorFinalState *state);
+
+/* In link-text.c. The first has a text for each group of the given links, and the second the history of all. */
+char **elector_cluster_report_describe_links (const ElectorClusterReport *self, GPtrArray *links,
+                                              ElectorLinkWording wording);
+char **elector_cluster_report_list_links (const ElectorClusterReport *self);

@@ -2,6 +2,7 @@
 
 #include "logs/diagnosis/elector-diagnosis.h"
 
+#include "logs/diagnosis/final-state.h"
 #include "logs/diagnosis/reasons.h"
 #include "trace/elector-trace.h"
 
@@ -139,6 +140,15 @@ link_to_lower_layer (ElectorDiagnosis *self, ElectorIncident *incident)
     }
 }
 
+static gboolean
+needs_action (const ElectorClusterReport *report)
+{
+  g_auto (ElectorFinalState) state = { 0 };
+
+  elector_final_state_init (&state, report);
+  return elector_final_state_needs_action (&state, report->cluster);
+}
+
 /* --- The diagnosis --- */
 
 static void
@@ -168,6 +178,14 @@ add_report (ElectorDiagnosis *self, const ElectorCluster *cluster, GCancellable 
     }
   report->warnings = elector_warnings_find (report->leadership, report->incidents);
   report->distinct_warnings = elector_warnings_select_distinct (report->warnings, cluster);
+  report->needs_action = needs_action (report);
+  for (guint i = 0; i < self->reports->len && report->failing_layer == NULL; i++)
+    {
+      const ElectorClusterReport *lower = self->reports->pdata[i];
+
+      if (lower->needs_action && lower->cluster->system->layer < cluster->system->layer)
+        report->failing_layer = lower;
+    }
   g_ptr_array_add (self->reports, report);
 }
 
@@ -199,6 +217,31 @@ GPtrArray *
 elector_diagnosis_get_reports (ElectorDiagnosis *self)
 {
   return self->reports;
+}
+
+static int
+compare_for_reading (gconstpointer a, gconstpointer b)
+{
+  const ElectorClusterReport *one = *(const ElectorClusterReport *const *) a;
+  const ElectorClusterReport *other = *(const ElectorClusterReport *const *) b;
+
+  if (one->cluster->system->layer != other->cluster->system->layer)
+    return (int) other->cluster->system->layer - (int) one->cluster->system->layer;
+  if (one->needs_action != other->needs_action)
+    return other->needs_action - one->needs_action;
+  return (other->incidents->len > 0) - (one->incidents->len > 0);
+}
+
+/* Returns a new array of the reports in the order in which people get them. The highest layer comes first, because its
+ * users notice an outage. Within a layer, clusters that need action come first, and then those with incidents. */
+GPtrArray *
+elector_diagnosis_list_reports_for_reading (ElectorDiagnosis *self)
+{
+  GPtrArray *reports = g_ptr_array_new ();
+
+  g_ptr_array_extend (reports, self->reports, NULL, NULL);
+  g_ptr_array_sort (reports, compare_for_reading);
+  return reports;
 }
 
 /* Whether the lines only show that members missed the leader, which may have gone on leading. A voter that cannot take

@@ -59,6 +59,8 @@ struct _ElectorClusterReport
   GPtrArray *distinct_warnings; /* those that people are shown: one for each member that was down */
   GArray *violations;           /* of ElectorViolation */
   ElectorWorkarounds *workarounds;
+  gboolean needs_action; /* at the end; see final-state.h */
+  const ElectorClusterReport *failing_layer; /* a cluster of a lower layer that needs action at the end, or NULL */
 };
 
 #define ELECTOR_TYPE_DIAGNOSIS (elector_diagnosis_get_type ())
@@ -67,6 +69,7 @@ G_DECLARE_FINAL_TYPE (ElectorDiagnosis, elector_diagnosis, ELECTOR, DIAGNOSIS, G
 ElectorDiagnosis *elector_diagnosis_new (ElectorLogSet *logs, GCancellable *cancellable, GError **error);
 ElectorLogSet *elector_diagnosis_get_logs (ElectorDiagnosis *self);
 GPtrArray *elector_diagnosis_get_reports (ElectorDiagnosis *self);
+GPtrArray *elector_diagnosis_list_reports_for_reading (ElectorDiagnosis *self);
 
 static inline const ElectorIncident *
 elector_cluster_report_get_incident (const ElectorClusterReport *self, guint i)

@@ -63,12 +63,17 @@ append_placeholder (GString *text, const char *name, gconstpointer data)
       measure = elector_format_elapsed (evidence->measure);
       g_string_append (text, measure);
     }
+  else if (g_str_has_prefix (name, "count"))
+    g_string_append_printf (text, "%u", evidence->count);
   else if (evidence->n_culprits == 0)
     g_string_append (text, text->len == 0 ? _ ("A member") : _ ("a member"));
   else
     {
-      for (guint i = 0; i < evidence->n_culprits; i++)
-        g_string_append_printf (g_string_append (text, i > 0 ? ", " : ""),
+      guint wanted = g_str_has_prefix (name, "cut") ? evidence->cut : ~evidence->cut;
+
+      for (guint i = 0, n = 0; i < evidence->n_culprits; i++)
+        if ((wanted >> i & 1) != 0)
+        g_string_append_printf (g_string_append (text, n++ > 0 ? ", " : ""),
                                 (evidence->starting >> i & 1) != 0 ? _ ("%s (still starting)") : "%s",
                                 elector_cluster_get_member (get_cluster (self), evidence->culprits[i])->name);
       if (evidence->omits_culprits)
@@ -77,8 +82,8 @@ append_placeholder (GString *text, const char *name, gconstpointer data)
 }
 
 /* Replaces the placeholders in a translated sentence: {leader} is the old leader, {culprits} those whom the finding
- * blames, {witness} the member that stated the reason, {measure} the duration that a line measured, and {timeout} a
- * whole sentence about the timeout in force. */
+ * blames, {cut} those of them behind a cut link and {down} the others, {witness} the member that stated the reason,
+ * {measure} the duration that a line measured, {count} a number of events, and {timeout} a whole sentence about the timeout in force. */
 char *
 elector_incident_fill_in (const ElectorIncident *self, const char *sentence)
 {
@@ -115,9 +120,8 @@ elector_incident_format_time (const ElectorIncident *self)
   return g_steal_pointer (&time);
 }
 
-/* Returns for how long there was no leader, if lines measure it; or NULL. */
 static char *
-format_downtime (const ElectorIncident *self)
+format_leaderless_time (const ElectorIncident *self)
 {
   const ElectorVacancy *vacancy = self->vacancy;
   g_autofree char *length = elector_format_elapsed_bound (vacancy->downtime, vacancy->downtime_bound);
@@ -139,13 +143,27 @@ format_downtime (const ElectorIncident *self)
     }
 }
 
+/* Returns for how long there was no leader, and for how long no writes if that is longer; or NULL if no line measures
+ * either. */
+char *
+elector_incident_format_downtime (const ElectorIncident *self)
+{
+  g_autofree char *leaderless = format_leaderless_time (self);
+  g_autofree char *length = elector_format_elapsed_bound (self->write_downtime, ELECTOR_BOUND_AT_LEAST);
+  g_autofree char *writes = g_strdup_printf (_ ("no writes for at least %s"), length);
+
+  if (self->write_downtime < self->vacancy->downtime + ELECTOR_SEC)
+    return g_steal_pointer (&leaderless);
+  return leaderless != NULL ? g_strjoin (", ", leaderless, writes, NULL) : g_steal_pointer (&writes);
+}
+
 /* Returns what happened, without the time: "n3 → n2 (term 3), no leader for 1.0 s". */
 char *
 elector_incident_format_title (const ElectorIncident *self)
 {
   const ElectorVacancy *vacancy = self->vacancy;
   const char *before = get_leader_name (self, vacancy->before), *after = get_leader_name (self, vacancy->after);
-  g_autofree char *downtime = format_downtime (self);
+  g_autofree char *downtime = elector_incident_format_downtime (self);
   GString *text = g_string_new (NULL);
 
   if (before == NULL && after == NULL)
@@ -165,12 +183,6 @@ elector_incident_format_title (const ElectorIncident *self)
     }
   if (downtime != NULL)
     g_string_append_printf (text, ", %s", downtime);
-  if (self->write_downtime >= vacancy->downtime + ELECTOR_SEC)
-    {
-      g_autofree char *length = elector_format_elapsed_bound (self->write_downtime, ELECTOR_BOUND_AT_LEAST);
-
-      g_string_append_printf (g_string_append (text, ", "), _ ("no writes for at least %s"), length);
-    }
   return g_string_free (text, FALSE);
 }
 

@@ -9,6 +9,7 @@
 
 char *elector_incident_format_clock (const ElectorIncident *self);
 char *elector_incident_format_time (const ElectorIncident *self);
+char *elector_incident_format_downtime (const ElectorIncident *self);
 char *elector_incident_format_title (const ElectorIncident *self);
 char *elector_incident_format_cause (const ElectorIncident *self);
 char *elector_incident_format_observation (const ElectorIncident *self, const ElectorExclusion *exclusion);

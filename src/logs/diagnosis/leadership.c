@@ -231,7 +231,8 @@ elector_leadership_new (const ElectorCluster *cluster)
   self->tenures = elector_tenures_find (cluster, self->timers);
   self->second_leaders = elector_second_leaders_extract (cluster, self->tenures);
   self->links = elector_links_find (cluster, self->tenures, self->timers);
-  elector_tenures_find_outages (self->tenures, cluster, self->links, self->timers);
+  self->short_cuts = elector_links_find_short_cuts (self->links, self->timers);
+  elector_tenures_find_outages (self->tenures, cluster, self->links, self->timers, &self->leaderless);
   self->vacancies = elector_vacancies_find (cluster, self->tenures, self->second_leaders, self->links, self->timers);
   self->periods = g_array_new (FALSE, FALSE, sizeof (ElectorPeriod));
   build_periods (self);
@@ -247,6 +248,7 @@ elector_leadership_free (ElectorLeadership *self)
 {
   g_array_unref (self->periods);
   g_array_unref (self->vacancies);
+  g_ptr_array_unref (self->short_cuts);
   g_array_unref (self->links);
   g_array_unref (self->second_leaders);
   g_ptr_array_unref (self->tenures);
@@ -277,12 +279,14 @@ compare_starts (gconstpointer one, gconstpointer other)
 }
 
 /* Whether the logs end with a leader, and with a complaint that is no incident: a monitor's, or a voter's lasting one
- * about that leader. */
+ * about that leader. An open complaint about the store counts also without a leader. */
 static gboolean
 is_open_complaint (const ElectorLeadership *self, const ElectorBrokenLink *link)
 {
   const ElectorPeriod *end = link->to == G_MAXINT64 ? elector_leadership_find_period (self, self->last) : NULL;
 
+  if (link->peer == ELECTOR_STORE_PEER)
+    return link->to == G_MAXINT64 && (link->is_lasting || link->state == ELECTOR_LINK_UNKNOWN);
   if (end == NULL || end->tenure == NULL
       || elector_member_find_absence (elector_cluster_get_member (self->cluster, link->peer), self->last) != NULL)
     return FALSE;

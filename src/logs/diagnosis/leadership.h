@@ -36,6 +36,8 @@ typedef struct
   GPtrArray *tenures;           /* of ElectorTenure */
   GArray *second_leaders;       /* of ElectorSecondLeader */
   GArray *links;                /* of ElectorBrokenLink */
+  GPtrArray *short_cuts;        /* those of them that may be due to packet loss */
+  ElectorNodeSet leaderless;    /* the members that still miss a leader at the last line */
   GArray *vacancies;            /* of ElectorVacancy */
   GArray *periods;              /* of ElectorPeriod, from first to last without overlap */
   gboolean is_known_throughout; /* from the first election on, no period is NOT_COVERED, and none can hide a change */

@@ -12,14 +12,28 @@
 /* Both ends of a link may notice one fault this far apart, in either order. */
 #define JITTER (ELECTOR_SEC / 2)
 
+/* So many short cuts within this time before and after an event point to packet loss. */
+#define SHORT_CUTS_MIN 4
+#define SHORT_CUTS_WINDOW (300 * ELECTOR_SEC)
+
 typedef struct
 {
   const ElectorCluster *cluster;
   GPtrArray *tenures;
   GArray *timers;
   GArray *links;
-  gint64 last; /* the time of the last line */
+  gint64 last;           /* the time of the last line */
+  gboolean logs_contact; /* The format has a line for renewed contact. */
+  gboolean lacks_leader; /* The member whose log is being read has missed its leader, and has found none since. */
 } Finder;
+
+/* The complaints of one member about one peer, while its log is read. */
+typedef struct
+{
+  ElectorBrokenLink link; /* Its first line is NULL between complaints. */
+  gboolean is_awaited;    /* The member will log when it hears the peer, even if that restarts meanwhile. */
+  gboolean is_recalled;   /* It has since taken the peer for its leader again, but has not heard from it. */
+} Complaints;
 
 static const ElectorMember *
 get_member (const Finder *self, guint number)
@@ -33,11 +47,10 @@ get_timeout (const Finder *self, gint64 time)
   return elector_timers_find (self->timers, time)->timeout;
 }
 
-/* Returns within what time a member misses a peer that it watches. */
 static ElectorTime
 get_patience (const Finder *self, gint64 time)
 {
-  return 2 * get_timeout (self, time) + ELECTOR_REPORT_INTERVAL / 2;
+  return elector_links_get_detection_time (get_timeout (self, time));
 }
 
 static guint
@@ -58,14 +71,26 @@ find_leader (const Finder *self, gint64 time)
   return tenure->step_down == NULL || tenure->step_down->time > time ? tenure->leader : 0;
 }
 
-/* Complaints repeat while they are true, but more rarely if the return is logged. A monitor states each only once. */
+/* Whether the writer's log would show the end of a complaint. The format declares that, and a monitor states each change
+ * exactly once. A filter may have removed that line. */
+static gboolean
+lasts_until_contact (const ElectorFact *complaint, const ElectorCluster *cluster)
+{
+  const ElectorMember *writer = elector_cluster_get_member (cluster, complaint->member);
+
+  return !writer->is_filtered
+         && (elector_fact_proves (complaint, ELECTOR_LINE_PROOF_UNTIL_CONTACT)
+             || (cluster->system->election == ELECTOR_ELECTION_MONITOR && writer->is_observer));
+}
+
+/* Any other complaint repeats while it is true, but more rarely in a system that logs renewed contact. */
 ElectorTime
 elector_complaint_get_validity (const ElectorFact *complaint, const ElectorCluster *cluster, ElectorTime timeout)
 {
   const ElectorMember *writer = elector_cluster_get_member (cluster, complaint->member);
   ElectorTime usual = 2 * timeout + ELECTOR_REPORT_INTERVAL;
 
-  if (cluster->system->election == ELECTOR_ELECTION_MONITOR && writer->is_observer && !writer->is_filtered)
+  if (lasts_until_contact (complaint, cluster))
     return G_MAXINT64;
   if ((writer->kinds & ELECTOR_FACT_BIT (REACHABLE)) == 0
       || (complaint->peer != 0
@@ -125,44 +150,68 @@ find_exit (const ElectorMember *member, gint64 time)
                                                       : G_MAXINT64;
 }
 
-/* Returns up to when a link stays broken without a further line. */
+/* Silence does not end a member's lack of a leader. So where a member logs that it has found one, its complaints hold
+ * until then. Elsewhere they hold until its next attempt is overdue. */
+static ElectorTime
+get_validity (const Finder *self, const ElectorBrokenLink *link)
+{
+  ElectorTime validity =
+      elector_complaint_get_validity (link->last, self->cluster, get_timeout (self, link->last->time));
+
+  if (link->is_lasting || (link->is_retried && elector_cluster_needs_leader_to_follow (self->cluster)))
+    return G_MAXINT64;
+  return link->is_retried ? MAX (validity, ELECTOR_BACKOFF_MAX) : validity;
+}
+
+/* Returns up to when a link stays broken without a further line, but no later than a time. */
 static gint64
 find_end (const Finder *self, const ElectorBrokenLink *link, gint64 time)
 {
   gint64 since = link->last->time;
-  gint64 end =
-      MIN (find_exit (get_member (self, link->member), since), find_exit (get_member (self, link->peer), since));
+  gint64 end = MIN (time, find_exit (get_member (self, link->member), since));
 
-  end = MIN (end, time);
-  return MIN (end, self->last) - since
-                 <= elector_complaint_get_validity (link->last, self->cluster, get_timeout (self, since))
-             ? end
-             : since;
+  if (link->peer != ELECTOR_STORE_PEER)
+    end = MIN (end, find_exit (get_member (self, link->peer), since));
+  return MIN (end, self->last) - since <= get_validity (self, link) ? end : since;
 }
 
-/* A prober may repeat its last error for a while after the peer is back. */
+/* Ends a link at a time at the latest, where it has the given state. If it has ended before, its state is unknown. It
+ * is also unknown in a system that logs no renewed contact: there, a complaint may stop while the link stays broken. A
+ * prober may repeat its last error for a while after the peer is back. */
 static void
-end_link (const Finder *self, ElectorBrokenLink *link, gint64 time)
+end_link (const Finder *self, ElectorBrokenLink *link, gint64 time, ElectorLinkState state)
 {
   if (link->first == NULL)
     return;
   link->to = link->to == G_MAXINT64 ? find_end (self, link, time) : link->last->time;
+  link->state = self->logs_contact && link->to == time ? state : ELECTOR_LINK_UNKNOWN;
   g_array_append_vals (self->links, link, 1);
   *link = (ElectorBrokenLink) { .stale_until = MIN (link->to, self->last) + ELECTOR_REPORT_INTERVAL };
 }
 
 static void
-complain (const Finder *self, ElectorBrokenLink *links, guint peer, const ElectorFact *line)
+hear (const Finder *self, Complaints *complaints, const ElectorFact *line)
 {
-  ElectorBrokenLink *link = &links[peer];
+  end_link (self, &complaints->link, line->time, ELECTOR_LINK_REPAIRED);
+  complaints->is_awaited = FALSE;
+}
 
-  if (peer == 0 || peer == line->member || elector_member_is_stopping (get_member (self, line->member), line->time))
+static void
+complain (const Finder *self, Complaints *all, guint peer, const ElectorFact *line)
+{
+  ElectorBrokenLink *link = &all[peer].link;
+
+  if (peer == line->member || elector_member_is_stopping (get_member (self, line->member), line->time))
     return;
   if (link->first != NULL
       && (find_end (self, link, line->time) < line->time || line->time - get_patience (self, line->time) > link->to))
-    end_link (self, link, line->time);
+    end_link (self, link, line->time, ELECTOR_LINK_UNKNOWN);
   if (link->first == NULL)
     *link = (ElectorBrokenLink) { line->member, peer, line, .from = line->time, .stale_until = link->stale_until };
+  all[peer].is_awaited |= lasts_until_contact (line, self->cluster);
+  all[peer].is_recalled = FALSE;
+  link->is_lasting = all[peer].is_awaited;
+  link->is_retried = self->lacks_leader && !get_member (self, line->member)->is_filtered;
   link->last = line;
   link->to = G_MAXINT64;
   if (line->error != ELECTOR_ERROR_KIND_NONE || elector_fact_has (line, ELECTOR_FACT_IS_REFUSED))
@@ -181,51 +230,88 @@ has_heard (const ElectorMember *member, guint peer, gint64 from, gint64 to)
   return FALSE;
 }
 
-/* A timeout is a complaint about the leader, and an election in which nobody answers is one about all voters that have
- * not heard it. A member that has found a leader, or become one, may no longer try the same peers, so its complaints
- * hold only if they are repeated. */
+/* A failed request is a complaint about the store if it got no answer. */
 static void
-read_fact (const Finder *self, ElectorBrokenLink *links, const ElectorFact *fact)
+read_lock_fact (const Finder *self, Complaints *all, const ElectorFact *fact)
+{
+  if (fact->kind == ELECTOR_FACT_RENEWAL_FAILED && !elector_fact_has (fact, ELECTOR_FACT_IS_TAKEN)
+      && (elector_fact_proves (fact, ELECTOR_LINE_PROOF_UNTIL_CONTACT)
+          || (fact->error >= ELECTOR_ERROR_KIND_CLOSED && fact->error <= ELECTOR_ERROR_KIND_DNS)))
+    complain (self, all, ELECTOR_STORE_PEER, fact);
+  else if (elector_fact_proves (fact, ELECTOR_LINE_PROOF_STORE_ALIVE))
+    hear (self, &all[ELECTOR_STORE_PEER], fact);
+}
+
+/* A timeout is a complaint about the leader, and an election in which nobody answers is one about all voters that have
+ * not heard it. A member that has found a leader, or become one, may no longer try the same peers, so those of its
+ * complaints that can expire hold only if they are repeated. */
+static void
+read_fact (Finder *self, Complaints *all, const ElectorFact *fact)
 {
   gboolean is_unanswered = fact->kind == ELECTOR_FACT_NO_LEADER && elector_fact_has (fact, ELECTOR_FACT_IS_UNRENEWED);
   gboolean has_settled = self->cluster->system->election == ELECTOR_ELECTION_VOTE
                          && elector_fact_is (fact, ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (LEADER))
-                         && !elector_fact_is_campaign (fact);
+                         && !elector_fact_is_campaign (fact)
+                         && (fact->kind == ELECTOR_FACT_LEADER || fact->term == 0
+                             || elector_fact_has (fact, ELECTOR_FACT_IS_LEADER));
   gboolean is_late = fact->kind == ELECTOR_FACT_LEADER && elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE);
+  gboolean is_timeout =
+      fact->kind == ELECTOR_FACT_TIMEOUT && !elector_fact_has (fact, ELECTOR_FACT_IS_WANTED | ELECTOR_FACT_IS_ATTEMPT);
+  guint subject = is_timeout && fact->peer == 0 ? find_leader (self, fact->time) : fact->peer;
 
-  if (elector_fact_reports_lost_contact (fact))
-    complain (self, links, fact->peer, fact);
-  else if (fact->kind == ELECTOR_FACT_TIMEOUT
-           && !elector_fact_has (fact, ELECTOR_FACT_IS_WANTED | ELECTOR_FACT_IS_ATTEMPT))
-    complain (self, links, fact->peer != 0 ? fact->peer : find_leader (self, fact->time), fact);
-  else if (elector_fact_proves (fact, ELECTOR_LINE_PROOF_PEER_ALIVE) && !is_late)
-    end_link (self, &links[fact->peer], fact->time);
+  if (self->cluster->system->election == ELECTOR_ELECTION_VOTE)
+    self->lacks_leader = is_timeout || is_unanswered || (self->lacks_leader && !has_settled);
+  if (subject != 0 && (is_timeout || elector_fact_reports_lost_contact (fact)))
+    complain (self, all, subject, fact);
+  else if (subject != 0 && elector_fact_proves (fact, ELECTOR_LINE_PROOF_PEER_ALIVE) && !is_late)
+    hear (self, &all[subject], fact);
   for (guint peer = 1; (is_unanswered || has_settled) && peer <= self->cluster->members->len; peer++)
     if (is_unanswered && elector_member_is_voter_at (get_member (self, peer), fact->time)
         && !has_heard (get_member (self, peer), fact->member, fact->time - JITTER, fact->time + JITTER))
-      complain (self, links, peer, fact);
-    else if (has_settled)
-      links[peer].to = fact->time;
+      complain (self, all, peer, fact);
+    else if (has_settled && !all[peer].link.is_lasting)
+      {
+        all[peer].link.to = fact->time;
+        all[peer].is_recalled = fact->kind == ELECTOR_FACT_LEADER && fact->peer == peer;
+      }
 }
 
-/* Not every member logs that it is connected again, and its last complaint may be about an earlier attempt. So a link
- * stays open only if the peer has not heard the member since. */
+/* A link is broken at the end unless the peer has heard the member since: the member's log may end early, and a
+ * complaint that can expire may be about an earlier attempt. A member that only recalls its leader between two timeouts
+ * has not found it, unless the next timeout is overdue. */
 static void
-read_log (const Finder *self, const ElectorMember *member)
+read_log (Finder *self, const ElectorMember *member)
 {
-  g_autofree ElectorBrokenLink *links = g_new0 (ElectorBrokenLink, self->cluster->members->len + 1);
+  g_autofree Complaints *all = g_new0 (Complaints, self->cluster->members->len + 1);
 
+  self->lacks_leader = FALSE;
   for (guint i = 0; i < member->facts->len; i++)
-    if (elector_fact_is_timed (elector_member_get_fact (member, i)))
-      read_fact (self, links, elector_member_get_fact (member, i));
-  for (guint peer = 1; peer <= self->cluster->members->len; peer++)
-    if (links[peer].first != NULL)
-      {
-        ElectorBrokenLink *link = &links[peer];
-        gint64 since = MAX (link->first->time, link->last->time - ELECTOR_REPORT_INTERVAL);
+    {
+      const ElectorFact *fact = elector_member_get_fact (member, i);
 
-        end_link (self, link,
-                  has_heard (get_member (self, peer), link->member, since, G_MAXINT64) ? link->last->time : G_MAXINT64);
+      for (guint peer = 0; fact->kind == ELECTOR_FACT_START && !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE)
+                           && peer <= self->cluster->members->len;
+           peer++)
+        all[peer].is_awaited = FALSE;
+      if (elector_fact_is_timed (fact) && self->cluster->system->election == ELECTOR_ELECTION_LOCK)
+        read_lock_fact (self, all, fact);
+      else if (elector_fact_is_timed (fact))
+        read_fact (self, all, fact);
+    }
+  for (guint peer = 0; peer <= self->cluster->members->len; peer++)
+    if (all[peer].link.first != NULL)
+      {
+        ElectorBrokenLink *link = &all[peer].link;
+        gint64 since =
+            link->is_lasting ? link->last->time : MAX (link->first->time, link->last->time - ELECTOR_REPORT_INTERVAL);
+
+        if (all[peer].is_recalled && link->last != link->first
+            && self->last - link->last->time <= 2 * get_timeout (self, self->last))
+          link->to = G_MAXINT64;
+        if (peer != ELECTOR_STORE_PEER && has_heard (get_member (self, peer), link->member, since, G_MAXINT64))
+          end_link (self, link, link->last->time, ELECTOR_LINK_UNKNOWN);
+        else
+          end_link (self, link, G_MAXINT64, ELECTOR_LINK_BROKEN);
       }
 }
 
@@ -341,17 +427,105 @@ confirm_cut (const Finder *self, ElectorBrokenLink *link)
                     >= MAX (RECONNECT_TIME, get_timeout (self, from) / 2));
 }
 
+/* The store has no log here. It was running if it answered another member between the complaints. */
+static gboolean
+confirm_store_cut (const Finder *self, const ElectorBrokenLink *link)
+{
+  for (guint i = 1; link->is_lasting && !link->is_answered && i <= self->cluster->members->len; i++)
+    {
+      const ElectorMember *witness = get_member (self, i);
+
+      for (guint k = elector_member_seek (witness, link->from);
+           k < witness->facts->len && elector_member_get_fact (witness, k)->time < link->last->time; k++)
+        if (elector_fact_proves (elector_member_get_fact (witness, k), ELECTOR_LINE_PROOF_STORE_ALIVE)
+            && elector_links_lookup (self->links, i, ELECTOR_STORE_PEER, link->from, link->last->time) == NULL)
+          return TRUE;
+    }
+  return FALSE;
+}
+
+static gboolean
+logs_contact (const ElectorLogSystem *system)
+{
+  for (guint i = 0; i < system->patterns->len; i++)
+    {
+      const ElectorPattern *pattern = system->patterns->pdata[i];
+
+      if (pattern->kind == ELECTOR_FACT_REACHABLE || (pattern->proofs & ELECTOR_LINE_PROOF_UNTIL_CONTACT) != 0)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 GArray *
 elector_links_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *timers)
 {
-  Finder self = { cluster, tenures, timers, g_array_new (FALSE, FALSE, sizeof (ElectorBrokenLink)) };
+  Finder self = { cluster, tenures, timers, g_array_new (FALSE, FALSE, sizeof (ElectorBrokenLink)),
+                  .logs_contact = logs_contact (cluster->system) };
 
   elector_cluster_get_span (cluster, &(gint64) { 0 }, &self.last);
-  for (guint i = 1; cluster->system->election != ELECTOR_ELECTION_LOCK && i <= cluster->members->len; i++)
+  for (guint i = 1; i <= cluster->members->len; i++)
     read_log (&self, get_member (&self, i));
   g_array_sort (self.links, compare_links);
   for (guint i = 0; i < self.links->len; i++)
-    g_array_index (self.links, ElectorBrokenLink, i).is_cut =
-        confirm_cut (&self, &g_array_index (self.links, ElectorBrokenLink, i));
+    {
+      ElectorBrokenLink *link = &g_array_index (self.links, ElectorBrokenLink, i);
+
+      link->is_cut = link->peer == ELECTOR_STORE_PEER ? confirm_store_cut (&self, link) : confirm_cut (&self, link);
+    }
   return self.links;
+}
+
+/* --- Packet loss --- */
+
+static int
+compare_first_lines (gconstpointer one, gconstpointer other)
+{
+  return elector_fact_compare_times ((*(const ElectorBrokenLink *const *) one)->first,
+                                     (*(const ElectorBrokenLink *const *) other)->first);
+}
+
+static gboolean
+is_same_pair (const ElectorBrokenLink *one, const ElectorBrokenLink *other)
+{
+  return MIN (one->member, one->peer) == MIN (other->member, other->peer)
+         && MAX (one->member, one->peer) == MAX (other->member, other->peer);
+}
+
+/* Cuts that begin within one detection time of each other are one event. It counts if it hits only one pair, and if it is
+ * over within three detection times. */
+GPtrArray *
+elector_links_find_short_cuts (const GArray *links, GArray *timers)
+{
+  g_autoptr (GPtrArray) cuts = g_ptr_array_new ();
+  GPtrArray *result = g_ptr_array_new ();
+
+  for (guint i = 0; i < links->len; i++)
+    if (g_array_index (links, ElectorBrokenLink, i).is_cut)
+      g_ptr_array_add (cuts, &g_array_index (links, ElectorBrokenLink, i));
+  g_ptr_array_sort (cuts, compare_first_lines);
+  for (guint i = 0; i < cuts->len;)
+    {
+      ElectorBrokenLink *first = cuts->pdata[i];
+      gint64 start = first->first->time;
+      ElectorTime detection = elector_links_get_detection_time (elector_timers_find (timers, start)->timeout);
+      gboolean counts = TRUE;
+
+      for (; i < cuts->len && ((const ElectorBrokenLink *) cuts->pdata[i])->first->time <= start + detection; i++)
+        counts = counts && is_same_pair (first, cuts->pdata[i])
+                 && ((const ElectorBrokenLink *) cuts->pdata[i])->to <= start + 3 * detection;
+      if (counts)
+        g_ptr_array_add (result, first);
+    }
+  return result;
+}
+
+guint
+elector_short_cuts_count (const GPtrArray *cuts, gint64 time, guint *first)
+{
+  const ElectorBrokenLink *const *all = (const ElectorBrokenLink *const *) cuts->pdata;
+  guint end = ELECTOR_BISECT (i, 0, cuts->len, all[i]->first->time <= time + SHORT_CUTS_WINDOW);
+
+  *first = ELECTOR_BISECT (i, 0, end, all[i]->first->time < time - SHORT_CUTS_WINDOW);
+  return end - *first >= SHORT_CUTS_MIN ? end - *first : 0;
 }

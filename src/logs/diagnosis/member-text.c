@@ -4,7 +4,6 @@
 
 #include "logs/diagnosis/cluster-text.h"
 #include "logs/diagnosis/time-text.h"
-#include "logs/import/operations.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -25,85 +24,72 @@ get_name (const ElectorClusterReport *self, guint member)
   return elector_cluster_get_member (self->cluster, member)->name;
 }
 
-/* --- The end of the logs --- */
-
-/* Whether a member is missed at the end over a link that is known to be cut, or else over one that is not. */
-static gboolean
-is_missed (const ElectorClusterReport *self, guint member, gboolean is_cut)
+char *
+elector_cluster_report_format_members (const ElectorClusterReport *self, const ElectorNodeSet *members)
 {
-  g_autoptr (GPtrArray) links = elector_leadership_list_links (self->leadership);
+  GString *text = g_string_new (NULL);
 
-  for (guint i = 0; i < links->len; i++)
-    {
-      const ElectorBrokenLink *link = links->pdata[i];
-
-      if (link->peer == member && link->to == G_MAXINT64 && link->is_cut == is_cut)
-        return TRUE;
-    }
-  return FALSE;
+  for (guint i = 1, n = 0; n < members->n; i++)
+    if (elector_node_set_has (members, i))
+      {
+        n++;
+        g_string_append (text, n == 1 ? "" : n == members->n ? _ (" and ") : ", ");
+        g_string_append (text, get_name (self, i));
+      }
+  return g_string_free (text, FALSE);
 }
 
-static void
-add_leader (const ElectorClusterReport *self, GString *text)
-{
-  const ElectorLeadership *leadership = self->leadership;
-  const ElectorTenure *last =
-      leadership->tenures->len > 0 ? leadership->tenures->pdata[leadership->tenures->len - 1] : NULL;
-  const ElectorMember *member = last != NULL ? elector_cluster_get_member (self->cluster, last->leader) : NULL;
-  const ElectorMemberProcess *process = member != NULL ? elector_member_find_process (member, G_MAXINT64) : NULL;
+/* --- The end of the logs --- */
 
-  if (member == NULL)
-    return;
-  if (last->step_down != NULL || elector_member_find_absence (member, leadership->last) != NULL
-      || (self->incidents->len > 0
-          && elector_cluster_report_get_incident (self, self->incidents->len - 1)->vacancy->after == NULL))
-    g_string_append (text, _ ("no leader is known"));
-  else if ((leadership->is_known_throughout || ((last->elected != NULL || last->is_continued) && !member->is_filtered))
-           && (process == NULL || !process->may_have_ended) && !is_missed (self, last->leader, FALSE))
-    g_string_append_printf (text, _ ("%s leads"), member->name);
-  else
-    g_string_append_printf (text, _ ("%s is the last known leader"), member->name);
+char *
+elector_cluster_report_format_faults (const ElectorClusterReport *self, const ElectorFinalState *state)
+{
+  const ElectorClusterFaults *faults = &state->faults;
+  GString *text = g_string_new (NULL);
+  g_autoptr (GString) down = g_string_new (NULL);
+  g_autofree char *lost = elector_cluster_report_format_members (self, &faults->unresponsive);
+  g_autofree char *campaigning = elector_cluster_report_format_members (self, &state->campaigning);
+  g_auto (GStrv) links = elector_cluster_report_describe_links (self, faults->links, ELECTOR_LINK_WORDING_STATE);
+
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    if (elector_node_set_has (&faults->down, i))
+      add_clause (down, ", ",
+                  elector_node_set_has (&state->removed, i) ? g_strdup_printf (_ ("%s (removed)"), get_name (self, i))
+                                                            : g_strdup (get_name (self, i)));
+  if (faults->down.n > 0)
+    add_clause (text, "; ",
+                g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s is down", "%s are down", faults->down.n), down->str));
+  for (guint i = 0; links[i] != NULL; i++)
+    add_clause (text, "; ", g_strdup (links[i]));
+  if (state->campaigning.n > 0)
+    add_clause (text, "; ",
+                g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s still campaigns", "%s still campaign", state->campaigning.n),
+                                 campaigning));
+  if (faults->unresponsive.n > 0)
+    add_clause (text, "; ",
+                g_strdup_printf (_ ("contact with %s is lost"), lost));
+  return g_string_free (text, FALSE);
 }
 
 char *
 elector_cluster_report_format_final_state (const ElectorClusterReport *self)
 {
-  const GArray *seconds = self->leadership->second_leaders;
+  g_auto (ElectorFinalState) state = { 0 };
   g_autoptr (GString) text = g_string_new (NULL);
-  g_autoptr (GString) down = g_string_new (NULL);
-  g_autoptr (GString) lost = g_string_new (NULL);
-  g_auto (GStrv) links = elector_cluster_report_list_links (self, TRUE);
-  guint n_down = 0;
+  g_autofree char *faults = NULL;
 
-  add_leader (self, text);
-  for (guint i = 0; i < seconds->len; i++)
-    if (g_array_index (seconds, ElectorSecondLeader, i).to == G_MAXINT64)
-      add_clause (text, "; ",
-                  g_strdup_printf (_ ("%s acts as leader too"),
-                                   get_name (self, g_array_index (seconds, ElectorSecondLeader, i).member)));
+  elector_final_state_init (&state, self);
+  faults = elector_cluster_report_format_faults (self, &state);
+  if (state.leader != 0)
+    g_string_append_printf (text, state.is_confirmed ? _ ("%s leads") : _ ("%s is the last known leader"),
+                            get_name (self, state.leader));
+  else if (self->leadership->tenures->len > 0)
+    g_string_append (text, _ ("no leader is known"));
   for (guint i = 1; i <= self->cluster->members->len; i++)
-    {
-      const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
-      const ElectorOperation *operation = elector_member_find_operation (member, G_MAXINT64, G_MAXINT64);
-
-      if (member->lost_contact != NULL && !is_missed (self, i, TRUE) && !is_missed (self, i, FALSE))
-        add_clause (lost, ", ", g_strdup (member->name));
-      if (elector_member_find_absence (member, G_MAXINT64 - 1) == NULL)
-        continue;
-      add_clause (down, ", ",
-                  operation != NULL && operation->is_removal ? g_strdup_printf (_ ("%s (removed)"), member->name)
-                                                             : g_strdup (member->name));
-      n_down++;
-    }
-  if (n_down > 0)
-    add_clause (text, "; ",
-                g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s is down", "%s are down", n_down), down->str));
-  for (guint i = 0; links[i] != NULL; i++)
-    add_clause (text, "; ", g_strdup (links[i]));
-  if (lost->len > 0)
-    add_clause (text, "; ", g_strdup_printf (_ ("contact with %s is lost"), lost->str));
-  else if (n_down == 0 && links[0] == NULL && text->len > 0)
-    add_clause (text, "; ", g_strdup (_ ("no member is known to be down")));
+    if (elector_node_set_has (&state.second_leaders, i))
+      add_clause (text, "; ", g_strdup_printf (_ ("%s acts as leader too"), get_name (self, i)));
+  if (*faults != '\0' || text->len > 0)
+    add_clause (text, "; ", g_strdup (*faults != '\0' ? faults : _ ("no member is known to be down")));
   /* Translators: clauses like "n1 leads; n2 is down" */
   return text->len > 0 ? g_strdup_printf (_ ("At the end, %s."), text->str) : NULL;
 }
@@ -268,7 +254,7 @@ char **
 elector_cluster_report_list_members (const ElectorClusterReport *self)
 {
   g_autoptr (GStrvBuilder) list = g_strv_builder_new ();
-  g_auto (GStrv) links = elector_cluster_report_list_links (self, FALSE);
+  g_auto (GStrv) links = elector_cluster_report_list_links (self);
 
   for (guint i = 1; i <= self->cluster->members->len; i++)
     {

@@ -18,6 +18,9 @@
 /* Independent random timeouts practically never expire within this time of each other. */
 #define SIMULTANEOUS (5 * ELECTOR_MSEC)
 
+/* A reply to fewer elections may just be late. */
+#define UNANSWERED_MIN 3
+
 /* A member reports why it cannot reach a peer within so many timeouts. */
 #define PROBE_TIMEOUTS 30
 
@@ -1171,6 +1174,105 @@ observe_isolation (const ElectorCase *loss, ElectorEvidence *evidence)
   return note (evidence, SEEN (CUT_OFF), 0, later, NULL);
 }
 
+/* Whether the leader's process ran on through the loss, without a delay that would explain it. */
+static gboolean
+has_kept_running (const ElectorCase *loss)
+{
+  gint64 detected = loss->vacancy->detected;
+
+  return loss->vacancy->is_timed && elector_member_runs_at (loss->leader, detected)
+         && (ends_by (loss, ELECTOR_FACT_ALONE) || loss->step_down == NULL || loss->step_down->time > detected)
+         && find_end_of_process (loss) == NULL && find_delay (loss, ELECTOR_FACTS_DELAY) == NULL
+         && find_overdue_line (loss) == NULL;
+}
+
+/* Returns a link between the leader and a member, in either direction, that was cut when the loss was noticed; or NULL.
+ * Its first complaint may come one detection time later. */
+static const ElectorBrokenLink *
+find_cut (const ElectorCase *loss, guint member)
+{
+  gint64 from = loss->vacancy->detected, to = from + elector_links_get_detection_time (loss->timeout);
+  const ElectorBrokenLink *links[] = {
+    elector_links_lookup (loss->leadership->links, loss->leader_number, member, from, to),
+    elector_links_lookup (loss->leadership->links, member, loss->leader_number, from, to),
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (links); i++)
+    if (links[i] != NULL && links[i]->is_cut && links[i]->from <= MIN (to, loss->vacancy->horizon + loss->timeout))
+      return links[i];
+  return NULL;
+}
+
+/* A voter is of no use to the leader while it is down, or while their link is cut. If the others are no majority, and a
+ * cut is needed for that, the network is the cause. */
+static ElectorObservation
+observe_links (const ElectorCase *loss, ElectorEvidence *evidence)
+{
+  guint n_down = 0, n_cut = 0;
+
+  if (!has_kept_running (loss))
+    return NOTHING;
+  elector_evidence_quote (evidence, ends_by (loss, ELECTOR_FACT_ALONE) ? loss->step_down : loss->vacancy->doubt);
+  for (guint i = 1; i <= loss->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_case_get_member (loss, i);
+      const ElectorMemberProcess *absence = elector_member_find_absence (member, loss->vacancy->detected);
+      const ElectorBrokenLink *link = absence == NULL ? find_cut (loss, i) : NULL;
+
+      if (i == loss->leader_number || !is_elector (loss, member) || (absence == NULL && link == NULL))
+        continue;
+      n_down += absence != NULL;
+      n_cut += link != NULL;
+      evidence->cut |= (guint) (link != NULL) << evidence->n_culprits;
+      blame (evidence, i, link != NULL ? link->first : absence->end);
+    }
+  if (n_down > count_minority (loss) || n_down + n_cut <= count_minority (loss))
+    return NOTHING;
+  if (n_down > 0)
+    return SEEN (DOWN_AND_CUT);
+  evidence->n_culprits = evidence->cut = 0;
+  evidence->omits_culprits = FALSE;
+  return note (evidence, SEEN (CUT_OFF), loss->leader_number, NULL, NULL);
+}
+
+/* A running leader lost its majority for a short time, no voter was down, and single links often broke around then. */
+static ElectorObservation
+observe_short_cuts (const ElectorCase *loss, ElectorEvidence *evidence)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  guint first = 0;
+
+  evidence->count = elector_short_cuts_count (loss->leadership->short_cuts, vacancy->detected, &first);
+  if (evidence->count == 0 || !ends_by (loss, ELECTOR_FACT_ALONE) || !has_kept_running (loss)
+      || count_missing_peers (loss, vacancy->detected) > 0
+      || vacancy->horizon - vacancy->detected > 3 * elector_links_get_detection_time (loss->timeout))
+    return NOTHING;
+  return note (evidence, SEEN (SHORT_CUTS), 0, loss->step_down,
+               ((const ElectorBrokenLink *) loss->leadership->short_cuts->pdata[first])->first);
+}
+
+/* A member starts election after election, and its log, which shows the votes that it receives, has no message from
+ * another member. That does not tell whether its peers are down, or unreachable. */
+static ElectorObservation
+observe_unanswered (const ElectorCase *loss, ElectorEvidence *evidence)
+{
+  const ElectorFact *doubt = loss->vacancy->doubt;
+  const ElectorMember *member = doubt != NULL ? elector_case_get_member (loss, doubt->member) : NULL;
+
+  if (member == NULL || loss->vacancy->after != NULL || (member->kinds & ELECTOR_FACT_BIT (VOTE)) == 0)
+    return NOTHING;
+  for (guint i = elector_member_seek (member, doubt->time);
+       i < member->facts->len && elector_member_get_fact (member, i)->time <= loss->vacancy->horizon; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (member, i);
+
+      if (elector_fact_proves (fact, ELECTOR_LINE_PROOF_PEER_ALIVE) && fact->peer != 0 && fact->peer != fact->member)
+        return NOTHING;
+      evidence->count += fact->kind == ELECTOR_FACT_ROLE && elector_fact_is_campaign (fact) ? fact->count : 0;
+    }
+  return evidence->count >= UNANSWERED_MIN ? note (evidence, SEEN (UNANSWERED), doubt->member, doubt, NULL) : NOTHING;
+}
+
 /* Returns the line in which a member became a candidate in the term that deposed the leader, or NULL. */
 static const ElectorFact *
 find_candidacy (const ElectorCase *loss, const ElectorFact *newer, guint32 term)
@@ -1449,6 +1551,9 @@ static const struct
   { observe_disk, ELECTOR_ANY_ELECTION, TRUE },
   { observe_delay, ELECTOR_ANY_ELECTION, TRUE },
   { observe_isolation, ELECTOR_BY_VOTE, TRUE },
+  { observe_links, ELECTOR_BY_VOTE, TRUE },
+  { observe_short_cuts, ELECTOR_BY_VOTE, TRUE },
+  { observe_unanswered, ELECTOR_BY_VOTE, FALSE },
   { observe_peers_frozen, ELECTOR_BY_VOTE, TRUE },
   { observe_higher_term, ELECTOR_BY_VOTE, TRUE },
   { observe_timeout, ELECTOR_BY_VOTE | ELECTOR_BY_MONITOR, FALSE },

@@ -31,6 +31,8 @@ typedef enum
   ELECTOR_OBSERVED_TOLD_TO_TAKE_OVER,
   ELECTOR_OBSERVED_PEERS_DOWN,
   ELECTOR_OBSERVED_PEERS_UNUSABLE,
+  ELECTOR_OBSERVED_DOWN_AND_CUT,
+  ELECTOR_OBSERVED_SHORT_CUTS,
   ELECTOR_OBSERVED_PEERS_UNRESPONSIVE,
   ELECTOR_OBSERVED_PEERS_SLOW_SYNC,
   ELECTOR_OBSERVED_PEERS_SILENT,
@@ -54,6 +56,7 @@ typedef enum
   ELECTOR_OBSERVED_UNRENEWED,
   ELECTOR_OBSERVED_ALONE,
   ELECTOR_OBSERVED_NO_MAJORITY,
+  ELECTOR_OBSERVED_UNANSWERED,
   ELECTOR_OBSERVED_SEEN_FOLLOWING,
   ELECTOR_OBSERVED_ENDED_OR_HUNG,
   ELECTOR_OBSERVED_SILENT_END,
@@ -80,6 +83,8 @@ typedef struct
   ElectorTime fault_length; /* how long the fault lasted according to a line; 0: none measured it */
   gboolean precedes_loss;   /* a majority was missing while the leader still ran */
   guint starting;           /* bit i: culprit i was not down, but still starting */
+  guint cut;                /* bit i: culprit i was running, but its link to the leader was cut */
+  guint count;              /* the number that its sentence states */
   gboolean omits_culprits;  /* there are more than fit */
   guint n_culprits;
   guint n_lines; /* 0 if the observation is that a line is absent */

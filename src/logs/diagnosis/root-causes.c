@@ -28,6 +28,7 @@
 #define SEEN(name) ELECTOR_OBSERVATION_BIT (name)
 #define NO_QUORUM (SEEN (PEERS_DOWN) | SEEN (PEERS_UNRESPONSIVE) | SEEN (PEERS_UNUSABLE))
 #define DELAYED (SEEN (SLOW_SYNC) | SEEN (PAUSED) | SEEN (LATE_HEARTBEAT) | SEEN (OVERDUE) | SEEN (ALL_AT_ONCE))
+#define BAD_LINKS (SEEN (DOWN_AND_CUT) | SEEN (SHORT_CUTS))
 #define GONE (SEEN (RESTARTED) | SEEN (REFUSED) | SEEN (DISCONNECTED))
 #define EXPIRED (SEEN (LOCK_OVERDUE) | SEEN (LOCK_LAPSED) | SEEN (STORE_ANSWERED))
 
@@ -63,14 +64,20 @@ static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
        N_ ("There was no majority, because these members were down: {culprits}.")),
   ROW (PEERS_UNUSABLE, "peers-unusable", DESCRIBES, QUORUM, OTHERS,
        N_ ("No majority could be reached, because the connections to these members failed: {culprits}.")),
+  ROW (DOWN_AND_CUT, "down-and-cut", DESCRIBES, PARTITION, ~QUORUM,
+       N_ ("{leader} had no majority. Down: {down}. Running, but cut off from {leader}: {cut}."),
+       SEEN (PEERS_DOWN) | SEEN (PEERS_UNUSABLE)),
+  ROW (SHORT_CUTS, "short-cuts", DESCRIBES, PARTITION, ENDED | PLANNED | DISRUPTION | QUORUM,
+       N_ ("{leader} reached no majority, and single links broke briefly {count} times around then, which points to packet loss."),
+       SEEN (PEERS_DOWN) | SEEN (PEERS_UNUSABLE) | SEEN (PEERS_SLOW_SYNC)),
   ROW (PEERS_UNRESPONSIVE, "peers-unresponsive", DESCRIBES, QUORUM, OTHERS,
-       N_ ("There was no majority, because these members were down or did not respond: {culprits}.")),
+       N_ ("There was no majority, because these members were down or did not respond: {culprits}."), BAD_LINKS),
   ROW (PEERS_SLOW_SYNC, "peers-slow-sync", DESCRIBES, QUORUM, ENDED | PLANNED | STALL | PARTITION | DISRUPTION,
        N_ ("There was no majority, because these members did not respond, and a disk stalled: {culprits}."),
        DELAYED | SEEN (CUT_OFF)),
   ROW (PEERS_SILENT, "peers-silent", DESCRIBES, QUORUM, OTHERS,
        N_ ("There was no majority, because these members were down or did not respond: {culprits}."),
-       DELAYED | SEEN (CUT_OFF)),
+       DELAYED | SEEN (CUT_OFF) | BAD_LINKS),
   ROW (RESTARTED, "restarted", DESCRIBES, ENDED, PLANNED | UNHEARD | DISRUPTION | QUORUM | STORE,
        N_ ("{leader} started again, and Elector recognized no step-down before that."), NO_QUORUM),
   ROW (REFUSED, "refused", DESCRIBES, ENDED, PLANNED | UNHEARD | DISRUPTION | QUORUM | STORE,
@@ -91,7 +98,8 @@ static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
   ROW (ALL_AT_ONCE, "all-at-once", DESCRIBES, STALL, OTHERS,
        N_ ("All members timed out in the same instant, so they were probably suspended together.")),
   ROW (CUT_OFF, "cut-off", DESCRIBES, PARTITION, OTHERS,
-       N_ ("{leader} and its peers kept running, but it could not hear them."), DELAYED | NO_QUORUM),
+       N_ ("{leader} could not hear a majority, although it and at least one peer kept running."),
+       DELAYED | NO_QUORUM | BAD_LINKS),
   ROW (
       HIGHER_TERM, "higher-term", DESCRIBES, DISRUPTION, ENDED | PLANNED | UNHEARD | QUORUM,
       N_ ("{culprits} started an election while {leader} was leading, and its higher term forced {leader} to step down.")),
@@ -117,6 +125,8 @@ static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
        N_ ("{leader} stepped down because it could not reach a majority.")),
   ROW (NO_MAJORITY, "no-majority", DESCRIBES, 0, 0,
        N_ ("{culprits} had no leader, and logged that it could not reach a majority.")),
+  ROW (UNANSWERED, "unanswered", DESCRIBES, 0, 0,
+       N_ ("{culprits} started {count} elections, and no other member replied.")),
   ROW (SEEN_FOLLOWING, "seen-following", DESCRIBES, 0, 0,
        N_ ("{leader} was seen as a follower before the election, so it had stepped down or restarted.")),
   ROW (
@@ -306,7 +316,7 @@ elector_cause_finding_decide (ElectorCauseFinding *self, const ElectorLeadership
 {
   ElectorEvidence evidence[ELECTOR_N_OBSERVATIONS] = { { 0 } };
   guint64 observed = elector_vacancy_observe (vacancy, leadership, evidence);
-  guint64 absent = observed & (SEEN (PEERS_DOWN) | SEEN (PEERS_UNRESPONSIVE));
+  guint64 absent = drop_replaced (observed) & (SEEN (PEERS_DOWN) | SEEN (PEERS_UNRESPONSIVE));
   const ElectorFact *step_down = vacancy->before != NULL ? vacancy->before->step_down : NULL;
   gboolean is_late = (observed & (absent | SEEN (WAITED))) != 0 || vacancy->after == NULL
                      || vacancy->horizon - vacancy->detected > MIN (vacancy->timers->timeout, PROMPT_ELECTION);

@@ -133,7 +133,9 @@ write_advice (Writer *self, const ElectorIncident *incident)
   const char *labels[] = { _ ("To find out:"), _ ("Fix:"),
                            elector_incident_has_trade_off (incident) ? _ ("Trade-off:") : _ ("Workaround:") };
   char *sentences[] = { elector_incident_format_next_step (incident), elector_incident_format_fix (incident),
-                        elector_incident_format_workaround (incident) };
+                        self->lists_all || !elector_incident_has_poor_trade_off (incident)
+                            ? elector_incident_format_workaround (incident)
+                            : NULL };
   g_autofree char *time = elector_incident_format_clock (incident);
 
   for (guint i = 0; i < G_N_ELEMENTS (sentences); i++)
@@ -334,6 +336,21 @@ write_unread (Writer *self, const ElectorClusterReport *report)
   write_quote (self, report->leadership->unread, TRUE);
 }
 
+/* Among several clusters, the answer says which one it is about. */
+static void
+write_summary (Writer *self, const ElectorClusterReport *report, gboolean names_cluster)
+{
+  const ElectorCluster *cluster = report->cluster;
+  g_auto (GStrv) lines = elector_cluster_report_summarize (report);
+  g_autofree char *first = !names_cluster           ? g_strdup (lines[0])
+                           : cluster->group == NULL ? g_strdup_printf ("%s: %s", cluster->product->name, lines[0])
+                                                    : g_strdup_printf ("%s (%s): %s", cluster->product->name, cluster->group, lines[0]);
+
+  write_heading (self, 1, first);
+  for (guint i = 1; lines[i] != NULL; i++)
+    write_item (self, NULL, lines[i]);
+}
+
 static void
 write_report (Writer *self, const ElectorClusterReport *report)
 {
@@ -347,8 +364,7 @@ write_report (Writer *self, const ElectorClusterReport *report)
   g_autofree char *all_missing = missing[0] != NULL ? g_strjoinv (", ", missing) : NULL;
 
   g_hash_table_remove_all (self->advice);
-  write_heading (self, 1, heading);
-  take_item (self, NULL, elector_cluster_report_format_final_state (report));
+  write_heading (self, 2, heading);
   write_item (self, _ ("Causes:"), tally);
   for (guint i = 0; caveats[i] != NULL; i++)
     write_item (self, NULL, caveats[i]);
@@ -375,14 +391,14 @@ elector_diagnosis_format_text (ElectorDiagnosis *self, ElectorTextStyle style, g
     .advice = advice,
     .width = width,
   };
-  GPtrArray *reports = elector_diagnosis_get_reports (self);
+  g_autoptr (GPtrArray) reports = elector_diagnosis_list_reports_for_reading (self);
   GPtrArray *notes = elector_log_set_get_notes (writer.logs);
 
-  /* What went wrong comes before the clusters in which nothing did. */
-  for (guint pass = 0; pass < 2; pass++)
-    for (guint i = 0; i < reports->len; i++)
-      if ((((const ElectorClusterReport *) reports->pdata[i])->incidents->len > 0) == (pass == 0))
-        write_report (&writer, reports->pdata[i]);
+  for (guint i = 0; i < reports->len; i++)
+    {
+      write_summary (&writer, reports->pdata[i], reports->len > 1);
+      write_report (&writer, reports->pdata[i]);
+    }
   if (notes->len > 0)
     write_heading (&writer, 1, _ ("Notes on the input"));
   for (guint i = 0; i < notes->len; i++)

@@ -106,9 +106,11 @@ typedef enum
   ELECTOR_LINE_PROOF_NO_WRITES = 1 << 4,  /* the leader rejects writes from now on */
   ELECTOR_LINE_PROOF_WRITES = 1 << 5,     /* it accepts them from now on */
   ELECTOR_LINE_PROOF_SAVED_DATA = 1 << 6, /* the process has loaded data from its disk, or has finished saving it */
+  ELECTOR_LINE_PROOF_UNTIL_CONTACT = 1 << 7, /* the writer will log renewed contact, so the complaint does not expire */
+  ELECTOR_LINE_PROOF_STORE_ALIVE = 1 << 8,   /* the store that holds the lock has just answered the writer */
 } ElectorLineProof;
 
-#define ELECTOR_N_PROOFS 7
+#define ELECTOR_N_PROOFS 9
 
 /* What went wrong according to a line. The later kinds explain more. */
 typedef enum
@@ -181,11 +183,13 @@ typedef struct
   guint16 previous;  /* LEADER, ROLE: who led before */
   guint16 group;     /* the identifier of the lock or the monitored group that the line names */
   guint kind : 6;    /* ElectorFactKind */
-  guint stamp : 6;   /* ElectorStamp */
-  guint proofs : 7;  /* ElectorLineProof */
-  guint error : 5;   /* ElectorErrorKind */
+  guint stamp : 5;   /* ElectorStamp */
+  guint proofs : 9;  /* ElectorLineProof */
+  guint error : 4;   /* ElectorErrorKind */
   guint pattern : 8; /* tells the patterns of a system apart, up to 255 of them; 0: none matched */
 } ElectorFact;
+
+G_STATIC_ASSERT (ELECTOR_N_ERROR_KINDS <= 1 << 4);
 
 /* Whether an error makes every connection fail until someone corrects its cause. */
 static inline gboolean

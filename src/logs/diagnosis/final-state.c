@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "logs/diagnosis/final-state.h"
+
+#include "logs/import/operations.h"
+
+/* Whether a member is the peer of a link that is known to be cut, or else of one that is not. */
+static gboolean
+is_missed (const ElectorFinalState *self, guint member, gboolean is_cut)
+{
+  for (guint i = 0; i < self->faults.links->len; i++)
+    {
+      const ElectorBrokenLink *link = self->faults.links->pdata[i];
+
+      if (link->peer == member && link->is_cut == is_cut)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* The last leader still leads unless it stepped down, is down, or was lost in the last incident. That is confirmed if no
+ * log can hide a change, or its own unfiltered log shows its election; and if no peer has lost contact with it. */
+static void
+find_leader (ElectorFinalState *self, const ElectorClusterReport *report)
+{
+  const ElectorLeadership *leadership = report->leadership;
+  const ElectorTenure *last =
+      leadership->tenures->len > 0 ? leadership->tenures->pdata[leadership->tenures->len - 1] : NULL;
+  const ElectorMember *member = last != NULL ? elector_cluster_get_member (report->cluster, last->leader) : NULL;
+  const ElectorMemberProcess *process = member != NULL ? elector_member_find_process (member, G_MAXINT64) : NULL;
+
+  if (member == NULL || last->step_down != NULL || elector_member_find_absence (member, leadership->last) != NULL
+      || self->outage != NULL)
+    return;
+  self->leader = last->leader;
+  self->is_confirmed =
+      (leadership->is_known_throughout || ((last->elected != NULL || last->is_continued) && !member->is_filtered))
+      && (process == NULL || !process->may_have_ended) && !is_missed (self, last->leader, FALSE);
+}
+
+static void
+add_member (ElectorFinalState *self, const ElectorClusterReport *report, guint number)
+{
+  const ElectorMember *member = elector_cluster_get_member (report->cluster, number);
+  const ElectorOperation *operation = elector_member_find_operation (member, G_MAXINT64, G_MAXINT64);
+  const ElectorVacancy *vacancy = self->outage != NULL ? self->outage->vacancy : NULL;
+  gboolean is_lacking = vacancy != NULL && elector_vacancy_is_outage (vacancy)
+                        && vacancy->before->outage.to == G_MAXINT64
+                        && elector_node_set_has (&vacancy->before->outage.absent, number);
+
+  if (elector_member_find_absence (member, G_MAXINT64 - 1) != NULL)
+    {
+      elector_node_set_add (&self->faults.down, number);
+      if (operation != NULL && operation->is_removal)
+        elector_node_set_add (&self->removed, number);
+    }
+  else if ((member->lost_contact != NULL || is_lacking) && !is_missed (self, number, TRUE)
+           && !is_missed (self, number, FALSE))
+    elector_node_set_add (&self->faults.unresponsive, number);
+  else if (self->leader != 0 && self->leader != number && elector_member_is_voter_at (member, report->leadership->last)
+           && elector_node_set_has (&report->leadership->leaderless, number))
+    elector_node_set_add (&self->campaigning, number);
+}
+
+void
+elector_final_state_init (ElectorFinalState *self, const ElectorClusterReport *report)
+{
+  g_autoptr (GPtrArray) links = elector_leadership_list_links (report->leadership);
+  const GArray *seconds = report->leadership->second_leaders;
+  guint n_incidents = report->incidents->len;
+
+  *self = (ElectorFinalState) { .faults.links = g_ptr_array_new () };
+  for (guint i = 0; i < links->len; i++)
+    if (((const ElectorBrokenLink *) links->pdata[i])->to == G_MAXINT64)
+      g_ptr_array_add (self->faults.links, links->pdata[i]);
+  if (n_incidents > 0 && elector_cluster_report_get_incident (report, n_incidents - 1)->vacancy->after == NULL)
+    self->outage = elector_cluster_report_get_incident (report, n_incidents - 1);
+  find_leader (self, report);
+  for (guint i = 0; i < seconds->len; i++)
+    if (g_array_index (seconds, ElectorSecondLeader, i).to == G_MAXINT64)
+      elector_node_set_add (&self->second_leaders, g_array_index (seconds, ElectorSecondLeader, i).member);
+  for (guint i = 1; i <= report->cluster->members->len; i++)
+    add_member (self, report, i);
+}
+
+void
+elector_final_state_clear (ElectorFinalState *self)
+{
+  g_ptr_array_unref (self->faults.links);
+}
+
+gboolean
+elector_final_state_needs_action (const ElectorFinalState *self, const ElectorCluster *cluster)
+{
+  return self->outage != NULL || self->second_leaders.n > 0 || self->campaigning.n > 0 || self->faults.links->len > 0
+         || self->faults.unresponsive.n > 0
+         || (cluster->system->has_fixed_members && self->faults.down.n > self->removed.n);
+}
+
+/* --- The majority --- */
+
+/* The voters at the last line. */
+typedef struct
+{
+  ElectorNodeSet known;
+  ElectorNodeSet running;
+  ElectorNodeSet *cut; /* by member: the peers to which its link is cut */
+} Voters;
+
+/* Returns how many running voters a member reaches, itself included. */
+static guint
+count_reached (const Voters *self, guint member)
+{
+  guint n = self->running.n + !elector_node_set_has (&self->running, member);
+
+  for (guint i = 0; i < G_N_ELEMENTS (self->running.bits); i++)
+    n -= (guint) __builtin_popcount (self->running.bits[i] & self->cut[member].bits[i]);
+  return n;
+}
+
+/* A voter can be elected if it reaches a majority, and a link counts only if it works in both directions. Voters that no
+ * line names are taken to be running. One repair adds one voter to those that a candidate reaches. So it is enough only
+ * if that candidate lacks one. */
+guint
+elector_final_state_find_repairs (const ElectorFinalState *self, const ElectorClusterReport *report,
+                                  ElectorClusterFaults *ways)
+{
+  const ElectorCluster *cluster = report->cluster;
+  g_autofree ElectorNodeSet *cut = g_new0 (ElectorNodeSet, cluster->members->len + 1);
+  Voters voters = { .cut = cut };
+  guint n_voters = 0, n_needed = 0, most = 0;
+
+  for (guint i = 1; i <= cluster->members->len; i++)
+    if (elector_member_is_voter_at (elector_cluster_get_member (cluster, i), report->leadership->last))
+      {
+        elector_node_set_add (&voters.known, i);
+        if (!elector_node_set_has (&self->faults.down, i) && !elector_node_set_has (&self->faults.unresponsive, i))
+          elector_node_set_add (&voters.running, i);
+      }
+  for (guint i = 0; i < self->faults.links->len; i++)
+    {
+      const ElectorBrokenLink *link = self->faults.links->pdata[i];
+
+      elector_node_set_add (&cut[link->member], link->peer);
+      elector_node_set_add (&cut[link->peer], link->member);
+    }
+  n_voters = MAX (voters.known.n, elector_cluster_count_voters_at (cluster, report->leadership->last));
+  n_needed = n_voters / 2 + 1 - MIN (n_voters / 2 + 1, n_voters - voters.known.n);
+  for (guint i = 1; i <= cluster->members->len; i++)
+    most = elector_node_set_has (&voters.running, i) ? MAX (most, count_reached (&voters, i)) : most;
+  if (cluster->system->election != ELECTOR_ELECTION_VOTE || most >= n_needed)
+    return 0;
+  for (guint i = 1; most + 1 == n_needed && i <= cluster->members->len; i++)
+    if (elector_node_set_has (&voters.known, i) && !elector_node_set_has (&voters.running, i))
+      elector_node_set_add (elector_node_set_has (&self->faults.down, i) ? &ways->down : &ways->unresponsive, i);
+  for (guint i = 0; most + 1 == n_needed && i < self->faults.links->len; i++)
+    {
+      const ElectorBrokenLink *link = self->faults.links->pdata[i];
+
+      if (elector_node_set_has (&voters.running, link->member) && elector_node_set_has (&voters.running, link->peer)
+          && MAX (count_reached (&voters, link->member), count_reached (&voters, link->peer)) == most)
+        g_ptr_array_add (ways->links, self->faults.links->pdata[i]);
+    }
+  return n_needed - most;
+}
