@@ -282,7 +282,8 @@ elector_incident_get_write_loss (const ElectorIncident *self, guint *member)
   if (self->came_back_empty
       || (line != NULL && line->kind == ELECTOR_FACT_ROLLBACK && !elector_fact_has (line, ELECTOR_FACT_IS_TENTATIVE)))
     loss = ELECTOR_WRITE_LOSS_CERTAIN;
-  else if (line != NULL || self->may_still_lead || (before != NULL && before->overlaps_next))
+  else if (line != NULL || self->unreplicated != NULL || self->may_still_lead
+           || (before != NULL && before->overlaps_next))
     loss = ELECTOR_WRITE_LOSS_POSSIBLE;
   if (member != NULL)
     *member = loss != ELECTOR_WRITE_LOSS_NONE ? owner : 0;

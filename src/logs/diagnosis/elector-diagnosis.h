@@ -43,6 +43,7 @@ struct _ElectorIncident
   const ElectorFact *blocked;          /* the line that states why no member took over, or NULL */
   const ElectorFact *rollback;         /* the line in which a member discards writes afterwards, or NULL */
   gboolean came_back_empty;            /* that member is the leader, which restarted without any data */
+  const ElectorFact *unreplicated;     /* the line that shows the successor cut off from the running leader, or NULL */
   gboolean may_still_lead;             /* no line shows what became of the replaced leader */
   const ElectorFact *aftermath;        /* the old leader's process ends after it may have been replaced; or NULL */
   ElectorTime write_downtime;          /* lines show that writes were rejected for so long; 0: they do not tell */

@@ -405,6 +405,10 @@ elector_incident_format_rollback (const ElectorIncident *self, ElectorLogSet *lo
     return elector_incident_fill_in (
         self,
         _ ("Possibly. {leader} remained a leader after it was replaced, and its successor lacks any writes that it accepted then."));
+  if (self->rollback == NULL && self->unreplicated != NULL)
+    return elector_incident_fill_in (
+        self,
+        _ ("Possibly. {leader} kept leading while its successor was cut off from it. Unless replication was synchronous, any writes that {leader} accepted then are lost."));
   if (self->rollback == NULL && self->may_still_lead)
     return elector_incident_fill_in (
         self,
@@ -458,7 +462,7 @@ elector_incident_list_evidence (const ElectorIncident *self)
     add_line (lines, underlying->incident->finding.evidence.lines[0]);
   add_line (lines, self->reason);
   add_line (lines, self->blocked);
-  add_line (lines, self->rollback);
+  add_line (lines, self->rollback != NULL ? self->rollback : self->unreplicated);
   return lines;
 }
 

@@ -346,6 +346,115 @@ consider_rollback (Search *self, const ElectorFact *line)
     self->incident->rollback = line;
 }
 
+/* Whether the old leader acknowledged only writes that its successor has. Its last line about that decides. Such lines
+ * are rare, so without one the successor's first counts, which shows the mode that it has inherited. */
+static gboolean
+is_synchronous (const ElectorCase *loss, const ElectorMember *leader, const ElectorMember *successor)
+{
+  gint64 promotion = loss->vacancy->after->start;
+  const ElectorFact *line =
+      elector_member_find_last (leader, ELECTOR_FACT_BIT (SYNCHRONOUS), loss->vacancy->before->start, promotion);
+
+  if (line == NULL)
+    line = elector_member_find_first (successor, ELECTOR_FACT_BIT (SYNCHRONOUS), promotion, loss->next_loss);
+  return line != NULL && elector_fact_has (line, ELECTOR_FACT_IS_YES);
+}
+
+/* Returns the line in which a replica's replication last timed out in a period, unless it resumed; or NULL. */
+static const ElectorFact *
+find_stalled_replication (const ElectorMember *replica, gint64 from, gint64 to)
+{
+  for (guint i = elector_member_seek (replica, to + 1); i > 0; i--)
+    {
+      const ElectorFact *fact = elector_member_get_fact (replica, i - 1);
+
+      if (fact->time < from || fact->kind == ELECTOR_FACT_REPLICATING)
+        break;
+      if (fact->kind == ELECTOR_FACT_ERROR && elector_fact_has (fact, ELECTOR_FACT_IS_FOLLOWER))
+        return fact;
+    }
+  return NULL;
+}
+
+/* Returns the line with which a leader has dropped as many replicas in a period as there are, or NULL. */
+static const ElectorFact *
+find_last_replica_lost (const ElectorCluster *cluster, const ElectorMember *leader, gint64 from, gint64 to)
+{
+  guint n_left = cluster->n_voters > 0 ? cluster->n_voters - 1 : cluster->members->len - 1;
+
+  for (guint i = elector_member_seek (leader, from); i < leader->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (leader, i);
+
+      if (fact->time > to)
+        break;
+      if (fact->kind == ELECTOR_FACT_REPLICA_LOST && --n_left == 0)
+        return fact;
+    }
+  return NULL;
+}
+
+/* Returns the line in which a member fails to reach the old leader between a time and the promotion, or NULL. A refusal
+ * counts only if that leader is still running, in which case it comes from a firewall. */
+static const ElectorFact *
+find_failed_request (const ElectorCase *loss, const ElectorMember *member, const ElectorMember *leader, gint64 from)
+{
+  for (guint i = elector_member_seek (member, from); i < member->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (member, i);
+
+      if (fact->time > loss->vacancy->after->start)
+        break;
+      if (fact->kind == ELECTOR_FACT_SILENT && fact->peer == loss->leader_number
+          && (!elector_fact_has (fact, ELECTOR_FACT_IS_REFUSED) || elector_member_runs_at (leader, fact->time)))
+        return fact;
+    }
+  return NULL;
+}
+
+/* Returns a line which shows that the old leader led while its successor received none of its writes, or NULL. A dead
+ * or frozen leader accepts no writes, so its own lines must show that it was running. There are three cases:
+ *
+ * - The successor won without a promotion, and never followed the old leader. It was left over from an earlier tenure.
+ * - The successor's replication timed out, and the old leader confirmed its leadership after that.
+ * - The old leader failed to renew its lock, and was cut off from the successor too: the successor's replication or
+ *   request failed, or all replicas timed out. One replica is not enough, because the line does not say which it is.
+ *
+ * Nothing is lost if replication was synchronous. Nor is it if the successor saw the old leader stop in order, because
+ * a leader then sends its remaining writes first. */
+static const ElectorFact *
+find_unreplicated (const ElectorCase *loss)
+{
+  const ElectorTenure *before = loss->vacancy->before, *after = loss->vacancy->after;
+  const ElectorMember *leader = elector_cluster_get_member (loss->cluster, before->leader);
+  const ElectorMember *successor = elector_cluster_get_member (loss->cluster, after->leader);
+  const ElectorFactKinds following = ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (REPLICATING);
+  gint64 end = before->step_down != NULL ? MIN (before->step_down->time, after->start) : after->start, since;
+  const ElectorFact *renewal, *line;
+
+  if (!elector_log_system_logs (loss->cluster->system, ELECTOR_FACT_REPLICA_LOST, 0)
+      || is_synchronous (loss, leader, successor))
+    return NULL;
+  if (before->elected != NULL && after->elected != NULL
+      && (after->elected->flags & (ELECTOR_FACT_IS_WON | ELECTOR_FACT_IS_PROMOTED)) == ELECTOR_FACT_IS_WON
+      && elector_member_has_whole_log (successor, before->start)
+      && elector_member_find_first (successor, following, before->start, after->start - 1) == NULL)
+    return after->elected;
+
+  renewal = elector_member_find_last (leader, ELECTOR_FACT_BIT (LEADER), before->start, end);
+  since = renewal != NULL ? renewal->time : before->start;
+  line = find_stalled_replication (successor, before->start, after->start);
+  if (line != NULL && line->time < since)
+    return line;
+
+  if (elector_member_find_first (leader, ELECTOR_FACT_BIT (RENEWAL_FAILED), since, end) == NULL
+      || elector_member_find_first (successor, ELECTOR_FACT_BIT (PEER_STOPPED), since, after->start) != NULL)
+    return NULL;
+  if (line == NULL)
+    line = find_last_replica_lost (loss->cluster, leader, since, loss->next_loss);
+  return line != NULL ? line : find_failed_request (loss, successor, leader, since);
+}
+
 /* Returns the line up to which the successor accepted no writes, or NULL. One that never gathers its followers steps
  * down without the line that its predecessor had. */
 static const ElectorFact *
@@ -436,6 +545,9 @@ elector_incident_find_reasons (ElectorIncident *self)
       search.from = start != NULL ? start->time : search.from;
     }
   visit_lines (&search, consider_rollback);
-  if (vacancy->before != NULL && vacancy->after != NULL)
-    self->may_still_lead = elector_tenure_may_continue (vacancy->before, vacancy->after, search.loss.cluster);
+  if (vacancy->before == NULL || vacancy->after == NULL || vacancy->after->leader == vacancy->before->leader)
+    return;
+  self->may_still_lead = elector_tenure_may_continue (vacancy->before, vacancy->after, search.loss.cluster);
+  if (!vacancy->is_broken)
+    self->unreplicated = find_unreplicated (&search.loss);
 }

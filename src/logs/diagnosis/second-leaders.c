@@ -241,8 +241,8 @@ elector_tenure_may_continue (const ElectorTenure *self, const ElectorTenure *nex
   gint64 missed = find_last_timeout (cluster, self->leader, next->start).reported;
   gboolean is_covered = FALSE;
 
-  if (missed == G_MININT64 || next->leader == self->leader || next->is_configured || next->is_new_run
-      || self->overlaps_next || find_end (log, self->start, self->step_down) != G_MAXINT64
+  if (missed == G_MININT64 || next->is_configured || next->is_new_run || self->overlaps_next
+      || find_end (log, self->start, self->step_down) != G_MAXINT64
       || elector_member_find_first (log, ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACTS_PROCESS_END, missed, G_MAXINT64)
              != NULL
       || find_report (cluster, answers, self->leader, next->start, G_MAXINT64) != NULL)

@@ -483,7 +483,7 @@ add_match (Reader *self, const Candidate *candidate, const GMatchInfo *info, con
   self->is_unread = elector_fact_has (&fact, ELECTOR_FACT_IS_UNREAD);
   add_own_term (self, open, &match, &fact);
 
-  if (!elector_fact_is (&fact, ELECTOR_FACTS_ACTIVITY)
+  if (!elector_fact_is (&fact, ELECTOR_FACTS_ACTIVITY | ELECTOR_FACTS_REPLICATION)
       && !elector_fact_has (&fact, ELECTOR_FACT_IS_PRIMARY | ELECTOR_FACT_IS_EMPTY))
     {
       if (is_informative (open, &fact) || fact.proofs != 0)

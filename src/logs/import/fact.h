@@ -13,6 +13,9 @@ typedef enum
   ELECTOR_FACT_NAME,           /* peer is an identifier of the member; `previous` is an ElectorNameKind */
   ELECTOR_FACT_MEMBER,         /* peer belongs to the cluster, or that has `n_voters` */
   ELECTOR_FACT_SETTING,        /* the setting `previous` has the value `setting` */
+  ELECTOR_FACT_REPLICA_LOST,   /* it stopped replicating to a replica that no longer answered */
+  ELECTOR_FACT_REPLICATING,    /* it has begun to receive writes from its leader */
+  ELECTOR_FACT_SYNCHRONOUS,    /* it states whether a write waits for the replica that would be promoted */
   ELECTOR_FACT_START,          /* the process started */
   ELECTOR_FACT_SIGNAL,         /* it was told to stop */
   ELECTOR_FACT_STOP,           /* it exited */
@@ -52,12 +55,14 @@ G_STATIC_ASSERT (ELECTOR_N_FACT_KINDS <= 64);
 #define ELECTOR_FACTS_ACTIVITY (G_MAXUINT64 << ELECTOR_FACT_START)
 #define ELECTOR_FACTS_PROCESS_END \
   (ELECTOR_FACT_BIT (SIGNAL) | ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (DIED) | ELECTOR_FACT_BIT (START))
+#define ELECTOR_FACTS_REPLICATION \
+  (ELECTOR_FACT_BIT (REPLICA_LOST) | ELECTOR_FACT_BIT (REPLICATING) | ELECTOR_FACT_BIT (SYNCHRONOUS))
 #define ELECTOR_FACTS_DELAY \
   (ELECTOR_FACT_BIT (SLOW_DISK) | ELECTOR_FACT_BIT (LATE_HEARTBEAT) | ELECTOR_FACT_BIT (PAUSE))
 
 typedef enum
 {
-  ELECTOR_FACT_IS_YES = 1 << 0,        /* the vote is granted */
+  ELECTOR_FACT_IS_YES = 1 << 0,        /* the vote is granted; replication is synchronous */
   ELECTOR_FACT_IS_PRE = 1 << 1,        /* the vote is a pre-vote */
   ELECTOR_FACT_IS_LOYAL = 1 << 2,      /* the vote is refused because the member has a leader */
   ELECTOR_FACT_IS_ASKING = 1 << 3,     /* the role is pre-candidate */
@@ -80,7 +85,7 @@ typedef enum
   ELECTOR_FACT_IS_REMOVED = 1 << 20,      /* peer, or else the writer, was removed from the cluster */
   ELECTOR_FACT_IS_WON = 1 << 21,          /* the line is logged once for each election that its writer wins */
   ELECTOR_FACT_IS_PROMOTED = 1 << 22,     /* the new leader was a replica of another */
-  ELECTOR_FACT_IS_FOLLOWER = 1 << 23,     /* peer has answered as a follower */
+  ELECTOR_FACT_IS_FOLLOWER = 1 << 23,     /* peer has answered as a follower; or the writer misses writes */
   ELECTOR_FACT_IS_REPLY = 1 << 24,        /* the message answers one that only a leader sends */
   ELECTOR_FACT_IS_ABSENT = 1 << 25,       /* the error is also logged when another member is down */
   ELECTOR_FACT_IS_PRIMARY = 1 << 26,      /* the process has started as a leader, without an election */

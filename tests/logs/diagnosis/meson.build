@@ -19,6 +19,7 @@ foreach name, tiers : {
   'elimination': ['quick', 'sanitized-release'],
   'evidence': ['ci', 'sanitized-release'],
   'links': ['ci', 'sanitized-release'],
+  'lost-writes': ['quick', 'sanitized-release'],
   'members': ['quick', 'sanitized-release'],
   'properties': ['ci'],
   'recordings': ['quick', 'sanitized-release'],

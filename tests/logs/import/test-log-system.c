@@ -28,7 +28,6 @@ static const guint32 needed_captures[ELECTOR_N_FACT_KINDS] = {
   [ELECTOR_FACT_LATE_HEARTBEAT] = CAPTURE_BIT (DURATION),
   [ELECTOR_FACT_CLOCK] = CAPTURE_BIT (DURATION),
   [ELECTOR_FACT_RESTARTED] = ANY_PEER,
-  [ELECTOR_FACT_DISCONNECTED] = ANY_PEER,
 };
 
 /* What a system makes of one line. */
