@@ -64,6 +64,11 @@ class Cluster:
         return cls.member_logs + [f"{layer}.log" for layer in cls.lower_layers]
 
     @classmethod
+    def hosts(cls):
+        """Returns the hosts between which a sequence can cut links."""
+        return (*MEMBERS, *cls.lower_layers)
+
+    @classmethod
     def logged_elections(cls, logs):
         """Returns the time and the winner of each election in the folder `logs`, if polling can miss a tenure."""
         return []

@@ -27,7 +27,7 @@ from sequences import CASES, QUORUM_CASES
 from systems import SYSTEMS
 
 RANDOM_SYSTEMS = ["etcd", "sentinel", "mongodb", "zookeeper", "patroni"]
-PARTITION_SYSTEMS = ["zookeeper", "vault", "sentinel", "etcd"]
+PARTITION_SYSTEMS = ["patroni", "mongodb", "kafka", "zookeeper", "vault", "sentinel", "etcd"]
 QUORUM_SYSTEMS = ["etcd", "mongodb", "zookeeper", "kafka"]
 CONFORMANCE_SYSTEMS = [name for name in SYSTEMS if name != "patroni-files"]
 

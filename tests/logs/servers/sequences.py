@@ -129,10 +129,12 @@ class Sequence:
                 choices["add"] = [self._host(SPARE)]
             if self._cluster.resizable and len(hosts) >= len(MEMBERS):  # Monitors cannot remove the leader.
                 choices["remove"] = [host for host in hosts if not (self._cluster.monitors and leader in host)]
-        sites = {"isolate": combinations(MEMBERS, 1), "cut": combinations(MEMBERS, 2),
+        # A store opens no connections, so its links have only one direction.
+        all_hosts = self._cluster.hosts()
+        sites = {"isolate": combinations(all_hosts, 1), "cut": combinations(all_hosts, 2),
                  "cut-one-way": permutations(MEMBERS, 2)}
         for kind in CUTS:
-            choices[kind] = [list(ends) for ends in sites[kind] if links(kind, ends, MEMBERS) - self._broken]
+            choices[kind] = [list(ends) for ends in sites[kind] if links(kind, ends, all_hosts) - self._broken]
         if self._broken:
             choices["heal"] = [list(MEMBERS)]
         weights = PARTITION_WEIGHTS if self._partitions else WEIGHTS

@@ -2,7 +2,8 @@
 """A quorum of Kafka controllers with the default timeouts. Maven downloads Apache's jar files.
 
 The setting version=VERSION selects the release. With process.roles=broker,controller, each member is a broker too.
-It always has three members. The client of the brokers is kcat.
+It always has three members. The client of the brokers is kcat. A key that put_key() stores is a client quota, because
+the controllers commit a quota without any broker.
 """
 
 import json
@@ -25,12 +26,15 @@ JAVA = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerf
 
 # The layout of Kafka's server.log. Its controller.log goes to the same file.
 LAYOUT = "[%d] %p %m (%c)%n"
+# These would log each key on each member, and so give the diagnosis signs of life that an idle quorum lacks.
+QUOTA_LOGGERS = ("org.apache.kafka.controller.ClientQuotaControlManager", "kafka.server.ClientQuotaManager",
+                 "org.apache.kafka.server.quota.ClientQuotaManager")
 LOG4J_1 = ("log4j.properties", ["org.slf4j:slf4j-reload4j:1.7.36"], f"""\
 log4j.rootLogger=INFO,out
 log4j.appender.out=org.apache.log4j.ConsoleAppender
 log4j.appender.out.layout=org.apache.log4j.PatternLayout
 log4j.appender.out.layout.ConversionPattern={LAYOUT}
-""")
+""" + "".join(f"log4j.logger.{name}=WARN\n" for name in QUOTA_LOGGERS))
 LOG4J_2 = ("log4j2.properties", [f"org.apache.logging.log4j:log4j-{name}:2.25.3" for name in ("slf4j-impl", "core")],
            f"""\
 rootLogger=INFO,out
@@ -38,13 +42,17 @@ appender.out.type=Console
 appender.out.name=out
 appender.out.layout.type=PatternLayout
 appender.out.layout.pattern={LAYOUT}
-""")
+""" + "".join(f"logger.{index}.name={name}\nlogger.{index}.level=WARN\n" for index, name in enumerate(QUOTA_LOGGERS)))
 
 # DescribeQuorum (API key 55, version 0) for partition 0 of the metadata log, and the start of its response: the
 # error, and the partition's error, leader and epoch.
 TOPIC = b"__cluster_metadata"
 DESCRIBE_QUORUM = struct.pack(f">hhihx BB{len(TOPIC)}s Bi 3x", 55, 0, 1, 0, 2, len(TOPIC) + 1, TOPIC, 2, 0)
 DESCRIPTION = struct.Struct(f">5x h {2 + len(TOPIC)}x 5x hii")
+
+# The start of the response to AlterClientQuotas (API key 49, version 0), with the error of its first entry.
+QUOTA_RESULT = struct.Struct(">12x h")
+KEY_PATTERN = re.compile(rb"<(n\d-\d+)>")
 
 
 def download(artifacts, folder):
@@ -58,6 +66,16 @@ def download(artifacts, folder):
     if result.returncode != 0:
         raise RuntimeError(f"Maven cannot get {artifacts[0]}:\n{result.stdout}{result.stderr}")
     return (folder / "classpath").read_text()
+
+
+def string(text):
+    return struct.pack(">h", len(text)) + text.encode()
+
+
+def quota_request(key):
+    """Returns an AlterClientQuotas request for one client, whose id KEY_PATTERN matches."""
+    return (struct.pack(">hhih ii", 49, 0, 1, 0, 1, 1) + string("client-id") + string(f"<{key}>")
+            + struct.pack(">i", 1) + string("producer_byte_rate") + struct.pack(">d??", 1 << 20, False, False))
 
 
 def logged_time(line):
@@ -124,7 +142,7 @@ class Kafka(Cluster):
                  300)
 
     def probe(self, member):
-        error, partition_error, leader, epoch = DESCRIPTION.unpack_from(self._describe(member))
+        error, partition_error, leader, epoch = self._ask(member, DESCRIBE_QUORUM, DESCRIPTION)
         leads = (error, partition_error, leader) == (0, 0, number(member))
         return leads, epoch if leads else None
 
@@ -149,6 +167,17 @@ class Kafka(Cluster):
     def acknowledges(self, leader, level):
         return self._kcat(leader, "-P", f"-Xacks={level}", "-Xmessage.timeout.ms=4000").returncode == 0
 
+    def put_key(self, member, key):
+        if not self.probe(member)[0]:  # A follower would log each write that it rejects.
+            raise ConnectionError(f"{member} is not the leader")
+        if error := self._ask(member, quota_request(key), QUOTA_RESULT)[0]:
+            raise ConnectionError(f"Kafka error {error}")
+
+    def keys(self, leader):
+        """A controller does not list quotas. The log of a healthy quorum's leader holds the committed ones."""
+        segments = (self.data / leader / f"{TOPIC.decode()}-0").glob("*.log")
+        return {key.decode() for segment in segments for key in KEY_PATTERN.findall(segment.read_bytes())}
+
     def _partition(self, member):
         """Returns the metadata that `member` has of the only partition. The first request creates the topic."""
         result = self._kcat(member, "-L", "-J")
@@ -172,14 +201,15 @@ class Kafka(Cluster):
                                                      for voter in MEMBERS),
                 "log.cleaner.dedupe.buffer.size": 2 << 20, **self._properties}
 
-    def _describe(self, member):
+    def _ask(self, member, request, layout):
+        """Returns the fields at the start of the controller's response."""
         with socket.create_connection(("127.0.0.1", self.ports(member)[0]), timeout=1) as connection:
-            connection.sendall(struct.pack(">i", len(DESCRIBE_QUORUM)) + DESCRIBE_QUORUM)
+            connection.sendall(struct.pack(">i", len(request)) + request)
             with connection.makefile("rb") as stream:
                 response = stream.read(int.from_bytes(stream.read(4), "big"))
-        if len(response) < DESCRIPTION.size:
-            raise ConnectionError("no description of the quorum")
-        return response
+        if len(response) < layout.size:
+            raise ConnectionError("the response is incomplete")
+        return layout.unpack_from(response)
 
     def _stored_leader(self, member):
         """Returns the leader and the epoch that `member` has on its disk. Only a leader describes the quorum."""

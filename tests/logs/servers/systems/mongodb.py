@@ -104,6 +104,18 @@ class MongoDB(Cluster):
         return bool(self._command(member, "find", "orders", filter={"_id": self._writes},
                                   database="shop")["cursor"]["firstBatch"])
 
+    def put_key(self, member, key):
+        # After a rejected write, the driver would connect again and fill the log.
+        if not self._command(member, "isMaster")["ismaster"]:
+            raise ConnectionError(f"{member} is not the primary")
+        reply = self._command(member, "insert", "keys", documents=[{"_id": key}], database="shop",
+                              writeConcern={"w": "majority", "wtimeout": 1000})
+        if reply["n"] != 1 or "writeConcernError" in reply:
+            raise ConnectionError(f"no majority has the write: {reply}")
+
+    def keys(self, leader):
+        return set(self._command(leader, "distinct", "keys", key="_id", database="shop")["values"])
+
     def _count_data_members(self):
         return sum(self.roles.get(member) != "arbiter" for member in self.members)
 

@@ -4,6 +4,7 @@
 import json
 import os
 import secrets
+import select
 import shutil
 import signal
 import subprocess
@@ -32,6 +33,40 @@ def database_port(member):
 
 def binaries():
     return max(Path("/usr/lib/postgresql").glob("*/bin/initdb")).parent
+
+
+class Session:
+    """A connection to PostgreSQL whose requests time out. After an error, the next request connects again."""
+
+    def __init__(self, port, password):
+        import psycopg2  # Patroni depends on it. It is imported here, so that the scorer works without it.
+
+        self._driver = psycopg2
+        self._address = {"host": "127.0.0.1", "port": port, "user": "postgres", "password": password}
+        self._connection = None
+
+    def execute(self, statement, *values, seconds=1.0):
+        """Returns the first column of the result."""
+        deadline = time.monotonic() + seconds
+        try:
+            if not self._connection:
+                self._connection = self._driver.connect(**self._address, async_=True)
+                self._wait(deadline)
+            cursor = self._connection.cursor()
+            cursor.execute(statement, values)
+            self._wait(deadline)
+            return [row[0] for row in cursor] if cursor.description else []
+        except (self._driver.Error, OSError) as error:
+            if self._connection:
+                self._connection.close()
+            self._connection = None
+            raise ConnectionError(str(error)) from error
+
+    def _wait(self, deadline):
+        while (state := self._connection.poll()) != self._driver.extensions.POLL_OK:
+            sockets = ([self._connection], []) if state == self._driver.extensions.POLL_READ else ([], [self._connection])
+            if not any(select.select(*sockets, [], max(0, deadline - time.monotonic()))):
+                raise TimeoutError("PostgreSQL does not answer")
 
 
 class Patroni(Cluster):
@@ -84,6 +119,19 @@ class Patroni(Cluster):
 
     def transfer(self, leader, successor):
         fetch(api_port(leader), "/switchover", {"leader": leader, "candidate": successor}, timeout=60)
+
+    def prepare_keys(self):
+        self._sessions = {member: Session(database_port(member), self._password) for member in MEMBERS}
+        self._sessions[wait_for("a primary", self.data_leader)].execute("CREATE TABLE keys (key text)", seconds=9)
+
+    def put_key(self, member, key):
+        # A replica would log each write that it rejects.
+        if self._sessions[member].execute("SELECT pg_is_in_recovery()")[0]:
+            raise ConnectionError(f"{member} is a replica")
+        self._sessions[member].execute("INSERT INTO keys VALUES (%s)", key)
+
+    def keys(self, leader):
+        return set(self._sessions[leader].execute("SELECT key FROM keys", seconds=9))
 
     def outrun_replicas(self, leader):
         for member in MEMBERS:
