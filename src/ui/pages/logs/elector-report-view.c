@@ -38,7 +38,9 @@ struct _ElectorReportView
   GtkDropDown *clusters;
   GtkLabel *answer;
   GtkLabel *subject;
-  GtkLabel *final_state;
+  GtkLabel *events;
+  GtkLabel *action;
+  GtkLabel *links;
   GtkLabel *tally;
   GtkWidget *caveat_box;
   GtkLabel *caveats;
@@ -272,20 +274,20 @@ bind_cluster_cb (ElectorReportView *self, GtkListItem *item)
 static void
 show_overview (ElectorReportView *self)
 {
-  g_autofree char *answer = elector_cluster_report_format_answer (self->report);
+  g_auto (GStrv) summary = elector_cluster_report_summarize (self->report);
   g_autofree char *subject = elector_cluster_report_format_subject (self->report);
-  g_autofree char *final_state = elector_cluster_report_format_final_state (self->report);
-  g_auto (GStrv) links = elector_cluster_report_list_links (self->report, FALSE);
+  g_auto (GStrv) links = elector_cluster_report_list_links (self->report);
   g_autofree char *all_links = g_strjoinv (" ", links);
-  g_autofree char *state = g_strjoin (" ", final_state != NULL ? final_state : "", all_links, NULL);
   g_autofree char *tally = elector_cluster_report_format_tally (self->report);
   g_autofree char *causes = tally != NULL ? g_strjoin (" ", _ ("Causes:"), tally, NULL) : NULL;
   g_auto (GStrv) caveats = elector_topic_list_caveats (self->report);
   g_autofree char *all_caveats = g_strjoinv (" ", caveats);
 
-  gtk_label_set_label (self->answer, answer);
+  gtk_label_set_label (self->answer, summary[0]);
+  gtk_label_set_label (self->events, summary[1]);
+  gtk_label_set_label (self->action, summary[2]);
   gtk_label_set_label (self->subject, subject);
-  elector_label_tell (self->final_state, g_strstrip (state));
+  elector_label_tell (self->links, links[0] != NULL ? all_links : NULL);
   elector_label_tell (self->tally, causes);
   gtk_label_set_label (self->caveats, all_caveats);
   gtk_widget_set_visible (self->caveat_box, caveats[0] != NULL);
@@ -322,21 +324,18 @@ cluster_selected_cb (ElectorReportView *self)
 static void
 list_clusters (ElectorReportView *self)
 {
-  GPtrArray *reports = elector_diagnosis_get_reports (self->diagnosis);
+  g_autoptr (GPtrArray) reports = elector_diagnosis_list_reports_for_reading (self->diagnosis);
   g_autoptr (GtkStringList) names = gtk_string_list_new (NULL);
   g_autofree char *count = g_strdup_printf (ngettext ("%u cluster", "%u clusters", reports->len), reports->len);
 
-  /* As in the text report, clusters with incidents come first. */
-  for (guint pass = 0; pass < 2; pass++)
-    for (guint i = 0; i < reports->len; i++)
-      if ((((const ElectorClusterReport *) reports->pdata[i])->incidents->len > 0) == (pass == 0))
-        {
-          g_autofree char *subject = elector_cluster_report_format_subject (reports->pdata[i]);
-          g_autofree char *answer = elector_cluster_report_format_answer (reports->pdata[i]);
+  for (guint i = 0; i < reports->len; i++)
+    {
+      g_autofree char *subject = elector_cluster_report_format_subject (reports->pdata[i]);
+      g_autofree char *answer = elector_cluster_report_format_answer (reports->pdata[i]);
 
-          g_ptr_array_add (self->reports, reports->pdata[i]);
-          gtk_string_list_take (names, g_strconcat (subject, ": ", answer, NULL));
-        }
+      g_ptr_array_add (self->reports, reports->pdata[i]);
+      gtk_string_list_take (names, g_strconcat (subject, ": ", answer, NULL));
+    }
   gtk_label_set_label (self->cluster_count, count);
   gtk_widget_set_visible (self->cluster_row, reports->len > 1);
   gtk_drop_down_set_model (self->clusters, G_LIST_MODEL (names));
@@ -423,7 +422,9 @@ bind_template (GtkWidgetClass *klass)
   gtk_widget_class_bind_template_child (klass, ElectorReportView, answer);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, subject);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, tally);
-  gtk_widget_class_bind_template_child (klass, ElectorReportView, final_state);
+  gtk_widget_class_bind_template_child (klass, ElectorReportView, events);
+  gtk_widget_class_bind_template_child (klass, ElectorReportView, action);
+  gtk_widget_class_bind_template_child (klass, ElectorReportView, links);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, caveat_box);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, caveats);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, chart);

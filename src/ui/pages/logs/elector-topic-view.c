@@ -105,17 +105,31 @@ add_workaround_buttons (ElectorTopicView *self, const ElectorWorkaround *workaro
 }
 
 static void
-add_advice (ElectorTopicView *self, const ElectorIncident *incident)
+add_workaround (ElectorTopicView *self, const char *heading, const ElectorIncident *incident)
 {
-  add_paragraph (self, _ ("To find out"), elector_incident_format_next_step (incident));
-  add_paragraph (self, _ ("Fix"), elector_incident_format_fix (incident));
-  add_paragraph (self, elector_incident_has_trade_off (incident) ? _ ("Trade-off") : _ ("Workaround"),
-                 elector_incident_format_workaround (incident));
-  if (incident->workaround == NULL)
-    return;
+  add_paragraph (self, heading, elector_incident_format_workaround (incident));
   add_workaround_buttons (self, incident->workaround);
   for (guint i = 0; incident->workaround->commands[i] != NULL; i++)
     add_paragraph (self, i == 0 ? _ ("To repeat the simulation") : NULL, g_strdup (incident->workaround->commands[i]));
+}
+
+static void
+add_advice (ElectorTopicView *self, const ElectorIncident *incident)
+{
+  GtkBox *page = self->box;
+
+  add_paragraph (self, _ ("To find out"), elector_incident_format_next_step (incident));
+  add_paragraph (self, _ ("Fix"), elector_incident_format_fix (incident));
+  if (elector_incident_has_poor_trade_off (incident))
+    {
+      self->box = GTK_BOX (gtk_box_new (GTK_ORIENTATION_VERTICAL, 6));
+      gtk_box_append (
+          page, g_object_new (GTK_TYPE_EXPANDER, "label", _ ("Why not a longer timeout?"), "child", self->box, NULL));
+      add_workaround (self, NULL, incident);
+      self->box = page;
+    }
+  else if (incident->workaround != NULL)
+    add_workaround (self, elector_incident_has_trade_off (incident) ? _ ("Trade-off") : _ ("Workaround"), incident);
 }
 
 static gboolean
