@@ -284,9 +284,12 @@ list_links (Printer *self)
 
       json_object_set_new (object, "from", member_to_json (self, link->member));
       json_object_set_new (object, "to",
-                           link->peer == ELECTOR_STORE_PEER ? json_string ("the store") : member_to_json (self, link->peer));
+                           link->peer == ELECTOR_STORE_PEER ? json_string ("the store")
+                                                            : member_to_json (self, link->peer));
       json_object_set_new (object, "start", time_to_json (self, link->from, TRUE));
-      json_object_set_new (object, "end", time_to_json (self, elector_broken_link_get_known_end (link), link->state != ELECTOR_LINK_BROKEN));
+      json_object_set_new (
+          object, "end",
+          time_to_json (self, elector_broken_link_get_known_end (link), link->state != ELECTOR_LINK_BROKEN));
       json_object_set_new (object, "cut_off", json_boolean (link->is_cut));
       json_object_set_new (object, "evidence", lines_to_json (self, &link->first, 1));
       json_object_set_new (object, "repaired", json_boolean (link->state == ELECTOR_LINK_REPAIRED));

@@ -158,9 +158,10 @@ choose_fix (const ElectorIncident *self)
       return N_ ("Check the network between the members for packet loss.");
     case ELECTOR_OBSERVED_PEERS_UNRESPONSIVE:
     case ELECTOR_OBSERVED_PEERS_SILENT:
-      return was_culprit_down (self) ? fixes[finding->cause]
-                                     : N_ ("Find out why these members did not respond: {culprits}. Check their load and "
-                                           "their network.");
+      return was_culprit_down (self)
+                 ? fixes[finding->cause]
+                 : N_ ("Find out why these members did not respond: {culprits}. Check their load and "
+                       "their network.");
     case ELECTOR_OBSERVED_STORE_DOWN:
       return N_ ("Check the store that holds the lock, and what it depends on, at that time.");
     case ELECTOR_OBSERVED_HOLDER_CUT_OFF:
@@ -250,8 +251,9 @@ format_commands (const ElectorClusterReport *report, const ElectorClusterFaults 
   return g_strconcat (capitalized, ".", NULL);
 }
 
-/* Returns what to do about the members and links that are broken at the end, or NULL. If one repair restores a majority,
- * it offers each such repair. Otherwise it asks for all. Members that were removed, or that others replace, need none. */
+/* Returns what to do about the members and links that are broken at the end, or NULL. If one repair restores a
+ * majority, it offers each such repair. Otherwise it asks for all. Members that were removed, or that others replace,
+ * need none. */
 char *
 elector_cluster_report_format_repairs (const ElectorClusterReport *self, const ElectorFinalState *state)
 {

@@ -60,7 +60,7 @@ struct _ElectorClusterReport
   GPtrArray *distinct_warnings; /* those that people are shown: one for each member that was down */
   GArray *violations;           /* of ElectorViolation */
   ElectorWorkarounds *workarounds;
-  gboolean needs_action; /* at the end; see final-state.h */
+  gboolean needs_action;                     /* at the end; see final-state.h */
   const ElectorClusterReport *failing_layer; /* a cluster of a lower layer that needs action at the end, or NULL */
 };
 

@@ -4,22 +4,36 @@
 
 #include "logs/import/operations.h"
 
-/* Whether a member is the peer of a link that is known to be cut, or else of one that is not. */
+/* Whether a member is at either end of a link between members that is broken at the end. */
 static gboolean
-is_missed (const ElectorFinalState *self, guint member, gboolean is_cut)
+has_broken_link (const ElectorFinalState *self, guint member)
 {
   for (guint i = 0; i < self->faults.links->len; i++)
     {
       const ElectorBrokenLink *link = self->faults.links->pdata[i];
 
-      if (link->peer == member && link->is_cut == is_cut)
+      if (link->peer == member || (link->member == member && link->peer != ELECTOR_STORE_PEER))
         return TRUE;
     }
   return FALSE;
 }
 
-/* The last leader still leads unless it stepped down, is down, or was lost in the last incident. That is confirmed if no
- * log can hide a change, or its own unfiltered log shows its election; and if no peer has lost contact with it. */
+/* Whether a member is missed over a link that is not known to be cut, so that it may be dead. */
+static gboolean
+is_missed (const ElectorFinalState *self, guint member)
+{
+  for (guint i = 0; i < self->faults.links->len; i++)
+    {
+      const ElectorBrokenLink *link = self->faults.links->pdata[i];
+
+      if (link->peer == member && !link->is_cut)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* The last leader still leads unless it stepped down, is down, or was lost in the last incident. That is confirmed if
+ * no log can hide a change, or its own unfiltered log shows its election; and if no peer has lost contact with it. */
 static void
 find_leader (ElectorFinalState *self, const ElectorClusterReport *report)
 {
@@ -35,9 +49,31 @@ find_leader (ElectorFinalState *self, const ElectorClusterReport *report)
   self->leader = last->leader;
   self->is_confirmed =
       (leadership->is_known_throughout || ((last->elected != NULL || last->is_continued) && !member->is_filtered))
-      && (process == NULL || !process->may_have_ended) && !is_missed (self, last->leader, FALSE);
+      && (process == NULL || !process->may_have_ended) && !is_missed (self, last->leader);
 }
 
+/* Whether a peer has lost contact with a member. A follower that cannot reach the leader either is no witness. */
+static gboolean
+has_lost_contact (const ElectorFinalState *self, const ElectorMember *member)
+{
+  return member->lost_contact != NULL
+         && (self->leader == 0 || member->lost_contact->member == self->leader
+             || !has_broken_link (self, member->lost_contact->member));
+}
+
+/* Whether the leader still complains about a member at the last line. */
+static gboolean
+is_missed_by_leader (const ElectorFinalState *self, const ElectorLeadership *leadership, guint member)
+{
+  const ElectorBrokenLink *link =
+      elector_links_lookup (leadership->links, self->leader, member, G_MAXINT64, G_MAXINT64);
+
+  return link != NULL && link->state == ELECTOR_LINK_BROKEN && link->last->time > link->stale_until
+         && (link->is_lasting || link->last != link->first);
+}
+
+/* A member that is not down, and that no listed link explains, is unresponsive if others miss it, or if it fell silent
+ * without a leader. Otherwise it campaigns if it has had no leader for longer than an election takes. */
 static void
 add_member (ElectorFinalState *self, const ElectorClusterReport *report, guint number)
 {
@@ -47,6 +83,15 @@ add_member (ElectorFinalState *self, const ElectorClusterReport *report, guint n
   gboolean is_lacking = vacancy != NULL && elector_vacancy_is_outage (vacancy)
                         && vacancy->before->outage.to == G_MAXINT64
                         && elector_node_set_has (&vacancy->before->outage.absent, number);
+  gint64 last = report->leadership->last;
+  gboolean is_leaderless = self->leader != 0 && self->leader != number && elector_member_is_voter_at (member, last)
+                           && elector_node_set_has (&report->leadership->leaderless, number);
+  gboolean is_silent =
+      elector_member_find_sign_of_life (
+          member,
+          last - elector_links_get_detection_time (elector_timers_find (report->leadership->timers, last)->timeout),
+          last)
+      == NULL;
 
   if (elector_member_find_absence (member, G_MAXINT64 - 1) != NULL)
     {
@@ -54,11 +99,11 @@ add_member (ElectorFinalState *self, const ElectorClusterReport *report, guint n
       if (operation != NULL && operation->is_removal)
         elector_node_set_add (&self->removed, number);
     }
-  else if ((member->lost_contact != NULL || is_lacking) && !is_missed (self, number, TRUE)
-           && !is_missed (self, number, FALSE))
+  else if ((has_lost_contact (self, member) || is_lacking || (is_leaderless && is_silent)
+            || (is_missed_by_leader (self, report->leadership, number) && !is_leaderless && operation == NULL))
+           && !has_broken_link (self, number))
     elector_node_set_add (&self->faults.unresponsive, number);
-  else if (self->leader != 0 && self->leader != number && elector_member_is_voter_at (member, report->leadership->last)
-           && elector_node_set_has (&report->leadership->leaderless, number))
+  else if (is_leaderless && !is_silent)
     elector_node_set_add (&self->campaigning, number);
 }
 
@@ -118,9 +163,9 @@ count_reached (const Voters *self, guint member)
   return n;
 }
 
-/* A voter can be elected if it reaches a majority, and a link counts only if it works in both directions. Voters that no
- * line names are taken to be running. One repair adds one voter to those that a candidate reaches. So it is enough only
- * if that candidate lacks one. */
+/* A voter can be elected if it reaches a majority, and a link counts only if it works in both directions. Voters that
+ * no line names are taken to be running. One repair adds one voter to those that a candidate reaches. So it is enough
+ * only if that candidate lacks one. */
 guint
 elector_final_state_find_repairs (const ElectorFinalState *self, const ElectorClusterReport *report,
                                   ElectorClusterFaults *ways)

@@ -73,9 +73,9 @@ append_placeholder (GString *text, const char *name, gconstpointer data)
 
       for (guint i = 0, n = 0; i < evidence->n_culprits; i++)
         if ((wanted >> i & 1) != 0)
-        g_string_append_printf (g_string_append (text, n++ > 0 ? ", " : ""),
-                                (evidence->starting >> i & 1) != 0 ? _ ("%s (still starting)") : "%s",
-                                elector_cluster_get_member (get_cluster (self), evidence->culprits[i])->name);
+          g_string_append_printf (g_string_append (text, n++ > 0 ? ", " : ""),
+                                  (evidence->starting >> i & 1) != 0 ? _ ("%s (still starting)") : "%s",
+                                  elector_cluster_get_member (get_cluster (self), evidence->culprits[i])->name);
       if (evidence->omits_culprits)
         g_string_append (text, ", …");
     }
@@ -83,7 +83,8 @@ append_placeholder (GString *text, const char *name, gconstpointer data)
 
 /* Replaces the placeholders in a translated sentence: {leader} is the old leader, {culprits} those whom the finding
  * blames, {cut} those of them behind a cut link and {down} the others, {witness} the member that stated the reason,
- * {measure} the duration that a line measured, {count} a number of events, and {timeout} a whole sentence about the timeout in force. */
+ * {measure} the duration that a line measured, {count} a number of events, and {timeout} a whole sentence about the
+ * timeout in force. */
 char *
 elector_incident_fill_in (const ElectorIncident *self, const char *sentence)
 {

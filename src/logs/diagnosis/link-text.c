@@ -91,10 +91,11 @@ format_fault (const ElectorClusterReport *self, const Group *group, gboolean is_
   const char *name = NULL;
 
   if (group->member == ELECTOR_STORE_PEER)
-    return g_strdup_printf (
-        is_present ? g_dngettext (GETTEXT_PACKAGE, "%s cannot reach the store", "%s cannot reach the store", group->peers.n)
-                   : g_dngettext (GETTEXT_PACKAGE, "%s could not reach the store", "%s could not reach the store", group->peers.n),
-        peers);
+    return g_strdup_printf (is_present ? g_dngettext (GETTEXT_PACKAGE, "%s cannot reach the store",
+                                                      "%s cannot reach the store", group->peers.n)
+                                       : g_dngettext (GETTEXT_PACKAGE, "%s could not reach the store",
+                                                      "%s could not reach the store", group->peers.n),
+                            peers);
   name = elector_cluster_get_member (self->cluster, group->member)->name;
   if (is_present) /* Translators: these continue "At the end," */
     return g_strdup_printf (group->peers.n > 1 ? _ ("%s is cut off from %s") : _ ("%s cannot reach %s"), name, peers);

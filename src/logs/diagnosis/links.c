@@ -9,6 +9,9 @@
 /* A member that wakes from a freeze has logged its overdue complaints, and is heard again, within this time. */
 #define RECONNECT_TIME (2 * ELECTOR_SEC)
 
+/* etcd probes each peer this often, and calls a peer unhealthy until the first probe has succeeded. */
+#define PROBE_INTERVAL (4 * ELECTOR_SEC)
+
 /* Both ends of a link may notice one fault this far apart, in either order. */
 #define JITTER (ELECTOR_SEC / 2)
 
@@ -22,9 +25,11 @@ typedef struct
   GPtrArray *tenures;
   GArray *timers;
   GArray *links;
-  gint64 last;           /* the time of the last line */
-  gboolean logs_contact; /* The format has a line for renewed contact. */
+  gint64 last;                     /* the time of the last line */
+  gboolean logs_contact;           /* The format has a line for renewed contact. */
+  gboolean has_lasting_complaints; /* It also has a complaint that lasts until that line. */
   gboolean lacks_leader; /* The member whose log is being read has missed its leader, and has found none since. */
+  guint followed;        /* the last leader that it has named */
 } Finder;
 
 /* The complaints of one member about one peer, while its log is read. */
@@ -32,6 +37,7 @@ typedef struct
 {
   ElectorBrokenLink link; /* Its first line is NULL between complaints. */
   gboolean is_awaited;    /* The member will log when it hears the peer, even if that restarts meanwhile. */
+  gint64 probed_until;    /* Up to this time, a complaint without an error may precede the first probe. */
   gboolean is_recalled;   /* It has since taken the peer for its leader again, but has not heard from it. */
 } Complaints;
 
@@ -71,8 +77,8 @@ find_leader (const Finder *self, gint64 time)
   return tenure->step_down == NULL || tenure->step_down->time > time ? tenure->leader : 0;
 }
 
-/* Whether the writer's log would show the end of a complaint. The format declares that, and a monitor states each change
- * exactly once. A filter may have removed that line. */
+/* Whether the writer's log would show the end of a complaint. The format declares that, and a monitor states each
+ * change exactly once. A filter may have removed that line. */
 static gboolean
 lasts_until_contact (const ElectorFact *complaint, const ElectorCluster *cluster)
 {
@@ -163,6 +169,22 @@ get_validity (const Finder *self, const ElectorBrokenLink *link)
   return link->is_retried ? MAX (validity, ELECTOR_BACKOFF_MAX) : validity;
 }
 
+/* Returns when the exit of the peer ends a link, given that no contact is logged before a time. A peer that restarts
+ * behind a cut does not end it: the member runs on, and would have logged contact with the new process. */
+static gint64
+find_peer_exit (const Finder *self, const ElectorBrokenLink *link, gint64 time)
+{
+  const ElectorMember *peer = get_member (self, link->peer);
+  const ElectorMemberProcess *process = elector_member_find_process (peer, time);
+  gint64 due = process != NULL ? process->ready + get_patience (self, process->ready) : G_MAXINT64;
+  gint64 end = MIN (time, self->last);
+
+  if (link->is_lasting && !link->is_answered && due < end && process->first->time > link->last->time
+      && elector_member_find_sign_of_life (get_member (self, link->member), due, end - RECONNECT_TIME) != NULL)
+    return find_exit (peer, due);
+  return find_exit (peer, link->last->time);
+}
+
 /* Returns up to when a link stays broken without a further line, but no later than a time. */
 static gint64
 find_end (const Finder *self, const ElectorBrokenLink *link, gint64 time)
@@ -171,7 +193,7 @@ find_end (const Finder *self, const ElectorBrokenLink *link, gint64 time)
   gint64 end = MIN (time, find_exit (get_member (self, link->member), since));
 
   if (link->peer != ELECTOR_STORE_PEER)
-    end = MIN (end, find_exit (get_member (self, link->peer), since));
+    end = MIN (end, find_peer_exit (self, link, time));
   return MIN (end, self->last) - since <= get_validity (self, link) ? end : since;
 }
 
@@ -193,6 +215,8 @@ static void
 hear (const Finder *self, Complaints *complaints, const ElectorFact *line)
 {
   end_link (self, &complaints->link, line->time, ELECTOR_LINK_REPAIRED);
+  if (line->kind == ELECTOR_FACT_REACHABLE && self->has_lasting_complaints)
+    complaints->probed_until = line->time + PROBE_INTERVAL;
   complaints->is_awaited = FALSE;
 }
 
@@ -211,6 +235,10 @@ complain (const Finder *self, Complaints *all, guint peer, const ElectorFact *li
   all[peer].is_awaited |= lasts_until_contact (line, self->cluster);
   all[peer].is_recalled = FALSE;
   link->is_lasting = all[peer].is_awaited;
+  if (link->is_lasting && self->has_lasting_complaints)
+    link->stale_until = 0;
+  else if (line == link->first && line->kind == ELECTOR_FACT_SILENT && line->reason == 0)
+    link->stale_until = MAX (link->stale_until, all[peer].probed_until);
   link->is_retried = self->lacks_leader && !get_member (self, line->member)->is_filtered;
   link->last = line;
   link->to = G_MAXINT64;
@@ -230,10 +258,19 @@ has_heard (const ElectorMember *member, guint peer, gint64 from, gint64 to)
   return FALSE;
 }
 
-/* A failed request is a complaint about the store if it got no answer. */
+/* A failed request is a complaint about the store if it got no answer. A replica's lasting error is one about the
+ * leader. When the replica copies from a leader again, it no longer tries any earlier one. */
 static void
 read_lock_fact (const Finder *self, Complaints *all, const ElectorFact *fact)
 {
+  gboolean is_cut = fact->kind == ELECTOR_FACT_ERROR && elector_fact_proves (fact, ELECTOR_LINE_PROOF_UNTIL_CONTACT);
+  gboolean is_linked = fact->kind == ELECTOR_FACT_REPLICATING || elector_fact_has (fact, ELECTOR_FACT_IS_WON);
+  guint leader = is_cut || is_linked ? find_leader (self, fact->time) : 0;
+
+  if (is_cut && leader != 0 && leader == find_leader (self, fact->time - 2 * get_timeout (self, fact->time)))
+    complain (self, all, leader, fact);
+  for (guint peer = 1; is_linked && peer <= self->cluster->members->len; peer++)
+    end_link (self, &all[peer].link, fact->time, peer == leader ? ELECTOR_LINK_REPAIRED : ELECTOR_LINK_UNKNOWN);
   if (fact->kind == ELECTOR_FACT_RENEWAL_FAILED && !elector_fact_has (fact, ELECTOR_FACT_IS_TAKEN)
       && (elector_fact_proves (fact, ELECTOR_LINE_PROOF_UNTIL_CONTACT)
           || (fact->error >= ELECTOR_ERROR_KIND_CLOSED && fact->error <= ELECTOR_ERROR_KIND_DNS)))
@@ -249,15 +286,15 @@ static void
 read_fact (Finder *self, Complaints *all, const ElectorFact *fact)
 {
   gboolean is_unanswered = fact->kind == ELECTOR_FACT_NO_LEADER && elector_fact_has (fact, ELECTOR_FACT_IS_UNRENEWED);
-  gboolean has_settled = self->cluster->system->election == ELECTOR_ELECTION_VOTE
-                         && elector_fact_is (fact, ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (LEADER))
-                         && !elector_fact_is_campaign (fact)
-                         && (fact->kind == ELECTOR_FACT_LEADER || fact->term == 0
-                             || elector_fact_has (fact, ELECTOR_FACT_IS_LEADER));
+  gboolean has_settled =
+      self->cluster->system->election == ELECTOR_ELECTION_VOTE
+      && elector_fact_is (fact, ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (LEADER)) && !elector_fact_is_campaign (fact)
+      && (fact->kind == ELECTOR_FACT_LEADER || fact->term == 0 || elector_fact_has (fact, ELECTOR_FACT_IS_LEADER));
   gboolean is_late = fact->kind == ELECTOR_FACT_LEADER && elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE);
   gboolean is_timeout =
       fact->kind == ELECTOR_FACT_TIMEOUT && !elector_fact_has (fact, ELECTOR_FACT_IS_WANTED | ELECTOR_FACT_IS_ATTEMPT);
   guint subject = is_timeout && fact->peer == 0 ? find_leader (self, fact->time) : fact->peer;
+  gboolean is_recalled = self->lacks_leader && fact->kind == ELECTOR_FACT_LEADER && fact->peer == self->followed;
 
   if (self->cluster->system->election == ELECTOR_ELECTION_VOTE)
     self->lacks_leader = is_timeout || is_unanswered || (self->lacks_leader && !has_settled);
@@ -272,8 +309,10 @@ read_fact (Finder *self, Complaints *all, const ElectorFact *fact)
     else if (has_settled && !all[peer].link.is_lasting)
       {
         all[peer].link.to = fact->time;
-        all[peer].is_recalled = fact->kind == ELECTOR_FACT_LEADER && fact->peer == peer;
+        all[peer].is_recalled = is_recalled && fact->peer == peer;
       }
+  if (has_settled && !is_late)
+    self->followed = fact->peer;
 }
 
 /* A link is broken at the end unless the peer has heard the member since: the member's log may end early, and a
@@ -285,6 +324,7 @@ read_log (Finder *self, const ElectorMember *member)
   g_autofree Complaints *all = g_new0 (Complaints, self->cluster->members->len + 1);
 
   self->lacks_leader = FALSE;
+  self->followed = 0;
   for (guint i = 0; i < member->facts->len; i++)
     {
       const ElectorFact *fact = elector_member_get_fact (member, i);
@@ -398,6 +438,17 @@ is_up (const ElectorMember *member, gint64 time)
          && !elector_member_is_stopping (member, time) && elector_member_find_operation (member, time, time) == NULL;
 }
 
+/* Whether both ends of a lasting link log again, long after a line of the peer, and well before any contact. */
+static gboolean
+outlasts_life (const Finder *self, const ElectorBrokenLink *link, gint64 life)
+{
+  gint64 from = life + get_patience (self, life) / 2;
+  gint64 to = link->to == G_MAXINT64 ? self->last : link->to - RECONNECT_TIME;
+
+  return elector_member_find_sign_of_life (get_member (self, link->member), from, to) != NULL
+         && elector_member_find_sign_of_life (get_member (self, link->peer), from, to) != NULL;
+}
+
 /* A frozen member looks like a cut link from both sides, until just after it wakes. So a complaint of a member that may
  * have woken must be repeated, and a line of the peer counts only if the link stays broken well beyond it. A peer whose
  * disk hangs logs on, and is missed all the same. */
@@ -421,6 +472,8 @@ confirm_cut (const Finder *self, ElectorBrokenLink *link)
       peer, link->first->error == ELECTOR_ERROR_KIND_TIMEOUT ? from - JITTER : from, MIN (link->to, self->last));
   if (life != NULL)
     link->from = CLAMP (life->time, from, last);
+  if (life != NULL && link->is_lasting && outlasts_life (self, link, life->time))
+    return TRUE;
   return (link->last->error == ELECTOR_ERROR_KIND_TIMEOUT && logs_around (peer, last))
          || (life != NULL
              && (life->time - from <= JITTER ? MIN (link->to, self->last) : last) - life->time
@@ -444,25 +497,17 @@ confirm_store_cut (const Finder *self, const ElectorBrokenLink *link)
   return FALSE;
 }
 
-static gboolean
-logs_contact (const ElectorLogSystem *system)
-{
-  for (guint i = 0; i < system->patterns->len; i++)
-    {
-      const ElectorPattern *pattern = system->patterns->pdata[i];
-
-      if (pattern->kind == ELECTOR_FACT_REACHABLE || (pattern->proofs & ELECTOR_LINE_PROOF_UNTIL_CONTACT) != 0)
-        return TRUE;
-    }
-  return FALSE;
-}
-
 GArray *
 elector_links_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *timers)
 {
-  Finder self = { cluster, tenures, timers, g_array_new (FALSE, FALSE, sizeof (ElectorBrokenLink)),
-                  .logs_contact = logs_contact (cluster->system) };
+  Finder self = { cluster, tenures, timers, g_array_new (FALSE, FALSE, sizeof (ElectorBrokenLink)) };
 
+  for (guint i = 0; i < cluster->system->patterns->len; i++)
+    self.has_lasting_complaints |=
+        (((const ElectorPattern *) cluster->system->patterns->pdata[i])->proofs & ELECTOR_LINE_PROOF_UNTIL_CONTACT)
+        != 0;
+  self.logs_contact =
+      self.has_lasting_complaints || elector_log_system_logs (cluster->system, ELECTOR_FACT_REACHABLE, 0);
   elector_cluster_get_span (cluster, &(gint64) { 0 }, &self.last);
   for (guint i = 1; i <= cluster->members->len; i++)
     read_log (&self, get_member (&self, i));
@@ -492,8 +537,8 @@ is_same_pair (const ElectorBrokenLink *one, const ElectorBrokenLink *other)
          && MAX (one->member, one->peer) == MAX (other->member, other->peer);
 }
 
-/* Cuts that begin within one detection time of each other are one event. It counts if it hits only one pair, and if it is
- * over within three detection times. */
+/* Cuts that begin within one detection time of each other are one event. It counts if it hits only one pair, and if it
+ * is over within three detection times. */
 GPtrArray *
 elector_links_find_short_cuts (const GArray *links, GArray *timers)
 {

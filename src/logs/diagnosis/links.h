@@ -35,7 +35,7 @@ typedef struct
   gboolean is_lasting;  /* The member will log renewed contact, so its complaint does not expire. */
   gboolean is_retried;  /* It had no leader at its last complaint, so it tries again, but more and more rarely. */
   ElectorLinkState state;
-  gboolean is_cut;      /* The complaints are current, and both ends were running. */
+  gboolean is_cut; /* The complaints are current, and both ends were running. */
 } ElectorBrokenLink;
 
 /* Returns up to when the lines show that a link was broken, or G_MAXINT64. */
@@ -55,8 +55,8 @@ const ElectorBrokenLink *elector_links_lookup (const GArray *links, guint member
  * together, so many such cuts point to packet loss. The result borrows its elements. */
 GPtrArray *elector_links_find_short_cuts (const GArray *links, GArray *timers);
 
-/* Returns how many of those cuts lie within a few minutes of a time, or 0 if they are too few for packet loss. Sets first
- * to the index of the earliest. */
+/* Returns how many of those cuts lie within a few minutes of a time, or 0 if they are too few for packet loss. Sets
+ * first to the index of the earliest. */
 guint elector_short_cuts_count (const GPtrArray *cuts, gint64 time, guint *first);
 
 /* Returns within what time a member misses a peer that it watches. */

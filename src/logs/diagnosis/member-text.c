@@ -57,17 +57,18 @@ elector_cluster_report_format_faults (const ElectorClusterReport *self, const El
                   elector_node_set_has (&state->removed, i) ? g_strdup_printf (_ ("%s (removed)"), get_name (self, i))
                                                             : g_strdup (get_name (self, i)));
   if (faults->down.n > 0)
-    add_clause (text, "; ",
-                g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s is down", "%s are down", faults->down.n), down->str));
+    add_clause (
+        text, "; ",
+        g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s is down", "%s are down", faults->down.n), down->str));
   for (guint i = 0; links[i] != NULL; i++)
     add_clause (text, "; ", g_strdup (links[i]));
   if (state->campaigning.n > 0)
-    add_clause (text, "; ",
-                g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s still campaigns", "%s still campaign", state->campaigning.n),
-                                 campaigning));
+    add_clause (
+        text, "; ",
+        g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s still campaigns", "%s still campaign", state->campaigning.n),
+                         campaigning));
   if (faults->unresponsive.n > 0)
-    add_clause (text, "; ",
-                g_strdup_printf (_ ("contact with %s is lost"), lost));
+    add_clause (text, "; ", g_strdup_printf (_ ("contact with %s is lost"), lost));
   return g_string_free (text, FALSE);
 }
 

@@ -478,7 +478,8 @@ divide_tenure (const Finder *self, ElectorTenure *tenure, gint64 until, gboolean
 }
 
 void
-elector_tenures_find_outages (GPtrArray *tenures, const ElectorCluster *cluster, const GArray *links, GArray *timers, ElectorNodeSet *leaderless)
+elector_tenures_find_outages (GPtrArray *tenures, const ElectorCluster *cluster, const GArray *links, GArray *timers,
+                              ElectorNodeSet *leaderless)
 {
   g_autoptr (GPtrArray) intervals = g_ptr_array_new_with_free_func ((GDestroyNotify) g_array_unref);
   g_autofree ElectorTenure **whole = NULL;
@@ -496,7 +497,7 @@ elector_tenures_find_outages (GPtrArray *tenures, const ElectorCluster *cluster,
       find_down (&self, i);
       if (elector_member_would_show (elector_cluster_get_member (cluster, i), ELECTOR_FACT_BIT (ROLE)))
         find_leaderless (&self, i);
-      if (find_interval (&self, i, STATE_LEADERLESS, self.last, G_MAXINT64) != NULL)
+      if (find_interval (&self, i, STATE_LEADERLESS, self.last, self.last - MIN_OUTAGE) != NULL)
         elector_node_set_add (leaderless, i);
     }
   find_unreachable (&self);

@@ -12,6 +12,6 @@
 #include "logs/diagnosis/links.h"
 
 /* Gives each tenure the outage in which it ends. A tenure that goes on after an outage is split there. Adds
- * to leaderless the members that still miss a leader at the last line. */
+ * to leaderless the members that have missed a leader for some time at the last line. */
 void elector_tenures_find_outages (GPtrArray *tenures, const ElectorCluster *cluster, const GArray *links,
                                    GArray *timers, ElectorNodeSet *leaderless);

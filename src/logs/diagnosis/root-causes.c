@@ -67,9 +67,10 @@ static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
   ROW (DOWN_AND_CUT, "down-and-cut", DESCRIBES, PARTITION, ~QUORUM,
        N_ ("{leader} had no majority. Down: {down}. Running, but cut off from {leader}: {cut}."),
        SEEN (PEERS_DOWN) | SEEN (PEERS_UNUSABLE)),
-  ROW (SHORT_CUTS, "short-cuts", DESCRIBES, PARTITION, ENDED | PLANNED | DISRUPTION | QUORUM,
-       N_ ("{leader} reached no majority, and single links broke briefly {count} times around then, which points to packet loss."),
-       SEEN (PEERS_DOWN) | SEEN (PEERS_UNUSABLE) | SEEN (PEERS_SLOW_SYNC)),
+  ROW (
+      SHORT_CUTS, "short-cuts", DESCRIBES, PARTITION, ENDED | PLANNED | DISRUPTION | QUORUM,
+      N_ ("{leader} reached no majority, and single links broke briefly {count} times around then, which points to packet loss."),
+      SEEN (PEERS_DOWN) | SEEN (PEERS_UNUSABLE) | SEEN (PEERS_SLOW_SYNC)),
   ROW (PEERS_UNRESPONSIVE, "peers-unresponsive", DESCRIBES, QUORUM, OTHERS,
        N_ ("There was no majority, because these members were down or did not respond: {culprits}."), BAD_LINKS),
   ROW (PEERS_SLOW_SYNC, "peers-slow-sync", DESCRIBES, QUORUM, ENDED | PLANNED | STALL | PARTITION | DISRUPTION,

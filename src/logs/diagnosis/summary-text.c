@@ -21,14 +21,20 @@ add (GString *line, char *sentence)
   g_free (sentence);
 }
 
-/* Appends a sentence with a list of members in place of its %s, unless there are none. */
+static void
+append_names (GString *text, const char *placeholder, gconstpointer names)
+{
+  g_string_append (text, names);
+}
+
+/* Appends a translated sentence with a list of members in place of {members}, unless there are none. */
 static void
 add_members (GString *line, const ElectorClusterReport *report, const char *sentence, const ElectorNodeSet *members)
 {
   g_autofree char *names = elector_cluster_report_format_members (report, members);
 
   if (members->n > 0)
-    add (line, g_strdup_printf (elector_translate_format ("%s", sentence), names));
+    add (line, elector_fill_in (sentence, append_names, names));
 }
 
 static const char *
@@ -54,6 +60,7 @@ static char *
 format_leader (const ElectorClusterReport *report, const ElectorFinalState *state)
 {
   const ElectorIncident *outage = state->outage;
+  const ElectorTenure *before = NULL;
   g_autofree char *since = NULL, *length = NULL;
 
   if (state->leader != 0)
@@ -64,7 +71,12 @@ format_leader (const ElectorClusterReport *report, const ElectorFinalState *stat
     return g_strdup (_ ("At the end, no leader is known."));
   since = elector_incident_format_clock (outage);
   length = elector_format_elapsed_bound (outage->vacancy->downtime, ELECTOR_BOUND_AT_LEAST);
-  /* Translators: a time of day, and a duration */
+  before = outage->vacancy->before;
+
+  /* A leader that is frozen, or that has lost its majority, may keep its role. */
+  if (before != NULL && before->step_down == NULL && !elector_node_set_has (&state->faults.down, before->leader))
+    /* Translators: here and below, a time of day and a duration */
+    return g_strdup_printf (_ ("No working leader since %s, for at least %s."), since, length);
   return g_strdup_printf (_ ("No leader since %s, for at least %s."), since, length);
 }
 
@@ -85,7 +97,8 @@ find_write_losses (const ElectorClusterReport *report, const ElectorFinalState *
   for (guint i = 0; i < report->incidents->len; i++)
     {
       guint member = 0;
-      ElectorWriteLoss loss = elector_incident_get_write_loss (elector_cluster_report_get_incident (report, i), &member);
+      ElectorWriteLoss loss =
+          elector_incident_get_write_loss (elector_cluster_report_get_incident (report, i), &member);
 
       elector_node_set_add (loss == ELECTOR_WRITE_LOSS_CERTAIN ? &losses.lost : &losses.possible, member);
     }
@@ -94,7 +107,8 @@ find_write_losses (const ElectorClusterReport *report, const ElectorFinalState *
       const ElectorWarning *warning = report->warnings->pdata[i];
 
       if (warning->kind == ELECTOR_WARNING_ROLLBACK)
-        elector_node_set_add (elector_fact_has (warning->worst, ELECTOR_FACT_IS_TENTATIVE) ? &losses.possible : &losses.lost,
+        elector_node_set_add (elector_fact_has (warning->worst, ELECTOR_FACT_IS_TENTATIVE) ? &losses.possible
+                                                                                           : &losses.lost,
                               warning->member);
     }
   for (guint i = 0; i < seconds->len; i++)
@@ -116,15 +130,16 @@ add_risks (GString *line, const ElectorClusterReport *report, const ElectorFinal
   guint n = report->violations->len;
 
   add_members (line, report,
-               g_dngettext (GETTEXT_PACKAGE, "%s acts as leader too, and its writes may be lost.",
-                            "%s act as leaders too, and their writes may be lost.", state->second_leaders.n),
+               g_dngettext (GETTEXT_PACKAGE, "{members} acts as leader too, and its writes may be lost.",
+                            "{members} act as leaders too, and their writes may be lost.", state->second_leaders.n),
                &state->second_leaders);
-  add_members (line, report, _ ("Writes that were accepted by %s are lost."), &losses.lost);
+  add_members (line, report, _ ("Writes that were accepted by {members} are lost."), &losses.lost);
   add_members (line, report,
-               g_dngettext (GETTEXT_PACKAGE, "%s was a second leader, and its writes of that time may be lost.",
-                            "%s were second leaders, and their writes of that time may be lost.", losses.second.n),
+               g_dngettext (GETTEXT_PACKAGE, "{members} was a second leader, and its writes of that time may be lost.",
+                            "{members} were second leaders, and their writes of that time may be lost.",
+                            losses.second.n),
                &losses.second);
-  add_members (line, report, _ ("Writes that were accepted by %s may be lost."), &losses.possible);
+  add_members (line, report, _ ("Writes that were accepted by {members} may be lost."), &losses.possible);
   if (n > 0)
     add (line, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The logs show %u safety violation.",
                                              "The logs show %u safety violations.", n),
@@ -141,8 +156,8 @@ get_length (const ElectorIncident *incident)
               incident->vacancy->downtime_bound != ELECTOR_BOUND_UNKNOWN ? incident->vacancy->downtime : 0);
 }
 
-/* Returns the longest incident of the main cause, and counts the incidents of that cause. The main cause accounts for the
- * most downtime; among equals, it is the most frequent. */
+/* Returns the longest incident of the main cause, and counts the incidents of that cause. The main cause accounts for
+ * the most downtime; among equals, it is the most frequent. */
 static const ElectorIncident *
 find_main_incident (const ElectorClusterReport *report, guint *count)
 {
@@ -168,8 +183,8 @@ find_main_incident (const ElectorClusterReport *report, guint *count)
   return longest[best];
 }
 
-/* Adds up the time without a leader. The sum is a lower bound if one part is a lower bound or is unknown. Then it leaves
- * out the upper bounds, and it is only approximate if a part is. Returns NULL if no line measures any part. */
+/* Adds up the time without a leader. The sum is a lower bound if one part is a lower bound or is unknown. Then it
+ * leaves out the upper bounds, and it is only approximate if a part is. Returns NULL if no line measures any part. */
 static char *
 format_total (const ElectorClusterReport *report)
 {
@@ -182,8 +197,8 @@ format_total (const ElectorClusterReport *report)
   for (guint i = 0; i < report->incidents->len; i++)
     {
       const ElectorIncident *incident = elector_cluster_report_get_incident (report, i);
-      ElectorBound own =
-          get_length (incident) > incident->vacancy->downtime ? ELECTOR_BOUND_AT_LEAST : incident->vacancy->downtime_bound;
+      ElectorBound own = get_length (incident) > incident->vacancy->downtime ? ELECTOR_BOUND_AT_LEAST
+                                                                             : incident->vacancy->downtime_bound;
 
       totals[own] += get_length (incident);
       may_be_longer |= own == ELECTOR_BOUND_AT_LEAST || own == ELECTOR_BOUND_UNKNOWN;
@@ -198,8 +213,8 @@ format_total (const ElectorClusterReport *report)
   if (total == 0)
     return NULL;
   /* Translators: these follow "3 leader changes;" */
-  return g_strdup_printf (bound == ELECTOR_BOUND_ABOUT     ? _ ("down for about %s in all")
-                          : bound == ELECTOR_BOUND_AT_MOST ? _ ("down for at most %s in all")
+  return g_strdup_printf (bound == ELECTOR_BOUND_ABOUT      ? _ ("down for about %s in all")
+                          : bound == ELECTOR_BOUND_AT_MOST  ? _ ("down for at most %s in all")
                           : totals[ELECTOR_BOUND_ABOUT] > 0 ? _ ("down for about %s or more in all")
                                                             : _ ("down for at least %s in all"),
                           length);
@@ -218,7 +233,7 @@ format_loss (const ElectorIncident *incident)
     event = elector_cluster_report_format_answer (incident->report);
   else
     event = g_strdup_printf (vacancy->after != NULL && vacancy->after->is_continued ? _ ("%s lost its majority")
-                                                                                     : _ ("%s lost leadership"),
+                                                                                    : _ ("%s lost leadership"),
                              get_name (incident->report, vacancy->before->leader));
   return g_strconcat (time != NULL ? time : "", time != NULL ? ": " : "", event, "; ",
                       downtime != NULL ? downtime : _ ("the downtime is unknown"), ".", NULL);
@@ -261,8 +276,9 @@ add_events (GString *line, const ElectorClusterReport *report, const ElectorFina
                                 elector_root_cause_to_text (state->outage->finding.cause)));
   else
     /* Translators: a cause, and numbers of incidents */
-    add (line, g_strdup_printf (incident->finding.confidence == ELECTOR_CONFIDENCE_LIKELY ? _ ("Likely main cause: %s (%u of %u).")
-                                                                                           : _ ("Main cause: %s (%u of %u)."),
+    add (line, g_strdup_printf (incident->finding.confidence == ELECTOR_CONFIDENCE_LIKELY
+                                    ? _ ("Likely main cause: %s (%u of %u).")
+                                    : _ ("Main cause: %s (%u of %u)."),
                                 elector_root_cause_to_text (incident->finding.cause), count, report->incidents->len));
 }
 
@@ -286,8 +302,9 @@ format_packet_loss (const ElectorClusterReport *report)
       elector_node_set_add (&members, ((const ElectorBrokenLink *) cuts->pdata[i])->peer);
     }
   names = elector_cluster_report_format_members (report, &members);
-  return g_strdup_printf (_ ("Single links broke briefly %u times in the last minutes. Check the network between %s for packet loss."),
-                          n, names);
+  return g_strdup_printf (
+      _ ("Single links broke briefly %u times in the last minutes. Check the network between %s for packet loss."), n,
+      names);
 }
 
 /* Whether every link that is broken at the end is too new to be more than a short cut. */
@@ -313,10 +330,10 @@ add_repairs (GString *line, const ElectorClusterReport *report, const ElectorFin
 
   if (*faults != '\0')
     add (line, g_strdup_printf (_ ("At the end, %s."), faults));
-  add_members (line, report, _ ("Stop the writes to %s."), &state->second_leaders);
+  add_members (line, report, _ ("Stop the writes to {members}."), &state->second_leaders);
   add (line, g_strdup (repairs));
   if (repairs == NULL || state->faults.links->len == 0)
-    add_members (line, report, _ ("Check the network between %s and the leader."), &state->campaigning);
+    add_members (line, report, _ ("Check the network between {members} and the leader."), &state->campaigning);
 
   /* A stated error, or a blocked failover, outlasts those repairs. */
   if (outage != NULL
@@ -342,7 +359,9 @@ find_lasting_warning (const ElectorClusterReport *report)
       if (last->time >= report->leadership->last - ELECTOR_BACKOFF_MAX
           && (warning->kind == ELECTOR_WARNING_RESTART_LOOP
               || (last->error > ELECTOR_ERROR_KIND_DNS && last->error != ELECTOR_ERROR_KIND_IN_USE
-                  && elector_member_find_next_process (elector_cluster_get_member (report->cluster, last->member), last->time) == NULL)))
+                  && elector_member_find_next_process (elector_cluster_get_member (report->cluster, last->member),
+                                                       last->time)
+                         == NULL)))
         return warning;
     }
   return NULL;
@@ -365,11 +384,13 @@ add_action (GString *line, const ElectorClusterReport *report, const ElectorFina
     }
   if (report->failing_layer != NULL)
     /* Translators: a product, such as etcd */
-    add (line, g_strdup_printf (_ ("The layer below, %s, needs action; see its report."), report->failing_layer->cluster->product->name));
+    add (line, g_strdup_printf (_ ("The layer below, %s, needs action; see its report."),
+                                report->failing_layer->cluster->product->name));
   if (line->len > 0)
     return;
-  add (line, g_strdup (state->is_confirmed ? _ ("No member or link is known to need repair now.")
-                                           : _ ("These lines show nothing to repair, but they do not show that the cluster works.")));
+  add (line, g_strdup (state->is_confirmed
+                           ? _ ("No member or link is known to need repair now.")
+                           : _ ("These lines show nothing to repair, but they do not show that the cluster works.")));
   if (report->incidents->len > 0)
     remedy = elector_incident_format_remedy (find_main_incident (report, &(guint) { 0 }));
   if (remedy != NULL)

@@ -342,9 +342,10 @@ write_summary (Writer *self, const ElectorClusterReport *report, gboolean names_
 {
   const ElectorCluster *cluster = report->cluster;
   g_auto (GStrv) lines = elector_cluster_report_summarize (report);
-  g_autofree char *first = !names_cluster           ? g_strdup (lines[0])
-                           : cluster->group == NULL ? g_strdup_printf ("%s: %s", cluster->product->name, lines[0])
-                                                    : g_strdup_printf ("%s (%s): %s", cluster->product->name, cluster->group, lines[0]);
+  g_autofree char *first = !names_cluster ? g_strdup (lines[0])
+                           : cluster->group == NULL
+                               ? g_strdup_printf ("%s: %s", cluster->product->name, lines[0])
+                               : g_strdup_printf ("%s (%s): %s", cluster->product->name, cluster->group, lines[0]);
 
   write_heading (self, 1, first);
   for (guint i = 1; lines[i] != NULL; i++)

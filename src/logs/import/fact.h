@@ -108,9 +108,9 @@ typedef enum
   ELECTOR_LINE_PROOF_PEER_ALIVE = 1 << 2,  /* the writer has just heard from peer */
   ELECTOR_LINE_PROOF_PEER_DOWN =
       1 << 3, /* a refusal has just happened, and is not an earlier one that a prober repeats */
-  ELECTOR_LINE_PROOF_NO_WRITES = 1 << 4,  /* the leader rejects writes from now on */
-  ELECTOR_LINE_PROOF_WRITES = 1 << 5,     /* it accepts them from now on */
-  ELECTOR_LINE_PROOF_SAVED_DATA = 1 << 6, /* the process has loaded data from its disk, or has finished saving it */
+  ELECTOR_LINE_PROOF_NO_WRITES = 1 << 4,     /* the leader rejects writes from now on */
+  ELECTOR_LINE_PROOF_WRITES = 1 << 5,        /* it accepts them from now on */
+  ELECTOR_LINE_PROOF_SAVED_DATA = 1 << 6,    /* the process has loaded data from its disk, or has finished saving it */
   ELECTOR_LINE_PROOF_UNTIL_CONTACT = 1 << 7, /* the writer will log renewed contact, so the complaint does not expire */
   ELECTOR_LINE_PROOF_STORE_ALIVE = 1 << 8,   /* the store that holds the lock has just answered the writer */
 } ElectorLineProof;

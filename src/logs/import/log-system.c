@@ -510,7 +510,8 @@ read_proofs (Keys *keys, ElectorPattern *pattern, GError **error)
 {
   /* In the order of ElectorLineProof. */
   static const char *const names[ELECTOR_N_PROOFS + 2] = {
-    "new-process", "ready", "peer-alive", "peer-down", "no-writes", "writes", "saved-data", "until-contact", "store-alive", "nothing",
+    "new-process", "ready",      "peer-alive",    "peer-down",   "no-writes",
+    "writes",      "saved-data", "until-contact", "store-alive", "nothing",
   };
   g_autofree char *text = get_text (keys, "Proves");
   g_auto (GStrv) words = g_strsplit_set (text != NULL ? text : "", ";, \t", -1);
@@ -527,9 +528,9 @@ read_proofs (Keys *keys, ElectorPattern *pattern, GError **error)
   if ((pattern->proofs & ELECTOR_LINE_PROOF_NEW_PROCESS) != 0 && pattern->kind != ELECTOR_FACT_START)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("only the event “start” can prove “new-process”"));
   if ((pattern->proofs & ELECTOR_LINE_PROOF_UNTIL_CONTACT) != 0 && pattern->kind != ELECTOR_FACT_SILENT
-      && pattern->kind != ELECTOR_FACT_RENEWAL_FAILED)
+      && pattern->kind != ELECTOR_FACT_RENEWAL_FAILED && pattern->kind != ELECTOR_FACT_ERROR)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                           _ ("only the events “silent” and “renewal-failed” can prove “until-contact”"));
+                           _ ("only the events “silent”, “renewal-failed” and “error” can prove “until-contact”"));
   if ((pattern->proofs & ~(guint) ELECTOR_LINE_PROOF_SAVED_DATA) != 0 && pattern->kind < ELECTOR_FACT_START)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the event “%s” cannot prove anything"),
                            event_names[pattern->kind]);
