@@ -7,6 +7,7 @@ from datetime import datetime, timezone
 import truth
 import writer
 from faults import FAULTS
+from network import CUTS
 from systems import SYSTEMS
 
 ANY_CAUSE = ["unknown", "disruptive-member", *sorted({fault.cause for fault in FAULTS.values() if fault.cause})]
@@ -96,10 +97,14 @@ def sequence(recording):
             leaders ^= {member}
             events.append((seen["time"], f"  {member} leads" if leads else f"  {member} is {seen['role']}"))
     down = [process for process, runs in recording["runs"].items() if "exited" in runs[-1]]
+    heals = [action["start"] for action in recording["actions"] if action["kind"] == "heal"]
+    lasting = [f"{action['kind']} {' '.join(action['targets'])}" for action in recording["actions"]
+               if action["kind"] in CUTS and action["start"] > max(heals, default=0)]
     title = recording.get("case") or f"seed {recording['seed']}"
     return [" ".join([f"{recording['version']}, {title}", *recording["settings"]]),
             *(f"{timestamp(time, dated=False)} {text}" for time, text in sorted(events)),
-            f"leader: {' '.join(sorted(leaders)) or 'none'}; down: {' '.join(down) or 'none'}"]
+            f"leader: {' '.join(sorted(leaders)) or 'none'}; down: {' '.join(down) or 'none'}"
+            + f"; never healed: {', '.join(lasting)}" * bool(lasting)]
 
 
 def write(folder, recording):

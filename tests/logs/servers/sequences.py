@@ -21,6 +21,9 @@ from polling import UNAVAILABLE, wait_for
 WEIGHTS = {"stop": 3, "kill": 3, "pause": 3, "start": 7, "transfer": 2, "add": 1.5, "remove": 1.5}
 PARTITION_WEIGHTS = {"stop": 2, "kill": 2, "pause": 2, "start": 7, "isolate": 2, "cut": 2, "cut-one-way": 2, "heal": 5}
 ORDERLY_EVERY = 5  # Chance alone would rarely give a sequence with only orderly restarts.
+# Chance rarely leaves a lasting cut that is logged. So two seeds in three end with these repairs and a cut.
+FINAL_REPAIRS = (None, ("heal", "start"), ("heal",))
+LONGEST_BACKOFF = 30.0  # Seconds between two attempts to connect. The logs may end at any point between two of them.
 LEADER_SHARE = 0.5
 HASTY_SHARE = 0.35  # Of the actions that follow the previous one before a timeout can expire.
 
@@ -57,6 +60,7 @@ class Sequence:
         self._random = random.Random(f"{type(cluster).__name__} {seed}")
         self._orderly = seed % ORDERLY_EVERY == 0 and not partitions
         self._partitions = partitions
+        self._final_repairs = FINAL_REPAIRS[seed % len(FINAL_REPAIRS)] if partitions else None
         self._broken = set()  # The links that are cut.
         self._members = list(MEMBERS)
         self._pauses = {}  # Maps a process to the timer that resumes it.
@@ -76,6 +80,11 @@ class Sequence:
                 self._wait()
         for timer in self._pauses.values():
             timer.join()
+        if self._final_repairs:
+            self._repair()
+            self._cut_for_good()
+        if self._partitions:
+            time.sleep(self._random.uniform(0, LONGEST_BACKOFF))
         time.sleep(self._cluster.durations[1] + self._cluster.timeout)
         for action in self.actions:
             if action["kind"] == "hang":
@@ -99,6 +108,32 @@ class Sequence:
             self._apply("start", [process])
             wait_for("a healthy cluster",
                      lambda: (leader := self._observer.stable_leader()) and self._cluster.healthy(leader))
+
+    def _repair(self):
+        down = [process for member in MEMBERS for process in self._host(member) if not self._runs(process)]
+        if self._broken:
+            self._apply("heal", list(MEMBERS))
+        if down and "start" in self._final_repairs:
+            self._apply("start", down)
+        time.sleep(2 * self._cluster.durations[0])
+
+    def _cut_for_good(self):
+        """Isolates a running member, or cuts a link that is in use: one to the store, or else one of the leader."""
+        leader, stores = self._observer.leader(), self._cluster.lower_layers
+        running = {host for host in self._cluster.hosts() if all(map(self._runs, self._host(host)))}
+        choices = {kind: [ends for ends in sites if running.issuperset(ends)
+                          and (kind == "isolate" or set(ends) & set(stores or [leader]))]
+                   for kind, sites in self._possible_cuts().items()}
+        if kinds := [kind for kind in CUTS if choices[kind]]:
+            kind = self._random.choice(kinds)
+            self._apply(kind, self._random.choice(choices[kind]))
+
+    def _possible_cuts(self):
+        """Maps each of CUTS to the targets with which it breaks a further link. A store opens no connections."""
+        hosts = self._cluster.hosts()
+        sites = {"isolate": combinations(hosts, 1), "cut": combinations(hosts, 2),
+                 "cut-one-way": permutations(MEMBERS, 2)}
+        return {kind: [list(ends) for ends in sites[kind] if links(kind, ends, hosts) - self._broken] for kind in CUTS}
 
     def _wait(self):
         timeout = self._cluster.timeout
@@ -129,12 +164,7 @@ class Sequence:
                 choices["add"] = [self._host(SPARE)]
             if self._cluster.resizable and len(hosts) >= len(MEMBERS):  # Monitors cannot remove the leader.
                 choices["remove"] = [host for host in hosts if not (self._cluster.monitors and leader in host)]
-        # A store opens no connections, so its links have only one direction.
-        all_hosts = self._cluster.hosts()
-        sites = {"isolate": combinations(all_hosts, 1), "cut": combinations(all_hosts, 2),
-                 "cut-one-way": permutations(MEMBERS, 2)}
-        for kind in CUTS:
-            choices[kind] = [list(ends) for ends in sites[kind] if links(kind, ends, all_hosts) - self._broken]
+        choices |= self._possible_cuts()
         if self._broken:
             choices["heal"] = [list(MEMBERS)]
         weights = PARTITION_WEIGHTS if self._partitions else WEIGHTS
