@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The interface between the harness and one system."""
 
+import re
 import shutil
 import signal
 import subprocess
@@ -16,6 +17,10 @@ SPARE = "n4"  # The member that a random sequence may add.
 
 def number(member):
     return int(member.removeprefix("n"))
+
+
+def any_of(names):
+    return f"(?:{'|'.join(re.escape(str(name)) for name in names)})"
 
 
 class Cluster:
@@ -39,6 +44,7 @@ class Cluster:
     signal_line = None  # What a member logs when it is told to stop.
     missed_peer_line = "EOF|[Cc]onnection (refused|reset)"  # Matches a line that names a peer whose process is gone.
     trouble_line = None  # Matches a complaint of any kind. Sequences with partitions need it.
+    cut_line = None  # Matches a complaint about a peer's {name}, {alias} or {port}. Sequences with partitions need it.
     hang_up_line = None  # What a member logs, without a name, as soon as a peer's connection closes.
     exits_when_deposed = False  # Whether a leader ends its process when it loses its role.
     elects_during_setup = False  # Whether bootstrap() itself causes a leader change.
@@ -67,6 +73,16 @@ class Cluster:
     def hosts(cls):
         """Returns the hosts between which a sequence can cut links."""
         return (*MEMBERS, *cls.lower_layers)
+
+    @classmethod
+    def complaint_about(cls, peer, aliases):
+        """Returns an expression for the lines in which a member says that it cannot reach the host `peer`."""
+        return cls.cut_line.format(name=peer, alias=any_of(aliases), port=any_of(cls.ports(peer)))
+
+    @classmethod
+    def logs_repair(cls, peer):
+        """Returns whether a member logs that it reaches the host `peer` again."""
+        return True
 
     @classmethod
     def logged_elections(cls, logs):

@@ -136,11 +136,15 @@ def missing_majority(oracle: Oracle, answer: dict) -> Judgments:
     yield verdict, f"no majority for {lacked:.1f} s, and {reported:.1f} s reported"
 
 
+def own_cluster(oracle: Oracle, answer: dict) -> dict:
+    """A store is a cluster of its own in the report."""
+    return next(cluster for cluster in answer["clusters"]
+                if set(map(oracle.process, cluster["members"])) & set(oracle.processes))
+
+
 def final_state(oracle: Oracle, answer: dict) -> Judgments:
     """The end is the last line of the logs. A leader may be named until its peers have had time to miss it."""
-    cluster = next(cluster for cluster in answer["clusters"]
-                   if set(map(oracle.process, cluster["members"])) & set(oracle.processes))
-    text = cluster["final_state"] or ""
+    text = own_cluster(oracle, answer)["final_state"] or ""
     leaders = [oracle.process(name) for name in re.findall(r"(\S+) leads\b", text)]
     lists = re.findall(r"(?:^At the end,|;) ([^;]+) (?:is|are) down\b", text)
     called_down = {oracle.process(name.split()[0]) for names in lists for name in names.split(", ")}

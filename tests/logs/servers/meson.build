@@ -19,6 +19,13 @@ test('conformance-scorer', python,
   timeout: test_timeout,
 )
 
+test('partition-end-scorer', python,
+  args: ['-B', files('test-endings.py')],
+  env: test_env,
+  suite: ['diagnosis', 'quick', 'sanitized-release'],
+  timeout: test_timeout,
+)
+
 test('recorded-absences', python,
   args: ['-B', files('test-absences.py'), elector_cli],
   env: run_env,
@@ -44,7 +51,7 @@ run_target('real-routine',
   env: cli_env,
 )
 
-# meson compile real-random: random sequences of actions on six real systems must get no false report.
+# meson compile real-random: random sequences of actions on seven real systems must get no false report.
 run_target('real-random',
   command: ['/usr/bin/python3', '-B', files('main.py'), 'random', elector_cli,
             '--output', meson.current_build_dir() / 'recordings'],

@@ -4,9 +4,10 @@
 A verdict is "open" if an outage is real and reported, but its length is off by over two timeouts.
 """
 
+import endings
 import mistakes
 import writer
-from conformance import Finding, Judgments
+from conformance import Finding, Judgments, own_cluster
 from mistakes import TOLERANCE, clock, overlap, period
 from sequence_oracle import Oracle
 
@@ -20,8 +21,8 @@ def outage(oracle: Oracle, incident: dict) -> tuple[float, float]:
     return max(start, client["start"]), min(end, client["end"])
 
 
-def ends_without_leader(answer: dict) -> bool:
-    return any("no leader is known" in (cluster["final_state"] or "") for cluster in answer["clusters"])
+def ends_without_leader(oracle: Oracle, answer: dict) -> bool:
+    return "no leader is known" in (own_cluster(oracle, answer)["final_state"] or "")
 
 
 def reported_outages(oracle: Oracle, answer: dict) -> Judgments:
@@ -38,7 +39,7 @@ def reported_outages(oracle: Oracle, answer: dict) -> Judgments:
         missed = sum(max(0, overlap(gap, span)) for gap in gaps if gap[1] - gap[0] >= min(BRIEF, length / 2))
         verdict = "false" if missed <= client["interval"] else "open" if length - missed > 2 * timeout else "right"
         yield verdict, f"{mistakes.describe(oracle, incident)}: {length:.1f} s, and writes failed for {missed:.1f} s"
-    if ends_without_leader(answer):
+    if ends_without_leader(oracle, answer):
         failed = any(end >= client["end"] - BRIEF and (end - start >= BRIEF or end == client["end"])
                      for start, end in gaps)
         yield "right" if failed else "false", f"no leader is known, and the last writes were {'not ' * failed}kept"
@@ -53,7 +54,7 @@ def write_gaps(oracle: Oracle, answer: dict) -> Judgments:
             continue
         shared = [max(0, seconds) for incident in answer["incidents"]
                   if (seconds := overlap(outage(oracle, incident), gap)) >= -client["interval"]]
-        if shared or (end == client["end"] and ends_without_leader(answer)):
+        if shared or (end == client["end"] and ends_without_leader(oracle, answer)):
             verdict = "open" if end - start - sum(shared) > limit else "right"
         else:
             verdict = "false"
@@ -64,7 +65,7 @@ def links(oracle: Oracle, answer: dict) -> Judgments:
     """The first complaint must be near a cut between the two hosts, in either direction."""
     delay = max(LATE_COMPLAINT, 2 * oracle.system.timeout)
     for link in answer.get("links", []):
-        source, target, first = oracle.host(link["from"]), oracle.host(link["to"]), period(oracle, link)[0]
+        (source, target), first = endings.ends(oracle, link), period(oracle, link)[0]
         real = any(start - TOLERANCE <= first <= end + delay for start, end in oracle.cuts(source, target))
         yield "right" if real else "false", f"{source} cannot reach {target} from {clock(first)}"
 
@@ -74,7 +75,8 @@ def deaths(oracle: Oracle, answer: dict) -> Judgments:
     yield from [("false", details) for details in mistakes.running_called_down(oracle, answer)] or [("right", "")]
 
 
-ASPECTS = {"reported outages": reported_outages, "write gaps": write_gaps, "links": links, "deaths": deaths}
+ASPECTS = {"reported outages": reported_outages, "write gaps": write_gaps, "links": links, "deaths": deaths,
+           **endings.ASPECTS}
 
 
 def judge(oracle: Oracle, answer: dict) -> list[Finding]:

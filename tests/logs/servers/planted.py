@@ -9,14 +9,20 @@ EPOCH = 1_800_000_000
 PAUSE = 8
 
 
-def oracle(actions, roles=(), said="idle", elected=(), delays=(), system="etcd"):
-    """n1 leads at first. At 50 s, each running member logs `said`."""
+def oracle(actions, roles=(), said="idle", elected=(), delays=(), system="etcd", logged=()):
+    """n1 leads at first. At 50 s, each running member logs `said`, unless that is None.
+
+    `logged` has the time, the member and the text of further lines.
+    """
     runs = {member: [{"started": EPOCH}] for member in MEMBERS}
     lines = {member: [(EPOCH, "starting")] for member in MEMBERS}
+    for offset, member, text in logged:
+        lines[member].append((EPOCH + offset, text))
     done = []
     for offset, kind, member in actions:
         time = EPOCH + offset
-        done.append({"kind": kind, "targets": [member], "start": time, "end": time + PAUSE * (kind == "pause")})
+        done.append({"kind": kind, "targets": member.split(), "start": time,
+                     "end": time + PAUSE * (kind == "pause")})
         if kind == "start":
             runs[member].append({"started": time})
             lines[member].append((time, "starting"))
@@ -26,7 +32,7 @@ def oracle(actions, roles=(), said="idle", elected=(), delays=(), system="etcd")
             runs[member][-1].update(stopped=time, exited=time)
             lines[member].append((time, "received signal"))
     for member in MEMBERS:
-        if "exited" not in runs[member][-1]:
+        if said and "exited" not in runs[member][-1]:
             lines[member].append((EPOCH + 50, said))
     return Oracle({"system": system, "actions": done, "runs": runs, "end": EPOCH + 60,
                    "aliases": {member: [f"id-{member}"] for member in MEMBERS},
@@ -42,6 +48,10 @@ def at(time):
 
 def absence(member, start, end, cause="unknown"):
     return "absences", {"member": member, "start": at(start), "end": at(end), "cause": cause}
+
+
+def link(source, peer, start, end=None, last_logged=None, **fields):
+    return {"from": source, "to": peer, "start": at(start), "end": at(end), "last_logged": at(last_logged), **fields}
 
 
 def warning(kind, member, time=15):

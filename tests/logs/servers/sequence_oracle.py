@@ -99,11 +99,39 @@ class Oracle:
 
     def cuts(self, one, other):
         """Yields the periods in which the link between two hosts was cut in either direction."""
-        pairs = {(one, other), (other, one)}
-        for index, action in enumerate(self._actions):
-            if action["kind"] in CUTS and pairs & links(action["kind"], action["targets"], MEMBERS):
-                heals = (later["end"] for later in self._actions[index:] if later["kind"] == "heal")
-                yield action["start"], next(heals, inf)
+        yield from self.directed_cuts(one, other)
+        yield from self.directed_cuts(other, one)
+
+    def directed_cuts(self, source, target):
+        """Yields the periods in which the connections that `source` opens to `target` were cut."""
+        return ((action["start"], end) for action, pairs, end in self._cuts() if (source, target) in pairs)
+
+    def lasting_cuts(self):
+        """Yields each cut that was never healed, and its pairs of a source and a destination."""
+        return ((action, pairs) for action, pairs, end in self._cuts() if end == inf)
+
+    def complaints(self, source: str, peer: str, since: float) -> list[float]:
+        """Returns when the processes on the host `source` that still run logged that they cannot reach `peer`."""
+        if source in self.system.lower_layers:
+            return []
+        pattern = re.compile(self.system.complaint_about(peer, self.recording["aliases"].get(peer, [])))
+        runs = {process: self.recording["runs"][process][-1] for process in self.system.processes_of(source)}
+        return sorted(time for process, run in runs.items() if end_of(run) == inf for time, line in self._lines[process]
+                      if time >= max(since, run["started"]) and pattern.search(line))
+
+    def lasting_complaints(self, source: str, peer: str, since: float) -> list[float]:
+        """Returns those complaints that no absence or pause of either host explains."""
+        returns = [gone.ready for process in self.system.processes_of(peer) for gone in self.absences(process)]
+        returns += [end for host in (source, peer) for process in self.system.processes_of(host)
+                    for _, end in self.pauses(process)]
+        return self.complaints(source, peer, max([since, *(time + self.system.timeout for time in returns)]))
+
+    def logs_between(self, host: str, start: float, end: float) -> bool:
+        return any(start < time < end for process in self.system.processes_of(host) for time, _ in self._lines[process])
+
+    def last_change(self) -> float:
+        """Returns when a poll last saw any member change its role."""
+        return max(seen["time"] for seen in self.recording["observations"])
 
     def logs_trouble(self, start, end):
         return any(start <= time <= end and re.search(self.system.trouble_line, line)
@@ -123,7 +151,11 @@ class Oracle:
         return leaders | ({last} - self.down_during(start, start) if self.system.monitors else set())
 
     def leader_at_end(self) -> str | None:
-        return self._tenures[-1].leader if self._tenures[-1].end == inf else None
+        """A holder that wakes from a freeze can take back a lock that its successor has given up, in its old term."""
+        if self._tenures[-1].end == inf:
+            return self._tenures[-1].leader
+        roles = {seen["member"]: seen["role"] for seen in self.recording["observations"] if self.system.lower_layers}
+        return next((member for member, role in roles.items() if role == "leader"), None)
 
     def lifetimes(self, process):
         """Yields the periods in which `process` ran, each from its first line."""
@@ -230,6 +262,13 @@ class Oracle:
             missed = any(self._misses(voter, line, time - exited) for time, line in later)
             if missed or (later and self._logs_signal(voter, since, inf)):
                 yield voter, since
+
+    def _cuts(self):
+        """Yields the action of each cut, its links, and when it was healed."""
+        for index, action in enumerate(self._actions):
+            if action["kind"] in CUTS:
+                heals = (later["end"] for later in self._actions[index:] if later["kind"] == "heal")
+                yield action, links(action["kind"], action["targets"], self.system.hosts()), next(heals, inf)
 
     def _find_absences(self, process: str) -> list[Absence]:
         runs = self.recording["runs"][process]

@@ -9,6 +9,7 @@ import scorer
 import truth
 from labels import timestamp
 from sequence_oracle import Oracle
+from systems import SYSTEMS
 
 EPOCH = 1_800_000_000
 
@@ -206,14 +207,15 @@ class OutagesTest(unittest.TestCase):
         """The writes in the period `lost` are acknowledged but not kept. Each member logs `line` at 11 s."""
         actions = [("isolate", ["n1"], 10), ("heal", ["n1", "n2", "n3"], 20), ("cut-one-way", ["n2", "n3"], 40)]
         writes = [{"acknowledged": EPOCH + tick / 10, "kept": not lost[0] < tick / 10 < lost[1]} for tick in range(600)]
+        processes = [process for member in ("n1", "n2", "n3") for process in SYSTEMS[system].processes_of(member)]
         record = recording() | {
-            "system": system, "end": EPOCH + 60, "runs": dict.fromkeys(("n1", "n2", "n3"), [{"started": EPOCH}]),
+            "system": system, "end": EPOCH + 60, "runs": dict.fromkeys(processes, [{"started": EPOCH}]),
             "client": {"start": EPOCH, "end": EPOCH + 60, "interval": 0.1, "writes": writes},
             "actions": [{"kind": kind, "targets": targets, "start": EPOCH + time, "end": EPOCH + time}
                         for kind, targets, time in actions]}
         oracle = Oracle(record, dict.fromkeys(record["runs"], [(EPOCH + 11, line)]))
         answer = {"incidents": incidents, "links": links, "warnings": warnings,
-                  "clusters": [{"final_state": None, **cluster}]}
+                  "clusters": [{"members": ["n1", "n2", "n3"], "final_state": None, **cluster}]}
         findings = outages.judge(oracle, answer)
         self.assertEqual([finding.aspect for finding in findings if finding.verdict == "false"], false)
 

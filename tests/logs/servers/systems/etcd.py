@@ -80,6 +80,7 @@ class Etcd(Cluster):
     quiet_period = 2.5
     victory_line = "became leader at term"
     trouble_line = '"level":"(warn|error)"|is starting a new election'
+    cut_line = '"(remote-)?peer-id":"{alias}".*(i/o timeout|deadline exceeded)'
     signal_line = "received signal"
     campaign = ((25, ("--pre-vote=false",)),) * 2 + ((25, ("--pre-vote=true",)),) * 2
 

@@ -92,6 +92,8 @@ class Kafka(Cluster):
     victory_line = "Completed transition to Leader"
     signal_line = "Terminating process due to signal"
     missed_peer_line = "could not be established"
+    trouble_line = "could not be established|Disconnecting from node|transition to (Prospective|Candidate|Resigned)"
+    cut_line = "Disconnecting from node {alias} due to .*timeout"
     campaign = tuple((None, (f"version={version}",)) for version in VERSIONS)
 
     def __init__(self, data, logs, settings, roles=None):
@@ -110,6 +112,10 @@ class Kafka(Cluster):
                      for member in MEMBERS for line in (logs / f"{member}.log").read_text().splitlines()
                      if cls.victory_line in line]
         return sorted(elections, key=lambda election: election["time"])
+
+    @classmethod
+    def logs_repair(cls, peer):
+        return False
 
     @staticmethod
     def ports(host):

@@ -27,6 +27,8 @@ class MongoDB(Cluster):
     poll_interval = 0.2
     write_levels = ("majority", "default")
     victory_line = "Election succeeded"
+    trouble_line = "Heartbeat failed|now in state DOWN|Starting an election|[Ss]tepping down"
+    cut_line = '(Heartbeat failed|now in state DOWN).*"(target|hostAndPort)":"{alias}"'
     signal_line = "Received signal"
 
     @staticmethod

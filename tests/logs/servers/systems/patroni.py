@@ -64,7 +64,8 @@ class Session:
 
     def _wait(self, deadline):
         while (state := self._connection.poll()) != self._driver.extensions.POLL_OK:
-            sockets = ([self._connection], []) if state == self._driver.extensions.POLL_READ else ([], [self._connection])
+            reads = state == self._driver.extensions.POLL_READ
+            sockets = ([self._connection], []) if reads else ([], [self._connection])
             if not any(select.select(*sockets, [], max(0, deadline - time.monotonic()))):
                 raise TimeoutError("PostgreSQL does not answer")
 
@@ -78,6 +79,17 @@ class Patroni(Cluster):
     poll_interval = 0.3
     lower_layers = ("etcd",)
     victory_line = "promoted self to leader"
+    trouble_line = " (WARNING|ERROR|FATAL): "
+    cut_line = "(Request failed to {name}:|port {port} failed:).*timed out"
+
+    @classmethod
+    def complaint_about(cls, peer, aliases):
+        return "Error communicating with DCS" if peer in cls.lower_layers else super().complaint_about(peer, aliases)
+
+    @classmethod
+    def logs_repair(cls, peer):
+        """Each loop reports what it has read from the store. A request to a member is not repeated."""
+        return peer in cls.lower_layers
 
     @staticmethod
     def ports(host):

@@ -56,6 +56,7 @@ class Sentinel(Cluster):
     signal_line = "User requested shutdown"
     missed_peer_line = r"\+sdown"
     trouble_line = r"\+[so]down|-failover-abort|Connection with .* lost|Error condition on socket|MASTER timeout"
+    cut_line = r"\+sdown \w+ \S+ 127\.0\.0\.1 {port}\b"
     member_logs = [f"s{number(member)}.log" for member in MEMBERS]
     undecidable = ("crash", "shutdown", "stall", "partition")
 

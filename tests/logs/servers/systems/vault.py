@@ -27,6 +27,7 @@ class Vault(Cluster):
     elects_during_setup = True
     victory_line = "entering leader state"
     trouble_line = r"\[(WARN|ERROR)\]"
+    cut_line = r"failed to (heartbeat to|appendEntries to|make requestVote RPC).*:{port}\b"
     signal_line = "marked as sealed"
 
     @staticmethod

@@ -82,6 +82,7 @@ class ZooKeeper(Cluster):
     victory_line = "Peer state changed: leading"
     missed_peer_line = "Cannot open channel"
     trouble_line = " - (WARN|ERROR) |LOOKING"
+    cut_line = r"(Cannot open channel to|Unexpected exception.* connecting to) .*:{port}\b"
     hang_up_line = "GOODBYE"
 
     @staticmethod
