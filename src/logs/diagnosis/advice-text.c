@@ -205,50 +205,50 @@ static char *
 format_absent (const ElectorIncident *self)
 {
   const ElectorQuorumLoss *outage = elector_vacancy_is_outage (self->vacancy) ? &self->vacancy->before->outage : NULL;
-  g_autoptr (GString) names = g_string_new (NULL);
+  g_autofree char *names = NULL;
 
   if (outage == NULL || outage->n_needed == 0
       || (self->finding.cause != ELECTOR_ROOT_CAUSE_QUORUM_LOSS
           && self->finding.contributing != ELECTOR_ROOT_CAUSE_QUORUM_LOSS))
     return NULL;
-  for (guint i = 0, member = 1; i < outage->absent.n; member++)
-    if (elector_node_set_has (&outage->absent, member))
-      {
-        g_string_append_printf (names, "%s%s",
-                                i == 0                                               ? ""
-                                : outage->n_needed == 1 && i + 1 == outage->absent.n ? _ (" or ")
-                                                                                     : ", ",
-                                get_name (self, member));
-        i++;
-      }
+  names = elector_cluster_report_join_members (self->report, &outage->absent, outage->n_needed == 1 ? _ (" or ") : ", ");
   if (outage->n_needed == 1)
     /* Translators: members, like "n1 or n3" */
-    return g_strdup_printf (_ ("A majority needed %s back."), names->str);
-  return g_strdup_printf (_ ("A majority needed %u of these members back: %s."), outage->n_needed, names->str);
+    return g_strdup_printf (_ ("A majority needed %s back."), names);
+  return g_strdup_printf (_ ("A majority needed %u of these members back: %s."), outage->n_needed, names);
 }
 
-/* Returns a sentence with a command for each fault, or NULL if there are none. */
-static char *
-format_commands (const ElectorClusterReport *report, const ElectorClusterFaults *faults, const char *conjunction)
+static ElectorNodeSet
+list_absent (const ElectorClusterReport *report, const ElectorClusterFaults *faults)
 {
-  g_autoptr (GPtrArray) commands = g_ptr_array_new_null_terminated (0, g_free, TRUE);
-  g_auto (GStrv) links = elector_cluster_report_describe_links (report, faults->links, ELECTOR_LINK_WORDING_REPAIR);
-  g_autofree char *joined = NULL, *capitalized = NULL;
+  ElectorNodeSet absent = faults->down;
 
-  /* Translators: commands to the reader. The first letter may be made a capital, so it must not be that of a member's
-   * name. */
   for (guint i = 1; i <= report->cluster->members->len; i++)
-    if (elector_node_set_has (&faults->down, i) || elector_node_set_has (&faults->unresponsive, i))
-      g_ptr_array_add (commands,
-                       g_strdup_printf (elector_node_set_has (&faults->down, i) ? _ ("start %s") : _ ("bring back %s"),
-                                        elector_cluster_get_member (report->cluster, i)->name));
+    if (elector_node_set_has (&faults->unresponsive, i))
+      elector_node_set_add (&absent, i);
+  return absent;
+}
+
+/* Returns a sentence that asks for the repair of any one fault, or else of all; or NULL if there are none. */
+static char *
+format_commands (const ElectorClusterReport *report, const ElectorClusterFaults *faults, gboolean is_choice)
+{
+  ElectorNodeSet absent = list_absent (report, faults);
+  g_autofree char *names = elector_cluster_report_join_members (report, &absent, is_choice ? _ (" or ") : _ (" and "));
+  g_auto (GStrv) links = elector_cluster_report_describe_links (report, faults->links, ELECTOR_LINK_WORDING_REPAIR);
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  if (absent.n > 0)
+    /* Translators: commands to the reader. The first letter is made a capital, so it must not be that of a member's
+     * name. */
+    g_string_printf (text, faults->unresponsive.n == 0 ? _ ("start %s") : _ ("bring back %s"), names);
   for (guint i = 0; links[i] != NULL; i++)
-    g_ptr_array_add (commands, g_strdup (links[i]));
-  if (commands->len == 0)
-    return NULL;
-  joined = g_strjoinv (conjunction, (char **) commands->pdata);
-  capitalized = elector_text_capitalize (joined);
-  return g_strconcat (capitalized, ".", NULL);
+    {
+      if (text->len > 0)
+        g_string_append (text, links[i + 1] != NULL ? ", " : is_choice ? _ (", or ") : _ (", and "));
+      g_string_append (text, links[i]);
+    }
+  return text->len > 0 ? elector_text_capitalize (g_string_append_c (text, '.')->str) : NULL;
 }
 
 /* Returns what to do about the members and links that are broken at the end, or NULL. If one repair restores a
@@ -260,19 +260,20 @@ elector_cluster_report_format_repairs (const ElectorClusterReport *self, const E
   g_autoptr (GPtrArray) links = g_ptr_array_new ();
   ElectorClusterFaults ways = { .links = links }, all = state->faults;
   guint n_needed = state->leader == 0 ? elector_final_state_find_repairs (state, self, &ways) : 0;
-  g_autofree char *commands = format_commands (self, &ways, _ (", or "));
-  g_autofree char *count = NULL;
+  char *choice = format_commands (self, &ways, TRUE);
+  g_autofree char *names = NULL;
+  ElectorNodeSet absent;
 
-  if (commands != NULL)
-    return g_steal_pointer (&commands);
+  if (choice != NULL)
+    return choice;
   for (guint i = 1; i <= self->cluster->members->len; i++)
     if (elector_node_set_has (&state->removed, i) || (!self->cluster->system->has_fixed_members && state->leader != 0))
       elector_node_set_remove (&all.down, i);
-  commands = format_commands (self, &all, _ (", and "));
-  if (commands == NULL || all.links->len > 0 || n_needed < 2 || n_needed >= all.down.n + all.unresponsive.n)
-    return g_steal_pointer (&commands);
-  count = g_strdup_printf (_ ("A majority needs %u of them."), n_needed);
-  return g_strjoin (" ", commands, count, NULL);
+  absent = list_absent (self, &all);
+  if (all.links->len > 0 || n_needed < 2 || n_needed >= absent.n)
+    return format_commands (self, &all, FALSE);
+  names = elector_cluster_report_join_members (self, &absent, ", ");
+  return g_strdup_printf (_ ("Bring back at least %u of these members: %s."), n_needed, names);
 }
 
 /* Returns how to keep the cause from recurring, or NULL if no remedy is needed or known. */

@@ -446,24 +446,6 @@ add_ids (const ElectorClusterReport *self, GStrvBuilder *list)
     }
 }
 
-/* Among several incidents, a reader must not have to search for lost writes. */
-static void
-add_rollbacks (const ElectorClusterReport *self, GStrvBuilder *list)
-{
-  g_autofree char *sentence = NULL;
-  guint n = 0;
-
-  for (guint i = 0; i < self->incidents->len; i++)
-    n += elector_cluster_report_get_incident (self, i)->rollback != NULL;
-  if (n == 0 || self->incidents->len == 1)
-    return;
-  sentence = g_strdup_printf (
-      g_dngettext (GETTEXT_PACKAGE, "Writes may have been lost: a member rolled back after %u of the incidents.",
-                   "Writes may have been lost: a member rolled back after %u of the incidents.", n),
-      n);
-  g_strv_builder_add (list, sentence);
-}
-
 static void
 add_restores (const ElectorClusterReport *self, GStrvBuilder *list)
 {
@@ -496,14 +478,13 @@ has_only_direct_successions (const ElectorClusterReport *self)
   return TRUE;
 }
 
-/* Lists what a reader must know first, a sentence each: lost writes, shifted clocks, and the limits of the result. */
+/* Lists what a reader must know first, a sentence each: shifted clocks, and the limits of the result. */
 char **
 elector_cluster_report_list_caveats (const ElectorClusterReport *self)
 {
   g_autoptr (GStrvBuilder) list = g_strv_builder_new ();
   g_autofree char *longest = format_longest_workaround (self);
 
-  add_rollbacks (self, list);
   add_restores (self, list);
   for (guint i = 1; i <= self->cluster->members->len; i++)
     {

@@ -120,6 +120,8 @@ elector_final_state_init (ElectorFinalState *self, const ElectorClusterReport *r
       g_ptr_array_add (self->faults.links, links->pdata[i]);
   if (n_incidents > 0 && elector_cluster_report_get_incident (report, n_incidents - 1)->vacancy->after == NULL)
     self->outage = elector_cluster_report_get_incident (report, n_incidents - 1);
+  if (n_incidents > 0 && elector_cluster_report_get_incident (report, n_incidents - 1)->may_still_lead)
+    self->unaccounted = elector_cluster_report_get_incident (report, n_incidents - 1)->vacancy->before->leader;
   find_leader (self, report);
   for (guint i = 0; i < seconds->len; i++)
     if (g_array_index (seconds, ElectorSecondLeader, i).to == G_MAXINT64)
@@ -137,7 +139,7 @@ elector_final_state_clear (ElectorFinalState *self)
 gboolean
 elector_final_state_needs_action (const ElectorFinalState *self, const ElectorCluster *cluster)
 {
-  return self->outage != NULL || self->second_leaders.n > 0 || self->campaigning.n > 0 || self->faults.links->len > 0
+  return self->outage != NULL || self->unaccounted != 0 || self->second_leaders.n > 0 || self->campaigning.n > 0 || self->faults.links->len > 0
          || self->faults.unresponsive.n > 0
          || (cluster->system->has_fixed_members && self->faults.down.n > self->removed.n);
 }

@@ -20,6 +20,7 @@ typedef struct
   gboolean is_confirmed;         /* The lines show that it still leads. */
   const ElectorIncident *outage; /* the last incident if it has no successor, or NULL */
   ElectorNodeSet second_leaders;
+  guint unaccounted; /* a leader that the last incident replaced, and of which no line shows what became; or 0 */
   ElectorNodeSet campaigning; /* the running members that miss the leader, while the cluster has one */
   ElectorNodeSet removed;     /* those of the members that are down that were removed */
   ElectorClusterFaults faults;

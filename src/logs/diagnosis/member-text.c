@@ -25,7 +25,7 @@ get_name (const ElectorClusterReport *self, guint member)
 }
 
 char *
-elector_cluster_report_format_members (const ElectorClusterReport *self, const ElectorNodeSet *members)
+elector_cluster_report_join_members (const ElectorClusterReport *self, const ElectorNodeSet *members, const char *last)
 {
   GString *text = g_string_new (NULL);
 
@@ -33,10 +33,16 @@ elector_cluster_report_format_members (const ElectorClusterReport *self, const E
     if (elector_node_set_has (members, i))
       {
         n++;
-        g_string_append (text, n == 1 ? "" : n == members->n ? _ (" and ") : ", ");
+        g_string_append (text, n == 1 ? "" : n == members->n ? last : ", ");
         g_string_append (text, get_name (self, i));
       }
   return g_string_free (text, FALSE);
+}
+
+char *
+elector_cluster_report_format_members (const ElectorClusterReport *self, const ElectorNodeSet *members)
+{
+  return elector_cluster_report_join_members (self, members, _ (" and "));
 }
 
 /* --- The end of the logs --- */

@@ -324,12 +324,11 @@ has_only_new_cuts (const ElectorClusterReport *report, const ElectorFinalState *
 static void
 add_repairs (GString *line, const ElectorClusterReport *report, const ElectorFinalState *state)
 {
-  g_autofree char *faults = elector_cluster_report_format_faults (report, state);
   g_autofree char *repairs = elector_cluster_report_format_repairs (report, state);
   const ElectorIncident *outage = state->outage;
 
-  if (*faults != '\0')
-    add (line, g_strdup_printf (_ ("At the end, %s."), faults));
+  if (state->unaccounted != 0)
+    add (line, g_strdup_printf (_ ("Make sure that %s no longer accepts writes."), get_name (report, state->unaccounted)));
   add_members (line, report, _ ("Stop the writes to {members}."), &state->second_leaders);
   add (line, g_strdup (repairs));
   if (repairs == NULL || state->faults.links->len == 0)
@@ -372,9 +371,15 @@ add_action (GString *line, const ElectorClusterReport *report, const ElectorFina
 {
   g_autofree char *packet_loss = format_packet_loss (report);
   const ElectorWarning *warning = find_lasting_warning (report);
+  gboolean is_packet_loss = packet_loss != NULL && has_only_new_cuts (report, state);
+  g_autofree char *faults = elector_cluster_report_format_faults (report, state);
   g_autofree char *remedy = NULL;
+  gsize n_stated = 0;
 
-  if (report->needs_action && (packet_loss == NULL || !has_only_new_cuts (report, state)))
+  if (*faults != '\0' && !is_packet_loss)
+    add (line, g_strdup_printf (_ ("At the end, %s."), faults));
+  n_stated = line->len;
+  if (report->needs_action && !is_packet_loss)
     add_repairs (line, report, state);
   add (line, g_steal_pointer (&packet_loss));
   if (warning != NULL)
@@ -386,7 +391,7 @@ add_action (GString *line, const ElectorClusterReport *report, const ElectorFina
     /* Translators: a product, such as etcd */
     add (line, g_strdup_printf (_ ("The layer below, %s, needs action; see its report."),
                                 report->failing_layer->cluster->product->name));
-  if (line->len > 0)
+  if (line->len > n_stated)
     return;
   add (line, g_strdup (state->is_confirmed
                            ? _ ("No member or link is known to need repair now.")
