@@ -103,11 +103,16 @@ is_contradicted (const ElectorVacancy *self, const ElectorCluster *cluster, gint
 static void
 set (ElectorVacancy *self, const ElectorCluster *cluster, ElectorBound bound, ElectorTime downtime)
 {
-  /* A lower bound of an instant would suggest a short outage. For monitors, the report names what it lacks. */
-  if (downtime <= 0
-      || (bound == ELECTOR_BOUND_AT_LEAST && downtime < self->timers->timeout / 4
-          && !(cluster->system->election == ELECTOR_ELECTION_MONITOR && self->may_start_earlier)))
+  if (downtime <= 0)
     return;
+
+  /* A lower bound of an instant would suggest a short outage. For monitors, the report names what it lacks. */
+  if (bound == ELECTOR_BOUND_AT_LEAST && downtime < self->timers->timeout / 4
+      && !(cluster->system->election == ELECTOR_ELECTION_MONITOR && self->may_start_earlier))
+    {
+      self->min_downtime = downtime;
+      return;
+    }
   self->downtime = downtime;
   self->downtime_bound = bound;
 }

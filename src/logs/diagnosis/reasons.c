@@ -477,24 +477,29 @@ find_resumption (const Search *self)
 
 /* Writes fail for longer than there is no leader: one that steps down on request rejects them while it waits for a
  * successor to catch up, and the successor until it has caught up itself. Only the request that ended the tenure
- * counts. */
+ * counts. The successor's wait is measured even if the time without a leader is not, but a lower bound of an instant
+ * would then suggest a short outage. */
 static ElectorTime
 measure_write_downtime (const Search *self)
 {
   const ElectorVacancy *vacancy = self->loss.vacancy;
   ElectorRootCause cause = self->incident->finding.cause;
+  gboolean has_downtime = vacancy->downtime_bound != ELECTOR_BOUND_UNKNOWN;
+  ElectorTime leaderless = has_downtime ? vacancy->downtime : vacancy->min_downtime, length;
   const ElectorFact *first = NULL, *last;
 
-  if (vacancy->downtime_bound == ELECTOR_BOUND_UNKNOWN || vacancy->end == ELECTOR_UNKNOWN_TIME)
+  if (vacancy->end == ELECTOR_UNKNOWN_TIME || !vacancy->is_timed || (leaderless == 0 && vacancy->after->elected == NULL))
     return 0;
-  if (self->loss.leader != NULL && (cause == ELECTOR_ROOT_CAUSE_TRANSFER || cause == ELECTOR_ROOT_CAUSE_SHUTDOWN))
+  if (leaderless > 0 && self->loss.leader != NULL
+      && (cause == ELECTOR_ROOT_CAUSE_TRANSFER || cause == ELECTOR_ROOT_CAUSE_SHUTDOWN))
     first = find_proof (self->loss.leader,
                         cause == ELECTOR_ROOT_CAUSE_TRANSFER ? ELECTOR_FACT_BIT (HAND_OVER) : ELECTOR_FACT_BIT (SIGNAL),
                         ELECTOR_LINE_PROOF_NO_WRITES, self->loss.earliest, vacancy->detected, TRUE);
   last = find_resumption (self);
   if (first == NULL && last == NULL)
     return 0;
-  return (last != NULL ? last->time : vacancy->end) - (first != NULL ? first->time : vacancy->end - vacancy->downtime);
+  length = (last != NULL ? last->time : vacancy->end) - (first != NULL ? first->time : vacancy->end - leaderless);
+  return has_downtime || length >= vacancy->timers->timeout / 4 ? length : 0;
 }
 
 static int

@@ -34,6 +34,7 @@ typedef struct
   gboolean is_detached;       /* and no line tells when the old leader was lost */
   ElectorTime downtime;       /* for how long there was no leader */
   ElectorBound downtime_bound;
+  ElectorTime min_downtime; /* a measured lower bound that is too short to be reported as the downtime, or 0 */
 
   const ElectorFact *doubt;        /* the first sign that the other members missed the leader, or NULL */
   const ElectorFact *signal;       /* the old leader's line about being told to stop, or NULL */
