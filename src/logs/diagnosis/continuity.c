@@ -80,7 +80,75 @@ get_gap (const ElectorVacancy *self, const ElectorCluster *cluster)
          + 2 * self->timers->heartbeat;
 }
 
-/* Returns up to when the lines show, from a time on and without a gap, that there was no leader. */
+static gboolean
+is_follower_without_term (const ElectorFact *fact)
+{
+  return fact->kind == ELECTOR_FACT_ROLE && fact->flags == 0 && fact->term == 0;
+}
+
+/* Whether a member that lacked a leader at one time still lacks one at a later time, without having said so again.
+ *
+ * Silence changes nothing, because the member may be frozen or backing off. Only these end the state: a line that
+ * suggests a leader, the end of the process, and a filter that could hide either. A candidate logs that it gives up its
+ * role, but a follower may hear its leader again without a line. So a follower also has a leader if it runs on without
+ * repeating its complaint. */
+gboolean
+elector_member_stays_leaderless (const ElectorMember *member, const ElectorCluster *cluster, ElectorTime timeout,
+                                 gint64 from, gint64 to)
+{
+  const ElectorFact *role = elector_member_find_last (member, ELECTOR_FACT_BIT (ROLE), from - timeout, to - 1);
+
+  if (member->is_filtered || (member->kinds & ELECTOR_FACT_BIT (ROLE)) == 0)
+    return FALSE;
+  for (guint i = elector_member_seek (member, from + 1), end = elector_member_seek (member, to); i < end; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (member, i);
+
+      if (elector_fact_is (fact, ELECTOR_FACTS_PROCESS_END) || is_follower_without_term (fact)
+          || elector_fact_has (fact, ELECTOR_FACT_IS_LEADER | ELECTOR_FACT_IS_LOYAL)
+          || fact->kind == ELECTOR_FACT_LEADER)
+        return FALSE;
+    }
+  return (role != NULL ? elector_fact_is_campaign (role) : elector_cluster_needs_leader_to_follow (cluster))
+         || elector_member_find_sign_of_life (member, from + ELECTOR_DOUBT_GAP * timeout / 2,
+                                              to - ELECTOR_DOUBT_GAP * timeout / 2)
+                == NULL;
+}
+
+/* Counts the voters whose logs would show each change of role in a period. */
+static guint
+count_complete_logs (const ElectorCluster *cluster, gint64 from, gint64 to)
+{
+  guint n = 0;
+
+  for (guint i = 1; i <= cluster->members->len; i++)
+    n += elector_cluster_get_member (cluster, i)->is_voter
+         && has_complete_log (elector_cluster_get_member (cluster, i), from, to);
+  return n;
+}
+
+/* Where members vote, a log that ends early is taken to be that of a member which has stopped. */
+static gboolean
+has_all_logs (const ElectorCluster *cluster, gint64 from, gint64 to)
+{
+  return count_complete_logs (cluster, from, cluster->system->election == ELECTOR_ELECTION_VOTE ? from : to)
+         >= elector_cluster_count_voters_at (cluster, from);
+}
+
+/* Whether nobody led between a sign that there was no leader and a much later time: the writer of the sign still lacks
+ * a leader, and a majority of the logs would show an election. */
+static gboolean
+is_gap_leaderless (const ElectorVacancy *self, const ElectorCluster *cluster, const ElectorFact *sign, gint64 to)
+{
+  return cluster->system->election == ELECTOR_ELECTION_VOTE
+         && (has_all_logs (cluster, sign->time, to)
+             || count_complete_logs (cluster, sign->time, to) > elector_cluster_count_voters_at (cluster, to) / 2)
+         && elector_member_stays_leaderless (elector_cluster_get_member (cluster, sign->member), cluster,
+                                             self->timers->timeout, sign->time, to);
+}
+
+/* Returns up to when the lines show, from a time on and without a gap that could hide a tenure, that there was no
+ * leader. */
 gint64
 elector_vacancy_find_last_sign (const ElectorVacancy *self, const ElectorCluster *cluster, gint64 from,
                                 gboolean (*is_sign) (const ElectorFact *fact))
@@ -91,17 +159,12 @@ elector_vacancy_find_last_sign (const ElectorVacancy *self, const ElectorCluster
     {
       const ElectorFact *sign = signs->pdata[i];
 
-      if (sign->time - from > get_gap (self, cluster))
+      if (sign->time - from > get_gap (self, cluster)
+          && (i == 0 || !is_gap_leaderless (self, cluster, signs->pdata[i - 1], sign->time)))
         break;
       from = sign->time;
     }
   return from;
-}
-
-static gboolean
-is_follower_without_term (const ElectorFact *fact)
-{
-  return fact->kind == ELECTOR_FACT_ROLE && fact->flags == 0 && fact->term == 0;
 }
 
 /* Whether followers always have a leader, because they give up that role as soon as they lose it. */
@@ -138,21 +201,6 @@ elector_cluster_find_unnamed_leader (const ElectorCluster *cluster, gint64 from,
     return NULL;
   facts = collect (cluster, from, to, is_follower_without_term);
   return facts->len > 0 ? facts->pdata[wants_last ? facts->len - 1 : 0] : NULL;
-}
-
-static gboolean
-has_all_logs (const ElectorCluster *cluster, gint64 from, gint64 to)
-{
-  guint n_complete = 0;
-
-  for (guint i = 1; i <= cluster->members->len; i++)
-    {
-      const ElectorMember *member = elector_cluster_get_member (cluster, i);
-
-      n_complete += member->is_voter && has_complete_log (member, from, from)
-                    && (elector_member_covers (member, from, to) || cluster->system->election == ELECTOR_ELECTION_VOTE);
-    }
-  return n_complete >= elector_cluster_count_voters_at (cluster, from);
 }
 
 /* Whether another member may have led between the first sign of the loss and the successor's election. If so, also

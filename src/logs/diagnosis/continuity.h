@@ -7,6 +7,8 @@
 
 #include "logs/diagnosis/vacancies.h"
 
+gboolean elector_member_stays_leaderless (const ElectorMember *member, const ElectorCluster *cluster,
+                                          ElectorTime timeout, gint64 from, gint64 to);
 gint64 elector_vacancy_find_last_sign (const ElectorVacancy *self, const ElectorCluster *cluster, gint64 from,
                                        gboolean (*is_sign) (const ElectorFact *fact));
 gboolean elector_vacancy_find_break (const ElectorVacancy *self, const ElectorCluster *cluster, gint64 *time);

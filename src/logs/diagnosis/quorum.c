@@ -116,9 +116,27 @@ is_recollection (const Finder *self, const Interval *interval)
   return FALSE;
 }
 
+/* Whether an interval goes on up to a complaint that is overdue. If its last line may only recall the old leader, both
+ * that leader and the writer must have been silent since. */
+static gboolean
+outlasts_silence (const Finder *self, const Interval *interval, const ElectorFact *next)
+{
+  const ElectorFact *last = interval->last;
+  ElectorTime timeout = get_timeout (self, next->time);
+
+  if (is_complaint (last))
+    return elector_member_stays_leaderless (elector_cluster_get_member (self->cluster, next->member), self->cluster,
+                                            timeout, last->time, next->time);
+  return last->kind == ELECTOR_FACT_LEADER && last->peer != 0
+         && !elector_fact_proves (last, ELECTOR_LINE_PROOF_PEER_ALIVE) && has_whole_log (self, next->member, last->time)
+         && has_whole_log (self, last->peer, last->time)
+         && is_quiet (self, last->peer, interval->from, next->time - 2 * timeout)
+         && is_quiet (self, next->member, last->time + timeout * 5 / 4, next->time - 2 * timeout);
+}
+
 /* A member misses the leader from its first complaint until a line shows that it has one. Some systems log no such
- * line, so the state also ends with the last complaint if the next one is overdue. A line that may only recall the old
- * leader ends it unless the very next timeout expires again. */
+ * line, so the state also ends with the last complaint if the next one is overdue and silence does not explain that. A
+ * line that may only recall the old leader ends it unless the very next timeout expires again. */
 static void
 find_leaderless (const Finder *self, guint number)
 {
@@ -133,8 +151,8 @@ find_leaderless (const Finder *self, guint number)
 
       if (is_complaint (fact) && elector_fact_is_timed (fact))
         {
-          current =
-              current != NULL && fact->time <= due ? current : begin_interval (self, number, STATE_LEADERLESS, fact);
+          if (current == NULL || (fact->time > due && !outlasts_silence (self, current, fact)))
+            current = begin_interval (self, number, STATE_LEADERLESS, fact);
           due = fact->time
                 + MAX (ELECTOR_DOUBT_GAP * get_timeout (self, fact->time), logs_return ? ELECTOR_BACKOFF_MAX : 0);
         }

@@ -488,7 +488,8 @@ measure_write_downtime (const Search *self)
   ElectorTime leaderless = has_downtime ? vacancy->downtime : vacancy->min_downtime, length;
   const ElectorFact *first = NULL, *last;
 
-  if (vacancy->end == ELECTOR_UNKNOWN_TIME || !vacancy->is_timed || (leaderless == 0 && vacancy->after->elected == NULL))
+  if (vacancy->end == ELECTOR_UNKNOWN_TIME || !vacancy->is_timed
+      || (leaderless == 0 && vacancy->after->elected == NULL))
     return 0;
   if (leaderless > 0 && self->loss.leader != NULL
       && (cause == ELECTOR_ROOT_CAUSE_TRANSFER || cause == ELECTOR_ROOT_CAUSE_SHUTDOWN))

@@ -103,7 +103,8 @@ ends_doubt (const ElectorMember *member, const ElectorVacancy *vacancy, const El
 
 /* Returns the fact with which a member's last unbroken period without the leader begins, or NULL. */
 static const ElectorFact *
-find_member_doubt (const ElectorMember *member, const ElectorVacancy *vacancy, gboolean accepts_weak)
+find_member_doubt (const Finder *self, const ElectorMember *member, const ElectorVacancy *vacancy,
+                   gboolean accepts_weak)
 {
   const ElectorTenure *tenure = vacancy->before;
   const ElectorFact *doubt = NULL;
@@ -130,8 +131,9 @@ find_member_doubt (const ElectorMember *member, const ElectorVacancy *vacancy, g
         }
       else if (is_doubt (fact, tenure->leader, accepts_weak) && (fact->term == 0 || fact->term >= tenure->term))
         {
-          /* Some systems do not log that a member hears its leader again. Then the doubts just stop. */
-          if (doubt == NULL || (!has_lost && fact->time - from > ELECTOR_DOUBT_GAP * timeout)
+          if (doubt == NULL
+              || (!has_lost && fact->time - from > ELECTOR_DOUBT_GAP * timeout
+                  && !elector_member_stays_leaderless (member, self->cluster, timeout, from, fact->time))
               || (fact->kind == ELECTOR_FACT_TIMEOUT && fact->peer != 0 && doubt->peer == 0 && !has_lost))
             doubt = fact;
           has_lost = has_lost || fact->kind == ELECTOR_FACT_LOST;
@@ -151,7 +153,8 @@ find_doubts (const Finder *self, const ElectorVacancy *vacancy)
     for (guint i = 1; i <= self->cluster->members->len; i++)
       {
         const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
-        const ElectorFact *doubt = i != vacancy->before->leader ? find_member_doubt (member, vacancy, pass > 0) : NULL;
+        const ElectorFact *doubt =
+            i != vacancy->before->leader ? find_member_doubt (self, member, vacancy, pass > 0) : NULL;
 
         if (doubt != NULL && !g_hash_table_contains (self->separate, elector_member_find_process (member, doubt->time)))
           g_ptr_array_add (doubts, (gpointer) doubt);

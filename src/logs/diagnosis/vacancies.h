@@ -13,7 +13,8 @@
 /* If one member misses the leader, a second one that cannot hear it either follows within so many timeouts. */
 #define ELECTOR_DOUBT_SPREAD 3
 
-/* Members without a leader say so at least once in so many timeouts. A longer gap may hide a whole tenure. */
+/* Running members without a leader say so at least once in so many timeouts, unless they back off. See
+ * elector_member_stays_leaderless() for a longer gap. */
 #define ELECTOR_DOUBT_GAP 4
 
 typedef struct
