@@ -7,6 +7,9 @@
 
 #include <string.h>
 
+/* A follower takes its role at most this long before the winner does. */
+#define FOLLOWER_LEAD (5 * ELECTOR_SEC)
+
 static void
 free_member (gpointer data)
 {
@@ -242,59 +245,121 @@ elector_member_find_last (const ElectorMember *self, ElectorFactKinds kinds, gin
 
 /* --- Wins without followers --- */
 
-/* Turns the lines about a win, up to its failure, into lines of an election that goes on. */
-static void
-revoke_win (const ElectorCluster *self, const ElectorFact *win, ElectorFact *failure)
+/* A member's latest win. */
+typedef struct
 {
-  ElectorTime spread = (failure->time - win->time) / 4;
+  const ElectorFact *first; /* line about it; NULL: the member has another role */
+  gboolean has_followers;
+  gboolean has_role; /* a line has shown any role of the member */
+} Win;
+
+/* Returns the first line in a period in which a member other than the winner has the leader's role, or NULL. */
+static const ElectorFact *
+find_rival (const ElectorCluster *self, guint winner, gint64 from, gint64 to)
+{
+  const ElectorFact *first = NULL;
 
   for (guint i = 1; i <= self->members->len; i++)
     {
-      GArray *facts = elector_cluster_get_member (self, i)->facts;
+      const ElectorMember *member = elector_cluster_get_member (self, i);
 
-      for (guint k = elector_facts_seek (facts, win->time - spread); k < facts->len; k++)
+      for (guint k = elector_member_seek (member, from); i != winner && k < member->facts->len; k++)
         {
-          ElectorFact *fact = &g_array_index (facts, ElectorFact, k);
+          const ElectorFact *fact = elector_member_get_fact (member, k);
 
-          if (fact->time > failure->time)
+          if (fact->time > (first != NULL ? first->time : to))
+            break;
+          if (fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER))
+            first = fact;
+        }
+    }
+  return first;
+}
+
+/* Turns the lines about a win, up to a time, into lines of an election that goes on. Followers do not name their
+ * leader. So unless the winner says that it had none, and has no rival, a member that does not give up in time may
+ * follow another. */
+static void
+revoke_win (const ElectorCluster *self, const ElectorFact *win, gint64 end, gboolean is_stated)
+{
+  gint64 from = win->time - MIN ((end - win->time) / 4, FOLLOWER_LEAD);
+  const ElectorFact *rival = find_rival (self, win->member, win->time, end);
+
+  for (guint i = 1; i <= self->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self, i);
+      const ElectorFact *given_up =
+          elector_member_find_last (member, ELECTOR_FACT_BIT (TIMEOUT), from, rival != NULL ? rival->time : end);
+
+      for (guint k = elector_member_seek (member, from); k < member->facts->len; k++)
+        {
+          ElectorFact *fact = &g_array_index (member->facts, ElectorFact, k);
+          gboolean follows_winner = (is_stated && rival == NULL) || (given_up != NULL && fact < given_up);
+
+          if (fact->time > end)
             break;
           if (fact->kind == ELECTOR_FACT_LEADER && fact->peer == win->member)
             fact->kind = ELECTOR_FACT_REACHABLE;
           else if (i == win->member ? fact >= win && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER)
-                                    : fact->kind == ELECTOR_FACT_ROLE && fact->flags == 0)
+                                    : fact->kind == ELECTOR_FACT_ROLE && fact->flags == 0 && follows_winner)
             fact->flags =
                 fact->kind == ELECTOR_FACT_ROLE ? ELECTOR_FACT_IS_CANDIDATE : fact->flags & ~ELECTOR_FACT_IS_LEADER;
         }
     }
-  failure->kind = ELECTOR_FACT_ERROR;
 }
 
-/* A winner that gives up waiting for its followers has never led, so the outage after the leader before it goes on. If
- * there is no such leader, or another member wins meanwhile, the lines stay as they are. */
+static gboolean
+shows_followers (const ElectorFact *fact)
+{
+  return elector_fact_proves (fact, ELECTOR_LINE_PROOF_WRITES) || elector_fact_has (fact, ELECTOR_FACT_IS_FOLLOWER)
+         || fact->kind == ELECTOR_FACT_ALONE;
+}
+
+/* Where a winner must first gather its followers, one that never does has never led, and the election goes on.
+ *
+ * A winner with an unfiltered log has failed if it says that it gives up waiting for them. If other winners log that
+ * they have followers, it has also failed if it lacks such a line when its role or its process ends, or when the logs
+ * end after another winner has gathered them. */
 void
 elector_cluster_revoke_failed_wins (ElectorCluster *self)
 {
+  const ElectorFactKinds ends = ELECTOR_FACTS_PROCESS_END | ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (TIMEOUT);
   const ElectorFactKinds failures = ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (ERROR);
   g_autoptr (GPtrArray) facts = NULL;
-  const ElectorFact *win = NULL; /* the first line of the latest, until its winner has another role */
-  guint n_wins = 0;
+  g_autofree Win *wins = NULL;
+  const ElectorFact *last_success = NULL;
 
   if (self->system->election != ELECTOR_ELECTION_VOTE
       || !elector_log_system_logs (self->system, ELECTOR_FACT_ERROR, ELECTOR_FACT_IS_UNRENEWED))
     return;
-  facts = elector_cluster_merge_facts (self, failures | ELECTOR_FACT_BIT (ROLE));
+  facts = elector_cluster_merge_facts (self, ends | failures | ELECTOR_FACT_BIT (ALONE));
+  wins = g_new0 (Win, self->members->len + 1);
+  for (guint i = 0; i < facts->len; i++)
+    if (elector_fact_has (facts->pdata[i], ELECTOR_FACT_IS_LEADER) && shows_followers (facts->pdata[i]))
+      last_success = facts->pdata[i];
   for (guint i = 0; i < facts->len; i++)
     {
       ElectorFact *fact = facts->pdata[i];
-      gboolean is_winner = win != NULL && fact->member == win->member;
+      const ElectorMember *member = elector_cluster_get_member (self, fact->member);
+      Win *win = &wins[fact->member];
+      gboolean leads = fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER);
+      gboolean gives_up = elector_fact_is (fact, failures) && elector_fact_has (fact, ELECTOR_FACT_IS_UNRENEWED);
 
-      if (fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER) != is_winner)
-        {
-          win = is_winner ? NULL : fact;
-          n_wins += !is_winner;
-        }
-      else if (is_winner && n_wins > 1 && elector_fact_has (fact, ELECTOR_FACT_IS_UNRENEWED)
-               && !elector_cluster_get_member (self, fact->member)->is_filtered)
-        revoke_win (self, g_steal_pointer (&win), fact);
+      if (leads && win->first == NULL && !member->is_filtered)
+        *win = (Win) { .first = fact };
+      else if (gives_up && !win->has_role && !member->is_filtered)
+        win->first = elector_member_get_fact (member, 0); /* Its log begins after the win. */
+      win->has_role |= elector_fact_is (fact, ends);
+      win->has_followers |= shows_followers (fact);
+      if (leads || win->first == NULL || !(gives_up || elector_fact_is (fact, ends)))
+        continue;
+      if (gives_up || (!win->has_followers && last_success != NULL))
+        revoke_win (self, win->first, fact->time, gives_up);
+      if (gives_up)
+        fact->kind = ELECTOR_FACT_ERROR;
+      win->first = NULL;
     }
+  for (guint i = 1; i <= self->members->len && last_success != NULL; i++)
+    if (wins[i].first != NULL && !wins[i].has_followers && last_success->time > wins[i].first->time)
+      revoke_win (self, wins[i].first, last_success->time, FALSE);
 }
