@@ -151,7 +151,8 @@ skip_premature (const ElectorCluster *cluster, const ElectorVacancy *vacancy, co
 }
 
 /* Whether a member that stands for election whenever it loses contact has found a new leader, and not the same again:
- * another member lost contact too, or it heard the successor before that one led. */
+ * another member lost contact too, or it heard the successor before that one led. If the successor's own log shows
+ * no win after that, the message was an old one. */
 static gboolean
 shows_new_leader (const ElectorCluster *cluster, const ElectorVacancy *vacancy, const ElectorFact *doubt)
 {
@@ -166,7 +167,8 @@ shows_new_leader (const ElectorCluster *cluster, const ElectorVacancy *vacancy, 
           if (fact->time > vacancy->horizon || fact == vacancy->after->claim)
             break;
           if ((i != doubt->member && elector_fact_shows_no_leader (fact))
-              || (fact->kind == ELECTOR_FACT_REACHABLE && fact->peer == vacancy->after->leader))
+              || (fact->kind == ELECTOR_FACT_REACHABLE && fact->peer == vacancy->after->leader
+                  && !elector_member_has_whole_log (elector_cluster_get_member (cluster, fact->peer), fact->time)))
             return TRUE;
         }
     }
@@ -208,7 +210,7 @@ elector_prelude_find_doubt (const ElectorCluster *cluster, const ElectorVacancy 
       cluster, G_MININT64, vacancy->horizon - (first != NULL ? timeout / 4 : 0), TRUE);
   Prelude prelude = { .last = G_MININT64 };
 
-  if (first != NULL && first->is_inherited)
+  if (first != NULL && (first->is_inherited || first->is_first_ever))
     return NULL;
   for (guint i = 1; i <= cluster->members->len; i++)
     read_prelude (elector_cluster_get_member (cluster, i), cluster->system->first_term,

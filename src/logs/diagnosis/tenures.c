@@ -23,6 +23,9 @@
 /* A message of an outdated term shows a tenure only if the next one begins within so many timeouts. */
 #define OUTDATED_MAX 3
 
+/* While a new cluster elects its first leader, one win follows another within so many timeouts. */
+#define FIRST_ELECTION_GAP 3
+
 /* The members of a cluster are started within this time. */
 #define RUN_START (3600 * ELECTOR_SEC)
 
@@ -235,14 +238,30 @@ read_election (Finder *self, const ElectorFact *fact)
   state->leads = TRUE;
 }
 
+/* Whether a member that has just missed the current leader names one that led before the logs begin, and has not yet
+ * noticed its replacement. That one's unfiltered log would show an election since the complaint. */
+static gboolean
+is_woken_predecessor (const Finder *self, guint leader, const ElectorFact *fact)
+{
+  ElectorTime timeout = elector_timers_find (self->timers, fact->time)->timeout;
+  const ElectorFact *complaint =
+      elector_member_find_first (elector_cluster_get_member (self->cluster, fact->member), ELECTOR_FACT_BIT (TIMEOUT),
+                                 MAX (self->current->start, fact->time - timeout), fact->time);
+
+  return self->cluster->system->election == ELECTOR_ELECTION_VOTE && fact->member != leader && complaint != NULL
+         && elector_member_has_whole_log (elector_cluster_get_member (self->cluster, leader), complaint->time);
+}
+
 /* Whether a belief without a term refers to a tenure that is over. */
 static gboolean
 is_stale (const Finder *self, guint leader, const ElectorFact *fact)
 {
   const ElectorTenure *own = self->members[leader].own;
 
-  if (own == NULL || self->current == NULL)
+  if (self->current == NULL)
     return FALSE;
+  if (own == NULL)
+    return is_woken_predecessor (self, leader, fact);
   if (fact->member == leader)
     return self->members[leader].leads;
   if (fact->member == self->current->leader && self->members[fact->member].leads
@@ -310,6 +329,10 @@ precedes_current (const Finder *self, guint leader, const ElectorFact *fact)
   if (current == NULL || current->leader == leader)
     return FALSE;
 
+  /* A member that was away reports the change to the current leader late. */
+  if (fact->kind == ELECTOR_FACT_LEADER && fact->peer == current->leader && (fact->term == 0 || !current->is_inherited))
+    return TRUE;
+
   /* The current leader had a newer term without having campaigned since, so it has led in that term. */
   rival = elector_cluster_get_member (self->cluster, current->leader);
   news = elector_member_find_last (member, ELECTOR_FACT_BIT (NEWER), fact->time - ELECTOR_SEC, fact->time);
@@ -317,8 +340,6 @@ precedes_current (const Finder *self, guint leader, const ElectorFact *fact)
     return fact->member == leader && news != NULL && news->peer == current->leader && !rival->is_filtered
            && elector_member_covers (rival, current->start, fact->time)
            && !self->members[current->leader].has_campaigned;
-  if (fact->kind == ELECTOR_FACT_LEADER && fact->peer == current->leader)
-    return TRUE;
   if (fact->member != leader
       || (self->members[leader].has_campaigned && self->cluster->system->election == ELECTOR_ELECTION_VOTE))
     return FALSE;
@@ -356,6 +377,16 @@ put_before_current (Finder *self, ElectorTenure *tenure)
   g_ptr_array_insert (self->tenures, (gint) index, g_ptr_array_steal_index (self->tenures, self->tenures->len - 1));
 }
 
+/* Whether a leader that steps down names the term in which it led. Any later term is only an upper bound. */
+static gboolean
+names_own_term (const Finder *self, guint leader, const ElectorFact *fact)
+{
+  const ElectorFact *loss = elector_member_find_first (elector_cluster_get_member (self->cluster, fact->member),
+                                                       ELECTOR_FACT_BIT (LOST), fact->time, fact->time + ELECTOR_SEC);
+
+  return fact->member == leader && loss != NULL && loss->peer == 0 && loss->term != 0;
+}
+
 /* Reads a line that presupposes that leader has led, such as the loss of that leader. */
 static void
 read_implied (Finder *self, guint leader, const ElectorFact *fact)
@@ -377,10 +408,10 @@ read_implied (Finder *self, guint leader, const ElectorFact *fact)
   if (is_earlier
       || (term == 0 && self->tenures->len == 1 && state->view == NULL && !self->current->is_inherited
           && (self->current->elected == NULL || self->members[self->current->leader].leads)))
-    rank = self->current->rank - 1;
+    rank = MIN (self->current->rank, term != 0 && fact->member == leader ? rank_term (term) : G_MAXINT64) - 1;
   else if (term == 0 || is_known)
     rank = MAX (rank_term (term) - 1, self->current != NULL ? self->current->rank : 0);
-  else if (state->term == 0)
+  else if (state->term == 0 && !names_own_term (self, leader, fact))
     rank = MAX (MIN (rank_term (term) - 1, self->current != NULL ? self->current->rank : 0), rank);
   else
     rank = MAX (rank_term (term) - 1, rank);
@@ -833,19 +864,39 @@ merge_aliases (const Finder *self)
   g_ptr_array_set_size (tenures, (gint) n_kept);
 }
 
-/* Whether a tenure's term had begun by an earlier time: its leader's log shows no election since, or the member that
- * names it has only returned to the term in which it had missed the leader. */
+/* Whether a line in a period shows an election: a member grants a vote, or stands as a candidate. */
 static gboolean
-began_before (const Finder *self, const ElectorTenure *tenure, gint64 time)
+has_election (const ElectorCluster *cluster, gint64 from, gint64 to)
+{
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+
+      for (guint j = elector_member_seek (member, from), end = elector_member_seek (member, to); j < end; j++)
+        if (elector_fact_is_grant (elector_member_get_fact (member, j))
+            || elector_fact_has (elector_member_get_fact (member, j), ELECTOR_FACT_IS_CANDIDATE))
+          return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether a tenure's term had begun during an earlier one of the same leader. That holds if the leader's log shows no
+ * election since, or if the member that names the term has only returned to the one in which it had missed the leader.
+ * A member that joins or restarts only learns who leads, so its line needs another that shows a loss or an election. */
+static gboolean
+began_before (const Finder *self, const ElectorTenure *tenure, const ElectorTenure *earlier)
 {
   const ElectorMember *leader = elector_cluster_get_member (self->cluster, tenure->leader);
+  const ElectorMember *writer = elector_cluster_get_member (self->cluster, tenure->claim->member);
   const ElectorFact *timeout =
-      elector_member_find_first (elector_cluster_get_member (self->cluster, tenure->claim->member),
-                                 ELECTOR_FACT_BIT (TIMEOUT), time, tenure->start);
+      elector_member_find_first (writer, ELECTOR_FACT_BIT (TIMEOUT), earlier->start, tenure->start);
 
   return tenure->term != 0
-         && ((!leader->is_filtered && elector_member_covers (leader, time, tenure->start))
-             || (timeout != NULL && timeout->term == tenure->term));
+         && ((!leader->is_filtered && elector_member_covers (leader, earlier->start, tenure->start))
+             || (timeout != NULL && timeout->term == tenure->term)
+             || (elector_member_is_starting (writer, tenure->claim, ELECTOR_FACT_BIT (LEADER), G_MININT64)
+                 && (earlier->term_max == 0 || tenure->term <= earlier->term_max)
+                 && !has_election (self->cluster, earlier->start, tenure->start)));
 }
 
 /* A tenure that a line only implies may turn out to be the same as the next, whose term a later line names, or to be
@@ -864,7 +915,7 @@ merge_repeated (const Finder *self)
       if (last != NULL && last->leader == tenure->leader && last->term == 0 && last->elected == NULL
           && tenure->elected == NULL && last->step_down == NULL
           && (tenure->rank <= last->rank + 1
-              || (last->rank == 0 && (!last->is_inherited || began_before (self, tenure, last->start))))
+              || (last->rank == 0 && (!last->is_inherited || began_before (self, tenure, last))))
           && tenure->term == tenure->claim->term && !tenure->is_resumed)
         {
           last->term = tenure->term;
@@ -925,6 +976,61 @@ add_first_leader (Finder *self)
   g_ptr_array_insert (self->tenures, 0, tenure);
 }
 
+/* Whether a winner says that it is the first leader that its cluster has had. */
+static gboolean
+is_first_ever (const ElectorCluster *cluster, const ElectorTenure *tenure, gint64 until)
+{
+  const ElectorMember *leader = elector_cluster_get_member (cluster, tenure->leader);
+  const ElectorFact *fact = tenure->elected;
+
+  for (; fact != NULL && fact != tenure->step_down && fact < elector_member_get_fact (leader, 0) + leader->facts->len
+         && fact->time <= until;
+       fact++)
+    if (fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP))
+      return TRUE;
+  return FALSE;
+}
+
+/* Marks the first leader that the cluster has had. The winners shortly before it never had followers, so they never
+ * led. If one of them has stopped in between, the cluster may instead have been set up anew. */
+static void
+drop_failed_first_winners (const Finder *self)
+{
+  GPtrArray *tenures = self->tenures;
+  guint n_failed = 0;
+
+  for (guint i = 0; i < tenures->len; i++)
+    {
+      ElectorTenure *tenure = tenures->pdata[i];
+      const ElectorTenure *previous = i > 0 ? tenures->pdata[i - 1] : NULL;
+      ElectorTime window = FIRST_ELECTION_GAP * elector_timers_find (self->timers, tenure->start)->timeout;
+
+      if (previous != NULL
+          && (previous->era != tenure->era || tenure->start - previous->start > window
+              || elector_member_find_first (elector_cluster_get_member (self->cluster, previous->leader),
+                                            ELECTOR_FACTS_PROCESS_END, previous->start, tenure->start)
+                     != NULL))
+        break;
+      tenure->is_first_ever = is_first_ever (self->cluster, tenure, tenure->start + window);
+      n_failed = tenure->is_first_ever ? i : n_failed;
+    }
+  g_ptr_array_remove_range (tenures, 0, n_failed);
+}
+
+/* A leader that was frozen when the logs begin is first named when it wakes, and then steps down at once. Its
+ * unfiltered log shows no election, so that line does not end the time without a leader. */
+static void
+mark_woken_leader (const Finder *self, ElectorTenure *first)
+{
+  const ElectorMember *leader = elector_cluster_get_member (self->cluster, first->leader);
+
+  first->is_inherited |=
+      first->elected == NULL && first->term == 0 && first->step_down != NULL
+      && self->cluster->system->election == ELECTOR_ELECTION_VOTE && elector_member_has_whole_log (leader, first->start)
+      && elector_fact_is_direct_step_down (first->step_down)
+      && first->step_down->time - first->start < elector_timers_find (self->timers, first->start)->timeout / 4;
+}
+
 /* Whether the process that first shows a tenure, or its log, began long after all earlier lines. */
 static gboolean
 is_new_run (const ElectorCluster *cluster, const ElectorTenure *previous, const ElectorTenure *tenure)
@@ -966,6 +1072,9 @@ elector_tenures_find (const ElectorCluster *cluster, GArray *timers)
   find_step_downs (&finder);
   merge_aliases (&finder);
   merge_repeated (&finder);
+  drop_failed_first_winners (&finder);
+  if (finder.tenures->len > 0)
+    mark_woken_leader (&finder, finder.tenures->pdata[0]);
   for (guint i = 1; i < finder.tenures->len; i++)
     ((ElectorTenure *) finder.tenures->pdata[i])->is_new_run =
         is_new_run (cluster, finder.tenures->pdata[i - 1], finder.tenures->pdata[i]);

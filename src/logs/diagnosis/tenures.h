@@ -33,6 +33,7 @@ typedef struct
   const ElectorFact *step_down; /* its first own line that shows that it no longer leads, or NULL */
   const ElectorFact *rival;     /* another member's win of its term in the era before, which has not ended; or NULL */
   gboolean is_inherited;        /* it began before the logs, which only show how it ends */
+  gboolean is_first_ever;       /* its leader says that the cluster has had none before */
   gboolean is_resumed;          /* its leader also had the tenure before it, and lines show a time without a leader */
   gboolean is_configured;       /* only a change of a monitor's configuration shows it, and no failover */
   gboolean is_monitored;        /* a monitor has named or missed its leader */
