@@ -26,6 +26,7 @@ foreach name, tiers : {
   'routine': ['ci', 'sanitized-release'],
   'rules': ['ci', 'sanitized-release'],
   'sentinel': ['quick', 'sanitized-release'],
+  'timeline': ['quick', 'sanitized-release'],
   'whole-logs': ['quick', 'sanitized-release'],
 }
   test('diagnosis-' + name, python,

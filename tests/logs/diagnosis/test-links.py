@@ -3,6 +3,7 @@
 """Broken links in whole logs of real servers, against what was done to them: test-links.py ELECTOR_CLI"""
 
 import json
+import random
 import re
 import unittest
 from datetime import datetime
@@ -13,7 +14,8 @@ STAMP = re.compile(r"^.{0,40}?(\d\d:\d\d:\d\d)", re.M)
 
 
 def seconds(time):
-    return datetime.fromisoformat(f"{time[:23]}Z").timestamp()
+    """Kubernetes logs no year."""
+    return datetime.fromisoformat(f"{re.sub('^--', '2026-', time)[:23]}Z").timestamp()
 
 
 def span(incident):
@@ -101,6 +103,51 @@ class Links(DiagnosisTest):
 
 
 class FewerLines(DiagnosisTest):
+    """Each incident of logs without their beginning must be a different one of the whole logs."""
+
+    N_CUTS = {"quick": 1, "ci": 3, "release": 1000}[size.NAME]  # for each recording, of the seconds that have a line
+
+    @staticmethod
+    def agrees(incident, known, field):
+        """A log without its beginning may name a member only by its id or address, which mostly ends in its number."""
+        number = re.fullmatch(r"(?:n|192\.0\.2\.1|127\.0\.0\.1:\d+)?(\d)(?::\d+)?", incident[field] or "")
+        return number is None or (known[field] or "").endswith(number[1])
+
+    def find_added(self, whole, files):
+        """Pairs each incident with one that overlaps it and shares a leader. A member that was away may also report
+        an earlier change late: that has the same two leaders, and no duration."""
+        status, output, _ = call(files, "--format=json")
+        self.assertIn(status, (0, 1, 2))
+        answer = json.loads(output) if output else {"incidents": []}
+        unpaired, added = list(whole), []
+        for incident in reversed(answer["incidents"]):
+            start, end = span(incident)
+            shared = [(known, sum(self.agrees(incident, known, field) for field in ("old_leader", "new_leader")))
+                      for known in whole if known["system"] == incident["system"] and span(known)[0] - 1 <= end]
+            pairs = [known for known, n in shared if n > 0 and start <= span(known)[1] + 1 and known in unpaired]
+            if not pairs and incident["downtime_ms"] is None and (incident["old_leader"] or incident["new_leader"]):
+                pairs = [known for known, n in shared if n == 2][-1:]
+            if pairs and pairs[-1] in unpaired:
+                unpaired.remove(pairs[-1])
+            else:
+                added.append(incident)
+        return answer, added
+
+    def check_dropping_the_beginning(self, name, files, whole):
+        """The lines cannot decide two cases. No line may say that an election is the cluster's first. And one member's
+        complaint may be all that is left, because a peer has logged nothing that Elector recognizes."""
+        first_elections = {"zookeeper": "03:12:46", "patroni-dead-primary": "14:11:21"}
+        clocks = sorted({stamp for text in files.values() for stamp in STAMP.findall(text)})
+        for clock in random.Random(name).sample(clocks, min(self.N_CUTS, len(clocks))):
+            with self.subTest(f"{name} since {clock}"):
+                answer, added = self.find_added(whole, since(files, clock))
+                if clock == first_elections.get(name):
+                    added = [incident for incident in added if incident["old_leader"]]
+                if added and answer["left_out"]:
+                    added = [incident for incident in added
+                             if incident["new_leader"] or incident["downtime_ms"] or incident["cause"] != "unknown"]
+                self.assertEqual([(incident["start"], incident["end"]) for incident in added], [])
+
     def assert_adds_no_outage(self, whole, files):
         """An incident with a duration must overlap a known one. Any other may be the late news of one. Without an old
         leader, it may also be the first election, or a member's own election of which no length is claimed."""
@@ -112,20 +159,22 @@ class FewerLines(DiagnosisTest):
             self.assertTrue(any(first - 1 <= end and (start <= last + 1 or incident["downtime_ms"] is None)
                                 for first, last in whole), (incident["start"], incident["end"]))
 
-    def test_they_add_no_outage(self):
+    def check_dropping_a_log(self, name, files, whole, turn):
+        # Only the log of Kafka's first leader shows that the winner before it never led.
+        first_leaders = {"kafka": "n3.log", "kafka-healed-isolation": "n1.log", "kafka-no-majority": "n2.log"}
+        for dropped in size.sample(files, turn):
+            if name != "kubernetes" and dropped != first_leaders.get(name):
+                with self.subTest(f"{name} without {dropped}"):
+                    self.assert_adds_no_outage([span(incident) for incident in whole],
+                                               {file: text for file, text in files.items() if file != dropped})
+
+    def test_they_add_no_incident(self):
         recordings = {path.name: load(path.name) for path in (HERE / "reports/whole").iterdir()}
         recordings |= {path.parent.name: read_recording(path.parent.name) for path in RECORDINGS.glob("*/record.json")}
         for turn, (name, files) in enumerate(sorted(recordings.items())):
-            if name == "kubernetes":  # Its lines have no year.
-                continue
-            whole = [span(incident) for incident in self.diagnose(files)["incidents"]]
-            clocks = sorted({stamp for text in files.values() for stamp in STAMP.findall(text)})
-            for clock in size.sample(clocks[::len(clocks) // 16 + 1], turn):
-                with self.subTest(f"{name} since {clock}"):
-                    self.assert_adds_no_outage(whole, since(files, clock))
-            for dropped in size.sample(files, turn):
-                with self.subTest(f"{name} without {dropped}"):
-                    self.assert_adds_no_outage(whole, {file: text for file, text in files.items() if file != dropped})
+            whole = self.diagnose(files)["incidents"]
+            self.check_dropping_the_beginning(name, files, whole)
+            self.check_dropping_a_log(name, files, whole, turn)
 
 
 if __name__ == "__main__":
