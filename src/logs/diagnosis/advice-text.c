@@ -184,8 +184,9 @@ choose_fix (const ElectorIncident *self)
     }
 }
 
-static char *
-format_cause_fix (const ElectorIncident *self)
+/* Returns how to keep the cause from recurring, or NULL if no remedy is needed or known. */
+char *
+elector_incident_format_remedy (const ElectorIncident *self)
 {
   const ElectorUnderlyingCause *underlying = &self->underlying;
 
@@ -211,7 +212,8 @@ format_absent (const ElectorIncident *self)
       || (self->finding.cause != ELECTOR_ROOT_CAUSE_QUORUM_LOSS
           && self->finding.contributing != ELECTOR_ROOT_CAUSE_QUORUM_LOSS))
     return NULL;
-  names = elector_cluster_report_join_members (self->report, &outage->absent, outage->n_needed == 1 ? _ (" or ") : ", ");
+  names =
+      elector_cluster_report_join_members (self->report, &outage->absent, outage->n_needed == 1 ? _ (" or ") : ", ");
   if (outage->n_needed == 1)
     /* Translators: members, like "n1 or n3" */
     return g_strdup_printf (_ ("A majority needed %s back."), names);
@@ -276,19 +278,6 @@ elector_cluster_report_format_repairs (const ElectorClusterReport *self, const E
   return g_strdup_printf (_ ("Bring back at least %u of these members: %s."), n_needed, names);
 }
 
-/* Returns how to keep the cause from recurring, or NULL if no remedy is needed or known. */
-char *
-elector_incident_format_remedy (const ElectorIncident *self)
-{
-  g_autofree char *fix = format_cause_fix (self);
-  const char *failover = _ ("For a failover, first remove what blocked it.");
-
-  if (self->blocked == NULL || elector_fact_has (self->blocked, ELECTOR_FACT_IS_HELD)
-      || (elector_fact_has (self->blocked, ELECTOR_FACT_IS_TENTATIVE) && self->vacancy->after != NULL))
-    return g_steal_pointer (&fix);
-  return fix != NULL ? g_strjoin (" ", fix, failover, NULL) : g_strdup (failover);
-}
-
 /* Returns the repairs that restore a majority, if the incident has not ended for lack of one; or NULL. */
 static char *
 format_open_repairs (const ElectorIncident *self)
@@ -308,8 +297,13 @@ elector_incident_format_fix (const ElectorIncident *self)
 {
   g_autofree char *repairs = self->vacancy->after == NULL ? format_open_repairs (self) : format_absent (self);
   g_autofree char *remedy = elector_incident_format_remedy (self);
+  g_autofree char *fix = repairs != NULL ? g_strjoin (" ", repairs, remedy, NULL) : g_steal_pointer (&remedy);
+  const char *failover = _ ("For a failover, first remove what blocked it.");
 
-  return repairs != NULL ? g_strjoin (" ", repairs, remedy, NULL) : g_steal_pointer (&remedy);
+  if (self->blocked == NULL || elector_fact_has (self->blocked, ELECTOR_FACT_IS_HELD)
+      || (elector_fact_has (self->blocked, ELECTOR_FACT_IS_TENTATIVE) && self->vacancy->after != NULL))
+    return g_steal_pointer (&fix);
+  return fix != NULL ? g_strjoin (" ", fix, failover, NULL) : g_strdup (failover);
 }
 
 static char *

@@ -38,7 +38,8 @@ char *elector_cluster_report_format_final_state (const ElectorClusterReport *sel
 char **elector_cluster_report_list_members (const ElectorClusterReport *self);
 
 /* These return "n1", or "n1, n2 and n3". The first takes the text that precedes the last name. */
-char *elector_cluster_report_join_members (const ElectorClusterReport *self, const ElectorNodeSet *members, const char *last);
+char *elector_cluster_report_join_members (const ElectorClusterReport *self, const ElectorNodeSet *members,
+                                           const char *last);
 char *elector_cluster_report_format_members (const ElectorClusterReport *self, const ElectorNodeSet *members);
 
 /* Returns clauses like "n2 is down; n1 cannot reach n3", which may be none. */

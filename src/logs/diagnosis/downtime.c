@@ -165,6 +165,34 @@ get_latest_start (const ElectorVacancy *self, const ElectorCluster *cluster)
   return self->start + CLAMP (self->detected - self->start, 0, heartbeat);
 }
 
+/* Whether the holder gave up its lock, and nobody can have taken it: the whole log of each member shows no answer from
+ * the store since, and at least two members say that their requests failed. */
+static gboolean
+is_store_down (const ElectorVacancy *self, const ElectorCluster *cluster)
+{
+  guint n_failing = 0;
+
+  if (cluster->system->election != ELECTOR_ELECTION_LOCK || !cluster->system->has_fixed_members || self->after != NULL
+      || self->before == NULL || self->before->step_down == NULL)
+    return FALSE;
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+      gboolean is_failing = FALSE;
+
+      if (!elector_member_has_whole_log (member, self->detected))
+        return FALSE;
+      for (guint k = elector_member_seek (member, self->detected); k < member->facts->len; k++)
+        {
+          if (elector_fact_proves (elector_member_get_fact (member, k), ELECTOR_LINE_PROOF_STORE_ALIVE))
+            return FALSE;
+          is_failing |= elector_member_get_fact (member, k)->kind == ELECTOR_FACT_RENEWAL_FAILED;
+        }
+      n_failing += is_failing;
+    }
+  return n_failing >= 2;
+}
+
 /* Sets the downtime and its bound. All other fields must be final. */
 void
 elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
@@ -212,7 +240,7 @@ elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
       else
         set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->end - self->detected);
     }
-  else if (self->after == NULL && elector_vacancy_is_outage (self))
+  else if (self->after == NULL && (elector_vacancy_is_outage (self) || is_store_down (self, cluster)))
     set (self, cluster, ELECTOR_BOUND_AT_LEAST,
          self->horizon - (is_start_known ? get_latest_start (self, cluster) : self->detected));
   else if (last_sign > self->detected

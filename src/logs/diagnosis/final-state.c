@@ -139,8 +139,8 @@ elector_final_state_clear (ElectorFinalState *self)
 gboolean
 elector_final_state_needs_action (const ElectorFinalState *self, const ElectorCluster *cluster)
 {
-  return self->outage != NULL || self->unaccounted != 0 || self->second_leaders.n > 0 || self->campaigning.n > 0 || self->faults.links->len > 0
-         || self->faults.unresponsive.n > 0
+  return self->outage != NULL || self->unaccounted != 0 || self->second_leaders.n > 0 || self->campaigning.n > 0
+         || self->faults.links->len > 0 || self->faults.unresponsive.n > 0
          || (cluster->system->has_fixed_members && self->faults.down.n > self->removed.n);
 }
 

@@ -38,7 +38,7 @@ typedef struct
   ElectorBrokenLink link; /* Its first line is NULL between complaints. */
   gboolean is_awaited;    /* The member will log when it hears the peer, even if that restarts meanwhile. */
   gint64 probed_until;    /* Up to this time, a complaint without an error may precede the first probe. */
-  gboolean is_recalled;   /* It has since taken the peer for its leader again, but has not heard from it. */
+  gint64 pending_until;   /* It has dropped its complaint unchecked, and would repeat it by this time; or 0. */
 } Complaints;
 
 static const ElectorMember *
@@ -205,7 +205,8 @@ end_link (const Finder *self, ElectorBrokenLink *link, gint64 time, ElectorLinkS
 {
   if (link->first == NULL)
     return;
-  link->to = link->to == G_MAXINT64 ? find_end (self, link, time) : link->last->time;
+  link->to =
+      link->to == G_MAXINT64 || link->is_lasting ? find_end (self, link, MIN (time, link->to)) : link->last->time;
   link->state = self->logs_contact && link->to == time ? state : ELECTOR_LINK_UNKNOWN;
   g_array_append_vals (self->links, link, 1);
   *link = (ElectorBrokenLink) { .stale_until = MIN (link->to, self->last) + ELECTOR_REPORT_INTERVAL };
@@ -233,7 +234,7 @@ complain (const Finder *self, Complaints *all, guint peer, const ElectorFact *li
   if (link->first == NULL)
     *link = (ElectorBrokenLink) { line->member, peer, line, .from = line->time, .stale_until = link->stale_until };
   all[peer].is_awaited |= lasts_until_contact (line, self->cluster);
-  all[peer].is_recalled = FALSE;
+  all[peer].pending_until = 0;
   link->is_lasting = all[peer].is_awaited;
   if (link->is_lasting && self->has_lasting_complaints)
     link->stale_until = 0;
@@ -279,6 +280,21 @@ read_lock_fact (const Finder *self, Complaints *all, const ElectorFact *fact)
     hear (self, &all[ELECTOR_STORE_PEER], fact);
 }
 
+/* A monitor that switches to a new leader forgets which servers it could not reach. It complains again after a timeout,
+ * which is unlikely if it has just regained contact with that leader. */
+static void
+forget_servers (const Finder *self, Complaints *all, const ElectorFact *line)
+{
+  gboolean has_recovered = all[line->peer].link.first != NULL;
+
+  for (guint peer = 1; peer <= self->cluster->members->len; peer++)
+    if (peer != line->peer && all[peer].link.first != NULL && all[peer].link.to == G_MAXINT64)
+      {
+        all[peer].link.to = line->time;
+        all[peer].pending_until = has_recovered ? 0 : line->time + get_timeout (self, line->time) + RECONNECT_TIME;
+      }
+}
+
 /* A timeout is a complaint about the leader, and an election in which nobody answers is one about all voters that have
  * not heard it. A member that has found a leader, or become one, may no longer try the same peers, so those of its
  * complaints that can expire hold only if they are repeated. */
@@ -298,6 +314,8 @@ read_fact (Finder *self, Complaints *all, const ElectorFact *fact)
 
   if (self->cluster->system->election == ELECTOR_ELECTION_VOTE)
     self->lacks_leader = is_timeout || is_unanswered || (self->lacks_leader && !has_settled);
+  if (self->cluster->system->election == ELECTOR_ELECTION_MONITOR && elector_fact_get_previous_leader (fact) != 0)
+    forget_servers (self, all, fact);
   if (subject != 0 && (is_timeout || elector_fact_reports_lost_contact (fact)))
     complain (self, all, subject, fact);
   else if (subject != 0 && elector_fact_proves (fact, ELECTOR_LINE_PROOF_PEER_ALIVE) && !is_late)
@@ -308,16 +326,20 @@ read_fact (Finder *self, Complaints *all, const ElectorFact *fact)
       complain (self, all, peer, fact);
     else if (has_settled && !all[peer].link.is_lasting)
       {
-        all[peer].link.to = fact->time;
-        all[peer].is_recalled = is_recalled && fact->peer == peer;
+        ElectorBrokenLink *link = &all[peer].link;
+
+        link->to = fact->time;
+        all[peer].pending_until = is_recalled && fact->peer == peer && link->last != link->first
+                                      ? link->last->time + 2 * get_timeout (self, fact->time)
+                                      : 0;
       }
   if (has_settled && !is_late)
     self->followed = fact->peer;
 }
 
 /* A link is broken at the end unless the peer has heard the member since: the member's log may end early, and a
- * complaint that can expire may be about an earlier attempt. A member that only recalls its leader between two timeouts
- * has not found it, unless the next timeout is overdue. */
+ * complaint that can expire may be about an earlier attempt. If the logs end before a dropped
+ * complaint could have been repeated, the link may still be broken. */
 static void
 read_log (Finder *self, const ElectorMember *member)
 {
@@ -342,16 +364,16 @@ read_log (Finder *self, const ElectorMember *member)
     if (all[peer].link.first != NULL)
       {
         ElectorBrokenLink *link = &all[peer].link;
+        gboolean is_pending = all[peer].pending_until != 0 && all[peer].pending_until >= self->last;
         gint64 since =
             link->is_lasting ? link->last->time : MAX (link->first->time, link->last->time - ELECTOR_REPORT_INTERVAL);
 
-        if (all[peer].is_recalled && link->last != link->first
-            && self->last - link->last->time <= 2 * get_timeout (self, self->last))
+        if (is_pending)
           link->to = G_MAXINT64;
         if (peer != ELECTOR_STORE_PEER && has_heard (get_member (self, peer), link->member, since, G_MAXINT64))
           end_link (self, link, link->last->time, ELECTOR_LINK_UNKNOWN);
         else
-          end_link (self, link, G_MAXINT64, ELECTOR_LINK_BROKEN);
+          end_link (self, link, G_MAXINT64, is_pending ? ELECTOR_LINK_UNKNOWN : ELECTOR_LINK_BROKEN);
       }
 }
 

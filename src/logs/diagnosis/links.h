@@ -42,7 +42,8 @@ typedef struct
 static inline gint64
 elector_broken_link_get_known_end (const ElectorBrokenLink *self)
 {
-  return self->state != ELECTOR_LINK_UNKNOWN || self->is_lasting ? self->to : self->last->time;
+  return self->state != ELECTOR_LINK_UNKNOWN || (self->is_lasting && self->to != G_MAXINT64) ? self->to
+                                                                                             : self->last->time;
 }
 
 /* Returns the ElectorBrokenLink array by member, peer and time. */

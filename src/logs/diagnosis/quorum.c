@@ -175,6 +175,22 @@ find_leaderless (const Finder *self, guint number)
     current->to = G_MAXINT64;
 }
 
+/* Whether a member has missed a leader for some time at the last line. It still does if it has fallen silent. */
+static gboolean
+ends_leaderless (const Finder *self, guint number)
+{
+  const GArray *all = get_intervals (self, number, STATE_LEADERLESS);
+  const Interval *last = all->len > 0 ? &g_array_index (all, Interval, all->len - 1) : NULL;
+  ElectorTime timeout = get_timeout (self, self->last);
+
+  if (last == NULL || last->from > self->last - MIN_OUTAGE)
+    return FALSE;
+  return last->to == G_MAXINT64
+         || (is_complaint (last->last) && is_quiet (self, number, last->to + 2 * timeout, self->last)
+             && elector_member_stays_leaderless (elector_cluster_get_member (self->cluster, number), self->cluster,
+                                                 timeout, last->to, self->last));
+}
+
 /* The reports about one follower since its last sign of life. */
 typedef struct
 {
@@ -515,7 +531,7 @@ elector_tenures_find_outages (GPtrArray *tenures, const ElectorCluster *cluster,
       find_down (&self, i);
       if (elector_member_would_show (elector_cluster_get_member (cluster, i), ELECTOR_FACT_BIT (ROLE)))
         find_leaderless (&self, i);
-      if (find_interval (&self, i, STATE_LEADERLESS, self.last, self.last - MIN_OUTAGE) != NULL)
+      if (ends_leaderless (&self, i))
         elector_node_set_add (leaderless, i);
     }
   find_unreachable (&self);

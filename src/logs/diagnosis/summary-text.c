@@ -326,29 +326,46 @@ add_repairs (GString *line, const ElectorClusterReport *report, const ElectorFin
 {
   g_autofree char *repairs = elector_cluster_report_format_repairs (report, state);
   const ElectorIncident *outage = state->outage;
+  char *remedy = NULL;
 
   if (state->unaccounted != 0)
-    add (line, g_strdup_printf (_ ("Make sure that %s no longer accepts writes."), get_name (report, state->unaccounted)));
+    add (line,
+         g_strdup_printf (_ ("Make sure that %s no longer accepts writes."), get_name (report, state->unaccounted)));
   add_members (line, report, _ ("Stop the writes to {members}."), &state->second_leaders);
   add (line, g_strdup (repairs));
   if (repairs == NULL || state->faults.links->len == 0)
     add_members (line, report, _ ("Check the network between {members} and the leader."), &state->campaigning);
 
-  /* A stated error, or a blocked failover, outlasts those repairs. */
-  if (outage != NULL
-      && (repairs == NULL || outage->blocked != NULL
-          || (outage->reason != NULL && outage->reason->error >= ELECTOR_ERROR_KIND_DNS)))
-    {
-      char *remedy = elector_incident_format_remedy (outage);
+  if (outage == NULL)
+    return;
 
-      add (line, remedy != NULL ? remedy : elector_incident_format_next_step (outage));
-    }
+  /* A stated error outlasts those repairs. */
+  if (repairs == NULL || (outage->reason != NULL && outage->reason->error >= ELECTOR_ERROR_KIND_DNS))
+    remedy = elector_incident_format_remedy (outage);
+  if (outage->blocked != NULL && !elector_fact_has (outage->blocked, ELECTOR_FACT_IS_HELD))
+    add (line, g_strdup (_ ("The failover is blocked; the last incident says why.")));
+  else if (repairs == NULL && remedy == NULL)
+    remedy = elector_incident_format_next_step (outage);
+  add (line, remedy);
 }
 
-/* Returns the warning that may still need action, or NULL: a loop of restarts, or an error that does not go away by
- * itself, which a member logged in the last minutes and has not restarted since. */
+/* Whether a warning is about something that does not go away by itself: a loop of restarts, or an error such as a full
+ * disk, after which its writer has not restarted. */
+static gboolean
+is_lasting (const ElectorClusterReport *report, const ElectorWarning *warning, const ElectorFact *last)
+{
+  if (warning->kind == ELECTOR_WARNING_MEMBER_DIED || warning->kind == ELECTOR_WARNING_MEMBER_STOPPED)
+    return FALSE;
+  return warning->kind == ELECTOR_WARNING_RESTART_LOOP
+         || (last->error > ELECTOR_ERROR_KIND_DNS && last->error != ELECTOR_ERROR_KIND_IN_USE
+             && elector_member_find_next_process (elector_cluster_get_member (report->cluster, last->member),
+                                                  last->time)
+                    == NULL);
+}
+
+/* Returns a warning of the last minute that may still need action, or NULL. With accepts_any, it need not last. */
 static const ElectorWarning *
-find_lasting_warning (const ElectorClusterReport *report)
+find_recent_warning (const ElectorClusterReport *report, gboolean accepts_any)
 {
   for (guint i = 0; i < report->distinct_warnings->len; i++)
     {
@@ -356,21 +373,19 @@ find_lasting_warning (const ElectorClusterReport *report)
       const ElectorFact *last = warning->facts->pdata[warning->facts->len - 1];
 
       if (last->time >= report->leadership->last - ELECTOR_BACKOFF_MAX
-          && (warning->kind == ELECTOR_WARNING_RESTART_LOOP
-              || (last->error > ELECTOR_ERROR_KIND_DNS && last->error != ELECTOR_ERROR_KIND_IN_USE
-                  && elector_member_find_next_process (elector_cluster_get_member (report->cluster, last->member),
-                                                       last->time)
-                         == NULL)))
+          && (accepts_any || is_lasting (report, warning, last)))
         return warning;
     }
   return NULL;
 }
 
+/* Where the lines show neither a fault, an incident nor a working leader, any recent warning is the best lead. */
 static void
 add_action (GString *line, const ElectorClusterReport *report, const ElectorFinalState *state)
 {
   g_autofree char *packet_loss = format_packet_loss (report);
-  const ElectorWarning *warning = find_lasting_warning (report);
+  const ElectorWarning *warning =
+      find_recent_warning (report, !report->needs_action && !state->is_confirmed && report->incidents->len == 0);
   gboolean is_packet_loss = packet_loss != NULL && has_only_new_cuts (report, state);
   g_autofree char *faults = elector_cluster_report_format_faults (report, state);
   g_autofree char *remedy = NULL;
@@ -400,7 +415,7 @@ add_action (GString *line, const ElectorClusterReport *report, const ElectorFina
     remedy = elector_incident_format_remedy (find_main_incident (report, &(guint) { 0 }));
   if (remedy != NULL)
     /* Translators: a sentence with advice */
-    add (line, g_strdup_printf (_ ("To prevent a repeat: %s"), remedy));
+    add (line, g_strdup_printf (_ ("Follow-up: %s"), remedy));
 }
 
 char **
