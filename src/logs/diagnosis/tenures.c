@@ -238,18 +238,26 @@ read_election (Finder *self, const ElectorFact *fact)
   state->leads = TRUE;
 }
 
-/* Whether a member that has just missed the current leader names one that led before the logs begin, and has not yet
- * noticed its replacement. That one's unfiltered log would show an election since the complaint. */
+/* Whether a belief names a member that led before the logs begin, and has not yet noticed its replacement. Its
+ * unfiltered log shows no election. Either the line is its own, and the current leader's log shows that it leads on; or
+ * the writer has just missed the current leader, and the named member's log began before that. */
 static gboolean
 is_woken_predecessor (const Finder *self, guint leader, const ElectorFact *fact)
 {
+  const ElectorTenure *current = self->current;
+  const ElectorMember *named = elector_cluster_get_member (self->cluster, leader);
+  const ElectorMember *incumbent = elector_cluster_get_member (self->cluster, current->leader);
   ElectorTime timeout = elector_timers_find (self->timers, fact->time)->timeout;
   const ElectorFact *complaint =
       elector_member_find_first (elector_cluster_get_member (self->cluster, fact->member), ELECTOR_FACT_BIT (TIMEOUT),
-                                 MAX (self->current->start, fact->time - timeout), fact->time);
+                                 MAX (current->start, fact->time - timeout), fact->time);
 
-  return self->cluster->system->election == ELECTOR_ELECTION_VOTE && fact->member != leader && complaint != NULL
-         && elector_member_has_whole_log (elector_cluster_get_member (self->cluster, leader), complaint->time);
+  if (self->cluster->system->election != ELECTOR_ELECTION_VOTE || named->is_filtered)
+    return FALSE;
+  if (fact->member == leader)
+    return self->members[current->leader].leads && !incumbent->is_filtered
+           && elector_member_covers (incumbent, current->start, fact->time);
+  return complaint != NULL && elector_member_has_whole_log (named, complaint->time);
 }
 
 /* Whether a belief without a term refers to a tenure that is over. */
@@ -377,14 +385,17 @@ put_before_current (Finder *self, ElectorTenure *tenure)
   g_ptr_array_insert (self->tenures, (gint) index, g_ptr_array_steal_index (self->tenures, self->tenures->len - 1));
 }
 
-/* Whether a leader that steps down names the term in which it led. Any later term is only an upper bound. */
-static gboolean
-names_own_term (const Finder *self, guint leader, const ElectorFact *fact)
+/* Returns the term in which a leader led, if a line about its loss states it; or 0. Asking for pre-votes raises no
+ * term, and a leader that resigns by itself may name its own. */
+static guint32
+find_stated_term (const Finder *self, guint leader, const ElectorFact *fact)
 {
   const ElectorFact *loss = elector_member_find_first (elector_cluster_get_member (self->cluster, fact->member),
                                                        ELECTOR_FACT_BIT (LOST), fact->time, fact->time + ELECTOR_SEC);
 
-  return fact->member == leader && loss != NULL && loss->peer == 0 && loss->term != 0;
+  if (elector_fact_has (fact, ELECTOR_FACT_IS_ASKING) && fact->previous == leader)
+    return fact->term;
+  return fact->member == leader && loss != NULL && loss->peer == 0 ? loss->term : 0;
 }
 
 /* Reads a line that presupposes that leader has led, such as the loss of that leader. */
@@ -394,7 +405,7 @@ read_implied (Finder *self, guint leader, const ElectorFact *fact)
   MemberState *state = &self->members[fact->member];
   ElectorTenure *tenure = self->members[leader].own;
   gboolean is_known = tenure != NULL, is_earlier = precedes_current (self, leader, fact);
-  guint32 term = estimate_term (self, fact);
+  guint32 term = estimate_term (self, fact), stated = find_stated_term (self, leader, fact);
   gint64 rank = state->view != NULL ? state->view->rank : 0;
 
   if (is_known && (is_earlier || !implies_later_tenure (self, tenure, fact)))
@@ -411,7 +422,7 @@ read_implied (Finder *self, guint leader, const ElectorFact *fact)
     rank = MIN (self->current->rank, term != 0 && fact->member == leader ? rank_term (term) : G_MAXINT64) - 1;
   else if (term == 0 || is_known)
     rank = MAX (rank_term (term) - 1, self->current != NULL ? self->current->rank : 0);
-  else if (state->term == 0 && !names_own_term (self, leader, fact))
+  else if (state->term == 0 && (stated == 0 || fact->member != leader))
     rank = MAX (MIN (rank_term (term) - 1, self->current != NULL ? self->current->rank : 0), rank);
   else
     rank = MAX (rank_term (term) - 1, rank);
@@ -422,13 +433,10 @@ read_implied (Finder *self, guint leader, const ElectorFact *fact)
   tenure->is_resumed = is_known;
   tenure->is_configured = state->configured == leader;
   tenure->term_max = fact->kind == ELECTOR_FACT_LOST ? fact->term : 0;
-
-  /* Asking for pre-votes raises no term, so that leader led in this very one. */
-  if (elector_fact_has (fact, ELECTOR_FACT_IS_ASKING) && fact->previous == leader && fact->term != 0
-      && !g_hash_table_contains (self->by_term, GUINT_TO_POINTER (fact->term)))
+  if (stated != 0 && !g_hash_table_contains (self->by_term, GUINT_TO_POINTER (stated)))
     {
-      tenure->term = fact->term;
-      g_hash_table_insert (self->by_term, GUINT_TO_POINTER (fact->term), tenure);
+      tenure->term = stated;
+      g_hash_table_insert (self->by_term, GUINT_TO_POINTER (stated), tenure);
     }
   state->left = tenure;
   if (!is_earlier)

@@ -137,6 +137,11 @@ class LateBeginnings(TimelineTest):
             leaders = self.leaders(drop(load("kafka-all-frozen"), "", clock))
             self.assertEqual(leaders[-2:], [("n2", "n1"), ("n1", "n1")], clock)
 
+    def test_a_leader_that_wakes_is_no_successor(self):
+        self.assertEqual(self.leaders(drop(load("zookeeper-woken-leader"), "", "15:09:00")), [("n3", "n1")])
+        self.assertEqual(self.leaders(drop(load("zookeeper-woken-then-killed"), "", "15:06:40"))[1:],
+                         [("n2", "n1"), ("n1", None)])
+
     def test_a_leader_that_wakes_ends_no_outage(self):
         self.assertEqual(self.leaders(drop(load("mongodb-frozen-alone"), "", "16:21:06")), [("n2", "n2")])
 
