@@ -152,13 +152,15 @@ test_answer (void)
   g_autofree char *report = NULL, *settings = NULL;
 
   g_assert_true (ui_fixture_is_shown (topic));
-  g_assert_cmpstr (get_label (window, "answer"), ==, "1 leader change");
+  g_assert_nonnull (strstr (get_label (window, "events"), "n2 lost leadership"));
+  g_assert_nonnull (strstr (get_label (window, "answer"), "n3"));
   g_assert_true (topic_shows (window, "n2 → n3 (term 5)"));
   g_assert_true (topic_shows (window, "n2.log:2"));
   g_assert_true (topic_shows (window, DEPOSING_LINE));
   ui_fixture_act (topic, "logs.copy");
   report = read_clipboard (window);
-  g_assert_true (g_str_has_prefix (report, "## etcd"));
+  g_assert_true (g_str_has_prefix (report, "## "));
+  g_assert_nonnull (strstr (report, "\n### etcd"));
   g_assert_nonnull (strstr (report, DEPOSING_LINE));
   ui_fixture_act (topic, "logs.copy-settings");
   settings = read_clipboard (window);
@@ -255,11 +257,11 @@ test_leave_out (void)
   g_assert_true (gtk_widget_child_focus (find (window, ELECTOR_TYPE_TOPIC_VIEW), GTK_DIR_TAB_FORWARD));
   g_assert_true (GTK_IS_CHECK_BUTTON (gtk_root_get_focus (GTK_ROOT (window))));
   toggle_file (window, "elector-log-");
-  g_assert_nonnull (strstr (get_label (window, "answer"), "no successor"));
+  g_assert_nonnull (strstr (get_label (window, "answer"), "no leader is known"));
   g_assert_true (topic_shows (window, "Left out as requested"));
   g_assert_false (gtk_widget_get_sensitive (find_check_button (GTK_WIDGET (window), "pasted text")));
   toggle_file (window, "elector-log-");
-  g_assert_cmpstr (get_label (window, "answer"), ==, "1 leader change");
+  g_assert_nonnull (strstr (get_label (window, "answer"), "is the last known leader"));
   g_file_delete (file, NULL, NULL);
   ui_fixture_close (GTK_WINDOW (window));
 }
@@ -335,7 +337,7 @@ test_many_incidents (void)
   elector_logs_page_open_text (ELECTOR_LOGS_PAGE (elector_window_show_page (window, "logs")), text->str);
   ui_fixture_wait_until (shows_report, window);
   ui_fixture_wait_frame (GTK_WIDGET (window));
-  g_assert_cmpstr (get_label (window, "answer"), ==, "20000 leader changes");
+  g_assert_true (g_str_has_prefix (get_label (window, "events"), "20000 leader changes"));
   gtk_widget_activate_action (find (window, ELECTOR_TYPE_LEADERSHIP_CHART), "chart.jump", "i", 1);
   ui_fixture_wait_frame (GTK_WIDGET (window));
   g_assert_true (topic_shows (window, "term 20001"));

@@ -337,13 +337,15 @@ read_fact (Finder *self, Complaints *all, const ElectorFact *fact)
     self->followed = fact->peer;
 }
 
-/* A link is broken at the end unless the peer has heard the member since: the member's log may end early, and a
- * complaint that can expire may be about an earlier attempt. If the logs end before a dropped
- * complaint could have been repeated, the link may still be broken. */
+/* A link is broken at the end unless the peer has heard the member too late for the member's log to show contact. A
+ * complaint that can expire may also be about an attempt before the peer heard the member. If the logs end before a
+ * dropped complaint could have been repeated, the link may still be broken. */
 static void
 read_log (Finder *self, const ElectorMember *member)
 {
   g_autofree Complaints *all = g_new0 (Complaints, self->cluster->members->len + 1);
+  const ElectorMemberProcess *process = elector_member_find_process (member, G_MAXINT64);
+  gint64 last_seen = process != NULL ? process->last_seen : self->last;
 
   self->lacks_leader = FALSE;
   self->followed = 0;
@@ -365,8 +367,8 @@ read_log (Finder *self, const ElectorMember *member)
       {
         ElectorBrokenLink *link = &all[peer].link;
         gboolean is_pending = all[peer].pending_until != 0 && all[peer].pending_until >= self->last;
-        gint64 since =
-            link->is_lasting ? link->last->time : MAX (link->first->time, link->last->time - ELECTOR_REPORT_INTERVAL);
+        gint64 since = link->is_lasting ? MAX (link->last->time, last_seen - get_patience (self, last_seen))
+                                        : MAX (link->first->time, link->last->time - ELECTOR_REPORT_INTERVAL);
 
         if (is_pending)
           link->to = G_MAXINT64;

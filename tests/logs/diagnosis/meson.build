@@ -15,6 +15,7 @@ test('diagnosis-table',
 )
 
 foreach name, tiers : {
+  'answer': ['quick', 'sanitized-release'],
   'deaths': ['ci', 'sanitized-release'],
   'elimination': ['quick', 'sanitized-release'],
   'evidence': ['ci', 'sanitized-release'],

@@ -12,16 +12,16 @@ QUORUM = "quorum-loss"
 
 # The incidents with both parts, the warnings about absences, and a sentence.
 ROWS = {
-    "etcd-split": ([], [], "n1 leads; n2 acts as leader too; n3 acts as leader too"),
+    "etcd-split": ([], [], "n1 leads. n2 and n3 act as leaders too"),
     "etcd-loop": ([], ["restart-loop n2"], "n2 was stopped 8 times"),
     "etcd-removed": ([], ["restart-loop n1"], "n1 (removed) is down"),
-    "etcd-leader-gone": ([["shutdown"]], ["member-stopped n2"], "n1 leads; n2 is down."),
+    "etcd-leader-gone": ([["shutdown"]], ["member-stopped n2"], "n2 is down. Start n2."),
     "etcd-follower-gone": ([], ["member-stopped n3"], "No leader change"),
     "etcd-rolling": ([["crash", QUORUM]], [], "waited 8.5 s for a majority, because these members were down: n3."),
     "etcd-stall": ([[QUORUM, "stall"]], [], "n2 was stopped once: down from 01:55:32 for 8.1 s."),
     "etcd-successor": ([["shutdown"], ["crash", QUORUM]], [], "n2 crashed once: down from 01:55:02 for 14 s."),
-    "etcd-stale-probe": ([["shutdown"], ["shutdown"]], [], "no member is known to be down"),
-    "sentinel-maintenance": ([[QUORUM, "crash"]], ["member-stopped n1"], "n2 leads; n1 is down."),
+    "etcd-stale-probe": ([["shutdown"], ["shutdown"]], [], "No member or link is known to need repair"),
+    "sentinel-maintenance": ([[QUORUM, "crash"]], ["member-stopped n1"], "n1 is down. Start n1."),
     "sentinel-aborted": ([], [], "n2 was a second leader for 10 s."),
     "sentinel-two-masters": ([["crash"]], ["member-stopped s2", "member-stopped s3"],
                              "n1 became a second leader, and no line shows that it was demoted."),
@@ -127,7 +127,7 @@ class Members(DiagnosisTest):
             self.assertEqual(warnings(self.diagnose(restarts(n, seconds))), expected)
         text = self.text(restarts(10000, 10), "--all")
         self.assertIn("a was stopped 10000 times", text)
-        self.assertLess(text.count("\n"), 10)
+        self.assertLess(text.count("\n"), 13)
 
 
 if __name__ == "__main__":

@@ -69,7 +69,8 @@ class Recordings(DiagnosisTest):
     def test_text_and_json_agree(self):
         files = read_recording("etcd")
         answer, text = self.diagnose(files), self.text(files, "--all")
-        self.assertIn(f": {len(answer['incidents'])} losses of the leader", text.split("\n")[0])
+        self.assertIn(f"{len(answer['incidents'])} losses of the leader", text.split("\n")[1])
+        self.assertEqual([line.strip() for line in text.split("\n")[:3]], answer["clusters"][0]["summary"])
         for incident in nonempty(answer["incidents"]):
             self.assertIn(incident["explanation"], text)
             for advice in incident["advice"]:

@@ -122,7 +122,7 @@ class MasterRestart(Routine):
         files = load("valkey-aborted")
         answer = self.check(files, [("n1", "n2", "transfer")], [("failover-aborted", "s3")])
         self.assertEqual(answer["clusters"][0]["product"], "Valkey Sentinel")
-        self.assertIn("n2 leads; n1 acts as leader too", self.text(without(files, "38.764")))
+        self.assertIn("n2 leads. n1 acts as leader too", self.text(without(files, "38.764")))
 
     def test_it_stays_down(self):
         self.check(until(load("valkey-rolling"), "06:30:49.5"), [("n1", None, "shutdown")], [("member-stopped", "n1")])
@@ -273,14 +273,14 @@ class Membership(Routine):
 
     def test_timeouts_do_not_show_that_they_died(self):
         files = replace(load("etcd-two"), "connection refused|unexpected EOF", "i/o timeout")
-        self.assertRegex(self.text(files), "(?s)contact with n1, n3 is lost.*down or did not respond: n1, n3")
+        self.assertRegex(self.text(files), "(?s)contact with n1 and n3 is lost.*down or did not respond: n1, n3")
         self.assertEqual(self.diagnose(files)["absences"], [])
 
 
 class Host(Routine):
     def test_another_product_stops(self):
         files = load("other-stop")
-        self.assertRegex(self.text(files), "^Nomad")
+        self.assertRegex(self.text(files), "(?m)^Nomad")
         for logs in files, replace(files, r"nomad\.raft", "raft"):
             self.assertIn(changes(self.diagnose(logs))[0][2], ("partition", "unknown"))
 

@@ -159,7 +159,7 @@ class Clocks(DiagnosisTest):
     def test_smallest_shift_that_restores_causality(self):
         self.assertEqual(self.shifts(stalled_leader(offset=-7)), [("c", 7.0, "causality")])
         self.assertEqual(self.shifts(stalled_leader(offset=0.02)), [])
-        self.assertIn("The times of c were shifted by +7.0 s", self.text(stalled_leader(offset=-7)).split("\n")[2])
+        self.assertIn("The times of c were shifted by +7.0 s", self.text(stalled_leader(offset=-7)).split("\n")[5])
 
     def test_contradictory_bounds_shift_nothing(self):
         files = stalled_leader()
@@ -202,7 +202,8 @@ class Advice(DiagnosisTest):
 
     def test_timeout_outlasts_the_stall(self):
         self.assertTrue(3000 < self.timeout(stalled_leader(sync(3))) <= 6000)
-        self.assertIn("instead of", self.text(stalled_leader(sync(3))))
+        self.assertIn("instead of", self.text(stalled_leader(sync(3)), "--all"))
+        self.assertNotRegex(self.text(stalled_leader(sync(3))), "instead of|election-timeout|simulation")
 
     def test_logged_settings_count(self):
         start_up = [(0, "embed: heartbeat = 500ms"), (0, "embed: election = 5000ms")]

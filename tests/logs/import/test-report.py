@@ -107,7 +107,7 @@ class Report(DiagnosisTest):
         self.assertEqual([error["line"] for error in answer["incidents"][0]["nearest_errors"]], [2])
 
     def test_how_the_setting_is_changed(self):
-        text, _ = self.both(a=leads(0, "a", 5) + record(12, "toyd syncs", node="a", took="3s"),
+        text, _ = self.both("--all", a=leads(0, "a", 5) + record(12, "toyd syncs", node="a", took="3s"),
                             b=record(10.2, "toyd misses", node="b", peer="a") + leads(10.5, "b", 6))
         self.assertRegex(text, r"Trade-off: .* with patience: \d+\..* whole cluster, "
                                r"and is changed with toyctl reconfigure\.")
@@ -123,13 +123,14 @@ class Report(DiagnosisTest):
         text, answer = self.both(a=leads(0, "a", 5) + record(10, "toyd dies", node="a"),
                                  b=leads(11, "b", 6) + record(30, "toyd dies", node="b"))
         self.assertIn(": 2 losses of the leader, the last without a known successor\n"
-                      "  At the end, no leader is known; a, b are down.\n  Causes: 2 × crash\n", text)
+                      "  Causes: 2 × crash\n", text)
+        self.assertIn("At the end, a, b are down.", text)
         self.assertEqual(len(answer["incidents"]), 2)
 
     def test_recordings(self):
         for name in ("etcd-3.5", "mongodb", "patroni", "vault"):
             text = self.text(read_recording(name), "--all")
-            count = int(re.match(r".*: (\d+) (?:leader changes|losses)", text)[1])
+            count = int(re.search(r": (\d+) (?:leader changes|losses)", text)[1])
             self.assertEqual(sum(map(int, re.findall(r"(\d+) ×", text))), count)
             self.assertNotRegex(text, r'\{"|without having logged|was silent|show no')
             advice = re.findall(r"^  (?:Fix|Workaround|To find out): (?!The same as).*", text, re.MULTILINE)
