@@ -296,7 +296,8 @@ char *
 elector_incident_format_fix (const ElectorIncident *self)
 {
   g_autofree char *repairs = self->vacancy->after == NULL ? format_open_repairs (self) : format_absent (self);
-  g_autofree char *remedy = elector_incident_format_remedy (self);
+  gboolean are_repairs_enough = repairs != NULL && self->finding.observation == ELECTOR_OBSERVED_DOWN_AND_CUT;
+  g_autofree char *remedy = are_repairs_enough ? NULL : elector_incident_format_remedy (self);
   g_autofree char *fix = repairs != NULL ? g_strjoin (" ", repairs, remedy, NULL) : g_steal_pointer (&remedy);
   const char *failover = _ ("For a failover, first remove what blocked it.");
 

@@ -15,7 +15,18 @@ typedef enum
   ELECTOR_LINK_WORDING_REPAIR,  /* "repair the link between n1 and n2" */
 } ElectorLinkWording;
 
-/* In summary-text.c. Returns the first lines of a report: who leads, what happened, and what to do. */
+/* The answer with which a report begins. */
+typedef enum
+{
+  ELECTOR_SUMMARY_LEADER, /* who leads at the end */
+  ELECTOR_SUMMARY_RISKS,  /* second leaders, lost writes and violations; it may be empty */
+  ELECTOR_SUMMARY_EVENTS, /* the downtime and its cause */
+  ELECTOR_SUMMARY_ACTION, /* what to do now */
+  ELECTOR_N_SUMMARY_PARTS
+} ElectorSummaryPart;
+
+/* In summary-text.c. The first returns those parts. The second returns three lines, because it joins the first two. */
+char **elector_cluster_report_list_summary_parts (const ElectorClusterReport *self);
 char **elector_cluster_report_summarize (const ElectorClusterReport *self);
 
 char *elector_cluster_report_format_subject (const ElectorClusterReport *self);

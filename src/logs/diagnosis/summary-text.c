@@ -419,19 +419,29 @@ add_action (GString *line, const ElectorClusterReport *report, const ElectorFina
 }
 
 char **
-elector_cluster_report_summarize (const ElectorClusterReport *self)
+elector_cluster_report_list_summary_parts (const ElectorClusterReport *self)
 {
   g_auto (ElectorFinalState) state = { 0 };
-  GString *leader = g_string_new (NULL), *events = g_string_new (NULL), *action = g_string_new (NULL);
-  char **lines = g_new0 (char *, 4);
+  GString *risks = g_string_new (NULL), *events = g_string_new (NULL), *action = g_string_new (NULL);
+  char **parts = g_new0 (char *, ELECTOR_N_SUMMARY_PARTS + 1);
 
   elector_final_state_init (&state, self);
-  add (leader, format_leader (self, &state));
-  add_risks (leader, self, &state);
+  add_risks (risks, self, &state);
   add_events (events, self, &state);
   add_action (action, self, &state);
-  lines[0] = g_string_free (leader, FALSE);
-  lines[1] = g_string_free (events, FALSE);
-  lines[2] = g_string_free (action, FALSE);
-  return lines;
+  parts[ELECTOR_SUMMARY_LEADER] = format_leader (self, &state);
+  parts[ELECTOR_SUMMARY_RISKS] = g_string_free (risks, FALSE);
+  parts[ELECTOR_SUMMARY_EVENTS] = g_string_free (events, FALSE);
+  parts[ELECTOR_SUMMARY_ACTION] = g_string_free (action, FALSE);
+  return parts;
+}
+
+char **
+elector_cluster_report_summarize (const ElectorClusterReport *self)
+{
+  g_auto (GStrv) parts = elector_cluster_report_list_summary_parts (self);
+  g_autofree char *first = g_strjoin (" ", parts[ELECTOR_SUMMARY_LEADER], parts[ELECTOR_SUMMARY_RISKS], NULL);
+
+  return g_strdupv (
+      (char *[]) { g_strchomp (first), parts[ELECTOR_SUMMARY_EVENTS], parts[ELECTOR_SUMMARY_ACTION], NULL });
 }

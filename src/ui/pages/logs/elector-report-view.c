@@ -38,10 +38,10 @@ struct _ElectorReportView
   GtkDropDown *clusters;
   GtkLabel *answer;
   GtkLabel *subject;
+  GtkLabel *risks;
   GtkLabel *events;
   GtkLabel *action;
-  GtkLabel *links;
-  GtkLabel *tally;
+  GtkLabel *history;
   GtkWidget *caveat_box;
   GtkLabel *caveats;
   ElectorLeadershipChart *chart;
@@ -274,21 +274,22 @@ bind_cluster_cb (ElectorReportView *self, GtkListItem *item)
 static void
 show_overview (ElectorReportView *self)
 {
-  g_auto (GStrv) summary = elector_cluster_report_summarize (self->report);
+  g_auto (GStrv) summary = elector_cluster_report_list_summary_parts (self->report);
   g_autofree char *subject = elector_cluster_report_format_subject (self->report);
   g_auto (GStrv) links = elector_cluster_report_list_links (self->report);
   g_autofree char *all_links = g_strjoinv (" ", links);
   g_autofree char *tally = elector_cluster_report_format_tally (self->report);
-  g_autofree char *causes = tally != NULL ? g_strjoin (" ", _ ("Causes:"), tally, NULL) : NULL;
+  g_autofree char *history =
+      tally != NULL ? g_strdup_printf ("%s %s. %s", _ ("Causes:"), tally, all_links) : g_strdup (all_links);
   g_auto (GStrv) caveats = elector_topic_list_caveats (self->report);
   g_autofree char *all_caveats = g_strjoinv (" ", caveats);
 
-  gtk_label_set_label (self->answer, summary[0]);
-  gtk_label_set_label (self->events, summary[1]);
-  gtk_label_set_label (self->action, summary[2]);
+  gtk_label_set_label (self->answer, summary[ELECTOR_SUMMARY_LEADER]);
+  elector_label_tell (self->risks, summary[ELECTOR_SUMMARY_RISKS]);
+  gtk_label_set_label (self->events, summary[ELECTOR_SUMMARY_EVENTS]);
+  gtk_label_set_label (self->action, summary[ELECTOR_SUMMARY_ACTION]);
   gtk_label_set_label (self->subject, subject);
-  elector_label_tell (self->links, links[0] != NULL ? all_links : NULL);
-  elector_label_tell (self->tally, causes);
+  elector_label_tell (self->history, g_strchomp (history));
   gtk_label_set_label (self->caveats, all_caveats);
   gtk_widget_set_visible (self->caveat_box, caveats[0] != NULL);
 }
@@ -421,10 +422,10 @@ bind_template (GtkWidgetClass *klass)
   gtk_widget_class_bind_template_child (klass, ElectorReportView, clusters);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, answer);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, subject);
-  gtk_widget_class_bind_template_child (klass, ElectorReportView, tally);
+  gtk_widget_class_bind_template_child (klass, ElectorReportView, risks);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, events);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, action);
-  gtk_widget_class_bind_template_child (klass, ElectorReportView, links);
+  gtk_widget_class_bind_template_child (klass, ElectorReportView, history);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, caveat_box);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, caveats);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, chart);
