@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Who led when, and for how long nobody did, in whole logs of real servers: test-timeline.py ELECTOR_CLI"""
 
+import json
 import re
 import unittest
 
-from harness import DiagnosisTest, load, read_recording
+from harness import DiagnosisTest, load
 
 STAMP = re.compile(r"^.{0,40}?(\d\d:\d\d:\d\d)", re.M)
 
@@ -41,19 +42,26 @@ class Silence(TimelineTest):
         outage = self.diagnose(drop(load("vault-two-isolated"), "11:20:23", "11:20:46"))["incidents"][-1]
         self.assertGreater(outage["downtime_ms"], 30000)
 
-    def test_a_filter_may_hide_the_leader(self):
-        files = {name: "".join(re.findall("(?i).*leader.*\n", text)) for name, text in load("kafka-all-frozen").items()}
-        self.assertLess(max(incident["downtime_ms"] or 0 for incident in self.diagnose(files)["incidents"]), 20000)
+    def find_loss(self, busy):
+        """A MongoDB follower misses its leader after 20 s and after 90 s. It logs routine lines at the given times.
+        Returns the start of the incident, which is unknown if another member may have led in between."""
+        timeout = 4615652, "Starting an election, since we've seen no PRIMARY in election timeout period", {}
+        lines = [(0, 21358, "Replica set state transition", {"newState": "SECONDARY", "oldState": "PRIMARY"}),
+                 (1, 21215, "Member is in new state", {"hostAndPort": "n2:27017", "newState": "PRIMARY"}),
+                 (20, *timeout), (90, *timeout),
+                 (91, 21358, "Replica set state transition", {"newState": "PRIMARY", "oldState": "SECONDARY"}),
+                 *((time, 22943, "Connection accepted", {}) for time in busy)]
+        text = "".join(json.dumps({"t": {"$date": f"2027-01-02T10:{time // 60:02}:{time % 60:02}.000+00:00"}, "s": "I",
+                                   "c": "REPL", "id": number, "msg": message, "attr": fields}) + "\n"
+                       for time, number, message, fields in sorted(lines, key=lambda line: line[0]))
+        return self.diagnose({"n1.log": text})["incidents"][-1]["start"]
 
     def test_a_follower_that_runs_on_has_found_its_leader(self):
-        files = read_recording("mongodb-partitions")
-        starts = [incident["start"] for incident in self.diagnose(files)["incidents"]]
-        for name in "n1.log", "n2.log":
-            rest = drop(files, "", "14:45:20")[name]
-            files[name] = files[name].removesuffix(rest) + (
-                '{"t":{"$date":"2026-12-26T14:45:20.000+00:00"},"s":"I","c":"ELECTION","id":4615652,"msg":"Starting an '
-                'election, since we\'ve seen no PRIMARY in election timeout period"}\n') + rest
-        self.assertLessEqual(set(starts), {incident["start"] for incident in self.diagnose(files)["incidents"]})
+        self.assertEqual(self.find_loss([*range(2, 20), *range(89, 100)]), "2027-01-02T10:00:10.000Z")
+        self.assertIsNone(self.find_loss(range(2, 100, 4)))
+
+    def test_a_filter_may_hide_that(self):
+        self.assertIsNone(self.find_loss([]))
 
 
 class Writes(TimelineTest):
@@ -94,7 +102,7 @@ class WinnersWithoutFollowers(TimelineTest):
         self.assertNotIn(("n2", None), self.leaders(drop(load("zookeeper-no-followers"), "", "16:17:13")))
 
     def test_an_older_version_shows_its_followers_in_another_line(self):
-        files = load("zookeeper-duration")
+        files = load("zookeeper-early-death")
         self.assertEqual(self.leaders(without(files, "n3.log", "Peer state changed")), self.leaders(files))
 
     def test_a_winner_whose_successor_has_an_empty_log_never_led(self):
