@@ -344,10 +344,11 @@ precedes_current (const Finder *self, guint leader, const ElectorFact *fact)
   /* The current leader had a newer term without having campaigned since, so it has led in that term. */
   rival = elector_cluster_get_member (self->cluster, current->leader);
   news = elector_member_find_last (member, ELECTOR_FACT_BIT (NEWER), fact->time - ELECTOR_SEC, fact->time);
+  if (fact->member == leader && news != NULL && news->peer == current->leader && !rival->is_filtered
+      && elector_member_covers (rival, current->start, fact->time) && !self->members[current->leader].has_campaigned)
+    return TRUE;
   if (current->is_inherited)
-    return fact->member == leader && news != NULL && news->peer == current->leader && !rival->is_filtered
-           && elector_member_covers (rival, current->start, fact->time)
-           && !self->members[current->leader].has_campaigned;
+    return FALSE;
   if (fact->member != leader
       || (self->members[leader].has_campaigned && self->cluster->system->election == ELECTOR_ELECTION_VOTE))
     return FALSE;

@@ -46,13 +46,13 @@ class Silence(TimelineTest):
         """A MongoDB follower misses its leader after 20 s and after 90 s. It logs routine lines at the given times.
         Returns the start of the incident, which is unknown if another member may have led in between."""
         timeout = 4615652, "Starting an election, since we've seen no PRIMARY in election timeout period", {}
-        lines = [(0, 21358, "Replica set state transition", {"newState": "SECONDARY", "oldState": "PRIMARY"}),
+        lines = [(0, 21358, "Replica set state transition", {"newState": "SECONDARY", "oldState": "RECOVERING"}),
                  (1, 21215, "Member is in new state", {"hostAndPort": "n2:27017", "newState": "PRIMARY"}),
                  (20, *timeout), (90, *timeout),
                  (91, 21358, "Replica set state transition", {"newState": "PRIMARY", "oldState": "SECONDARY"}),
                  *((time, 22943, "Connection accepted", {}) for time in busy)]
         text = "".join(json.dumps({"t": {"$date": f"2027-01-02T10:{time // 60:02}:{time % 60:02}.000+00:00"}, "s": "I",
-                                   "c": "REPL", "id": number, "msg": message, "attr": fields}) + "\n"
+                                   "c": "-", "id": number, "msg": message, "attr": fields}) + "\n"
                        for time, number, message, fields in sorted(lines, key=lambda line: line[0]))
         return self.diagnose({"n1.log": text})["incidents"][-1]["start"]
 
@@ -149,6 +149,10 @@ class LateBeginnings(TimelineTest):
         self.assertEqual(self.leaders(drop(load("zookeeper-woken-leader"), "", "15:09:00")), [("n3", "n1")])
         self.assertEqual(self.leaders(drop(load("zookeeper-woken-then-killed"), "", "15:06:40"))[1:],
                          [("n2", "n1"), ("n1", None)])
+
+    def test_a_leader_that_meets_a_newer_term_has_led_before(self):
+        self.assertEqual(self.leaders(drop(load("vault-link-then-freeze"), "", "00:39:11")),
+                         [("n1", "n3"), ("n3", "n3"), ("n3", "n1")])
 
     def test_a_leader_that_wakes_ends_no_outage(self):
         self.assertEqual(self.leaders(drop(load("mongodb-frozen-alone"), "", "16:21:06")), [("n2", "n2")])
