@@ -240,7 +240,9 @@ format_commands (const ElectorClusterReport *report, const ElectorClusterFaults 
   g_auto (GStrv) links = elector_cluster_report_describe_links (report, faults->links, ELECTOR_LINK_WORDING_REPAIR);
   g_autoptr (GString) text = g_string_new (NULL);
 
-  if (absent.n > 0)
+  if (faults->down.n == 0 && absent.n > 0 && !is_choice)
+    g_string_printf (text, g_dngettext (GETTEXT_PACKAGE, "check that %s runs and is reachable", "check that %s run and are reachable", absent.n), names);
+  else if (absent.n > 0)
     /* Translators: commands to the reader. The first letter is made a capital, so it must not be that of a member's
      * name. */
     g_string_printf (text, faults->unresponsive.n == 0 ? _ ("start %s") : _ ("bring back %s"), names);

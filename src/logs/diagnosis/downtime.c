@@ -166,7 +166,8 @@ get_latest_start (const ElectorVacancy *self, const ElectorCluster *cluster)
 }
 
 /* Whether the holder gave up its lock, and nobody can have taken it: the whole log of each member shows no answer from
- * the store since, and at least two members say that their requests failed. */
+ * the store since, and at least two members say that their requests failed. For a short while, a member may still
+ * repeat what it has cached. */
 static gboolean
 is_store_down (const ElectorVacancy *self, const ElectorCluster *cluster)
 {
@@ -184,7 +185,8 @@ is_store_down (const ElectorVacancy *self, const ElectorCluster *cluster)
         return FALSE;
       for (guint k = elector_member_seek (member, self->detected); k < member->facts->len; k++)
         {
-          if (elector_fact_proves (elector_member_get_fact (member, k), ELECTOR_LINE_PROOF_STORE_ALIVE))
+          if (elector_fact_proves (elector_member_get_fact (member, k), ELECTOR_LINE_PROOF_STORE_ALIVE)
+              && elector_member_get_fact (member, k)->time > self->detected + self->timers->timeout / 2)
             return FALSE;
           is_failing |= elector_member_get_fact (member, k)->kind == ELECTOR_FACT_RENEWAL_FAILED;
         }

@@ -206,16 +206,27 @@ end_link (const Finder *self, ElectorBrokenLink *link, gint64 time, ElectorLinkS
   if (link->first == NULL)
     return;
   link->to =
-      link->to == G_MAXINT64 || link->is_lasting ? find_end (self, link, MIN (time, link->to)) : link->last->time;
+      link->to == G_MAXINT64 || link->is_lasting || link->is_dropped ? find_end (self, link, MIN (time, link->to)) : link->last->time;
   link->state = self->logs_contact && link->to == time ? state : ELECTOR_LINK_UNKNOWN;
   g_array_append_vals (self->links, link, 1);
   *link = (ElectorBrokenLink) { .stale_until = MIN (link->to, self->last) + ELECTOR_REPORT_INTERVAL };
 }
 
+/* A request from the peer does not show that the member's own requests arrive. So in a system that does not log when they
+ * do, a complaint goes on if the member soon repeats it. */
 static void
 hear (const Finder *self, Complaints *complaints, const ElectorFact *line)
 {
-  end_link (self, &complaints->link, line->time, ELECTOR_LINK_REPAIRED);
+  ElectorBrokenLink *link = &complaints->link;
+
+  if (!self->logs_contact && link->first != NULL && link->last->kind == ELECTOR_FACT_SILENT && !link->is_answered
+      && link->to == G_MAXINT64 && line->kind == ELECTOR_FACT_ANSWER)
+    {
+      link->to = line->time;
+      link->is_dropped = TRUE;
+      return;
+    }
+  end_link (self, link, line->time, ELECTOR_LINK_REPAIRED);
   if (line->kind == ELECTOR_FACT_REACHABLE && self->has_lasting_complaints)
     complaints->probed_until = line->time + PROBE_INTERVAL;
   complaints->is_awaited = FALSE;
@@ -229,7 +240,8 @@ complain (const Finder *self, Complaints *all, guint peer, const ElectorFact *li
   if (peer == line->member || elector_member_is_stopping (get_member (self, line->member), line->time))
     return;
   if (link->first != NULL
-      && (find_end (self, link, line->time) < line->time || line->time - get_patience (self, line->time) > link->to))
+      && ((!link->is_lasting && link->last->time <= link->stale_until && line->time > link->stale_until + get_patience (self, line->time))
+          || find_end (self, link, line->time) < line->time || line->time - get_patience (self, line->time) > link->to))
     end_link (self, link, line->time, ELECTOR_LINK_UNKNOWN);
   if (link->first == NULL)
     *link = (ElectorBrokenLink) { line->member, peer, line, .from = line->time, .stale_until = link->stale_until };
@@ -241,6 +253,7 @@ complain (const Finder *self, Complaints *all, guint peer, const ElectorFact *li
   else if (line == link->first && line->kind == ELECTOR_FACT_SILENT && line->reason == 0)
     link->stale_until = MAX (link->stale_until, all[peer].probed_until);
   link->is_retried = self->lacks_leader && !get_member (self, line->member)->is_filtered;
+  link->is_dropped = FALSE;
   link->last = line;
   link->to = G_MAXINT64;
   if (line->error != ELECTOR_ERROR_KIND_NONE || elector_fact_has (line, ELECTOR_FACT_IS_REFUSED))

@@ -34,6 +34,7 @@ typedef struct
   gboolean is_answered; /* The last error came from the peer's host: a refused or closed connection. */
   gboolean is_lasting;  /* The member will log renewed contact, so its complaint does not expire. */
   gboolean is_retried;  /* It had no leader at its last complaint, so it tries again, but more and more rarely. */
+  gboolean is_dropped;  /* Since then, it has received a request from the peer, at `to`. */
   ElectorLinkState state;
   gboolean is_cut; /* The complaints are current, and both ends were running. */
 } ElectorBrokenLink;

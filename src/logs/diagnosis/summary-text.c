@@ -274,6 +274,9 @@ add_events (GString *line, const ElectorClusterReport *report, const ElectorFina
                                     ? _ ("Likely cause of the last: %s.")
                                     : _ ("Cause of the last: %s."),
                                 elector_root_cause_to_text (state->outage->finding.cause)));
+  else if (count == 1 && get_length (incident) > 0)
+    add (line, g_strdup_printf (incident->finding.confidence == ELECTOR_CONFIDENCE_LIKELY ? _ ("Likely cause of the longest: %s.") : _ ("Cause of the longest: %s."),
+                                elector_root_cause_to_text (incident->finding.cause)));
   else
     /* Translators: a cause, and numbers of incidents */
     add (line, g_strdup_printf (incident->finding.confidence == ELECTOR_CONFIDENCE_LIKELY

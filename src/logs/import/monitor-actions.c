@@ -161,6 +161,23 @@ elector_member_find_monitor_timeout (const ElectorMember *self, guint leader, gi
   return timeout != NULL && timeout->peer == leader ? timeout : NULL;
 }
 
+/* Counts a monitor's reports of absent monitors from a time up to the last, within one process and up to a limit. */
+static guint
+count_absence_reports (const ElectorMember *writer, const ElectorFact *last, gint64 since, guint limit)
+{
+  guint n = 0;
+
+  for (guint i = (guint) (last - elector_member_get_fact (writer, 0)) + 1; i > 0 && n < limit; i--)
+    {
+      const ElectorFact *fact = elector_member_get_fact (writer, i - 1);
+
+      if (fact->kind == ELECTOR_FACT_START || fact->time < since)
+        break;
+      n += elector_fact_has (fact, ELECTOR_FACT_IS_ABSENT) ? fact->count : 0;
+    }
+  return n;
+}
+
 /* If a monitor's timeout shows an outage in which the monitors cannot replace the leader, returns the line that says
  * why: its last report of an absent monitor, or else the timeout. Otherwise returns NULL. timeout may be any line or
  * NULL.
@@ -169,15 +186,16 @@ elector_member_find_monitor_timeout (const ElectorMember *self, guint leader, gi
  * attempts a failover. A deployment has at least three, so with fewer logs another one may still see the leader.
  *
  * A running monitor would have logged the same absence, or that of the writer if that is cut off. So those whose whole
- * logs are silent from before the report until after the timeout are away. */
+ * logs are silent from before the report until after the timeout are away, but only as many as the writer has reported
+ * since they fell silent: nobody else notices a link that is cut in one direction. */
 const ElectorFact *
 elector_cluster_find_monitor_loss (const ElectorCluster *self, const ElectorFact *timeout)
 {
   const ElectorMember *writer;
   const ElectorFact *report;
-  guint n_monitors = 0, n_away = 0, n_waiting = 0, n_reports = 0;
+  guint n_monitors = 0, n_away = 0, n_waiting = 0;
   gboolean is_unanimous = TRUE, has_agreed = FALSE;
-  gint64 due;
+  gint64 due, silent_since = G_MAXINT64;
 
   if (self->system->election != ELECTOR_ELECTION_MONITOR || timeout == NULL || timeout->kind != ELECTOR_FACT_TIMEOUT
       || elector_fact_has (timeout, ELECTOR_FACT_IS_ATTEMPT)
@@ -205,22 +223,22 @@ elector_cluster_find_monitor_loss (const ElectorCluster *self, const ElectorFact
                 && elector_member_find_sign_of_life (member, report->time - ELECTOR_MONITOR_SPREAD,
                                                      MAX (report->time + ELECTOR_MONITOR_SPREAD, due))
                        == NULL;
+      has_agreed |= last != first;
       n_monitors++;
       n_away += is_away;
+      last = is_away ? elector_member_find_last (member, G_MAXUINT64, G_MININT64, report->time) : NULL;
+      if (is_away)
+        silent_since = MIN (silent_since, last != NULL ? last->time : G_MININT64);
       n_waiting += is_waiting;
       is_unanimous &= is_away || is_waiting;
-      has_agreed |= last != first;
     }
-  if (2 * n_away > n_monitors)
+  if (2 * n_away > n_monitors && 2 * count_absence_reports (writer, report, silent_since, n_monitors) > n_monitors)
     return report;
   if (!is_unanimous || n_monitors < 3 || 2 * n_waiting <= n_monitors)
     return NULL;
 
   /* Monitors that reach each other may also be held back, by a larger quorum or by an earlier attempt. */
-  for (const ElectorFact *fact = report;
-       fact > elector_member_get_fact (writer, 0) && fact->kind != ELECTOR_FACT_START && n_reports < n_monitors; fact--)
-    n_reports += elector_fact_has (fact, ELECTOR_FACT_IS_ABSENT) ? fact->count : 0;
-  return !has_agreed && 2 * n_reports >= n_monitors ? report : timeout;
+  return !has_agreed && 2 * count_absence_reports (writer, report, G_MININT64, n_monitors) >= n_monitors ? report : timeout;
 }
 
 /* What a monitor's log shows about the address that it watches. */

@@ -244,8 +244,13 @@ read_reports (const GPtrArray *mentions, const ElectorMember *member, const Elec
         reports.life = line;
       if (shows_broken_connection (line))
         {
-          /* A peer that was paused reads old messages, and at once finds the connection closed. */
-          if (reports.life != NULL && line->time - reports.life->time < ELECTOR_SEC)
+          /* A peer that was paused or cut off reads old messages. Then it finds the connection closed at once, or its
+           * next one is refused. */
+          if (reports.life != NULL
+              && line->time - reports.life->time
+                     < (line->member == reports.life->member && elector_fact_proves (line, ELECTOR_LINE_PROOF_PEER_DOWN)
+                            ? RETRY_TIME
+                            : ELECTOR_SEC))
             reports.life = NULL;
           reports.broken = reports.broken != NULL ? reports.broken : line;
           reports.is_confirmed |= line->peer != 0 && elector_fact_has (line, ELECTOR_FACT_IS_REFUSED);
