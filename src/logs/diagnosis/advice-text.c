@@ -241,7 +241,10 @@ format_commands (const ElectorClusterReport *report, const ElectorClusterFaults 
   g_autoptr (GString) text = g_string_new (NULL);
 
   if (faults->down.n == 0 && absent.n > 0 && !is_choice)
-    g_string_printf (text, g_dngettext (GETTEXT_PACKAGE, "check that %s runs and is reachable", "check that %s run and are reachable", absent.n), names);
+    g_string_printf (text,
+                     g_dngettext (GETTEXT_PACKAGE, "check that %s runs and is reachable",
+                                  "check that %s run and are reachable", absent.n),
+                     names);
   else if (absent.n > 0)
     /* Translators: commands to the reader. The first letter is made a capital, so it must not be that of a member's
      * name. */
@@ -263,7 +266,7 @@ elector_cluster_report_format_repairs (const ElectorClusterReport *self, const E
 {
   g_autoptr (GPtrArray) links = g_ptr_array_new ();
   ElectorClusterFaults ways = { .links = links }, all = state->faults;
-  guint n_needed = state->leader == 0 ? elector_final_state_find_repairs (state, self, &ways) : 0;
+  guint n_needed = elector_final_state_find_repairs (state, self, &ways);
   char *choice = format_commands (self, &ways, TRUE);
   g_autofree char *names = NULL;
   ElectorNodeSet absent;
@@ -285,10 +288,9 @@ static char *
 format_open_repairs (const ElectorIncident *self)
 {
   g_auto (ElectorFinalState) state = { 0 };
-  g_autoptr (GPtrArray) links = g_ptr_array_new ();
 
   elector_final_state_init (&state, self->report);
-  if (elector_final_state_find_repairs (&state, self->report, &(ElectorClusterFaults) { .links = links }) == 0)
+  if (elector_final_state_find_repairs (&state, self->report, NULL) == 0)
     return NULL;
   return elector_cluster_report_format_repairs (self->report, &state);
 }

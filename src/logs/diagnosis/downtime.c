@@ -11,17 +11,20 @@
 /* Heartbeats in a timeout, if neither the log nor its format has their interval. ZooKeeper has 10 by default. */
 #define MIN_HEARTBEATS 4
 
-/* Whether each log is complete, and shows that its writer changes roles. A filter by level can go unnoticed. */
+/* Whether each log is complete, and shows that its writer changes roles. A filter by level can go unnoticed. The log
+ * of a member that is down throughout does not matter. */
 static gboolean
 would_show_election (const ElectorVacancy *self, const ElectorCluster *cluster)
 {
   for (guint i = 1; i <= cluster->members->len; i++)
     {
       const ElectorMember *member = elector_cluster_get_member (cluster, i);
+      const ElectorMemberProcess *absence = elector_member_find_absence (member, self->detected);
       gboolean shows_roles = (member->kinds & ELECTOR_FACT_BIT (ROLE)) != 0
                              || (self->absence != NULL && self->before->leader == i && self->before->elected != NULL);
 
-      if (elector_member_has_log (member) && (member->is_filtered || !shows_roles))
+      if (elector_member_has_log (member) && (member->is_filtered || !shows_roles)
+          && (absence == NULL || absence->down_to < self->horizon))
         return FALSE;
     }
   return TRUE;

@@ -32,6 +32,30 @@ is_missed (const ElectorFinalState *self, guint member)
   return FALSE;
 }
 
+static gboolean
+has_gathered_followers (const ElectorMember *member, gint64 since)
+{
+  for (guint i = elector_member_seek (member, since); i < member->facts->len; i++)
+    if (elector_fact_has (elector_member_get_fact (member, i), ELECTOR_FACT_IS_LEADER)
+        && elector_fact_shows_followers (elector_member_get_fact (member, i)))
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether a winner has not yet logged that it has followers, although other winners in these logs have. */
+static gboolean
+awaits_followers (const ElectorCluster *cluster, const ElectorTenure *tenure)
+{
+  if (tenure->elected == NULL || cluster->system->election != ELECTOR_ELECTION_VOTE
+      || !elector_log_system_logs (cluster->system, ELECTOR_FACT_ERROR, ELECTOR_FACT_IS_UNRENEWED)
+      || has_gathered_followers (elector_cluster_get_member (cluster, tenure->leader), tenure->elected->time))
+    return FALSE;
+  for (guint i = 1; i <= cluster->members->len; i++)
+    if (has_gathered_followers (elector_cluster_get_member (cluster, i), G_MININT64))
+      return TRUE;
+  return FALSE;
+}
+
 /* The last leader still leads unless it stepped down, is down, or was lost in the last incident. That is confirmed if
  * no log can hide a change, or its own unfiltered log shows its election; and if no peer has lost contact with it. */
 static void
@@ -49,16 +73,28 @@ find_leader (ElectorFinalState *self, const ElectorClusterReport *report)
   self->leader = last->leader;
   self->is_confirmed =
       (leadership->is_known_throughout || ((last->elected != NULL || last->is_continued) && !member->is_filtered))
-      && (process == NULL || !process->may_have_ended) && !is_missed (self, last->leader);
+      && (process == NULL || !process->may_have_ended) && !is_missed (self, last->leader)
+      && !awaits_followers (report->cluster, last);
 }
 
-/* Whether a peer has lost contact with a member. A follower that cannot reach the leader either is no witness. */
+/* Whether a peer has lost contact with a member. While there is a leader, a follower's timeout may be its own fault. */
 static gboolean
 has_lost_contact (const ElectorFinalState *self, const ElectorMember *member)
 {
   return member->lost_contact != NULL
          && (self->leader == 0 || member->lost_contact->member == self->leader
-             || !has_broken_link (self, member->lost_contact->member));
+             || elector_fact_has (member->lost_contact, ELECTOR_FACT_IS_REFUSED));
+}
+
+/* Whether a member times out again and again on the leader, whom it only recalls in between. */
+static gboolean
+keeps_timing_out (const ElectorFinalState *self, const ElectorLeadership *leadership, guint member)
+{
+  const ElectorBrokenLink *link =
+      elector_links_lookup (leadership->links, member, self->leader, G_MAXINT64, G_MAXINT64);
+
+  return self->leader != 0 && link != NULL && link->is_retried && link->last->kind == ELECTOR_FACT_TIMEOUT
+         && link->last->time - link->first->time > elector_timers_find (leadership->timers, leadership->last)->timeout;
 }
 
 /* Whether the leader still complains about a member at the last line. */
@@ -68,8 +104,17 @@ is_missed_by_leader (const ElectorFinalState *self, const ElectorLeadership *lea
   const ElectorBrokenLink *link =
       elector_links_lookup (leadership->links, self->leader, member, G_MAXINT64, G_MAXINT64);
 
-  return link != NULL && link->state == ELECTOR_LINK_BROKEN && link->last->time > link->stale_until
-         && (link->is_lasting || link->last != link->first);
+  return link != NULL && (link->state == ELECTOR_LINK_BROKEN || link->is_answered)
+         && link->last->time > link->stale_until && (link->is_lasting || link->last != link->first);
+}
+
+static gboolean
+is_heard_since_last_line (const ElectorCluster *cluster, guint member)
+{
+  const ElectorMemberProcess *process =
+      elector_member_find_process (elector_cluster_get_member (cluster, member), G_MAXINT64);
+
+  return process != NULL && elector_cluster_has_heard (cluster, member, process->last_seen + ELECTOR_SEC);
 }
 
 /* A member that is not down, and that no listed link explains, is unresponsive if others miss it, or if it fell silent
@@ -77,21 +122,20 @@ is_missed_by_leader (const ElectorFinalState *self, const ElectorLeadership *lea
 static void
 add_member (ElectorFinalState *self, const ElectorClusterReport *report, guint number)
 {
+  const ElectorLeadership *leadership = report->leadership;
   const ElectorMember *member = elector_cluster_get_member (report->cluster, number);
   const ElectorOperation *operation = elector_member_find_operation (member, G_MAXINT64, G_MAXINT64);
   const ElectorVacancy *vacancy = self->outage != NULL ? self->outage->vacancy : NULL;
+  gint64 last = leadership->last;
+  gint64 recent = last - elector_links_get_detection_time (elector_timers_find (leadership->timers, last)->timeout);
   gboolean is_lacking = vacancy != NULL && elector_vacancy_is_outage (vacancy)
                         && vacancy->before->outage.to == G_MAXINT64
                         && elector_node_set_has (&vacancy->before->outage.absent, number);
-  gint64 last = report->leadership->last;
-  gboolean is_leaderless = self->leader != 0 && self->leader != number && elector_member_is_voter_at (member, last)
-                           && elector_node_set_has (&report->leadership->leaderless, number);
-  gboolean is_silent =
-      elector_member_find_sign_of_life (
-          member,
-          last - elector_links_get_detection_time (elector_timers_find (report->leadership->timers, last)->timeout),
-          last)
-      == NULL;
+  gboolean is_leaderless =
+      (self->leader != 0 || (self->outage == NULL && report->cluster->peers_quiet_until != 0))
+      && elector_member_is_voter_at (member, last)
+      && (elector_node_set_has (&leadership->leaderless, number) || keeps_timing_out (self, leadership, number));
+  gboolean is_silent = elector_member_find_sign_of_life (member, recent, last) == NULL;
 
   if (elector_member_find_absence (member, G_MAXINT64 - 1) != NULL)
     {
@@ -99,14 +143,18 @@ add_member (ElectorFinalState *self, const ElectorClusterReport *report, guint n
       if (operation != NULL && operation->is_removal)
         elector_node_set_add (&self->removed, number);
     }
-  else if ((has_lost_contact (self, member) || is_lacking || (is_leaderless && is_silent)
-            || (is_missed_by_leader (self, report->leadership, number) && !is_leaderless && operation == NULL))
-           && !has_broken_link (self, number))
-    elector_node_set_add (&self->faults.unresponsive, number);
+  else if (number == self->leader)
+    self->is_confirmed = self->is_confirmed && (member->lost_contact == NULL || has_broken_link (self, number));
   else if (is_leaderless && !is_silent)
     elector_node_set_add (&self->campaigning, number);
+  else if (!has_broken_link (self, number)
+           && (has_lost_contact (self, member) || is_lacking
+               || (is_leaderless && !is_heard_since_last_line (report->cluster, number))
+               || (operation == NULL && is_missed_by_leader (self, leadership, number))))
+    elector_node_set_add (&self->faults.unresponsive, number);
 }
 
+/* A leader is not confirmed if the faults leave no member a majority. */
 void
 elector_final_state_init (ElectorFinalState *self, const ElectorClusterReport *report)
 {
@@ -128,6 +176,8 @@ elector_final_state_init (ElectorFinalState *self, const ElectorClusterReport *r
       elector_node_set_add (&self->second_leaders, g_array_index (seconds, ElectorSecondLeader, i).member);
   for (guint i = 1; i <= report->cluster->members->len; i++)
     add_member (self, report, i);
+  if (self->is_confirmed && elector_final_state_find_repairs (self, report, NULL) > 0)
+    self->is_confirmed = FALSE;
 }
 
 void
@@ -197,6 +247,8 @@ elector_final_state_find_repairs (const ElectorFinalState *self, const ElectorCl
     most = elector_node_set_has (&voters.running, i) ? MAX (most, count_reached (&voters, i)) : most;
   if (cluster->system->election != ELECTOR_ELECTION_VOTE || most >= n_needed)
     return 0;
+  if (ways == NULL)
+    return n_needed - most;
   for (guint i = 1; most + 1 == n_needed && i <= cluster->members->len; i++)
     if (elector_node_set_has (&voters.known, i) && !elector_node_set_has (&voters.running, i))
       elector_node_set_add (elector_node_set_has (&self->faults.down, i) ? &ways->down : &ways->unresponsive, i);

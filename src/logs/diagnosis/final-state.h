@@ -34,6 +34,6 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorFinalState, elector_final_state_clear)
 gboolean elector_final_state_needs_action (const ElectorFinalState *self, const ElectorCluster *cluster);
 
 /* Returns how many voters the best connected one lacks for a majority, or 0 if the members do not vote. If that is one,
- * adds to ways each fault whose repair alone restores a majority. */
+ * adds to ways, unless it is NULL, each fault whose repair alone restores a majority. */
 guint elector_final_state_find_repairs (const ElectorFinalState *self, const ElectorClusterReport *report,
                                         ElectorClusterFaults *ways);

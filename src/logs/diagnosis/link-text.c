@@ -48,8 +48,10 @@ make_group (const GPtrArray *links, guint member)
       const ElectorBrokenLink *link = links->pdata[i];
       guint peer = get_other_end (link, member);
 
-      if (link->is_cut != first->is_cut || peer == 0 || link->from > group.to
-          || elector_node_set_has (&group.peers, peer))
+      if (link->is_cut != first->is_cut
+          || (first->to == G_MAXINT64 && link->to == G_MAXINT64 && member == ELECTOR_STORE_PEER
+              && link->state != first->state)
+          || peer == 0 || link->from > group.to || elector_node_set_has (&group.peers, peer))
         continue;
       elector_node_set_add (&group.peers, peer);
       group.from = link->from;

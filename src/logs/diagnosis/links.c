@@ -9,6 +9,8 @@
 /* A member that wakes from a freeze has logged its overdue complaints, and is heard again, within this time. */
 #define RECONNECT_TIME (2 * ELECTOR_SEC)
 
+#define CONTACTS (ELECTOR_FACT_BIT (REACHABLE) | ELECTOR_FACT_BIT (LEADER))
+
 /* etcd probes each peer this often, and calls a peer unhealthy until the first probe has succeeded. */
 #define PROBE_INTERVAL (4 * ELECTOR_SEC)
 
@@ -205,15 +207,16 @@ end_link (const Finder *self, ElectorBrokenLink *link, gint64 time, ElectorLinkS
 {
   if (link->first == NULL)
     return;
-  link->to =
-      link->to == G_MAXINT64 || link->is_lasting || link->is_dropped ? find_end (self, link, MIN (time, link->to)) : link->last->time;
+  link->to = link->to == G_MAXINT64 || link->is_lasting || link->is_dropped
+                 ? find_end (self, link, MIN (time, link->to))
+                 : link->last->time;
   link->state = self->logs_contact && link->to == time ? state : ELECTOR_LINK_UNKNOWN;
   g_array_append_vals (self->links, link, 1);
   *link = (ElectorBrokenLink) { .stale_until = MIN (link->to, self->last) + ELECTOR_REPORT_INTERVAL };
 }
 
-/* A request from the peer does not show that the member's own requests arrive. So in a system that does not log when they
- * do, a complaint goes on if the member soon repeats it. */
+/* A request from the peer does not show that the member's own requests arrive. So in a system that does not log when
+ * they do, a complaint goes on if the member soon repeats it. */
 static void
 hear (const Finder *self, Complaints *complaints, const ElectorFact *line)
 {
@@ -240,7 +243,8 @@ complain (const Finder *self, Complaints *all, guint peer, const ElectorFact *li
   if (peer == line->member || elector_member_is_stopping (get_member (self, line->member), line->time))
     return;
   if (link->first != NULL
-      && ((!link->is_lasting && link->last->time <= link->stale_until && line->time > link->stale_until + get_patience (self, line->time))
+      && ((!link->is_lasting && link->last->time <= link->stale_until
+           && line->time > link->stale_until + get_patience (self, line->time))
           || find_end (self, link, line->time) < line->time || line->time - get_patience (self, line->time) > link->to))
     end_link (self, link, line->time, ELECTOR_LINK_UNKNOWN);
   if (link->first == NULL)
@@ -262,12 +266,22 @@ complain (const Finder *self, Complaints *all, guint peer, const ElectorFact *li
 }
 
 static gboolean
-has_heard (const ElectorMember *member, guint peer, gint64 from, gint64 to)
+has_heard (const ElectorMember *member, guint peer, ElectorFactKinds kinds, gint64 from, gint64 to)
 {
   for (guint i = elector_member_seek (member, from);
        i < member->facts->len && elector_member_get_fact (member, i)->time <= to; i++)
     if (elector_member_get_fact (member, i)->peer == peer
-        && elector_member_get_fact (member, i)->kind == ELECTOR_FACT_REACHABLE)
+        && elector_fact_is (elector_member_get_fact (member, i), kinds)
+        && elector_fact_proves (elector_member_get_fact (member, i), ELECTOR_LINE_PROOF_PEER_ALIVE))
+      return TRUE;
+  return FALSE;
+}
+
+gboolean
+elector_cluster_has_heard (const ElectorCluster *cluster, guint member, gint64 since)
+{
+  for (guint i = 1; i <= cluster->members->len; i++)
+    if (has_heard (elector_cluster_get_member (cluster, i), member, CONTACTS, since, G_MAXINT64) && i != member)
       return TRUE;
   return FALSE;
 }
@@ -335,7 +349,8 @@ read_fact (Finder *self, Complaints *all, const ElectorFact *fact)
     hear (self, &all[subject], fact);
   for (guint peer = 1; (is_unanswered || has_settled) && peer <= self->cluster->members->len; peer++)
     if (is_unanswered && elector_member_is_voter_at (get_member (self, peer), fact->time)
-        && !has_heard (get_member (self, peer), fact->member, fact->time - JITTER, fact->time + JITTER))
+        && !has_heard (get_member (self, peer), fact->member, ELECTOR_FACT_BIT (REACHABLE), fact->time - JITTER,
+                       fact->time + JITTER))
       complain (self, all, peer, fact);
     else if (has_settled && !all[peer].link.is_lasting)
       {
@@ -348,6 +363,19 @@ read_fact (Finder *self, Complaints *all, const ElectorFact *fact)
       }
   if (has_settled && !is_late)
     self->followed = fact->peer;
+}
+
+/* Whether an open complaint is too old to show that the link is still broken. One that can expire must be recent. A
+ * candidate for a lock logs each failed attempt, so it must still be logging. A filter may have removed the contact. */
+static gboolean
+is_outdated (const Finder *self, const ElectorBrokenLink *link, gint64 last_seen)
+{
+  if (get_member (self, link->member)->is_filtered)
+    return TRUE;
+  if (self->cluster->system->election == ELECTOR_ELECTION_LOCK)
+    return self->last - last_seen > get_timeout (self, self->last);
+  return !link->is_lasting && link->last->kind != ELECTOR_FACT_DISCONNECTED
+         && self->last - link->last->time > 2 * get_patience (self, self->last);
 }
 
 /* A link is broken at the end unless the peer has heard the member too late for the member's log to show contact. A
@@ -385,10 +413,13 @@ read_log (Finder *self, const ElectorMember *member)
 
         if (is_pending)
           link->to = G_MAXINT64;
-        if (peer != ELECTOR_STORE_PEER && has_heard (get_member (self, peer), link->member, since, G_MAXINT64))
+        if (peer != ELECTOR_STORE_PEER
+            && has_heard (get_member (self, peer), link->member,
+                          link->is_lasting ? CONTACTS : ELECTOR_FACT_BIT (REACHABLE), since, G_MAXINT64))
           end_link (self, link, link->last->time, ELECTOR_LINK_UNKNOWN);
         else
-          end_link (self, link, G_MAXINT64, is_pending ? ELECTOR_LINK_UNKNOWN : ELECTOR_LINK_BROKEN);
+          end_link (self, link, G_MAXINT64,
+                    is_pending || is_outdated (self, link, last_seen) ? ELECTOR_LINK_UNKNOWN : ELECTOR_LINK_BROKEN);
       }
 }
 

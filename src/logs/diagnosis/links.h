@@ -68,6 +68,9 @@ elector_links_get_detection_time (ElectorTime timeout)
   return 2 * timeout + ELECTOR_REPORT_INTERVAL / 2;
 }
 
+/* Whether any peer has logged contact with a member since a time. */
+gboolean elector_cluster_has_heard (const ElectorCluster *cluster, guint member, gint64 since);
+
 /* Whether most monitors have whole logs, and do not miss the peer of a link. */
 gboolean elector_links_have_monitor_majority (const GArray *links, const ElectorCluster *cluster,
                                               const ElectorBrokenLink *link);

@@ -93,6 +93,10 @@ was_led_all_along (const ElectorCluster *cluster, const ElectorVacancy *vacancy,
 
   if (first != NULL && first->elected != NULL)
     return FALSE;
+
+  /* Running peers that had lost their leader would have logged that. */
+  if (first == NULL && cluster->peers_quiet_until != 0 && cluster->peers_quiet_until >= doubt->time)
+    return TRUE;
   if (first != NULL)
     {
       const ElectorMember *leader = elector_cluster_get_member (cluster, first->leader);

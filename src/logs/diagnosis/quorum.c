@@ -450,6 +450,25 @@ has_kept_majority (const Finder *self, guint leader, gint64 from, gint64 to)
          && MIN (to, self->last) - time <= gap + deadline;
 }
 
+/* A running leader steps down within its deadline. So if it is not frozen before it does, it had its majority until
+ * then, whatever it had reported about its followers. */
+static void
+postpone_to_deadline (const Finder *self, const ElectorTenure *tenure, ElectorQuorumLoss *outage)
+{
+  ElectorTime deadline = elector_timers_find (self->timers, outage->from)->deadline;
+  gint64 time = tenure->step_down != NULL ? tenure->step_down->time : G_MAXINT64;
+
+  if (tenure->step_down == NULL || tenure->step_down->kind != ELECTOR_FACT_ALONE || deadline == 0
+      || outage->is_complaint || outage->line->member != tenure->leader || outage->line->kind != ELECTOR_FACT_SILENT
+      || time > outage->to || time - deadline <= outage->from)
+    return;
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    if (elector_links_lookup (self->links, i, tenure->leader, outage->from, time - deadline / 2) != NULL
+        && find_interval (self, i, STATE_LEADERLESS, outage->from, outage->from) == NULL)
+      return;
+  outage->start = outage->from = time - deadline;
+}
+
 /* Appends a tenure to result, in several parts if its leader has outlasted outages. until is when the next begins. */
 static void
 divide_tenure (const Finder *self, ElectorTenure *tenure, gint64 until, gboolean is_last, GPtrArray *result)
@@ -481,6 +500,7 @@ divide_tenure (const Finder *self, ElectorTenure *tenure, gint64 until, gboolean
       /* A leader whose disk hangs logs on without stepping down, but then a follower misses it. */
       if (!outage.is_complaint && has_kept_majority (self, tenure->leader, outage.from, MIN (outage.to, end)))
         continue;
+      postpone_to_deadline (self, tenure, &outage);
       /* An election that succeeds at once had its majority. */
       if (is_last || until - outage.from > timeout / 4)
         list_absent (self, &outage, tenure->leader, until);

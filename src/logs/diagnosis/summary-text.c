@@ -86,7 +86,17 @@ typedef struct
   ElectorNodeSet lost;
   ElectorNodeSet second; /* They were second leaders for a time. */
   ElectorNodeSet possible;
+  ElectorNodeSet copies; /* They rolled back, and are not known to have led. */
 } WriteLosses;
+
+static gboolean
+has_led (const ElectorClusterReport *report, guint member)
+{
+  for (guint i = 0; i < report->leadership->tenures->len; i++)
+    if (((const ElectorTenure *) report->leadership->tenures->pdata[i])->leader == member)
+      return TRUE;
+  return FALSE;
+}
 
 static WriteLosses
 find_write_losses (const ElectorClusterReport *report, const ElectorFinalState *state)
@@ -106,7 +116,9 @@ find_write_losses (const ElectorClusterReport *report, const ElectorFinalState *
     {
       const ElectorWarning *warning = report->warnings->pdata[i];
 
-      if (warning->kind == ELECTOR_WARNING_ROLLBACK)
+      if (warning->kind == ELECTOR_WARNING_ROLLBACK && !has_led (report, warning->member))
+        elector_node_set_add (&losses.copies, warning->member);
+      else if (warning->kind == ELECTOR_WARNING_ROLLBACK)
         elector_node_set_add (elector_fact_has (warning->worst, ELECTOR_FACT_IS_TENTATIVE) ? &losses.possible
                                                                                            : &losses.lost,
                               warning->member);
@@ -140,6 +152,8 @@ add_risks (GString *line, const ElectorClusterReport *report, const ElectorFinal
                             losses.second.n),
                &losses.second);
   add_members (line, report, _ ("Writes that were accepted by {members} may be lost."), &losses.possible);
+  if (line->len == 0)
+    add_members (line, report, _ ("Writes may be lost, because there was a rollback on {members}."), &losses.copies);
   if (n > 0)
     add (line, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The logs show %u safety violation.",
                                              "The logs show %u safety violations.", n),
@@ -275,7 +289,9 @@ add_events (GString *line, const ElectorClusterReport *report, const ElectorFina
                                     : _ ("Cause of the last: %s."),
                                 elector_root_cause_to_text (state->outage->finding.cause)));
   else if (count == 1 && get_length (incident) > 0)
-    add (line, g_strdup_printf (incident->finding.confidence == ELECTOR_CONFIDENCE_LIKELY ? _ ("Likely cause of the longest: %s.") : _ ("Cause of the longest: %s."),
+    add (line, g_strdup_printf (incident->finding.confidence == ELECTOR_CONFIDENCE_LIKELY
+                                    ? _ ("Likely cause of the longest: %s.")
+                                    : _ ("Cause of the longest: %s."),
                                 elector_root_cause_to_text (incident->finding.cause)));
   else
     /* Translators: a cause, and numbers of incidents */

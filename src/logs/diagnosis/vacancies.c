@@ -225,6 +225,36 @@ get_timely_step_down (const ElectorVacancy *vacancy)
   return step_down;
 }
 
+static const ElectorMemberProcess *
+find_absence (const Finder *self, const ElectorVacancy *vacancy)
+{
+  const ElectorTenure *tenure = vacancy->before;
+  const ElectorMemberProcess *process =
+      elector_member_find_process (elector_cluster_get_member (self->cluster, tenure->leader), tenure->start);
+
+  if (process == NULL || process->end == NULL || process->end->member == tenure->leader
+      || process->down_to <= tenure->start || process->down_from > vacancy->horizon
+      || (tenure->step_down != NULL && tenure->step_down->time < process->down_from))
+    return NULL;
+  return process;
+}
+
+/* Whether one member missed a leader that worked on until it exited: the leader logged during that member's wait, and
+ * the member that saw the exit had not missed it before. Then the doubt does not date the loss. */
+static gboolean
+precedes_exit (const Finder *self, const ElectorVacancy *vacancy)
+{
+  const ElectorMemberProcess *absence = find_absence (self, vacancy);
+  const ElectorFact *doubt = vacancy->doubt;
+
+  return absence != NULL && self->cluster->system->election == ELECTOR_ELECTION_VOTE
+         && absence->down_from > doubt->time + ELECTOR_SEC && absence->end->member != doubt->member
+         && absence->last_seen > doubt->time - vacancy->timers->timeout / 2
+         && elector_links_lookup (self->links, absence->end->member, vacancy->before->leader, doubt->time,
+                                  absence->down_from - 1)
+                == NULL;
+}
+
 static void
 choose_doubt (const Finder *self, ElectorVacancy *vacancy)
 {
@@ -259,6 +289,12 @@ choose_doubt (const Finder *self, ElectorVacancy *vacancy)
     first++;
   if (first < doubts->len)
     vacancy->doubt = doubts->pdata[first];
+
+  if (vacancy->doubt != NULL && !vacancy->lacks_support && precedes_exit (self, vacancy))
+    {
+      vacancy->doubt = NULL;
+      vacancy->n_doubters = 0;
+    }
 
   /* The others miss a leader that died before they can miss the next one. */
   step_down = vacancy->before->step_down;
@@ -353,20 +389,6 @@ find_departure (const Finder *self, const ElectorVacancy *vacancy)
         }
     }
   return first;
-}
-
-static const ElectorMemberProcess *
-find_absence (const Finder *self, const ElectorVacancy *vacancy)
-{
-  const ElectorTenure *tenure = vacancy->before;
-  const ElectorMemberProcess *process =
-      elector_member_find_process (elector_cluster_get_member (self->cluster, tenure->leader), tenure->start);
-
-  if (process == NULL || process->end == NULL || process->end->member == tenure->leader
-      || process->down_to <= tenure->start || process->down_from > vacancy->horizon
-      || (tenure->step_down != NULL && tenure->step_down->time < process->down_from))
-    return NULL;
-  return process;
 }
 
 /* Returns the holder's last renewal if its lock was free so soon afterwards that it must have been released. */

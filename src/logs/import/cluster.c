@@ -308,8 +308,9 @@ revoke_win (const ElectorCluster *self, const ElectorFact *win, gint64 end, gboo
     }
 }
 
-static gboolean
-shows_followers (const ElectorFact *fact)
+/* Whether a line of a winner shows that it has, or has had, followers. */
+gboolean
+elector_fact_shows_followers (const ElectorFact *fact)
 {
   return elector_fact_proves (fact, ELECTOR_LINE_PROOF_WRITES) || elector_fact_has (fact, ELECTOR_FACT_IS_FOLLOWER)
          || fact->kind == ELECTOR_FACT_ALONE;
@@ -335,7 +336,7 @@ elector_cluster_revoke_failed_wins (ElectorCluster *self)
   facts = elector_cluster_merge_facts (self, ends | failures | ELECTOR_FACT_BIT (ALONE));
   wins = g_new0 (Win, self->members->len + 1);
   for (guint i = 0; i < facts->len; i++)
-    if (elector_fact_has (facts->pdata[i], ELECTOR_FACT_IS_LEADER) && shows_followers (facts->pdata[i]))
+    if (elector_fact_has (facts->pdata[i], ELECTOR_FACT_IS_LEADER) && elector_fact_shows_followers (facts->pdata[i]))
       last_success = facts->pdata[i];
   for (guint i = 0; i < facts->len; i++)
     {
@@ -350,7 +351,7 @@ elector_cluster_revoke_failed_wins (ElectorCluster *self)
       else if (gives_up && !win->has_role && !member->is_filtered)
         win->first = elector_member_get_fact (member, 0); /* Its log begins after the win. */
       win->has_role |= elector_fact_is (fact, ends);
-      win->has_followers |= shows_followers (fact);
+      win->has_followers |= elector_fact_shows_followers (fact);
       if (leads || win->first == NULL || !(gives_up || elector_fact_is (fact, ends)))
         continue;
       if (gives_up || (!win->has_followers && last_success != NULL))

@@ -52,6 +52,7 @@ typedef struct
   guint8 stamp;                /* the ElectorStamp bits that at least one of its timestamps has */
   gint32 offset;               /* of the zone in which its times are shown, in seconds */
   gboolean has_clock_conflict; /* the timestamps contradict each other in a way that no shift resolves */
+  gint64 peers_quiet_until; /* One member has a log. All other voters ran up to this time, and logged no event; or 0. */
 } ElectorCluster;
 
 ElectorCluster *elector_cluster_new (const ElectorLogSystem *system);
@@ -64,6 +65,7 @@ guint elector_cluster_count_voters (const ElectorCluster *self);
 gboolean elector_cluster_get_span (const ElectorCluster *self, gint64 *first, gint64 *last);
 gboolean elector_cluster_has_version (const ElectorCluster *self, const char *minimum);
 GPtrArray *elector_cluster_merge_facts (const ElectorCluster *self, ElectorFactKinds kinds);
+gboolean elector_fact_shows_followers (const ElectorFact *fact);
 void elector_cluster_revoke_failed_wins (ElectorCluster *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorCluster, elector_cluster_free)
 

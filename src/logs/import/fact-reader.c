@@ -997,7 +997,7 @@ end_file (gpointer data)
   if (self->error == NULL)
     elector_line_sampler_flush (self->sampler, &self->error);
   g_array_sort (self->other_lines, compare_origins);
-  tail = stamp_last_line (self);
+  self->file->tail = tail = stamp_last_line (self);
   for (guint i = 0; i < self->open_order->len; i++)
     {
       OpenStream *open = self->open_order->pdata[i];

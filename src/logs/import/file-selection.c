@@ -175,3 +175,45 @@ elector_log_source_file_format_status (const ElectorLogSourceFile *self)
       return NULL;
     }
 }
+
+/* Whether two names are equal except for their digits, as those of the logs of two members usually are. */
+static gboolean
+is_sibling (const char *one, const char *other)
+{
+  for (;; one++, other++)
+    {
+      one += strspn (one, "0123456789");
+      other += strspn (other, "0123456789");
+      if (*one == '\0' || *one != *other)
+        return *one == *other;
+    }
+}
+
+/* A healthy member may log no event for hours, and then nothing tells whose log a file is. So if only one member has a
+ * log, the files without events that are named like it are taken to be those of its peers. */
+void
+elector_cluster_note_quiet_peers (ElectorCluster *self, const ElectorLogContents *contents)
+{
+  const ElectorFact *known = NULL;
+  gint64 until = G_MAXINT64;
+  guint n_logs = 0, n_quiet = 0;
+
+  for (guint i = 1; i <= self->members->len; i++)
+    if (elector_member_has_log (elector_cluster_get_member (self, i)))
+      {
+        known = elector_member_get_fact (elector_cluster_get_member (self, i), 0);
+        n_logs++;
+      }
+  for (guint i = 0; n_logs == 1 && i < contents->files->len; i++)
+    {
+      const ElectorLogSourceFile *file = contents->files->pdata[i];
+
+      if (file->status != ELECTOR_FILE_QUIET || file->n_unknown > 0 || file->tail.stamp != known->stamp
+          || !is_sibling (file->name, ((const ElectorLogSourceFile *) contents->files->pdata[known->file])->name))
+        continue;
+      until = MIN (until, file->tail.time);
+      n_quiet++;
+    }
+  if (n_quiet > 0 && n_quiet + 1 >= elector_cluster_count_voters (self))
+    self->peers_quiet_until = until;
+}

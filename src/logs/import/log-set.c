@@ -349,6 +349,8 @@ elector_log_set_new (const ElectorLogInput *inputs, guint n_inputs, const Electo
       elector_cluster_find_processes (self->clusters->pdata[i]);
       elector_cluster_find_operations (self->clusters->pdata[i]);
     }
+  if (self->clusters->len == 1)
+    elector_cluster_note_quiet_peers (self->clusters->pdata[0], &self->contents);
   for (guint i = 0; i < self->clusters->len; i++)
     for (guint j = 1; j <= ((const ElectorCluster *) self->clusters->pdata[i])->members->len; j++)
       note_untied (self, self->clusters->pdata[i], j);

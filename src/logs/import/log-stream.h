@@ -44,6 +44,7 @@ typedef struct
   gboolean has_routine; /* none of the usual searches would have found all its lines */
   gboolean has_offset;  /* whether a timestamp in it names a zone */
   gint32 offset;        /* of the first such zone from UTC, in seconds */
+  ElectorFact tail;     /* the time of its last line */
 } ElectorLogSourceFile;
 
 /* What the origin of a stream is, until origins.h has made it a name. */

@@ -11,6 +11,7 @@ from datetime import datetime, timedelta
 
 from harness import HERE, DiagnosisTest, load, read_recording
 
+STAMP = re.compile(r"^.{0,40}?(\d\d:\d\d:\d\d)", re.M)
 HEALTHY = "No member or link is known to need repair now."
 
 # For each recording, texts in the first, the second and the third line.
@@ -19,6 +20,12 @@ ANSWERS = {
                              "n2 is down; n1 cannot reach n3. Start n2, or repair the link between n1 and n3."),
     "kafka-kill-and-cut": ("No leader since 15:06:37", "network partition",
                            "Start n2, or check the link between n3 and n1."),
+    "kafka-4-kill-and-cut": ("No leader since 15:09:06, for at least 25 s.", "network partition",
+                             "Start n1, or check the link between n2 and n3."),
+    "zookeeper-late-messages": ("No leader since 15:29:34", "network partition",
+                                "Start n2, or repair the link between n1 and n3."),
+    "sentinel-last-line-one-way": ("n1 is the last known leader", "no other leader", "s2 cannot reach n1."),
+    "patroni-cached-lock": ("No leader since 15:22:14, for at least 61 s.", "lock store", "cannot reach the store"),
     "kafka-isolated": ("n2 leads", "no leader for about 2.1 s", "n1 still campaigns. Check the network of n1."),
     "kafka-healed-one-way": ("n3 leads", "No leader change", HEALTHY),
     "kafka-healed-isolation": ("n1 leads", "No leader change", HEALTHY),
@@ -41,6 +48,14 @@ ANSWERS = {
 
 def links(answer):
     return {(link["from"], link["to"]): link for link in answer["links"]}
+
+
+def window(files, start="00:00:00", end="24:00:00"):
+    """Keeps the lines of each log between two times of day."""
+    def seek(text, clock):
+        return next((stamp.start() for stamp in STAMP.finditer(text) if stamp[1] >= clock), len(text))
+
+    return {name: text[seek(text, start):seek(text, end)] for name, text in files.items()}
 
 
 def etcd(rows):
@@ -79,6 +94,18 @@ class Answer(DiagnosisTest):
         self.assertRegex(first, "^Patroni: ")
         self.assertIn("The layer below, etcd, needs action", third)
 
+    def test_a_winner_without_followers_is_not_confirmed(self):
+        (cluster,) = self.diagnose(window(load("zookeeper-woken-then-killed"), end="15:07:42"))["clusters"]
+        self.assertIsNone(cluster["leader"])
+        self.assertIn("n1 is the last known leader", cluster["summary"][0])
+
+    def test_quiet_peers_have_not_lost_their_leader(self):
+        files = window(load("kafka-isolated"), start="19:36:40")
+        answer = self.diagnose(files)
+        self.assertEqual((answer["incidents"], answer["clusters"][0]["campaigning"]), ([], ["n1"]))
+        for fewer in {"n1.log": files["n1.log"]}, files | {"n2.log": "", "n3.log": ""}:
+            self.assertEqual(len(self.diagnose(fewer)["incidents"]), 1)
+
 
 class Complaints(DiagnosisTest):
     def test_kafka_is_never_repaired_or_still_cut(self):
@@ -96,7 +123,7 @@ class Complaints(DiagnosisTest):
 
     def test_an_isolated_follower_is_no_witness(self):
         state = self.diagnose(load("kafka-follower-isolated"))["clusters"][0]["final_state"]
-        self.assertRegex(state, r"^At the end, n3 leads; n2 could not reach n3 \(last logged at [\d:]+\)\.$")
+        self.assertRegex(state, r"^At the end, n3 leads; n2 could not reach n3 \(last .*\); n2 still campaigns\.$")
 
     def test_a_change_of_role_ends_no_complaint(self):
         self.assertNotIn(("n3", "n1"), links(self.diagnose(load("mongodb-frozen-then-cut"))))
@@ -120,6 +147,17 @@ class Complaints(DiagnosisTest):
         files = {path.name: path.read_bytes() for path in (HERE / "reports/sentinel-7/isolate-heal").glob("*.xz")}
         self.assertIn(HEALTHY, self.text(files))
 
+    def test_a_filter_may_hide_the_repair(self):
+        files = {name: "".join(re.findall(r'.*"level":"warn".*\n', text))
+                 for name, text in load("etcd-isolated").items()}
+        links_at_the_end = [link for link in self.diagnose(files)["links"] if link["end"] is None]
+        self.assertEqual(links_at_the_end, [])
+        self.assertIn("last logged at", self.text(files))
+
+    def test_a_stale_probe_begins_no_cut(self):
+        starts = [link["start"][11:19] for link in self.diagnose(load("etcd-stale-probe-then-cut"))["links"]]
+        self.assertGreaterEqual(min(starts), "15:25:00")
+
     def test_a_probe_that_has_not_run_is_no_cut(self):
         self.assertEqual(self.diagnose(load("etcd-window-learner-joins"))["links"], [])
 
@@ -135,6 +173,10 @@ class Causes(DiagnosisTest):
     def test_a_dead_member_and_a_frozen_one_are_no_partition(self):
         for name in "mongodb-frozen-leader", "zookeeper-no-majority", "mongodb-resumed":
             self.assertEqual(self.diagnose(load(name))["incidents"][-1]["cause"], "quorum-loss", name)
+
+    def test_one_cut_follower_does_not_date_a_later_crash(self):
+        crash = self.diagnose(load("mongodb-cut-then-kill"))["incidents"][0]
+        self.assertAlmostEqual(crash["downtime_ms"], 9100, delta=1500)
 
     def test_packet_loss(self):
         self.assertNotIn("restart them", self.text(load("etcd-packet-loss"), "--all"))

@@ -135,7 +135,7 @@ class FewerLines(DiagnosisTest):
 
     def check_dropping_the_beginning(self, name, files, whole):
         """The lines cannot decide two cases. No line may say that an election is the cluster's first. And one member's
-        complaint may be all that is left, because a peer has logged nothing that Elector recognizes."""
+        complaint may be all that is left, because its peers have logged nothing since, as dead peers would."""
         first_elections = {"zookeeper": "03:12:46", "patroni-dead-primary": "14:11:21"}
         clocks = sorted({stamp for text in files.values() for stamp in STAMP.findall(text)})
         for clock in random.Random(name).sample(clocks, min(self.N_CUTS, len(clocks))):
