@@ -143,6 +143,16 @@ class Complaints(DiagnosisTest):
         (link,) = self.diagnose(read_recording("patroni-files"))["links"]
         self.assertEqual((link["from"], link["to_store"], link["repaired"]), ("n2", True, True))
 
+    def test_a_replica_is_cut_off_from_its_primary_until_it_streams(self):
+        files = window(load("patroni-isolated"), end="19:34:30")
+        late = window(load("patroni-isolated"), start="19:34:30")
+        timeout = "2027-01-02 19:34:29.900 UTC [9] FATAL:  terminating walreceiver due to timeout\n"
+        stream = "2027-01-02 19:34:43.000 UTC [9] LOG:  started streaming WAL from primary at 0/5000000 on timeline 2\n"
+        files = {name: text + timeout * (name == "n2.log") + late[name] for name, text in files.items()}
+        self.assertIn("n2 cannot reach n3", self.text(files).splitlines()[2])
+        files["n2.log"] += stream
+        self.assertNotIn("n2 cannot reach n3", self.text(files))
+
     def test_a_monitor_that_switches_forgets_its_complaints(self):
         files = {path.name: path.read_bytes() for path in (HERE / "reports/sentinel-7/isolate-heal").glob("*.xz")}
         self.assertIn(HEALTHY, self.text(files))
