@@ -16,9 +16,9 @@ typedef struct
   ElectorNodeSet peers;
   gint64 from; /* The link to each peer was broken in this time. */
   gint64 to;
-  gint64 latest;          /* the end of the last of them */
-  gint64 last_logged;     /* the last complaint about any of them */
-  ElectorLinkState state; /* of all of them, or else UNKNOWN */
+  gint64 latest;            /* the end of the last of them */
+  gint64 last_logged;       /* the last complaint about any of them */
+  ElectorLinkOutcome state; /* of all of them, or else UNKNOWN */
   gboolean is_cut;
 } Group;
 

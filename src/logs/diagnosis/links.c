@@ -203,7 +203,7 @@ find_end (const Finder *self, const ElectorBrokenLink *link, gint64 time)
  * is also unknown in a system that logs no renewed contact: there, a complaint may stop while the link stays broken. A
  * prober may repeat its last error for a while after the peer is back. */
 static void
-end_link (const Finder *self, ElectorBrokenLink *link, gint64 time, ElectorLinkState state)
+end_link (const Finder *self, ElectorBrokenLink *link, gint64 time, ElectorLinkOutcome state)
 {
   if (link->first == NULL)
     return;

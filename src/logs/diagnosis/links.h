@@ -19,7 +19,7 @@ typedef enum
   ELECTOR_LINK_UNKNOWN,  /* The complaints stop, or a process exits. The link may be broken or not. */
   ELECTOR_LINK_REPAIRED, /* A line shows renewed contact. */
   ELECTOR_LINK_BROKEN,   /* The system logs renewed contact, and the logs end without it. */
-} ElectorLinkState;
+} ElectorLinkOutcome;
 
 /* A period in which one member could not reach another, or the store. It ends with either process. */
 typedef struct
@@ -35,7 +35,7 @@ typedef struct
   gboolean is_lasting;  /* The member will log renewed contact, so its complaint does not expire. */
   gboolean is_retried;  /* It had no leader at its last complaint, so it tries again, but more and more rarely. */
   gboolean is_dropped;  /* Since then, it has received a request from the peer, at `to`. */
-  ElectorLinkState state;
+  ElectorLinkOutcome state;
   gboolean is_cut; /* The complaints are current, and both ends were running. */
 } ElectorBrokenLink;
 

@@ -238,7 +238,8 @@ elector_cluster_find_monitor_loss (const ElectorCluster *self, const ElectorFact
     return NULL;
 
   /* Monitors that reach each other may also be held back, by a larger quorum or by an earlier attempt. */
-  return !has_agreed && 2 * count_absence_reports (writer, report, G_MININT64, n_monitors) >= n_monitors ? report : timeout;
+  return !has_agreed && 2 * count_absence_reports (writer, report, G_MININT64, n_monitors) >= n_monitors ? report
+                                                                                                         : timeout;
 }
 
 /* What a monitor's log shows about the address that it watches. */
