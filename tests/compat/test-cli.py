@@ -33,6 +33,11 @@ SLOW_COMMANDS = {'check', 'draw', 'experiment', 'fuzz', 'grade', 'lesson', 'shri
 # Recorded statuses that were wrong. This hand-in cuts its link before any node leads, so no leader is lost.
 CORRECTED_STATUSES = {'grade --format=json nobody-leads runs/hand-in.elector': 1}
 
+# Recorded command lines whose corrected result no longer has some JSON fields, and a line whose result has them. In the
+# first log, b has no leader from its timeout on, so the warning "failing-elections" was wrong.
+TOY_DIAGNOSIS = 'import --why --format=json --format-file=systems/toy.format'
+CORRECTED_FIELDS = {f'{TOY_DIAGNOSIS} logs/blocked-b.log': f'{TOY_DIAGNOSIS} logs/impatient-b.log'}
+
 # The decks that a corrected model has changed. Raft now transfers leadership to the follower that answered last.
 CORRECTED_DECKS = {('b3c08633', 'etcd')}
 
@@ -113,6 +118,8 @@ class Case(unittest.TestCase):
                     arguments = shlex.split(line)
                     result, fields, columns = contract.observe(program, arguments)
                     seen.get(arguments[0], set()).update(fields)
+                    if line in CORRECTED_FIELDS:
+                        seen[arguments[0]].update(contract.observe(program, shlex.split(CORRECTED_FIELDS[line]))[1])
                     status = CORRECTED_STATUSES.get(line, get_latest('statuses', line))
                     self.assertEqual(result.returncode, status, result.stderr)
                     if line in recorded['columns']:

@@ -243,7 +243,8 @@ class Quorum(DiagnosisTest):
                     self.assertEqual((incident["cause"], incident["downtime_ms"]), ("unknown", None))
 
     def test_contact_with_a_frozen_follower_is_lost(self):
-        self.assertIn("contact with n2 is lost. Check that n2 runs and is reachable.", self.text(load("mongodb-silent")))
+        self.assertIn("contact with n2 is lost. Check that n2 runs and is reachable.",
+                      self.text(load("mongodb-silent")))
         self.assertIn("contact with n3 is lost", self.text(load("etcd-two-frozen")))
 
 
