@@ -160,10 +160,12 @@ class FewerLines(DiagnosisTest):
                                 for first, last in whole), (incident["start"], incident["end"]))
 
     def check_dropping_a_log(self, name, files, whole, turn):
-        # Only the log of Kafka's first leader shows that the winner before it never led.
-        first_leaders = {"kafka": "n3.log", "kafka-healed-isolation": "n1.log", "kafka-no-majority": "n2.log"}
+        # Only the log of Kafka's first leader shows that the winner before it never led. And it takes both other
+        # sentinels to outvote one whose complaint is the last line.
+        needed = {"kafka": ["n3.log"], "kafka-healed-isolation": ["n1.log"], "kafka-no-majority": ["n2.log"],
+                  "sentinel-last-line-one-way": ["s1.log", "s3.log"]}
         for dropped in size.sample(files, turn):
-            if name != "kubernetes" and dropped != first_leaders.get(name):
+            if name != "kubernetes" and dropped not in needed.get(name, []):
                 with self.subTest(f"{name} without {dropped}"):
                     self.assert_adds_no_outage([span(incident) for incident in whole],
                                                {file: text for file, text in files.items() if file != dropped})
