@@ -160,16 +160,17 @@ elector_final_state_init (ElectorFinalState *self, const ElectorClusterReport *r
 {
   g_autoptr (GPtrArray) links = elector_leadership_list_links (report->leadership);
   const GArray *seconds = report->leadership->second_leaders;
-  guint n_incidents = report->incidents->len;
+  const ElectorIncident *last =
+      report->incidents->len > 0 ? elector_cluster_report_get_incident (report, report->incidents->len - 1) : NULL;
 
   *self = (ElectorFinalState) { .faults.links = g_ptr_array_new () };
   for (guint i = 0; i < links->len; i++)
     if (((const ElectorBrokenLink *) links->pdata[i])->to == G_MAXINT64)
       g_ptr_array_add (self->faults.links, links->pdata[i]);
-  if (n_incidents > 0 && elector_cluster_report_get_incident (report, n_incidents - 1)->vacancy->after == NULL)
-    self->outage = elector_cluster_report_get_incident (report, n_incidents - 1);
-  if (n_incidents > 0 && elector_cluster_report_get_incident (report, n_incidents - 1)->may_still_lead)
-    self->unaccounted = elector_cluster_report_get_incident (report, n_incidents - 1)->vacancy->before->leader;
+  if (last != NULL && last->vacancy->after == NULL)
+    self->outage = last;
+  if (last != NULL && last->may_still_lead)
+    self->unaccounted = last->vacancy->before->leader;
   find_leader (self, report);
   for (guint i = 0; i < seconds->len; i++)
     if (g_array_index (seconds, ElectorSecondLeader, i).to == G_MAXINT64)
@@ -204,11 +205,11 @@ typedef struct
   ElectorNodeSet *cut; /* by member: the peers to which its link is cut */
 } Voters;
 
-/* Returns how many running voters a member reaches, itself included. */
+/* Returns how many running voters one of them reaches, itself included. */
 static guint
 count_reached (const Voters *self, guint member)
 {
-  guint n = self->running.n + !elector_node_set_has (&self->running, member);
+  guint n = self->running.n;
 
   for (guint i = 0; i < G_N_ELEMENTS (self->running.bits); i++)
     n -= (guint) __builtin_popcount (self->running.bits[i] & self->cut[member].bits[i]);
@@ -247,12 +248,12 @@ elector_final_state_find_repairs (const ElectorFinalState *self, const ElectorCl
     most = elector_node_set_has (&voters.running, i) ? MAX (most, count_reached (&voters, i)) : most;
   if (cluster->system->election != ELECTOR_ELECTION_VOTE || most >= n_needed)
     return 0;
-  if (ways == NULL)
+  if (ways == NULL || n_needed - most > 1)
     return n_needed - most;
-  for (guint i = 1; most + 1 == n_needed && i <= cluster->members->len; i++)
+  for (guint i = 1; i <= cluster->members->len; i++)
     if (elector_node_set_has (&voters.known, i) && !elector_node_set_has (&voters.running, i))
       elector_node_set_add (elector_node_set_has (&self->faults.down, i) ? &ways->down : &ways->unresponsive, i);
-  for (guint i = 0; most + 1 == n_needed && i < self->faults.links->len; i++)
+  for (guint i = 0; i < self->faults.links->len; i++)
     {
       const ElectorBrokenLink *link = self->faults.links->pdata[i];
 

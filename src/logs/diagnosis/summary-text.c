@@ -6,7 +6,6 @@
 #include "base/text-template.h"
 #include "logs/diagnosis/advice-text.h"
 #include "logs/diagnosis/cluster-text.h"
-#include "logs/diagnosis/continuity.h"
 #include "logs/diagnosis/incident-text.h"
 #include "logs/diagnosis/text-report.h"
 

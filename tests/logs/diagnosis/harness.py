@@ -4,6 +4,7 @@
 import json
 import lzma
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -18,6 +19,7 @@ from command import nonempty  # noqa: E402
 CLI = os.path.abspath(sys.argv.pop(1))
 HERE = Path(__file__).resolve().parent
 RECORDINGS = HERE / "recordings"
+STAMP = re.compile(r"^.{0,40}?(\d\d:\d\d:\d\d)", re.M)
 
 
 def read_recording(name):
@@ -29,6 +31,11 @@ def load(name):
     """Returns the logs of a folder in reports/whole by file name."""
     return {path.stem: lzma.decompress(path.read_bytes()).decode()
             for path in nonempty(sorted((HERE / "reports/whole" / name).glob("*.xz")))}
+
+
+def seek(text, clock):
+    """Returns the offset of the first line at or after a time of day, or the length of the log."""
+    return next((stamp.start() for stamp in STAMP.finditer(text) if stamp[1] >= clock), len(text))
 
 
 def call(files, *arguments, stdin=b""):

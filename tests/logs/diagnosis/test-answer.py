@@ -9,9 +9,8 @@ import re
 import unittest
 from datetime import datetime, timedelta
 
-from harness import HERE, DiagnosisTest, load, read_recording
+from harness import HERE, DiagnosisTest, load, read_recording, seek
 
-STAMP = re.compile(r"^.{0,40}?(\d\d:\d\d:\d\d)", re.M)
 HEALTHY = "No member or link is known to need repair now."
 
 # For each recording, texts in the first, the second and the third line.
@@ -52,9 +51,6 @@ def links(answer):
 
 def window(files, start="00:00:00", end="24:00:00"):
     """Keeps the lines of each log between two times of day."""
-    def seek(text, clock):
-        return next((stamp.start() for stamp in STAMP.finditer(text) if stamp[1] >= clock), len(text))
-
     return {name: text[seek(text, start):seek(text, end)] for name, text in files.items()}
 
 

@@ -8,9 +8,7 @@ import re
 import unittest
 from datetime import datetime
 
-from harness import HERE, RECORDINGS, DiagnosisTest, call, load, nonempty, read_recording, size
-
-STAMP = re.compile(r"^.{0,40}?(\d\d:\d\d:\d\d)", re.M)
+from harness import HERE, RECORDINGS, STAMP, DiagnosisTest, call, load, nonempty, read_recording, seek, size
 
 
 def seconds(time):
@@ -25,8 +23,7 @@ def span(incident):
 
 def since(files, clock):
     """Drops the lines of each log before a time of day."""
-    return {name: text[next((stamp.start() for stamp in STAMP.finditer(text) if stamp[1] >= clock), len(text)):]
-            for name, text in files.items()}
+    return {name: text[seek(text, clock):] for name, text in files.items()}
 
 
 class Links(DiagnosisTest):

@@ -6,16 +6,11 @@ import json
 import re
 import unittest
 
-from harness import DiagnosisTest, load
-
-STAMP = re.compile(r"^.{0,40}?(\d\d:\d\d:\d\d)", re.M)
+from harness import DiagnosisTest, load, seek
 
 
 def drop(files, start, end):
     """Drops the lines of each log from one time of day up to another."""
-    def seek(text, clock):
-        return next((stamp.start() for stamp in STAMP.finditer(text) if stamp[1] >= clock), len(text))
-
     return {name: text[:seek(text, start)] + text[seek(text, end):] for name, text in files.items()}
 
 
