@@ -136,7 +136,11 @@ add_member (ElectorFinalState *self, const ElectorClusterReport *report, guint n
       && elector_member_is_voter_at (member, last)
       && (elector_node_set_has (&leadership->leaderless, number) || keeps_timing_out (self, leadership, number));
   gboolean is_silent = elector_member_find_sign_of_life (member, recent, last) == NULL;
+  const ElectorMemberProcess *process = elector_member_find_process (member, G_MAXINT64);
 
+  if (process != NULL && process->end != NULL && process->down_to == process->down_from
+      && report->cluster->system->has_fixed_members && (operation == NULL || !operation->is_removal))
+    elector_node_set_add (&self->exited, number);
   if (elector_member_find_absence (member, G_MAXINT64 - 1) != NULL)
     {
       elector_node_set_add (&self->faults.down, number);

@@ -23,6 +23,7 @@ typedef struct
   guint unaccounted; /* a leader that the last incident replaced, and of which no line shows what became; or 0 */
   ElectorNodeSet campaigning; /* the running members that miss the leader, while the cluster has one */
   ElectorNodeSet removed;     /* those of the members that are down that were removed */
+  ElectorNodeSet exited;      /* the members that exited, and whose filtered logs may hide a later start */
   ElectorClusterFaults faults;
 } ElectorFinalState;
 

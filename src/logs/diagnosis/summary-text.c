@@ -426,9 +426,13 @@ add_action (GString *line, const ElectorClusterReport *report, const ElectorFina
                                 report->failing_layer->cluster->product->name));
   if (line->len > n_stated)
     return;
-  add (line, g_strdup (state->is_confirmed
-                           ? _ ("No member or link is known to need repair now.")
-                           : _ ("These lines show nothing to repair, but they do not show that the cluster works.")));
+  if (state->is_confirmed)
+    add (line, g_strdup (_ ("No member or link is known to need repair now.")));
+  else if (state->exited.n > 0)
+    add_members (line, report, _ ("Check the state of {members}: these lines show an exit, but no later start."),
+                 &state->exited);
+  else
+    add (line, g_strdup (_ ("These lines show nothing to repair, but they do not show that the cluster works.")));
   if (report->incidents->len > 0)
     remedy = elector_incident_format_remedy (find_main_incident (report, &(guint) { 0 }));
   if (remedy != NULL)

@@ -77,6 +77,15 @@ class Answer(DiagnosisTest):
                 for text, line in zip(texts, self.text(load(name)).splitlines()):
                     self.assertIn(text, line)
 
+    def test_a_filter_may_hide_the_start_after_an_exit(self):
+        members = "aa", "bb", "cc"
+        rows = [(1, "aa", "raft: aa became leader at term 2")]
+        rows += [(1, name, f"raft: raft.node: {name} elected leader aa at term 2") for name in members]
+        rows += [(60, name, "pkg/osutil: received terminated signal, shutting down...") for name in members[:2]]
+        self.assertIn("Check the state of aa and bb:", self.text(etcd(rows)).splitlines()[2])
+        rows += [(120, "bb", "raft: bb became follower at term 2")]
+        self.assertIn("Check the state of aa:", self.text(etcd(rows)).splitlines()[2])
+
     def test_versions_and_dates_follow(self):
         files = load("mongodb-kill-and-cut")
         self.assertRegex(self.text(files).splitlines()[4], r"^MongoDB 8\.3\.7, 3 voting members, 2027-01-02 ")
