@@ -187,7 +187,8 @@ def record_runs(program):
             arguments = [str(path.relative_to(program.folder)), *branch, *until]
             runs[shlex.join(arguments)] = program.play(*arguments)
     for line in ('keys/epochs.elector', 'keys/stalls.elector', 'scenarios/etcd-slow-disk.elector',
-                 'scenarios/mongodb.elector --nodes=3', 'keys/preset.elector', 'keys/saved-preset.elector'):
+                 'scenarios/mongodb.elector --nodes=3', 'keys/preset.elector', 'keys/saved-preset.elector',
+                 'keys/packet-loss.elector'):
         runs[line] = program.play(*line.split())
     return runs
 
