@@ -93,25 +93,29 @@ put_text (ElectorCodeView *self, const char *text, ElectorDraft *draft, gboolean
   ElectorCodeBuffer *buffer = ensure_buffer (self, draft);
   g_autofree char *shown = elector_code_buffer_dup_text (buffer);
   gboolean is_other = buffer != self->buffer, differs = !g_str_equal (text, shown);
+  gboolean is_patch = has_history && !is_other;
   int middle = 0;
 
   if (!is_other && !differs)
     return;
   middle = elector_code_text_get_reading_line (view);
-  elector_code_text_set_error (view, -1, NULL, NULL);
   self->is_loading = TRUE;
   self->buffer = buffer;
   elector_code_buffer_set_listing (buffer, NULL);
+  elector_code_text_set_error (view, -1, NULL, NULL);
+  /* Scroll while the old text is still there. GTK has not measured the lines of a new text, so a scroll would anchor
+   * the view at the last line. If that text is too short to scroll, nothing would ever bring the other lines back. */
+  if (!is_patch)
+    gtk_adjustment_set_value (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (view)), 0);
   elector_code_text_set_buffer (view, buffer);
   if (!has_history)
     elector_code_buffer_load (buffer, text, is_python);
   else if (differs)
     elector_code_buffer_patch (buffer, text);
   self->is_loading = FALSE;
-  if (has_history && !is_other)
+  if (is_patch)
     return;
   elector_code_text_set_typing (view, FALSE);
-  gtk_adjustment_set_value (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (view)), 0);
   if (is_version || has_history)
     elector_code_text_reveal_line (view, is_version ? middle : elector_code_text_get_cursor_line (view));
   else
