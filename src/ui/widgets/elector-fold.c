@@ -7,6 +7,11 @@
 /* In a window of 360 pixels so much is left between its borders, and some more. */
 #define NARROWEST 320
 
+/* In frames after the child has outgrown its level: when the level is tried again, and until when a second failure is
+ * final. Panes and styles take a few frames to follow a level, and without that limit the fold could alternate forever. */
+#define RETRY_FRAME 2
+#define FINAL_FRAME 8
+
 struct _ElectorFold
 {
   AdwBin parent_instance;
@@ -14,6 +19,10 @@ struct _ElectorFold
   int breaks[ELECTOR_FOLD_MAX_BREAKS];
   guint n_breaks;
   int needs[ELECTOR_FOLD_MAX_BREAKS + 1]; /* what the child needed at a level, when it was last there */
+  gboolean is_outdated[ELECTOR_FOLD_MAX_BREAKS + 1]; /* That need may be of other content. */
+  guint retry_tick;
+  guint n_retry_frames;
+  int width; /* of the last allocation */
   guint level;
   guint next; /* the level of the width that there is now */
   gboolean settled; /* the level has been told since the breaks were set */
@@ -32,14 +41,58 @@ get_minimum_width (GtkWidget *child)
   return minimum;
 }
 
+/* Outdated levels are tried one at a time, because GDK repeats the layout only a few times in one frame. */
+static gboolean
+may_fit (ElectorFold *self, guint level, int width)
+{
+  gboolean is_worth_trying = self->is_outdated[level] && level == self->level + 1;
+
+  return width >= self->breaks[level - 1] && (width >= self->needs[level] || is_worth_trying);
+}
+
 static guint
 find_level (ElectorFold *self, int width)
 {
   guint level = 0;
 
-  while (level < self->n_breaks && width >= MAX (self->breaks[level], self->needs[level + 1]))
+  while (level < self->n_breaks && may_fit (self, level + 1, width))
     level++;
   return level;
+}
+
+/* Call this when the child shows other content. A level that was too wide for the old content is then tried again. */
+void
+elector_fold_retry (ElectorFold *self)
+{
+  for (guint level = self->level + 1; level <= self->n_breaks; level++)
+    self->is_outdated[level] = TRUE;
+  gtk_widget_queue_allocate (GTK_WIDGET (self));
+}
+
+static gboolean
+retry_cb (GtkWidget *widget, GdkFrameClock *clock, gpointer user_data)
+{
+  ElectorFold *self = ELECTOR_FOLD (widget);
+
+  if (++self->n_retry_frames == RETRY_FRAME)
+    elector_fold_retry (self);
+  if (self->n_retry_frames < FINAL_FRAME)
+    return G_SOURCE_CONTINUE;
+  self->retry_tick = self->n_retry_frames = 0;
+  return G_SOURCE_REMOVE;
+}
+
+/* A child that grows may be too wide for only one frame, while it is being rearranged. */
+static void
+note_need (ElectorFold *self, int needed, int width)
+{
+  gboolean has_outgrown = width == self->width && self->needs[self->level] <= width && needed > width;
+
+  if (has_outgrown && self->level > 0 && self->retry_tick == 0)
+    self->retry_tick = gtk_widget_add_tick_callback (GTK_WIDGET (self), retry_cb, NULL, NULL);
+  self->needs[self->level] = needed;
+  self->is_outdated[self->level] = FALSE;
+  self->width = width;
 }
 
 /* Styles may depend on the level: what was measured with those of before does not count any more. */
@@ -93,7 +146,7 @@ elector_fold_size_allocate (GtkWidget *widget, int width, int height, int baseli
   if (child == NULL)
     return;
   needed = get_minimum_width (child);
-  self->needs[self->level] = needed;
+  note_need (self, needed, width);
   self->next = find_level (self, width);
   self->pending = !self->settled || self->level != self->next;
   if (self->pending && self->clock != NULL)

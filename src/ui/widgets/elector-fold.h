@@ -6,7 +6,8 @@
  *
  * Until the child is at level 0, nobody can know how narrow it is there. So the fold does not let it stand in the way:
  * it says that it can be as narrow as a window has to be. A level that the child turns out to need more room for than
- * its break says begins there, where it has that room: words are longer in another language. */
+ * its break says begins there, where it has that room: words are longer in another language. That need can
+ * be measured only at its own level, so the owner must say when the content has changed. */
 
 #pragma once
 
@@ -19,4 +20,5 @@
 G_DECLARE_FINAL_TYPE (ElectorFold, elector_fold, ELECTOR, FOLD, AdwBin)
 
 void elector_fold_set_breaks (ElectorFold *self, guint n_breaks, const int *breaks);
+void elector_fold_retry (ElectorFold *self);
 guint elector_fold_get_level (ElectorFold *self);

@@ -1009,6 +1009,8 @@ elector_window_init (ElectorWindow *self)
                    G_SETTINGS_BIND_DEFAULT | G_SETTINGS_BIND_NO_SENSITIVITY);
   elector_window_fit_monitors (GTK_WINDOW (self), self->settings);
   elector_fold_set_breaks (self->header_fold, ROOMY, (const int[]) { TINY_WIDTH, NARROW_WIDTH, ROOMY_WIDTH });
+  g_signal_connect_object (self->simulation, "context-changed", G_CALLBACK (elector_fold_retry), self->header_fold,
+                           G_CONNECT_SWAPPED);
   add_settings_actions (self);
   watch_input (self);
   elector_window_init_speech (self, self->speech_bar, self->speech_text);

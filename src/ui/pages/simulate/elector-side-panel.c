@@ -28,7 +28,7 @@ struct _ElectorSidePanel
 
   gboolean narrow;
   gboolean is_slide; /* it has only a lesson's step */
-  gboolean has_editor;
+  ElectorEditor *editor; /* or NULL; the code view keeps it alive */
   gboolean simple; /* there is only what one needs first */
   gboolean recorded; /* the run that is shown */
   guint n_tabs;      /* the visible ones from elector_side_panel_add_tab() */
@@ -192,7 +192,7 @@ update_turns (ElectorSidePanel *self)
   gboolean lesson = gtk_widget_get_visible (GTK_WIDGET (self->lesson_bar));
   gboolean sets_up = elector_side_panel_shows_setup (self);
   gboolean presents_step = elector_code_view_is_presented (self->code);
-  gboolean chooses = self->has_editor && (sets_up || (!lesson && !self->recorded && !presents_step));
+  gboolean chooses = self->editor != NULL && (sets_up || (!lesson && !self->recorded && !presents_step));
   gboolean inspects = find_inspector_place (self) == self->details;
   gboolean has_line = elector_lesson_bar_get_line (self->lesson_bar) != NULL;
   gboolean has_tabs = self->n_tabs > 0 || inspects;
@@ -239,6 +239,8 @@ elector_side_panel_get_setup (ElectorSidePanel *self)
     return self->settings;
   self->settings = g_object_new (ELECTOR_TYPE_SETUP_PANEL, "visible", FALSE, NULL);
   g_object_bind_property (self, "simulation", self->settings, "simulation", G_BINDING_SYNC_CREATE);
+  if (self->editor != NULL)
+    elector_setup_panel_set_editor (self->settings, self->editor);
   gtk_box_insert_child_after (self->column, GTK_WIDGET (self->settings), self->bar);
   return self->settings;
 }
@@ -402,6 +404,18 @@ elector_side_panel_update (ElectorView *view, ElectorSimulation *simulation)
   show_inspector_cb (self);
 }
 
+/* A vertical clamp asks for the width in which its child fits a certain height, and that width can exceed the window.
+ * So the clamp is vertical only where it must limit the height: beside the stage, in a lesson. */
+static void
+update_clamp (ElectorSidePanel *self)
+{
+  gboolean limits_height = gtk_widget_get_visible (GTK_WIDGET (self->lesson_bar)) && !self->narrow;
+
+  gtk_orientable_set_orientation (GTK_ORIENTABLE (self->clamp),
+                                  limits_height ? GTK_ORIENTATION_VERTICAL : GTK_ORIENTATION_HORIZONTAL);
+  adw_clamp_set_maximum_size (self->clamp, limits_height ? FOLDED_HEIGHT : 9999);
+}
+
 /* A lesson leaves only the line that runs, and always as much room for it. */
 static void
 lesson_cb (ElectorSidePanel *self)
@@ -411,7 +425,7 @@ lesson_cb (ElectorSidePanel *self)
   elector_code_view_set_folded (self->code, on);
   gtk_widget_set_vexpand (GTK_WIDGET (self->side), !on);
   gtk_widget_set_size_request (GTK_WIDGET (self->side), -1, on ? FOLDED_HEIGHT : -1);
-  adw_clamp_set_maximum_size (self->clamp, on ? FOLDED_HEIGHT : 9999);
+  update_clamp (self);
   if (on)
     gtk_toggle_button_set_active (self->code_button, TRUE);
   if (self->details != NULL) /* The template has been built. */
@@ -489,7 +503,7 @@ elector_side_panel_set_editor (ElectorSidePanel *self, ElectorEditor *editor)
   elector_algorithm_chooser_set_editor (self->chooser, editor);
   elector_code_view_set_editor (self->code, editor);
   g_signal_connect_object (self->code, "needs-room-changed", G_CALLBACK (update_turns), self, G_CONNECT_SWAPPED);
-  self->has_editor = TRUE;
+  self->editor = editor;
   update_turns (self);
 }
 
@@ -602,9 +616,7 @@ elector_side_panel_set_narrow (ElectorSidePanel *self, gboolean narrow, AdwBin *
   move (buttons, narrow ? buttons_slot : self->buttons_slot);
   if (focus != NULL)
     gtk_widget_grab_focus (focus);
-  /* Where its height may be limited, the code asks for more width. */
-  gtk_orientable_set_orientation (GTK_ORIENTABLE (self->clamp),
-                                  narrow ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL);
+  update_clamp (self);
   elector_lesson_bar_set_narrow (self->lesson_bar, narrow);
   update_turns (self);
 }

@@ -773,6 +773,12 @@ moved_cb (ElectorSimulatePage *self, ElectorSimulation *simulation)
 }
 
 static void
+context_cb (ElectorSimulatePage *self)
+{
+  elector_fold_retry (self->fold);
+}
+
+static void
 elector_simulate_page_changed (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (view);
@@ -785,6 +791,7 @@ elector_simulate_page_changed (ElectorView *view, ElectorSimulation *simulation)
       g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (scenario_cb), self, G_CONNECT_SWAPPED);
       g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (queue_place_panes), self, G_CONNECT_SWAPPED);
       g_signal_connect_object (simulation, "notify::can-undo", G_CALLBACK (update_tools), self, G_CONNECT_SWAPPED);
+      g_signal_connect_object (simulation, "context-changed", G_CALLBACK (context_cb), self, G_CONNECT_SWAPPED);
       update_tools (self);
     }
 }

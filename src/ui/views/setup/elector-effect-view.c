@@ -59,6 +59,7 @@ struct _ElectorEffectView
   gboolean is_asked;       /* Measure was pressed for the wanted scenario. */
 
   Figure figures[ELECTOR_N_FIGURES];
+  GtkLabel *reason; /* visible while the figures are withheld */
   GtkGrid *grid;
   GtkButton *measure;
   GtkWidget *plot; /* owned */
@@ -245,6 +246,12 @@ needs_asking (ElectorEffectView *self, const Part *part)
   return self->protocol->script != NULL && (part == &self->points || elector_protocol_is_users (self->protocol));
 }
 
+static gboolean
+is_withheld (ElectorEffectView *self)
+{
+  return gtk_widget_get_visible (GTK_WIDGET (self->reason));
+}
+
 static void
 show (ElectorEffectView *self)
 {
@@ -343,27 +350,41 @@ proceed (ElectorEffectView *self)
     { &self->past, { batch_run, NULL, past_done_cb, batch_unref } },
     { &self->points, { batch_run, NULL, points_done_cb, batch_unref } },
   };
-  gboolean is_mapped = gtk_widget_get_mapped (GTK_WIDGET (self));
+  gboolean is_shown = gtk_widget_get_mapped (GTK_WIDGET (self)) && !is_withheld (self);
   gboolean is_next = TRUE;
 
   if (self->protocol == NULL)
     return;
-  self->is_asked &= is_mapped;
+  self->is_asked &= is_shown;
   for (gsize i = 0; i < G_N_ELEMENTS (order); i++)
     {
       Part *part = order[i].part;
 
       if (part->wanted == NULL)
         set_batch (&part->shown, NULL);
-      if (!is_mapped || (needs_asking (self, part) && !self->is_asked))
+      if (!is_shown || (needs_asking (self, part) && !self->is_asked))
         elector_background_job_abandon (&part->job);
       else if (is_next && part->job == NULL && !is_current (part))
         elector_background_job_start (&part->job, &order[i].funcs,
                                       batch_new (g_ptr_array_ref (part->wanted->scenarios), &part->wanted->axis), self);
       is_next &= is_current (part);
     }
-  if (is_mapped)
+  if (is_shown)
     show (self);
+}
+
+void
+elector_effect_view_withhold (ElectorEffectView *self, const char *reason)
+{
+  gboolean was_withheld = is_withheld (self);
+
+  elector_label_tell (self->reason, reason);
+  if (is_withheld (self) == was_withheld)
+    return;
+  gtk_widget_set_visible (GTK_WIDGET (self->grid), was_withheld);
+  gtk_widget_set_visible (GTK_WIDGET (self->measure), FALSE);
+  gtk_widget_set_visible (self->plot, FALSE);
+  proceed (self);
 }
 
 void
@@ -547,6 +568,8 @@ elector_effect_view_init (ElectorEffectView *self)
                      columns[kind], 0, columns[kind + 1] - columns[kind], 1);
   gtk_orientable_set_orientation (GTK_ORIENTABLE (self), GTK_ORIENTATION_VERTICAL);
   gtk_widget_add_css_class (GTK_WIDGET (self), "effect");
+  self->reason = add_label (GTK_WIDGET (self), NULL);
+  elector_label_tell (self->reason, NULL);
   gtk_box_append (GTK_BOX (self), GTK_WIDGET (self->grid));
   gtk_box_append (GTK_BOX (self), GTK_WIDGET (self->measure));
   gtk_box_append (GTK_BOX (self), self->plot);

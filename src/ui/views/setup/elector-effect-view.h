@@ -26,6 +26,9 @@ typedef enum
 void elector_effect_view_set_scenario (ElectorEffectView *self, ElectorScenario *scenario,
                                        const ElectorTradeOffAxis *axis, ElectorEffectCause cause);
 
+/* Shows reason in place of the figures and the plot, and measures nothing. NULL brings them back. */
+void elector_effect_view_withhold (ElectorEffectView *self, const char *reason);
+
 /* The next scenario is another run, and is compared with nothing. */
 void elector_effect_view_forget_past (ElectorEffectView *self);
 gboolean elector_effect_view_is_busy (ElectorEffectView *self);

@@ -287,6 +287,29 @@ elector_setup_panel_init (ElectorSetupPanel *self)
   elector_setup_init_cluster (self);
 }
 
+/* While a draft does not work, the stage runs older code, whose figures would appear under the draft's name. */
+static void
+editor_cb (ElectorSetupPanel *self, ElectorEditor *editor)
+{
+  const ElectorScriptProblem *problem = elector_editor_get_problem (editor);
+  g_autofree char *reason = NULL;
+
+  if (problem == NULL)
+    reason = g_strdup (_ ("Loading your code…"));
+  else if (problem->line > 0)
+    reason = g_strdup_printf (_ ("Nothing can be measured, because your code has an error in line %u."), problem->line);
+  else
+    reason = g_strdup (_ ("Nothing can be measured, because your code does not run."));
+  elector_effect_view_withhold (self->effect, elector_editor_is_running_text (editor) ? NULL : reason);
+}
+
+void
+elector_setup_panel_set_editor (ElectorSetupPanel *self, ElectorEditor *editor)
+{
+  g_signal_connect_object (editor, "changed", G_CALLBACK (editor_cb), self, G_CONNECT_SWAPPED);
+  editor_cb (self, editor);
+}
+
 void
 elector_setup_panel_set_narrow (ElectorSetupPanel *self, gboolean narrow)
 {

@@ -4,10 +4,14 @@
 
 #pragma once
 
+#include "session/elector-editor.h"
 #include "ui/widgets/elector-view.h"
 
 #define ELECTOR_TYPE_SETUP_PANEL (elector_setup_panel_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorSetupPanel, elector_setup_panel, ELECTOR, SETUP_PANEL, ElectorView)
+
+/* The figures are then shown only while the stage runs the editor's text. Call it at most once. */
+void elector_setup_panel_set_editor (ElectorSetupPanel *self, ElectorEditor *editor);
 
 /* In a narrow window, the plot scrolls with the rows. */
 void elector_setup_panel_set_narrow (ElectorSetupPanel *self, gboolean narrow);
