@@ -16,7 +16,8 @@
 /* --- Items --- */
 
 /* action: with its target; NULL if it would change nothing, so that it cannot be chosen. key is shown at the item's
- * end; the widget binds it. Other pages have none of the actions of Simulate. */
+ * end; the widget binds it. In a menu, a mnemonic is a plain letter too. So an item whose key is a plain letter has no
+ * mnemonic, and no other item's mnemonic may be the letter of a key. Other pages have none of the actions of Simulate. */
 static void
 append (GMenu *menu, const char *label, const char *action, const char *key)
 {
@@ -98,6 +99,40 @@ choose_side (GtkWidget *parent)
   return screen.width > screen.height ? GTK_POS_RIGHT : GTK_POS_BOTTOM;
 }
 
+/* Returns the item on the screen that shows the key of an event, or NULL. */
+static GtkWidget *
+find_item (GtkWidget *widget, GdkEvent *event)
+{
+  g_autofree char *accel = NULL;
+  GdkModifierType modifiers = 0;
+  GtkWidget *item = NULL;
+  guint key = 0;
+
+  if (!gtk_widget_get_mapped (widget))
+    return NULL;
+  if (g_object_class_find_property (G_OBJECT_GET_CLASS (widget), "accel") != NULL)
+    g_object_get (widget, "accel", &accel, NULL);
+  if (accel != NULL && gtk_accelerator_parse (accel, &key, &modifiers))
+    return gdk_key_event_matches (event, key, modifiers) != GDK_KEY_MATCH_NONE ? widget : NULL;
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && item == NULL;
+       child = gtk_widget_get_next_sibling (child))
+    item = find_item (child, event);
+  return item;
+}
+
+/* A key that the menu shows chooses its item. Otherwise the key would pass through to the node, and the menu would stay
+ * open. Return and Escape keep their meaning in a menu. */
+static gboolean
+key_cb (GtkEventController *keys, guint key, guint code, GdkModifierType state, GtkWidget *menu)
+{
+  gboolean is_printable = g_unichar_isprint (gdk_keyval_to_unicode (key));
+  GtkWidget *item = is_printable ? find_item (menu, gtk_event_controller_get_current_event (keys)) : NULL;
+
+  if (item != NULL && gtk_widget_is_sensitive (item))
+    gtk_widget_activate (item);
+  return item != NULL;
+}
+
 /* Opens a menu at parent, whose last children are its menus. rect may be NULL: the menu then points to all of parent.
  * Time stands still while one chooses: what the menu names stays what it is. Returns the menu, borrowed. */
 static GtkWidget *
@@ -105,7 +140,11 @@ open_menu (GtkWidget *parent, GMenu *model, ElectorSimulation *simulation, const
 {
   GtkWidget *menu = gtk_popover_menu_new_from_model (G_MENU_MODEL (model));
   ElectorSimulation *halted = elector_simulation_halt (simulation);
+  GtkEventController *keys = gtk_event_controller_key_new ();
 
+  g_signal_connect (keys, "key-pressed", G_CALLBACK (key_cb), menu);
+  gtk_event_controller_set_propagation_phase (keys, GTK_PHASE_CAPTURE);
+  gtk_widget_add_controller (menu, keys);
   gtk_accessible_update_property (GTK_ACCESSIBLE (menu), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
   gtk_widget_set_parent (menu, parent);
   gtk_popover_set_position (GTK_POPOVER (menu), choose_side (parent));
@@ -279,7 +318,7 @@ create_site_menu (ElectorSimulation *simulation, guint site)
   append_site_tool (menu, _("_Crash Site"), "crash", site, elector_tools_crash_site (simulation, site, TRUE, FALSE));
   append_site_tool (menu, _("_Recover Site"), "recover", site,
                     elector_tools_crash_site (simulation, site, FALSE, FALSE));
-  append_site_tool (menu, _("_Isolate Site"), "isolate", site, elector_tools_isolate_site (simulation, site, FALSE));
+  append_site_tool (menu, _("Is_olate Site"), "isolate", site, elector_tools_isolate_site (simulation, site, FALSE));
   return menu;
 }
 
@@ -344,13 +383,13 @@ elector_stage_menu_popup_for_node (ElectorNodeDisc *view, ElectorSimulation *sim
       g_menu_append_section (menu, NULL, G_MENU_MODEL (sections[i]));
       g_object_unref (sections[i]); /* the menu has it */
     }
-  append_tool (sections[0], crashed ? _("_Recover") : _("_Crash"), crashed ? "recover" : "crash", node,
+  append_tool (sections[0], crashed ? _("_Recover") : _("C_rash"), crashed ? "recover" : "crash", node,
                paused ? NULL : "Return", TRUE);
-  append_tool (sections[0], paused ? _("Re_sume") : _("_Pause"), paused ? "resume" : "pause", node, "p", !crashed);
-  append_tool (sections[0], _("_Isolate"), "isolate", node, "i", can_isolate);
-  append_tool (sections[0], _("Li_nks…"), "links", node, "l", state->config->n_nodes > 1);
-  append_tool (sections[1], _("Start an _Election"), "campaign", node, "c", up);
-  append_tool (sections[1], _("Send a _Write to This Node"), "write", node, "w", TRUE);
+  append_tool (sections[0], paused ? _("Resume") : _("Pause"), paused ? "resume" : "pause", node, "p", !crashed);
+  append_tool (sections[0], _("Isolate"), "isolate", node, "i", can_isolate);
+  append_tool (sections[0], _("Links…"), "links", node, "l", state->config->n_nodes > 1);
+  append_tool (sections[1], _("Start an Election"), "campaign", node, "c", up);
+  append_tool (sections[1], _("Send a Write to This Node"), "write", node, "w", TRUE);
   append (sections[2], _("Wh_y?"), why, NULL);
   append (sections[2], _("Inspect"), inspect, "n");
   append_submenu (sections[2], _("_More"), create_rare_items (view, simulation, node));
