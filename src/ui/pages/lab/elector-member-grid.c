@@ -134,6 +134,29 @@ elector_member_grid_set_members (ElectorMemberGrid *self, const ElectorConfig *c
       self->shown->members[MAX (elector_config_get_site (config, node), 1)].of[0]++;
 }
 
+GHashTable *
+elector_member_grid_save (ElectorMemberGrid *self)
+{
+  GHashTable *saved = g_hash_table_new_similar (self->deployments);
+  GHashTableIter iter;
+  gpointer preset = NULL;
+  gpointer deployment = NULL;
+
+  g_hash_table_iter_init (&iter, self->deployments);
+  while (g_hash_table_iter_next (&iter, &preset, &deployment))
+    g_hash_table_insert (saved, preset, g_memdup2 (deployment, sizeof (ElectorDeployment)));
+  return saved;
+}
+
+void
+elector_member_grid_restore (ElectorMemberGrid *self, GHashTable *saved)
+{
+  elector_children_remove (self); /* The buttons point into the old numbers. */
+  self->shown = NULL;
+  g_hash_table_unref (self->deployments);
+  self->deployments = g_hash_table_ref (saved);
+}
+
 gboolean
 elector_member_grid_read (ElectorMemberGrid *self, ElectorDeployment *deployment, GError **error)
 {

@@ -20,6 +20,10 @@ void elector_member_grid_show (ElectorMemberGrid *self, const ElectorSystemPrese
 /* Replaces the numbers of the preset that is shown by the nodes of config. The next call of the above shows them. */
 void elector_member_grid_set_members (ElectorMemberGrid *self, const ElectorConfig *config);
 
+/* The numbers of all presets. The next call of elector_member_grid_show() shows those that were restored. */
+GHashTable *elector_member_grid_save (ElectorMemberGrid *self);
+void elector_member_grid_restore (ElectorMemberGrid *self, GHashTable *saved);
+
 /* Leaves empty sites out. Errors: those of elector_deployment_complete(). */
 gboolean elector_member_grid_read (ElectorMemberGrid *self, ElectorDeployment *deployment, GError **error);
 

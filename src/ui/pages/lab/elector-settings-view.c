@@ -8,6 +8,7 @@
 #include "elector-member-grid.h"
 #include "ui/widgets/background-job.h"
 #include "ui/widgets/elector-preset-form.h"
+#include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
 #include "ui/widgets/template.h"
@@ -29,6 +30,16 @@ typedef struct
   GError *error;
 } Result;
 
+/* All that the user had typed, for every system, when the settings of a run took its place. */
+typedef struct
+{
+  const ElectorSystemPreset *preset;
+  GHashTable *typed;
+  GHashTable *members;
+  char *rtt;
+  char *packet_loss;
+} SavedForm;
+
 struct _ElectorSettingsView
 {
   ElectorView parent_instance;
@@ -37,8 +48,10 @@ struct _ElectorSettingsView
   ElectorDeployment deployment;      /* as it was last read */
   ElectorDistances distances;        /* likewise */
   guint n_runs;
-  GHashTable *cache; /* of Result, by its key */
-  GHashTable *typed; /* the values of the form, by preset */
+  GHashTable *cache;  /* of Result, by its key */
+  GHashTable *typed;  /* the values of the form, by preset */
+  GPtrArray *saved;   /* of SavedForm, the newest last */
+  gboolean is_edited; /* The form holds the user's work, and not only defaults or the settings of a run. */
   ElectorBackgroundJob *job;
   guint debounce;
 
@@ -53,6 +66,7 @@ struct _ElectorSettingsView
   GtkLabel *status;
   ElectorForecastView *forecast;
   GtkWidget *stop_button;
+  GtkWidget *restore_button;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorSettingsView, elector_settings_view, ELECTOR_TYPE_VIEW)
@@ -379,19 +393,14 @@ read_values (ElectorSettingsView *self)
   return g_strv_builder_end (values);
 }
 
-/* Each system keeps what was typed for it. A new one starts with its defaults, and the members of the previous one. */
+/* A system that was not shown before starts with its defaults, and with the members of the previous system. */
 static void
-use_preset (ElectorSettingsView *self, const ElectorSystemPreset *preset)
+fill_form (ElectorSettingsView *self, const ElectorSystemPreset *preset)
 {
-  g_autoptr (ElectorScenario) scenario = NULL;
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_preset (preset, ELECTOR_PRESET_MEMBERS, NULL, NULL, NULL);
   const char *const *typed = g_hash_table_lookup (self->typed, preset);
 
-  if (preset == self->preset)
-    return;
-  if (self->preset != NULL)
-    g_hash_table_insert (self->typed, (gpointer) self->preset, read_values (self));
   self->preset = preset;
-  scenario = elector_scenario_new_preset (preset, ELECTOR_PRESET_MEMBERS, NULL, NULL, NULL);
   elector_preset_form_fill (self->form, scenario);
   if (typed != NULL)
     {
@@ -400,6 +409,17 @@ use_preset (ElectorSettingsView *self, const ElectorSystemPreset *preset)
     }
   sites_cb (self);
   elector_forecast_view_show (self->forecast, (ElectorForecast *[ELECTOR_N_FORECAST_PARTS]) { NULL });
+}
+
+/* Each system keeps what was typed for it. */
+static void
+use_preset (ElectorSettingsView *self, const ElectorSystemPreset *preset)
+{
+  if (preset == self->preset)
+    return;
+  if (self->preset != NULL)
+    g_hash_table_insert (self->typed, (gpointer) self->preset, read_values (self));
+  fill_form (self, preset);
 }
 
 static void
@@ -418,6 +438,67 @@ elector_settings_view_choose (ElectorSettingsView *self, const char *preset)
     if (g_str_equal (elector_preset_get (i)->id, preset))
       gtk_drop_down_set_selected (self->system, i);
   gtk_widget_grab_focus (GTK_WIDGET (self->system));
+}
+
+/* --- The settings of a run --- */
+
+static void
+edited_cb (ElectorSettingsView *self)
+{
+  self->is_edited = TRUE;
+}
+
+static void
+free_saved_form (gpointer data)
+{
+  g_autofree SavedForm *form = data;
+
+  g_hash_table_unref (form->typed);
+  g_hash_table_unref (form->members);
+  g_free (form->rtt);
+  g_free (form->packet_loss);
+}
+
+static void
+save_form (ElectorSettingsView *self)
+{
+  SavedForm *form = g_new (SavedForm, 1);
+  GHashTableIter iter;
+  gpointer preset = NULL;
+  gpointer values = NULL;
+
+  *form = (SavedForm) { .preset = self->preset,
+                        .typed = g_hash_table_new_similar (self->typed),
+                        .members = elector_member_grid_save (self->members),
+                        .rtt = g_strdup (gtk_editable_get_text (self->rtt)),
+                        .packet_loss = g_strdup (gtk_editable_get_text (self->packet_loss)) };
+  g_hash_table_iter_init (&iter, self->typed);
+  while (g_hash_table_iter_next (&iter, &preset, &values))
+    g_hash_table_insert (form->typed, preset, g_strdupv (values));
+  g_hash_table_insert (form->typed, (gpointer) self->preset, read_values (self));
+  g_ptr_array_add (self->saved, form);
+  gtk_widget_set_visible (self->restore_button, TRUE);
+}
+
+static void
+restore_cb (ElectorSettingsView *self)
+{
+  const SavedForm *form = NULL;
+
+  g_return_if_fail (self->saved->len > 0);
+
+  form = self->saved->pdata[self->saved->len - 1];
+  g_hash_table_unref (self->typed);
+  self->typed = g_hash_table_ref (form->typed);
+  elector_member_grid_restore (self->members, form->members);
+  fill_form (self, form->preset);
+  elector_settings_view_choose (self, form->preset->id);
+  gtk_editable_set_text (self->rtt, form->rtt);
+  gtk_editable_set_text (self->packet_loss, form->packet_loss);
+  g_ptr_array_remove_index (self->saved, self->saved->len - 1);
+  gtk_widget_set_visible (self->restore_button, self->saved->len > 0);
+  self->is_edited = TRUE;
+  changed_cb (self, TRUE);
 }
 
 /* Says what a scenario has that the form cannot hold. */
@@ -457,6 +538,8 @@ elector_settings_view_take_over (ElectorSettingsView *self, ElectorScenario *sce
   guint share = elector_scenario_get_network (scenario)->packet_loss;
   g_autofree char *loss = share > 0 ? elector_format_share (share) : g_strdup ("");
 
+  if (self->is_edited)
+    save_form (self);
   elector_settings_view_choose (self, preset->id);
   use_preset (self, preset);
   elector_preset_form_enter (self->form, scenario);
@@ -466,6 +549,7 @@ elector_settings_view_take_over (ElectorSettingsView *self, ElectorScenario *sce
   elector_member_grid_set_members (self->members, config);
   sites_cb (self);
   changed_cb (self, TRUE);
+  self->is_edited = FALSE;
   tell_omissions (self, scenario);
 }
 
@@ -497,6 +581,7 @@ elector_settings_view_dispose (GObject *object)
 
   stop (self);
   g_clear_pointer (&self->typed, g_hash_table_unref);
+  g_clear_pointer (&self->saved, g_ptr_array_unref);
   g_clear_pointer (&self->cache, g_hash_table_unref);
   G_OBJECT_CLASS (elector_settings_view_parent_class)->dispose (object);
 }
@@ -507,11 +592,12 @@ elector_settings_view_class_init (ElectorSettingsViewClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = elector_settings_view_dispose;
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_FORECAST_VIEW, ELECTOR_TYPE_MEMBER_GRID, ELECTOR_TYPE_PRESET_FORM);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_FORECAST_VIEW, ELECTOR_TYPE_MEMBER_GRID, ELECTOR_TYPE_PRESET_FORM,
+                        ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-settings-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSettingsView, form, system, sites, rtt, packet_loss, members, warning,
-                         status, forecast, stop_button);
-  ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, members_cb, sites_cb, stop, stop_cb, system_cb);
+                         status, forecast, stop_button, restore_button);
+  ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, members_cb, restore_cb, sites_cb, stop, stop_cb, system_cb);
 }
 
 static void
@@ -522,6 +608,7 @@ elector_settings_view_init (ElectorSettingsView *self)
   self->n_runs = ELECTOR_FORECAST_RUNS;
   self->cache = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, release_result);
   self->typed = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify) g_strfreev);
+  self->saved = g_ptr_array_new_with_free_func (free_saved_form);
   gtk_widget_init_template (GTK_WIDGET (self));
   gtk_drop_down_set_model (self->system, G_LIST_MODEL (titles));
   gtk_spin_button_set_range (self->sites, 1, ELECTOR_MAX_SITES);
@@ -532,4 +619,7 @@ elector_settings_view_init (ElectorSettingsView *self)
   elector_preset_form_add_field (self->form, _ ("Round Trip"), self->rtt);
   elector_preset_form_add_field (self->form, _ ("Packet Loss"), self->packet_loss);
   show_status (self, "", NULL);
+  for (gpointer *input = (gpointer[]) { self->form, self->members, self->sites, self->rtt, self->packet_loss, NULL };
+       *input != NULL; input++)
+    g_signal_connect_swapped (*input, "changed", G_CALLBACK (edited_cb), self);
 }
