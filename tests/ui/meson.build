@@ -4,7 +4,7 @@ ui_test_env.set('LSAN_OPTIONS', 'detect_leaks=0') # GTK has leaks of its own.
 ui_test_env.set('GSETTINGS_SCHEMA_DIR', meson.project_build_root() / 'data')
 ui_test_env.set('ELECTOR_DATADIR', meson.project_source_root() / 'data')
 
-ui_fixture_lib = static_library('elector-ui-fixture', 'ui-fixture.c',
+ui_fixture_lib = static_library('elector-ui-fixture', 'ui-fixture.c', 'real-input.c', 'window-pixels.c',
   dependencies: [ui_deps, pch['window-test']],
   include_directories: test_inc,
   link_with: [run_fixture_lib, stage_fixture_lib],
@@ -25,10 +25,12 @@ foreach name, tiers : {
   'code-view': ['ci'],
   'export': ['quick', 'sanitized-ci'],
   'files': ['ci'],
+  'fold': ['quick'],
   'headline': ['ci'],
   'icons': ['quick'],
   'inspector': ['quick'],
   'job-bar': ['quick'],
+  'journey': ['ci'],
   'lab-page': ['ci'],
   'learn-page': ['ci'],
   'lesson': ['ci'],
@@ -147,7 +149,9 @@ test('random-work', xrun,
   timeout: test_timeout,
 )
 
-# Words are longer in other languages.
+menu_keys = executable('test-menu-keys', 'test-menu-keys.c', dependencies: ui_test_dep)
+
+# Other languages have longer words, and other mnemonics.
 foreach language : ['', 'de']
   narrow_env = ui_test_env
   narrow_env.set('LANGUAGE', language)
@@ -158,6 +162,13 @@ foreach language : ['', 'de']
     args: ['-b', narrow, '--tap'],
     env: narrow_env,
     priority: 1,
+    protocol: 'tap',
+    suite: ['ui', 'ci'],
+    timeout: test_timeout,
+  )
+  test('-'.join(['menu-keys', language]).strip('-'), xrun,
+    args: ['-b', menu_keys, '--tap'],
+    env: narrow_env,
     protocol: 'tap',
     suite: ['ui', 'ci'],
     timeout: test_timeout,

@@ -2,6 +2,7 @@
 
 /* Clicks of the real pointer, through the X server. ELECTOR_TEST_ACTIONS is the number of clicks of the tour. */
 
+#include "real-input.h"
 #include "ui-fixture.h"
 #include "ui/views/lesson/elector-lesson-bar.h"
 #include "ui/views/controls/elector-troubles.h"
@@ -17,28 +18,6 @@ typedef struct
   guint n_lost;
 } Fixture;
 
-static gboolean
-has_exited (gpointer process)
-{
-  return g_subprocess_get_identifier (process) == NULL;
-}
-
-/* Returns when the window has handled all events of the command. */
-static void
-xdotool (Fixture *self, const char *arguments)
-{
-  g_autofree char *line = g_strconcat ("xdotool ", arguments, NULL);
-  g_auto (GStrv) argv = g_strsplit (line, " ", -1);
-  g_autoptr (GSubprocess) process = g_subprocess_newv ((const char *const *) argv, G_SUBPROCESS_FLAGS_NONE, NULL);
-
-  g_subprocess_wait_async (process, NULL, NULL, NULL);
-  ui_fixture_wait_until (has_exited, process);
-  gdk_display_sync (gtk_widget_get_display (self->window));
-  ui_fixture_wait_frame (self->window);
-  ui_fixture_wait_frame (self->window);
-  ui_fixture_iterate ();
-}
-
 static void
 settle (Fixture *self)
 {
@@ -46,33 +25,12 @@ settle (Fixture *self)
     ui_fixture_wait_frame (self->window);
 }
 
-/* Returns the command that moves the pointer to the middle of a widget. The window is at the origin of the screen. */
-static char *
-format_move (GtkWidget *widget)
-{
-  GtkNative *native = gtk_widget_get_native (widget);
-  GdkSurface *surface = gtk_native_get_surface (native);
-  graphene_rect_t bounds;
-  double x = 0;
-  double y = 0;
-
-  g_assert_true (gtk_widget_get_mapped (widget) && gtk_widget_compute_bounds (widget, GTK_WIDGET (native), &bounds));
-  gtk_native_get_surface_transform (native, &x, &y);
-  if (GDK_IS_POPUP (surface))
-    {
-      x += gdk_popup_get_position_x (GDK_POPUP (surface));
-      y += gdk_popup_get_position_y (GDK_POPUP (surface));
-    }
-  return g_strdup_printf ("mousemove %d %d", (int) (x + bounds.origin.x + bounds.size.width / 2),
-                          (int) (y + bounds.origin.y + bounds.size.height / 2));
-}
-
 static void
 point_at (Fixture *self, GtkWidget *widget)
 {
-  g_autofree char *move = format_move (widget);
+  g_autofree char *move = real_input_format_move (widget);
 
-  xdotool (self, move);
+  real_input_send (self->window, move);
 }
 
 static void
@@ -124,9 +82,9 @@ test_resting_on_answer (Fixture *self, gconstpointer data)
   show_step (self, "split-brain-and-terms", 4);
   point_at (self, get_answer (self));
   show_step (self, "split-brain-and-terms", 1);
-  xdotool (self, "mousemove_relative 1 0");
+  real_input_send (self->window, "mousemove_relative 1 0");
   show_step (self, "split-brain-and-terms", 4);
-  xdotool (self, "click 1");
+  real_input_send (self->window, "click 1");
   g_assert_false (gtk_widget_is_sensitive (get_answer (self)));
 }
 
@@ -145,7 +103,7 @@ test_resting_on_node (Fixture *self, gconstpointer data)
   elector_simulation_seek_time (self->simulation, ELECTOR_SEC);
   settle (self);
   g_assert_true (is_node_up (self));
-  xdotool (self, "click 1");
+  real_input_send (self->window, "click 1");
   g_assert_false (is_node_up (self));
 }
 
@@ -173,12 +131,12 @@ test_layout_during_click (Fixture *self, gconstpointer data)
   button = ui_fixture_get_child (self->bar, "back");
   point_at (self, button);
   g_signal_connect_swapped (button, "clicked", G_CALLBACK (count_cb), &n);
-  xdotool (self, "mousedown 1");
+  real_input_send (self->window, "mousedown 1");
   ui_fixture_wait_asleep ();
   g_signal_add_emission_hook (g_signal_lookup ("flush-events", GDK_TYPE_FRAME_CLOCK), 0, release_cb, NULL, NULL);
   gtk_widget_queue_resize (self->window);
   settle (self);
-  xdotool (self, "sleep 0");
+  real_input_send (self->window, "sleep 0");
   g_assert_cmpuint (n, ==, 1);
 }
 
@@ -192,9 +150,9 @@ test_layout_is_no_input (Fixture *self, gconstpointer data)
   point_at (self, get_node (self));
   elector_simulation_set_low_power (self->simulation, TRUE);
   gtk_widget_queue_resize (self->window);
-  xdotool (self, "sleep 0");
+  real_input_send (self->window, "sleep 0");
   g_assert_true (elector_simulation_get_low_power (self->simulation));
-  xdotool (self, "mousemove_relative 1 0");
+  real_input_send (self->window, "mousemove_relative 1 0");
   g_assert_false (elector_simulation_get_low_power (self->simulation));
 }
 
@@ -204,10 +162,10 @@ test_layout_is_no_input (Fixture *self, gconstpointer data)
 static void
 click (Fixture *self, GtkWidget *widget)
 {
-  g_autofree char *move = format_move (widget);
+  g_autofree char *move = real_input_format_move (widget);
   g_autofree char *command = g_strdup_printf ("%s mousedown 1 sleep 0.0%u mouseup 1", move, self->n_clicks % 4 * 3);
 
-  xdotool (self, command);
+  real_input_send (self->window, command);
 }
 
 static gboolean
@@ -236,18 +194,6 @@ click_button (Fixture *self, const char *kind, GtkWidget *widget)
   return count_click (self, kind, n == 1);
 }
 
-static GtkWidget *
-find_text (GtkWidget *widget, const char *text)
-{
-  GtkWidget *found =
-      GTK_IS_LABEL (widget) && g_str_equal (gtk_label_get_text (GTK_LABEL (widget)), text) ? widget : NULL;
-
-  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && found == NULL;
-       child = gtk_widget_get_next_sibling (child))
-    found = gtk_widget_get_mapped (child) ? find_text (child, text) : NULL;
-  return found;
-}
-
 static void
 tour_simulate (Fixture *self)
 {
@@ -260,18 +206,19 @@ tour_simulate (Fixture *self)
   settle (self);
   click (self, get_node (self));
   count_click (self, "node", !is_node_up (self));
-  click_button (self, "Partition", find_text (ui_fixture_find (self->window, ELECTOR_TYPE_TROUBLES), "Partition"));
+  click_button (self, "Partition",
+                real_input_find_text (ui_fixture_find (self->window, ELECTOR_TYPE_TROUBLES), "Partition"));
   if (click_button (self, "menu", gtk_widget_get_first_child (GTK_WIDGET (menu))))
     {
       ui_fixture_wait_mapped (GTK_WIDGET (gtk_menu_button_get_popover (menu)));
       settle (self);
-      click_button (self, "submenu", find_text (GTK_WIDGET (menu), "Edit"));
+      click_button (self, "submenu", real_input_find_text (GTK_WIDGET (menu), "Edit"));
       settle (self);
-      click_button (self, "menu item", find_text (GTK_WIDGET (menu), "Undo"));
+      click_button (self, "menu item", real_input_find_text (GTK_WIDGET (menu), "Undo"));
       gtk_menu_button_popdown (menu);
     }
   for (guint i = 0; i < G_N_ELEMENTS (tabs); i++)
-    click_button (self, tabs[i], find_text (ui_fixture_get_child (self->window, "switcher"), tabs[i]));
+    click_button (self, tabs[i], real_input_find_text (ui_fixture_get_child (self->window, "switcher"), tabs[i]));
 }
 
 static void
@@ -295,13 +242,8 @@ test_tour (Fixture *self, gconstpointer data)
 int
 main (int argc, char *argv[])
 {
-  g_autofree char *program = g_find_program_in_path ("xdotool");
-
-  if (program == NULL)
-    {
-      g_print ("1..0 # SKIP xdotool is not installed\n");
-      return 0;
-    }
+  if (real_input_skip_if_missing ())
+    return 0;
   ui_fixture_init (&argc, &argv);
   if (g_getenv ("ELECTOR_TEST_ACTIONS") != NULL)
     elector_simulation_set_default_clock (NULL); /* The campaign clicks while the run moves in real time. */

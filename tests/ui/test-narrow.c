@@ -15,7 +15,6 @@
 #include "ui-fixture.h"
 
 #include <glib/gi18n.h>
-#include <locale.h>
 
 #define WIDTH 360
 #define HEIGHT 500
@@ -554,11 +553,7 @@ int
 main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
-  setlocale (LC_ALL, "");
-  bindtextdomain (GETTEXT_PACKAGE, g_getenv ("ELECTOR_TEST_LOCALEDIR"));
-  bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
-  textdomain (GETTEXT_PACKAGE);
-  g_assert_true ((*g_getenv ("LANGUAGE") == '\0') == (strcmp (_("Lessons"), "Lessons") == 0));
+  ui_fixture_use_language ();
   load_style ();
   g_test_add_func ("/narrow/learn", test_learn);
   g_test_add_func ("/narrow/simulate", test_simulate);

@@ -129,6 +129,63 @@ test_from_setup (Lab *lab, gconstpointer unused)
   g_assert_true (shows (lab->window, "leaves out: stalls"));
 }
 
+static void
+take_over (Lab *lab, const char *product)
+{
+  g_assert_true (gtk_widget_activate_action (GTK_WIDGET (lab->window), "win.choose-product", "s", product));
+  ui_fixture_act (lab->window, "win.show-forecast");
+  ui_fixture_wait_mapped (lab->view);
+}
+
+static const char *
+read_field (Lab *lab, const char *title)
+{
+  return gtk_editable_get_text (get_field (lab->view, title));
+}
+
+static void
+restore (Lab *lab)
+{
+  g_assert_true (shows (lab->view, "Restore My Form"));
+  g_signal_emit_by_name (ui_fixture_get_child (lab->view, "restore_button"), "clicked");
+}
+
+/* One click brings back the form of every system, however many runs have replaced it since. */
+static void
+test_restore_form (Lab *lab, gconstpointer unused)
+{
+  take_over (lab, "etcd");
+  g_assert_false (shows (lab->view, "Restore My Form"));
+  show_preset (lab, "mongodb");
+  gtk_spin_button_set_value (get_cell (lab, 1, 1), 1);
+  show_preset (lab, "etcd");
+  gtk_spin_button_set_value (get_field (lab->view, SITES), 2);
+  gtk_spin_button_set_value (get_cell (lab, 2, 0), 2);
+  gtk_editable_set_text (get_field (lab->view, TIMEOUT), "5s");
+  gtk_editable_set_text (get_field (lab->view, "Round Trip"), "80ms");
+  gtk_editable_set_text (get_field (lab->view, "Packet Loss"), "half typed");
+  take_over (lab, "etcd");
+  g_assert_cmpstr (read_field (lab, TIMEOUT), ==, "1000");
+  take_over (lab, "mongodb");
+  g_assert_cmpint (gtk_spin_button_get_value_as_int (get_cell (lab, 1, 1)), ==, 0);
+
+  /* A form that was edited in between is kept too. */
+  gtk_editable_set_text (get_field (lab->view, "Round Trip"), "7ms");
+  take_over (lab, "kubernetes");
+  restore (lab);
+  g_assert_cmpstr (read_field (lab, "Round Trip"), ==, "7ms");
+
+  restore (lab);
+  g_assert_false (shows (lab->view, "Restore My Form"));
+  g_assert_cmpstr (read_field (lab, TIMEOUT), ==, "5s");
+  g_assert_cmpstr (read_field (lab, SITES), ==, "2");
+  g_assert_cmpstr (read_field (lab, "Round Trip"), ==, "80ms");
+  g_assert_cmpstr (read_field (lab, "Packet Loss"), ==, "half typed");
+  g_assert_cmpint (gtk_spin_button_get_value_as_int (get_cell (lab, 2, 0)), ==, 2);
+  show_preset (lab, "mongodb");
+  g_assert_cmpint (gtk_spin_button_get_value_as_int (get_cell (lab, 1, 1)), ==, 1);
+}
+
 /* setting may be NULL. */
 static ElectorForecast *
 forecast_etcd (const char *setting)
@@ -431,5 +488,6 @@ main (int argc, char **argv)
   g_test_add ("/lab/all-presets", Lab, NULL, open_lab, test_all_presets, close_lab);
   g_test_add_func ("/lab/share", test_share);
   g_test_add ("/lab/from-setup", Lab, NULL, open_lab, test_from_setup, close_lab);
+  g_test_add ("/lab/restore-form", Lab, NULL, open_lab, test_restore_form, close_lab);
   return g_test_run ();
 }

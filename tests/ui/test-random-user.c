@@ -2,7 +2,8 @@
 
 /* Somebody who does anything, in any order, and often before the window has shown what came of the last thing: nothing
  * may crash, or be complained about. A second user stays on Simulate, and looks after each action: the rules of the window
- * must hold in every situation.
+ * must hold in every situation. A third user changes the code. Both of them check the window's pixels, for which the first
+ * user never waits.
  *
  * Buttons, menus, lists, entries, keys and gestures are found in the windows as they are, so whatever is new there is
  * tried as well. ELECTOR_TEST_SEED=N does the same things again, as far as they do not depend on the time they take;
@@ -36,6 +37,7 @@
 #include "ui/views/timeline/elector-timeline.h"
 #include "ui/widgets/helpers.h"
 #include "ui-fixture.h"
+#include "window-pixels.h"
 
 #include <gdk/x11/gdkx.h>
 #include <glib/gstdio.h>
@@ -507,6 +509,23 @@ start_assignment (void)
   gtk_widget_activate_action (GTK_WIDGET (window), "win.start-assignment", "s", "chang-roberts");
 }
 
+static void
+scroll_code (void)
+{
+  GtkScrollable *view = pick (ELECTOR_TYPE_CODE_TEXT);
+  GtkAdjustment *adjustment = view != NULL ? gtk_scrollable_get_vadjustment (view) : NULL;
+
+  if (adjustment != NULL)
+    gtk_adjustment_set_value (adjustment, g_rand_double (chance) * gtk_adjustment_get_upper (adjustment));
+}
+
+/* The template is too short to scroll. */
+static void
+write_own_algorithm (void)
+{
+  ui_fixture_act (window, "win.new-algorithm");
+}
+
 /* --- A day's work --- */
 
 static const struct
@@ -534,6 +553,8 @@ static const struct
   { "show a page", show_page, 4 },
   { "start a lesson", start_lesson, 1 },
   { "start an assignment", start_assignment, 1 },
+  { "write an algorithm", write_own_algorithm, 1 },
+  { "scroll the code", scroll_code, 2 },
   { "edit the code", edit_code, 2 },
   { "show a scenario", show_scenario, 3 },
   { "open a file", open_file, 2 },
@@ -947,6 +968,7 @@ assert_rules (ElectorSimulation *simulation)
   stage_fixture_assert_clear (elector_stage_get_scene (ELECTOR_STAGE (find_in_page (ELECTOR_TYPE_STAGE))));
   assert_labels_inside ();
   assert_log_tells_the_past (simulation);
+  window_pixels_check (window);
 }
 
 static void
@@ -1048,6 +1070,49 @@ test_sliders (void)
   g_rand_free (chance);
 }
 
+static void
+choose_algorithm (void)
+{
+  static const char *const algorithms[] = { "raft", "bully", "ring" };
+
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.choose-algorithm", "s",
+                              algorithms[choose (G_N_ELEMENTS (algorithms))]);
+}
+
+static void
+go_back_or_forth (void)
+{
+  static const char *const actions[] = { "win.undo-run", "win.undo-run", "win.redo-run", "win.back" };
+
+  gtk_widget_activate_action (GTK_WIDGET (window), actions[choose (G_N_ELEMENTS (actions))], NULL);
+}
+
+/* This user reads, changes and replaces the code in one window, and looks after each action. */
+static void
+test_code (void)
+{
+  static void (*const changes[]) (void) = { choose_algorithm, choose_algorithm, write_own_algorithm, start_assignment,
+                                            go_back_or_forth, go_back_or_forth, edit_code, go_somewhere };
+  guint n = read_number ("ELECTOR_TEST_ACTIONS", elector_test_scale (60)), n_seen = 0;
+
+  chance = g_rand_new_with_seed (read_number ("ELECTOR_TEST_SEED", 4));
+  ui_fixture_ignore_warnings (harmless);
+  open_window ();
+  gtk_window_set_default_size (GTK_WINDOW (window), 1280, 800);
+  ui_fixture_wait_until (has_size, (int[]) { 1280, 800 });
+  for (guint i = 0; i < n; i++)
+    {
+      elector_simulation_set_playing (ui_fixture_get_simulation (window), FALSE);
+      scroll_code ();
+      n_seen += window_pixels_check (window);
+      changes[choose (G_N_ELEMENTS (changes))] ();
+      n_seen += window_pixels_check (window);
+    }
+  g_assert_cmpuint (n_seen, >, n);
+  close_windows ();
+  g_rand_free (chance);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -1059,6 +1124,7 @@ main (int argc, char **argv)
   folder = g_dir_make_tmp ("elector-user.XXXXXX", NULL);
   g_test_add_func ("/rules", test_rules); /* first, because the other user changes the settings */
   g_test_add_func ("/sliders", test_sliders);
+  g_test_add_func ("/code", test_code);
   g_test_add_func ("/random-user", test_random_user);
   status = g_test_run ();
   command = g_strdup_printf ("rm -r '%s'", folder);

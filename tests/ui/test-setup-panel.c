@@ -627,6 +627,45 @@ test_stall_steps (gpointer unused, gconstpointer data)
     }
 }
 
+static gboolean
+is_editor_idle (gpointer editor)
+{
+  return !elector_editor_is_busy (editor);
+}
+
+static void
+edit (const char *text)
+{
+  elector_editor_set_text (elector_window_get_editor (window), text);
+  ui_fixture_wait_until (is_editor_idle, elector_window_get_editor (window));
+  ui_fixture_wait_frame (panel);
+}
+
+/* The stage keeps the last code that worked, but its figures must not pass for those of the draft. */
+static void
+test_broken_draft (gpointer unused, gconstpointer scenario)
+{
+  g_autofree char *listing = elector_editor_dup_text (elector_window_get_editor (window));
+  g_autofree char *broken = g_strconcat ("(((", listing, NULL);
+  g_autofree char *mended = g_strconcat (listing, "# Mine.\n", NULL);
+  GtkWidget *plot = ui_fixture_find (panel, ELECTOR_TYPE_PLOT);
+  GtkWidget *figures = ui_fixture_find (ui_fixture_get_child (panel, "effect"), GTK_TYPE_GRID);
+  GtkWidget *button = gtk_widget_get_next_sibling (figures);
+
+  elector_view_update (panel);
+  g_assert_true (gtk_widget_get_mapped (figures) && gtk_widget_get_mapped (plot));
+  edit (broken);
+  g_assert_false (gtk_widget_get_mapped (figures) || gtk_widget_get_mapped (button) || gtk_widget_get_mapped (plot));
+  g_assert_true (shows (panel, "your code has an error in line 1"));
+  g_assert_false (elector_effect_view_is_busy (ui_fixture_get_child (panel, "effect")));
+
+  edit (mended);
+  g_assert_true (gtk_widget_get_mapped (figures) && gtk_widget_get_mapped (button));
+  g_assert_false (shows (panel, "your code"));
+  edit (broken);
+  g_assert_false (gtk_widget_get_mapped (figures) || gtk_widget_get_mapped (button));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -651,6 +690,7 @@ main (int argc, char **argv)
     { "/setup/past", test_past, RAFT },
     { "/setup/seek", test_seek, RAFT },
     { "/setup/stall-steps", test_stall_steps, RAFT },
+    { "/setup/broken-draft", test_broken_draft, SYSTEM },
   };
 
   ui_fixture_init (&argc, &argv);

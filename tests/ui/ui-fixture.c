@@ -11,7 +11,9 @@
 #include "ui/widgets/elector-view.h"
 #include "ui/window/window-files.h"
 
+#include <glib/gi18n.h>
 #include <gtksourceview/gtksource.h>
+#include <locale.h>
 #include <string.h>
 #include <time.h>
 
@@ -138,6 +140,17 @@ ui_fixture_init (int *argc, char ***argv)
   g_object_set (gtk_settings_get_default (), "gtk-enable-animations", FALSE, NULL);
 }
 
+/* Translates into the language that LANGUAGE names, which is empty for English. */
+void
+ui_fixture_use_language (void)
+{
+  setlocale (LC_ALL, "");
+  bindtextdomain (GETTEXT_PACKAGE, g_getenv ("ELECTOR_TEST_LOCALEDIR"));
+  bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
+  textdomain (GETTEXT_PACKAGE);
+  g_assert_true ((*g_getenv ("LANGUAGE") == '\0') == (strcmp (_("Lessons"), "Lessons") == 0));
+}
+
 /* --- Waiting --- */
 
 static gboolean
@@ -229,6 +242,18 @@ ui_fixture_play_frame (ElectorSimulation *simulation, GtkWidget *widget)
   g_atomic_int_add (&clock_msec, FRAME_MSEC);
   elector_simulation_update (simulation);
   ui_fixture_wait_frame (widget);
+}
+
+/* The same for a longer time, of which only the last frame is drawn. */
+void
+ui_fixture_play_for (ElectorSimulation *simulation, GtkWidget *widget, guint msec)
+{
+  for (guint passed = FRAME_MSEC; passed < msec; passed += FRAME_MSEC)
+    {
+      g_atomic_int_add (&clock_msec, FRAME_MSEC);
+      elector_simulation_update (simulation);
+    }
+  ui_fixture_play_frame (simulation, widget);
 }
 
 /* Plays frames until the simulation pauses by itself. */

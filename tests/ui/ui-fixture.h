@@ -10,12 +10,14 @@
 #include <adwaita.h>
 
 void ui_fixture_init (int *argc, char ***argv);
+void ui_fixture_use_language (void);
 gboolean ui_fixture_matches (const char *const *patterns, const char *message);
 guint ui_fixture_count_unallocated (void);
 void ui_fixture_ignore_warnings (const char *const *patterns);
 
-/* The clock of all simulations stands still, except in these two. */
+/* The clock of all simulations stands still, except in these three. */
 void ui_fixture_play_frame (ElectorSimulation *simulation, GtkWidget *widget);
+void ui_fixture_play_for (ElectorSimulation *simulation, GtkWidget *widget, guint msec);
 void ui_fixture_play_to_pause (ElectorSimulation *simulation, GtkWidget *widget);
 
 void ui_fixture_wait_until (gboolean (*condition) (gpointer), gpointer data);
