@@ -68,7 +68,8 @@ const ElectorCliCommand elector_cli_commands[] = {
     elector_cli_grade,
     N_ ("grade programs against an assignment, or runs against a challenge"),
     { "ring --task", "ring --starter -o mine.py", "ring mine.py" },
-    .has_csv = TRUE },
+    .has_csv = TRUE,
+    .may_print_program = TRUE },
   { "lesson",
     elector_cli_lesson,
     N_ ("play and check a lesson, print it, or write it as a handout"),
@@ -90,7 +91,7 @@ static const char *const groups[][2] = {
   { N_ ("Method of the search:"), " exact no-symmetry no-reductions merge-ticks no-merge-ticks memory " },
   { N_ ("A whole class:"), " gradebook column overwrite per-student layout encoding " },
   { N_ ("For the author of an assignment:"), " audit sample mutant handout " },
-  { N_ ("Output:"), " format json csv output " },
+  { N_ ("Output:"), " format json csv output force " },
   { N_ ("General:"), " threads jobs shard trust no-sandbox help " },
 };
 

@@ -14,7 +14,8 @@ typedef struct
   const char *examples[4]; /* what follows the name; ends with NULL */
   gboolean has_csv;
   gboolean lacks_json;
-  gboolean saves_run; /* with --output */
+  gboolean saves_run;         /* with --output */
+  gboolean may_print_program; /* The command calls elector_cli_output_check_content() itself. */
 } ElectorCliCommand;
 
 /* The array ends with a name of NULL. */

@@ -7,6 +7,7 @@
 #include "base/error.h"
 #include "base/escape.h"
 #include "base/units.h"
+#include "cli/cli-output.h"
 #include "cli/cli-terminal.h"
 #include "cli/cli-words.h"
 #include "core/lease.h"
@@ -274,17 +275,37 @@ save_failure (const ElectorFailure *failure, gboolean must_fail, const char *pat
   return elector_scenario_save (scenario, file, error);
 }
 
+static char *
+make_path (const Job *self, guint criterion)
+{
+  g_autofree char *name =
+      g_strdup_printf ("%s-seed-%" G_GUINT64_FORMAT ".elector", elector_criterion_to_id (criterion), self->plan.seed);
+
+  return self->only_shrinks ? g_strdup (self->output) : g_build_path ("/", self->output, name, NULL);
+}
+
+/* Which criteria will fail is unknown before the search, so this checks the file of each. */
+static void
+check_paths (const Job *self)
+{
+  for (guint criterion = 0; self->output != NULL && criterion < ELECTOR_CRITERION_CUSTOM; criterion++)
+    {
+      g_autofree char *path = make_path (self, criterion);
+
+      elector_cli_output_check_unread ("--output", path);
+      elector_cli_output_check_content ("--output", path, NULL);
+    }
+}
+
 /* Returns the path, or NULL. */
 static char *
 save (Job *self, const ElectorFailure *failure)
 {
-  g_autofree char *name = g_strdup_printf ("%s-seed-%" G_GUINT64_FORMAT ".elector",
-                                           elector_criterion_to_id (failure->criterion), self->plan.seed);
   g_autofree char *path = NULL;
 
   if (self->output == NULL || self->save_error != NULL)
     return NULL;
-  path = self->only_shrinks ? g_strdup (self->output) : g_build_path ("/", self->output, name, NULL);
+  path = make_path (self, failure->criterion);
   return save_failure (failure, !self->only_shrinks, path, &self->save_error) ? g_steal_pointer (&path) : NULL;
 }
 
@@ -722,6 +743,7 @@ run_command (gboolean only_shrinks, int argc, char **argv, GError **error)
   if (!only_shrinks && !make_folder (options.output, error))
     return ELECTOR_CLI_USAGE;
   self.output = options.output;
+  check_paths (&self);
   search (&self);
   if (only_shrinks && self.result->failures->len == 0 && !self.result->is_cut_short && self.result->limit == NULL)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,

@@ -9,6 +9,7 @@
 #include "cli/cli-grade-data.h"
 #include "cli/cli-grade-report.h"
 #include "cli/cli-grade-runs.h"
+#include "cli/cli-output.h"
 #include "cli/cli-terminal.h"
 #include "cli/cli-words.h"
 #include "cli/cli.h"
@@ -422,6 +423,7 @@ read_gradebook (Class *self, const Arguments *arguments, GError **error)
 static gboolean
 prepare_folder (const char *folder, GError **error)
 {
+  elector_cli_output_check_folder ("--save-failures", folder, ".elector");
   if (folder == NULL || (g_mkdir_with_parents (folder, 0777) == 0 && elector_platform_can_write (folder)))
     return TRUE;
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX, "--save-failures: %s: %s", folder, g_strerror (errno));
@@ -645,21 +647,23 @@ grade_and_print (Class *self, const Arguments *arguments, GError **error)
 }
 
 static void
-print_task (const ElectorAssignment *assignment)
+append_task (GString *text, const ElectorAssignment *assignment)
 {
   g_autofree char *scoring = elector_assignment_format_scoring (assignment);
 
-  g_print ("%s\n\n%s\n\n%s\n\n%s\n", assignment->title, assignment->task, scoring, _ ("Checks:"));
+  g_string_append_printf (text, "%s\n\n%s\n\n%s\n\n%s\n", assignment->title, assignment->task, scoring, _ ("Checks:"));
   for (guint i = 0; i < assignment->checks->len; i++)
     {
       const ElectorCheck *check = elector_assignment_get_check (assignment, i);
       g_autofree char *points = elector_points_format (check->points);
 
-      g_print ("%3u. %s (", check->number, _ (check->name));
-      g_print (ngettext ("%s point", "%s points", check->points == 1 ? 1 : 2), points);
-      g_print ("%s)\n", check->is_condition ? _ (", a condition for all points")
-                        : check->is_hidden  ? _ (", hidden")
-                                            : "");
+      g_string_append_printf (text, "%3u. %s (", check->number, _ (check->name));
+      g_string_append_printf (text, ngettext ("%s point", "%s points", check->points == 1 ? 1 : 2), points);
+      if (check->is_condition)
+        g_string_append (text, _ (", a condition for all points"));
+      else if (check->is_hidden)
+        g_string_append (text, _ (", hidden"));
+      g_string_append (text, ")\n");
     }
 }
 
@@ -693,35 +697,50 @@ warn_of_free_points (const Class *self)
     }
 }
 
+static void
+check_handout_file (const char *path, const char *text)
+{
+  elector_cli_output_check_content ("--handout", path, text);
+}
+
+static gboolean
+write_handout (const Class *self, const char *folder, GError **error)
+{
+  g_autofree char *path = NULL;
+  g_autofree char *name = NULL;
+
+  if (!elector_assignment_check_consent (self->assignment, error))
+    return FALSE;
+  path = elector_handout_write (self->assignment, folder, check_handout_file, error);
+  if (path == NULL)
+    return elector_cli_blame ("--handout", error);
+  name = g_filename_display_name (path);
+  g_print (_ ("Wrote the students’ copy: %s\n"), elector_platform_use_slashes (name));
+  warn_of_free_points (self);
+  return TRUE;
+}
+
 static int
 print_material (const Class *self, const Arguments *arguments, GError **error)
 {
   const ElectorAssignment *assignment = self->assignment;
+  g_autoptr (GString) text = g_string_new (NULL);
 
   if (assignment == NULL || arguments->rest[1] != NULL)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                            _ ("--task, --starter and --handout take an assignment and nothing else"));
-  if (arguments->handout != NULL && !elector_assignment_check_consent (assignment, error))
-    return ELECTOR_CLI_USAGE;
-  if (arguments->handout != NULL)
-    {
-      g_autofree char *path = elector_handout_write (assignment, arguments->handout, error);
-      g_autofree char *name = path != NULL ? g_filename_display_name (path) : NULL;
-
-      if (path == NULL)
-        return elector_cli_blame ("--handout", error);
-      g_print (_ ("Wrote the students’ copy: %s\n"), elector_platform_use_slashes (name));
-      warn_of_free_points (self);
-    }
   if (arguments->prints_task)
-    print_task (assignment);
+    append_task (text, assignment);
   if (arguments->prints_starter)
-    {
-      g_autoptr (GString) source = g_string_new (assignment->starter);
+    g_string_append_printf (text, "%s%s", arguments->prints_task ? "\n" : "", assignment->starter);
+  g_string_replace (text, "\r\n", "\n", 0);
 
-      g_string_replace (source, "\r\n", "\n", 0);
-      g_print ("%s%s", arguments->prints_task ? "\n" : "", source->str);
-    }
+  /* The message of --handout is part of the output too. */
+  elector_cli_output_check_content ("--output", elector_cli_output_get_path (),
+                                    arguments->handout == NULL ? text->str : NULL);
+  if (arguments->handout != NULL && !write_handout (self, arguments->handout, error))
+    return ELECTOR_CLI_USAGE;
+  g_print ("%s", text->str);
   return ELECTOR_CLI_OK;
 }
 
@@ -754,6 +773,7 @@ elector_cli_grade (int argc, char **argv, GError **error)
     .options = ELECTOR_GRADER_OPTIONS_INIT,
     .cancellable = g_cancellable_new (),
   };
+  gboolean wants_audit = FALSE;
 
   g_mutex_init (&self.mutex);
   elector_cli_reset (&arguments, sizeof arguments);
@@ -767,9 +787,11 @@ elector_cli_grade (int argc, char **argv, GError **error)
     return ELECTOR_CLI_USAGE;
   if (elector_cli_is_rehearsal ())
     return ELECTOR_CLI_OK;
-  if (arguments.audits || arguments.sample != NULL || arguments.mutants != NULL)
-    return audit (&self, &arguments, error);
-  if (arguments.prints_task || arguments.prints_starter || arguments.handout != NULL)
+  wants_audit = arguments.audits || arguments.sample != NULL || arguments.mutants != NULL;
+  if (!wants_audit && (arguments.prints_task || arguments.prints_starter || arguments.handout != NULL))
     return print_material (&self, &arguments, error);
+  elector_cli_output_check_content ("--output", elector_cli_output_get_path (), NULL);
+  if (wants_audit)
+    return audit (&self, &arguments, error);
   return grade_and_print (&self, &arguments, error);
 }

@@ -8,6 +8,7 @@
 #include "base/escape.h"
 #include "base/units.h"
 #include "core/node-text.h"
+#include "cli/cli-output.h"
 #include "cli/cli-words.h"
 #include "export/export.h"
 #include "export/lesson-export.h"
@@ -348,8 +349,11 @@ write_course (const Options *options, ElectorCliFormat format, GError **error)
   if (options->output == NULL || g_str_equal (options->output, "-")
       || elector_export_find_format (options->output, &named))
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("--all needs a folder for the pages, as in “-o course”"));
+  if (elector_cli_is_rehearsal ())
+    return TRUE;
+  elector_cli_output_check_folder ("--output", options->output, ".html");
   folder = g_file_new_for_path (options->output);
-  return elector_cli_is_rehearsal () || elector_lesson_export_save_course (&export, folder, error);
+  return elector_lesson_export_save_course (&export, folder, error);
 }
 
 int

@@ -100,15 +100,6 @@ save_run (ElectorRun *run, const char *path, GError **error)
   return elector_run_file_save (file, text, error) || elector_cli_blame ("--output", error);
 }
 
-static gboolean
-has_branches (const char *path)
-{
-  g_autoptr (GFile) file = g_file_new_for_commandline_arg (path);
-  g_autoptr (ElectorBranches) branches = elector_run_file_load (file, NULL);
-
-  return branches != NULL && elector_branches_get_n (branches) > 1;
-}
-
 /* If a product shuts down in this run, says how the real one differs from the model then. */
 static void
 print_shutdown_limit (ElectorScenario *scenario)
@@ -152,10 +143,6 @@ elector_cli_run (int argc, char **argv, GError **error)
     return ELECTOR_CLI_USAGE;
   if (g_strcmp0 (options.output, "-") == 0)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--output: name a file for the run"));
-  if (options.output != NULL && options.scenario.rest != NULL
-      && elector_cli_is_same_file (options.output, options.scenario.rest[0]) && has_branches (options.output))
-    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("--output: %s is also an input, and would lose its other branches"),
-                           options.output);
   if (elector_cli_is_rehearsal ())
     return ELECTOR_CLI_OK;
   if (options.output != NULL && !save_run (run, options.output, error))

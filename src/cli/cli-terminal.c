@@ -47,27 +47,6 @@ elector_cli_redirect (const char *path, GError **error)
   return TRUE;
 }
 
-static char *
-identify_file (const char *path)
-{
-  g_autoptr (GFile) file = g_file_new_for_commandline_arg (path);
-  g_autoptr (GFileInfo) info = g_file_query_info (file, "id::file,standard::type", G_FILE_QUERY_INFO_NONE, NULL, NULL);
-
-  return info != NULL && g_file_info_get_file_type (info) == G_FILE_TYPE_REGULAR
-             ? g_file_info_get_attribute_as_string (info, G_FILE_ATTRIBUTE_ID_FILE)
-             : NULL;
-}
-
-/* Whether both name the same regular file, perhaps through a link. */
-gboolean
-elector_cli_is_same_file (const char *one, const char *other)
-{
-  g_autofree char *first = identify_file (one);
-  g_autofree char *second = first != NULL ? identify_file (other) : NULL;
-
-  return second != NULL && g_str_equal (first, second);
-}
-
 void
 elector_cli_set_silent (gboolean is_silent)
 {

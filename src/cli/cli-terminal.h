@@ -24,7 +24,6 @@ void elector_cli_print_line (ElectorCliStyle style, const char *prefix, const ch
 void elector_cli_print_row (const char *name, guint width, const char *text);
 void elector_cli_print_suggestion (const char *reason, const char *command);
 guint elector_cli_get_width (void);
-gboolean elector_cli_is_same_file (const char *one, const char *other);
 gboolean elector_cli_redirect (const char *path, GError **error);
 void elector_cli_set_silent (gboolean is_silent);
 gboolean elector_cli_can_show_status (void);

@@ -6,11 +6,10 @@
 #include "base/spelling.h"
 #include "cli/cli-commands.h"
 #include "cli/cli-complete.h"
+#include "cli/cli-output.h"
 #include "cli/cli-terminal.h"
 #include "cli/cli.h"
 #include "export/export.h"
-#include "platform/platform.h"
-#include "run/run-file.h"
 
 #include <glib/gi18n.h>
 #include <stdlib.h>
@@ -21,6 +20,7 @@ typedef struct
 {
   gboolean is_json;
   gboolean is_csv;
+  gboolean is_forced;
   gboolean wants_help;
   char *output;
 } Shared;
@@ -120,6 +120,8 @@ gather_options (const GOptionEntry *const *tables, const ElectorCliCommand *comm
       N_ ("Short for --format=json"), NULL },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &shared->output,
       N_ ("Save the output in this file; its extension sets the format"), N_ ("FILE") },
+    { "force", 0, 0, G_OPTION_ARG_NONE, &shared->is_forced,
+      N_ ("Replace a file even if it is an input, a program or an assignment"), NULL },
     { "help", 'h', 0, G_OPTION_ARG_NONE, &shared->wants_help, N_ ("Show the options of this command"), NULL },
     G_OPTION_ENTRY_NULL,
   };
@@ -145,44 +147,6 @@ find_format_of_file (const char *name, const ElectorCliCommand *command)
 }
 
 /* --- The output file --- */
-
-static char *guarded_output;
-
-/* Ends the program, because a reader may pass over an error, as the grader does for one submission. */
-static void
-check_input (const char *path)
-{
-  if (is_rehearsal || !elector_cli_is_same_file (guarded_output, path))
-    return;
-  elector_cli_set_silent (FALSE);
-  g_printerr (_ ("elector-cli: --output: %s is also an input; choose another name\n"), guarded_output);
-  exit (ELECTOR_CLI_USAGE);
-}
-
-/* Keeps the output from replacing a file that the command reads, unless a run replaces a run. The readers announce
- * their files, except for standard input and what a command of the user opens. */
-static void
-guard_output (const char *output, const ElectorCliCommand *command, char **words)
-{
-  g_autoptr (GFile) file = g_file_new_for_commandline_arg (output);
-  g_autofree char *old = command->saves_run ? elector_scenario_load_text (file, &(gsize) { 0 }, NULL) : NULL;
-
-  if (old != NULL && !g_str_has_suffix (output, ".py") && elector_run_file_has_group (old, -1, "elector"))
-    return;
-  guarded_output = g_strdup (output);
-  elector_platform_watch_inputs (check_input);
-  for (guint i = 1; words[i] != NULL; i++)
-    {
-      const char *program = strstr (words[i], "exec:");
-      g_auto (GStrv) arguments = program != NULL ? elector_platform_split_command (program + strlen ("exec:")) : NULL;
-
-      if (arguments != NULL)
-        for (guint k = 0; arguments[k] != NULL; k++)
-          check_input (arguments[k]);
-      else if (!g_str_equal (words[i - 1], "-o") && !g_str_equal (words[i - 1], "--output"))
-        check_input (g_str_equal (words[i], "-") ? "/dev/stdin" : words[i]);
-    }
-}
 
 /* Warns if the extension promises another format. Any output may be called .txt, and text may be code or Markdown. */
 static void
@@ -229,9 +193,14 @@ apply_shared (const Shared *shared, const GOptionEntry *options, const ElectorCl
     wanted = find_format_of_file (shared->output, command);
   if (*format == NULL)
     *format = g_strdup (wanted);
-  if (is_rehearsal || output == NULL || g_str_equal (output, "-"))
+  if (is_rehearsal)
     return TRUE;
-  guard_output (output, command, words);
+  elector_cli_output_init (shared->is_forced);
+  if (output == NULL || g_str_equal (output, "-"))
+    return TRUE;
+  elector_cli_output_check_words (output, options, words);
+  if (!command->may_print_program)
+    elector_cli_output_check_content ("--output", output, NULL);
   if (command->saves_run || shared->output != NULL)
     check_extension (output, command->saves_run ? "run" : is_shard ? "json" : *format != NULL ? *format : "text");
   return shared->output == NULL || elector_cli_redirect (output, error);

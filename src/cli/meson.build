@@ -25,6 +25,7 @@ cli_sources = files(
   'cli-mend-fault.c',
   'cli-mend.c',
   'cli-names.c',
+  'cli-output.c',
   'cli-print.c',
   'cli-run.c',
   'cli-scenario.c',

@@ -59,13 +59,14 @@ format_assignment (const ElectorAssignment *assignment, GError **error)
   return text;
 }
 
-/* Whether a file exists and is not a students' copy, so that it may be a teacher's only version. */
+/* Elector has generated such a file, so nothing is lost by replacing it. */
 static gboolean
-is_original (const char *path)
+is_students_copy (const char *path)
 {
-  g_autoptr (ElectorAssignment) existing = elector_assignment_new_from_file (path, NULL);
+  g_autoptr (GKeyFile) keys = g_key_file_new ();
 
-  return existing != NULL ? !existing->is_handout : g_file_test (path, G_FILE_TEST_EXISTS);
+  return g_key_file_load_from_file (keys, path, G_KEY_FILE_NONE, NULL)
+         && g_key_file_get_boolean (keys, "elector", "handout", NULL);
 }
 
 static gboolean
@@ -87,13 +88,10 @@ check_content (const ElectorAssignment *assignment, GError **error)
 }
 
 static gboolean
-check_folder (const ElectorAssignment *assignment, const char *folder, const char *path, GError **error)
+check_folder (const ElectorAssignment *assignment, const char *folder, GError **error)
 {
   g_autofree char *reference = g_build_filename (folder, assignment->reference_name, NULL);
 
-  if (is_original (path))
-    return elector_refuse (error, ELECTOR_ERROR_RANGE,
-                           _ ("%s exists and is not a students’ copy; choose another folder"), path);
   if (assignment->reference_name != NULL && g_file_test (reference, G_FILE_TEST_EXISTS))
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _ ("%s has the name of the reference solution; choose another folder"), reference);
@@ -102,32 +100,42 @@ check_folder (const ElectorAssignment *assignment, const char *folder, const cha
   return TRUE;
 }
 
-/* name may be NULL. Only an earlier copy's file may be replaced by a different one. */
-static gboolean
-write_source (const char *folder, const char *name, const char *source, gboolean may_replace, GError **error)
+/* name may be NULL. */
+static void
+check_source (const char *folder, const char *name, const char *source, ElectorHandoutCheck check)
 {
   g_autofree char *path = g_build_filename (folder, name, NULL);
-  g_autofree char *old = NULL;
 
-  if (name == NULL)
-    return TRUE;
-  if (!may_replace && g_file_get_contents (path, &old, NULL, NULL) && !g_str_equal (old, source))
-    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("%s exists and differs; choose another folder"), path);
-  return g_file_set_contents (path, source, -1, error);
+  if (name != NULL)
+    check (path, source);
+}
+
+/* name may be NULL. */
+static gboolean
+write_source (const char *folder, const char *name, const char *source, GError **error)
+{
+  g_autofree char *path = g_build_filename (folder, name, NULL);
+
+  return name == NULL || g_file_set_contents (path, source, -1, error);
 }
 
 char *
-elector_handout_write (const ElectorAssignment *assignment, const char *folder, GError **error)
+elector_handout_write (const ElectorAssignment *assignment, const char *folder, ElectorHandoutCheck check,
+                       GError **error)
 {
   g_autofree char *name = g_strconcat (assignment->id, ELECTOR_ASSIGNMENT_ENDING, NULL);
   g_autofree char *path = g_build_filename (folder, name, NULL);
   g_autofree char *text = format_assignment (assignment, error);
-  gboolean is_update = g_file_test (path, G_FILE_TEST_EXISTS);
+  const char *winner_name = shows_winner (assignment) ? assignment->winner_name : NULL;
 
-  if (text == NULL || !check_content (assignment, error) || !check_folder (assignment, folder, path, error)
-      || !write_source (folder, assignment->starter_name, assignment->starter, is_update, error)
-      || (shows_winner (assignment)
-          && !write_source (folder, assignment->winner_name, assignment->winner_source, is_update, error))
+  if (text == NULL || !check_content (assignment, error) || !check_folder (assignment, folder, error))
+    return NULL;
+  if (!is_students_copy (path))
+    check (path, text);
+  check_source (folder, assignment->starter_name, assignment->starter, check);
+  check_source (folder, winner_name, assignment->winner_source, check);
+  if (!write_source (folder, assignment->starter_name, assignment->starter, error)
+      || !write_source (folder, winner_name, assignment->winner_source, error)
       || !g_file_set_contents (path, text, -1, error))
     return NULL;
   return g_steal_pointer (&path);

@@ -36,6 +36,42 @@ elector_platform_can_write (const char *path)
   return g_access (path, W_OK) == 0;
 }
 
+static gboolean
+has_code_ending (const char *path)
+{
+  static const char *const endings[] = {
+    ".py", ".pyw", ".py3", ".java", ".class", ".jar", ".kt",   ".scala", ".clj", ".go",  ".mod", ".c",
+    ".h",  ".cc",  ".cpp", ".hpp",  ".cs",    ".rs",  ".zig",  ".swift", ".js",  ".mjs", ".cjs", ".ts",
+    ".rb", ".pl",  ".pm",  ".php",  ".lua",   ".jl",  ".hs",   ".ml",    ".erl", ".ex",  ".exs", ".beam",
+    ".sh", ".bat", ".cmd", ".ps1",  ".exe",   ".dll", ".wasm", ".ipynb", NULL,
+  };
+  const char *dot = strrchr (path, '.');
+  g_autofree char *ending = g_ascii_strdown (dot != NULL ? dot : "", -1);
+
+  return g_strv_contains (endings, ending);
+}
+
+/* The permission to execute says nothing, because on some file systems every file has it. */
+gboolean
+elector_platform_is_code (const char *path)
+{
+  static const char *const signatures[] = { "#!", "\177ELF", "\xcf\xfa\xed\xfe" /* Mach-O */ };
+  char start[5] = "";
+  int fd = -1;
+
+  if (has_code_ending (path))
+    return TRUE;
+  fd = elector_platform_open_input (path);
+  if (fd < 0)
+    return FALSE;
+  (void) elector_platform_read_at (fd, start, sizeof start - 1, 0);
+  close (fd);
+  for (gsize i = 0; i < G_N_ELEMENTS (signatures); i++)
+    if (g_str_has_prefix (start, signatures[i]))
+      return TRUE;
+  return FALSE;
+}
+
 gboolean
 elector_platform_create_file (const char *path)
 {

@@ -81,6 +81,9 @@ gboolean elector_platform_is_link (const char *path);
 gboolean elector_platform_can_read (const char *path);
 gboolean elector_platform_can_write (const char *path);
 
+/* Whether a file is source code or compiled code in a common language, judging by its ending or its first bytes. */
+gboolean elector_platform_is_code (const char *path);
+
 /* Creates an empty file. Fails with EEXIST if there is one. */
 gboolean elector_platform_create_file (const char *path);
 

@@ -35,6 +35,7 @@ foreach name, tiers : {
   'marks': ['ci'],
   'forecast-network': ['ci', 'sanitized-release'],
   'outages': ['ci'],
+  'output': ['quick', 'sanitized-release'],
   'points': ['ci'],
   'presets': ['ci', 'sanitized-release'],
   'roles': ['ci'],

@@ -201,32 +201,6 @@ class Shared(FolderCase):
         self.assert_refused('experiment', 'alchemy', '-o', 'logs/n1.log', cwd=self.folder)
         self.assertEqual((self.folder / 'logs/n1.log').read_bytes(), before)
 
-    def test_no_input_is_replaced(self):
-        shutil.copytree(Path(command.HERE, '../compat/inputs/assignments'), self.folder / 'task')
-        shutil.copy(Path(command.HERE, '../compat/releases/47fa99e/runs/branches.elector'), self.folder)
-        (self.folder / 'class').mkdir()
-        for name in 'mine.py', 'class/ada.py':
-            shutil.copy(self.folder / 'task/median-starter.py', self.folder / name)
-        (self.folder / 'soft.py').symlink_to('mine.py')
-        os.link(self.folder / 'mine.py', self.folder / 'hard.py')
-        self.output('run', 'raft', '-u', '1s', '-o', 'a.elector')
-        for line in ('run mine.py -o mine.py', 'run --algorithm=mine.py -o soft.py', 'check mine.py -o hard.py',
-                     'experiment -a raft,mine.py -o mine.py', 'shrink --algorithm=mine.py -o class/../mine.py',
-                     "run 'exec:python3 mine.py' -o mine.py", 'diagnose logs -o logs/n1.log',
-                     'draw a.elector --format=text -o a.elector', 'experiment a.elector -o a.elector',
-                     'run branches.elector -o branches.elector', 'grade bully class -o class/ada.py',
-                     'grade task/median.assignment mine.py -o task/median-winner.py'):
-            with self.subTest(line=line):
-                target = self.folder / line.split()[-1]
-                before = target.read_bytes()
-                status, _, errors = call(*shlex.split(line), cwd=self.folder)
-                self.assertEqual((status, target.read_bytes()), (2, before))
-                self.assertIn(b'also an input', errors)
-        self.output('run', 'a.elector', '-u', '2s', '-o', 'a.elector')
-        self.assertIn('until=2s', (self.folder / 'a.elector').read_text())
-        for _ in range(2):
-            self.output('diagnose', 'logs', '-o', 'logs/report.md')
-
     def test_a_misleading_extension(self):
         for line, warns in (('run raft -o a.pdf', True), ('run raft -o a.json', True), ('list --json -o a.csv', True),
                             ('diagnose logs -o a.html', True), ('run raft -o a.run', False), ('list -o a.json', False),

@@ -186,11 +186,11 @@ class Handouts(Case):
         self.assertEqual(self.column("hint", CHEATS["idle"], assignment="out/a.assignment")[0], "Boot # 1.\nAll of it.")
 
     def test_nothing_is_overwritten_or_leaked(self):
-        self.refused("--handout=.", words=["not a students’ copy"])
+        self.refused("--handout=.", words=["a.assignment is an assignment", "--force"])
         self.write("old/secret.py", HIGHEST)
         self.refused("--handout=old", words=["reference solution"])
         self.write("work/start.py", "# My own work.\n")
-        self.refused("--handout=work", words=["start.py exists"])
+        self.refused("--handout=work", words=["start.py is a program", "--force"])
         self.write("start.py", HIGHEST)
         self.refused("--handout=out", words=["a.assignment:6: ", "students get"])
         self.assign("require=highest-leader\nfaults=none", defaults="hidden=true")
