@@ -530,7 +530,7 @@ grade_class (Class *self, GError **error)
   self->options.progress = students->len == 1 ? keep_finished_checks : NULL;
   self->options.user_data = self;
   self->is_trusted = self->assignment != NULL && (self->assignment->is_shipped || self->assignment->reference == NULL);
-  self->grader = elector_class_grader_new (self->assignment, self->challenge, &self->options);
+  self->grader = elector_class_grader_new (self->assignment, self->challenge, students, &self->options);
   show_progress (self);
   elector_share_out (self->challenge != NULL ? 1 : self->n_threads, grade_item, self, students->len + 1);
   elector_cli_show_status ("");

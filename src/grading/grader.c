@@ -443,7 +443,9 @@ ElectorGrade *
 elector_grader_grade_command (const ElectorAssignment *assignment, const char *command,
                               const ElectorGraderOptions *options, GCancellable *cancellable, GError **error)
 {
-  const ElectorChildOptions child = { .folder = options->folder, .isolated = options->isolates };
+  const ElectorChildOptions child = { .folder = options->folder,
+                                      .isolated = options->isolates,
+                                      .secrets = options->secrets };
   GError *problem = NULL;
   ElectorScript *script = NULL;
 

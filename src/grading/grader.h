@@ -27,6 +27,8 @@ typedef struct
    */
   gboolean stops_at_loss;
 
+  const struct ElectorSecrets *secrets; /* What the sandbox of a command must not hold; may be NULL. */
+
   /* Called on the grading thread when a check has ended, unless it is NULL. The conditions are not applied yet. */
   void (*progress) (const ElectorGrade *finished, gpointer user_data);
   gpointer user_data;

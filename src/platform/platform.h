@@ -139,6 +139,15 @@ char *elector_platform_find_python (void);
 
 typedef struct ElectorProcess ElectorProcess;
 
+/* What a sandbox must not hold. No list is NULL, and paths may be relative to Elector's current folder. */
+typedef struct ElectorSecrets
+{
+  GStrv originals;            /* files that are hidden together with every copy */
+  GStrv paths;                /* files and folders; a command still sees what it names inside such a folder */
+  GStrv commands;             /* what these name is hidden, unless the isolated command names it too */
+  const char *const *endings; /* of files that are hidden in all of the user's folders */
+} ElectorSecrets;
+
 typedef struct
 {
   const char *const *argv;
@@ -146,6 +155,7 @@ typedef struct
   const char *const *environment; /* NULL: Elector's own */
   const char *folder;             /* NULL: the current one */
   guint64 file_size_max;          /* in bytes, where the system has such a limit; 0: none */
+  const ElectorSecrets *secrets;  /* for an isolated process; may be NULL */
 } ElectorSpawnRequest;
 
 typedef enum

@@ -27,9 +27,10 @@ struct ElectorConnection
   GStrv argv;     /* a command, or NULL */
   char *folder;
   gboolean isolated;
-  char *command;       /* of a transcript */
-  char *transcript;    /* or NULL */
-  GHashTable *replies; /* of the transcript, by request */
+  const struct ElectorSecrets *secrets; /* borrowed, or NULL */
+  char *command;                        /* of a transcript */
+  char *transcript;                     /* or NULL */
+  GHashTable *replies;                  /* of the transcript, by request */
 
   gboolean is_for_trials;
   GCancellable *cancellable; /* borrowed, or NULL */
@@ -73,6 +74,7 @@ elector_connection_new_command (const char *const *argv, const ElectorChildOptio
   self->argv = g_strdupv ((GStrv) argv);
   self->folder = options != NULL ? g_strdup (options->folder) : NULL;
   self->isolated = options != NULL && options->isolated;
+  self->secrets = options != NULL ? options->secrets : NULL;
   return self;
 }
 
@@ -98,6 +100,7 @@ elector_connection_new_for_trials (ElectorConnection *origin)
   self->argv = g_strdupv (origin->argv);
   self->folder = g_strdup (origin->folder);
   self->isolated = origin->isolated;
+  self->secrets = origin->secrets;
   self->command = g_strdup (origin->command);
   self->replies = origin->replies != NULL ? g_hash_table_ref (origin->replies) : NULL;
   self->is_stateful = origin->is_stateful;
@@ -207,7 +210,7 @@ ask_timed (ElectorConnection *self, const char *request, gint64 *longest, GError
 json_t *
 elector_connection_open (ElectorConnection *self, GError **error)
 {
-  const ElectorChildOptions options = { .folder = self->folder, .isolated = self->isolated };
+  const ElectorChildOptions options = { .folder = self->folder, .isolated = self->isolated, .secrets = self->secrets };
   g_autoptr (json_t) hello = json_pack ("{s:s, s:i}", "type", "hello", "version", 1);
   g_autoptr (GString) request = g_string_new (NULL);
   g_autofree char *line = NULL;

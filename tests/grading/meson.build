@@ -23,6 +23,7 @@ foreach name, tiers : {
   'identity': ['ci', 'sanitized-release'],
   'random-classes': ['ci'],
   'compiled': ['ci'],
+  'secrets': ['ci', 'sanitized-release'],
 }
   test('grade-' + name, python,
     args: [files('test-@0@.py'.format(name)), elector_cli],

@@ -347,7 +347,7 @@ find_message (const char *messages)
 
 char *
 elector_build (const ElectorSource *main, GPtrArray *sources, const char *folder, ElectorScratch *scratch,
-               gboolean isolates, GError **error)
+               const ElectorGraderOptions *options, GError **error)
 {
   gboolean is_java = main->language == ELECTOR_LANGUAGE_JAVA;
   g_autoptr (GPtrArray) selected = select_sources (main, sources);
@@ -370,7 +370,9 @@ elector_build (const ElectorSource *main, GPtrArray *sources, const char *folder
   if (cache == NULL || !elector_scratch_ensure_folder (output, error))
     return NULL;
 
-  self.options = (ElectorCompilerOptions) { .folder = folder, .cache = cache, .isolated = isolates };
+  self.options = (ElectorCompilerOptions) {
+    .folder = folder, .cache = cache, .isolated = options->isolates, .secrets = options->secrets
+  };
   command = is_java ? build_java (&self, error) : build_go (&self, error);
   messages = self.messages;
   if (command == NULL || self.status == 0)
@@ -386,15 +388,16 @@ elector_build (const ElectorSource *main, GPtrArray *sources, const char *folder
 }
 
 gboolean
-elector_build_check_toolchain (ElectorLanguage language, ElectorScratch *scratch, gboolean isolates, GError **error)
+elector_build_check_toolchain (ElectorLanguage language, ElectorScratch *scratch, const ElectorGraderOptions *options,
+                               GError **error)
 {
   g_autofree char *text = read_adapter (language, TRUE, error);
   g_autofree char *folder = text != NULL ? elector_scratch_make_folder (scratch, NULL, error) : NULL;
   const ElectorSource example = { .path = (char[]) { "example" }, .language = language, .text = text };
-  const ElectorChildOptions options = { .folder = folder, .isolated = isolates };
+  const ElectorChildOptions child = { .folder = folder, .isolated = options->isolates, .secrets = options->secrets };
   g_autoptr (GPtrArray) none = g_ptr_array_new ();
-  g_autofree char *command = folder != NULL ? elector_build (&example, none, folder, scratch, isolates, error) : NULL;
-  g_autoptr (ElectorScript) script = command != NULL ? elector_script_new_command (command, &options, error) : NULL;
+  g_autofree char *command = folder != NULL ? elector_build (&example, none, folder, scratch, options, error) : NULL;
+  g_autoptr (ElectorScript) script = command != NULL ? elector_script_new_command (command, &child, error) : NULL;
 
   return script != NULL;
 }

@@ -4,6 +4,8 @@
 
 #include "grading/class/build.h"
 #include "grading/hand-in.h"
+#include "platform/platform.h"
+#include "run/elector-library.h"
 #include "script/script-error.h"
 
 #include <glib/gi18n-lib.h>
@@ -12,7 +14,8 @@ struct ElectorClassGrader
 {
   const ElectorAssignment *assignment;
   ElectorLesson *challenge;
-  const ElectorGraderOptions *options;
+  ElectorGraderOptions options;
+  ElectorSecrets secrets;
   ElectorScratch *scratch;
 
   GMutex mutex; /* Guards the rest. */
@@ -20,15 +23,76 @@ struct ElectorClassGrader
   GError *toolchain_errors[ELECTOR_N_LANGUAGES];
 };
 
+static GStrv
+list_teachers_files (const ElectorAssignment *assignment)
+{
+  const char *const names[] = { assignment->reference_name, assignment->winner_name };
+  g_autofree char *folder = g_path_get_dirname (assignment->path);
+  g_autoptr (GStrvBuilder) paths = g_strv_builder_new ();
+
+  g_strv_builder_add (paths, assignment->path);
+  for (gsize i = 0; i < G_N_ELEMENTS (names); i++)
+    {
+      g_autofree char *path = g_build_filename (folder, names[i], NULL);
+
+      if (names[i] != NULL)
+        g_strv_builder_add (paths, path);
+    }
+  return g_strv_builder_end (paths);
+}
+
+/* Adds an entry of a download, and the folders or the archive that it came in. */
+static void
+add_disk_paths (GStrvBuilder *paths, const ElectorFile *entry)
+{
+  for (const ElectorFile *file = entry; file != NULL; file = file->parent)
+    if (file->disk_path != NULL)
+      g_strv_builder_add (paths, file->disk_path);
+}
+
+/* One list serves all students, because a compiled program runs from a copy of its sources. */
+static void
+list_secrets (ElectorSecrets *secrets, const ElectorAssignment *assignment, GPtrArray *students)
+{
+  /* Saved runs contain programs, and so do saved grades. */
+  static const char *const endings[] = { ELECTOR_ASSIGNMENT_ENDING, ".elector", ".grade", NULL };
+  g_autoptr (GStrvBuilder) paths = g_strv_builder_new ();
+  g_autoptr (GStrvBuilder) commands = g_strv_builder_new ();
+  g_autofree char *shipped = elector_library_get_folder ("assignments");
+
+  /* The temporary folder has the builds of other submissions. */
+  g_strv_builder_add_many (paths, shipped, g_get_tmp_dir (), NULL);
+  for (guint i = 0; i < students->len; i++)
+    {
+      const ElectorStudent *student = students->pdata[i];
+
+      if (student->command != NULL)
+        g_strv_builder_add (commands, student->command);
+      for (guint k = 0; k < student->roots->len; k++)
+        add_disk_paths (paths, student->roots->pdata[k]);
+    }
+  *secrets = (ElectorSecrets) {
+    .originals = list_teachers_files (assignment),
+    .paths = g_strv_builder_end (paths),
+    .commands = g_strv_builder_end (commands),
+    .endings = endings,
+  };
+}
+
 ElectorClassGrader *
-elector_class_grader_new (const ElectorAssignment *assignment, ElectorLesson *challenge,
+elector_class_grader_new (const ElectorAssignment *assignment, ElectorLesson *challenge, GPtrArray *students,
                           const ElectorGraderOptions *options)
 {
   ElectorClassGrader *self = g_new0 (ElectorClassGrader, 1);
 
   self->assignment = assignment;
   self->challenge = challenge;
-  self->options = options;
+  self->options = *options;
+  if (assignment != NULL)
+    {
+      list_secrets (&self->secrets, assignment, students);
+      self->options.secrets = &self->secrets;
+    }
   self->scratch = elector_scratch_new ();
   g_mutex_init (&self->mutex);
   return self;
@@ -38,6 +102,9 @@ void
 elector_class_grader_free (ElectorClassGrader *self)
 {
   elector_scratch_free (self->scratch);
+  g_strfreev (self->secrets.originals);
+  g_strfreev (self->secrets.paths);
+  g_strfreev (self->secrets.commands);
   for (guint i = 0; i < ELECTOR_N_LANGUAGES; i++)
     g_clear_error (&self->toolchain_errors[i]);
   g_mutex_clear (&self->mutex);
@@ -51,7 +118,7 @@ reject (ElectorClassGrader *self, ElectorStudent *student, ElectorHandInStatus s
 
   g_clear_pointer (&student->grade, elector_grade_free);
   student->status = status;
-  student->grade = self->assignment != NULL ? elector_grader_reject (self->assignment, self->options, outcome, reason)
+  student->grade = self->assignment != NULL ? elector_grader_reject (self->assignment, &self->options, outcome, reason)
                                             : elector_hand_in_reject (reason);
 }
 
@@ -70,7 +137,7 @@ check_toolchain (ElectorClassGrader *self, ElectorLanguage language)
   g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
 
   if (!self->is_checked[language])
-    elector_build_check_toolchain (language, self->scratch, self->options->isolates, &self->toolchain_errors[language]);
+    elector_build_check_toolchain (language, self->scratch, &self->options, &self->toolchain_errors[language]);
   self->is_checked[language] = TRUE;
   return self->toolchain_errors[language];
 }
@@ -104,14 +171,13 @@ assign_blame (ElectorClassGrader *self, ElectorStudent *student, const GError *p
 static void
 grade_compiled (ElectorClassGrader *self, ElectorStudent *student, GCancellable *cancellable, GError **error)
 {
-  ElectorGraderOptions options = *self->options;
+  ElectorGraderOptions options = self->options;
   g_autoptr (GError) problem = NULL;
   g_autofree char *folder = elector_scratch_make_folder (self->scratch, NULL, &problem);
   g_autofree char *command = NULL;
 
   if (folder != NULL)
-    command = elector_build (student->files->main, student->files->sources, folder, self->scratch, options.isolates,
-                             &problem);
+    command = elector_build (student->files->main, student->files->sources, folder, self->scratch, &options, &problem);
   options.folder = folder;
   if (command != NULL)
     student->grade = elector_grader_grade_command (self->assignment, command, &options, cancellable, error);
@@ -130,7 +196,7 @@ grade_python (ElectorClassGrader *self, ElectorStudent *student, GCancellable *c
   g_autofree char *reason = NULL;
 
   student->grade =
-      elector_grader_grade_source (self->assignment, name, source->text, self->options, cancellable, error);
+      elector_grader_grade_source (self->assignment, name, source->text, &self->options, cancellable, error);
   if (!student->files->is_pasted || !has_not_loaded (student->grade))
     return;
   reason = g_strdup_printf (_ ("Not graded, because the code in %s may be garbled or mixed with other text. %s"),
@@ -171,13 +237,13 @@ elector_class_grader_grade (ElectorClassGrader *self, ElectorStudent *student, G
 {
   if (student->command != NULL)
     student->grade =
-        elector_grader_grade_command (self->assignment, student->command, self->options, cancellable, error);
+        elector_grader_grade_command (self->assignment, student->command, &self->options, cancellable, error);
   else if (student->files->main == NULL && self->assignment != NULL && is_python_file (student))
     {
       student->status = ELECTOR_HAND_IN_GRADED;
       student->grade =
           elector_grader_grade_file (self->assignment, ((const ElectorFile *) student->roots->pdata[0])->disk_path,
-                                     self->options, cancellable, error);
+                                     &self->options, cancellable, error);
     }
   else if (student->files->main == NULL)
     reject (self, student, student->files->status, student->files->reason);
@@ -202,7 +268,7 @@ elector_class_grader_skip (ElectorClassGrader *self, ElectorStudent *student, El
   reject (self, student, ELECTOR_HAND_IN_NOT_GRADED, reason);
   if (finished == NULL)
     return;
-  elector_grader_complete (finished, self->assignment, self->options, ELECTOR_FUZZ_UNDECIDED, reason);
+  elector_grader_complete (finished, self->assignment, &self->options, ELECTOR_FUZZ_UNDECIDED, reason);
   elector_grade_free (student->grade);
   student->grade = finished;
 }

@@ -10,9 +10,10 @@
 
 typedef struct ElectorClassGrader ElectorClassGrader;
 
-/* Either assignment or challenge is NULL. All three are borrowed. */
+/* Either assignment or challenge is NULL, and the other is borrowed. students are the ElectorStudent items of the whole
+ * class, whose files the sandbox hides from each other. */
 ElectorClassGrader *elector_class_grader_new (const ElectorAssignment *assignment, ElectorLesson *challenge,
-                                              const ElectorGraderOptions *options);
+                                              GPtrArray *students, const ElectorGraderOptions *options);
 
 /* Also removes the temporary files. */
 void elector_class_grader_free (ElectorClassGrader *self);

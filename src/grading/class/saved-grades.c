@@ -25,7 +25,7 @@
   F (lacks_vote, INT)
 #define OPTION_FIELDS(F) \
   F (seed, INT) F (effort, INT) F (timeout, INT) F (keeps_runs, INT) F (isolates, INT) F (folder, TEXT) \
-  F (checks, INT) F (stops_at_loss, INT)
+  F (checks, INT) F (stops_at_loss, INT) F (secrets, NONE)
 
 /* A member that is missing from a list makes the build fail here, so that no saved grade lacks it. */
 #define ZERO(member, kind) 0,

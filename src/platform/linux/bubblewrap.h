@@ -6,10 +6,10 @@
 
 #include "platform/platform.h"
 
-/* program is the absolute path of argv[0]. folder is absolute too; without a folder, only the system is visible. The
- * command reads a seccomp filter from descriptor 3. Fails if bubblewrap is not installed. */
-GStrv elector_bubblewrap_build_command (const char *program, const char *const *argv, const char *folder,
-                                        GError **error);
+/* program is the absolute path that takes the place of request->program. request->folder is absolute too; without a
+ * folder, only the system is visible. The command reads a seccomp filter from descriptor 3. Fails if bubblewrap is not
+ * installed. */
+GStrv elector_bubblewrap_build_command (const char *program, const ElectorSpawnRequest *request, GError **error);
 
 /* The same for elector_process_start_isolated_compiler(). */
 GStrv elector_bubblewrap_build_compilation (const char *compiler, const ElectorSpawnRequest *request, const char *build,

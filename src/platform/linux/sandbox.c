@@ -54,7 +54,7 @@ ElectorProcess *
 elector_process_start_isolated (const ElectorSpawnRequest *request, GError **error)
 {
   g_autofree char *program = bypass_shim (request->program);
-  g_auto (GStrv) wrapped = elector_bubblewrap_build_command (program, request->argv, request->folder, error);
+  g_auto (GStrv) wrapped = elector_bubblewrap_build_command (program, request, error);
 
   return start_wrapped (wrapped, request->file_size_max, error);
 }

@@ -14,8 +14,9 @@ typedef struct ElectorChild ElectorChild;
 
 typedef struct
 {
-  const char *folder; /* the working directory; NULL: the current one */
-  gboolean isolated;  /* under bubblewrap: no network, read-only files, limits on time and memory */
+  const char *folder;                   /* the working directory; NULL: the current one */
+  gboolean isolated;                    /* under bubblewrap: no network, read-only files, limits on time and memory */
+  const struct ElectorSecrets *secrets; /* hidden if isolated; may be NULL, and must outlive the child and its script */
 } ElectorChildOptions;
 
 /* Starts the Python host. On a system with a sandbox, it has locked itself in before this returns. */

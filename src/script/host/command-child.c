@@ -122,6 +122,7 @@ elector_child_compile (const char *const *argv, const ElectorCompilerOptions *op
     .environment = (const char *const *) environment,
     .folder = folder,
     .file_size_max = COMPILED_FILE_SIZE_MAX,
+    .secrets = options->secrets,
   };
   g_autoptr (ElectorChild) child = NULL;
   GError *failure = NULL;
@@ -168,7 +169,7 @@ elector_child_new_command (const char *const *argv, const ElectorChildOptions *o
   gboolean is_isolated = options != NULL && options->isolated;
   g_auto (GStrv) words = NULL;
   g_autofree char *program = NULL;
-  ElectorSpawnRequest request = { .folder = folder };
+  ElectorSpawnRequest request = { .folder = folder, .secrets = is_isolated ? options->secrets : NULL };
 
   g_return_val_if_fail (argv != NULL && argv[0] != NULL, NULL);
 

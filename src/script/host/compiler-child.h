@@ -11,7 +11,8 @@ typedef struct
   const char *folder; /* The compiler works in its subfolder "src". */
   const char *cache;
   gboolean isolated;
-  const char *const *variables; /* "NAME=value", added to the environment; or NULL */
+  const struct ElectorSecrets *secrets; /* may be NULL */
+  const char *const *variables;         /* "NAME=value", added to the environment; or NULL */
 } ElectorCompilerOptions;
 
 /* The paths at which the compiler finds the two folders. */
