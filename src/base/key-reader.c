@@ -309,15 +309,19 @@ gboolean
 elector_key_reader_init (ElectorKeyReader *self, const char *data, gssize length, const char *name, GError **error)
 {
   gsize size = length < 0 ? strlen (data) : (gsize) length;
+  ElectorDecoding decoding = { .keeps_line_ends = TRUE };
   g_autofree char *normal = NULL;
 
   self->name = name;
   self->keys = g_key_file_new ();
   self->values = g_string_chunk_new (256);
   self->lines = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  self->text = elector_decode_text (data, size, &self->line);
+  self->text = elector_decode_text (&decoding, data, size, error);
   if (self->text == NULL)
-    return elector_key_reader_complain (self, NULL, error, _("this is not a UTF-8 text file"));
+    {
+      self->line = decoding.bad_line;
+      return elector_key_reader_locate (self, NULL, error);
+    }
   if (!check_size (self, error))
     return FALSE;
   normal = elector_key_text_normalize_dialect (self->text, self->dialect);

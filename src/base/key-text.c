@@ -275,8 +275,8 @@ elector_key_text_normalize (const char *text)
 gboolean
 elector_key_text_has_group (const char *data, gssize length, const char *group)
 {
-  guint bad_line = 0;
-  g_autofree char *text = elector_decode_text (data, length < 0 ? strlen (data) : (gsize) length, &bad_line);
+  ElectorDecoding decoding = { .keeps_line_ends = TRUE };
+  g_autofree char *text = elector_decode_text (&decoding, data, length < 0 ? strlen (data) : (gsize) length, NULL);
   g_autofree char *normal = text != NULL ? elector_key_text_normalize (text) : NULL;
   g_autofree char *header = g_strdup_printf ("\n[%s]\n", group);
 

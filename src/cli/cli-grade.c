@@ -2,6 +2,7 @@
 
 /* elector-cli grade: grades programs against an assignment, or saved runs against a challenge. */
 
+#include "base/encoding.h"
 #include "base/error.h"
 #include "base/escape.h"
 #include "base/explorer-crew.h"
@@ -16,7 +17,6 @@
 #include "grading/check-file.h"
 #include "grading/class/class-grader.h"
 #include "grading/class/gradebook.h"
-#include "grading/class/name-encoding.h"
 #include "grading/class/roster.h"
 #include "grading/class/saved-grades.h"
 #include "grading/handout.h"
@@ -143,8 +143,8 @@ parse_arguments (Arguments *self, int *argc, char ***argv, GError **error)
       N_ ("Take each folder or archive for one student, not a class"), NULL },
     { "layout", 0, 0, G_OPTION_ARG_STRING, &self->layout,
       N_ ("“plain”, “moodle”, “canvas”, “canvas-groups”, “github” or “gradescope” (auto)"), N_ ("LAYOUT") },
-    { "encoding", 0, 0, G_OPTION_ARG_STRING, &self->encoding, N_ ("Encoding of file names that are not UTF-8"),
-      N_ ("NAME") },
+    { "encoding", 0, 0, G_OPTION_ARG_STRING, &self->encoding,
+      N_ ("Encoding of the files and file names that are not UTF-8"), N_ ("NAME") },
     { "save-failures", 0, 0, G_OPTION_ARG_FILENAME, &self->folder, N_ ("Save a run for each failed check"),
       N_ ("FOLDER") },
     { "seed", 0, 0, G_OPTION_ARG_STRING, &self->seed, N_ ("Random seed for ids, delays and faults (1)"), N_ ("N") },
@@ -245,7 +245,7 @@ parse_options (Class *self, const Arguments *arguments, GError **error)
     return elector_cli_blame ("--effort", error);
   if (arguments->layout != NULL && !elector_layout_parse (&self->layout, arguments->layout, error))
     return elector_cli_blame ("--layout", error);
-  if (arguments->encoding != NULL && (self->encoding = elector_name_encoding_look_up (arguments->encoding)) == NULL)
+  if (arguments->encoding != NULL && (self->encoding = elector_encoding_look_up (arguments->encoding)) == NULL)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                            _ ("--encoding: “%s” is not a known encoding; try GBK, Shift-JIS, CP1251 or CP866"),
                            arguments->encoding);
@@ -404,6 +404,7 @@ read_gradebook (Class *self, const Arguments *arguments, GError **error)
   const ElectorGradebookOptions options = {
     .system = self->format == FORMAT_MOODLE ? ELECTOR_LMS_MOODLE : ELECTOR_LMS_CANVAS,
     .path = arguments->gradebook,
+    .encoding = self->encoding,
     .column = g_intern_string (column),
     .overwrites = arguments->overwrites,
     .has_groups = self->layout.has_groups,
@@ -573,8 +574,10 @@ print_gradebook (Class *self)
   g_autoptr (GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *text = elector_gradebook_fill_in (self->gradebook, warnings);
   g_autofree char *layout = elector_roster_describe_layout (self->roster);
+  g_autofree char *escaped = elector_cli_escape_controls (text);
+  g_autoptr (GBytes) bytes = elector_gradebook_encode (self->gradebook, escaped);
 
-  elector_cli_print_data (text);
+  elector_cli_write_bytes (bytes);
   warn_printf (_ ("Layout: %s"), layout);
   for (guint i = 0; i < warnings->len; i++)
     warn (warnings->pdata[i]);
@@ -720,6 +723,18 @@ write_handout (const Class *self, const char *folder, GError **error)
   return TRUE;
 }
 
+/* The output is a program, so its encoding is the one that it declares, whatever the locale is. */
+static gboolean
+print_starter (const ElectorAssignment *assignment, GError **error)
+{
+  g_autofree char *escaped = elector_cli_escape_controls (assignment->starter);
+  g_autoptr (GBytes) bytes = elector_encode_python (escaped, assignment->starter_name, error);
+
+  if (bytes != NULL)
+    elector_cli_write_bytes (bytes);
+  return bytes != NULL;
+}
+
 static int
 print_material (const Class *self, const Arguments *arguments, GError **error)
 {
@@ -733,13 +748,14 @@ print_material (const Class *self, const Arguments *arguments, GError **error)
     append_task (text, assignment);
   if (arguments->prints_starter)
     g_string_append_printf (text, "%s%s", arguments->prints_task ? "\n" : "", assignment->starter);
-  g_string_replace (text, "\r\n", "\n", 0);
 
   /* The message of --handout is part of the output too. */
   elector_cli_output_check_content ("--output", elector_cli_output_get_path (),
                                     arguments->handout == NULL ? text->str : NULL);
   if (arguments->handout != NULL && !write_handout (self, arguments->handout, error))
     return ELECTOR_CLI_USAGE;
+  if (arguments->prints_starter && !arguments->prints_task)
+    return print_starter (assignment, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;
   g_print ("%s", text->str);
   return ELECTOR_CLI_OK;
 }

@@ -2,6 +2,7 @@
 
 #include "cli/cli-output.h"
 
+#include "base/encoding.h"
 #include "base/escape.h"
 #include "base/key-text.h"
 #include "cli/cli-terminal.h"
@@ -150,7 +151,7 @@ read_text (const char *path)
   if (g_stat (path, &status) != 0 || status.st_size > TEXT_SIZE_MAX
       || !g_file_get_contents (path, &data, &length, NULL))
     return NULL;
-  return elector_script_decode_source (data, length);
+  return elector_decode_text (&(ElectorDecoding) { .is_python = TRUE }, data, length, NULL);
 }
 
 /* text is that of the file, or NULL. The grader also accepts a program in a file like "ada.txt". */

@@ -61,6 +61,16 @@ elector_cli_write (const char *text)
     (void) fputs (text, get_output ());
 }
 
+/* The same for text in another encoding, whose control characters the caller has escaped. */
+void
+elector_cli_write_bytes (GBytes *bytes)
+{
+  if (is_silenced)
+    return;
+  (void) fwrite (g_bytes_get_data (bytes, NULL), 1, g_bytes_get_size (bytes), get_output ());
+  (void) fflush (stdout);
+}
+
 static gboolean
 is_plain (char c)
 {

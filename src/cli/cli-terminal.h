@@ -20,6 +20,7 @@ typedef enum
 char *elector_cli_escape_controls (const char *text);
 void elector_cli_print_data (const char *text);
 void elector_cli_write (const char *text);
+void elector_cli_write_bytes (GBytes *bytes);
 void elector_cli_print_line (ElectorCliStyle style, const char *prefix, const char *text);
 void elector_cli_print_row (const char *name, guint width, const char *text);
 void elector_cli_print_suggestion (const char *reason, const char *command);

@@ -44,10 +44,14 @@ get_line (const char *text, const char *position)
 static char *
 decode (const char *data, gsize length, guint *line, GError **error)
 {
-  char *text = elector_decode_text (data, length, line);
+  ElectorDecoding decoding = { .keeps_line_ends = TRUE };
+  char *text = elector_decode_text (&decoding, data, length, NULL);
 
   if (text == NULL)
-    elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: invalid UTF-8"));
+    {
+      *line = decoding.bad_line;
+      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: invalid UTF-8"));
+    }
   return text;
 }
 

@@ -121,7 +121,7 @@ read_source (const Reader *self, const char *key, char **source, GError **error)
   g_autofree char *path = NULL;
   g_autofree char *data = NULL;
   gsize length = 0;
-  guint bad_line = 0;
+  ElectorDecoding decoding = { .file_name = name, .is_python = TRUE };
   GStatBuf status;
 
   if (name == NULL)
@@ -142,10 +142,8 @@ read_source (const Reader *self, const char *key, char **source, GError **error)
   elector_platform_announce_input (path);
   if (!g_file_get_contents (path, &data, &length, error))
     return elector_key_reader_locate (&self->keys, key, error);
-  *source = elector_decode_text (data, length, &bad_line);
-  return *source != NULL
-         || elector_key_reader_complain (&self->keys, key, error, _ ("line %u of “%s” is not UTF-8 text"), bad_line,
-                                         name);
+  *source = elector_decode_text (&decoding, data, length, error);
+  return *source != NULL || elector_key_reader_locate (&self->keys, key, error);
 }
 
 static guint

@@ -2,6 +2,7 @@
 
 #include "grading/handout.h"
 
+#include "base/encoding.h"
 #include "base/error.h"
 #include "base/key-reader.h"
 
@@ -115,8 +116,13 @@ static gboolean
 write_source (const char *folder, const char *name, const char *source, GError **error)
 {
   g_autofree char *path = g_build_filename (folder, name, NULL);
+  g_autoptr (GBytes) bytes = NULL;
 
-  return name == NULL || g_file_set_contents (path, source, -1, error);
+  if (name == NULL)
+    return TRUE;
+  bytes = elector_encode_python (source, name, error);
+  return bytes != NULL
+         && g_file_set_contents (path, g_bytes_get_data (bytes, NULL), (gssize) g_bytes_get_size (bytes), error);
 }
 
 char *

@@ -2,6 +2,7 @@
 
 #include "mutation/mutant.h"
 
+#include "base/encoding.h"
 #include "mutation/statement.h"
 #include "script/reply.h"
 #include "script/script.h"
@@ -189,7 +190,7 @@ GPtrArray *
 elector_mutants_new (const char *file_name, const char *source, GError **error)
 {
   /* The host counts bytes in a text without carriage returns and a byte order mark. */
-  g_autofree char *decoded = elector_script_decode_source (source, strlen (source));
+  g_autofree char *decoded = elector_decode_text (&(ElectorDecoding) { 0 }, source, strlen (source), NULL);
   const char *text = decoded != NULL ? decoded : source;
   g_autoptr (json_t) reply = ask_host (file_name, text, error);
   g_autoptr (GHashTable) sources = g_hash_table_new (g_str_hash, g_str_equal);

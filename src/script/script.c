@@ -200,23 +200,6 @@ elector_script_new_python (const char *file_name, const char *source, ElectorScr
   return NULL;
 }
 
-/* A file that is not Unicode is read as Windows-1252, in which older editors save comments with accents. */
-char *
-elector_script_decode_source (const char *data, gsize length)
-{
-  guint bad_line = 0;
-  g_autofree char *text = elector_decode_text (data, length, &bad_line);
-  GString *source = NULL;
-
-  if (text == NULL && memchr (data, '\0', length) == NULL)
-    text = g_convert (data, (gssize) length, "UTF-8", "WINDOWS-1252", NULL, NULL, NULL);
-  if (text == NULL)
-    return NULL;
-  source = g_string_new (text);
-  g_string_replace (source, "\r\n", "\n", 0);
-  return g_strdelimit (g_string_free (source, FALSE), "\r", '\n');
-}
-
 char *
 elector_script_read_source (const char *path, GError **error)
 {
@@ -225,8 +208,8 @@ elector_script_read_source (const char *path, GError **error)
   g_autoptr (GFileInfo) info = g_file_query_info (file, "standard::type,standard::size", 0, NULL, NULL);
   g_autofree char *data = NULL;
   const char *reason = NULL;
+  ElectorDecoding decoding = { .file_name = name, .is_python = TRUE };
   gsize length = 0;
-  char *source = NULL;
 
   elector_platform_announce_input (path);
   if (info == NULL)
@@ -238,11 +221,9 @@ elector_script_read_source (const char *path, GError **error)
   else if (!g_file_load_contents (file, NULL, &data, &length, NULL, NULL))
     reason = _ ("it cannot be read");
   else
-    source = elector_script_decode_source (data, length);
-  if (source == NULL)
-    g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_PROGRAM, "%s: %s", name,
-                 reason != NULL ? reason : _ ("it is not a text file"));
-  return source;
+    return elector_decode_text (&decoding, data, length, error);
+  g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_PROGRAM, "%s: %s", name, reason);
+  return NULL;
 }
 
 ElectorScript *

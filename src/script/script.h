@@ -38,8 +38,7 @@ ElectorScript *elector_script_new_python (const char *file_name, const char *sou
                                           GError **error);
 ElectorScript *elector_script_new_from_file (const char *path, GError **error);
 
-/* These return source as UTF-8 with line feeds, however it was saved. Decoding returns NULL if data is not text. */
-char *elector_script_decode_source (const char *data, gsize length);
+/* Returns the source as UTF-8 with line feeds. Errors: ELECTOR_SCRIPT_ERROR, and ELECTOR_ERROR for its encoding. */
 char *elector_script_read_source (const char *path, GError **error);
 
 /* command is split like shell words. Only the command line or an explicit choice in the window may lead here. */

@@ -8,6 +8,7 @@ endif
 
 foreach name : [
   'csv',
+  'encoding',
   'formula',
   'json',
   'key-text',

@@ -23,6 +23,7 @@ foreach name, tiers : {
   'identity': ['ci', 'sanitized-release'],
   'random-classes': ['ci'],
   'compiled': ['ci'],
+  'encodings': ['quick', 'sanitized-ci'],
   'secrets': ['ci', 'sanitized-release'],
 }
   test('grade-' + name, python,

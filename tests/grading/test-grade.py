@@ -173,7 +173,7 @@ class Submissions(Case):
         cases = {
             "syntax.py": ("class Node\n", "does not load: syntax.py:1"),
             "empty.py": ("", "does not load"),
-            "binary.py": ("\0\1\2", "does not load"),
+            "binary.py": ("\0\1\2", "cannot be read: binary.py:1"),
             "raises.py": (node.format("1 / 0"), "error in line 4"),
             "loops.py": (node.format("while True: pass"), "line 4"),
             "hangs.py": (node.format("sum(range(10 ** 15))"), "^At 0"),

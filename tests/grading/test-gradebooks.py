@@ -21,7 +21,8 @@ GERMAN = ("ID", "Bewertung", "Zuletzt geändert (Bewertung)", "Feedback als Komm
 
 
 def parse(text):
-    rows = list(csv.reader(io.StringIO(text), strict=True))
+    """Moodle's importer skips a byte order mark, with which its own worksheets begin."""
+    rows = list(csv.reader(io.StringIO(text.removeprefix("\ufeff")), strict=True))
     assert len({len(row) for row in rows}) == 1, text
     return rows
 
@@ -114,12 +115,14 @@ class Moodle(Case):
             self.assertEqual(old[:4] + old[5:-1], new[:4] + new[5:-1])
 
     def test_worksheet_saved_by_a_spreadsheet(self):
-        expected = self.fill_in()
+        expected = parse(self.fill_in())
         for delimiter, encoding in (";", "cp1252"), ("\t", "utf-16"):
             text = io.StringIO()
             csv.writer(text, delimiter=delimiter).writerows([["Week 3"], [], *parse(WORKSHEET[1:]), [""] * 11])
             self.write({"sheet.csv": text.getvalue().encode(encoding)})
-            self.assertEqual(self.fill_in(), expected)
+            self.grade("in.zip", "--format=moodle", "--gradebook=sheet.csv", "--overwrite", "--encoding=cp1252",
+                       "--output=upload.csv", writes=True)
+            self.assertEqual(parse((self.folder / "upload.csv").read_text(encoding)), expected)
 
     def test_added_columns(self):
         text = io.StringIO()
@@ -161,7 +164,7 @@ class Moodle(Case):
             (WORKSHEET.replace("Participant ", "Participant 9"), ["no submission could be matched", "not with the id"]),
             (WORKSHEET + '"Participant 6,x\n', ["sheet.csv:8:", "quotation mark"]),
             (WORKSHEET + "Participant 6,x\n", ["sheet.csv:8:", "2 cells"]),
-            (PDF, ["not a CSV file"]),
+            (PDF, ["not a UTF-8 text file"]),
             ("", ["sheet.csv:1:"]),
         ]:
             self.write({"sheet.csv": sheet})

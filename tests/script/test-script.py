@@ -153,8 +153,8 @@ class Python(ScriptCase):
 
     def test_files_as_editors_save_them(self):
         source = LOWEST + '# Größe\n'
-        for data in (source.replace('\n', '\r\n').encode('utf-8-sig'), source.encode('utf-16'), source.encode('cp1252'),
-                     source.replace('    ', '\t').encode()):
+        for data in (source.replace('\n', '\r\n').encode('utf-8-sig'), source.encode('utf-16'),
+                     ('# coding: cp1252\n' + source).encode('cp1252'), source.replace('    ', '\t').encode()):
             self.assertEqual(self.run_json('-a', self.write('Ada Müller (2).py', data), '--until=3s')[1]['leader'], 1)
 
     def test_a_counterexample_carries_its_source(self):

@@ -1207,7 +1207,7 @@ main (int argc, char **argv)
   static const char *const negative_delay[] = { "[elector]\nversion=1\n[network]\ndelay=-5ms\n",
                                                 ":4: “-5ms” is not a duration: write a number with its unit, "
                                                 "like “150ms” or “2s”" };
-  static const char *const rubbish[] = { "\x7f" "ELF\x02\x01\xff\xfe", ":1: this is not a UTF-8 text file" };
+  static const char *const rubbish[] = { "\x7f" "ELF\x02\x01\xff\xfe", ":1: this is not a UTF-8 text file; save it as UTF-8" };
 
   ui_fixture_init (&argc, &argv);
 

@@ -163,7 +163,7 @@ find_module (const ElectorSource *main, const ElectorFile **top)
     for (guint i = 0; i < folder->children->len; i++)
       {
         const ElectorFile *file = folder->children->pdata[i];
-        g_autofree char *text = g_str_equal (file->name, "go.mod") ? elector_file_dup_text (file) : NULL;
+        g_autofree char *text = g_str_equal (file->name, "go.mod") ? elector_file_dup_text (file, NULL) : NULL;
 
         if (text == NULL)
           continue;

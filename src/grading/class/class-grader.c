@@ -221,14 +221,14 @@ grade_run (ElectorClassGrader *self, ElectorStudent *student, GError **error)
   student->grade = elector_hand_in_grade (self->challenge, path);
 }
 
-/* Such a file is the solution whatever it holds, and fails if it does not load. */
+/* Such a file is the solution whatever text it holds, and fails if it does not load. */
 static gboolean
 is_python_file (const ElectorStudent *student)
 {
   const ElectorFile *file = student->roots->pdata[0];
 
   return student->name.system == ELECTOR_LMS_NONE && file->kind == ELECTOR_FILE_PLAIN && file->disk_path != NULL
-         && file->problem == NULL && elector_file_has_ending (file, ".py");
+         && file->problem == NULL && !student->files->is_undecodable && elector_file_has_ending (file, ".py");
 }
 
 gboolean

@@ -2,6 +2,7 @@
 
 #include "grading/class/file-tree.h"
 
+#include "base/encoding.h"
 #include "grading/class/name-encoding.h"
 #include "grading/class/student-name.h"
 #include "platform/platform.h"
@@ -47,6 +48,7 @@ add_file (ElectorFile *parent, const char *name, ElectorFileKind kind)
   self->kind = kind;
   self->name = g_strdup (name);
   self->parent = parent;
+  self->given_encoding = parent != NULL ? parent->given_encoding : NULL;
   self->children = g_ptr_array_new_with_free_func ((GDestroyNotify) elector_file_free);
   if (kind == ELECTOR_FILE_PLAIN && elector_file_has_ending (self, ARCHIVE_ENDINGS))
     self->kind = ELECTOR_FILE_ARCHIVE;
@@ -63,7 +65,7 @@ elector_file_free (ElectorFile *self)
   g_free (self->own_name);
   g_free (self->disk_path);
   g_free (self->problem);
-  g_free (self->text);
+  g_clear_pointer (&self->content, g_bytes_unref);
   g_free (self);
 }
 
@@ -151,19 +153,59 @@ is_metadata (const ElectorFile *self)
   return self->kind == ELECTOR_FILE_PLAIN && g_str_equal (self->name, ELECTOR_GRADESCOPE_METADATA);
 }
 
-char *
-elector_file_dup_text (const ElectorFile *self)
+static GBytes *
+load_content (const ElectorFile *self)
 {
-  g_autofree char *data = NULL;
+  char *data = NULL;
   gsize length = 0;
 
   if (self->disk_path == NULL)
-    return g_strdup (self->text);
-  if (is_metadata (self))
-    elector_platform_announce_input (self->disk_path);
-  if (is_metadata (self) && !self->is_too_large && g_file_get_contents (self->disk_path, &data, &length, NULL))
-    return elector_script_decode_source (data, length);
-  return may_be_source (self) ? elector_script_read_source (self->disk_path, NULL) : NULL;
+    return self->content != NULL ? g_bytes_ref (self->content) : NULL;
+  if (!may_be_source (self) && !is_metadata (self))
+    return NULL;
+  elector_platform_announce_input (self->disk_path);
+  if (self->is_too_large || !g_file_get_contents (self->disk_path, &data, &length, NULL))
+    return NULL;
+  return g_bytes_new_take (data, length);
+}
+
+static char *
+dup_ascii (const char *data, gsize length)
+{
+  GString *text = g_string_new (NULL);
+
+  for (gsize i = 0; i < length; i++)
+    if (g_ascii_isprint (data[i]) || g_ascii_isspace (data[i]))
+      g_string_append_c (text, data[i]);
+  return g_string_free (text, FALSE);
+}
+
+char *
+elector_file_dup_text (const ElectorFile *self, char **problem)
+{
+  g_autoptr (GBytes) content = load_content (self);
+  g_autoptr (GError) error = NULL;
+  const char *data = NULL;
+  gsize length = 0;
+  char *text = NULL;
+
+  /* A saved run is read again by its own reader, which knows no --encoding. */
+  gboolean has_option = !elector_file_has_ending (self, ".elector .elector.txt");
+  ElectorDecoding decoding = {
+    .is_python = !is_metadata (self),
+    .has_option = has_option,
+    .given = has_option ? self->given_encoding : NULL,
+  };
+
+  if (content == NULL)
+    return NULL;
+  data = g_bytes_get_data (content, &length);
+  text = elector_decode_text (&decoding, data, length, &error);
+  if (text != NULL)
+    return text;
+  if (problem != NULL)
+    *problem = g_strdup_printf ("%u: %s", decoding.bad_line, error->message);
+  return dup_ascii (data, length);
 }
 
 /* --- Limits --- */
@@ -361,6 +403,18 @@ add_entry (Unpacker *self, const char *path, ElectorFileKind kind)
   return NULL;
 }
 
+/* Such a file is a compiled program or the like, and must not count towards the limit on source code. */
+static gboolean
+is_binary_without_ending (const ElectorFile *file, const GString *data)
+{
+  g_autofree char *text = NULL;
+
+  if (strchr (file->name, '.') != NULL || memchr (data->str, '\0', data->len) == NULL)
+    return FALSE;
+  text = elector_decode_text (&(ElectorDecoding) { 0 }, data->str, data->len, NULL);
+  return text == NULL;
+}
+
 /* Reads an entry, but stops soon after a limit. Returns FALSE if it is so damaged that libarchive cannot go on. */
 static gboolean
 read_content (Unpacker *self, ElectorFile *file)
@@ -386,8 +440,11 @@ read_content (Unpacker *self, ElectorFile *file)
     unpack_nested (file, data, self->budget, self->depth + 1);
   else if (data->len > limit)
     file->is_too_large = TRUE;
-  else if ((file->text = elector_script_decode_source (data->str, data->len)) != NULL)
-    spend (self->budget, 0, 0, strlen (file->text));
+  else if (!is_binary_without_ending (file, data))
+    {
+      file->content = g_bytes_new (data->str, data->len);
+      spend (self->budget, 0, 0, data->len);
+    }
   return TRUE;
 }
 
@@ -497,6 +554,7 @@ read_path (ElectorFile *parent, const char *name, const char *path, gboolean fol
   GStatBuf status;
 
   self->disk_path = g_strdup (path);
+  self->given_encoding = budget->encoding;
   if ((may_be_source (self) || is_metadata (self)) && g_stat (path, &status) == 0)
     {
       self->is_too_large = (guint64) status.st_size > (is_metadata (self) ? METADATA_SIZE_MAX : FILE_SIZE_MAX);

@@ -38,22 +38,27 @@ struct ElectorFile
   char *own_name;  /* What a student had called it before a system renamed it, or NULL. The caller sets this. */
   char *disk_path; /* NULL inside an archive. */
   ElectorFile *parent;
-  GPtrArray *children;    /* Sorted by name. Without hidden files, caches and installed libraries. */
-  gboolean is_repository; /* Whether it has a .git. */
-  gboolean is_too_large;  /* For source code. */
-  char *problem;          /* Why it could not be read completely, or NULL. */
-  const char *encoding;   /* In which the names in this folder or archive were read, if some are not UTF-8. */
-  char *text;             /* Private. */
+  GPtrArray *children;        /* Sorted by name. Without hidden files, caches and installed libraries. */
+  gboolean is_repository;     /* Whether it has a .git. */
+  gboolean is_too_large;      /* For source code. */
+  char *problem;              /* Why it could not be read completely, or NULL. */
+  const char *encoding;       /* In which the names in this folder or archive were read, if some are not UTF-8. */
+  const char *given_encoding; /* The value of --encoding, or NULL. */
+  GBytes *content;            /* Private. */
 };
 
 /* A link is followed if it is path itself, or with follows_top_links if it is directly in that folder and the folder is
  * no repository. Never returns NULL: what cannot be read has a problem. It changes the locale for a while, so no other
- * thread may run. encoding is that of the names that are not UTF-8, or NULL to guess it. */
+ * thread may run. encoding is that of the names and texts that are not UTF-8; if it is NULL, that of names is guessed.
+ */
 ElectorFile *elector_file_read (const char *path, gboolean follows_top_links, const char *encoding);
 void elector_file_free (ElectorFile *self);
 
-/* Returns the content as UTF-8 with line feeds, or NULL unless it is text that may be source code. */
-char *elector_file_dup_text (const ElectorFile *self);
+/* Returns the content as UTF-8 with line feeds, or NULL unless it may be source code.
+ *
+ * If the content cannot be decoded, this sets problem to "LINE: text", and returns only its ASCII characters. They show
+ * what kind of file it is, but must be neither run nor shown. problem may be NULL. */
+char *elector_file_dup_text (const ElectorFile *self, char **problem);
 
 /* Returns the path of the file, starting below an ancestor, or with the root if that is NULL. */
 char *elector_file_dup_path (const ElectorFile *self, const ElectorFile *ancestor);

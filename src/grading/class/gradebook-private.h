@@ -11,6 +11,7 @@ struct ElectorGradebook
 {
   ElectorGradebookOptions options;
   char *file_name; /* Of the export in UTF-8, or NULL. */
+  ElectorEncoding encoding;
   GPtrArray *students;
   GPtrArray *table;    /* The headings are in row 0. */
   guint first_student; /* The first row that is a student's. */

@@ -112,7 +112,8 @@ elector_gradebook_new (const ElectorGradebookOptions *options, GPtrArray *studen
   self->options = *options;
   self->file_name = options->path != NULL ? g_filename_display_name (options->path) : NULL;
   self->students = students;
-  self->table = options->path != NULL ? elector_table_read (options->path, error) : elector_table_new ();
+  self->table = options->path != NULL ? elector_table_read (options->path, options->encoding, &self->encoding, error)
+                                      : elector_table_new ();
   self->owners = g_ptr_array_new_with_free_func ((GDestroyNotify) g_ptr_array_unref);
   self->doubts = g_ptr_array_new_with_free_func (g_free);
   self->first_name = self->group = self->feedback = -1;
@@ -273,4 +274,23 @@ elector_gradebook_fill_in (ElectorGradebook *self, GPtrArray *warnings)
   else
     elector_canvas_finish (self, maximum);
   return format_table (self);
+}
+
+GBytes *
+elector_gradebook_encode (const ElectorGradebook *self, const char *text)
+{
+  g_autoptr (GString) fitting = g_string_new (NULL);
+
+  for (const char *at = text; *at != '\0'; at = g_utf8_next_char (at))
+    {
+      g_autofree char *character = g_strndup (at, (gsize) (g_utf8_next_char (at) - at));
+      gboolean is_ascii = g_str_is_ascii (character);
+      g_autoptr (GBytes) encoded = is_ascii ? NULL : elector_encode_text (character, &self->encoding);
+
+      if (is_ascii || encoded != NULL)
+        g_string_append (fitting, character);
+      else
+        g_string_append_printf (fitting, "&#%u;", g_utf8_get_char (at));
+    }
+  return elector_encode_text (fitting->str, &self->encoding);
 }

@@ -157,7 +157,7 @@ elector_gradescope_read_submitters (const ElectorFile *folder)
     {
       const ElectorFile *file = folder->children->pdata[i];
       g_autofree char *text =
-          g_str_equal (file->name, ELECTOR_GRADESCOPE_METADATA) ? elector_file_dup_text (file) : NULL;
+          g_str_equal (file->name, ELECTOR_GRADESCOPE_METADATA) ? elector_file_dup_text (file, NULL) : NULL;
 
       if (text != NULL)
         return parse_metadata (text);

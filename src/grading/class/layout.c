@@ -348,16 +348,17 @@ find_common_prefix (GPtrArray *students, gboolean is_given)
   return g_steal_pointer (&prefix);
 }
 
-/* Classroom's roster says who has each GitHub account. Returns NULL unless it lies beside the repositories. */
+/* Classroom's roster says who has each GitHub account. Returns NULL without an error unless it lies beside the
+ * repositories. */
 static GHashTable *
-read_identifiers (const ElectorFile *entry)
+read_identifiers (const ElectorFile *entry, GError **error)
 {
   static const char *const identifier_names[] = { "identifier", NULL };
   static const char *const login_names[] = { "github_username", NULL };
   g_autofree char *folder = dup_folder_path (entry);
   g_autofree char *path = g_build_filename (folder, CLASSROOM_ROSTER, NULL);
   gboolean exists = entry->disk_path != NULL && g_file_test (path, G_FILE_TEST_IS_REGULAR);
-  g_autoptr (GPtrArray) table = exists ? elector_table_read (path, NULL) : NULL;
+  g_autoptr (GPtrArray) table = exists ? elector_table_read (path, entry->given_encoding, NULL, error) : NULL;
   GHashTable *identifiers = table != NULL ? g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free) : NULL;
 
   for (guint i = 1; table != NULL && i < table->len; i++)
@@ -373,19 +374,25 @@ read_identifiers (const ElectorFile *entry)
   return identifiers;
 }
 
-void
-elector_layout_name_repositories (const ElectorLayout *self, GPtrArray *students)
+gboolean
+elector_layout_name_repositories (const ElectorLayout *self, GPtrArray *students, GError **error)
 {
+  GError *problem = NULL;
   g_autoptr (GHashTable) identifiers = NULL;
   g_autofree char *prefix = NULL;
   gboolean is_sure = FALSE;
 
   if (students->len == 0 || (self->is_given && self->system != ELECTOR_LMS_GITHUB))
-    return;
+    return TRUE;
   is_sure = (prefix = find_sure_prefix (students)) != NULL;
   if (!is_sure && (prefix = find_common_prefix (students, self->is_given)) == NULL)
-    return;
-  identifiers = read_identifiers (((const ElectorStudent *) students->pdata[0])->roots->pdata[0]);
+    return TRUE;
+  identifiers = read_identifiers (((const ElectorStudent *) students->pdata[0])->roots->pdata[0], &problem);
+  if (problem != NULL)
+    {
+      g_propagate_error (error, problem);
+      return FALSE;
+    }
   for (guint i = 0; i < students->len; i++)
     {
       ElectorStudent *student = students->pdata[i];
@@ -401,4 +408,5 @@ elector_layout_name_repositories (const ElectorLayout *self, GPtrArray *students
       student->is_unsettled = !is_sure && student->name.id == NULL;
       student->is_unlisted = identifiers != NULL && student->name.id == NULL;
     }
+  return TRUE;
 }

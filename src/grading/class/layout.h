@@ -38,5 +38,6 @@ guint elector_layout_count_candidates (const ElectorStudent *student, const Elec
 /* Whether an entry is called ASSIGNMENT-LOGIN, in a folder that is called ASSIGNMENT-submissions. */
 gboolean elector_layout_is_repository (const ElectorFile *entry);
 
-/* Names the students after their logins if they are the repositories of GitHub Classroom. */
-void elector_layout_name_repositories (const ElectorLayout *self, GPtrArray *students);
+/* Names the students after their logins if they are the repositories of GitHub Classroom. Fails if Classroom's roster
+ * cannot be read. */
+gboolean elector_layout_name_repositories (const ElectorLayout *self, GPtrArray *students, GError **error);

@@ -133,6 +133,7 @@ void
 elector_moodle_set_feedback (ElectorGradebook *self, ElectorTableRow *row, const ElectorStudent *student)
 {
   const char *old = elector_table_row_get (row, self->feedback);
+  gboolean is_teachers = old[strspn (old, " \t")] != '\0' && !g_str_has_prefix (old, SIGNATURE);
   g_autofree char *points = elector_points_format (elector_grade_get_points (student->grade));
   g_autofree char *maximum = elector_points_format (elector_grade_get_max_points (student->grade));
   g_autofree char *explanation = elector_grade_explain_points (student->grade, FALSE);
@@ -140,7 +141,7 @@ elector_moodle_set_feedback (ElectorGradebook *self, ElectorTableRow *row, const
   g_autofree char *precondition = elector_grade_explain_precondition (student->grade);
   g_autoptr (GString) html = g_string_new (SIGNATURE);
 
-  if ((*old != '\0' && !g_str_has_prefix (old, SIGNATURE)) || student->status == ELECTOR_HAND_IN_NOT_GRADED)
+  if (is_teachers || student->status == ELECTOR_HAND_IN_NOT_GRADED)
     return;
   if (student->status != ELECTOR_HAND_IN_GRADED)
     {

@@ -36,19 +36,6 @@ convert (const char *name, const char *encoding)
   return g_convert (name, -1, "UTF-8", encoding, NULL, NULL, NULL);
 }
 
-const char *
-elector_name_encoding_look_up (const char *encoding)
-{
-  static const char ascii[] = "a/b\\c_1.py";
-  g_autofree char *converted = NULL;
-
-  /* The strict Shift-JIS has the yen sign in place of the backslash. */
-  if (g_regex_match_simple ("^s(hift)?[-_ ]?jis$", encoding, G_REGEX_CASELESS, 0))
-    encoding = "CP932";
-  converted = *encoding != '\0' ? convert (ascii, encoding) : NULL;
-  return g_strcmp0 (converted, ascii) == 0 ? g_intern_string (encoding) : NULL;
-}
-
 char *
 elector_name_encoding_decode (const char *name, const char *encoding)
 {

@@ -6,9 +6,6 @@
 
 #include <glib.h>
 
-/* Returns the interned name by which iconv knows an encoding, or NULL if it is unknown or does not extend ASCII. */
-const char *elector_name_encoding_look_up (const char *encoding);
-
 /* Returns an encoding in which all the names are valid: given, which may be NULL, or else the likeliest. */
 const char *elector_name_encoding_choose (GPtrArray *names, const char *given);
 

@@ -443,6 +443,23 @@ check_download (ElectorRoster *self, const ElectorFile *level, GError **error)
   return TRUE;
 }
 
+/* The names of the students come from Gradescope's metadata, so it must be decoded completely. */
+static gboolean
+check_metadata (const ElectorFile *level, GError **error)
+{
+  for (guint i = 0; i < level->children->len; i++)
+    {
+      const ElectorFile *file = level->children->pdata[i];
+      g_autofree char *problem = NULL;
+
+      if (g_str_equal (file->name, ELECTOR_GRADESCOPE_METADATA))
+        g_free (elector_file_dup_text (file, &problem));
+      if (problem != NULL)
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, "%s:%s", file->name, problem);
+    }
+  return TRUE;
+}
+
 static gboolean
 add_entries (ElectorRoster *self, const ElectorFile *level, GError **error)
 {
@@ -451,6 +468,8 @@ add_entries (ElectorRoster *self, const ElectorFile *level, GError **error)
   guint first_stray = self->strays->len;
 
   if (!check_download (self, level, error))
+    return FALSE;
+  if (shape.system == ELECTOR_LMS_GRADESCOPE && !check_metadata (level, error))
     return FALSE;
   if (shape.note != NULL)
     g_ptr_array_add (self->notes, g_steal_pointer (&shape.note));
@@ -475,9 +494,7 @@ add_entries (ElectorRoster *self, const ElectorFile *level, GError **error)
         g_ptr_array_add (plain, add_student (self, file));
     }
   adopt_strays (self, plain, first_stray);
-  if (shape.system == ELECTOR_LMS_NONE)
-    elector_layout_name_repositories (&self->layout, plain);
-  return TRUE;
+  return shape.system != ELECTOR_LMS_NONE || elector_layout_name_repositories (&self->layout, plain, error);
 }
 
 gboolean
@@ -535,8 +552,8 @@ name_after_file (ElectorStudent *student)
 }
 
 /* The paths that are one student each are examined together, like the entries of a folder. */
-static void
-name_loose_students (ElectorRoster *self)
+static gboolean
+name_loose_students (ElectorRoster *self, GError **error)
 {
   g_autoptr (GPtrArray) entries = g_ptr_array_new ();
   g_auto (Shape) shape = { 0 };
@@ -546,11 +563,12 @@ name_loose_students (ElectorRoster *self)
   shape = examine_entries (self, entries, FALSE);
   if (shape.note != NULL)
     g_ptr_array_add (self->notes, g_steal_pointer (&shape.note));
-  if (shape.system == ELECTOR_LMS_NONE)
-    elector_layout_name_repositories (&self->layout, self->loose);
+  if (shape.system == ELECTOR_LMS_NONE && !elector_layout_name_repositories (&self->layout, self->loose, error))
+    return FALSE;
   for (guint i = 0; i < self->loose->len && shape.system != ELECTOR_LMS_NONE; i++)
     elector_layout_name_student (&self->layout, self->loose->pdata[i]);
   g_ptr_array_set_size (self->loose, 0);
+  return TRUE;
 }
 
 static char *
@@ -647,7 +665,8 @@ elector_roster_finish (ElectorRoster *self, GError **error)
 {
   gboolean fits = !self->layout.is_given;
 
-  name_loose_students (self);
+  if (!name_loose_students (self, error))
+    return FALSE;
   if (self->joins)
     elector_layout_join (self->students);
   elector_layout_settle (&self->layout, self->students);

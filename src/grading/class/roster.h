@@ -29,7 +29,7 @@ typedef struct
   gboolean joins;
 } ElectorRoster;
 
-/* assignment is NULL for a challenge. encoding is that of the names that are not UTF-8, or NULL to guess it. */
+/* assignment is NULL for a challenge. encoding is the value of --encoding, or NULL. */
 ElectorRoster *elector_roster_new (const ElectorAssignment *assignment, const ElectorLayout *layout,
                                    const char *encoding);
 void elector_roster_free (ElectorRoster *self);

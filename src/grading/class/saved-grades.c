@@ -173,7 +173,7 @@ add_build (GChecksum *sum, const ElectorStudent *student)
   for (guint i = 0; i < files->len; i++)
     {
       g_autofree char *path = elector_file_dup_path (files->pdata[i], NULL);
-      g_autofree char *text = elector_file_dup_text (files->pdata[i]);
+      g_autofree char *text = elector_file_dup_text (files->pdata[i], NULL);
 
       add_text (sum, path);
       add_text (sum, text);

@@ -140,6 +140,7 @@ source_free (gpointer data)
 
   g_free (self->path);
   g_free (self->text);
+  g_free (self->problem);
   g_free (self);
 }
 
@@ -148,7 +149,9 @@ static ElectorSource *
 source_new (const ElectorFile *file, const ElectorFile *root, const ElectorAssignment *assignment)
 {
   ElectorSource self = { .file = file, .language = get_language (file, assignment) };
-  g_autofree char *text = g_str_equal (file->name, ELECTOR_GRADESCOPE_METADATA) ? NULL : elector_file_dup_text (file);
+  g_autofree char *problem = NULL;
+  g_autofree char *text =
+      g_str_equal (file->name, ELECTOR_GRADESCOPE_METADATA) ? NULL : elector_file_dup_text (file, &problem);
 
   /* A saved run on disk is read later, with the limits of its own reader. */
   if (text == NULL && self.language == ELECTOR_LANGUAGE_RUN && file->disk_path != NULL)
@@ -179,6 +182,7 @@ source_new (const ElectorFile *file, const ElectorFile *root, const ElectorAssig
   if (self.language == ELECTOR_LANGUAGE_NONE)
     self.language = ELECTOR_LANGUAGE_PYTHON;
   self.path = dup_own_path (file, root);
+  self.problem = problem != NULL ? g_strconcat (self.path, ":", problem, NULL) : NULL;
   return g_memdup2 (&self, sizeof self);
 }
 
@@ -336,6 +340,32 @@ check_starter (ElectorSolutionFiles *self, const char *document)
                              starter->path, document));
 }
 
+/* Whether the grade would depend on a source. Without a real program, any source may be the solution. */
+static gboolean
+is_needed (const ElectorSolutionFiles *self, const ElectorSource *source, Rank rank)
+{
+  gboolean is_compiled = source->language == ELECTOR_LANGUAGE_JAVA || source->language == ELECTOR_LANGUAGE_GO;
+
+  if (source == self->main || rank > RANK_PASTED)
+    return TRUE;
+  return is_compiled && self->main != NULL && source->language == self->main->language
+         && !elector_source_is_test (source);
+}
+
+static void
+check_encodings (ElectorSolutionFiles *self, Rank rank)
+{
+  for (guint i = 0; i < self->sources->len && !self->is_undecodable; i++)
+    {
+      const ElectorSource *source = self->sources->pdata[i];
+
+      self->is_undecodable = source->problem != NULL && is_needed (self, source, rank);
+      if (self->is_undecodable)
+        refuse (self, ELECTOR_HAND_IN_UNREADABLE,
+                g_strdup_printf (_ ("Not graded, because a file cannot be read: %s."), source->problem));
+    }
+}
+
 ElectorSolutionFiles *
 elector_solution_files_find (GPtrArray *roots, const ElectorAssignment *assignment)
 {
@@ -364,7 +394,7 @@ elector_solution_files_find (GPtrArray *roots, const ElectorAssignment *assignme
             damage = describe_unread (path, file->problem);
           else if (get_language (file, assignment) != ELECTOR_LANGUAGE_NONE && unread == NULL)
             unread = describe_unread (path, file->is_too_large ? _ ("it is too large for a program")
-                                                               : _ ("it is not a text file"));
+                                                               : _ ("it cannot be opened"));
           else if (file->kind == ELECTOR_FILE_LINK && unread == NULL)
             unread = describe_unread (path, _ ("it is a link or a special file"));
           if (document == NULL && elector_file_has_ending (file, DOCUMENT_ENDINGS))
@@ -376,6 +406,7 @@ elector_solution_files_find (GPtrArray *roots, const ElectorAssignment *assignme
   rank = choose (self, assignment, names);
   if (rank == RANK_EXAMPLE || rank == RANK_STARTER)
     check_starter (self, document);
+  check_encodings (self, rank);
 
   /* A damaged archive may hold the real solution, or a second one. */
   if (damage != NULL || (unread != NULL && rank > RANK_PASTED))

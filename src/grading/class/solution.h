@@ -37,6 +37,7 @@ typedef struct
   char *path; /* Within the hand-in, as the student has named it. */
   ElectorLanguage language;
   char *text;
+  char *problem;       /* "FILE:LINE: text" if the file cannot be decoded; text is then only its ASCII characters. */
   gboolean is_program; /* Whether it defines Node, or has a main function. */
   gboolean is_adapter; /* Whether it is a version of Node.java or elector.go. */
 } ElectorSource;
@@ -49,6 +50,7 @@ typedef struct
   GPtrArray *sources;        /* All ElectorSource items. */
   gboolean is_pasted;        /* The solution comes from a text or web page, which may have garbled it. */
   gboolean has_program;      /* Whether any file is a program, not counting tests. */
+  gboolean is_undecodable;   /* Whether the encoding of a file is why the hand-in is unreadable. */
 } ElectorSolutionFiles;
 
 /* roots are the ElectorFile items of the student, which must outlive the result. assignment is NULL for a challenge. */

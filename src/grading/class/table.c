@@ -4,7 +4,6 @@
 
 #include "base/error.h"
 #include "platform/platform.h"
-#include "script/script.h"
 
 #include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
@@ -118,34 +117,36 @@ read_cell (const char **text, char delimiter, guint *line)
 }
 
 static char *
-read_text (const char *path, const char *name, GError **error)
+read_text (const char *path, ElectorDecoding *decoding, GError **error)
 {
   g_autofree char *data = NULL;
-  char *text = NULL;
   gsize length = 0;
   GStatBuf status;
 
   elector_platform_announce_input (path);
   if (g_stat (path, &status) == 0 && status.st_size > TABLE_SIZE_MAX)
-    elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("%s: the file exceeds the limit of %d MiB"), name,
-                    TABLE_SIZE_MAX >> 20);
-  else if (g_file_get_contents (path, &data, &length, error)
-           && (text = elector_script_decode_source (data, length)) == NULL)
-    elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s: it is not a CSV file"), name);
-  return text;
+    {
+      elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("%s: the file exceeds the limit of %d MiB"), decoding->file_name,
+                      TABLE_SIZE_MAX >> 20);
+      return NULL;
+    }
+  return g_file_get_contents (path, &data, &length, error) ? elector_decode_text (decoding, data, length, error) : NULL;
 }
 
 GPtrArray *
-elector_table_read (const char *path, GError **error)
+elector_table_read (const char *path, const char *given, ElectorEncoding *encoding, GError **error)
 {
   g_autofree char *name = g_filename_display_name (path);
-  g_autofree char *text = read_text (path, name, error);
+  ElectorDecoding decoding = { .file_name = name, .has_option = TRUE, .given = given };
+  g_autofree char *text = read_text (path, &decoding, error);
   g_autoptr (GPtrArray) table = elector_table_new ();
   char delimiter = text != NULL ? find_delimiter (text) : ',';
   guint line = 1;
 
   if (text == NULL)
     return NULL;
+  if (encoding != NULL)
+    *encoding = decoding.encoding;
   for (const char *at = text; *at != '\0'; at += *at == '\n', line++)
     {
       ElectorTableRow *row = elector_table_add_row (table, NULL);
@@ -156,7 +157,9 @@ elector_table_read (const char *path, GError **error)
         {
           char *cell = NULL;
 
-          at += row->cells->len > 0;
+          /* Spaces after a delimiter are layout. Those that begin a row are not: Canvas indents "Points Possible". */
+          if (row->cells->len > 0)
+            at += 1 + strspn (at + 1, " ");
           if ((cell = read_cell (&at, delimiter, &line)) == NULL)
             {
               elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s:%u: a quotation mark is not closed"), name,

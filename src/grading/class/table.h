@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include <glib.h>
+#include "base/encoding.h"
 
 typedef struct
 {
@@ -13,8 +13,9 @@ typedef struct
 } ElectorTableRow;
 
 /* Returns the ElectorTableRow items that are not empty. The delimiter is a comma, a semicolon or a tab, whichever the
- * first row with delimiters has most. Errors: ELECTOR_ERROR as "FILE:LINE: text", and G_FILE_ERROR. */
-GPtrArray *elector_table_read (const char *path, GError **error);
+ * first row with delimiters has most. given is the value of --encoding, or NULL. Sets encoding, unless that is NULL, to
+ * the file's. Errors: ELECTOR_ERROR as "FILE:LINE: text", and G_FILE_ERROR. */
+GPtrArray *elector_table_read (const char *path, const char *given, ElectorEncoding *encoding, GError **error);
 
 GPtrArray *elector_table_new (void);
 
