@@ -217,7 +217,7 @@ resolve_folder (const char *path)
   return elector_platform_resolve_path (folder);
 }
 
-/* next is the word after the output, or NULL. A folder does not count, so that "-o report.md logs" can be repeated. */
+/* next is the word after the output, or NULL. */
 static void
 check_wildcard (const char *output, const char *next)
 {
@@ -226,7 +226,12 @@ check_wildcard (const char *output, const char *next)
   g_autofree char *next_folder = NULL;
   g_autofree char *reason = NULL;
 
-  if (identity == NULL || next == NULL || !g_file_test (next, G_FILE_TEST_IS_REGULAR))
+  /* A wildcard also matches subfolders. In the current folder they do not count, so that "-o report.md logs" can be
+   * repeated. */
+  gboolean names_folder = strpbrk (output, "/" G_DIR_SEPARATOR_S) != NULL && !g_str_has_prefix (output, "./");
+  GFileTest counts = names_folder ? G_FILE_TEST_EXISTS : G_FILE_TEST_IS_REGULAR;
+
+  if (identity == NULL || next == NULL || !g_file_test (next, counts))
     return;
   folder = resolve_folder (output);
   next_folder = resolve_folder (next);

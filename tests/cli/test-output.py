@@ -72,10 +72,12 @@ class Output(Case):
 
     def test_a_wildcard(self):
         os.symlink('logs', self.folder / 'link')
+        (self.folder / 'logs/older').mkdir()
         spellings = '-o logs/a.log', '--output ./logs/a.log', '--output=logs/a.log', '-ologs/a.log', '-o link/a.log'
         self.keeps('wildcard', *(f'diagnose {option} logs/b.log' for option in spellings),
                    'import -o logs/a.log logs/b.log', 'grade bully --csv -o class/ada.py class/bob.py',
-                   'merge -o logs/a.log logs/b.log', 'fuzz -o logs/a.log logs/b.log')
+                   'merge -o logs/a.log logs/b.log', 'fuzz -o logs/a.log logs/b.log',
+                   'diagnose -o logs/b.log logs/older')
         self.works('diagnose --force -o logs/a.log logs/b.log')
         self.assertNotEqual((self.folder / 'logs/a.log').read_text(), (self.folder / 'logs/b.log').read_text())
 
