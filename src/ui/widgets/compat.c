@@ -39,7 +39,7 @@ show_chooser (GtkFileChooserNative *dialog, ElectorFileChosen callback, gpointer
 }
 
 /* Lets the person choose a file to open, or to save to, and calls back exactly once. parent, suggested_name and
- * filter may be NULL. */
+ * filter may be NULL. Writers call elector_files_choose_target() instead. */
 void
 elector_compat_choose_file (GtkWindow *parent, gboolean save, const char *title, const char *suggested_name,
                             GtkFileFilter *filter, ElectorFileChosen callback, gpointer user_data)

@@ -5,7 +5,6 @@
 #include "export/export.h"
 #include "export/web-page.h"
 #include "run/run-file.h"
-#include "compat.h"
 #include "file-names.h"
 
 #include <adwaita.h>
@@ -81,14 +80,12 @@ file_chosen_cb (GFile *file, gpointer user_data)
   GtkWidget *widget = self->widget;
   gboolean is_shown = widget != NULL && gtk_widget_get_root (widget) != NULL;
   g_autoptr (GBytes) content = self->content;
-  g_autoptr (GFile) complete = file != NULL && self->is_ours ? elector_files_complete_name (file) : NULL;
   g_autoptr (GError) error = NULL;
   g_autofree char *text = NULL;
 
   g_clear_weak_pointer (&self->widget);
   if (file == NULL)
     return;
-  file = complete != NULL ? complete : file;
   if (self->is_ours)
     elector_run_file_save (file, g_bytes_get_data (content, NULL), &error);
   else
@@ -117,8 +114,8 @@ ask (GtkWidget *widget, GBytes *content, const char *question, const char *name,
   job->convert = convert;
   if (!elector_export_find_format (name, &job->format))
     job->format = ELECTOR_N_EXPORT_FORMATS;
-  elector_compat_choose_file (GTK_IS_WINDOW (root) ? GTK_WINDOW (root) : NULL, TRUE, question, name, filter,
-                              file_chosen_cb, job);
+  elector_files_choose_target (GTK_IS_WINDOW (root) ? GTK_WINDOW (root) : NULL, question, name,
+                               is_ours ? ELECTOR_FILE_SUFFIX : NULL, filter, file_chosen_cb, job);
 }
 
 /* question: the title of the dialog. name: what the file may be called; its extension says the format of the content. A

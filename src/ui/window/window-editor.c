@@ -9,7 +9,7 @@
 #include "ui/views/help/elector-help-window.h"
 #include "ui/pages/simulate/elector-simulate-page.h"
 #include "ui/widgets/helpers.h"
-#include "ui/widgets/compat.h"
+#include "ui/widgets/file-names.h"
 #include "window-consent.h"
 #include "window-files.h"
 #include "window-recent.h"
@@ -227,28 +227,14 @@ save (ElectorWindow *self, GFile *file)
   g_signal_emit_by_name (self, "source-saved", error == NULL);
 }
 
-/* A name without an extension gets ".py", unless that would overwrite a file that the dialog has not asked about. */
-static GFile *
-complete_name (GFile *file)
-{
-  g_autofree char *base = g_file_get_basename (file), *name = g_strconcat (base, ".py", NULL);
-  g_autoptr (GFile) parent = g_file_get_parent (file),
-                    complete = parent != NULL ? g_file_get_child (parent, name) : NULL;
-
-  if (strchr (base, '.') != NULL || complete == NULL || g_file_query_exists (complete, NULL))
-    return g_object_ref (file);
-  return g_steal_pointer (&complete);
-}
-
 static void
 save_chosen_cb (GFile *file, gpointer user_data)
 {
   g_autoptr (ElectorWindow) self = user_data;
-  g_autoptr (GFile) complete = file != NULL ? complete_name (file) : NULL;
   g_autofree char *text = get_editor (self) != NULL ? elector_window_dup_source (self) : NULL;
 
-  if (complete != NULL && text != NULL)
-    save (self, complete);
+  if (file != NULL && text != NULL)
+    save (self, file);
   else
     g_signal_emit_by_name (self, "source-saved", FALSE);
 }
@@ -268,8 +254,8 @@ save_as_action (GtkWidget *widget, const char *name, GVariant *parameter)
   if (text == NULL)
     elector_window_tell (self, _ ("This algorithm has no Python source"));
   else
-    elector_compat_choose_file (GTK_WINDOW (self), TRUE, _ ("Save Algorithm"), suggested, filter, save_chosen_cb,
-                                g_object_ref (self));
+    elector_files_choose_target (GTK_WINDOW (self), _ ("Save Algorithm"), suggested, ".py", filter, save_chosen_cb,
+                                 g_object_ref (self));
 }
 
 static void

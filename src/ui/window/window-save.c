@@ -2,7 +2,6 @@
 
 #include "window-save.h"
 
-#include "ui/widgets/compat.h"
 #include "ui/widgets/file-names.h"
 #include "window-editor.h"
 #include "window-files.h"
@@ -49,11 +48,7 @@ save_chosen_cb (GFile *file, gpointer user_data)
   ElectorFiles *self = elector_window_get_files (ELECTOR_WINDOW (window));
 
   if (file != NULL && !self->closed && elector_files_can_save (self))
-    {
-      g_autoptr (GFile) complete = elector_files_complete_name (file);
-
-      save (self, complete);
-    }
+    save (self, file);
 }
 
 static void
@@ -65,8 +60,8 @@ save_run_as_action (GtkWidget *widget, const char *name, GVariant *parameter)
   g_autoptr (GtkFileFilter) filter = elector_files_make_filter ();
 
   if (elector_files_can_save (self))
-    elector_compat_choose_file (GTK_WINDOW (widget), TRUE, _("Save Run"), suggested, filter, save_chosen_cb,
-                              g_object_ref (widget));
+    elector_files_choose_target (GTK_WINDOW (widget), _("Save Run"), suggested, ELECTOR_FILE_SUFFIX, filter,
+                                 save_chosen_cb, g_object_ref (widget));
 }
 
 static void

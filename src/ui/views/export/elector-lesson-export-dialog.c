@@ -4,7 +4,7 @@
 
 #include "export/export.h"
 #include "export/lesson-export.h"
-#include "ui/widgets/compat.h"
+#include "ui/widgets/file-names.h"
 #include "ui/widgets/save.h"
 #include "ui/widgets/background-job.h"
 #include "ui/widgets/helpers.h"
@@ -131,7 +131,7 @@ done_cb (gpointer owner, gpointer data)
 }
 
 void
-elector_lesson_export_dialog_save (ElectorLessonExportDialog *self, GFile *chosen)
+elector_lesson_export_dialog_save (ElectorLessonExportDialog *self, GFile *target)
 {
   static const ElectorBackgroundFuncs funcs = { run, progress_cb, done_cb, job_free };
   Job *job = g_new0 (Job, 1);
@@ -140,7 +140,7 @@ elector_lesson_export_dialog_save (ElectorLessonExportDialog *self, GFile *chose
   job->export.sheet =
       adw_combo_row_get_selected (self->format) == FORMAT_SLIDES ? ELECTOR_SHEET_SLIDE : ELECTOR_SHEET_A4;
   job->lesson = exports_course (self) ? NULL : g_object_ref (self->lesson);
-  job->file = exports_course (self) ? g_file_get_child (chosen, COURSE_FOLDER) : g_object_ref (chosen);
+  job->file = g_object_ref (target);
   progress_cb (self, job, NULL, 0);
   elector_background_job_start (&self->job, &funcs, job, self);
   update (self);
@@ -168,10 +168,11 @@ choose_file_action (GtkWidget *widget, const char *action_name, GVariant *parame
   g_autofree char *name = g_strjoin (".", stem, elector_export_formats[get_format (self)].extension, NULL);
 
   if (exports_course (self))
-    elector_compat_choose_folder (GTK_WINDOW (self), _ ("Export Course"), chosen_cb, g_object_ref (self));
+    elector_files_choose_subfolder (GTK_WINDOW (self), _ ("Export Course"), COURSE_FOLDER, chosen_cb,
+                                    g_object_ref (self));
   else
-    elector_compat_choose_file (GTK_WINDOW (self), TRUE, _ ("Export Lesson"), name, NULL, chosen_cb,
-                                g_object_ref (self));
+    elector_files_choose_target (GTK_WINDOW (self), _ ("Export Lesson"), name, NULL, NULL, chosen_cb,
+                                 g_object_ref (self));
 }
 
 static void

@@ -14,5 +14,5 @@ G_DECLARE_FINAL_TYPE (ElectorLessonExportDialog, elector_lesson_export_dialog, E
 /* If lesson is NULL, it offers only the course. The result is borrowed. */
 ElectorLessonExportDialog *elector_lesson_export_dialog_present (GtkWindow *parent, ElectorLesson *lesson);
 
-/* Starts the export, as choosing a file does. The course gets a folder of its own inside the chosen one. */
-void elector_lesson_export_dialog_save (ElectorLessonExportDialog *self, GFile *chosen);
+/* Starts the export, as choosing a file does. For the course, target is a folder. */
+void elector_lesson_export_dialog_save (ElectorLessonExportDialog *self, GFile *target);

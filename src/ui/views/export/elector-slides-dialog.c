@@ -5,9 +5,9 @@
 #include "export/picture.h"
 #include "run/run-file.h"
 #include "session/elector-document.h"
-#include "ui/widgets/compat.h"
 #include "ui/widgets/elector-event-list.h"
 #include "ui/widgets/elector-fold.h"
+#include "ui/widgets/file-names.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/screen-pen.h"
 #include "ui/widgets/template.h"
@@ -412,21 +412,11 @@ write_target (ElectorSlidesDialog *self)
   finish (self);
 }
 
-/* The file chooser has confirmed only the name as it was typed. */
 void
-elector_slides_dialog_save (ElectorSlidesDialog *self, GFile *chosen)
+elector_slides_dialog_save (ElectorSlidesDialog *self, GFile *target)
 {
-  g_autofree char *uri = g_file_get_uri (chosen);
-  g_autofree char *complete =
-      g_strconcat (uri, g_str_has_suffix (uri, ELECTOR_SLIDES_SUFFIX) ? "" : ELECTOR_SLIDES_SUFFIX, NULL);
-  g_autoptr (GFile) file = g_file_new_for_uri (complete);
-  g_autofree char *name = g_file_get_parse_name (file);
-
-  g_set_object (&self->target, file);
-  if (!g_file_equal (file, chosen) && g_file_query_exists (file, NULL))
-    ask (self, _ ("Replace the Existing File?"), name, "replace", "save-as");
-  else
-    write_target (self);
+  g_set_object (&self->target, target);
+  write_target (self);
 }
 
 static void
@@ -441,8 +431,8 @@ chosen_cb (GFile *file, gpointer user_data)
 static void
 choose_file (ElectorSlidesDialog *self)
 {
-  elector_compat_choose_file (GTK_WINDOW (self), TRUE, _ ("Save Slides"), "slides" ELECTOR_SLIDES_SUFFIX, NULL,
-                              chosen_cb, g_object_ref (self));
+  elector_files_choose_target (GTK_WINDOW (self), _ ("Save Slides"), "slides" ELECTOR_SLIDES_SUFFIX,
+                               ELECTOR_SLIDES_SUFFIX, NULL, chosen_cb, g_object_ref (self));
 }
 
 static void

@@ -22,4 +22,4 @@ ElectorSlidesDialog *elector_slides_dialog_present (GtkWindow *parent, ElectorSl
 void elector_slides_dialog_rescue (ElectorSlidesDialog *self);
 
 /* Saves, as choosing a file does. */
-void elector_slides_dialog_save (ElectorSlidesDialog *self, GFile *chosen);
+void elector_slides_dialog_save (ElectorSlidesDialog *self, GFile *target);
