@@ -2,6 +2,7 @@
 
 #include "scene/paper.h"
 
+#include "run/run-file.h"
 #include "scene/pdf-update.h"
 
 #include <cairo-pdf.h>
@@ -228,5 +229,5 @@ elector_paper_save (GBytes *bytes, GFile *file, GError **error)
   gsize size;
   const char *data = g_bytes_get_data (bytes, &size);
 
-  return g_file_replace_contents (file, data, size, NULL, FALSE, G_FILE_CREATE_NONE, NULL, NULL, error);
+  return elector_replace_contents (file, data, size, error);
 }
