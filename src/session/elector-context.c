@@ -11,6 +11,8 @@ clear_document (gpointer data)
 
   g_clear_object (&self->file);
   elector_snapshot_clear (&self->saved);
+  elector_file_text_clear (&self->file_text);
+  g_clear_object (&self->fallback);
   g_free (self->name);
   g_free (self->recent_path);
 }

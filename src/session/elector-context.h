@@ -9,6 +9,7 @@
 #pragma once
 
 #include "run/elector-branches.h"
+#include "session/file-watch.h"
 
 #define ELECTOR_TYPE_CONTEXT (elector_context_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorContext, elector_context, ELECTOR, CONTEXT, GObject)
@@ -17,12 +18,14 @@ G_DECLARE_FINAL_TYPE (ElectorContext, elector_context, ELECTOR, CONTEXT, GObject
  * ElectorDocument maintains it. */
 typedef struct
 {
-  GFile *file;           /* where Save writes, or NULL */
-  ElectorSnapshot saved; /* what was last read from that file or written to it */
-  guint n_saves;         /* how often the window had written that file by then */
-  char *name;            /* of the scenario file or the restored run that the document began with, or NULL */
-  char *recent_path;     /* of the document's copy for Open Recent, or NULL */
-  gboolean is_recovered; /* It was restored or pasted, and so is unsaved work from the start. */
+  GFile *file;               /* where Save writes, or NULL */
+  ElectorSnapshot saved;     /* what was last read from that file or written to it */
+  ElectorFileText file_text; /* the same as text */
+  gboolean has_extra_text;   /* Another program has added text that Save would drop, such as a comment. */
+  char *name;                /* of the scenario file or the restored run that the document began with, or NULL */
+  char *recent_path;         /* of the document's copy for Open Recent, or NULL */
+  GObject *fallback;         /* the ElectorDocument that keeps the run because that copy failed, or NULL */
+  gboolean is_recovered;     /* It was restored or pasted, and so is unsaved work from the start. */
   gboolean was_shown;
 } ElectorDocumentState;
 

@@ -32,14 +32,21 @@ struct _ElectorDocument
   /* The user's run, which may be waiting for the end of a visit. */
   ElectorContext *context;
   ElectorSnapshot run;
-  GHashTable *n_saves; /* from a GFile to how often it was written */
-  char *folder;        /* or NULL */
+  char *folder;         /* or NULL */
+  GPtrArray *fallbacks; /* of ElectorDocument: the earlier runs that could not be added to Open Recent */
+
+  /* Changes to the run's file by other programs. */
+  ElectorFileWatch watch;
+  gboolean awaits_reload; /* The file has changed during a visit. */
+  guint reload_idle;
+  gboolean drops_run; /* A reload is replacing a run that has no unsaved changes. */
 
   /* The file in which it survives. */
   char *path;       /* or NULL: there is none */
   int lock;         /* file descriptor, or -1 as long as nothing was written */
   gboolean writing; /* a thread is at it */
   gboolean is_current; /* Nothing has changed since that thread began. */
+  gboolean is_written; /* Nothing has changed since the file was last written. */
   gboolean has_failed;
   guint timer;
 };
@@ -69,7 +76,9 @@ elector_document_dispose (GObject *object)
   g_clear_pointer (&self->text, g_free);
   g_clear_object (&self->context);
   elector_snapshot_clear (&self->run);
-  g_clear_pointer (&self->n_saves, g_hash_table_unref);
+  g_clear_pointer (&self->fallbacks, g_ptr_array_unref);
+  elector_file_watch_clear (&self->watch);
+  g_clear_handle_id (&self->reload_idle, g_source_remove);
   g_clear_pointer (&self->folder, g_free);
   G_OBJECT_CLASS (elector_document_parent_class)->dispose (object);
 }
@@ -83,13 +92,17 @@ elector_document_class_init (ElectorDocumentClass *klass)
   g_signal_new ("replaced", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   g_signal_new ("failed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
                 G_TYPE_STRING);
+  g_signal_new ("notice", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
+                G_TYPE_STRING);
+  g_signal_new ("reloaded", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 3,
+                G_TYPE_OBJECT, G_TYPE_INT64, G_TYPE_STRING);
 }
 
 static void
 elector_document_init (ElectorDocument *self)
 {
   self->lock = -1;
-  self->n_saves = g_hash_table_new_full (g_file_hash, (GEqualFunc) g_file_equal, g_object_unref, NULL);
+  self->fallbacks = g_ptr_array_new_with_free_func (g_object_unref);
 }
 
 /* --- What survives --- */
@@ -130,14 +143,20 @@ elector_document_read_name (GFile *autosave)
   return g_uri_unescape_segment (text + strlen (NAME_PREFIX), text + strcspn (text, "\r\n"), "/");
 }
 
-/* Deletes the run's copy for Open Recent. Call this only when a newer copy exists. */
+/* Deletes the run's copy for Open Recent, or the fallback for that copy. Call this only when a newer copy exists. */
 static void
 forget_recent (ElectorDocument *self)
 {
-  g_autofree char *path = self->context != NULL ? g_steal_pointer (&self->context->document->recent_path) : NULL;
+  ElectorDocumentState *state = self->context != NULL ? self->context->document : NULL;
 
-  if (path != NULL)
-    g_unlink (path);
+  if (state == NULL)
+    return;
+  if (state->recent_path != NULL)
+    g_unlink (state->recent_path);
+  if (state->fallback != NULL)
+    elector_document_set_text (ELECTOR_DOCUMENT (state->fallback), NULL);
+  g_clear_pointer (&state->recent_path, g_free);
+  g_clear_object (&state->fallback);
 }
 
 static char *
@@ -158,6 +177,26 @@ ensure_lock (ElectorDocument *self)
     return FALSE;
   self->lock = elector_platform_lock_file (path);
   return self->lock >= 0;
+}
+
+static void
+delete_autosave (const char *path)
+{
+  g_autofree char *lock_path = get_lock_path (path);
+
+  g_unlink (path);
+  g_unlink (lock_path);
+}
+
+/* Call this only when the autosave has nothing that is not also kept elsewhere. */
+static void
+delete_own_autosave (ElectorDocument *self)
+{
+  if (self->lock < 0)
+    return;
+  delete_autosave (self->path);
+  g_close (self->lock, NULL);
+  self->lock = -1;
 }
 
 typedef struct
@@ -196,7 +235,8 @@ written_cb (GObject *object, GAsyncResult *result, gpointer user_data)
 
   self->has_failed = !g_task_propagate_boolean (G_TASK (result), &error);
   self->writing = FALSE;
-  if (!self->has_failed && self->is_current)
+  self->is_written = !self->has_failed && self->is_current;
+  if (self->is_written)
     forget_recent (self);
   if (had_failed != self->has_failed)
     g_signal_emit_by_name (self, "failed", error != NULL ? error->message : NULL);
@@ -219,12 +259,8 @@ survive (ElectorDocument *self)
       self->writing = self->is_current = TRUE;
       elector_task_run (task, write_in_thread, g_memdup2 (&autosave, sizeof autosave), autosave_free);
     }
-  else if (self->lock >= 0)
-    {
-      elector_document_discard (file);
-      g_close (self->lock, NULL);
-      self->lock = -1;
-    }
+  else
+    delete_own_autosave (self);
 }
 
 static gboolean
@@ -253,8 +289,16 @@ wait_for_writer (ElectorDocument *self)
     g_main_context_iteration (NULL, TRUE);
 }
 
-/* Brings the autosave up to date, and waits until that is done. */
-void
+/* A failed write loses nothing if an earlier one has the same run. */
+static gboolean
+is_safe (ElectorDocument *self)
+{
+  return !self->modified || !self->has_failed || self->is_written;
+}
+
+/* Brings the autosaves up to date, and waits until that is done. Returns FALSE if the user's run or the text would be
+ * lost if the program ended now. */
+gboolean
 elector_document_flush (ElectorDocument *self)
 {
   g_clear_handle_id (&self->timer, g_source_remove);
@@ -262,6 +306,19 @@ elector_document_flush (ElectorDocument *self)
   if (self->path != NULL)
     survive (self);
   wait_for_writer (self);
+  for (guint i = 0; i < self->fallbacks->len; i++)
+    elector_document_flush (self->fallbacks->pdata[i]);
+  return is_safe (self);
+}
+
+/* Whether a run that another one has replaced would be lost if the program ended now. */
+gboolean
+elector_document_has_unsafe_earlier_run (ElectorDocument *self)
+{
+  for (guint i = 0; i < self->fallbacks->len; i++)
+    if (self->fallbacks->pdata[i] != self->context->document->fallback && !is_safe (self->fallbacks->pdata[i]))
+      return TRUE;
+  return FALSE;
 }
 
 char *
@@ -313,33 +370,61 @@ elector_document_find_lost (const char *folder)
   return newest != NULL ? g_file_new_for_path (newest) : NULL;
 }
 
+/* Deletes a lost autosave, unless another window has restored it since it was found. */
 void
-elector_document_discard (GFile *file)
+elector_document_discard (GFile *lost)
 {
-  g_autofree char *path = g_file_get_path (file), *lock_path = get_lock_path (path);
+  if (!is_locked (g_file_peek_path (lost)))
+    delete_autosave (g_file_peek_path (lost));
+}
 
-  g_unlink (path);
-  g_unlink (lock_path);
+/* Continues in the lost autosave from which the run or the text was just restored. That file is never deleted to make
+ * way for its successor: the next write replaces it atomically, or fails and leaves it whole. */
+void
+elector_document_take_over (ElectorDocument *self, GFile *lost)
+{
+  g_autofree char *path = g_file_get_path (lost), *lock_path = get_lock_path (path);
+  int lock;
+
+  wait_for_writer (self);
+  if (self->path == NULL || is_locked (path))
+    return;
+  lock = elector_platform_lock_file (lock_path);
+  if (lock < 0)
+    return;
+  delete_own_autosave (self);
+  g_free (self->path);
+  self->path = g_steal_pointer (&path);
+  self->lock = lock;
+  self->is_written = FALSE;
+  survive_soon (self);
 }
 
 /* --- The user's run --- */
 
-static guint
-count_saves (ElectorDocument *self, GFile *file)
+/* Reads the run's file again, if it has one. Returns whether the file has changed since the last look, and sets error if
+ * it cannot be read. */
+static gboolean
+look_at_file (ElectorDocumentState *state, GError **error)
 {
-  return GPOINTER_TO_UINT (g_hash_table_lookup (self->n_saves, file));
+  g_autofree char *text = NULL;
+
+  if (state->file == NULL)
+    return FALSE;
+  text = elector_scenario_load_text (state->file, NULL, error);
+  return elector_file_text_update (&state->file_text, text);
 }
 
-/* A run with a file is modified if it differs from that file, which another document may have overwritten. Any other
- * run is modified if the user has acted in it or set it up. Edited code alone does not count there, because its draft
- * is autosaved. */
+/* A run with a file is modified if it differs from that file, which may have been overwritten or deleted. Any
+ * other run is modified if the user has acted in it or set it up. Edited code alone does not count there, because its
+ * draft is autosaved. */
 static gboolean
 is_modified (ElectorDocument *self)
 {
   const ElectorDocumentState *state = self->context->document;
 
   if (state->file != NULL)
-    return state->n_saves != count_saves (self, state->file) || !elector_snapshot_equal (&self->run, &state->saved);
+    return !elector_file_text_is_intact (&state->file_text) || !elector_snapshot_equal (&self->run, &state->saved);
   return state->is_recovered || self->context->has_settings || self->run.branches->len > 1
          || elector_branch_get_last (self->run.current) != NULL;
 }
@@ -391,17 +476,40 @@ elector_document_suggest_name (ElectorDocument *self)
            ? g_filename_display_name (state->name) : NULL;
 }
 
+/* The autosave may be the only copy of the run, so the next document must neither overwrite nor delete it. A document
+ * of its own takes it over, tries again to bring it up to date, and leaves it for the next start. */
+static void
+keep_in_fallback (ElectorDocument *self)
+{
+  ElectorDocumentState *state = self->context->document;
+
+  if (state->fallback == NULL)
+    {
+      ElectorDocument *fallback = elector_document_new (NULL, self->folder);
+      char *unused_path = fallback->path;
+
+      fallback->path = self->path;
+      fallback->lock = self->lock;
+      self->path = unused_path;
+      self->lock = -1;
+      g_ptr_array_add (self->fallbacks, fallback);
+      state->fallback = g_object_ref (G_OBJECT (fallback));
+    }
+  elector_document_set_text (ELECTOR_DOCUMENT (state->fallback), format_autosave (self));
+}
+
 /* Keeps an unsaved run for Open Recent, because the autosave is about to belong to the next document. */
 static void
 set_aside (ElectorDocument *self, const ElectorDocumentState *next)
 {
   const ElectorProtocol *protocol = elector_scenario_get_config (elector_snapshot_get_scenario (&self->run))->protocol;
-  g_autofree char *name = elector_document_dup_name (self), *text = format_work (self);
+  g_autofree char *name = elector_document_dup_name (self), *text = format_autosave (self);
   g_autoptr (GError) error = NULL;
   char *path = elector_recent_runs_add (self->folder, name != NULL ? name : _(protocol->name), text, &error);
 
   if (path == NULL)
     {
+      keep_in_fallback (self);
       g_signal_emit_by_name (self, "failed", error->message);
       return;
     }
@@ -410,6 +518,15 @@ set_aside (ElectorDocument *self, const ElectorDocumentState *next)
   elector_recent_runs_prune (self->folder, next->recent_path);
 }
 
+static gboolean
+is_visiting (ElectorDocument *self)
+{
+  return elector_simulation_get_context (self->simulation)->visit != NULL;
+}
+
+static void file_changed_cb (gpointer user_data);
+static void reload_cb (gpointer user_data);
+
 static void
 follow_run (ElectorDocument *self)
 {
@@ -417,14 +534,27 @@ follow_run (ElectorDocument *self)
   gboolean is_other = self->context != NULL && self->context->document != state;
   gboolean is_replaced = is_other && !state->was_shown && elector_document_is_worth_saving (self);
 
-  if (is_other && self->path != NULL && is_modified (self))
+  if (is_other)
+    {
+      /* Only the open run's file is watched, and its monitor may not have reported a change yet. Undo does not reload
+       * a changed file, because it returns to the user's version on purpose. */
+      look_at_file (self->context->document, NULL);
+      if (state->was_shown)
+        look_at_file (state, NULL);
+      self->awaits_reload = FALSE;
+    }
+  if (is_other && self->path != NULL && !self->drops_run && is_modified (self))
     set_aside (self, state);
   state->was_shown = TRUE;
   g_set_object (&self->context, elector_simulation_copy_own_run (self->simulation, &self->run));
+  if (self->watch.file != state->file)
+    elector_file_watch_set (&self->watch, state->file, file_changed_cb, self);
+  if (self->awaits_reload && !is_visiting (self) && self->reload_idle == 0)
+    self->reload_idle = g_idle_add_once (reload_cb, self);
   self->modified = is_modified (self);
   if (self->modified || self->lock >= 0)
     survive_soon (self);
-  self->is_current = FALSE;
+  self->is_current = self->is_written = FALSE;
   g_signal_emit_by_name (self, "changed");
   if (is_other)
     g_signal_emit_by_name (self, "recent-changed");
@@ -459,6 +589,7 @@ elector_document_set_text (ElectorDocument *self, char *text)
   g_free (self->text);
   self->text = text;
   self->modified = text != NULL;
+  self->is_current = self->is_written = FALSE;
   survive_soon (self);
 }
 
@@ -491,26 +622,28 @@ elector_document_format (ElectorDocument *self)
 }
 
 static void
-note_file (ElectorDocument *self, ElectorDocumentState *state, GFile *file, ElectorBranches *branches)
+note_file (ElectorDocumentState *state, GFile *file, const char *text, ElectorBranches *branches)
 {
   g_set_object (&state->file, file);
-  state->n_saves = count_saves (self, file);
+  elector_file_text_set (&state->file_text, text);
+  state->has_extra_text = FALSE;
   elector_snapshot_take (&state->saved, branches);
 }
 
-/* Opens a run that was read from file. Without a file, the run is unsaved work. recent may be NULL, or gives the run's
- * name and the path of its copy for Open Recent, either of which may be NULL. */
+/* Opens a run that was read from somewhere. */
 void
-elector_document_open (ElectorDocument *self, ElectorBranches *branches, GFile *file, const ElectorRecentRun *recent)
+elector_document_open (ElectorDocument *self, ElectorBranches *branches, const ElectorRunSource *source)
 {
   g_autoptr (ElectorContext) context = elector_context_new ();
 
+  g_return_if_fail (source->file == NULL || source->text != NULL);
+
   context->chosen = ELECTOR_CHOSEN_ALL;
-  context->document->is_recovered = file == NULL;
-  context->document->recent_path = recent != NULL ? g_strdup (recent->path) : NULL;
-  context->document->name = recent != NULL ? g_strdup (recent->title) : NULL;
-  if (file != NULL)
-    note_file (self, context->document, file, branches);
+  context->document->is_recovered = source->file == NULL;
+  context->document->recent_path = g_strdup (source->recent_path);
+  context->document->name = g_strdup (source->name);
+  if (source->file != NULL)
+    note_file (context->document, source->file, source->text, branches);
   elector_simulation_open (self->simulation, branches, context);
 }
 
@@ -523,7 +656,7 @@ elector_document_list_recent (ElectorDocument *self)
 
 /* Makes the visit on the stage a document of its own. */
 static void
-adopt_visit (ElectorDocument *self, GFile *file)
+adopt_visit (ElectorDocument *self, GFile *file, const char *text)
 {
   const ElectorContext *visit = elector_simulation_get_context (self->simulation);
   g_autoptr (ElectorContext) context = elector_context_new ();
@@ -532,27 +665,43 @@ adopt_visit (ElectorDocument *self, GFile *file)
   g_set_object (&context->draft, visit->draft);
   g_set_object (&context->solution, visit->solution);
   context->solution_rules = visit->solution_rules;
-  note_file (self, context->document, file, elector_simulation_get_branches (self->simulation));
+  note_file (context->document, file, text, elector_simulation_get_branches (self->simulation));
   elector_simulation_set_context (self->simulation, context);
 }
 
-/* Saves the run on the stage, which has that file from now on. On failure all stays as it was. */
+/* Whether the run's file has text that only that file has, and that saving text would destroy. */
+static gboolean
+needs_backup (ElectorDocumentState *state, const char *text)
+{
+  look_at_file (state, NULL);
+  if (g_strcmp0 (state->file_text.found, text) == 0)
+    return FALSE;
+  return state->has_extra_text || !elector_file_text_is_intact (&state->file_text);
+}
+
+/* Saves the run on the stage, which has that file from now on. On failure the file stays as it was. */
 gboolean
 elector_document_save (ElectorDocument *self, GFile *file, GError **error)
 {
-  g_autofree char *text = elector_document_format (self);
+  GFile *own = elector_document_get_file (self);
+  g_autofree char *text = elector_document_format (self), *news = NULL;
+  gboolean keeps_backup = own != NULL && g_file_equal (own, file) && needs_backup (self->context->document, text);
 
-  if (!elector_run_file_save (file, text, error))
-    return FALSE;
-  g_hash_table_insert (self->n_saves, g_object_ref (file), GUINT_TO_POINTER (count_saves (self, file) + 1));
-  if (elector_simulation_get_context (self->simulation)->visit != NULL)
+  if ((keeps_backup && !elector_file_back_up (file, &news, error)) || !elector_run_file_save (file, text, error))
     {
-      adopt_visit (self, file);
+      follow_run (self); /* The file may have turned out to be changed or gone. */
+      return FALSE;
+    }
+  if (is_visiting (self))
+    {
+      adopt_visit (self, file, text);
       return TRUE;
     }
-  note_file (self, self->context->document, file, elector_simulation_get_branches (self->simulation));
+  note_file (self->context->document, file, text, elector_simulation_get_branches (self->simulation));
   forget_recent (self);
   follow_run (self);
+  if (news != NULL)
+    g_signal_emit_by_name (self, "notice", news);
   return TRUE;
 }
 
@@ -560,6 +709,113 @@ elector_document_save (ElectorDocument *self, GFile *file, GError **error)
 void
 elector_document_close (ElectorDocument *self)
 {
+  elector_file_watch_clear (&self->watch);
   elector_document_flush (self);
   leave_behind (self);
+  g_ptr_array_foreach (self->fallbacks, (GFunc) (gpointer) leave_behind, NULL);
+}
+
+/* --- Changes by other programs; see file-watch.h --- */
+
+static void
+tell_loss (ElectorDocument *self, const GError *error)
+{
+  g_autofree char *news = elector_file_describe_loss (self->context->document->file, error);
+
+  g_signal_emit_by_name (self, "notice", news);
+}
+
+static char *
+describe_reload (ElectorDocument *self, gboolean has_changes)
+{
+  g_autofree char *name = elector_document_dup_name (self);
+
+  if (has_changes)
+    /* Translators: a file name; “Open Recent” is a menu item */
+    return g_strdup_printf (_("“%s” was changed by another program. Your version is in Open Recent."), name);
+  /* Translators: a file name */
+  return g_strdup_printf (_("“%s” was changed by another program."), name);
+}
+
+/* Opens the text that was found in the file as a new document, so that Undo returns to the user's version. Without
+ * has_changes, that version stays out of Open Recent, where each save in a text editor would push out an unsaved run. */
+static void
+reload (ElectorDocument *self, gboolean has_changes)
+{
+  g_autoptr (ElectorContext) before = g_object_ref (self->context);
+  const ElectorRunSource source = { .file = before->document->file, .text = before->document->file_text.found };
+  g_autofree char *path = g_file_get_parse_name (source.file), *text = NULL, *news = NULL;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorBranches) branches = elector_run_file_parse (source.text, -1, path, &error);
+  gboolean has_extra_text;
+  ElectorTime time;
+
+  if (branches == NULL)
+    {
+      follow_run (self);
+      tell_loss (self, error);
+      return;
+    }
+  text = elector_run_file_format (branches);
+  has_extra_text = !g_str_equal (text, source.text);
+  time = elector_branch_get_time (elector_branches_get_current (branches));
+  self->drops_run = !has_changes;
+  elector_document_open (self, branches, &source);
+  self->drops_run = FALSE;
+  self->context->document->has_extra_text = has_extra_text;
+  news = describe_reload (self, has_changes && before->document->fallback == NULL);
+  g_signal_emit_by_name (self, "reloaded", branches, time, news);
+}
+
+static gboolean
+has_other_text (const ElectorDocumentState *state)
+{
+  return state->file_text.found != NULL && !elector_file_text_is_intact (&state->file_text);
+}
+
+static void
+reload_cb (gpointer user_data)
+{
+  ElectorDocument *self = user_data;
+  const ElectorDocumentState *state = self->context->document;
+
+  self->reload_idle = 0;
+  if (!self->awaits_reload || is_visiting (self))
+    return;
+  self->awaits_reload = FALSE;
+  if (has_other_text (state))
+    reload (self, !elector_snapshot_equal (&self->run, &state->saved));
+}
+
+static void
+file_changed_cb (gpointer user_data)
+{
+  ElectorDocument *self = user_data;
+  ElectorDocumentState *state = self->context->document;
+  g_autoptr (GError) error = NULL;
+  gboolean has_changes = self->modified;
+
+  if (!look_at_file (state, &error))
+    return;
+  if (has_other_text (state) && !is_visiting (self))
+    {
+      reload (self, has_changes);
+      return;
+    }
+  self->awaits_reload = has_other_text (state); /* A reload would end the visit. */
+  follow_run (self);
+  if (error != NULL)
+    tell_loss (self, error);
+}
+
+/* Looks at the run's file now, because its monitor may not have reported a change yet. Returns the file if it is gone
+ * or cannot be read, and otherwise NULL. Borrowed. */
+GFile *
+elector_document_find_missing_file (ElectorDocument *self)
+{
+  ElectorDocumentState *state = self->context->document;
+
+  if (look_at_file (state, NULL))
+    follow_run (self);
+  return state->file_text.found == NULL ? state->file : NULL;
 }

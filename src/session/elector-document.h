@@ -21,10 +21,22 @@ typedef struct
   gint64 time; /* when the user left the run, in microseconds since 1970 */
 } ElectorRecentRun;
 
+/* Where a run was read from. Each field may be NULL. A run without a file is unsaved work. */
+typedef struct
+{
+  GFile *file;
+  const char *text;        /* of the file */
+  const char *name;        /* of a run without a file */
+  const char *recent_path; /* of its copy for Open Recent */
+} ElectorRunSource;
+
 /* Signals:
  * "changed" (): the name, or whether the run is saved, may have changed.
  * "replaced" (): a new document has replaced a run that was worth saving.
  * "recent-changed" (): the list of unsaved runs may have changed.
+ * "notice" (string): something about the run's file that the user should know.
+ * "reloaded" (ElectorBranches, time, string): another program has changed the file, which was opened again. The time is
+ *   that of the file's cursor, and the string tells the user.
  * "failed" (string): a copy could not be written, and why; and with NULL, that it can be again. */
 ElectorDocument *elector_document_new (ElectorSimulation *simulation, const char *folder);
 void elector_document_set_text (ElectorDocument *self, char *text);
@@ -37,15 +49,17 @@ char *elector_document_dup_name (ElectorDocument *self);
 char *elector_document_suggest_name (ElectorDocument *self);
 char *elector_document_format (ElectorDocument *self);
 
-void elector_document_open (ElectorDocument *self, ElectorBranches *branches, GFile *file,
-                            const ElectorRecentRun *recent);
-void elector_document_flush (ElectorDocument *self);
+void elector_document_open (ElectorDocument *self, ElectorBranches *branches, const ElectorRunSource *source);
+gboolean elector_document_flush (ElectorDocument *self);
+gboolean elector_document_has_unsafe_earlier_run (ElectorDocument *self);
+GFile *elector_document_find_missing_file (ElectorDocument *self);
 gboolean elector_document_save (ElectorDocument *self, GFile *file, GError **error);
 void elector_document_close (ElectorDocument *self);
 
 char *elector_document_get_standard_folder (void);
 GFile *elector_document_find_lost (const char *folder);
 char *elector_document_read_name (GFile *autosave);
+void elector_document_take_over (ElectorDocument *self, GFile *lost);
 void elector_document_discard (GFile *lost);
 
 GArray *elector_document_list_recent (ElectorDocument *self);

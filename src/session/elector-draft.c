@@ -4,6 +4,7 @@
 
 #include "base/text-template.h"
 #include "run/elector-listing.h"
+#include "run/run-file.h"
 #include "script/consent.h"
 #include "script/script.h"
 #include "session/draft-folder.h"
@@ -37,10 +38,9 @@ struct _ElectorDraft
   gboolean has_failed;
   guint timer;
 
-  GFile *file;      /* the linked file, or NULL */
-  char *file_text;  /* as it was last read or saved; without a linked file, the text that was last read */
-  gboolean is_lost; /* the linked file is gone, or cannot be read */
-  char *news;       /* what the user has not been told yet, or NULL */
+  GFile *file;               /* the linked file, or NULL */
+  ElectorFileText file_text; /* without a linked file, the text that was last read */
+  char *news;                /* what the user has not been told yet, or NULL */
   ElectorFileWatch watch;
 };
 
@@ -127,13 +127,8 @@ set_news (ElectorDraft *self, char *news)
 static void
 note_loss (ElectorDraft *self, const GError *error)
 {
-  g_autofree char *path = g_file_get_parse_name (self->file);
-
-  self->is_lost = self->is_permanent = TRUE;
-  if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND))
-    set_news (self, g_strdup_printf (_ ("“%s” was moved or deleted. Save to write it again."), path));
-  else
-    set_news (self, g_strdup (error->message));
+  self->is_permanent = TRUE;
+  set_news (self, elector_file_describe_loss (self->file, error));
   elector_draft_set_text (self, self->text);
 }
 
@@ -152,10 +147,16 @@ take_text (ElectorDraft *self, const char *text, gboolean has_changes, GError **
       set_news (self, g_strdup_printf (_ ("“%s” was changed by another program. Your version is kept as “%s”."),
                                        self->name, title));
     }
-  set_string (&self->file_text, text);
+  elector_file_text_set (&self->file_text, text);
   set_string (&self->stored_text, self->file == NULL ? text : NULL);
   elector_draft_set_text (self, text);
   return TRUE;
+}
+
+static gboolean
+differs_from_file (ElectorDraft *self)
+{
+  return !elector_file_text_is_intact (&self->file_text) || !g_str_equal (self->text, self->file_text.saved);
 }
 
 /* Takes the text of the file if another program has changed it, and notices if a linked file is gone. */
@@ -165,22 +166,23 @@ elector_draft_check_file (ElectorDraft *self)
   g_autoptr (GFile) file = dup_watched_file (self);
   g_autoptr (GError) error = NULL;
   g_autofree char *text = NULL;
-  gboolean was_lost = self->is_lost;
+  gboolean has_changes = differs_from_file (self);
+  gboolean has_news = FALSE;
+  gboolean is_restored = FALSE;
 
   if (file == NULL)
     return;
   text = elector_draft_read_file (file, ELECTOR_DRAFT_SIZE_MAX, &error);
-  if (text == NULL && (self->file == NULL || was_lost))
+  if (self->file != NULL)
+    has_news = elector_file_text_update (&self->file_text, text);
+  else
+    has_news = text != NULL && g_strcmp0 (text, self->stored_text) != 0;
+  if (!has_news)
     return;
-  self->is_lost = FALSE;
+  is_restored = self->file != NULL && elector_file_text_is_intact (&self->file_text);
   if (text == NULL)
     note_loss (self, error);
-  else if (g_strcmp0 (text, self->file != NULL ? self->file_text : self->stored_text) == 0)
-    {
-      if (!was_lost)
-        return;
-    }
-  else if (!take_text (self, text, was_lost || !g_str_equal (self->text, self->file_text), &error))
+  else if (!is_restored && !take_text (self, text, has_changes, &error))
     {
       g_signal_emit_by_name (self, "failed", error->message);
       return;
@@ -205,7 +207,7 @@ elector_draft_delete (ElectorDraft *self)
 
   g_clear_handle_id (&self->timer, g_source_remove);
   self->is_permanent = FALSE;
-  set_string (&self->file_text, self->text);
+  elector_file_text_set (&self->file_text, self->text);
   if (self->stored_name == NULL)
     return;
   path = g_build_filename (self->folder, self->stored_name, NULL);
@@ -231,10 +233,10 @@ add_copy (ElectorDraft *self, GError **error)
 static gboolean
 write_link (ElectorDraft *self, gboolean durable, GError **error)
 {
-  self->is_permanent |= !g_str_equal (self->text, self->file_text);
+  self->is_permanent |= !g_str_equal (self->text, self->file_text.saved);
   if (!self->is_permanent || (g_strcmp0 (self->text, self->stored_text) == 0 && (self->is_durable || !durable)))
     return TRUE;
-  if (!elector_file_link_write (self->folder, self->file, self->text, self->file_text, self->role, durable, error))
+  if (!elector_file_link_write (self->folder, self->file, self->text, self->file_text.saved, self->role, durable, error))
     return FALSE;
   g_clear_pointer (&self->role, g_free); /* The link has it now, until another file takes it. */
   set_string (&self->stored_text, self->text);
@@ -249,7 +251,7 @@ write_copy (ElectorDraft *self, gboolean durable, GError **error)
     return TRUE;
   if (self->file != NULL)
     return write_link (self, durable, error);
-  if (!self->is_permanent && g_str_equal (self->text, self->file_text))
+  if (!self->is_permanent && g_str_equal (self->text, self->file_text.saved))
     {
       elector_draft_delete (self);
       return TRUE;
@@ -311,20 +313,38 @@ elector_draft_flush (ElectorDraft *self)
 
 /* --- The user's own files --- */
 
-/* Sets aside the texts that saving to file would destroy without the user's knowledge: a change by another program that
- * has not been noticed yet, and the unsaved changes of an earlier algorithm in that file. */
+/* Keeps what another program has written to the linked file, unless the draft has loaded that text. */
 static gboolean
-keep_replaced_text (ElectorDraft *self, GFile *file, gboolean is_own, GError **error)
+keep_unloaded_text (ElectorDraft *self, GError **error)
 {
-  g_auto (ElectorFileLink) link = { 0 };
-  g_autofree char *text = is_own ? elector_draft_read_file (file, ELECTOR_DRAFT_SIZE_MAX, NULL) : NULL;
+  g_autofree char *text = elector_draft_read_file (self->file, ELECTOR_DRAFT_SIZE_MAX, NULL);
   g_autofree char *backup = NULL;
+  g_autofree char *title = NULL;
 
-  if (!is_own && elector_file_link_read (&link, self->folder, file) && !elector_file_link_was_saved (&link, link.text))
-    text = g_strdup (link.text);
-  if (text == NULL || g_str_equal (text, self->text) || (is_own && g_str_equal (text, self->file_text)))
+  /* What cannot be read cannot become a draft. */
+  if (text == NULL)
+    return elector_file_back_up (self->file, &self->news, error);
+  if (g_str_equal (text, self->text) || g_str_equal (text, self->file_text.saved))
     return TRUE;
   backup = set_aside (self, text, error);
+  if (backup == NULL)
+    return FALSE;
+  title = elector_draft_format_title (backup);
+  set_news (self, elector_file_describe_backup (self->name, title));
+  return TRUE;
+}
+
+/* Keeps the unsaved changes of the algorithm that was linked to a file so far. */
+static gboolean
+keep_earlier_changes (ElectorDraft *self, GFile *file, GError **error)
+{
+  g_auto (ElectorFileLink) link = { 0 };
+  g_autofree char *backup = NULL;
+
+  if (!elector_file_link_read (&link, self->folder, file) || elector_file_link_was_saved (&link, link.text)
+      || g_str_equal (link.text, self->text))
+    return TRUE;
+  backup = set_aside (self, link.text, error);
   return backup != NULL;
 }
 
@@ -372,11 +392,9 @@ elector_draft_save (ElectorDraft *self, GFile *file, GError **error)
   g_autoptr (GFile) previous = self->file != NULL && !is_own ? g_object_ref (self->file) : NULL;
   g_autofree char *uri = g_file_get_uri (file);
   g_autofree char *stored_name = NULL;
+  gboolean is_kept = is_own ? keep_unloaded_text (self, error) : keep_earlier_changes (self, file, error);
 
-  /* What cannot be read cannot be set aside, so GIO keeps it as "NAME~". */
-  if (!keep_replaced_text (self, file, is_own, error)
-      || !g_file_replace_contents (file, self->text, strlen (self->text), NULL, is_own && self->is_lost,
-                                   G_FILE_CREATE_NONE, NULL, NULL, error))
+  if (!is_kept || !elector_replace_contents (file, self->text, strlen (self->text), error))
     return FALSE;
   elector_consent_give (self->text);
   stored_name = g_steal_pointer (&self->stored_name);
@@ -384,9 +402,8 @@ elector_draft_save (ElectorDraft *self, GFile *file, GError **error)
   if (self->role == NULL && stored_name != NULL)
     self->role = g_strdup (stored_name);
   link_file (self, file);
-  set_string (&self->file_text, self->text);
+  elector_file_text_set (&self->file_text, self->text);
   g_clear_pointer (&self->stored_text, g_free);
-  self->is_lost = FALSE;
   self->is_permanent = TRUE;
   if (!is_own)
     elector_draft_folder_set_origin (self->folder, uri, self->origin, self->rules);
@@ -401,7 +418,7 @@ elector_draft_check_consent (ElectorDraft *self, GError **error)
 {
   g_autofree char *path = self->file != NULL ? g_file_get_parse_name (self->file) : NULL;
 
-  return path == NULL || elector_consent_check (path, self->file_text, error);
+  return path == NULL || elector_consent_check (path, self->file_text.saved, error);
 }
 
 /* Makes the linked file stand for the draft called role, as if that had been saved as this file. */
@@ -501,7 +518,7 @@ elector_draft_finalize (GObject *object)
   g_free (self->stored_name);
   g_free (self->stored_text);
   g_free (self->removed_name);
-  g_free (self->file_text);
+  elector_file_text_clear (&self->file_text);
   g_free (self->role);
   g_free (self->news);
   G_OBJECT_CLASS (elector_draft_parent_class)->finalize (object);
@@ -531,7 +548,7 @@ create (const char *folder, const char *name, const char *text)
   self->name = g_strdup (name);
   self->text = g_strdup (text);
   self->original = g_strdup (text);
-  self->file_text = g_strdup (text);
+  elector_file_text_set (&self->file_text, text);
   return self;
 }
 
@@ -586,7 +603,7 @@ resume (ElectorDraft *self, const ElectorFileLink *link, const char *text, GErro
 {
   if (!elector_file_link_was_saved (link, text))
     return take_text (self, text, !elector_file_link_was_saved (link, link->text), error);
-  set_string (&self->file_text, text);
+  elector_file_text_set (&self->file_text, text);
   if (!g_str_equal (text, link->text))
     set_news (self, g_strdup_printf (_ ("Your unsaved changes to “%s” were restored."), self->name));
   return TRUE;
@@ -616,7 +633,10 @@ elector_draft_new_for_file (const char *folder, GFile *file, GError **error)
   self->is_permanent = TRUE;
   load_origin (self, uri);
   if (text == NULL)
-    note_loss (self, failure);
+    {
+      elector_file_text_update (&self->file_text, NULL);
+      note_loss (self, failure);
+    }
   else if (!resume (self, &link, text, error))
     return NULL;
   return g_steal_pointer (&self);
@@ -653,7 +673,7 @@ elector_draft_get_text (ElectorDraft *self)
 const char *
 elector_draft_get_original (ElectorDraft *self)
 {
-  return self->origin == NULL && self->file != NULL ? self->file_text : self->original;
+  return self->origin == NULL && self->file != NULL ? self->file_text.saved : self->original;
 }
 
 /* The algorithm whose listing the draft started from, or NULL. rules may be NULL. */
@@ -669,5 +689,5 @@ elector_draft_get_origin (ElectorDraft *self, guint32 *rules)
 gboolean
 elector_draft_has_unsaved_changes (ElectorDraft *self)
 {
-  return self->file != NULL && (self->is_lost || !g_str_equal (self->text, self->file_text));
+  return self->file != NULL && differs_from_file (self);
 }

@@ -369,6 +369,7 @@ elector_editor_save_draft (ElectorEditor *self, ElectorDraft *draft, GFile *file
     }
   if (draft == self->draft && !g_str_equal (name, elector_draft_get_name (draft)))
     elector_editor_load (self); /* The algorithm on the stage gets the new name. */
+  tell_news (self, draft);
   g_signal_emit_by_name (self, "changed");
   return TRUE;
 }
@@ -414,9 +415,12 @@ elector_editor_flush (ElectorEditor *self)
   for (guint i = 0; i < self->drafts->len; i++)
     {
       ElectorDraft *draft = self->drafts->pdata[i];
+      gboolean has_work = FALSE;
 
-      if (!elector_draft_flush (draft)
-          && !g_str_equal (elector_draft_get_text (draft), elector_draft_get_original (draft)))
+      elector_draft_check_file (draft); /* The monitor may not have reported a deletion yet. */
+      has_work = elector_draft_has_unsaved_changes (draft)
+                 || !g_str_equal (elector_draft_get_text (draft), elector_draft_get_original (draft));
+      if (!elector_draft_flush (draft) && has_work)
         unsafe = draft;
     }
   return unsafe;

@@ -126,6 +126,7 @@ ui_sources = files(
   'window/exercise-window.c',
   'window/window-assignment.c',
   'window/window-clipboard.c',
+  'window/window-close.c',
   'window/window-consent.c',
   'window/window-editor.c',
   'window/window-files.c',

@@ -207,7 +207,7 @@ is_folder_empty (Fixture *self)
 static void
 test_nothing_done (Fixture *self, gconstpointer data)
 {
-  g_autofree char *path = g_build_filename (self->folder, "run", NULL);
+  g_autofree char *path = g_build_filename (self->folder, "run", NULL), *autosave = NULL;
   g_autoptr (GFile) file = g_file_new_for_path (path);
 
   elector_simulation_seek_time (self->simulation, ELECTOR_SEC);
@@ -217,10 +217,11 @@ test_nothing_done (Fixture *self, gconstpointer data)
   intervene (self, ELECTOR_FAULT_CRASH, 5);
   wait_for_autosave (self, "crash 5");
   g_assert_true (elector_document_save (self->document, file, NULL));
-  g_assert_cmpint (g_unlink (path), ==, 0);
-  while (!is_folder_empty (self))
-    g_main_context_iteration (NULL, TRUE);
+  elector_document_flush (self->document);
+  autosave = read_autosave (self);
+  g_assert_null (autosave);
   elector_document_close (self->document);
+  g_assert_cmpint (g_unlink (path), ==, 0);
   g_assert_true (is_folder_empty (self));
 }
 

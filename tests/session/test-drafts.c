@@ -182,7 +182,7 @@ test_deleted_file (Fixture *self, gconstpointer data)
   elector_draft_check_file (draft);
   assert_news (draft, "ada.py:1: ");
   g_assert_true (elector_draft_save (draft, self->file, NULL));
-  assert_file (self->root, "ada.py~", "# \xe4");
+  assert_file (self->root, "ada-backup.py", "# \xe4");
 }
 
 static void

@@ -88,6 +88,7 @@ class Visits(unittest.TestCase):
         self.program.process.wait()
         self.assertEqual(self.read_autosaves(), [self.own_run])
         lost, = self.list_autosaves()
+        inode = lost.stat().st_ino
 
         self.launch()
         self.program.wait_for_part('was not saved')
@@ -96,7 +97,7 @@ class Visits(unittest.TestCase):
         self.program.wait_for_part('Node 3, Down')
         self.assertIsNone(self.find_button('Node 2, Down'))
         # The window replaces the lost file by an autosave of what it has restored.
-        self.program.wait(lambda: not lost.exists())
+        self.program.wait(lambda: lost.stat().st_ino != inode)
         self.assertEqual(self.read_autosaves(), [self.own_run])
 
     def test_figure(self):

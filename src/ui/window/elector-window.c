@@ -28,6 +28,7 @@
 #include "ui/widgets/accessible-tree.h"
 #include "ui/widgets/speech.h"
 #include "window-speech.h"
+#include "window-close.h"
 #include "window-editor.h"
 #include "window-files.h"
 #include "window-save.h"
@@ -696,7 +697,7 @@ elector_window_close_request (GtkWindow *window)
 {
   ElectorWindow *self = ELECTOR_WINDOW (window);
 
-  if (!elector_window_keep_drafts (self))
+  if (!elector_window_keep_work (self))
     return TRUE;
   elector_simulation_set_playing (self->simulation, FALSE);
   elector_player_set_playing (ELECTOR_PLAYER (self->showdown), FALSE);

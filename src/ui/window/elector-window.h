@@ -27,9 +27,10 @@ void elector_window_show_scenario (ElectorWindow *self, ElectorScenario *scenari
 typedef struct _ElectorFiles ElectorFiles;
 
 ElectorFiles *elector_window_get_files (ElectorWindow *self);
-void elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, GFile *file, gboolean is_saved_run);
-void elector_window_resume_run (ElectorWindow *self, ElectorBranches *branches, GFile *file,
-                                const ElectorRecentRun *recent);
+void elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, const ElectorRunSource *source,
+                              gboolean is_saved_run);
+void elector_window_resume_run (ElectorWindow *self, ElectorBranches *branches, const ElectorRunSource *source);
+void elector_window_reach_cursor (ElectorWindow *self, ElectorTime time);
 void elector_window_show_experiment (ElectorWindow *self, ElectorExperiment *experiment);
 GtkWidget *elector_window_get_page (ElectorWindow *self);
 GtkWidget *elector_window_show_page (ElectorWindow *self, const char *name);

@@ -25,9 +25,5 @@ void elector_window_open_algorithm (ElectorWindow *self, GFile *file);
 gboolean elector_window_is_editing (ElectorWindow *self);
 gboolean elector_window_undo_text (ElectorWindow *self, gboolean redo);
 
-/* Autosaves all drafts before the window closes. If that fails, or a file is not saved, it asks the user and returns
- * FALSE. */
-gboolean elector_window_keep_drafts (ElectorWindow *self);
-
 void elector_window_follow_editor (ElectorWindow *self);
 void elector_window_install_editor_actions (GtkWidgetClass *klass);

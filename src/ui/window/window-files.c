@@ -10,12 +10,29 @@
 
 #include <glib/gi18n.h>
 
+/* Long enough to read where a version has gone. */
+#define NOTICE_SECONDS 10
+
 static void
 autosave_failed_cb (ElectorFiles *self, const char *message)
 {
   g_autoptr (GError) error = message != NULL ? g_error_new_literal (G_IO_ERROR, G_IO_ERROR_FAILED, message) : NULL;
 
   elector_window_complain (self->window, error);
+}
+
+static void
+notice_cb (ElectorFiles *self, const char *text)
+{
+  elector_window_tell_for (self->window, text, NOTICE_SECONDS);
+}
+
+static void
+reloaded_cb (ElectorFiles *self, ElectorBranches *branches, ElectorTime time, const char *text)
+{
+  elector_window_reach_cursor (self->window, time);
+  elector_window_offer_for (self->window, text, _("_Undo"), "win.undo-run", NOTICE_SECONDS);
+  elector_files_tell_notice (self, branches);
 }
 
 void
@@ -38,6 +55,8 @@ elector_files_init (ElectorFiles *self, ElectorWindow *window, ElectorSimulation
   self->folder = elector_document_get_standard_folder ();
   self->document = elector_document_new (simulation, self->folder);
   g_signal_connect_swapped (self->document, "failed", G_CALLBACK (autosave_failed_cb), self);
+  g_signal_connect_swapped (self->document, "notice", G_CALLBACK (notice_cb), self);
+  g_signal_connect_swapped (self->document, "reloaded", G_CALLBACK (reloaded_cb), self);
   g_signal_connect_swapped (self->document, "recent-changed", G_CALLBACK (elector_files_fill_recent), self);
   elector_files_fill_recent (self);
   elector_files_accept_drops (self);

@@ -98,7 +98,7 @@ open_data (ElectorFiles *self, const char *data, gssize length, const char *name
     show_lesson (self, lesson, file);
   else if (branches != NULL)
     {
-      elector_window_show_run (self->window, branches, file,
+      elector_window_show_run (self->window, branches, &(ElectorRunSource) { .file = file, .text = data },
                                elector_run_file_has_group (data, length, ELECTOR_BRANCH_GROUP_PREFIX "1"));
       elector_files_tell_notice (self, branches);
     }

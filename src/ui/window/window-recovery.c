@@ -47,15 +47,17 @@ elector_files_offer_lost (ElectorFiles *self)
   elector_window_offer_lost (self->window, text);
 }
 
-/* Opens unsaved work, and autosaves it at once. */
+/* Opens unsaved work, and autosaves it at once. copy is its autosave, or its file in Open Recent. */
 static void
-resume (ElectorFiles *self, ElectorBranches *branches, const ElectorRecentRun *recent)
+resume (ElectorFiles *self, ElectorBranches *branches, const ElectorRunSource *source, GFile *copy)
 {
   g_autoptr (ElectorDocument) document = g_object_ref (self->document);
 
-  elector_window_resume_run (self->window, branches, NULL, recent);
+  elector_window_resume_run (self->window, branches, source);
   elector_editor_reconnect (elector_window_get_editor (self->window));
   elector_files_tell_notice (self, branches);
+  if (source->recent_path == NULL)
+    elector_document_take_over (document, copy);
   elector_document_flush (document);
 }
 
@@ -70,8 +72,12 @@ open_unsaved (ElectorWindow *window, const char *path)
 
   elector_window_complain_or_ask (window, error, open_unsaved, path);
   for (guint i = 0; i < runs->len && branches != NULL; i++)
-    if (g_str_equal (g_array_index (runs, ElectorRecentRun, i).path, g_file_peek_path (file)))
-      resume (self, branches, &g_array_index (runs, ElectorRecentRun, i));
+    {
+      const ElectorRecentRun *run = &g_array_index (runs, ElectorRecentRun, i);
+
+      if (g_str_equal (run->path, g_file_peek_path (file)))
+        resume (self, branches, &(ElectorRunSource) { .name = run->title, .recent_path = run->path }, file);
+    }
 }
 
 static void
@@ -104,10 +110,9 @@ restore (ElectorWindow *window, const char *unused)
     }
   name = elector_document_read_name (lost);
   if (slides != NULL)
-    elector_slides_dialog_rescue (elector_files_show_slides (self, slides, 0));
+    elector_slides_dialog_rescue (elector_files_show_slides (self, slides, 0), lost);
   else
-    resume (self, branches, &(ElectorRecentRun) { .title = name });
-  elector_document_discard (lost);
+    resume (self, branches, &(ElectorRunSource) { .name = name }, lost);
   elector_files_offer_lost (self);
 }
 

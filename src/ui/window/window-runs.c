@@ -91,27 +91,36 @@ show_scenario_action (GtkWidget *widget, const char *name, GVariant *parameter)
   run_or_complain (ELECTOR_WINDOW (widget), scenario, NULL, error);
 }
 
-/* Opens a run where it was left, which may take long to get to. See elector_document_open() for file and recent. */
+/* Moves a run that was just opened to the time at which it was left, which may take long. */
 void
-elector_window_resume_run (ElectorWindow *self, ElectorBranches *branches, GFile *file, const ElectorRecentRun *recent)
+elector_window_reach_cursor (ElectorWindow *self, ElectorTime time)
+{
+  if (elector_simulation_get_time (self->simulation) < time)
+    gtk_widget_activate_action (GTK_WIDGET (self->simulate), "moves.go-to-time", "x", time);
+  if (!elector_run_is_faithful (elector_simulation_get_run (self->simulation)))
+    elector_window_tell (self, _ ("Some interventions in this run could not be replayed as recorded"));
+}
+
+/* Opens a run where it was left. */
+void
+elector_window_resume_run (ElectorWindow *self, ElectorBranches *branches, const ElectorRunSource *source)
 {
   ElectorTime time = elector_branch_get_time (elector_branches_get_current (branches));
 
   elector_window_complain (self, NULL);
   elector_window_show_simulate (self);
-  elector_document_open (self->files.document, branches, file, recent);
-  if (elector_simulation_get_time (self->simulation) < time)
-    gtk_widget_activate_action (GTK_WIDGET (self->simulate), "moves.go-to-time", "x", time);
-  if (!elector_run_is_faithful (elector_simulation_get_run (self->simulation)))
-    elector_window_tell (self, _ ("Some interventions in this run could not be replayed as recorded"));
+  elector_document_open (self->files.document, branches, source);
+  elector_window_reach_cursor (self, time);
   elector_window_focus_page (self);
 }
 
 /* A run waits where it was left. A scenario plays from its beginning, and so does a run that has not begun. Only a
- * saved run keeps its file, because Save must not turn a scenario into a run. file may be NULL. */
+ * saved run keeps its file, because Save must not turn a scenario into a run. */
 void
-elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, GFile *file, gboolean is_saved_run)
+elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, const ElectorRunSource *source,
+                         gboolean is_saved_run)
 {
+  GFile *file = source->file;
   ElectorBranch *branch = elector_branches_get_current (branches);
   ElectorScenario *scenario = elector_run_get_scenario (elector_branch_get_run (branch));
   gboolean is_at_start = !elector_branches_have_work (branches) && elector_branch_get_time (branch) == 0;
@@ -121,7 +130,7 @@ elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, GFile *
       run_or_complain (self, scenario, file, NULL);
       return;
     }
-  elector_window_resume_run (self, branches, file, NULL);
+  elector_window_resume_run (self, branches, source);
   if (is_at_start)
     elector_simulation_set_playing (self->simulation, TRUE);
 }

@@ -12,6 +12,7 @@
 #include "ui/pages/logs/elector-report-view.h"
 #include "ui/views/stage/elector-stage.h"
 #include "ui/views/stage/stage-menu.h"
+#include "ui/window/window-close.h"
 #include "ui/window/window-consent.h"
 #include "ui/window/window-editor.h"
 #include "ui/window/window-info.h"
@@ -247,7 +248,7 @@ check_unsaved (ElectorWindow *window)
   g_assert_true (elector_editor_save_draft (editor, elector_editor_get_draft (editor), file, NULL));
   gtk_widget_grab_focus (code);
   gtk_text_buffer_insert_interactive_at_cursor (gtk_text_view_get_buffer (GTK_TEXT_VIEW (code)), "#", -1, TRUE);
-  g_assert_false (elector_window_keep_drafts (window));
+  g_assert_false (elector_window_keep_work (window));
   check_front (window, "unsaved");
   g_assert_true (elector_editor_save_draft (editor, elector_editor_get_draft (editor), file, NULL));
 }

@@ -351,9 +351,10 @@ lesson_title_cb (ElectorSlidesDialog *self)
 }
 
 void
-elector_slides_dialog_rescue (ElectorSlidesDialog *self)
+elector_slides_dialog_rescue (ElectorSlidesDialog *self, GFile *lost)
 {
   note_change (self);
+  elector_document_take_over (self->draft, lost);
   elector_document_flush (self->draft);
 }
 

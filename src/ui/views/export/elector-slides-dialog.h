@@ -18,8 +18,8 @@ G_DECLARE_FINAL_TYPE (ElectorSlidesDialog, elector_slides_dialog, ELECTOR, SLIDE
 ElectorSlidesDialog *elector_slides_dialog_present (GtkWindow *parent, ElectorSlides *slides, guint step,
                                                     const char *folder);
 
-/* Its slides are a draft that was left behind. Writes a new draft before it returns. */
-void elector_slides_dialog_rescue (ElectorSlidesDialog *self);
+/* Its slides were read from lost, a draft that was left behind. The dialog continues in that file. */
+void elector_slides_dialog_rescue (ElectorSlidesDialog *self, GFile *lost);
 
 /* Saves, as choosing a file does. */
 void elector_slides_dialog_save (ElectorSlidesDialog *self, GFile *target);
