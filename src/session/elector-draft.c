@@ -203,15 +203,19 @@ elector_draft_steal_news (ElectorDraft *self)
 void
 elector_draft_delete (ElectorDraft *self)
 {
-  g_autofree char *path = NULL;
+  g_autoptr (GFile) file = NULL;
+  g_autofree char *found = NULL;
 
   g_clear_handle_id (&self->timer, g_source_remove);
   self->is_permanent = FALSE;
   elector_file_text_set (&self->file_text, self->text);
   if (self->stored_name == NULL)
     return;
-  path = g_build_filename (self->folder, self->stored_name, NULL);
-  g_unlink (path);
+  file = g_file_new_build_filename (self->folder, self->stored_name, NULL);
+  found = elector_draft_read_file (file, ELECTOR_DRAFT_SIZE_MAX, NULL);
+  /* Another program may have edited the copy, and the monitor may not have reported that yet. */
+  if (g_strcmp0 (found, self->stored_text) == 0)
+    g_file_delete (file, NULL, NULL);
   g_clear_pointer (&self->stored_name, g_free);
   g_clear_pointer (&self->stored_text, g_free);
 }
@@ -364,13 +368,15 @@ drop_previous (ElectorDraft *self, GFile *previous, const char *stored_name)
 {
   g_autofree char *removed = elector_draft_folder_get_removed (self->folder);
   g_autofree char *moved = NULL;
+  g_autofree char *returned = NULL;
 
   if (previous != NULL)
     elector_file_link_remove (self->folder, previous, NULL);
   if (stored_name != NULL)
     moved = elector_draft_folder_move (self->folder, stored_name, removed, stored_name, NULL);
+  /* Unlike writing the text again, moving the file back needs no room on the disk. */
   if (moved != NULL && !g_file_query_exists (self->file, NULL))
-    elector_draft_folder_write (self->folder, stored_name, self->text, TRUE, NULL);
+    returned = elector_draft_folder_move (removed, moved, self->folder, stored_name, NULL);
 }
 
 static void

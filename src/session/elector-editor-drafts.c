@@ -358,8 +358,15 @@ elector_editor_save_draft (ElectorEditor *self, ElectorDraft *draft, GFile *file
   g_autofree char *name = g_strdup (elector_draft_get_name (draft));
   ElectorDraft *other = find_draft (self, uri);
 
-  if (other != NULL && other != draft)
-    elector_draft_flush (other);
+  /* Saving sets aside the other draft's unsaved changes, but finds them only in its autosave. */
+  if (other != NULL && other != draft && !elector_draft_flush (other))
+    {
+      /* Translators: a file name */
+      g_set_error (error, G_IO_ERROR, G_IO_ERROR_FAILED,
+                   _ ("“%s” was not replaced, because your unsaved changes to it could not be kept."),
+                   elector_draft_get_name (other));
+      return FALSE;
+    }
   if (!elector_draft_save (draft, file, error))
     return FALSE;
   if (other != NULL && other != draft)

@@ -244,6 +244,17 @@ test_remove (Fixture *self, gconstpointer data)
   assert_file (self->folder, "a-2.py", "new");
 }
 
+/* Deleting an unchanged copy of a listing must not take along what another program has just written there. */
+static void
+test_delete_edited_copy (Fixture *self, gconstpointer data)
+{
+  g_autoptr (ElectorDraft) draft = elector_draft_new (self->folder, "a.py", "listing", NULL, 0);
+
+  g_assert_true (elector_draft_folder_write (self->folder, "a.py", "theirs", FALSE, NULL));
+  elector_draft_delete (draft);
+  assert_file (self->folder, "a.py", "theirs");
+}
+
 static void
 test_unwritable (Fixture *self, gconstpointer data)
 {
@@ -326,6 +337,7 @@ main (int argc, char **argv)
   g_test_add ("/drafts/save-over", Fixture, NULL, set_up, test_save_over, tear_down);
   g_test_add ("/drafts/other-editor", Fixture, NULL, set_up, test_other_editor, tear_down);
   g_test_add ("/drafts/remove", Fixture, NULL, set_up, test_remove, tear_down);
+  g_test_add ("/drafts/delete-edited-copy", Fixture, NULL, set_up, test_delete_edited_copy, tear_down);
   g_test_add ("/drafts/unwritable", Fixture, NULL, set_up, test_unwritable, tear_down);
   g_test_add ("/drafts/read", Fixture, NULL, set_up, test_read, tear_down);
   g_test_add_func ("/drafts/diff", test_diff);
