@@ -149,8 +149,8 @@ load_origins (const char *folder)
   return keys;
 }
 
-/* Notes that a draft started from the listing of protocol with these options; protocol may be NULL. The note is only a
- * convenience, so a failure to write it is ignored. */
+/* Notes that a draft started from the listing of protocol with these options; protocol may be NULL. The id of an
+ * earlier draft of that name is dropped. The note is only a convenience, so a failure to write it is ignored. */
 void
 elector_draft_folder_set_origin (const char *folder, const char *name, const ElectorProtocol *protocol, guint32 rules)
 {
@@ -192,6 +192,40 @@ elector_draft_folder_get_origin (const char *folder, const char *name, guint32 *
         *rules |= 1u << rule;
     }
   return protocol;
+}
+
+/* Returns the id of a draft, which gets one if it has none yet; or NULL if that id cannot be stored. */
+char *
+elector_draft_folder_ensure_id (const char *folder, const char *name)
+{
+  g_autoptr (GKeyFile) keys = load_origins (folder);
+  g_autofree char *group = g_uri_escape_string (name, NULL, FALSE);
+  g_autofree char *id = g_key_file_get_string (keys, group, "id", NULL);
+  g_autofree char *data = NULL;
+
+  if (id != NULL)
+    return g_steal_pointer (&id);
+  id = g_uuid_string_random ();
+  g_key_file_set_string (keys, group, "id", id);
+  data = g_key_file_to_data (keys, NULL, NULL);
+  return elector_draft_folder_write (folder, ORIGINS, data, FALSE, NULL) ? g_steal_pointer (&id) : NULL;
+}
+
+/* Returns the name of the draft that has an id, or NULL. */
+char *
+elector_draft_folder_find_id (const char *folder, const char *id)
+{
+  g_autoptr (GKeyFile) keys = load_origins (folder);
+  g_auto (GStrv) groups = g_key_file_get_groups (keys, NULL);
+
+  for (guint i = 0; groups[i] != NULL; i++)
+    {
+      g_autofree char *other = g_key_file_get_string (keys, groups[i], "id", NULL);
+
+      if (g_strcmp0 (other, id) == 0)
+        return g_uri_unescape_string (groups[i], "/");
+    }
+  return NULL;
 }
 
 /* --- Reading --- */

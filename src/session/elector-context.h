@@ -27,6 +27,10 @@ typedef struct
   GObject *fallback;         /* the ElectorDocument that keeps the run because that copy failed, or NULL */
   gboolean is_recovered;     /* It was restored or pasted, and so is unsaved work from the start. */
   gboolean was_shown;
+
+  /* The editor sets these when it first sees the document. */
+  gboolean is_program_checked;
+  const ElectorProtocol *own_program; /* the program that the run came with, if no draft may replace it; or NULL */
 } ElectorDocumentState;
 
 typedef enum

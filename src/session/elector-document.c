@@ -6,6 +6,7 @@
 #include "platform/platform.h"
 #include "run/run-file.h"
 #include "run/scenario-preset.h"
+#include "session/elector-draft.h"
 
 #include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
@@ -14,8 +15,10 @@
 #define SUFFIX ".elector"
 #define LOCK_SUFFIX ".lock"
 
-/* Begins the first line of an autosave whose run has a name. To the reader of run files, that line is a comment. */
+/* An autosave may begin with lines that give the run's name and the id of its draft. To the reader of run files, these
+ * lines are comments. */
 #define NAME_PREFIX "#name="
+#define DRAFT_PREFIX "#draft="
 
 /* Fewer are quickly made again. */
 #define INTERVENTIONS_WORTH_SAVING 10
@@ -107,40 +110,69 @@ elector_document_init (ElectorDocument *self)
 
 /* --- What survives --- */
 
-static char *
-format_work (ElectorDocument *self)
+static void
+append_header (GString *text, const char *prefix, const char *value)
 {
-  g_autoptr (ElectorBranches) branches = NULL;
-
-  if (self->simulation == NULL)
-    return g_strdup (self->text);
-  branches = elector_branches_new_from_snapshot (&self->run);
-  return elector_run_file_format (branches);
+  if (value == NULL)
+    return;
+  g_string_append (text, prefix);
+  g_string_append_uri_escaped (text, value, NULL, FALSE);
+  g_string_append_c (text, '\n');
 }
 
 static char *
 format_autosave (ElectorDocument *self)
 {
-  const ElectorDocumentState *state = self->context != NULL ? self->context->document : NULL;
-  g_autofree char *text = format_work (self), *name = NULL, *escaped = NULL;
+  const ElectorDocumentState *state;
+  g_autoptr (ElectorBranches) branches = NULL;
+  g_autofree char *name = NULL, *draft_id = NULL, *run = NULL;
+  GString *text;
 
-  if (state != NULL)
-    name = state->file != NULL ? g_file_get_basename (state->file) : g_strdup (state->name);
-  if (name == NULL)
-    return g_steal_pointer (&text);
-  escaped = g_uri_escape_string (name, NULL, FALSE);
-  return g_strconcat (NAME_PREFIX, escaped, "\n", text, NULL);
+  if (self->simulation == NULL)
+    return g_strdup (self->text);
+  state = self->context->document;
+  name = state->file != NULL ? g_file_get_basename (state->file) : g_strdup (state->name);
+  if (self->context->draft != NULL)
+    draft_id = elector_draft_dup_id (ELECTOR_DRAFT (self->context->draft));
+  branches = elector_branches_new_from_snapshot (&self->run);
+  run = elector_run_file_format (branches);
+  text = g_string_new (NULL);
+  append_header (text, NAME_PREFIX, name);
+  append_header (text, DRAFT_PREFIX, draft_id);
+  return g_string_free (g_string_append (text, run), FALSE);
+}
+
+/* illegal lists the characters that the value must not contain, or is NULL. */
+static char *
+read_header (GFile *autosave, const char *prefix, const char *illegal)
+{
+  g_autofree char *text = NULL;
+
+  if (!g_file_load_contents (autosave, NULL, &text, NULL, NULL, NULL))
+    return NULL;
+  for (const char *line = text; *line == '#'; line += strspn (line, "\r\n"))
+    {
+      const char *end = line + strcspn (line, "\r\n");
+
+      if (g_str_has_prefix (line, prefix))
+        return g_uri_unescape_segment (line + strlen (prefix), end, illegal);
+      line = end;
+    }
+  return NULL;
 }
 
 /* Returns the name that the run in an autosave had, or NULL. */
 char *
 elector_document_read_name (GFile *autosave)
 {
-  g_autofree char *text = NULL;
+  return read_header (autosave, NAME_PREFIX, "/");
+}
 
-  if (!g_file_load_contents (autosave, NULL, &text, NULL, NULL, NULL) || !g_str_has_prefix (text, NAME_PREFIX))
-    return NULL;
-  return g_uri_unescape_segment (text + strlen (NAME_PREFIX), text + strcspn (text, "\r\n"), "/");
+/* Returns the id of the draft that the run in an autosave or in Open Recent had, or NULL. */
+char *
+elector_document_read_draft_id (GFile *autosave)
+{
+  return read_header (autosave, DRAFT_PREFIX, NULL);
 }
 
 /* Deletes the run's copy for Open Recent, or the fallback for that copy. Call this only when a newer copy exists. */

@@ -59,6 +59,7 @@ void elector_document_close (ElectorDocument *self);
 char *elector_document_get_standard_folder (void);
 GFile *elector_document_find_lost (const char *folder);
 char *elector_document_read_name (GFile *autosave);
+char *elector_document_read_draft_id (GFile *autosave);
 void elector_document_take_over (ElectorDocument *self, GFile *lost);
 void elector_document_discard (GFile *lost);
 

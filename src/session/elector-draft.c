@@ -661,6 +661,16 @@ elector_draft_get_stored_name (ElectorDraft *self)
   return self->stored_name;
 }
 
+/* Returns what identifies the draft in a later session: the URI of the linked file, or the id of the autosaved copy.
+ * Returns NULL if there is neither. */
+char *
+elector_draft_dup_id (ElectorDraft *self)
+{
+  if (self->file != NULL)
+    return g_file_get_uri (self->file);
+  return self->stored_name != NULL ? elector_draft_folder_ensure_id (self->folder, self->stored_name) : NULL;
+}
+
 /* The linked file, or NULL. Borrowed. */
 GFile *
 elector_draft_get_file (ElectorDraft *self)

@@ -28,6 +28,7 @@ ElectorDraft *elector_draft_new_for_file (const char *folder, GFile *file, GErro
 
 const char *elector_draft_get_name (ElectorDraft *self);
 const char *elector_draft_get_stored_name (ElectorDraft *self);
+char *elector_draft_dup_id (ElectorDraft *self);
 GFile *elector_draft_get_file (ElectorDraft *self);
 const char *elector_draft_get_text (ElectorDraft *self);
 const char *elector_draft_get_original (ElectorDraft *self);

@@ -107,12 +107,18 @@ is_linked (ElectorEditor *self, const char *name, const char *const *uris)
   return g_strv_contains (uris, uri);
 }
 
+static gboolean
+is_uri (const char *key)
+{
+  return strstr (key, "://") != NULL;
+}
+
 static ElectorDraft *
 ensure_draft (ElectorEditor *self, const char *key, GError **error)
 {
   ElectorDraft *draft = find_draft (self, key);
   g_autofree char *name = g_path_get_basename (key);
-  g_autoptr (GFile) file = strstr (key, "://") != NULL ? g_file_new_for_uri (key) : NULL;
+  g_autoptr (GFile) file = is_uri (key) ? g_file_new_for_uri (key) : NULL;
 
   if (draft != NULL)
     return draft;
@@ -141,7 +147,7 @@ add_entry (ElectorEditor *self, GArray *entries, const char *key, const char *na
 {
   g_autoptr (GFile) stored = g_file_new_build_filename (self->folder, name, NULL);
   ElectorDraftEntry entry = { g_strdup (key), elector_draft_format_title (name),
-                              g_file_get_parse_name (file != NULL ? file : stored), is_current };
+                              g_file_get_parse_name (file != NULL ? file : stored), is_current, file != NULL };
 
   g_array_append_val (entries, entry);
 }
@@ -250,51 +256,76 @@ elector_editor_open_file (ElectorEditor *self, GFile *file, GError **error)
   return open_draft (self, draft, NULL, error);
 }
 
-/* Returns the draft with the name of the program on the stage. Of several, only one with the same text counts. */
+/* Returns the draft with a key if it can be read and may run, and otherwise NULL. */
 static ElectorDraft *
-find_draft_of_program (ElectorEditor *self)
+ensure_trusted_draft (ElectorEditor *self, const char *key)
+{
+  ElectorDraft *draft = ensure_draft (self, key, NULL);
+
+  if (draft == NULL || draft == self->draft || elector_draft_check_consent (draft, NULL))
+    return draft;
+  g_ptr_array_remove (self->drafts, draft);
+  return NULL;
+}
+
+static ElectorDraft *
+find_draft_by_id (ElectorEditor *self, const char *id)
+{
+  g_autofree char *key = is_uri (id) ? g_strdup (id) : elector_draft_folder_find_id (self->folder, id);
+
+  return key != NULL ? ensure_trusted_draft (self, key) : NULL;
+}
+
+/* Returns the only draft with the name and the text of the program on the stage, or NULL. A name alone proves nothing,
+ * because every lab may have its "main.py". */
+static ElectorDraft *
+find_draft_by_text (ElectorEditor *self)
 {
   g_autoptr (GArray) entries = elector_editor_list_drafts (self);
   g_autofree char *title = elector_draft_format_title (elector_script_get_file_name (self->running->script));
   ElectorDraft *found = NULL;
-  guint n_found = 0;
 
   for (guint i = 0; i < entries->len; i++)
     {
       const ElectorDraftEntry *entry = &g_array_index (entries, ElectorDraftEntry, i);
-      ElectorDraft *draft = g_str_equal (entry->title, title) ? ensure_draft (self, entry->key, NULL) : NULL;
+      ElectorDraft *draft = g_str_equal (entry->title, title) ? ensure_trusted_draft (self, entry->key) : NULL;
 
-      if (draft == NULL)
+      if (draft == NULL || !g_str_equal (elector_draft_get_text (draft), self->running->source))
         continue;
-      if (!elector_draft_check_consent (draft, NULL))
-        g_ptr_array_remove (self->drafts, draft);
-      else if (g_str_equal (elector_draft_get_text (draft), self->running->source))
-        return draft;
-      else if (n_found++ == 0)
-        found = draft;
+      if (found != NULL)
+        return NULL;
+      found = draft;
     }
-  return n_found == 1 ? found : NULL;
+  return found;
 }
 
 /* A restored run carries its program as text. The editor shows the draft of that program, so that the next edit does
- * not begin a second draft. If the draft has another text, its replay is a step of Undo. */
+ * not begin a second draft. draft_id is NULL for the autosaves of older releases. Only the draft with that id may have
+ * another text than the run, and its replay is then a step of Undo. */
 void
-elector_editor_reconnect (ElectorEditor *self)
+elector_editor_reconnect (ElectorEditor *self, const char *draft_id)
 {
   ElectorDraft *draft = NULL;
   gboolean differs = FALSE;
 
-  if (self->draft != NULL || self->running->source == NULL || elector_script_is_shipped (self->running->script))
+  if (self->running->source == NULL || elector_script_is_shipped (self->running->script))
     return;
-  draft = find_draft_of_program (self);
+  if (draft_id != NULL)
+    draft = find_draft_by_id (self, draft_id);
+  else
+    draft = find_draft_by_text (self);
   if (draft == NULL)
     return;
+  /* The editor may have found the draft by its running version. The next autosave takes the id from the context. */
+  if (draft == self->draft)
+    g_set_object (&elector_simulation_amend_context (self->simulation)->draft, G_OBJECT (draft));
   differs = !g_str_equal (elector_draft_get_text (draft), self->running->source);
   elector_simulation_begin_step (self->simulation, differs);
   elector_editor_show_draft (self, draft);
   elector_simulation_end_step (self->simulation);
   if (differs)
     g_signal_emit_by_name (self, "notice", _ ("Your draft differs from the run’s code. Undo shows that code."));
+  tell_news (self, draft);
 }
 
 /* Opens a new draft. It gets a numbered name if name is taken. */

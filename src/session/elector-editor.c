@@ -404,6 +404,23 @@ elector_editor_show_draft (ElectorEditor *self, ElectorDraft *draft)
   show_draft (self, draft);
 }
 
+/* A run that is read from text reuses a loaded program of the same name and source, which may be a version of a draft.
+ * If that draft has changed since, nothing shows that the run belongs to it: two labs may begin with the same starter
+ * code. The run then keeps its own program. */
+static void
+check_own_program (ElectorEditor *self)
+{
+  ElectorDocumentState *document = self->context->document;
+  const ElectorDraftVersion *version = g_hash_table_lookup (self->versions, self->running);
+  gboolean was_read = document->file != NULL || document->name != NULL || document->is_recovered;
+
+  if (document->is_program_checked)
+    return;
+  document->is_program_checked = TRUE;
+  if (was_read && version != NULL && !g_str_equal (version->text, elector_draft_get_text (version->draft)))
+    document->own_program = self->running;
+}
+
 /* Returns the draft of the context, or else the draft whose version is on the stage, or NULL. A removed draft does not
  * count. */
 static ElectorDraft *
@@ -413,7 +430,9 @@ find_wanted_draft (ElectorEditor *self)
 
   if (g_ptr_array_find (self->drafts, self->context->draft, NULL))
     return ELECTOR_DRAFT (self->context->draft);
-  return version != NULL && g_ptr_array_find (self->drafts, version->draft, NULL) ? version->draft : NULL;
+  if (version == NULL || self->running == self->context->document->own_program)
+    return NULL;
+  return g_ptr_array_find (self->drafts, version->draft, NULL) ? version->draft : NULL;
 }
 
 /* If Undo or Back returns to a run whose draft was removed, the draft comes back too. */
@@ -430,6 +449,7 @@ follow_context (ElectorEditor *self)
   if (!elector_editor_restore_draft (self, context->draft, &error))
     g_signal_emit_by_name (self, "failed", error->message);
   note_running (self);
+  check_own_program (self);
   draft = find_wanted_draft (self);
   if (self->is_applying || (!is_other && draft == self->draft))
     return;

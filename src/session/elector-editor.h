@@ -61,6 +61,7 @@ typedef struct
   char *title;
   char *location; /* for people */
   gboolean is_current;
+  gboolean is_linked; /* to a file of the user's */
 } ElectorDraftEntry;
 
 GPtrArray *elector_editor_list_protocols (ElectorEditor *self);
@@ -73,7 +74,7 @@ gboolean elector_editor_open_file (ElectorEditor *self, GFile *file, GError **er
 gboolean elector_editor_open_named (ElectorEditor *self, const char *name, const char *text, guint32 rules,
                                     GError **error);
 char *elector_editor_find_work (ElectorEditor *self, const char *name, const char *text);
-void elector_editor_reconnect (ElectorEditor *self);
+void elector_editor_reconnect (ElectorEditor *self, const char *draft_id);
 void elector_editor_open_new (ElectorEditor *self, const char *name, const char *text);
 void elector_editor_run_command (ElectorEditor *self, const char *command, const char *folder);
 char *elector_editor_remove (ElectorEditor *self, const char *key, GError **error);

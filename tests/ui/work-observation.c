@@ -29,7 +29,7 @@ remove_matches (const char *text, const char *pattern)
 static const char *
 remove_cursors (const char *text)
 {
-  return remove_matches (text, "^(cursor|current|#name)=.*\n");
+  return remove_matches (text, "^(cursor|current|#name|#draft)=.*\n");
 }
 
 static guint

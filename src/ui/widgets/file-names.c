@@ -4,6 +4,7 @@
 
 #include <adwaita.h>
 #include <glib/gi18n.h>
+#include <string.h>
 
 /* What files of ours are called. Owned. */
 GtkFileFilter *
@@ -17,6 +18,39 @@ elector_files_make_filter (void)
   gtk_file_filter_add_pattern (filter, "*.assignment");
   return filter;
 }
+
+static gboolean
+ends_with_folders (const char *folder, const char *end)
+{
+  const char *start = g_str_has_suffix (folder, end) ? folder + strlen (folder) - strlen (end) : NULL;
+
+  return start != NULL && (start == folder || G_IS_DIR_SEPARATOR (start[-1]));
+}
+
+/* Returns what tells a file from others that a menu shows with the same name: the shortest end of its folder that none
+ * of them has, like "lab2/src"; or else its file name. namesakes holds their paths, and may include path itself. */
+char *
+elector_files_tell_apart (const char *path, const GPtrArray *namesakes)
+{
+  g_autofree char *folder = g_path_get_dirname (path);
+
+  for (gsize start = strlen (folder); start-- > 0;)
+    {
+      gboolean is_unique = start == 0 || G_IS_DIR_SEPARATOR (folder[start - 1]);
+
+      for (guint i = 0; i < namesakes->len && is_unique; i++)
+        {
+          g_autofree char *other = g_path_get_dirname (namesakes->pdata[i]);
+
+          is_unique = g_str_equal (path, namesakes->pdata[i]) || !ends_with_folders (other, folder + start);
+        }
+      if (is_unique)
+        return g_strdup (folder + start);
+    }
+  return g_path_get_basename (path);
+}
+
+/* --- Choosing a target --- */
 
 typedef struct
 {

@@ -12,6 +12,7 @@
 #define ELECTOR_FILE_SUFFIX ".elector"
 
 GtkFileFilter *elector_files_make_filter (void);
+char *elector_files_tell_apart (const char *path, const GPtrArray *namesakes);
 
 /* Both call back exactly once: with a target that is new or that the user has agreed to replace, or else with NULL. */
 void elector_files_choose_target (GtkWindow *parent, const char *title, const char *suggested_name, const char *suffix,

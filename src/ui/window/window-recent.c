@@ -2,6 +2,7 @@
 
 #include "window-recent.h"
 
+#include "ui/widgets/file-names.h"
 #include "ui/widgets/helpers.h"
 #include "window-files.h"
 
@@ -31,6 +32,27 @@ add_unsaved_runs (ElectorFiles *self)
     g_menu_append_section (self->recent, _("Unsaved Runs"), G_MENU_MODEL (section));
 }
 
+/* Returns name, followed by the file's folder if another recent file has that name too. */
+static char *
+format_file (GFile *file, const char *name, const GStrv uris)
+{
+  g_autoptr (GPtrArray) namesakes = g_ptr_array_new_with_free_func (g_free);
+  g_autofree char *path = g_file_get_parse_name (file), *place = NULL;
+
+  for (guint i = 0; uris[i] != NULL; i++)
+    {
+      g_autoptr (GFile) other = g_file_new_for_uri (uris[i]);
+      g_autofree char *other_name = g_file_get_basename (other);
+
+      if (g_strcmp0 (other_name, name) == 0)
+        g_ptr_array_add (namesakes, g_file_get_parse_name (other));
+    }
+  if (namesakes->len < 2)
+    return g_strdup (name);
+  place = elector_files_tell_apart (path, namesakes);
+  return g_strdup_printf ("%s (%s)", name, place);
+}
+
 void
 elector_files_fill_recent (ElectorFiles *self)
 {
@@ -40,12 +62,13 @@ elector_files_fill_recent (ElectorFiles *self)
   for (guint i = 0; uris[i] != NULL; i++)
     {
       g_autoptr (GFile) file = g_file_new_for_uri (uris[i]);
-      g_autofree char *name = g_file_get_basename (file), *label = NULL;
+      g_autofree char *name = g_file_get_basename (file), *text = NULL, *label = NULL;
       g_autoptr (GMenuItem) item = NULL;
 
       if (name == NULL || !g_utf8_validate (name, -1, NULL))
         continue;
-      label = elector_text_escape_mnemonics (name);
+      text = format_file (file, name, uris);
+      label = elector_text_escape_mnemonics (text);
       item = g_menu_item_new (label, NULL);
       g_menu_item_set_action_and_target (item, "win.open-recent", "s", uris[i]);
       g_menu_append_item (self->recent, item);

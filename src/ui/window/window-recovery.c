@@ -52,9 +52,10 @@ static void
 resume (ElectorFiles *self, ElectorBranches *branches, const ElectorRunSource *source, GFile *copy)
 {
   g_autoptr (ElectorDocument) document = g_object_ref (self->document);
+  g_autofree char *draft_id = elector_document_read_draft_id (copy);
 
   elector_window_resume_run (self->window, branches, source);
-  elector_editor_reconnect (elector_window_get_editor (self->window));
+  elector_editor_reconnect (elector_window_get_editor (self->window), draft_id);
   elector_files_tell_notice (self, branches);
   if (source->recent_path == NULL)
     elector_document_take_over (document, copy);

@@ -36,6 +36,18 @@ test('visits', xrun,
   timeout: test_timeout,
 )
 
+test('keeping-files', xrun,
+  args: [
+    '-b',
+    executable('test-keeping-files', 'test-keeping-files.c', editor_fixture, dependencies: ui_test_dep),
+    '--tap',
+  ],
+  env: ui_test_env,
+  protocol: 'tap',
+  suite: ['ui', 'ci', 'sanitized-release'],
+  timeout: test_timeout,
+)
+
 test('consent-window', xrun,
   args: [
     '-b',

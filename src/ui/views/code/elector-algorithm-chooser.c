@@ -4,6 +4,7 @@
 
 #include "protocols/registry.h"
 #include "run/scenario-preset.h"
+#include "ui/widgets/file-names.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
@@ -11,6 +12,9 @@
 
 /* A title with more characters is set in small type, so that it fits the button. */
 #define LONG_TITLE 24
+
+/* A note with more characters is shortened, so that a long path does not widen the menu. */
+#define LONG_NOTE 28
 
 struct _ElectorAlgorithmChooser
 {
@@ -81,15 +85,61 @@ new_item (ElectorAlgorithmChooser *self, const char *title, const char *tooltip,
   return button;
 }
 
+/* note is translated already, or is NULL. */
 static void
-add_draft (ElectorAlgorithmChooser *self, const ElectorDraftEntry *entry)
+add_note (GtkWidget *item, const char *note)
+{
+  GtkWidget *label = NULL;
+
+  if (note == NULL)
+    return;
+  label = g_object_new (GTK_TYPE_LABEL, "label", note, "xalign", 1.0, "hexpand", TRUE, "margin-start", 12,
+                        "css-classes", (const char *[]) { "caption", "dim-label", NULL }, NULL);
+  if (g_utf8_strlen (note, -1) > LONG_NOTE)
+    g_object_set (label, "ellipsize", PANGO_ELLIPSIZE_MIDDLE, "max-width-chars", LONG_NOTE, NULL);
+  gtk_box_append (GTK_BOX (gtk_button_get_child (GTK_BUTTON (item))), label);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (item), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, note, -1);
+}
+
+/* Returns the locations of the drafts with a title. Its strings are borrowed. */
+static GPtrArray *
+find_namesakes (const GArray *drafts, const char *title)
+{
+  GPtrArray *locations = g_ptr_array_new ();
+
+  for (guint i = 0; i < drafts->len; i++)
+    if (g_str_equal (g_array_index (drafts, ElectorDraftEntry, i).title, title))
+      g_ptr_array_add (locations, g_array_index (drafts, ElectorDraftEntry, i).location);
+  return locations;
+}
+
+/* Returns a note for a draft that shares its title with another of the user's algorithms, and otherwise NULL. */
+static char *
+describe_place (const ElectorDraftEntry *entry, const GArray *drafts, const GPtrArray *protocols)
+{
+  g_autoptr (GPtrArray) namesakes = find_namesakes (drafts, entry->title);
+  gboolean is_ambiguous = namesakes->len > 1;
+
+  for (guint i = 0; i < protocols->len; i++)
+    is_ambiguous |= g_str_equal (((const ElectorProtocol *) protocols->pdata[i])->name, entry->title);
+  if (!is_ambiguous)
+    return NULL;
+  /* Translators: an algorithm that the user has not saved as a file */
+  return entry->is_linked ? elector_files_tell_apart (entry->location, namesakes) : g_strdup (_ ("draft"));
+}
+
+/* place may be NULL. */
+static void
+add_draft (ElectorAlgorithmChooser *self, const ElectorDraftEntry *entry, const char *place)
 {
   GtkWidget *row = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 0);
   GtkWidget *item = new_item (self, entry->title, entry->location, entry->is_current, "win.open-draft", entry->key);
   GtkWidget *remove = gtk_button_new_from_icon_name ("user-trash-symbolic");
+  g_autofree char *name = place != NULL ? g_strdup_printf ("%s (%s)", entry->title, place) : g_strdup (entry->title);
   /* Translators: the name of an algorithm */
-  g_autofree char *label = g_strdup_printf (_ ("Remove “%s”"), entry->title);
+  g_autofree char *label = g_strdup_printf (_ ("Remove “%s”"), name);
 
+  add_note (item, place);
   gtk_widget_set_tooltip_text (remove, label);
   set_action (self, remove, "win.remove-draft", entry->key, label);
   gtk_box_append (GTK_BOX (row), item);
@@ -110,12 +160,7 @@ static void
 add_item (ElectorAlgorithmChooser *self, GtkWidget *item, const char *note)
 {
   gtk_box_append (self->list, item);
-  if (note == NULL)
-    return;
-  gtk_box_append (GTK_BOX (gtk_button_get_child (GTK_BUTTON (item))),
-                  g_object_new (GTK_TYPE_LABEL, "label", _ (note), "xalign", 1.0, "hexpand", TRUE, "margin-start", 12,
-                                "css-classes", (const char *[]) { "caption", "dim-label", NULL }, NULL));
-  gtk_accessible_update_property (GTK_ACCESSIBLE (item), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, _ (note), -1);
+  add_note (item, note != NULL ? _ (note) : NULL);
 }
 
 /* Whether the stage runs this algorithm as this product, or as none. */
@@ -176,9 +221,21 @@ fill_cb (GtkMenuButton *button, gpointer user_data)
   if (protocols->len + drafts->len > 0)
     add_heading (self, _ ("Your Algorithms"));
   for (guint i = 0; i < protocols->len; i++)
-    add_protocol (self, protocols->pdata[i], NULL);
+    {
+      const ElectorProtocol *protocol = protocols->pdata[i];
+      g_autoptr (GPtrArray) namesakes = find_namesakes (drafts, protocol->name);
+      gboolean needs_note = namesakes->len > 0 && protocol->source != NULL;
+
+      /* Translators: an algorithm whose code came with a saved run */
+      add_protocol (self, protocol, needs_note ? N_ ("from a run") : NULL);
+    }
   for (guint i = 0; i < drafts->len; i++)
-    add_draft (self, &g_array_index (drafts, ElectorDraftEntry, i));
+    {
+      const ElectorDraftEntry *entry = &g_array_index (drafts, ElectorDraftEntry, i);
+      g_autofree char *place = describe_place (entry, drafts, protocols);
+
+      add_draft (self, entry, place);
+    }
 }
 
 static void
