@@ -451,12 +451,13 @@ elector_run_file_format (ElectorBranches *branches)
   return g_string_free (text, FALSE);
 }
 
-/* Like g_file_replace_contents(), but a failed write leaves the file as it was. That function closes its stream after an
- * error too, and so replaces the file with the part that fitted on the disk. Errors: G_IO_ERROR. */
+/* Like g_file_replace_contents(), but a failed write leaves the file as it was. That function closes its stream after
+ * an error too, and so replaces the file with the part that fitted on the disk. Errors: G_IO_ERROR. */
 gboolean
 elector_replace_contents (GFile *file, const void *data, gsize size, GError **error)
 {
-  g_autoptr (GOutputStream) stream = G_OUTPUT_STREAM (g_file_replace (file, NULL, FALSE, G_FILE_CREATE_NONE, NULL, error));
+  g_autoptr (GOutputStream) stream =
+    G_OUTPUT_STREAM (g_file_replace (file, NULL, FALSE, G_FILE_CREATE_NONE, NULL, error));
   g_autoptr (GCancellable) canceled = NULL;
 
   if (stream == NULL)

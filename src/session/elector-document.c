@@ -267,9 +267,11 @@ written_cb (GObject *object, GAsyncResult *result, gpointer user_data)
 
   self->has_failed = !g_task_propagate_boolean (G_TASK (result), &error);
   self->writing = FALSE;
-  self->is_written = !self->has_failed && self->is_current;
-  if (self->is_written)
-    forget_recent (self);
+  if (!self->has_failed && self->is_current)
+    {
+      self->is_written = TRUE;
+      forget_recent (self);
+    }
   if (had_failed != self->has_failed)
     g_signal_emit_by_name (self, "failed", error != NULL ? error->message : NULL);
 }
@@ -434,8 +436,8 @@ elector_document_take_over (ElectorDocument *self, GFile *lost)
 
 /* --- The user's run --- */
 
-/* Reads the run's file again, if it has one. Returns whether the file has changed since the last look, and sets error if
- * it cannot be read. */
+/* Reads the run's file again, if it has one. Returns whether the file has changed since the last look, and sets error
+ * if it cannot be read. */
 static gboolean
 look_at_file (ElectorDocumentState *state, GError **error)
 {
@@ -514,20 +516,24 @@ static void
 keep_in_fallback (ElectorDocument *self)
 {
   ElectorDocumentState *state = self->context->document;
+  ElectorDocument *fallback;
+  char *unused_path;
 
-  if (state->fallback == NULL)
+  if (state->fallback != NULL)
     {
-      ElectorDocument *fallback = elector_document_new (NULL, self->folder);
-      char *unused_path = fallback->path;
-
-      fallback->path = self->path;
-      fallback->lock = self->lock;
-      self->path = unused_path;
-      self->lock = -1;
-      g_ptr_array_add (self->fallbacks, fallback);
-      state->fallback = g_object_ref (G_OBJECT (fallback));
+      elector_document_set_text (ELECTOR_DOCUMENT (state->fallback), format_autosave (self));
+      return;
     }
-  elector_document_set_text (ELECTOR_DOCUMENT (state->fallback), format_autosave (self));
+  fallback = elector_document_new (NULL, self->folder);
+  elector_document_set_text (fallback, format_autosave (self));
+  unused_path = fallback->path;
+  fallback->path = self->path;
+  fallback->lock = self->lock;
+  fallback->is_written = self->is_written;
+  self->path = unused_path;
+  self->lock = -1;
+  g_ptr_array_add (self->fallbacks, fallback);
+  state->fallback = g_object_ref (G_OBJECT (fallback));
 }
 
 /* Keeps an unsaved run for Open Recent, because the autosave is about to belong to the next document. */
@@ -770,7 +776,8 @@ describe_reload (ElectorDocument *self, gboolean has_changes)
 }
 
 /* Opens the text that was found in the file as a new document, so that Undo returns to the user's version. Without
- * has_changes, that version stays out of Open Recent, where each save in a text editor would push out an unsaved run. */
+ * has_changes, that version stays out of Open Recent, where each save in a text editor would push out an unsaved
+ * run. */
 static void
 reload (ElectorDocument *self, gboolean has_changes)
 {

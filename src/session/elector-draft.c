@@ -240,7 +240,8 @@ write_link (ElectorDraft *self, gboolean durable, GError **error)
   self->is_permanent |= !g_str_equal (self->text, self->file_text.saved);
   if (!self->is_permanent || (g_strcmp0 (self->text, self->stored_text) == 0 && (self->is_durable || !durable)))
     return TRUE;
-  if (!elector_file_link_write (self->folder, self->file, self->text, self->file_text.saved, self->role, durable, error))
+  if (!elector_file_link_write (self->folder, self->file, self->text, self->file_text.saved, self->role, durable,
+                                error))
     return FALSE;
   g_clear_pointer (&self->role, g_free); /* The link has it now, until another file takes it. */
   set_string (&self->stored_text, self->text);

@@ -139,7 +139,11 @@ clear_entry (gpointer data)
 static int
 compare_entries (gconstpointer one, gconstpointer other)
 {
-  return g_utf8_collate (((const ElectorDraftEntry *) one)->title, ((const ElectorDraftEntry *) other)->title);
+  const ElectorDraftEntry *first = one;
+  const ElectorDraftEntry *second = other;
+  int order = g_utf8_collate (first->title, second->title);
+
+  return order != 0 ? order : g_utf8_collate (first->location, second->location);
 }
 
 static void

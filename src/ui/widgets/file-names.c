@@ -105,16 +105,16 @@ ask_to_replace (Choice *self)
       /* Translators: a folder */
       adw_message_dialog_format_heading (dialog, _("Replace Files in “%s”?"), name);
       /* Translators: the folder that contains it */
-      adw_message_dialog_format_body (dialog, _("This folder already exists in “%s”. The export overwrites files of the "
-                                                "same names, and keeps all other files."), folder_name);
+      adw_message_dialog_format_body (dialog, _("This folder already exists in “%s”. The export overwrites files of "
+                                                "the same names, and keeps all other files."), folder_name);
     }
   else
     {
       /* Translators: a file */
       adw_message_dialog_format_heading (dialog, _("Replace “%s”?"), name);
       /* Translators: a folder */
-      adw_message_dialog_format_body (dialog, _("This file already exists in “%s”. Replacing it overwrites its contents."),
-                                      folder_name);
+      adw_message_dialog_format_body (dialog, _("This file already exists in “%s”. Replacing it overwrites its "
+                                                "contents."), folder_name);
     }
   adw_message_dialog_add_responses (dialog, "cancel", _("_Cancel"), "replace", _("_Replace"), NULL);
   adw_message_dialog_set_response_appearance (dialog, "replace", ADW_RESPONSE_DESTRUCTIVE);

@@ -30,8 +30,8 @@ notice_cb (ElectorFiles *self, const char *text)
 static void
 reloaded_cb (ElectorFiles *self, ElectorBranches *branches, ElectorTime time, const char *text)
 {
-  elector_window_reach_cursor (self->window, time);
   elector_window_offer_for (self->window, text, _("_Undo"), "win.undo-run", NOTICE_SECONDS);
+  elector_window_reach_cursor (self->window, time);
   elector_files_tell_notice (self, branches);
 }
 
