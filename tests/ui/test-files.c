@@ -269,7 +269,7 @@ test_lost (void)
   g_assert_false (gtk_revealer_get_reveal_child (ui_fixture_get_child (window, "lost_bar")));
   g_assert_true (has_two_branches (window));
   assert_title (window, TRUE, NULL);
-  g_assert_false (g_file_query_exists (file, NULL));
+  g_assert_null (elector_document_find_lost (folder));
 
   /* It is not saved: it survives its window. */
   close_window (window);

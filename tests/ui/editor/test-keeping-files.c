@@ -326,6 +326,27 @@ test_reload (gpointer unused, gconstpointer data)
   g_assert_true (file_has (folder, "talk-backup-2.elector", "# my note"));
 }
 
+static gboolean
+is_modified (gpointer document)
+{
+  return elector_document_get_modified (document);
+}
+
+static void
+test_change_during_visit (gpointer unused, gconstpointer data)
+{
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+
+  write_file (folder, "talk.elector", RUN);
+  open_file ("talk.elector");
+  elector_window_show_scenario (window, elector_simulation_get_scenario (simulation), 0, FALSE);
+  write_file (folder, "talk.elector", THEIR_RUN);
+  ui_fixture_wait_until (is_modified, elector_window_get_files (window)->document);
+  g_assert_nonnull (elector_simulation_get_context (simulation)->visit);
+  act ("win.back");
+  ui_fixture_wait_until (shows_their_run, NULL);
+}
+
 static void
 test_deleted_run (gpointer unused, gconstpointer data)
 {
@@ -401,6 +422,12 @@ test_open_on_full_disk (gpointer unused, gconstpointer data)
   restart ();
   act ("win.restore-lost");
   g_assert_true (run_has ("crash 1") && run_has ("crash 2"));
+
+  /* A run that was autosaved before the disk filled up needs no question. */
+  act_on_full_disk ("win.new");
+  act_on_full_disk ("window.close");
+  ui_fixture_wait_until (is_closed, NULL);
+  g_assert_true (copy_has (NULL, "crash 2"));
 }
 
 /* --- Programs of the same name --- */
@@ -544,6 +571,7 @@ main (int argc, char **argv)
   add ("course", test_course);
   add ("save-over-change", test_save_over_change);
   add ("reload", test_reload);
+  add ("change-during-visit", test_change_during_visit);
   add ("deleted-run", test_deleted_run);
   add ("restore-on-full-disk", test_restore_on_full_disk);
   add ("restore-slides-on-full-disk", test_restore_slides_on_full_disk);
