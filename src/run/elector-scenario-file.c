@@ -2,6 +2,7 @@
 
 /* Scenario files: key files, read and written in the same words. */
 
+#include "base/encoding.h"
 #include "base/error.h"
 #include "base/spelling.h"
 #include "base/units.h"
@@ -492,15 +493,16 @@ get_read_problem (const GError *problem)
   return problem->message;
 }
 
-/* Reads the text of a scenario file or a run. Owned; NULL with ELECTOR_ERROR or G_IO_ERROR set, whose
- * message names the file. */
+/* Reads the text of a scenario file or a run, as UTF-8. length may be NULL. Owned; NULL with ELECTOR_ERROR or G_IO_ERROR
+ * set, whose message names the file. */
 char *
 elector_scenario_load_text (GFile *file, gsize *length, GError **error)
 {
   g_autofree char *name = g_file_get_parse_name (file);
   g_autoptr (GFileInfo) info = NULL;
   g_autoptr (GError) problem = NULL;
-  char *data = NULL;
+  g_autofree char *data = NULL;
+  gsize size = 0;
 
   elector_platform_announce_input (g_file_peek_path (file));
   info = g_file_query_info (file, G_FILE_ATTRIBUTE_STANDARD_SIZE "," G_FILE_ATTRIBUTE_STANDARD_TYPE,
@@ -509,8 +511,14 @@ elector_scenario_load_text (GFile *file, gsize *length, GError **error)
     g_set_error (&problem, G_IO_ERROR, G_IO_ERROR_NOT_REGULAR_FILE, _("it is not a file"));
   else if (info != NULL && g_file_info_get_size (info) > ELECTOR_FILE_SIZE_MAX)
     g_set_error (&problem, ELECTOR_ERROR, ELECTOR_ERROR_RANGE, _("it exceeds the limit of 100 MB"));
-  if (problem == NULL && g_file_load_contents (file, NULL, &data, length, NULL, &problem))
-    return data;
+  if (problem == NULL && g_file_load_contents (file, NULL, &data, &size, NULL, &problem))
+    {
+      char *text = elector_decode_text (&(ElectorDecoding) { name, .keeps_line_ends = TRUE }, data, size, error);
+
+      if (text != NULL && length != NULL)
+        *length = strlen (text);
+      return text;
+    }
   g_set_error (error, problem->domain, problem->code, _("%s: %s"), name, get_read_problem (problem));
   return NULL;
 }

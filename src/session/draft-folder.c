@@ -2,6 +2,7 @@
 
 #include "session/draft-folder.h"
 
+#include "base/encoding.h"
 #include "base/error.h"
 #include "platform/platform.h"
 #include "protocols/registry.h"
@@ -13,7 +14,6 @@
 
 #define EXTENSION ".py"
 #define ORIGINS ".origins"
-#define BYTE_ORDER_MARK "\xef\xbb\xbf"
 
 char *
 elector_draft_folder_get_default (void)
@@ -230,27 +230,12 @@ elector_draft_folder_find_id (const char *folder, const char *id)
 
 /* --- Reading --- */
 
-/* Drops the byte order mark, and makes every line end with a line feed. */
 static char *
-normalize (const char *data)
-{
-  GString *text = g_string_new (NULL);
-
-  for (const char *c = data + (g_str_has_prefix (data, BYTE_ORDER_MARK) ? strlen (BYTE_ORDER_MARK) : 0); *c != '\0';
-       c++)
-    if (c[0] != '\r' || c[1] != '\n')
-      g_string_append_c (text, *c == '\r' ? '\n' : *c);
-  return g_string_free (text, FALSE);
-}
-
-/* Reads Python source for the editor. The error names the file. */
-char *
-elector_draft_read_file (GFile *file, gsize size_max, GError **error)
+read_text (GFile *file, gsize size_max, gboolean obeys_coding_line, GError **error)
 {
   g_autoptr (GFileInfo) info = g_file_query_info (file, "standard::type,standard::size", 0, NULL, error);
   g_autofree char *name = g_file_get_parse_name (file), *data = NULL;
-  const char *end;
-  guint line = 1;
+  ElectorDecoding decoding = { .file_name = name, .is_python = obeys_coding_line };
   gsize length;
 
   if (info == NULL)
@@ -269,10 +254,20 @@ elector_draft_read_file (GFile *file, gsize size_max, GError **error)
     }
   if (!g_file_load_contents (file, NULL, &data, &length, NULL, error))
     return NULL;
-  if (g_utf8_validate_len (data, length, &end))
-    return normalize (data);
-  for (const char *c = data; c < end; c++)
-    line += *c == '\n';
-  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s:%u: not UTF-8 text"), name, line);
-  return NULL;
+  return elector_decode_text (&decoding, data, length, error);
+}
+
+/* Reads a Python file of the user's, in the encoding that it declares. The error names the file. */
+char *
+elector_draft_read_file (GFile *file, gsize size_max, GError **error)
+{
+  return read_text (file, size_max, TRUE, error);
+}
+
+/* Reads a copy in the draft folder. An autosave must not fail for a character that the coding line's encoding lacks, so
+ * copies are always UTF-8. */
+char *
+elector_draft_read_copy (GFile *file, GError **error)
+{
+  return read_text (file, ELECTOR_DRAFT_SIZE_MAX, FALSE, error);
 }

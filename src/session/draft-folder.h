@@ -33,4 +33,5 @@ char *elector_draft_folder_ensure_id (const char *folder, const char *name);
 char *elector_draft_folder_find_id (const char *folder, const char *id);
 
 char *elector_draft_read_file (GFile *file, gsize size_max, GError **error);
+char *elector_draft_read_copy (GFile *file, GError **error);
 char *elector_draft_name_add_suffix (const char *name, const char *suffix);

@@ -2,6 +2,7 @@
 
 #include "session/elector-draft.h"
 
+#include "base/encoding.h"
 #include "base/text-template.h"
 #include "run/elector-listing.h"
 #include "run/run-file.h"
@@ -172,11 +173,16 @@ elector_draft_check_file (ElectorDraft *self)
 
   if (file == NULL)
     return;
-  text = elector_draft_read_file (file, ELECTOR_DRAFT_SIZE_MAX, &error);
   if (self->file != NULL)
-    has_news = elector_file_text_update (&self->file_text, text);
+    {
+      text = elector_draft_read_file (file, ELECTOR_DRAFT_SIZE_MAX, &error);
+      has_news = elector_file_text_update (&self->file_text, text);
+    }
   else
-    has_news = text != NULL && g_strcmp0 (text, self->stored_text) != 0;
+    {
+      text = elector_draft_read_copy (file, NULL);
+      has_news = text != NULL && g_strcmp0 (text, self->stored_text) != 0;
+    }
   if (!has_news)
     return;
   is_restored = self->file != NULL && elector_file_text_is_intact (&self->file_text);
@@ -212,7 +218,7 @@ elector_draft_delete (ElectorDraft *self)
   if (self->stored_name == NULL)
     return;
   file = g_file_new_build_filename (self->folder, self->stored_name, NULL);
-  found = elector_draft_read_file (file, ELECTOR_DRAFT_SIZE_MAX, NULL);
+  found = elector_draft_read_copy (file, NULL);
   /* Another program may have edited the copy, and the monitor may not have reported that yet. */
   if (g_strcmp0 (found, self->stored_text) == 0)
     g_file_delete (file, NULL, NULL);
@@ -399,9 +405,14 @@ elector_draft_save (ElectorDraft *self, GFile *file, GError **error)
   g_autoptr (GFile) previous = self->file != NULL && !is_own ? g_object_ref (self->file) : NULL;
   g_autofree char *uri = g_file_get_uri (file);
   g_autofree char *stored_name = NULL;
-  gboolean is_kept = is_own ? keep_unloaded_text (self, error) : keep_earlier_changes (self, file, error);
+  g_autofree char *path = g_file_get_parse_name (file);
+  g_autoptr (GBytes) bytes = elector_encode_python (self->text, path, error);
+  gboolean is_kept = FALSE;
 
-  if (!is_kept || !elector_replace_contents (file, self->text, strlen (self->text), error))
+  if (bytes == NULL)
+    return FALSE;
+  is_kept = is_own ? keep_unloaded_text (self, error) : keep_earlier_changes (self, file, error);
+  if (!is_kept || !elector_replace_contents (file, g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes), error))
     return FALSE;
   elector_consent_give (self->text);
   stored_name = g_steal_pointer (&self->stored_name);
@@ -590,7 +601,7 @@ ElectorDraft *
 elector_draft_new_stored (const char *folder, const char *name, GError **error)
 {
   g_autoptr (GFile) file = g_file_new_build_filename (folder, name, NULL);
-  g_autofree char *text = elector_draft_read_file (file, ELECTOR_DRAFT_SIZE_MAX, error);
+  g_autofree char *text = elector_draft_read_copy (file, error);
   ElectorDraft *self;
 
   if (text == NULL)

@@ -378,8 +378,7 @@ elector_editor_find_work (ElectorEditor *self, const char *name, const char *tex
 
   if (uri != NULL)
     return g_path_get_basename (path);
-  stored = draft != NULL ? g_strdup (elector_draft_get_text (draft))
-                         : elector_draft_read_file (file, ELECTOR_DRAFT_SIZE_MAX, NULL);
+  stored = draft != NULL ? g_strdup (elector_draft_get_text (draft)) : elector_draft_read_copy (file, NULL);
   return stored != NULL && !g_str_equal (stored, text) ? g_steal_pointer (&base) : NULL;
 }
 

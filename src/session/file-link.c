@@ -66,7 +66,7 @@ elector_file_link_read (ElectorFileLink *self, const char *folder, GFile *file)
   g_autofree char *name = g_strconcat (id, ".py", NULL);
   g_autoptr (GFile) copy = g_file_new_build_filename (folder, SUBFOLDER, name, NULL);
 
-  self->text = elector_draft_read_file (copy, ELECTOR_DRAFT_SIZE_MAX, NULL);
+  self->text = elector_draft_read_copy (copy, NULL);
   self->checksum = g_key_file_get_string (index, id, "checksum", NULL);
   self->role = g_key_file_get_string (index, id, "role", NULL);
   return self->text != NULL;

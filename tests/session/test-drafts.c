@@ -285,6 +285,39 @@ test_read (Fixture *self, gconstpointer data)
   g_assert_nonnull (strstr (error->message, "ada.py:2: "));
 }
 
+/* The user's file keeps its declared encoding, and the autosaved copies survive a character that the encoding lacks. */
+static void
+test_coding_line (Fixture *self, gconstpointer data)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorDraft) draft = NULL;
+  g_autoptr (ElectorDraft) resumed = NULL;
+  g_autoptr (ElectorDraft) unlinked = elector_draft_new (self->folder, "a.py", "", NULL, 0);
+  g_autoptr (ElectorDraft) stored = NULL;
+  const char *unfit = "# coding: cp1251\n# Да\n# 好\n";
+
+  write_file (self, "# coding: cp1251\n# \xc4\xe0\n");
+  draft = elector_draft_new_for_file (self->folder, self->file, &error);
+  g_assert_no_error (error);
+  g_assert_cmpstr (elector_draft_get_text (draft), ==, "# coding: cp1251\n# Да\n");
+  elector_draft_set_text (draft, "# coding: cp1251\n# Да!\n");
+  g_assert_true (elector_draft_save (draft, self->file, NULL));
+  assert_file (self->root, "ada.py", "# coding: cp1251\n# \xc4\xe0!\n");
+
+  elector_draft_set_text (draft, unfit);
+  g_assert_false (elector_draft_save (draft, self->file, &error));
+  g_assert_nonnull (strstr (error->message, "ada.py:3: "));
+  assert_file (self->root, "ada.py", "# coding: cp1251\n# \xc4\xe0!\n");
+  g_assert_true (elector_draft_flush (draft));
+  resumed = elector_draft_new_for_file (self->folder, self->file, NULL);
+  g_assert_cmpstr (elector_draft_get_text (resumed), ==, unfit);
+
+  elector_draft_set_text (unlinked, unfit);
+  g_assert_true (elector_draft_flush (unlinked));
+  stored = elector_draft_new_stored (self->folder, "a.py", NULL);
+  g_assert_cmpstr (elector_draft_get_text (stored), ==, unfit);
+}
+
 static char *
 make_text (GRand *rand)
 {
@@ -337,6 +370,7 @@ main (int argc, char **argv)
   g_test_add ("/drafts/save-over", Fixture, NULL, set_up, test_save_over, tear_down);
   g_test_add ("/drafts/other-editor", Fixture, NULL, set_up, test_other_editor, tear_down);
   g_test_add ("/drafts/remove", Fixture, NULL, set_up, test_remove, tear_down);
+  g_test_add ("/drafts/coding-line", Fixture, NULL, set_up, test_coding_line, tear_down);
   g_test_add ("/drafts/delete-edited-copy", Fixture, NULL, set_up, test_delete_edited_copy, tear_down);
   g_test_add ("/drafts/unwritable", Fixture, NULL, set_up, test_unwritable, tear_down);
   g_test_add ("/drafts/read", Fixture, NULL, set_up, test_read, tear_down);

@@ -326,6 +326,20 @@ test_reload (gpointer unused, gconstpointer data)
   g_assert_true (file_has (folder, "talk-backup-2.elector", "# my note"));
 }
 
+/* Some editors on Windows save UTF-16, in which every other byte is NUL. */
+static void
+test_reload_utf16 (gpointer unused, gconstpointer data)
+{
+  g_autofree char *path = g_build_filename (folder, "talk.elector", NULL);
+  gsize length = 0;
+  g_autofree char *theirs = g_convert (THEIR_RUN, -1, "UTF-16", "UTF-8", NULL, &length, NULL);
+
+  open_and_change_run ();
+  g_assert_true (g_file_set_contents (path, theirs, (gssize) length, NULL));
+  ui_fixture_wait_until (shows_their_run, NULL);
+  g_assert_true (copy_has ("recent", "crash 1"));
+}
+
 static gboolean
 is_modified (gpointer document)
 {
@@ -571,6 +585,7 @@ main (int argc, char **argv)
   add ("course", test_course);
   add ("save-over-change", test_save_over_change);
   add ("reload", test_reload);
+  add ("reload-utf16", test_reload_utf16);
   add ("change-during-visit", test_change_during_visit);
   add ("deleted-run", test_deleted_run);
   add ("restore-on-full-disk", test_restore_on_full_disk);
