@@ -385,7 +385,8 @@ elector_stage_menu_popup_for_node (ElectorNodeDisc *view, ElectorSimulation *sim
     }
   append_tool (sections[0], crashed ? _("_Recover") : _("C_rash"), crashed ? "recover" : "crash", node,
                paused ? NULL : "Return", TRUE);
-  append_tool (sections[0], paused ? _("Resume") : _("Pause"), paused ? "resume" : "pause", node, "p", !crashed);
+  append_tool (sections[0], paused ? C_("node", "Resume") : C_("node", "Pause"), paused ? "resume" : "pause", node,
+               "p", !crashed);
   append_tool (sections[0], _("Isolate"), "isolate", node, "i", can_isolate);
   append_tool (sections[0], _("Links…"), "links", node, "l", state->config->n_nodes > 1);
   append_tool (sections[1], _("Start an Election"), "campaign", node, "c", up);
