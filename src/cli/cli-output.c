@@ -8,6 +8,7 @@
 #include "cli/cli-terminal.h"
 #include "cli/cli-words.h"
 #include "cli/cli.h"
+#include "export/export.h"
 #include "grading/assignment.h"
 #include "platform/platform.h"
 #include "script/script.h"
@@ -217,25 +218,66 @@ resolve_folder (const char *path)
   return elector_platform_resolve_path (folder);
 }
 
+static char *
+dup_extension (const char *path)
+{
+  g_autofree char *name = g_path_get_basename (path);
+  const char *dot = strrchr (name, '.');
+
+  return g_ascii_strdown (dot != NULL ? dot : "", -1);
+}
+
+static guint
+count_folders (const char *path)
+{
+  guint n = 0;
+
+  for (const char *c = path; *c != '\0'; c++)
+    n += G_IS_DIR_SEPARATOR (*c) && c[1] != '\0';
+  return n;
+}
+
+/* Whether a file may be an earlier output, so that the user is probably repeating a command. */
+static gboolean
+has_output_extension (const char *path)
+{
+  g_autofree char *extension = dup_extension (path);
+  ElectorExportFormat format = ELECTOR_N_EXPORT_FORMATS;
+
+  return g_strv_contains ((const char *const[]) { ".md", ".json", ".elector", NULL }, extension)
+         || elector_export_find_format (path, &format);
+}
+
+/* Whether one wildcard could have named both paths, of which the first is a file. */
+static gboolean
+look_like_matches (const char *output, const char *next)
+{
+  g_autofree char *folder = resolve_folder (output);
+  g_autofree char *next_folder = resolve_folder (next);
+  g_autofree char *extension = dup_extension (output);
+  g_autofree char *next_extension = dup_extension (next);
+  gboolean is_file = g_file_test (next, G_FILE_TEST_IS_REGULAR);
+  gboolean may_be_repeated = has_output_extension (output);
+  gboolean names_folder = count_folders (output) > 0 && count_folders (next) > 0;
+
+  /* A wildcard also matches subfolders, but "-o report.md logs" must work twice. */
+  if (g_str_equal (folder, next_folder))
+    return is_file || (g_file_test (next, G_FILE_TEST_IS_DIR) && (!may_be_repeated || names_folder));
+
+  /* A wildcard in a folder's name finds files of one kind, usually at one depth. "-o small.elector found/a.elector"
+   * has two depths, and must work twice too. */
+  return is_file && g_str_equal (extension, next_extension)
+         && (!may_be_repeated || count_folders (output) == count_folders (next));
+}
+
 /* next is the word after the output, or NULL. */
 static void
 check_wildcard (const char *output, const char *next)
 {
   g_autofree char *identity = identify (output);
-  g_autofree char *folder = NULL;
-  g_autofree char *next_folder = NULL;
   g_autofree char *reason = NULL;
 
-  /* A wildcard also matches subfolders. In the current folder they do not count, so that "-o report.md logs" can be
-   * repeated. */
-  gboolean names_folder = strpbrk (output, "/" G_DIR_SEPARATOR_S) != NULL && !g_str_has_prefix (output, "./");
-  GFileTest counts = names_folder ? G_FILE_TEST_EXISTS : G_FILE_TEST_IS_REGULAR;
-
-  if (identity == NULL || next == NULL || !g_file_test (next, counts))
-    return;
-  folder = resolve_folder (output);
-  next_folder = resolve_folder (next);
-  if (!g_str_equal (folder, next_folder))
+  if (identity == NULL || next == NULL || !look_like_matches (output, next))
     return;
   reason = g_strdup_printf (_ ("%s exists, and %s follows it as if a wildcard had named both"), output, next);
   refuse ("--output", reason);

@@ -4,7 +4,7 @@
  *
  *   1. that the command reads;
  *   2. that is a program or an assignment, and differs from what would be written;
- *   3. that another file of its folder follows on the command line, as in "-o *.log" after the shell has expanded it.
+ *   3. that another match of the same wildcard seems to follow, as in "-o *.log" after the shell has expanded it.
  *
  * A violation ends the program with ELECTOR_CLI_USAGE instead of setting an error, because the reader of an input may
  * pass over errors, as the grader does for one submission. "option" is the option that the message blames. */

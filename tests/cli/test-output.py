@@ -81,6 +81,14 @@ class Output(Case):
         self.works('diagnose --force -o logs/a.log logs/b.log')
         self.assertNotEqual((self.folder / 'logs/a.log').read_text(), (self.folder / 'logs/b.log').read_text())
 
+    def test_a_wildcard_across_folders(self):
+        for name in 'n1', 'n2', 'n2/old':
+            (self.folder / name).mkdir()
+        for name in 'n1/etcd.log', 'n2/etcd.log', 'n2/old/x.log', 'n1/out.txt', 'n2/out.txt', 'a.log':
+            shutil.copy(self.folder / 'logs/a.log', self.folder / name)
+        self.keeps('wildcard', 'diagnose -o n1/etcd.log n2/etcd.log', 'diagnose -o n1/etcd.log n2/old/x.log',
+                   'diagnose -o n1/out.txt n2/out.txt', 'diagnose -o a.log logs n1', 'diagnose -o ./a.log ./logs')
+
     def test_an_input(self):
         self.works('run raft -u 1s -o a.elector')
         os.symlink('logs/a.log', self.folder / 'soft')
@@ -137,7 +145,8 @@ class Output(Case):
         self.works(line)
         self.write({'out/start.py': SOLUTION})
         self.keeps('is a program', line)
-        self.keeps('is an assignment', 'grade lab.assignment --handout=.')
+        self.assert_refused('grade', 'lab.assignment', '--handout=.', '--force', words=['not a students’ copy'],
+                            cwd=self.folder)
         self.works(line + ' --force')
         self.assertEqual((self.folder / 'out/start.py').read_text(), (self.folder / 'start.py').read_text())
 
@@ -152,9 +161,11 @@ class Output(Case):
 
     def test_repeating_a_command(self):
         self.works('experiment raft --runs=1 --shard=1/1 -o shard')
+        self.works('run raft -u 1s -o logs/first.elector')
         lines = [f'{line} -o out{i}.{extension}' for i, (line, extension) in enumerate(WRITERS)]
         lines += ['diagnose -o report.md logs', 'diagnose logs -o logs/report.md', 'diagnose -o a.txt logs/a.log',
-                  'run mine.py -u 1s -o mine.elector',
+                  'run mine.py -u 1s -o mine.elector', 'run -o next.elector logs/first.elector',
+                  'diagnose -o ./report.md logs', 'diagnose -o class/report.txt logs/a.log',
                   'draw raft -u 1s --format svg -o svg', 'grade lab.assignment class --effort=1% -o class/grades.csv',
                   'grade lab.assignment class --effort=1% --save-failures=failed']
         for line in lines:
