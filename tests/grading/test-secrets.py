@@ -72,6 +72,24 @@ class Secrets(Case):
                          [["Ada.class", "ada", "adapter.py"], ["Bob$1.class", "Bob.class", "adapter.py", "bob"],
                           ["class/adapter.py", "class/eve"], ["class/adapter.py", "class/joe"], ["tom/spy"]])
 
+    def test_other_commands_in_packages(self):
+        self.add_spies("spy")
+        self.write({name: "1" for name in ("sub/Ada.class", "sub/Bob.class", "sub/Node.class", "all/cy/m.py",
+                                           "all/ed/m.py", "flat/a.py", "flat/b.py")})
+        self.assertEqual(self.seen("exec:./spy sub.Ada", "exec:./spy sub.Bob", "exec:./spy -m all.cy.m",
+                                   "exec:./spy -m all.ed.m", "exec:./spy 'cd flat && python3 a.py'",
+                                   "exec:./spy 'cd flat && python3 b.py'"),
+                         [["spy", "sub/Ada.class", "sub/Node.class"], ["spy", "sub/Bob.class", "sub/Node.class"],
+                          ["all/cy/m.py", "spy"], ["all/ed/m.py", "spy"], ["flat/a.py", "spy"], ["flat/b.py", "spy"]])
+
+    def test_other_versions_of_the_reference(self):
+        self.add_spies("spy", "work/spy")
+        older = "#!/usr/bin/python3\n" + GOOD
+        self.write({"solution.py~": older, "#solution.py#": older, "solution.py.bak": older, "work/copy.py": GOOD,
+                    "work/__pycache__/copy.pyc": "1", "work/.git/index": "1"})
+        self.assertEqual(self.seen("exec:./spy"), [["spy"]])
+        self.assertEqual(self.seen("exec:work/spy"), [["work/spy"]])
+
     def test_other_files_and_downloads(self):
         self.add_spies("spy")
         other = GOOD + "# Another.\n"

@@ -110,7 +110,7 @@ add_argument (ElectorCommandFiles *self, const char *argument)
 
 /* Java puts a nested class into a file like Bully$Vote.class. */
 static void
-add_modules (ElectorCommandFiles *self, const char *folder, GStrv words)
+add_module (ElectorCommandFiles *self, const char *folder, const char *module)
 {
   g_autoptr (GDir) entries = g_dir_open (folder, 0, NULL);
   const char *name = NULL;
@@ -121,9 +121,41 @@ add_modules (ElectorCommandFiles *self, const char *folder, GStrv words)
       gboolean is_module =
           g_str_has_suffix (name, ".class") || g_str_has_suffix (name, ".java") || g_str_has_suffix (name, ".py");
 
-      if (is_module && *stem != '\0' && g_strv_contains ((const char *const *) words, stem))
+      if (is_module && g_str_equal (stem, module))
         g_ptr_array_add (self->modules, g_build_filename (folder, name, NULL));
     }
+}
+
+/* Follows a word like "course.ada.Bully" or "ada/main.py" from a folder through its packages. */
+static void
+add_modules_of_word (ElectorCommandFiles *self, const char *top, const char *word)
+{
+  g_auto (GStrv) parts = g_strsplit_set (word, "./", -1);
+  g_autofree char *folder = g_strdup (top);
+
+  for (guint i = 0; parts[i] != NULL; i++)
+    {
+      char *package = NULL;
+
+      if (*parts[i] == '\0')
+        continue;
+      add_module (self, folder, parts[i]);
+      package = g_build_filename (folder, parts[i], NULL);
+      g_free (folder);
+      folder = package;
+      if (!g_file_test (folder, G_FILE_TEST_IS_DIR))
+        return;
+      g_ptr_array_add (self->modules, g_strdup (folder));
+    }
+}
+
+/* A command may change into any folder that it names, or look for classes there. */
+static void
+add_modules (ElectorCommandFiles *self, const char *folder, GStrv words)
+{
+  for (guint i = 0; words[i] != NULL; i++)
+    if (!g_path_is_absolute (words[i]) && !g_str_has_prefix (words[i], ".."))
+      add_modules_of_word (self, folder, words[i]);
 }
 
 void

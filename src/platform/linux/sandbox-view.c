@@ -176,6 +176,15 @@ is_copy (const char *path, const GStatBuf *status, GBytes *original)
 }
 
 static gboolean
+is_copy_of_original (const View *self, const char *path, const GStatBuf *status)
+{
+  for (guint i = 0; S_ISREG (status->st_mode) && i < self->originals->len; i++)
+    if (is_copy (path, status, self->originals->pdata[i]))
+      return TRUE;
+  return FALSE;
+}
+
+static gboolean
 is_secret (const View *self, const char *path, const GStatBuf *status)
 {
   g_autofree char *identity = identify (status);
@@ -187,8 +196,14 @@ is_secret (const View *self, const char *path, const GStatBuf *status)
   for (guint i = 0; self->endings != NULL && self->endings[i] != NULL; i++)
     if (g_str_has_suffix (path, self->endings[i]))
       return TRUE;
-  for (guint i = 0; i < self->originals->len; i++)
-    if (is_copy (path, status, self->originals->pdata[i]))
+  return is_copy_of_original (self, path, status);
+}
+
+static gboolean
+leads_to_secret (const View *self, const char *folder)
+{
+  for (guint i = 0; i < self->secret_paths->len; i++)
+    if (is_below (self->secret_paths->pdata[i], folder))
       return TRUE;
   return FALSE;
 }
@@ -196,9 +211,36 @@ is_secret (const View *self, const char *path, const GStatBuf *status)
 static gboolean
 is_mixed (const View *self, const char *folder)
 {
+  g_autoptr (GDir) entries = self->originals->len > 0 ? g_dir_open (folder, 0, NULL) : NULL;
+  const char *name = NULL;
+
+  if (leads_to_secret (self, folder))
+    return TRUE;
+  while (entries != NULL && (name = g_dir_read_name (entries)) != NULL)
+    {
+      g_autofree char *path = g_build_filename (folder, name, NULL);
+      GStatBuf status;
+
+      if (g_lstat (path, &status) == 0 && is_copy_of_original (self, path, &status))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Editors keep earlier versions of a file beside it, as "solution.py~", "solution.py.bak" or "#solution.py#". */
+static gboolean
+is_backup_of_secret (const View *self, const char *path)
+{
+  const char *name = strrchr (path, '/') + 1;
+  g_autofree char *plain = g_strdup_printf ("%.*s%s", (int) (name - path), path, name + (*name == '#'));
+
   for (guint i = 0; i < self->secret_paths->len; i++)
-    if (is_below (self->secret_paths->pdata[i], folder))
-      return TRUE;
+    {
+      const char *secret = self->secret_paths->pdata[i];
+
+      if (g_str_has_prefix (plain, secret) && strchr ("~#.", plain[strlen (secret)]) != NULL)
+        return TRUE;
+    }
   return FALSE;
 }
 
@@ -232,8 +274,8 @@ is_safe_in_mixed_folder (const View *self, const char *path, const GStatBuf *sta
   if (*name == '.' || g_str_equal (name, "__pycache__"))
     return FALSE;
   if (S_ISREG (status->st_mode))
-    return elector_platform_is_code (path);
-  return !is_mixed (self, path);
+    return elector_platform_is_code (path) && !is_backup_of_secret (self, path);
+  return !leads_to_secret (self, path);
 }
 
 static gboolean add_path (View *self, const char *path, const GStatBuf *status);

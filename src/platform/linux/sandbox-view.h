@@ -3,8 +3,9 @@
 /* Decides which of the user's files a sandbox holds, and keeps the secrets out of it.
  *
  * A folder without secrets is mounted as a whole. Any other folder is rebuilt from its entries. If a folder holds the
- * assignment or another submission, it is "mixed": it is not the submission's own, and probably also has backups,
- * downloads and grades that Elector knows nothing about. A mixed folder therefore shows only code. */
+ * assignment, a copy of its reference or another submission, it is "mixed": it is not the submission's own, and
+ * probably also has backups, downloads and grades that Elector knows nothing about. A mixed folder therefore shows only
+ * code. */
 
 #pragma once
 
