@@ -60,14 +60,13 @@ format_assignment (const ElectorAssignment *assignment, GError **error)
   return text;
 }
 
-/* Elector has generated such a file, so nothing is lost by replacing it. */
+/* Whether a file exists and is not a students' copy, so that it may be a teacher's only version. */
 static gboolean
-is_students_copy (const char *path)
+is_original (const char *path)
 {
-  g_autoptr (GKeyFile) keys = g_key_file_new ();
+  g_autoptr (ElectorAssignment) existing = elector_assignment_new_from_file (path, NULL);
 
-  return g_key_file_load_from_file (keys, path, G_KEY_FILE_NONE, NULL)
-         && g_key_file_get_boolean (keys, "elector", "handout", NULL);
+  return existing != NULL ? !existing->is_handout : g_file_test (path, G_FILE_TEST_EXISTS);
 }
 
 static gboolean
@@ -89,10 +88,13 @@ check_content (const ElectorAssignment *assignment, GError **error)
 }
 
 static gboolean
-check_folder (const ElectorAssignment *assignment, const char *folder, GError **error)
+check_folder (const ElectorAssignment *assignment, const char *folder, const char *path, GError **error)
 {
   g_autofree char *reference = g_build_filename (folder, assignment->reference_name, NULL);
 
+  if (is_original (path))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _ ("%s exists and is not a students’ copy; choose another folder"), path);
   if (assignment->reference_name != NULL && g_file_test (reference, G_FILE_TEST_EXISTS))
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _ ("%s has the name of the reference solution; choose another folder"), reference);
@@ -134,10 +136,8 @@ elector_handout_write (const ElectorAssignment *assignment, const char *folder, 
   g_autofree char *text = format_assignment (assignment, error);
   const char *winner_name = shows_winner (assignment) ? assignment->winner_name : NULL;
 
-  if (text == NULL || !check_content (assignment, error) || !check_folder (assignment, folder, error))
+  if (text == NULL || !check_content (assignment, error) || !check_folder (assignment, folder, path, error))
     return NULL;
-  if (!is_students_copy (path))
-    check (path, text);
   check_source (folder, assignment->starter_name, assignment->starter, check);
   check_source (folder, winner_name, assignment->winner_source, check);
   if (!write_source (folder, assignment->starter_name, assignment->starter, error)

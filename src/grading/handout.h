@@ -6,8 +6,8 @@
 
 #include "grading/assignment.h"
 
-/* Is told of each file and its new text before any file is written, except for an earlier students' copy. It does not
- * return if the file must be kept. */
+/* Is told of each Python file and its new text before any file is written. It does not return if the file must be
+ * kept. */
 typedef void (*ElectorHandoutCheck) (const char *path, const char *text);
 
 /* Writes ID.assignment and the Python files that it names into a folder, which is created if necessary. The copy has no

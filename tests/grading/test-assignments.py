@@ -186,7 +186,7 @@ class Handouts(Case):
         self.assertEqual(self.column("hint", CHEATS["idle"], assignment="out/a.assignment")[0], "Boot # 1.\nAll of it.")
 
     def test_nothing_is_overwritten_or_leaked(self):
-        self.refused("--handout=.", words=["reference solution"])
+        self.refused("--handout=.", words=["not a students’ copy"])
         self.write("old/secret.py", HIGHEST)
         self.refused("--handout=old", words=["reference solution"])
         self.write("work/start.py", "# My own work.\n")
