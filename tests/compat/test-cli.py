@@ -189,7 +189,9 @@ class Sample(Case):
             n_notices = len(slides) if (name, deck) in CORRECTED_DECKS else 0
             for file, *options in ['deck.html'], ['deck.pdf'], ['deck.pdf', '--paper=16:9']:
                 with self.subTest(release=name, file=file, options=options):
-                    result = program.call('lesson', '--json', 'decks/etcd.lesson', '-o', file, *options)
+                    # A result that is shared with another release would write no file here.
+                    result = contract.Program.call(program, 'lesson', '--json', 'decks/etcd.lesson', '-o', file,
+                                                   *options)
                     path = program.folder / file
                     text = (path.read_text(encoding='utf-8') if path.suffix == '.html'
                             else subprocess.check_output(['pdftotext', '-raw', path, '-'], encoding='utf-8'))

@@ -198,15 +198,15 @@ test_node_menu (void)
   menu = gtk_widget_get_first_child (view);
   g_assert_true (GTK_IS_POPOVER_MENU (menu));
   ui_fixture_wait_mapped (menu);
-  g_assert_true (gtk_widget_is_sensitive (find_item (menu, "_Crash")));
-  g_assert_true (gtk_widget_is_sensitive (find_item (menu, "_Pause")));
-  g_assert_true (gtk_widget_is_sensitive (find_item (menu, "_Isolate")));
+  g_assert_true (gtk_widget_is_sensitive (find_item (menu, "C_rash")));
+  g_assert_true (gtk_widget_is_sensitive (find_item (menu, "Pause")));
+  g_assert_true (gtk_widget_is_sensitive (find_item (menu, "Isolate")));
   g_assert_false (gtk_widget_is_sensitive (find_item (menu, "Isolate All Selec_ted Nodes")));
   g_assert_false (gtk_widget_is_sensitive (find_item (menu, "_Heal the Network")));
   g_assert_false (shows_tooltip (view));
   use (self, 2, "campaign"); /* the node changes while its menu is open */
   g_assert_false (shows_tooltip (view));
-  click_label (menu, "_Pause");
+  click_label (menu, "Pause");
   g_assert_cmpint (get_condition (self, 2), ==, ELECTOR_CONDITION_PAUSED);
   close_menu (view);
   g_assert_true (shows_tooltip (view));
@@ -216,9 +216,9 @@ test_node_menu (void)
   ui_fixture_act (view, "node.menu");
   menu = gtk_widget_get_first_child (view);
   g_assert_true (gtk_widget_is_sensitive (find_item (menu, "_Recover")));
-  g_assert_false (gtk_widget_is_sensitive (find_item (menu, "_Pause")));
-  g_assert_false (gtk_widget_is_sensitive (find_item (menu, "Start an _Election")));
-  g_assert_false (gtk_widget_is_sensitive (find_item (menu, "_Isolate")));
+  g_assert_false (gtk_widget_is_sensitive (find_item (menu, "Pause")));
+  g_assert_false (gtk_widget_is_sensitive (find_item (menu, "Start an Election")));
+  g_assert_false (gtk_widget_is_sensitive (find_item (menu, "Isolate")));
   g_assert_true (gtk_widget_is_sensitive (find_item (menu, "_Heal the Network")));
   close_menu (view);
 }
@@ -407,7 +407,7 @@ test_site_menu (void)
   menu = gtk_widget_get_first_child (get_view (self, 2));
   ui_fixture_wait_mapped (menu);
   click_label (menu, "East__1");
-  click_label (menu, "_Isolate Site");
+  click_label (menu, "Is_olate Site");
   assert_groups (self, "AABBB");
   close_menu (get_view (self, 2));
 }

@@ -621,7 +621,7 @@ test_syntax_error (gpointer unused, gconstpointer data)
   type (" broken(");
   tune ();
   g_assert_true (is_tuned () && find_code ("broken("));
-  click_failover ();
+  watch_lab_run ();
   act ("win.back", NULL);
   g_assert_true (find_code ("broken("));
 }
