@@ -663,15 +663,6 @@ read_steps (ElectorSlides *self, ElectorLesson *lesson)
     }
 }
 
-static GBytes *
-load (GFile *file, GError **error)
-{
-  gsize length = 0;
-  char *data = elector_scenario_load_text (file, &length, error);
-
-  return data != NULL ? g_bytes_new_take (data, length) : NULL;
-}
-
 /* Takes data over. file may be NULL. */
 static ElectorSlides *
 parse (GBytes *data, GFile *file, GError **error)
@@ -702,13 +693,13 @@ parse (GBytes *data, GFile *file, GError **error)
 ElectorSlides *
 elector_slides_load (GFile *file, GError **error)
 {
-  return parse (load (file, error), file, error);
+  return parse (elector_scenario_load_bytes (file, error), file, error);
 }
 
 gboolean
 elector_slides_is_stale (const ElectorSlides *self)
 {
-  g_autoptr (GBytes) now = load (self->file, NULL);
+  g_autoptr (GBytes) now = elector_scenario_load_bytes (self->file, NULL);
 
   return now != NULL ? !g_bytes_equal (now, self->loaded) : g_file_query_exists (self->file, NULL);
 }

@@ -119,6 +119,24 @@ elector_platform_replace_file (const char *path, const char *text, gboolean is_d
   return FALSE;
 }
 
+gboolean
+elector_platform_replace_contents (GFile *file, const void *data, gsize size, GError **error)
+{
+  g_autoptr (GOutputStream) stream =
+      G_OUTPUT_STREAM (g_file_replace (file, NULL, FALSE, G_FILE_CREATE_NONE, NULL, error));
+  g_autoptr (GCancellable) canceled = NULL;
+
+  if (stream == NULL)
+    return FALSE;
+  if (g_output_stream_write_all (stream, data, size, NULL, NULL, error))
+    return g_output_stream_close (stream, NULL, error);
+  /* A canceled close deletes the temporary file instead of renaming it. */
+  canceled = g_cancellable_new ();
+  g_cancellable_cancel (canceled);
+  g_output_stream_close (stream, canceled, NULL);
+  return FALSE;
+}
+
 static void (*input_watcher) (const char *path);
 
 void

@@ -90,6 +90,10 @@ gboolean elector_platform_create_file (const char *path);
 /* Replaces a file atomically. Unlike g_file_set_contents(), it waits for the disk only if is_durable. */
 gboolean elector_platform_replace_file (const char *path, const char *text, gboolean is_durable);
 
+/* Like g_file_replace_contents(), but a failed write leaves the file as it was. That function closes its stream after
+ * an error too, and so replaces the file with the part that fitted on the disk. Errors: G_IO_ERROR. */
+gboolean elector_platform_replace_contents (GFile *file, const void *data, gsize size, GError **error);
+
 /* Creates a file if needed, and locks it until the returned descriptor is closed or the process ends. The file can be
  * deleted meanwhile. On a file system without locks it stays unlocked. Returns -1 on failure. */
 int elector_platform_lock_file (const char *path);

@@ -493,15 +493,14 @@ get_read_problem (const GError *problem)
   return problem->message;
 }
 
-/* Reads the text of a scenario file or a run, as UTF-8. length may be NULL. Owned; NULL with ELECTOR_ERROR or G_IO_ERROR
- * set, whose message names the file. */
-char *
-elector_scenario_load_text (GFile *file, gsize *length, GError **error)
+/* Reads a key file as it is. NULL with ELECTOR_ERROR or G_IO_ERROR set, whose message names the file. */
+GBytes *
+elector_scenario_load_bytes (GFile *file, GError **error)
 {
   g_autofree char *name = g_file_get_parse_name (file);
   g_autoptr (GFileInfo) info = NULL;
   g_autoptr (GError) problem = NULL;
-  g_autofree char *data = NULL;
+  char *data = NULL;
   gsize size = 0;
 
   elector_platform_announce_input (g_file_peek_path (file));
@@ -512,15 +511,25 @@ elector_scenario_load_text (GFile *file, gsize *length, GError **error)
   else if (info != NULL && g_file_info_get_size (info) > ELECTOR_FILE_SIZE_MAX)
     g_set_error (&problem, ELECTOR_ERROR, ELECTOR_ERROR_RANGE, _("it exceeds the limit of 100 MB"));
   if (problem == NULL && g_file_load_contents (file, NULL, &data, &size, NULL, &problem))
-    {
-      char *text = elector_decode_text (&(ElectorDecoding) { name, .keeps_line_ends = TRUE }, data, size, error);
-
-      if (text != NULL && length != NULL)
-        *length = strlen (text);
-      return text;
-    }
+    return g_bytes_new_take (data, size);
   g_set_error (error, problem->domain, problem->code, _("%s: %s"), name, get_read_problem (problem));
   return NULL;
+}
+
+/* The same as UTF-8. length may be NULL. */
+char *
+elector_scenario_load_text (GFile *file, gsize *length, GError **error)
+{
+  g_autofree char *name = g_file_get_parse_name (file);
+  g_autoptr (GBytes) bytes = elector_scenario_load_bytes (file, error);
+  ElectorDecoding decoding = { .file_name = name, .keeps_line_ends = TRUE };
+  char *text = NULL;
+
+  if (bytes != NULL)
+    text = elector_decode_text (&decoding, g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes), error);
+  if (text != NULL && length != NULL)
+    *length = strlen (text);
+  return text;
 }
 
 /* Reads a scenario file. Returns NULL with ELECTOR_ERROR or G_IO_ERROR set, whose message names the file. */

@@ -94,6 +94,7 @@ char *elector_scenario_format_correction (ElectorScenario *self);
 gboolean elector_scenario_save (ElectorScenario *self, GFile *file, GError **error);
 ElectorScenario *elector_scenario_read (ElectorKeyReader *reader, guint newest, const char *const *beyond,
                                         GError **error);
+GBytes *elector_scenario_load_bytes (GFile *file, GError **error);
 char *elector_scenario_load_text (GFile *file, gsize *length, GError **error);
 
 gboolean elector_scenario_plays_run_of (ElectorScenario *self, ElectorScenario *other);

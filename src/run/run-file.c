@@ -451,26 +451,6 @@ elector_run_file_format (ElectorBranches *branches)
   return g_string_free (text, FALSE);
 }
 
-/* Like g_file_replace_contents(), but a failed write leaves the file as it was. That function closes its stream after
- * an error too, and so replaces the file with the part that fitted on the disk. Errors: G_IO_ERROR. */
-gboolean
-elector_replace_contents (GFile *file, const void *data, gsize size, GError **error)
-{
-  g_autoptr (GOutputStream) stream =
-    G_OUTPUT_STREAM (g_file_replace (file, NULL, FALSE, G_FILE_CREATE_NONE, NULL, error));
-  g_autoptr (GCancellable) canceled = NULL;
-
-  if (stream == NULL)
-    return FALSE;
-  if (g_output_stream_write_all (stream, data, size, NULL, NULL, error))
-    return g_output_stream_close (stream, NULL, error);
-  /* A canceled close deletes the temporary file instead of renaming it. */
-  canceled = g_cancellable_new ();
-  g_cancellable_cancel (canceled);
-  g_output_stream_close (stream, canceled, NULL);
-  return FALSE;
-}
-
 static gboolean
 save_local (const char *path, const char *text, GError **error)
 {
@@ -490,7 +470,8 @@ elector_run_file_save (GFile *file, const char *text, GError **error)
   g_autofree char *name = g_file_get_parse_name (file), *path = g_file_get_path (file);
   GError *problem = NULL;
 
-  if (path != NULL ? save_local (path, text, &problem) : elector_replace_contents (file, text, strlen (text), &problem))
+  if (path != NULL ? save_local (path, text, &problem)
+                   : elector_platform_replace_contents (file, text, strlen (text), &problem))
     return TRUE;
   /* Translators: a file's name, and what went wrong */
   g_propagate_prefixed_error (error, problem, _("%s cannot be saved: "), name);

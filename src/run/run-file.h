@@ -14,7 +14,6 @@ ElectorBranches *elector_run_file_parse (const char *data, gssize length, const 
 ElectorBranches *elector_run_file_load (GFile *file, GError **error);
 ElectorBranches *elector_run_file_load_for (GFile *file, const ElectorProtocol *algorithm, GError **error);
 gboolean elector_run_file_save (GFile *file, const char *text, GError **error);
-gboolean elector_replace_contents (GFile *file, const void *data, gsize size, GError **error);
 gboolean elector_run_file_has_group (const char *data, gssize length, const char *group);
 
 /* What was run, in the words of the file and the command line: results begin with it, so that anybody can repeat

@@ -2,7 +2,7 @@
 
 #include "scene/paper.h"
 
-#include "run/run-file.h"
+#include "platform/platform.h"
 #include "scene/pdf-update.h"
 
 #include <cairo-pdf.h>
@@ -229,5 +229,5 @@ elector_paper_save (GBytes *bytes, GFile *file, GError **error)
   gsize size;
   const char *data = g_bytes_get_data (bytes, &size);
 
-  return elector_replace_contents (file, data, size, error);
+  return elector_platform_replace_contents (file, data, size, error);
 }

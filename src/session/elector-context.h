@@ -21,7 +21,7 @@ typedef struct
   GFile *file;               /* where Save writes, or NULL */
   ElectorSnapshot saved;     /* what was last read from that file or written to it */
   ElectorFileText file_text; /* the same as text */
-  gboolean has_extra_text;   /* Another program has added text that Save would drop, such as a comment. */
+  gboolean has_comments;     /* That text has comments, which Save would drop. */
   char *name;                /* of the scenario file or the restored run that the document began with, or NULL */
   char *recent_path;         /* of the document's copy for Open Recent, or NULL */
   GObject *fallback;         /* the ElectorDocument that keeps the run because that copy failed, or NULL */

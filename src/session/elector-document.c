@@ -664,8 +664,29 @@ note_file (ElectorDocumentState *state, GFile *file, const char *text, ElectorBr
 {
   g_set_object (&state->file, file);
   elector_file_text_set (&state->file_text, text);
-  state->has_extra_text = FALSE;
+  state->has_comments = FALSE;
   elector_snapshot_take (&state->saved, branches);
+}
+
+/* Whether the text of a file has a comment that saving its run would drop. A "#" also occurs in a program's source and
+ * in the ordinal of a message, but such a line is written again. */
+static gboolean
+has_comments (const char *text, ElectorBranches *branches)
+{
+  g_autoptr (GRegex) comment = g_regex_new ("^\\s*(#|;|//)|\\s#\\s*[^\\d\\s]", G_REGEX_OPTIMIZE, 0, NULL);
+  g_auto (GStrv) lines = g_strsplit_set (text, "\r\n", -1);
+  g_autofree char *saved = NULL;
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      if (!g_regex_match (comment, lines[i], 0, NULL))
+        continue;
+      if (saved == NULL)
+        saved = elector_run_file_format (branches);
+      if (strstr (saved, lines[i]) == NULL)
+        return TRUE;
+    }
+  return FALSE;
 }
 
 /* Opens a run that was read from somewhere. */
@@ -681,7 +702,10 @@ elector_document_open (ElectorDocument *self, ElectorBranches *branches, const E
   context->document->recent_path = g_strdup (source->recent_path);
   context->document->name = g_strdup (source->name);
   if (source->file != NULL)
-    note_file (context->document, source->file, source->text, branches);
+    {
+      note_file (context->document, source->file, source->text, branches);
+      context->document->has_comments = has_comments (source->text, branches);
+    }
   elector_simulation_open (self->simulation, branches, context);
 }
 
@@ -714,7 +738,7 @@ needs_backup (ElectorDocumentState *state, const char *text)
   look_at_file (state, NULL);
   if (g_strcmp0 (state->file_text.found, text) == 0)
     return FALSE;
-  return state->has_extra_text || !elector_file_text_is_intact (&state->file_text);
+  return state->has_comments || !elector_file_text_is_intact (&state->file_text);
 }
 
 /* Saves the run on the stage, which has that file from now on. On failure the file stays as it was. */
@@ -783,10 +807,9 @@ reload (ElectorDocument *self, gboolean has_changes)
 {
   g_autoptr (ElectorContext) before = g_object_ref (self->context);
   const ElectorRunSource source = { .file = before->document->file, .text = before->document->file_text.found };
-  g_autofree char *path = g_file_get_parse_name (source.file), *text = NULL, *news = NULL;
+  g_autofree char *path = g_file_get_parse_name (source.file), *news = NULL;
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorBranches) branches = elector_run_file_parse (source.text, -1, path, &error);
-  gboolean has_extra_text;
   ElectorTime time;
 
   if (branches == NULL)
@@ -795,13 +818,10 @@ reload (ElectorDocument *self, gboolean has_changes)
       tell_loss (self, error);
       return;
     }
-  text = elector_run_file_format (branches);
-  has_extra_text = !g_str_equal (text, source.text);
   time = elector_branch_get_time (elector_branches_get_current (branches));
   self->drops_run = !has_changes;
   elector_document_open (self, branches, &source);
   self->drops_run = FALSE;
-  self->context->document->has_extra_text = has_extra_text;
   news = describe_reload (self, has_changes && before->document->fallback == NULL);
   g_signal_emit_by_name (self, "reloaded", branches, time, news);
 }

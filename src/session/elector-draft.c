@@ -4,8 +4,8 @@
 
 #include "base/encoding.h"
 #include "base/text-template.h"
+#include "platform/platform.h"
 #include "run/elector-listing.h"
-#include "run/run-file.h"
 #include "script/consent.h"
 #include "script/script.h"
 #include "session/draft-folder.h"
@@ -412,7 +412,8 @@ elector_draft_save (ElectorDraft *self, GFile *file, GError **error)
   if (bytes == NULL)
     return FALSE;
   is_kept = is_own ? keep_unloaded_text (self, error) : keep_earlier_changes (self, file, error);
-  if (!is_kept || !elector_replace_contents (file, g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes), error))
+  if (!is_kept
+      || !elector_platform_replace_contents (file, g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes), error))
     return FALSE;
   elector_consent_give (self->text);
   stored_name = g_steal_pointer (&self->stored_name);

@@ -118,8 +118,8 @@ reserve_backup (GFile *file, GError **error)
     }
 }
 
-static char *
-dup_display_name (GFile *file)
+char *
+elector_file_dup_display_name (GFile *file)
 {
   g_autofree char *name = g_file_get_basename (file);
 
@@ -130,7 +130,7 @@ gboolean
 elector_file_back_up (GFile *file, char **news, GError **error)
 {
   g_autoptr (GFile) backup = NULL;
-  g_autofree char *name = dup_display_name (file);
+  g_autofree char *name = elector_file_dup_display_name (file);
   g_autofree char *backup_name = NULL;
 
   if (g_file_query_file_type (file, G_FILE_QUERY_INFO_NONE, NULL) != G_FILE_TYPE_REGULAR)
@@ -143,7 +143,7 @@ elector_file_back_up (GFile *file, char **news, GError **error)
       g_file_delete (backup, NULL, NULL);
       return FALSE;
     }
-  backup_name = dup_display_name (backup);
+  backup_name = elector_file_dup_display_name (backup);
   g_free (*news);
   *news = elector_file_describe_backup (name, backup_name);
   return TRUE;

@@ -45,5 +45,6 @@ gboolean elector_file_text_is_intact (const ElectorFileText *self);
 gboolean elector_file_back_up (GFile *file, char **news, GError **error);
 
 /* Messages for the user. error says why the file could not be loaded. */
+char *elector_file_dup_display_name (GFile *file);
 char *elector_file_describe_loss (GFile *file, const GError *error);
 char *elector_file_describe_backup (const char *name, const char *backup);

@@ -2,6 +2,8 @@
 
 #include "file-names.h"
 
+#include "session/file-watch.h"
+
 #include <adwaita.h>
 #include <glib/gi18n.h>
 #include <string.h>
@@ -85,20 +87,13 @@ response_cb (GObject *dialog, const char *response)
   finish_choice (self);
 }
 
-static char *
-dup_display_name (GFile *file)
-{
-  g_autofree char *name = g_file_get_basename (file);
-
-  return g_filename_display_name (name);
-}
-
 static void
 ask_to_replace (Choice *self)
 {
   AdwMessageDialog *dialog = ADW_MESSAGE_DIALOG (adw_message_dialog_new (self->parent, NULL, NULL));
   g_autoptr (GFile) folder = g_file_get_parent (self->target);
-  g_autofree char *name = dup_display_name (self->target), *folder_name = dup_display_name (folder);
+  g_autofree char *name = elector_file_dup_display_name (self->target);
+  g_autofree char *folder_name = elector_file_dup_display_name (folder);
 
   if (self->subfolder != NULL)
     {

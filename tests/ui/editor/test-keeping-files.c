@@ -326,6 +326,23 @@ test_reload (gpointer unused, gconstpointer data)
   g_assert_true (file_has (folder, "talk-backup-2.elector", "# my note"));
 }
 
+static void
+test_save_over_comment (gpointer unused, gconstpointer data)
+{
+  write_file (folder, "notes.elector", "; my note\n" THEIR_RUN);
+  write_file (folder, "plain.elector", THEIR_RUN);
+  open_file ("notes.elector");
+  intervene ("crash 1");
+  act ("win.save");
+  g_assert_true (file_has (folder, "notes-backup.elector", "; my note"));
+
+  open_file ("plain.elector");
+  intervene ("crash 1");
+  act ("win.save");
+  g_assert_true (file_has (folder, "plain.elector", "crash 1"));
+  g_assert_false (file_has (folder, "plain-backup.elector", ""));
+}
+
 /* Some editors on Windows save UTF-16, in which every other byte is NUL. */
 static void
 test_reload_utf16 (gpointer unused, gconstpointer data)
@@ -584,6 +601,7 @@ main (int argc, char **argv)
   add ("completed-others", test_completed_others);
   add ("course", test_course);
   add ("save-over-change", test_save_over_change);
+  add ("save-over-comment", test_save_over_comment);
   add ("reload", test_reload);
   add ("reload-utf16", test_reload_utf16);
   add ("change-during-visit", test_change_during_visit);
