@@ -151,6 +151,23 @@ elector_program_read (ElectorKeyReader *reader, const ElectorProtocol **protocol
   return *protocol != NULL || elector_key_reader_locate (reader, source != NULL ? "source" : "description", error);
 }
 
+/* The reader trims each line, and GKeyFile escapes only leading white space. A program that ends in the editor's
+ * indentation would come back as another program, which belongs to no draft. */
+static void
+set_source (GKeyFile *keys, const char *source)
+{
+  g_autofree char *value = NULL;
+  g_autoptr (GString) escaped = NULL;
+
+  g_key_file_set_string (keys, ELECTOR_PROGRAM_GROUP, "source", source);
+  value = g_key_file_get_value (keys, ELECTOR_PROGRAM_GROUP, "source", NULL);
+  if (!g_str_has_suffix (value, " ") && !g_str_has_suffix (value, "\t"))
+    return;
+  escaped = g_string_new_len (value, (gssize) strlen (value) - 1);
+  g_string_append (escaped, g_str_has_suffix (value, " ") ? "\\s" : "\\t");
+  g_key_file_set_value (keys, ELECTOR_PROGRAM_GROUP, "source", escaped->str);
+}
+
 /* Plays a scenario to its end, so that the transcript has all of its steps. */
 static void
 play (ElectorScenario *scenario)
@@ -179,7 +196,7 @@ elector_program_write (ElectorScenario *scenario, GKeyFile *keys)
     {
       elector_consent_give (protocol->source); /* It runs here already, so the file opens again without a question. */
       g_key_file_set_string (keys, ELECTOR_PROGRAM_GROUP, "name", elector_script_get_file_name (script));
-      g_key_file_set_string (keys, ELECTOR_PROGRAM_GROUP, "source", protocol->source);
+      set_source (keys, protocol->source);
     }
   else
     {
