@@ -799,6 +799,17 @@ describe_reload (ElectorDocument *self, gboolean has_changes)
   return g_strdup_printf (_("“%s” was changed by another program."), name);
 }
 
+/* Whether a text describes the same run as branches do, so that they differ at most in comments and layout. */
+static gboolean
+is_same_run (const char *text, ElectorBranches *branches)
+{
+  g_autoptr (ElectorBranches) other = elector_run_file_parse (text, -1, "", NULL);
+  g_autofree char *formatted = other != NULL ? elector_run_file_format (other) : NULL;
+  g_autofree char *wanted = elector_run_file_format (branches);
+
+  return g_strcmp0 (formatted, wanted) == 0;
+}
+
 /* Opens the text that was found in the file as a new document, so that Undo returns to the user's version. Without
  * has_changes, that version stays out of Open Recent, where each save in a text editor would push out an unsaved
  * run. */
@@ -816,6 +827,14 @@ reload (ElectorDocument *self, gboolean has_changes)
     {
       follow_run (self);
       tell_loss (self, error);
+      return;
+    }
+  /* A new comment is no reason to take the user's unsaved changes off the stage. */
+  if (is_same_run (before->document->file_text.saved, branches))
+    {
+      before->document->has_comments = has_comments (source.text, branches);
+      elector_file_text_set (&before->document->file_text, source.text);
+      follow_run (self);
       return;
     }
   time = elector_branch_get_time (elector_branches_get_current (branches));

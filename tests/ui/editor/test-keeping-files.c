@@ -343,6 +343,40 @@ test_save_over_comment (gpointer unused, gconstpointer data)
   g_assert_false (file_has (folder, "plain-backup.elector", ""));
 }
 
+static gboolean
+has_seen_comment (gpointer unused)
+{
+  return elector_simulation_get_context (ui_fixture_get_simulation (window))->document->has_comments;
+}
+
+static void
+test_new_comment (gpointer unused, gconstpointer data)
+{
+  open_and_change_run ();
+  write_file (folder, "talk.elector", RUN "# my note\n");
+  ui_fixture_wait_until (has_seen_comment, NULL);
+  act ("win.save");
+  g_assert_true (file_has (folder, "talk.elector", "crash 1"));
+  g_assert_true (file_has (folder, "talk-backup.elector", "# my note"));
+}
+
+/* The editor indents the line after the last one. */
+static void
+test_trailing_indentation (gpointer unused, gconstpointer data)
+{
+  static const char source[] = "class Node:\n    def start(self):\n        self.leader = 1\n        ";
+  g_autoptr (ElectorBranches) branches = NULL;
+  g_autofree char *text = NULL;
+  ElectorScenario *scenario = NULL;
+
+  ui_fixture_open_draft (window, "mine.py", source);
+  settle ();
+  text = elector_run_file_format (elector_simulation_get_branches (ui_fixture_get_simulation (window)));
+  branches = elector_run_file_parse (text, -1, "saved", NULL);
+  scenario = elector_run_get_scenario (elector_branch_get_run (elector_branches_get_current (branches)));
+  g_assert_cmpstr (elector_scenario_get_config (scenario)->protocol->source, ==, source);
+}
+
 /* Some editors on Windows save UTF-16, in which every other byte is NUL. */
 static void
 test_reload_utf16 (gpointer unused, gconstpointer data)
@@ -602,6 +636,8 @@ main (int argc, char **argv)
   add ("course", test_course);
   add ("save-over-change", test_save_over_change);
   add ("save-over-comment", test_save_over_comment);
+  add ("new-comment", test_new_comment);
+  add ("trailing-indentation", test_trailing_indentation);
   add ("reload", test_reload);
   add ("reload-utf16", test_reload_utf16);
   add ("change-during-visit", test_change_during_visit);
