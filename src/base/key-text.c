@@ -271,6 +271,16 @@ elector_key_text_normalize (const char *text)
   return elector_key_text_normalize_dialect (text, NULL);
 }
 
+/* Whether a line has what looks like a comment. In a value that is kept as it is, that may be a part of the value. */
+gboolean
+elector_key_text_may_have_comment (const char *line)
+{
+  g_autofree char *plain = elector_spelling_normalize (line);
+  g_autofree char *rest = remove_comment (line, TRUE);
+
+  return is_comment (plain) || !g_str_equal (plain, rest);
+}
+
 /* Whether a file has a group, even if it is otherwise invalid. length may be -1. */
 gboolean
 elector_key_text_has_group (const char *data, gssize length, const char *group)

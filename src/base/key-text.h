@@ -15,4 +15,5 @@ typedef struct
 
 char *elector_key_text_normalize (const char *text);
 char *elector_key_text_normalize_dialect (const char *text, const ElectorKeyDialect *dialect);
+gboolean elector_key_text_may_have_comment (const char *line);
 gboolean elector_key_text_has_group (const char *data, gssize length, const char *group);

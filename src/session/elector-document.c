@@ -2,6 +2,7 @@
 
 #include "session/elector-document.h"
 
+#include "base/key-text.h"
 #include "base/task.h"
 #include "platform/platform.h"
 #include "run/run-file.h"
@@ -668,18 +669,17 @@ note_file (ElectorDocumentState *state, GFile *file, const char *text, ElectorBr
   elector_snapshot_take (&state->saved, branches);
 }
 
-/* Whether the text of a file has a comment that saving its run would drop. A "#" also occurs in a program's source and
- * in the ordinal of a message, but such a line is written again. */
+/* Whether the text of a file has a comment that saving its run would drop. A program's source has comments too, but
+ * its line is written again. */
 static gboolean
 has_comments (const char *text, ElectorBranches *branches)
 {
-  g_autoptr (GRegex) comment = g_regex_new ("^\\s*(#|;|//)|\\s#\\s*[^\\d\\s]", G_REGEX_OPTIMIZE, 0, NULL);
   g_auto (GStrv) lines = g_strsplit_set (text, "\r\n", -1);
   g_autofree char *saved = NULL;
 
   for (guint i = 0; lines[i] != NULL; i++)
     {
-      if (!g_regex_match (comment, lines[i], 0, NULL))
+      if (!elector_key_text_may_have_comment (lines[i]))
         continue;
       if (saved == NULL)
         saved = elector_run_file_format (branches);

@@ -336,6 +336,12 @@ test_save_over_comment (gpointer unused, gconstpointer data)
   act ("win.save");
   g_assert_true (file_has (folder, "notes-backup.elector", "; my note"));
 
+  write_file (folder, "inline.elector", THEIR_RUN "[network]\nloss=0% # 2 racks\n");
+  open_file ("inline.elector");
+  intervene ("crash 1");
+  act ("win.save");
+  g_assert_true (file_has (folder, "inline-backup.elector", "# 2 racks"));
+
   open_file ("plain.elector");
   intervene ("crash 1");
   act ("win.save");
