@@ -32,7 +32,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define COMMAND_PREFIX "exec:"
 #define THREADS_MAX 256
 #define TIMEOUT_MAX 86400
 #define SIGNAL_GRACE_MILLISECONDS 2000
@@ -301,7 +300,7 @@ load_assignment (Class *self, const char *name, GError **error)
 static gboolean
 add_submission (Class *self, const char *argument, ElectorRosterMode mode, GError **error)
 {
-  gboolean is_command = g_str_has_prefix (argument, COMMAND_PREFIX);
+  gboolean is_command = g_str_has_prefix (argument, ELECTOR_SCRIPT_COMMAND_PREFIX);
   GStatBuf status;
 
   /* A student chooses the name of a file, and a shell pattern passes it on. It must never become a command. */
@@ -320,7 +319,7 @@ add_submission (Class *self, const char *argument, ElectorRosterMode mode, GErro
       g_prefix_error (error, "%s", _ ("exec: submissions need a sandbox, or --no-sandbox if you trust them: "));
       return FALSE;
     }
-  elector_roster_add_command (self->roster, argument, argument + strlen (COMMAND_PREFIX));
+  elector_roster_add_command (self->roster, argument, argument + strlen (ELECTOR_SCRIPT_COMMAND_PREFIX));
   return TRUE;
 }
 

@@ -18,8 +18,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define COMMAND_PREFIX "exec:"
-
 /* A larger file is recognized only by its name and its first bytes. UTF-16 takes twice the room. */
 #define TEXT_SIZE_MAX (2 * (goffset) ELECTOR_SCRIPT_SIZE_MAX)
 
@@ -128,11 +126,11 @@ elector_cli_output_check_unread (const char *option, const char *path)
 static void
 add_named_inputs (const GOptionEntry *option, const char *value)
 {
-  const char *command = strstr (value, COMMAND_PREFIX);
+  const char *command = strstr (value, ELECTOR_SCRIPT_COMMAND_PREFIX);
   g_auto (GStrv) arguments = NULL;
 
   if (command != NULL)
-    arguments = elector_platform_split_command (command + strlen (COMMAND_PREFIX));
+    arguments = elector_platform_split_command (command + strlen (ELECTOR_SCRIPT_COMMAND_PREFIX));
   for (guint i = 0; arguments != NULL && arguments[i] != NULL; i++)
     add_input (arguments[i]);
   if (option == NULL || g_strcmp0 (option->arg_description, "FILE") == 0)

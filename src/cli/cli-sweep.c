@@ -6,6 +6,7 @@
 #include "base/units.h"
 #include "experiments/forecast.h"
 #include "run/scenario-preset.h"
+#include "script/script.h"
 
 #include <glib/gi18n.h>
 #include <string.h>
@@ -43,7 +44,7 @@ elector_cli_split_algorithms (char **arguments)
 
   for (guint i = 0; arguments != NULL && arguments[i] != NULL; i++)
     {
-      gboolean is_whole = *arguments[i] == '\0' || g_str_has_prefix (arguments[i], "exec:")
+      gboolean is_whole = *arguments[i] == '\0' || g_str_has_prefix (arguments[i], ELECTOR_SCRIPT_COMMAND_PREFIX)
                           || g_file_test (arguments[i], G_FILE_TEST_EXISTS);
       g_auto (GStrv) parts = g_strsplit (arguments[i], ",", -1);
 

@@ -8,8 +8,6 @@
 
 #include <string.h>
 
-#define COMMAND_PREFIX "exec:"
-
 /* Older scripts are put to sleep. */
 #define N_AWAKE 8
 
@@ -21,7 +19,7 @@ elector_script_is_argument (const char *argument)
 {
   g_autofree char *lower = g_ascii_strdown (argument, -1);
 
-  return g_str_has_prefix (argument, COMMAND_PREFIX) || g_str_has_suffix (lower, ".py");
+  return g_str_has_prefix (argument, ELECTOR_SCRIPT_COMMAND_PREFIX) || g_str_has_suffix (lower, ".py");
 }
 
 /* Takes ownership of script, which may be NULL after an error. */
@@ -82,7 +80,9 @@ find_command (const char *command)
 const ElectorProtocol *
 elector_script_open_argument (const char *argument, GError **error)
 {
-  const char *command = g_str_has_prefix (argument, COMMAND_PREFIX) ? argument + strlen (COMMAND_PREFIX) : NULL;
+  const char *command = g_str_has_prefix (argument, ELECTOR_SCRIPT_COMMAND_PREFIX)
+                            ? argument + strlen (ELECTOR_SCRIPT_COMMAND_PREFIX)
+                            : NULL;
   g_autofree char *source = command == NULL ? elector_script_read_source (argument, error) : NULL;
   const ElectorProtocol *known = NULL;
 

@@ -41,6 +41,9 @@ ElectorScript *elector_script_new_from_file (const char *path, GError **error);
 /* Returns the source as UTF-8 with line feeds. Errors: ELECTOR_SCRIPT_ERROR, and ELECTOR_ERROR for its encoding. */
 char *elector_script_read_source (const char *path, GError **error);
 
+/* Begins an argument that names a command instead of a file. */
+#define ELECTOR_SCRIPT_COMMAND_PREFIX "exec:"
+
 /* command is split like shell words. Only the command line or an explicit choice in the window may lead here. */
 ElectorScript *elector_script_new_command (const char *command, const ElectorChildOptions *options, GError **error);
 

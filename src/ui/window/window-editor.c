@@ -307,8 +307,11 @@ command_response_cb (AdwMessageDialog *dialog, const char *response, ElectorWind
   g_settings_set (elector_settings_get (), "last-program", "(ss)", command, folder);
   elector_window_complain (self, NULL);
   elector_window_tell_for (self, text, 2);
-  elector_editor_run_command (get_editor (self), command + (g_str_has_prefix (command, "exec:") ? strlen ("exec:") : 0),
-                              place != NULL ? g_file_peek_path (place) : NULL);
+  elector_editor_run_command (
+      get_editor (self),
+      command
+          + (g_str_has_prefix (command, ELECTOR_SCRIPT_COMMAND_PREFIX) ? strlen (ELECTOR_SCRIPT_COMMAND_PREFIX) : 0),
+      place != NULL ? g_file_peek_path (place) : NULL);
 }
 
 static void
