@@ -211,11 +211,13 @@ leads_to_secret (const View *self, const char *folder)
 static gboolean
 is_mixed (const View *self, const char *folder)
 {
-  g_autoptr (GDir) entries = self->originals->len > 0 ? g_dir_open (folder, 0, NULL) : NULL;
+  g_autoptr (GDir) entries = NULL;
   const char *name = NULL;
 
   if (leads_to_secret (self, folder))
     return TRUE;
+  if (self->originals->len > 0)
+    entries = g_dir_open (folder, 0, NULL);
   while (entries != NULL && (name = g_dir_read_name (entries)) != NULL)
     {
       g_autofree char *path = g_build_filename (folder, name, NULL);
@@ -311,7 +313,7 @@ add_path (View *self, const char *path, const GStatBuf *status)
 
   if (is_secret (self, path, status) || !g_hash_table_add (self->added, g_strdup (path)))
     return FALSE;
-  if (is_folder && has_secrets && (is_mixed (self, path) || holds_secret (self, path)))
+  if (is_folder && has_secrets && (leads_to_secret (self, path) || holds_secret (self, path)))
     {
       if (is_in_mounts (self, path) || contains (self->mounts, path))
         cover (self, path);
