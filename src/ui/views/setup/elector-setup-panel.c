@@ -287,20 +287,28 @@ elector_setup_panel_init (ElectorSetupPanel *self)
   elector_setup_init_cluster (self);
 }
 
+/* Returns why the stage does not run the editor's text, or NULL if it does. */
+static char *
+explain_other_code (ElectorEditor *editor)
+{
+  const ElectorScriptProblem *problem = elector_editor_get_problem (editor);
+
+  if (elector_editor_is_running_text (editor))
+    return NULL;
+  if (problem == NULL)
+    return g_strdup (_ ("Loading your code…"));
+  if (problem->line > 0)
+    return g_strdup_printf (_ ("Nothing can be measured, because your code has an error in line %u."), problem->line);
+  return g_strdup (_ ("Nothing can be measured, because your code does not run."));
+}
+
 /* While a draft does not work, the stage runs older code, whose figures would appear under the draft's name. */
 static void
 editor_cb (ElectorSetupPanel *self, ElectorEditor *editor)
 {
-  const ElectorScriptProblem *problem = elector_editor_get_problem (editor);
-  g_autofree char *reason = NULL;
+  g_autofree char *reason = explain_other_code (editor);
 
-  if (problem == NULL)
-    reason = g_strdup (_ ("Loading your code…"));
-  else if (problem->line > 0)
-    reason = g_strdup_printf (_ ("Nothing can be measured, because your code has an error in line %u."), problem->line);
-  else
-    reason = g_strdup (_ ("Nothing can be measured, because your code does not run."));
-  elector_effect_view_withhold (self->effect, elector_editor_is_running_text (editor) ? NULL : reason);
+  elector_effect_view_withhold (self->effect, reason);
 }
 
 void
