@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "session/elector-document.h"
+#include "session/elector-document-private.h"
 
-#include "base/key-text.h"
 #include "base/task.h"
 #include "platform/platform.h"
 #include "run/run-file.h"
@@ -24,36 +23,6 @@
 /* Fewer are quickly made again. */
 #define INTERVENTIONS_WORTH_SAVING 10
 #define BRANCHES_WORTH_SAVING 3
-
-struct _ElectorDocument
-{
-  GObject parent_instance;
-
-  ElectorSimulation *simulation; /* NULL: the document is a text */
-  char *text;
-  gboolean modified; /* something was done since it was saved */
-
-  /* The user's run, which may be waiting for the end of a visit. */
-  ElectorContext *context;
-  ElectorSnapshot run;
-  char *folder;         /* or NULL */
-  GPtrArray *fallbacks; /* of ElectorDocument: the earlier runs that could not be added to Open Recent */
-
-  /* Changes to the run's file by other programs. */
-  ElectorFileWatch watch;
-  gboolean awaits_reload; /* The file has changed during a visit. */
-  guint reload_idle;
-  gboolean drops_run; /* A reload is replacing a run that has no unsaved changes. */
-
-  /* The file in which it survives. */
-  char *path;       /* or NULL: there is none */
-  int lock;         /* file descriptor, or -1 as long as nothing was written */
-  gboolean writing; /* a thread is at it */
-  gboolean is_current; /* Nothing has changed since that thread began. */
-  gboolean is_written; /* Nothing has changed since the file was last written. */
-  gboolean has_failed;
-  guint timer;
-};
 
 G_DEFINE_FINAL_TYPE (ElectorDocument, elector_document, G_TYPE_OBJECT)
 
@@ -437,19 +406,6 @@ elector_document_take_over (ElectorDocument *self, GFile *lost)
 
 /* --- The user's run --- */
 
-/* Reads the run's file again, if it has one. Returns whether the file has changed since the last look, and sets error
- * if it cannot be read. */
-static gboolean
-look_at_file (ElectorDocumentState *state, GError **error)
-{
-  g_autofree char *text = NULL;
-
-  if (state->file == NULL)
-    return FALSE;
-  text = elector_scenario_load_text (state->file, NULL, error);
-  return elector_file_text_update (&state->file_text, text);
-}
-
 /* A run with a file is modified if it differs from that file, which may have been overwritten or deleted. Any
  * other run is modified if the user has acted in it or set it up. Edited code alone does not count there, because its
  * draft is autosaved. */
@@ -486,10 +442,9 @@ elector_document_dup_name (ElectorDocument *self)
 {
   const ElectorDocumentState *state = self->context->document;
   ElectorScenario *scenario = elector_snapshot_get_scenario (&self->run);
-  g_autofree char *base = state->file != NULL ? g_file_get_basename (state->file) : NULL;
 
-  if (base != NULL)
-    return g_filename_display_name (base);
+  if (state->file != NULL)
+    return elector_file_dup_display_name (state->file);
   if (elector_scenario_get_title (scenario) != NULL)
     return g_strdup (elector_scenario_get_title (scenario));
   if (state->name != NULL)
@@ -557,17 +512,14 @@ set_aside (ElectorDocument *self, const ElectorDocumentState *next)
   elector_recent_runs_prune (self->folder, next->recent_path);
 }
 
-static gboolean
-is_visiting (ElectorDocument *self)
+gboolean
+elector_document_is_visiting (ElectorDocument *self)
 {
   return elector_simulation_get_context (self->simulation)->visit != NULL;
 }
 
-static void file_changed_cb (gpointer user_data);
-static void reload_cb (gpointer user_data);
-
-static void
-follow_run (ElectorDocument *self)
+void
+elector_document_follow_run (ElectorDocument *self)
 {
   ElectorDocumentState *state = elector_simulation_get_context (self->simulation)->document;
   gboolean is_other = self->context != NULL && self->context->document != state;
@@ -577,19 +529,16 @@ follow_run (ElectorDocument *self)
     {
       /* Only the open run's file is watched, and its monitor may not have reported a change yet. Undo does not reload
        * a changed file, because it returns to the user's version on purpose. */
-      look_at_file (self->context->document, NULL);
+      elector_document_state_look_at_file (self->context->document, NULL);
       if (state->was_shown)
-        look_at_file (state, NULL);
+        elector_document_state_look_at_file (state, NULL);
       self->awaits_reload = FALSE;
     }
   if (is_other && self->path != NULL && !self->drops_run && is_modified (self))
     set_aside (self, state);
   state->was_shown = TRUE;
   g_set_object (&self->context, elector_simulation_copy_own_run (self->simulation, &self->run));
-  if (self->watch.file != state->file)
-    elector_file_watch_set (&self->watch, state->file, file_changed_cb, self);
-  if (self->awaits_reload && !is_visiting (self) && self->reload_idle == 0)
-    self->reload_idle = g_idle_add_once (reload_cb, self);
+  elector_document_watch_file (self);
   self->modified = is_modified (self);
   if (self->modified || self->lock >= 0)
     survive_soon (self);
@@ -616,8 +565,8 @@ elector_document_new (ElectorSimulation *simulation, const char *folder)
     return self;
   self->simulation = g_object_ref (simulation);
   self->folder = g_strdup (folder);
-  g_signal_connect_swapped (elector_simulation_get_branches (simulation), "changed", G_CALLBACK (follow_run), self);
-  follow_run (self);
+  g_signal_connect_swapped (elector_simulation_get_branches (simulation), "changed", G_CALLBACK (elector_document_follow_run), self);
+  elector_document_follow_run (self);
   return self;
 }
 
@@ -669,26 +618,6 @@ note_file (ElectorDocumentState *state, GFile *file, const char *text, ElectorBr
   elector_snapshot_take (&state->saved, branches);
 }
 
-/* Whether the text of a file has a comment that saving its run would drop. A program's source has comments too, but
- * its line is written again. */
-static gboolean
-has_comments (const char *text, ElectorBranches *branches)
-{
-  g_auto (GStrv) lines = g_strsplit_set (text, "\r\n", -1);
-  g_autofree char *saved = NULL;
-
-  for (guint i = 0; lines[i] != NULL; i++)
-    {
-      if (!elector_key_text_may_have_comment (lines[i]))
-        continue;
-      if (saved == NULL)
-        saved = elector_run_file_format (branches);
-      if (strstr (saved, lines[i]) == NULL)
-        return TRUE;
-    }
-  return FALSE;
-}
-
 /* Opens a run that was read from somewhere. */
 void
 elector_document_open (ElectorDocument *self, ElectorBranches *branches, const ElectorRunSource *source)
@@ -704,7 +633,7 @@ elector_document_open (ElectorDocument *self, ElectorBranches *branches, const E
   if (source->file != NULL)
     {
       note_file (context->document, source->file, source->text, branches);
-      context->document->has_comments = has_comments (source->text, branches);
+      context->document->has_comments = elector_document_has_comments (source->text, branches);
     }
   elector_simulation_open (self->simulation, branches, context);
 }
@@ -735,7 +664,7 @@ adopt_visit (ElectorDocument *self, GFile *file, const char *text)
 static gboolean
 needs_backup (ElectorDocumentState *state, const char *text)
 {
-  look_at_file (state, NULL);
+  elector_document_state_look_at_file (state, NULL);
   if (g_strcmp0 (state->file_text.found, text) == 0)
     return FALSE;
   return state->has_comments || !elector_file_text_is_intact (&state->file_text);
@@ -751,17 +680,17 @@ elector_document_save (ElectorDocument *self, GFile *file, GError **error)
 
   if ((keeps_backup && !elector_file_back_up (file, &news, error)) || !elector_run_file_save (file, text, error))
     {
-      follow_run (self); /* The file may have turned out to be changed or gone. */
+      elector_document_follow_run (self); /* The file may have turned out to be changed or gone. */
       return FALSE;
     }
-  if (is_visiting (self))
+  if (elector_document_is_visiting (self))
     {
       adopt_visit (self, file, text);
       return TRUE;
     }
   note_file (self->context->document, file, text, elector_simulation_get_branches (self->simulation));
   forget_recent (self);
-  follow_run (self);
+  elector_document_follow_run (self);
   if (news != NULL)
     g_signal_emit_by_name (self, "notice", news);
   return TRUE;
@@ -775,125 +704,4 @@ elector_document_close (ElectorDocument *self)
   elector_document_flush (self);
   leave_behind (self);
   g_ptr_array_foreach (self->fallbacks, (GFunc) (gpointer) leave_behind, NULL);
-}
-
-/* --- Changes by other programs; see file-watch.h --- */
-
-static void
-tell_loss (ElectorDocument *self, const GError *error)
-{
-  g_autofree char *news = elector_file_describe_loss (self->context->document->file, error);
-
-  g_signal_emit_by_name (self, "notice", news);
-}
-
-static char *
-describe_reload (ElectorDocument *self, gboolean has_changes)
-{
-  g_autofree char *name = elector_document_dup_name (self);
-
-  if (has_changes)
-    /* Translators: a file name; “Open Recent” is a menu item */
-    return g_strdup_printf (_("“%s” was changed by another program. Your version is in Open Recent."), name);
-  /* Translators: a file name */
-  return g_strdup_printf (_("“%s” was changed by another program."), name);
-}
-
-/* Whether a text describes the same run as branches do, so that they differ at most in comments and layout. */
-static gboolean
-is_same_run (const char *text, ElectorBranches *branches)
-{
-  g_autoptr (ElectorBranches) other = elector_run_file_parse (text, -1, "", NULL);
-  g_autofree char *formatted = other != NULL ? elector_run_file_format (other) : NULL;
-  g_autofree char *wanted = elector_run_file_format (branches);
-
-  return g_strcmp0 (formatted, wanted) == 0;
-}
-
-/* Opens the text that was found in the file as a new document, so that Undo returns to the user's version. Without
- * has_changes, that version stays out of Open Recent, where each save in a text editor would push out an unsaved
- * run. */
-static void
-reload (ElectorDocument *self, gboolean has_changes)
-{
-  g_autoptr (ElectorContext) before = g_object_ref (self->context);
-  const ElectorRunSource source = { .file = before->document->file, .text = before->document->file_text.found };
-  g_autofree char *path = g_file_get_parse_name (source.file), *news = NULL;
-  g_autoptr (GError) error = NULL;
-  g_autoptr (ElectorBranches) branches = elector_run_file_parse (source.text, -1, path, &error);
-  ElectorTime time;
-
-  if (branches == NULL)
-    {
-      follow_run (self);
-      tell_loss (self, error);
-      return;
-    }
-  /* A new comment is no reason to take the user's unsaved changes off the stage. */
-  if (is_same_run (before->document->file_text.saved, branches))
-    {
-      before->document->has_comments = has_comments (source.text, branches);
-      elector_file_text_set (&before->document->file_text, source.text);
-      follow_run (self);
-      return;
-    }
-  time = elector_branch_get_time (elector_branches_get_current (branches));
-  self->drops_run = !has_changes;
-  elector_document_open (self, branches, &source);
-  self->drops_run = FALSE;
-  news = describe_reload (self, has_changes && before->document->fallback == NULL);
-  g_signal_emit_by_name (self, "reloaded", branches, time, news);
-}
-
-static gboolean
-has_other_text (const ElectorDocumentState *state)
-{
-  return state->file_text.found != NULL && !elector_file_text_is_intact (&state->file_text);
-}
-
-static void
-reload_cb (gpointer user_data)
-{
-  ElectorDocument *self = user_data;
-  const ElectorDocumentState *state = self->context->document;
-
-  self->reload_idle = 0;
-  if (!self->awaits_reload || is_visiting (self))
-    return;
-  self->awaits_reload = FALSE;
-  if (has_other_text (state))
-    reload (self, !elector_snapshot_equal (&self->run, &state->saved));
-}
-
-static void
-file_changed_cb (gpointer user_data)
-{
-  ElectorDocument *self = user_data;
-  ElectorDocumentState *state = self->context->document;
-  g_autoptr (GError) error = NULL;
-  gboolean has_changes = self->modified;
-
-  if (!look_at_file (state, &error))
-    return;
-  if (has_other_text (state) && !is_visiting (self))
-    {
-      reload (self, has_changes);
-      return;
-    }
-  self->awaits_reload = has_other_text (state); /* A reload would end the visit. */
-  follow_run (self);
-  if (error != NULL)
-    tell_loss (self, error);
-}
-
-/* Looks at the run's file now, because its monitor may not have reported a change yet. Returns the file if it is gone
- * or cannot be read, and otherwise NULL. Borrowed. */
-GFile *
-elector_document_find_missing_file (ElectorDocument *self)
-{
-  ElectorDocumentState *state = self->context->document;
-
-  if (look_at_file (state, NULL))
-    follow_run (self);
-  return state->file_text.found == NULL ? state->file : NULL;
 }

@@ -3,6 +3,7 @@ session_sources = files(
   'draft-folder.c',
   'elector-context.c',
   'elector-document-recent.c',
+  'elector-document-reload.c',
   'elector-document.c',
   'elector-draft.c',
   'elector-editor-drafts.c',
