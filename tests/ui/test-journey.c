@@ -57,15 +57,9 @@ is_editor_idle (gpointer unused)
 }
 
 static gboolean
-shows (gconstpointer text)
+shows (gpointer text)
 {
   return real_input_find_text (window, text) != NULL;
-}
-
-static gboolean
-shows_cb (gpointer text)
-{
-  return shows (text);
 }
 
 static void
@@ -80,7 +74,7 @@ static void
 wait_for (const char *text)
 {
   g_test_message ("wait for %s", text);
-  ui_fixture_wait_until (shows_cb, (gpointer) text);
+  ui_fixture_wait_until (shows, (gpointer) text);
   look ();
 }
 

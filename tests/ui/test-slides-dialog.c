@@ -14,33 +14,11 @@
 #define TYPED "<b>One</b> & {two};\n# three "
 
 static gpointer
-find_window (GType type)
-{
-  g_autoptr (GList) windows = gtk_window_list_toplevels ();
-
-  for (GList *it = windows; it != NULL; it = it->next)
-    if (G_OBJECT_TYPE (it->data) == type && gtk_widget_get_visible (it->data))
-      return it->data;
-  return NULL;
-}
-
-static gpointer
 open_dialog (ElectorWindow *window, const char *action)
 {
   ui_fixture_act (window, action);
-  ui_fixture_wait_mapped (find_window (ELECTOR_TYPE_SLIDES_DIALOG));
-  return find_window (ELECTOR_TYPE_SLIDES_DIALOG);
-}
-
-static void
-respond (const char *heading, const char *label)
-{
-  GtkWidget *message = find_window (ADW_TYPE_MESSAGE_DIALOG);
-
-  g_assert_nonnull (message);
-  g_assert_cmpstr (adw_message_dialog_get_heading (ADW_MESSAGE_DIALOG (message)), ==, heading);
-  ui_fixture_wait_mapped (message);
-  g_signal_emit_by_name (gtk_widget_get_ancestor (ui_fixture_find_label (message, label), GTK_TYPE_BUTTON), "clicked");
+  ui_fixture_wait_mapped (ui_fixture_find_window (ELECTOR_TYPE_SLIDES_DIALOG));
+  return ui_fixture_find_window (ELECTOR_TYPE_SLIDES_DIALOG);
 }
 
 static void
@@ -115,13 +93,13 @@ make_slides (ElectorWindow *window, GFile *file)
   gtk_text_buffer_set_text (ui_fixture_get_child (dialog, "ask"), "Well?", -1);
   g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (events), "Slide 3 · Question"));
   gtk_window_close (dialog);
-  respond ("Save the Slides?", "_Keep Editing");
+  ui_fixture_respond ("Save the Slides?", "_Keep Editing");
   gtk_window_close (GTK_WINDOW (window));
-  respond ("Save the Slides?", "_Keep Editing");
+  ui_fixture_respond ("Save the Slides?", "_Keep Editing");
   assert_draft (TRUE);
   elector_event_list_set_checked (events, 0, FALSE);
   ui_fixture_act (dialog, "slides.save");
-  respond ("Leave Out Your Text?", "_Keep Editing");
+  ui_fixture_respond ("Leave Out Your Text?", "_Keep Editing");
   assert_text (dialog, TYPED);
   elector_event_list_set_checked (events, 0, TRUE);
   elector_slides_dialog_save (dialog, file);
@@ -130,7 +108,7 @@ make_slides (ElectorWindow *window, GFile *file)
   g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), TYPED));
   g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "Slides saved"));
   gtk_widget_activate_action (GTK_WIDGET (window), "win.make-slides", NULL); /* Edit Slides has taken its place. */
-  g_assert_null (find_window (ELECTOR_TYPE_SLIDES_DIALOG));
+  g_assert_null (ui_fixture_find_window (ELECTOR_TYPE_SLIDES_DIALOG));
 }
 
 static void
@@ -152,20 +130,20 @@ test_keeps_text (void)
   assert_text (dialog, TYPED);
   gtk_editable_set_text (ui_fixture_get_child (dialog, "title"), "Corrected");
   save_without_room (dialog);
-  respond ("Slides Not Saved", "_Keep Editing");
+  ui_fixture_respond ("Slides Not Saved", "_Keep Editing");
   g_assert_true (has (file, "{two}") && !has (file, "Corrected"));
   g_assert_true (g_file_set_contents (g_file_peek_path (file), "theirs", -1, NULL));
   ui_fixture_act (dialog, "slides.save");
   g_assert_true (has (file, "theirs"));
-  respond ("Replace the Changed File?", "_Replace");
+  ui_fixture_respond ("Replace the Changed File?", "_Replace");
   g_assert_true (has (file, "{two}") && has (file, "title=Corrected\n"));
 
   dialog = open_dialog (window, "win.edit-slides");
   gtk_editable_set_text (ui_fixture_get_child (dialog, "title"), "Unwanted");
   gtk_window_close (dialog);
-  respond ("Save the Slides?", "_Discard");
+  ui_fixture_respond ("Save the Slides?", "_Discard");
   gtk_window_close (open_dialog (window, "win.edit-slides"));
-  g_assert_null (find_window (ELECTOR_TYPE_SLIDES_DIALOG));
+  g_assert_null (ui_fixture_find_window (ELECTOR_TYPE_SLIDES_DIALOG));
   g_assert_false (has (file, "Unwanted"));
   ui_fixture_close (GTK_WINDOW (window));
 }

@@ -328,6 +328,30 @@ ui_fixture_close (GtkWindow *window)
   g_assert_null (window);
 }
 
+/* The first visible window of a type, or NULL. Borrowed. */
+gpointer
+ui_fixture_find_window (GType type)
+{
+  g_autoptr (GList) windows = gtk_window_list_toplevels ();
+
+  for (GList *it = windows; it != NULL; it = it->next)
+    if (G_TYPE_CHECK_INSTANCE_TYPE (it->data, type) && gtk_widget_get_visible (it->data))
+      return it->data;
+  return NULL;
+}
+
+/* Answers the message dialog that is open, which must have this heading. */
+void
+ui_fixture_respond (const char *heading, const char *label)
+{
+  GtkWidget *message = ui_fixture_find_window (ADW_TYPE_MESSAGE_DIALOG);
+
+  g_assert_nonnull (message);
+  g_assert_cmpstr (adw_message_dialog_get_heading (ADW_MESSAGE_DIALOG (message)), ==, heading);
+  ui_fixture_wait_mapped (message);
+  g_signal_emit_by_name (gtk_widget_get_ancestor (ui_fixture_find_label (message, label), GTK_TYPE_BUTTON), "clicked");
+}
+
 /* --- Runs --- */
 
 /* A paused simulation of a scenario, which begins after the header, at a time. */

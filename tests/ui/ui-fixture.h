@@ -37,6 +37,8 @@ void ui_fixture_drag_handle (GtkPaned *paned, int position);
 GtkWidget *ui_fixture_show (GtkWidget *child, int width, int height);
 void ui_fixture_wait_mapped (GtkWidget *widget);
 void ui_fixture_close (GtkWindow *window);
+gpointer ui_fixture_find_window (GType type);
+void ui_fixture_respond (const char *heading, const char *label);
 
 ElectorSimulation *ui_fixture_simulate (const char *scenario, ElectorTime time);
 void ui_fixture_do (ElectorSimulation *simulation, const char *fault);

@@ -139,28 +139,6 @@ restart (void)
   open_window ();
 }
 
-static gpointer
-find_window (GType type)
-{
-  g_autoptr (GList) windows = gtk_window_list_toplevels ();
-
-  for (GList *it = windows; it != NULL; it = it->next)
-    if (G_TYPE_CHECK_INSTANCE_TYPE (it->data, type) && gtk_widget_get_visible (it->data))
-      return it->data;
-  return NULL;
-}
-
-static void
-respond (const char *heading, const char *label)
-{
-  GtkWidget *message = find_window (ADW_TYPE_MESSAGE_DIALOG);
-
-  g_assert_nonnull (message);
-  g_assert_cmpstr (adw_message_dialog_get_heading (ADW_MESSAGE_DIALOG (message)), ==, heading);
-  ui_fixture_wait_mapped (message);
-  g_signal_emit_by_name (gtk_widget_get_ancestor (ui_fixture_find_label (message, label), GTK_TYPE_BUTTON), "clicked");
-}
-
 /* A limit on the size of files makes every write fail half way, as a full disk does, even for root. */
 static void
 set_disk_full (gboolean is_full)
@@ -186,7 +164,7 @@ act_on_full_disk (const char *action)
 static gboolean
 has_chosen (gpointer expected)
 {
-  g_autoptr (GFile) file = gtk_file_chooser_get_file (find_window (GTK_TYPE_FILE_CHOOSER));
+  g_autoptr (GFile) file = gtk_file_chooser_get_file (ui_fixture_find_window (GTK_TYPE_FILE_CHOOSER));
 
   return file != NULL && g_file_equal (file, expected);
 }
@@ -194,14 +172,14 @@ has_chosen (gpointer expected)
 static gboolean
 has_no_chooser (gpointer unused)
 {
-  return find_window (GTK_TYPE_FILE_CHOOSER) == NULL;
+  return ui_fixture_find_window (GTK_TYPE_FILE_CHOOSER) == NULL;
 }
 
 /* Types a name into the open file chooser, and accepts it. NULL selects the folder itself. */
 static void
 choose (const char *name)
 {
-  gpointer chooser = find_window (GTK_TYPE_FILE_CHOOSER);
+  gpointer chooser = ui_fixture_find_window (GTK_TYPE_FILE_CHOOSER);
   g_autoptr (GFile) file = g_file_new_build_filename (folder, name, NULL);
 
   ui_fixture_wait_mapped (chooser);
@@ -223,7 +201,7 @@ save_beside (const char *complete, gboolean replaces)
   write_file (folder, complete, "precious");
   choose ("talk");
   g_assert_true (file_has (folder, complete, "precious"));
-  respond (heading, replaces ? "_Replace" : "_Cancel");
+  ui_fixture_respond (heading, replaces ? "_Replace" : "_Cancel");
   g_assert_cmpint (file_has (folder, complete, "precious"), ==, !replaces);
   g_assert_false (file_has (folder, "talk", ""));
 }
@@ -238,7 +216,7 @@ test_completed_run (gpointer unused, gconstpointer data)
   save_beside ("talk.elector", TRUE);
   act ("win.save-run-as");
   choose ("new");
-  g_assert_null (find_window (ADW_TYPE_MESSAGE_DIALOG));
+  g_assert_null (ui_fixture_find_window (ADW_TYPE_MESSAGE_DIALOG));
   g_assert_true (file_has (folder, "new.elector", "[branch 1]"));
 }
 
@@ -251,7 +229,7 @@ test_completed_others (gpointer unused, gconstpointer data)
   save_beside ("talk.py", TRUE);
   act ("win.new");
   act ("win.make-slides");
-  ui_fixture_act (find_window (ELECTOR_TYPE_SLIDES_DIALOG), "slides.save");
+  ui_fixture_act (ui_fixture_find_window (ELECTOR_TYPE_SLIDES_DIALOG), "slides.save");
   save_beside ("talk.lesson", TRUE);
 }
 
@@ -263,7 +241,7 @@ test_course (gpointer unused, gconstpointer data)
   write_file (folder, "elector-course/index.html", "precious");
   ui_fixture_act (dialog, "export.choose-file");
   choose (NULL);
-  respond ("Replace Files in “elector-course”?", "_Cancel");
+  ui_fixture_respond ("Replace Files in “elector-course”?", "_Cancel");
   g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (dialog, "progress")));
   g_assert_true (file_has (folder, "elector-course/index.html", "precious"));
   gtk_window_destroy (dialog);
@@ -428,7 +406,7 @@ test_deleted_run (gpointer unused, gconstpointer data)
   g_assert_no_errno (g_unlink (path));
   gtk_window_close (GTK_WINDOW (window));
   g_assert_true (copy_has (NULL, "crash 5"));
-  respond ("Save Changes?", "_Save");
+  ui_fixture_respond ("Save Changes?", "_Save");
   ui_fixture_wait_until (is_closed, NULL);
   g_assert_true (file_has (folder, "talk.elector", "crash 5"));
   g_assert_false (copy_has (NULL, "crash 5"));
@@ -440,7 +418,7 @@ static void
 quit_on_full_disk (const char *label)
 {
   act_on_full_disk ("window.close");
-  respond ("Discard Changes?", label);
+  ui_fixture_respond ("Discard Changes?", label);
 }
 
 static void
@@ -473,8 +451,8 @@ test_restore_slides_on_full_disk (gpointer unused, gconstpointer data)
   restart ();
   act_on_full_disk ("win.restore-lost");
   g_assert_true (copy_has (NULL, draft));
-  gtk_window_close (find_window (ELECTOR_TYPE_SLIDES_DIALOG));
-  respond ("Save the Slides?", "_Discard");
+  gtk_window_close (ui_fixture_find_window (ELECTOR_TYPE_SLIDES_DIALOG));
+  ui_fixture_respond ("Save the Slides?", "_Discard");
   g_assert_false (copy_has (NULL, ""));
 }
 
