@@ -565,7 +565,8 @@ elector_document_new (ElectorSimulation *simulation, const char *folder)
     return self;
   self->simulation = g_object_ref (simulation);
   self->folder = g_strdup (folder);
-  g_signal_connect_swapped (elector_simulation_get_branches (simulation), "changed", G_CALLBACK (elector_document_follow_run), self);
+  g_signal_connect_swapped (elector_simulation_get_branches (simulation), "changed",
+                            G_CALLBACK (elector_document_follow_run), self);
   elector_document_follow_run (self);
   return self;
 }

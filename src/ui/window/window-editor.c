@@ -307,11 +307,9 @@ command_response_cb (AdwMessageDialog *dialog, const char *response, ElectorWind
   g_settings_set (elector_settings_get (), "last-program", "(ss)", command, folder);
   elector_window_complain (self, NULL);
   elector_window_tell_for (self, text, 2);
-  elector_editor_run_command (
-      get_editor (self),
-      command
-          + (g_str_has_prefix (command, ELECTOR_SCRIPT_COMMAND_PREFIX) ? strlen (ELECTOR_SCRIPT_COMMAND_PREFIX) : 0),
-      place != NULL ? g_file_peek_path (place) : NULL);
+  if (g_str_has_prefix (command, ELECTOR_SCRIPT_COMMAND_PREFIX))
+    command += strlen (ELECTOR_SCRIPT_COMMAND_PREFIX);
+  elector_editor_run_command (get_editor (self), command, place != NULL ? g_file_peek_path (place) : NULL);
 }
 
 static void
