@@ -419,6 +419,7 @@ read_requirements (ElectorCheck *self, const ElectorKeyReader *reader, GError **
     if ((chosen >> i & 1) != 0)
       {
         self->requirements |= requirement_words[i].requirements;
+        self->says_agreement |= g_str_equal (requirement_words[i].id, "agreement");
         if (!set_winner_kind (self, reader, requirement_words[i].winner_kind, error))
           return FALSE;
       }

@@ -226,6 +226,8 @@ explain_unexercised (guint32 criteria)
     return _ ("Undecided, because no node has reported a vote. In Python, that is self.disk.voted_for.");
   if (criteria == PROGRESS)
     return _ ("Undecided, because no run had a connected majority.");
+  if ((criteria & ~(ELECTOR_TERM_REQUIREMENTS << ELECTOR_CRITERION_CUSTOM)) == 0)
+    return _ ("Undecided, because no node has reported a term. In Python, that is self.disk.term.");
   return _ ("Undecided, because no run had a leader.");
 }
 

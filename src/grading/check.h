@@ -33,6 +33,9 @@ typedef enum
 /* Those that random walks test. */
 #define ELECTOR_WALKED_REQUIREMENTS (ELECTOR_REQUIRE_BIT (PROGRESS) | ELECTOR_REQUIRE_BIT (CURRENT_LEADER))
 
+/* Those that compare terms. */
+#define ELECTOR_TERM_REQUIREMENTS (ELECTOR_REQUIRE_BIT (TERM_ORDER) | ELECTOR_REQUIRE_BIT (CURRENT_LEADER))
+
 /* Which of the live nodes must lead. */
 typedef enum
 {
@@ -69,11 +72,12 @@ typedef struct
   GArray *faults; /* The ElectorFault items of ELECTOR_SCHEDULE_LISTED, by time. */
   guint n_walks;  /* Random walks in the asynchronous model. */
 
-  guint32 invariants;   /* Bit i stands for ElectorProperty i. */
-  guint32 requirements; /* Bit i stands for ElectorRequirement i. */
-  ElectorTime within;   /* How long the cluster may take to settle after boot or a fault. */
-  ElectorTime watch;    /* How long the longest runs go on after that. */
-  ElectorBudget budget; /* For the messages other than HEARTBEAT. */
+  guint32 invariants;      /* Bit i stands for ElectorProperty i. */
+  guint32 requirements;    /* Bit i stands for ElectorRequirement i. */
+  gboolean says_agreement; /* The file has that word for agreed-leader, which is not the property of that name. */
+  ElectorTime within;      /* How long the cluster may take to settle after boot or a fault. */
+  ElectorTime watch;       /* How long the longest runs go on after that. */
+  ElectorBudget budget;    /* For the messages other than HEARTBEAT. */
   ElectorBudget total_budget;
   ElectorWinnerKind winner_kind;
   ElectorWinner *winner; /* The assignment's function, or NULL. Borrowed. */

@@ -355,9 +355,7 @@ elector_grade_get_note (const ElectorGrade *self)
 {
   for (guint i = 0; i < self->results->len; i++)
     if (elector_grade_get_result (self, i)->lacks_vote)
-      return _ (
-          "The task asks for the id of each vote in voted_for, but the program was not seen to keep it there. "
-          "So votes for a candidate of an older term, and second votes in a term, could not be checked reliably.");
+      return _ ("The task asks for the id of each vote in voted_for, but the program was not seen to keep it there.");
   return NULL;
 }
 

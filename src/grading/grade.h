@@ -82,7 +82,7 @@ char *elector_grade_explain_points (const ElectorGrade *self, gboolean includes_
 /* Returns translated sentences, or NULL unless the precondition withholds points. */
 char *elector_grade_explain_precondition (const ElectorGrade *self);
 
-/* Returns translated sentences on what could not be checked, or NULL. That has no effect on the points. */
+/* Returns a translated sentence on a name of the task that the program ignores, or NULL. */
 const char *elector_grade_get_note (const ElectorGrade *self);
 
 /* Returns "3 of 6 points", followed by the open points and by the explanation, if there are any. */

@@ -100,8 +100,7 @@ elector_grader_ignore_free_names (const ElectorAssignment *assignment, ElectorSc
     {
       const ElectorCheck *check = elector_assignment_get_check (assignment, i);
 
-      names.term |= elector_check_requires (check, ELECTOR_REQUIRE_TERM_ORDER)
-                    || elector_check_requires (check, ELECTOR_REQUIRE_CURRENT_LEADER) || check->query.properties != 0;
+      names.term |= (check->requirements & ELECTOR_TERM_REQUIREMENTS) != 0 || check->query.properties != 0;
       names.log |= elector_check_requires (check, ELECTOR_REQUIRE_PROGRESS);
       names.heartbeat |= elector_check_requires (check, ELECTOR_REQUIRE_BUDGET);
     }
@@ -211,12 +210,32 @@ add_advice (Grader *self, const ElectorCheck *check, ElectorCheckResult *result)
     append_sentence (&result->work, advice);
 }
 
-/* Whether a check forbids votes for stale candidates, but the program's votes can be neither read nor inferred. */
 static gboolean
-misses_votes (const Grader *self, const ElectorCheck *check)
+prescribes_vote (const ElectorAssignment *assignment)
 {
-  return is_about_raft (self->assignment) && elector_check_requires (check, ELECTOR_REQUIRE_CURRENT_LEADER)
-         && (elector_script_get_protocol (self->script)->fields >> ELECTOR_FIELD_VOTE & 1) == 0;
+  return assignment->task != NULL && strstr (assignment->task, "voted_for") != NULL;
+}
+
+/* A check that forbids votes for stale candidates has not passed while it may have missed one. Otherwise a program
+ * would gain by ignoring the name in the task. A task without that name does not say that a program must vote at all.
+ */
+static void
+doubt_votes (const Grader *self, const ElectorCheck *check, ElectorCheckResult *result)
+{
+  gboolean has_votes = (elector_script_get_protocol (self->script)->fields >> ELECTOR_FIELD_VOTE & 1) != 0;
+
+  if (!elector_check_requires (check, ELECTOR_REQUIRE_CURRENT_LEADER) || !elector_check_result_has_passed (result))
+    return;
+  if (prescribes_vote (self->assignment) && elector_script_hides_votes (self->script))
+    {
+      result->outcome = ELECTOR_FUZZ_UNDECIDED;
+      result->is_exhaustive = FALSE;
+      result->reason = g_strdup (_ ("Undecided, because the program was not seen to keep its vote where the task says. "
+                                    "In Python, keep the id in self.disk.voted_for."));
+    }
+  else if (is_about_raft (self->assignment) && !has_votes)
+    append_sentence (&result->work,
+                     _ ("No vote was seen, so votes for a candidate of an older term were not checked."));
 }
 
 static void
@@ -227,9 +246,7 @@ add_no_failure (Grader *self, const ElectorCheck *check, const ElectorCheckSearc
   elector_check_search_describe (search, result);
   if (result->is_reduced && result->work != NULL && !self->has_advised && !check->is_hidden && !self->effort.is_over)
     add_advice (self, check, result);
-  if (misses_votes (self, check))
-    append_sentence (&result->work,
-                     _ ("No vote was seen, so votes for a candidate of an older term were not checked."));
+  doubt_votes (self, check, result);
   if (elector_check_result_has_passed (result))
     award_points (self, check, result);
 }
@@ -240,7 +257,7 @@ grade_check (Grader *self, const ElectorCheck *check)
 {
   g_auto (ElectorCheckSearch) search = { 0 };
   const ElectorFailure *failure = NULL;
-  const char *task = self->assignment->task;
+  ElectorCheckResult *result = NULL;
 
   /* The steps that earlier checks have cached make this one faster, but must not buy it further runs. Nor does it
    * matter here that the program has hung or exited in one of them. */
@@ -258,8 +275,11 @@ grade_check (Grader *self, const ElectorCheck *check)
     add_failure (self, check, failure, search.hint);
   else
     add_no_failure (self, check, &search);
-  g_array_index (self->grade->results, ElectorCheckResult, self->grade->results->len - 1).lacks_vote =
-      task != NULL && strstr (task, "voted_for") != NULL && elector_script_lacks_vote (self->script);
+  result = &g_array_index (self->grade->results, ElectorCheckResult, self->grade->results->len - 1);
+  result->lacks_vote = prescribes_vote (self->assignment) && elector_script_lacks_vote (self->script);
+  if (check->says_agreement)
+    append_sentence (&result->work, _ ("This check requires agreed-leader: a live and connected majority agrees on a "
+                                       "leader, and keeps that leader. It does not test the property agreement."));
   return failure != NULL || !elector_check_search_is_cut_short (&search);
 }
 

@@ -594,6 +594,10 @@ inspect_node (Monitor *self, ElectorExecution *execution, guint node)
   if (elector_check_requires (self->check, ELECTOR_REQUIRE_CURRENT_LEADER) && self->effect.node == node)
     inspect_effect (self, execution);
   known->term = status->term;
+
+  /* A program that keeps its term under another name stays in term 0. */
+  if (status->term > 0)
+    execution->exercised |= (self->check->requirements & ELECTOR_TERM_REQUIREMENTS) << ELECTOR_CRITERION_CUSTOM;
   if (known->leads && !led)
     inspect_new_leader (self, execution, node);
 }
@@ -662,7 +666,8 @@ inspect_leaders (Monitor *self, ElectorExecution *execution)
 {
   guint32 requirements = self->check->requirements;
 
-  execution->exercised |= (requirements & ~(BIT (STABILITY) | BIT (PROGRESS))) << ELECTOR_CRITERION_CUSTOM;
+  execution->exercised |= (requirements & ~(BIT (STABILITY) | BIT (PROGRESS) | ELECTOR_TERM_REQUIREMENTS))
+                          << ELECTOR_CRITERION_CUSTOM;
   for (guint node = 1; node <= execution->world.config.n_nodes; node++)
     inspect_node (self, execution, node);
   if (execution->is_settled && (requirements & BIT (WINNER)) != 0)

@@ -324,6 +324,12 @@ elector_script_lacks_vote (const ElectorScript *self)
   return self->inference.lacks_vote;
 }
 
+gboolean
+elector_script_hides_votes (const ElectorScript *self)
+{
+  return self->inference.lacks_vote && self->inference.voting.n_attributes == 0;
+}
+
 char *
 elector_script_format_ignored_routine (const ElectorScript *self)
 {

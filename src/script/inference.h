@@ -24,6 +24,9 @@ void elector_script_ignore_free_names (ElectorScript *self, ElectorPrescribedNam
 /* Whether the program was not seen to keep its vote in voted_for, so that its votes are at best inferred. */
 gboolean elector_script_lacks_vote (const ElectorScript *self);
 
+/* Whether the attribute that holds the vote was not found under another name either, so that a vote can be missed. */
+gboolean elector_script_hides_votes (const ElectorScript *self);
+
 /* Returns, as bits, the types of messages in which a grant cannot be told from a rejection. */
 guint64 elector_script_get_opaque_types (const ElectorScript *self);
 

@@ -4,7 +4,7 @@
  * voters then show whether a rejection looks different, and which attributes keep a node from voting twice.
  *
  * This is only for a program that does not keep its vote in the self.disk.voted_for of its task, where transition.c
- * sees each change. It can miss votes, so the grade gets a note. */
+ * sees each change. Unless such an attribute is found, votes can be missed; see elector_script_hides_votes(). */
 
 #include "core/node-ids.h"
 #include "script/canonical.h"
@@ -507,26 +507,48 @@ has_type (ElectorScript *script, const ElectorReplySend *send, guint type)
   return elector_script_learn_message (script, send->name, NULL) == (int) type;
 }
 
+/* Returns FALSE if a step leaves the node's disk, or else its memory, as it was. */
+static gboolean
+changes_state (ElectorScript *script, const ElectorScriptKey *key, const ElectorReply *reply, gboolean is_on_disk)
+{
+  if (is_on_disk)
+    return !reply->keeps_disk && g_strcmp0 (reply->disk, elector_text_table_get (script->texts, key->node.disk)) != 0;
+  return g_strcmp0 (reply->state, elector_text_table_get (script->texts, key->node.state)) != 0;
+}
+
+/* Whether a step changes an attribute on disk, or else in memory, that holds the vote. */
+static gboolean
+changes_vote (ElectorScript *script, const ElectorScriptKey *key, const ElectorReply *reply, gboolean is_on_disk)
+{
+  const ElectorVoting *voting = &script->inference.voting;
+  const char *text = elector_text_table_get (script->texts, is_on_disk ? key->node.disk : key->node.state);
+  const json_t *after = json_object_get (reply->root, is_on_disk ? "disk" : "state");
+  g_autoptr (json_t) before = NULL;
+
+  for (const ElectorVoteAttribute *it = voting->attributes; it < voting->attributes + voting->n_attributes; it++)
+    {
+      g_autofree char *old = NULL;
+      g_autofree char *now = NULL;
+
+      if (it->is_on_disk != is_on_disk || !changes_state (script, key, reply, is_on_disk))
+        continue;
+      if (before == NULL && text != NULL)
+        before = elector_wire_parse_object (text, NULL);
+      old = format_attribute (before, it->name);
+      now = format_attribute (after, it->name);
+      if (strcmp (old, now) != 0)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Whether a step changes an attribute on disk that holds the vote; or any there, if none is known to hold it. */
 static gboolean
 stores_vote (ElectorScript *script, const ElectorScriptKey *key, const ElectorReply *reply)
 {
-  const ElectorVoting *voting = &script->inference.voting;
-  const char *text = elector_text_table_get (script->texts, key->node.disk);
-  g_autoptr (json_t) before = NULL;
-
-  if (reply->keeps_disk || g_strcmp0 (reply->disk, text) == 0)
-    return FALSE;
-  before = text != NULL ? elector_wire_parse_object (text, NULL) : NULL;
-  for (const ElectorVoteAttribute *it = voting->attributes; it < voting->attributes + voting->n_attributes; it++)
-    {
-      g_autofree char *old = format_attribute (before, it->name);
-      g_autofree char *now = format_attribute (json_object_get (reply->root, "disk"), it->name);
-
-      if (it->is_on_disk && strcmp (old, now) != 0)
-        return TRUE;
-    }
-  return voting->n_attributes == 0;
+  if (script->inference.voting.n_attributes == 0)
+    return changes_state (script, key, reply, TRUE);
+  return changes_vote (script, key, reply, TRUE);
 }
 
 /* A grant of a past term that stores no vote only repeats one. */
@@ -592,8 +614,22 @@ has_no_vote (const ElectorVoting *voting, const ElectorConfig *config, const Ele
   return FALSE;
 }
 
+/* Whether a message makes a node store a vote in its present term. A step that changes the term may also reset the
+ * attribute to some other blank value, so it does not count. */
+static gboolean
+stores_vote_in_term (ElectorScript *script, const ElectorConfig *config, const ElectorScriptKey *key,
+                     const ElectorReply *reply)
+{
+  const ElectorVoting *voting = &script->inference.voting;
+
+  return key->kind == ELECTOR_INPUT_MESSAGE && reply->term == key->node.term
+         && (changes_vote (script, key, reply, TRUE) || changes_vote (script, key, reply, FALSE))
+         && !has_no_vote (voting, config, reply, FALSE);
+}
+
 /* A node votes for a candidate when it answers its request with a grant, and for itself when it requests votes in a new
- * term. The vote lasts until the term ends or the node forgets it. No attribute alone ever makes a vote. */
+ * term. It also votes for the sender of a message by storing a vote, as it would with voted_for. The vote lasts until
+ * the term ends or the node forgets it. */
 ElectorNodeId
 elector_script_infer_vote (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *key,
                            const ElectorReply *reply)
@@ -603,7 +639,8 @@ elector_script_infer_vote (ElectorScript *self, const ElectorConfig *config, con
 
   if (!voting->is_known)
     return ELECTOR_NO_NODE;
-  if (is_vote_request (self, config, key) && sends_grant (self, config, key, reply, FALSE))
+  if ((is_vote_request (self, config, key) && sends_grant (self, config, key, reply, FALSE))
+      || stores_vote_in_term (self, config, key, reply))
     return key->peer;
   if (reply->term != key->node.term)
     vote = ELECTOR_NO_NODE;

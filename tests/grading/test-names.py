@@ -171,16 +171,52 @@ class Sample(Case):
         source = vote_as([("granted=granted", "granted=granted or term < self.disk.term")])
         self.assertRegex(self.grade("raft", source, "--check=4")[0]["reason"], "votes for node .* only in term")
 
-    def test_the_grade_says_if_no_vote_was_seen(self):
+    def test_a_check_is_undecided_if_no_vote_was_seen(self):
         for name, edits, is_seen in ("voted_for", UNKNOWN_REPLY, True), ("x", [], True), ("x", UNKNOWN_REPLY, False):
             check, = self.grade("raft", vote_as(edits).replace("voted_for", name), "--check=4", "--effort=1%")
-            self.assertEqual((check["outcome"], "No vote was seen" not in check["work"]), ("pass", is_seen))
+            self.assertEqual((check["outcome"], check["points"]), ("pass", 1) if is_seen else ("undecided", 0))
+
+    def test_another_name_for_the_vote_earns_no_point(self):
+        deferred = corpus.edit(read_mistake("raft-stale-votedFor"), [
+            ('self.send(sender, "VOTE", term=self.disk.term, asked=term)',
+             'self.after(0.001, self.answer, sender, self.disk.term)'),
+            ("    def on_vote(", '    def answer(self, to, term):\n'
+                                 '        self.send(to, "VOTE", term=term, asked=term)\n\n    def on_vote(')])
+        for name, source, outcome in (("stored", read_mistake("raft-stale-votedFor"), "fail"),
+                                      ("echo", read_mistake("raft-stale-echo"), "fail"),
+                                      ("pre-vote", read_mistake("raft-old-request-prevote"), "undecided"),
+                                      ("deferred", deferred, "undecided")):
+            effort = "100%" if outcome == "fail" else "1%"
+            with self.subTest(name):
+                check, = self.grade("raft", source.replace("voted_for", "x"), "--check=4", f"--effort={effort}")
+                self.assertEqual((check["outcome"], check["points"]), (outcome, 0))
+
+    def grade_own(self, check, source):
+        """Grades against an assignment with one check."""
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, "own.assignment")
+            path.write_text("[elector]\nversion=1\ntitle=Own\n[assignment]\ntask=Keep the term in self.disk.term.\n"
+                            f"[check 1]\nname=Own\nnodes=3\nfaults=single\n{check}\n")
+            return self.grade(path, source, "--effort=1%")[0]
+
+    def test_another_name_for_the_term_earns_no_point(self):
+        correct = corpus.solutions("raft")["reference"]
+        forgets = correct.replace("disk.term", "epoch").replace("class Node:\n", "class Node:\n    epoch = None\n")
+        for requirement in "terms-never-decrease", "no-stale-leader":
+            self.assertIn("no node has reported a term", self.grade_own(f"require={requirement}", forgets)["reason"])
+            self.assertEqual(self.grade_own(f"require={requirement}", correct)["outcome"], "pass")
+
+    def test_a_check_of_agreement_names_its_requirement(self):
+        for word in "agreement", "agreed-leader":
+            check = self.grade_own(f"require={word}", corpus.solutions("raft")["reference"])
+            self.assertEqual((check["outcome"], "requires agreed-leader" in check["work"]),
+                             ("pass", word == "agreement"))
 
     def test_an_unused_voted_for_gets_a_note(self):
         wrong = read_mistake("raft-stale-votedFor")
         sources = {"renamed": wrong, "flag": vote_as(VOTE_SHAPES["flag"]), "dict": vote_as(VOTE_SHAPES["dict"]),
                    "in-memory": wrong.replace("disk.votedFor", "voted_for"), "used": vote_as([])}
-        words = "could not be checked"
+        words = "not seen to keep it there"
         with tempfile.TemporaryDirectory() as folder:
             paths = corpus.write(pathlib.Path(folder), sources)
 
@@ -189,7 +225,7 @@ class Sample(Case):
 
             rows = {pathlib.Path(row["submission"]).stem: row for row in json.loads(report(*paths, "--format=json"))}
             self.assertEqual([name for name, row in rows.items() if row["note"] is None], ["used"])
-            self.assertEqual(rows["renamed"]["points"], rows["renamed"]["max_points"])
+            self.assertEqual(rows["flag"]["points"], rows["flag"]["max_points"])
             self.assertEqual(report(paths[0], paths[-1]).count(words), 1)
             for name in "text", "csv":
                 self.assertIn(words, report(paths[0], f"--format={name}"))
