@@ -500,6 +500,15 @@ elects_by_votes (const ElectorScript *self)
          || (tolerance < ELECTOR_TOLERANCE_NOTHING && shows (self, ELECTOR_FIELD_VALUES));
 }
 
+/* Whether the program must keep the writes that it accepts. Without a term, its log need not be a replicated one. A
+ * base says itself whether writes may be lost. */
+static gboolean
+replicates_writes (const ElectorScript *self)
+{
+  return self->protocol.has_log && shows (self, ELECTOR_FIELD_TERM) && shows (self, ELECTOR_FIELD_LOG_LENGTH)
+         && self->base.protocol == NULL && !self->is_shipped;
+}
+
 /* Returns the guarantee of agreement and of availability. The monitor adds the limits of the tolerance. */
 static ElectorPromise
 expect_liveness (const ElectorScript *self)
@@ -541,6 +550,8 @@ expect_guarantees (ElectorScript *self)
   const ElectorPromise always = { ELECTOR_PROMISE_ALWAYS, N_ ("An election by votes is expected to guarantee this.") };
   const ElectorPromise fenced = { ELECTOR_PROMISE_ALWAYS,
                                   N_ ("A program that tolerates partitions must guarantee this.") };
+  const ElectorPromise replicated = { ELECTOR_PROMISE_ALWAYS,
+                                      N_ ("A program that replicates writes in a log is expected to guarantee this.") };
   ElectorPromise safety = none;
 
   self->protocol.tolerance = find_tolerance (self);
@@ -552,6 +563,8 @@ expect_guarantees (ElectorScript *self)
   promises[ELECTOR_PROPERTY_STABILITY] = none;
   if (shows (self, ELECTOR_FIELD_TERM))
     promises[ELECTOR_PROPERTY_TERM_LEADER] = safety;
+  if (replicates_writes (self))
+    promises[ELECTOR_PROPERTY_WRITES] = replicated;
   if ((self->protocol.fields >> ELECTOR_FIELD_VOTE & 1) != 0)
     promises[ELECTOR_PROPERTY_TERM_VOTE] = always;
   if (shows (self, ELECTOR_FIELD_LOG_LENGTH))
