@@ -215,6 +215,8 @@ make_plan (Job *self, Options *options, GError **error)
     properties = elector_scenario_get_fail_on (self->start) & ((1U << ELECTOR_N_PROPERTIES) - 1);
   if (properties != 0 && elector_protocol_is_users (config->protocol))
     elector_script_ignore_tolerance (config->protocol->script, TRUE);
+  if (!self->only_shrinks && !elector_protocol_check_declarations (config->protocol, error))
+    return FALSE;
   elector_plan_init (&self->plan, config, elector_scenario_get_network (self->start),
                      min_nodes > 0
                          ? (guint) min_nodes + elector_preset_count_servers (elector_scenario_get_preset (self->start))
@@ -326,14 +328,14 @@ print_line (const char *format, ...)
 
 /* Stands in for the account of a run that has none. */
 static char **
-list_faults (ElectorScenario *scenario)
+list_faults (const ElectorFailure *failure)
 {
   guint n_faults = 0;
-  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+  const ElectorFault *faults = elector_failure_get_faults (failure, &n_faults);
   char **texts = g_new0 (char *, n_faults + 1);
 
   for (guint i = 0; i < n_faults && n_faults <= MAX_FAULTS_SHOWN; i++)
-    texts[i] = elector_scenario_format_fault (scenario, &faults[i]);
+    texts[i] = elector_scenario_format_fault (failure->scenario, &faults[i]);
   return texts;
 }
 
@@ -342,7 +344,7 @@ static void
 print_size (const ElectorFailure *failure, const ElectorAccount *account)
 {
   guint n_all = 0;
-  const ElectorFault *faults = elector_scenario_get_faults (failure->scenario, &n_all);
+  const ElectorFault *faults = elector_failure_get_faults (failure, &n_all);
   guint n_ticks = account != NULL ? account->n_ticks : 0;
   guint n_scheduled = 0;
 
@@ -360,7 +362,7 @@ print_size (const ElectorFailure *failure, const ElectorAccount *account)
 static void
 print_failure (const Job *self, const ElectorFailure *failure, const ElectorAccount *account, const char *path)
 {
-  g_auto (GStrv) lines = account != NULL ? elector_account_format (account) : list_faults (failure->scenario);
+  g_auto (GStrv) lines = account != NULL ? elector_account_format (account) : list_faults (failure);
 
   g_print ("\n");
   print_line ("%s%s. %s", self->only_shrinks ? "" : "✗ ", elector_criterion_to_id (failure->criterion),
@@ -448,8 +450,7 @@ print_warning (const Job *self, const char *label, const ElectorBugFinding *find
   g_autofree char *line =
       g_strdup_printf ("%s %s. %s. %s", label, finding->kind, self->mild->rows[finding->condition].name, finding->text);
   gboolean has_steps = finding->account != NULL && finding->failure.criterion == ELECTOR_PROPERTY_SINGLE_LEADER;
-  g_auto (GStrv) steps =
-      has_steps ? elector_account_format (finding->account) : list_faults (finding->failure.scenario);
+  g_auto (GStrv) steps = has_steps ? elector_account_format (finding->account) : list_faults (&finding->failure);
 
   g_print ("\n");
   elector_cli_print_line (ELECTOR_CLI_NOTABLE, "", line);
@@ -644,8 +645,8 @@ show_progress (const ElectorFuzzResult *result, gpointer data)
   elector_cli_show_status (work);
 }
 
-/* This follows the search for failures and has its own time, so that it changes neither those nor the exit status. Each
- * kind is reported for its mildest condition. */
+/* This follows the search for failures, and has its own time. Each kind is reported for its mildest condition. Its runs
+ * differ from those of that search, so they can also show the program's first failure. */
 static void
 find_warnings (Job *self)
 {
@@ -662,6 +663,8 @@ find_warnings (Job *self)
     {
       const ElectorBugFinding *finding = self->mild->findings->pdata[i];
 
+      if (finding->status == ELECTOR_BUGS_VIOLATED && self->result->failures->len == 0)
+        elector_fuzz_result_add_failure (self->result, &finding->failure);
       if (finding->status == ELECTOR_BUGS_VIOLATED || finding->status == ELECTOR_BUGS_SHARED
           || (seen >> finding->failure.criterion & 1) != 0)
         continue;
@@ -691,6 +694,7 @@ search_thread (gpointer data)
   self->result = elector_fuzz (&plan, &effort, show_progress, self);
   report_failures (self, self->result);
   find_warnings (self);
+  report_failures (self, self->result);
   self->cpu_time = elector_effort_get_cpu_time (&effort);
   g_idle_add (quit_cb, self->loop);
   return NULL;

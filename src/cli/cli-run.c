@@ -3,13 +3,16 @@
 #include "cli/cli.h"
 
 #include "base/error.h"
+#include "base/escape.h"
 #include "base/units.h"
 #include "cli/cli-terminal.h"
 #include "cli/cli-words.h"
 #include "experiments/forecast.h"
+#include "run/python-attributes.h"
 #include "run/run-file.h"
 #include "run/scenario-point.h"
 #include "run/scenario-preset.h"
+#include "script/script.h"
 #include "search/guarantees.h"
 
 #include <glib/gi18n.h>
@@ -120,6 +123,45 @@ print_shutdown_limit (ElectorScenario *scenario)
     }
 }
 
+/* Whether stricter guarantees could make the run fail. They may forbid a violation that is allowed now. Those of a base
+ * may also set a deadline for the reaction to a fault. */
+static gboolean
+tests_guarantees (ElectorRun *run)
+{
+  const ElectorState *end = elector_trace_get_end (elector_run_get_trace (run));
+  ElectorScript *script = end->config->protocol->script;
+  guint n_faults = 0;
+
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+    if (end->judge.worst[i].verdict >= ELECTOR_VERDICT_BROKEN)
+      return TRUE;
+  elector_scenario_get_faults (elector_run_get_scenario (run), &n_faults);
+  return n_faults > 0 && script != NULL && elector_script_get_base (script) != NULL;
+}
+
+/* A program still plays if Elector does not understand one of its declarations or attributes. But a run that the
+ * intended guarantees might fail has not passed. A saved run keeps the status that it had. Returns the exit status. */
+static int
+weigh_misunderstandings (const Options *options, ElectorRun *run, int status)
+{
+  const ElectorProtocol *protocol = elector_scenario_get_config (elector_run_get_scenario (run))->protocol;
+  gboolean names_program = options->scenario.algorithm != NULL;
+  gboolean is_at_stake = status == ELECTOR_CLI_OK && names_program && tests_guarantees (run);
+  g_autoptr (GError) error = NULL;
+  g_autofree char *cause = NULL;
+  g_autofree char *message = NULL;
+
+  if (!elector_protocol_check_declarations (protocol, &error))
+    cause = g_strdup (error->message);
+  else if (is_at_stake && elector_protocol_list_unreported (protocol) != 0)
+    cause = elector_python_attributes_format_misnamed (protocol->source);
+  if (cause == NULL)
+    return status;
+  message = elector_escape_terminal (g_strdelimit (cause, "\n", ' '));
+  g_printerr (is_at_stake ? _("elector-cli: undecided: %s\n") : _("elector-cli: warning: %s\n"), message);
+  return is_at_stake ? ELECTOR_CLI_STOPPED : status;
+}
+
 int
 elector_cli_run (int argc, char **argv, GError **error)
 {
@@ -159,5 +201,5 @@ elector_cli_run (int argc, char **argv, GError **error)
   missed = elector_run_check_point (run, start);
   if (missed != NULL)
     g_printerr (_("elector-cli: warning: %s\n"), missed->message);
-  return status;
+  return weigh_misunderstandings (&options, run, status);
 }

@@ -331,23 +331,9 @@ begin_parts (const ElectorCliScenario *options, ElectorScenarioParts *parts, Ele
 const ElectorProtocol *
 elector_cli_find_algorithm (const char *argument, GError **error)
 {
-  const ElectorProtocol *protocol, *base;
-  const char *option;
-  g_autoptr (GError) warning = NULL;
-
   if (!elector_script_is_argument (argument))
     return elector_names_find_protocol (argument, error);
-  protocol = elector_script_open_argument (argument, error);
-  base = protocol != NULL ? elector_script_find_unknown_option (protocol->script, &option) : NULL;
-  if (base != NULL && elector_names_find_rule (base, option, &warning) < 0)
-    {
-      g_autofree char *message = elector_escape_terminal (warning->message);
-
-      g_printerr (_("elector-cli: warning: the program is based on %s, and this is ignored: %s\n"), base->id, message);
-    }
-  if (protocol != NULL && elector_script_get_tolerance_warning (protocol->script) != NULL)
-    g_printerr (_("elector-cli: warning: %s\n"), elector_script_get_tolerance_warning (protocol->script));
-  return protocol;
+  return elector_script_open_argument (argument, error);
 }
 
 /* Another algorithm starts from its own standard values. Another version of a program keeps those that were set. */
@@ -449,6 +435,18 @@ find_settled_end (const ElectorScenarioParts *parts)
   return CLAMP (last, parts->until != ELECTOR_NEVER ? parts->until : ELECTOR_CLI_DEFAULT_UNTIL, ELECTOR_MAX_DURATION);
 }
 
+/* Counts the faults whose effect a run with its default end would not show. */
+static guint
+count_late_faults (const ElectorScenarioParts *parts)
+{
+  ElectorTime end = parts->until != ELECTOR_NEVER ? parts->until : ELECTOR_CLI_DEFAULT_UNTIL;
+  guint n = 0;
+
+  for (guint i = 0; i < parts->faults->len; i++)
+    n += g_array_index (parts->faults, ElectorFault, i).time >= end;
+  return n;
+}
+
 static gboolean
 apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, GError **error)
 {
@@ -457,6 +455,7 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
   guint32 given = parts->use.given;
   g_autoptr (GPtrArray) settings = g_ptr_array_new ();
   ElectorTime timeout;
+  guint n_late_faults;
 
   /* What an option replaces need not suit the new algorithm or the new nodes. */
   for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
@@ -482,6 +481,7 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
       return elector_cli_blame ("--no-rule", error);
   if (parts->config.n_nodes != n_nodes || parts->seed != seed || parts->use.given != given)
     elector_scenario_parts_follow_leader (parts);
+  n_late_faults = count_late_faults (parts);
   for (guint i = 0; options->faults != NULL && options->faults[i] != NULL; i++)
     if (!elector_scenario_parts_add_fault (parts, options->faults[i], error))
       return elector_cli_blame ("--fault", error);
@@ -495,6 +495,9 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
     parts->until = find_settled_end (parts);
   if (parts->until == ELECTOR_NEVER && !options->wants_point && g_strcmp0 (options->until, "point") != 0)
     parts->until = ELECTOR_CLI_DEFAULT_UNTIL;
+  /* A default end must not cut off a fault that the user has asked for. */
+  if (options->until == NULL && !options->wants_point && count_late_faults (parts) > n_late_faults)
+    parts->until = find_settled_end (parts);
   return TRUE;
 }
 

@@ -235,7 +235,7 @@ elector_tolerance_from_word (const char *word)
   return ELECTOR_TOLERANCE_UNDECLARED;
 }
 
-/* No value is an error, because a program for an earlier release may use the name for something else. */
+/* No value is an error here; see declarations.c. */
 static void
 read_tolerance (ElectorDescription *self)
 {
@@ -313,25 +313,6 @@ elector_protocol_declares_ordered_links (const ElectorProtocol *protocol)
 {
   /* A scenario that outlives its program has no protocol. */
   return protocol != NULL && protocol->script != NULL && protocol->script->description.has_ordered_links;
-}
-
-const char *
-elector_script_get_tolerance_warning (ElectorScript *self)
-{
-  const ElectorDescription *description = &self->description;
-
-  if (description->has_unknown_tolerance)
-    /* Translators: the quoted words stay as they are */
-    return self->source != NULL
-               ? _ ("TOLERATES is ignored, because it is not \"nothing\", \"crashes\" or \"partitions\".")
-               : _ ("The member “tolerates” of the hello reply is ignored, because it is not \"nothing\", "
-                    "\"crashes\" or \"partitions\".");
-  if (description->tolerance == ELECTOR_TOLERANCE_UNDECLARED || self->base.protocol == NULL)
-    return NULL;
-  return self->source != NULL
-             ? _ ("TOLERATES is ignored, because the program has the guarantees of the algorithm in BASED_ON.")
-             : _ ("The member “tolerates” of the hello reply is ignored, because the program has the guarantees of the "
-                  "algorithm in “based_on”.");
 }
 
 const char *

@@ -3,9 +3,8 @@
 /* What a program that is based on the lease states about itself; docs/testing-a-lock.md. Each statement is a parameter,
  * or else a member of "lock" in the hello reply.
  *
- * A program may use the same names for its own purposes. A value that is no valid declaration is ignored. A constant
- * that the program reads may mean something else than Elector assumes, so it can loosen a demand, but never tighten
- * one. */
+ * A run ignores a value that is no valid declaration, and a search refuses it. A constant that the program reads may
+ * mean something else than Elector assumes, so it can loosen a demand, but never tighten one. */
 
 #include "script/lock.h"
 
@@ -249,42 +248,50 @@ elector_script_describe_lease (const ElectorConfig *config, ElectorLease *lease)
   lease->needs_timely_answers = script->lock.needs_timely_answers;
 }
 
+/* What is said of a constant that is invalid, and of one that the program reads. */
+static const struct
+{
+  const char *id;
+  const char *constant;
+  const char *invalid;
+  const char *read;
+} constants[] = {
+  { "stores", "STORES", N_ ("STORES must be a number of stores, like 3 or -1; rename a constant with another meaning"),
+    N_ ("STORES counts as the program’s own constant, because the program reads it. To declare the stores, let the "
+        "code use another name.") },
+  { "failover-time", "FAILOVER_TIME",
+    N_ ("FAILOVER_TIME must be a number of seconds from 0.001 to 3600; rename a constant with another meaning"),
+    N_ ("The program reads FAILOVER_TIME, so that constant can only extend the time allowed for a failover.") },
+  { "handover-time", "HANDOVER_TIME",
+    N_ ("HANDOVER_TIME must be a number of seconds from 0.001 to 3600; rename a constant with another meaning"),
+    N_ ("The program reads HANDOVER_TIME, so that constant can only extend the time allowed for a handover.") },
+  { "needs-timely-answers", "NEEDS_TIMELY_ANSWERS",
+    N_ ("NEEDS_TIMELY_ANSWERS must be True or False; rename a constant with another meaning"), NULL },
+};
+
+const char *
+elector_script_find_invalid_lock_constant (const ElectorScript *self, const char **constant)
+{
+  for (gsize i = 0; i < G_N_ELEMENTS (constants) && elector_protocol_is_lease (&self->protocol); i++)
+    if (find_use (self, constants[i].id) == USE_INVALID)
+      {
+        *constant = constants[i].constant;
+        return _ (constants[i].invalid);
+      }
+  return NULL;
+}
+
 char *
 elector_script_format_lock_notes (const ElectorConfig *config)
 {
-  static const struct
-  {
-    const char *id;
-    const char *invalid;
-    const char *read;
-  } notes[] = {
-    { "stores", N_ ("STORES counts as the program’s own constant, because it is not a number of stores, like 3 or -1."),
-      N_ ("STORES counts as the program’s own constant, because the program reads it. To declare the stores, let the "
-          "code use another name.") },
-    { "failover-time",
-      N_ ("FAILOVER_TIME counts as the program’s own constant, because it is not a number of seconds from 0.001 to "
-          "3600."),
-      N_ ("The program reads FAILOVER_TIME, so that constant can only extend the time allowed for a failover.") },
-    { "handover-time",
-      N_ ("HANDOVER_TIME counts as the program’s own constant, because it is not a number of seconds from 0.001 to "
-          "3600."),
-      N_ ("The program reads HANDOVER_TIME, so that constant can only extend the time allowed for a handover.") },
-    { "needs-timely-answers",
-      N_ ("NEEDS_TIMELY_ANSWERS counts as the program’s own constant, because it is neither True nor False."), NULL },
-  };
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_auto (GStrv) sentences = NULL;
 
   if (config->protocol->script == NULL || !elector_protocol_is_lease (config->protocol))
     return NULL;
-  for (gsize i = 0; i < G_N_ELEMENTS (notes); i++)
-    {
-      Use use = find_use (config->protocol->script, notes[i].id);
-      const char *note = use == USE_INVALID ? notes[i].invalid : use == USE_READ ? notes[i].read : NULL;
-
-      if (note != NULL)
-        g_strv_builder_add (builder, _ (note));
-    }
+  for (gsize i = 0; i < G_N_ELEMENTS (constants); i++)
+    if (constants[i].read != NULL && find_use (config->protocol->script, constants[i].id) == USE_READ)
+      g_strv_builder_add (builder, _ (constants[i].read));
   sentences = g_strv_builder_end (builder);
   return sentences[0] != NULL ? g_strjoinv (" ", sentences) : NULL;
 }

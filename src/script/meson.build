@@ -5,6 +5,7 @@ script_sources = files(
   'canonical.c',
   'connection.c',
   'consent.c',
+  'declarations.c',
   'description.c',
   'discovery.c',
   'history.c',

@@ -121,13 +121,6 @@ elector_script_restore_transcript (const char *command, const char *description,
   return keep (elector_script_new_transcript (command, description, transcript, error), error);
 }
 
-const ElectorProtocol *
-elector_script_find_unknown_option (ElectorScript *self, const char **option)
-{
-  *option = self->unknown_option;
-  return *option != NULL ? self->base.protocol : NULL;
-}
-
 void
 elector_script_end_children (void)
 {

@@ -71,8 +71,9 @@ gboolean elector_script_has_base_option (ElectorScript *self, const char *id);
 const char *elector_tolerance_to_word (ElectorTolerance self);
 ElectorTolerance elector_tolerance_from_word (const char *word);
 
-/* Returns a translated sentence if the program states a tolerance that does not count; otherwise NULL. */
-const char *elector_script_get_tolerance_warning (ElectorScript *self);
+/* Whether all that a user's program declares about its guarantees is valid, and consistent. A search must not begin
+ * otherwise. It accepts any other algorithm. Errors: ELECTOR_SCRIPT_ERROR, as "FILE:LINE: text". */
+gboolean elector_protocol_check_declarations (const ElectorProtocol *protocol, GError **error);
 
 /* While it ignores its tolerance, a program has the guarantees that its attributes suggest, under all faults. No other
  * thread may use the script meanwhile. Returns the previous setting. */
@@ -144,9 +145,6 @@ ElectorScriptTraits elector_script_get_traits (ElectorScript *self);
 
 /* Replaces the state of a node in a model by the first one that had the same fingerprint. */
 void elector_script_merge_state (ElectorScript *self, gpointer state);
-
-/* Returns the algorithm that the program is based on, if it names an option that this lacks; otherwise NULL. */
-const ElectorProtocol *elector_script_find_unknown_option (ElectorScript *self, const char **option);
 
 /* Ends the child processes of all registered scripts, and waits for them. */
 void elector_script_end_children (void);

@@ -298,14 +298,14 @@ elector_bug_report_format_verdict (const ElectorBugReport *self)
     }
   if (status == ELECTOR_BUGS_VIOLATED)
     return g_strjoin (" ", _ ("The program fails."), worst->headline, NULL);
+  if (self->is_misnamed && !self->is_unfinished && status < ELECTOR_BUGS_WARNING)
+    return g_strdup (_ ("Undecided, because an attribute has another name than Elector reads."));
   if (status == ELECTOR_BUGS_WARNING)
     return g_strjoin (" ", passed != NULL ? passed : _ ("There is a warning."), worst->headline, NULL);
   if (is_open || is_undecided)
     return g_strdup (self->is_unfinished ? _ ("Nothing found yet.") : _ ("Undecided."));
   if (status == ELECTOR_BUGS_SHARED)
     return g_strdup (_ ("Nothing new found. That is not a proof."));
-  if (self->is_misnamed && status < ELECTOR_BUGS_UNCLAIMED)
-    return g_strdup (_ ("No failure found, but not everything was checked."));
   if (status == ELECTOR_BUGS_PARTIAL)
     return g_strjoin (" ", _ ("No failure found, but there is a note."), worst->headline, NULL);
   return g_strjoin (" ", passed != NULL ? passed : _ ("No failure found."),

@@ -129,7 +129,8 @@ typedef struct
   gboolean knows_terms;
   gboolean has_terms;
   guint32 exercised;
-  gboolean only_warns;    /* Another search has decided whether the program fails. */
+  gboolean only_warns;    /* Another search has tried the guarantees. */
+  gboolean has_failed;    /* That search has found a failure. */
   gboolean exceeds_claim; /* The program has failed under a condition that it does not claim. */
   gboolean owes_minority; /* A search has excused a minority without a leader. */
   gboolean has_minority;  /* A finding shows such a minority. */
@@ -180,11 +181,12 @@ is_shared (const Search *self, ElectorPlan plan, const ElectorFailure *failure)
 /* A shrunk run may need fewer faults than its condition has. It then refutes a milder row: the first if nothing fails
  * in it, the first with random faults if nodes only crash and restart, or that of a single partition. */
 static guint
-find_mildest (const Search *self, ElectorScenario *run)
+find_mildest (const Search *self, const ElectorFailure *failure)
 {
+  ElectorScenario *run = failure->scenario;
   ElectorTolerance needed = ELECTOR_TOLERANCE_NOTHING;
   guint n_faults = 0;
-  const ElectorFault *faults = elector_scenario_get_faults (run, &n_faults);
+  const ElectorFault *faults = elector_failure_get_faults (failure, &n_faults);
   guint n_real = 0;
   gboolean has_partition = FALSE;
 
@@ -251,7 +253,7 @@ weigh (const Search *self, const ElectorPlan *plan, const ElectorBugFinding *fin
     return ELECTOR_BUGS_PARTIAL;
   if (is_shared (self, *plan, failure))
     return ELECTOR_BUGS_SHARED;
-  return is_failure && !self->only_warns ? ELECTOR_BUGS_VIOLATED : ELECTOR_BUGS_WARNING;
+  return is_failure && !self->has_failed ? ELECTOR_BUGS_VIOLATED : ELECTOR_BUGS_WARNING;
 }
 
 static void
@@ -266,7 +268,7 @@ new_finding (const Search *self, ElectorBugSearch search, const ElectorFailure *
   ElectorBugFinding *finding = g_atomic_rc_box_new0 (ElectorBugFinding);
   gboolean keeps_row = search == ELECTOR_BUG_SEARCH_WARNINGS && failure->status == ELECTOR_EXECUTION_VIOLATION;
 
-  finding->condition = keeps_row ? self->row : find_mildest (self, failure->scenario);
+  finding->condition = keeps_row ? self->row : find_mildest (self, failure);
   finding->found_in = self->row;
   finding->search = search;
   finding->failure = *failure;
@@ -547,12 +549,13 @@ elector_bug_test_init (ElectorBugTest *self, const ElectorBugFinding *finding, c
 {
   ElectorFault release = { .kind = ELECTOR_FAULT_HOLD };
   gboolean is_held = FALSE;
+  guint n_faults = 0;
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, finding->failure.scenario);
   elector_scenario_parts_use_copy (&parts, program);
-  if (finding->failure.status == ELECTOR_EXECUTION_FLOOD)
-    g_array_set_size (parts.faults, parts.faults->len - 1);
+  elector_failure_get_faults (&finding->failure, &n_faults);
+  g_array_set_size (parts.faults, n_faults);
   parts.until = finding->failure.time;
   for (guint i = 0; i < parts.faults->len; i++)
     {
@@ -620,17 +623,14 @@ elector_bug_test_run (const ElectorBugTest *self, const ElectorPlan *plan, Elect
 static ElectorBugReport *
 begin_report (const Search *self)
 {
-  const ElectorProtocol *program = self->plan->config.protocol;
-  g_autofree char *misnamed = elector_python_attributes_format_misnamed (program->source);
-  const char *ignored = elector_script_get_tolerance_warning (program->script);
   ElectorBugReport *report = elector_bug_report_new ();
 
   for (guint i = 0; i < ELECTOR_BUG_ROWS; i++)
     {
       report->rows[i].is_required = is_claimed (self, i) || (self->plan->invariants != 0 && !self->only_warns);
     }
-  report->is_misnamed = misnamed != NULL;
-  report->advice = ignored != NULL ? g_strjoin ("\n", ignored, misnamed, NULL) : g_strdup (misnamed);
+  report->advice = elector_python_attributes_format_misnamed (self->plan->config.protocol->source);
+  report->is_misnamed = report->advice != NULL && elector_plan_list_unchecked (self->plan) != 0;
   return report;
 }
 
@@ -681,13 +681,14 @@ elector_find_warnings (const ElectorPlan *plan, const ElectorFuzzResult *result,
   gboolean has_warned = FALSE;
 
   self.report = begin_report (&self);
+  self.has_failed = result->failures->len > 0;
   self.is_done = breakdown != NULL || plan->demanded != 0;
   has_warned = !self.is_done && can_warn (&self);
   for (; self.row < ELECTOR_BUG_ROWS && !self.is_done; self.row++)
     try_search (&self, ELECTOR_BUG_SEARCH_WARNINGS, G_MAXUINT32);
-  for (self.row = 0; self.row < ELECTOR_BUG_ROWS && !self.is_done && result->failures->len == 0; self.row++)
+  for (self.row = 0; self.row < ELECTOR_BUG_ROWS && !self.is_done && !self.has_failed; self.row++)
     try_row (&self);
-  if (result->failures->len > 0 && plan->demanded == 0)
+  if (self.has_failed && plan->demanded == 0)
     {
       ElectorBugFinding *finding = NULL;
 

@@ -63,8 +63,8 @@ typedef struct
     const char *gap;      /* a few words on what a PARTIAL row has not checked */
   } rows[ELECTOR_BUG_ROWS];
   GPtrArray *findings;    /* of ElectorBugFinding */
-  char *advice;           /* the names and declarations that Elector has ignored, or NULL */
-  gboolean is_misnamed;   /* A check was left out, because an attribute has another name than Elector reads. */
+  char *advice;           /* the attributes that Elector has ignored because of their names, or NULL */
+  gboolean is_misnamed;   /* A check was left out for that reason, so the search cannot pass. */
   gboolean is_unfinished; /* The search was stopped, or was asked to leave conditions out. */
   char *notes;            /* what was checked, a paragraph on each line; NULL until the end */
   char *unchecked;        /* likewise, what was not */
@@ -110,8 +110,8 @@ ElectorRetest elector_bug_test_run (const ElectorBugTest *self, const ElectorPla
                                     ElectorBugReport *report);
 
 /* Completes the result of a search for the plan's guarantees. The report has the first failure of that result, without
- * an account, and all findings that are no failures. Its notes only say how far single-leader was checked, or are "".
- */
+ * an account, and all findings that are no failures. If the result has no failure, the report may have one from its own
+ * runs. Its notes only say how far single-leader was checked, or are "". */
 ElectorBugReport *elector_find_warnings (const ElectorPlan *plan, const ElectorFuzzResult *result,
                                          ElectorEffort *effort);
 

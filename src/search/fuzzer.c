@@ -620,6 +620,30 @@ elector_fuzz (const ElectorPlan *plan, ElectorEffort *effort, ElectorFuzzProgres
 }
 
 void
+elector_fuzz_result_add_failure (ElectorFuzzResult *self, const ElectorFailure *failure)
+{
+  ElectorFailure *copy = g_memdup2 (failure, sizeof *failure);
+
+  copy->reason = g_strdup (failure->reason);
+  g_object_ref (copy->scenario);
+  g_ptr_array_add (self->failures, copy);
+  self->outcome = ELECTOR_FUZZ_VIOLATED;
+}
+
+const ElectorFault *
+elector_failure_get_faults (const ElectorFailure *self, guint *n_faults)
+{
+  const ElectorFault *faults = elector_scenario_get_faults (self->scenario, n_faults);
+
+  if (self->status == ELECTOR_EXECUTION_FLOOD)
+    {
+      g_assert (*n_faults > 0);
+      (*n_faults)--;
+    }
+  return faults;
+}
+
+void
 elector_fuzz_result_free (ElectorFuzzResult *self)
 {
   g_ptr_array_unref (self->failures);

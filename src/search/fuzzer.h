@@ -67,6 +67,12 @@ typedef void (*ElectorFuzzProgress) (const ElectorFuzzResult *result, gpointer u
 ElectorFuzzResult *elector_fuzz (const ElectorPlan *plan, ElectorEffort *effort, ElectorFuzzProgress progress,
                                  gpointer user_data);
 
+/* Adds a copy of a failure that another search has found. */
+void elector_fuzz_result_add_failure (ElectorFuzzResult *self, const ElectorFailure *failure);
+
+/* Returns the faults that lead to a failure. They lack the "hold on" with which Elector itself ends a flood. */
+const ElectorFault *elector_failure_get_faults (const ElectorFailure *self, guint *n_faults);
+
 void elector_fuzz_result_free (ElectorFuzzResult *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorFuzzResult, elector_fuzz_result_free)
 

@@ -4,6 +4,7 @@
 
 #include "core/node-ids.h"
 #include "core/state.h"
+#include "run/python-attributes.h"
 #include "script/script.h"
 #include "search/execution.h"
 #include "search/faults.h"
@@ -152,10 +153,16 @@ gboolean
 elector_plan_lacks_reports (const ElectorPlan *plan)
 {
   const ElectorProtocol *protocol = plan->config.protocol;
-  guint32 needed = FIELD (COMMIT);
+  gboolean has_replicated_log = (plan->invariants & ELECTOR_LOG_PROPERTIES) != 0
+                                || elector_tolerance_covers (plan->tolerance, ELECTOR_TOLERANCE_PARTITIONS);
+  guint32 needed = has_replicated_log ? FIELD (COMMIT) : 0;
+  g_autofree char *misnamed = NULL;
 
   if (elector_plan_list_unchecked (plan) == 0)
     return FALSE;
+  misnamed = elector_python_attributes_format_misnamed (protocol->source);
+  if (misnamed != NULL)
+    return TRUE;
   if (elector_script_get_base (protocol->script) != NULL && elector_protocol_is_raft (protocol))
     needed |= FIELD (TERM) | FIELD (VOTE) | (protocol->has_log ? FIELD (LOG_LENGTH) : 0);
   return (list_missing_fields (protocol) & needed) != 0;

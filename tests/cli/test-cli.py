@@ -135,7 +135,8 @@ class Json(Case):
 
     def test_faults_without_effect(self):
         """Whoever mistypes a time or a node is told that nothing came of it."""
-        faults = ['--fault=1s crash 2', '--fault=2s crash 2', '--fault=3s drop 1>3 OK', '--fault=25s crash 5']
+        faults = ['--fault=1s crash 2', '--fault=2s crash 2', '--fault=3s drop 1>3 OK', '--fault=25s crash 5',
+                  '--until=20s']
         for since in ([], ['--since=2500ms']):
             _, summary = self.run_json(*faults, *since)
             self.assertEqual(summary['idle_faults'], ['2s crash 2', '3s drop 1>3 OK'])
@@ -147,6 +148,13 @@ class Json(Case):
         self.assertEqual(len(notes), 3)
         for other in ['run', '--beats'], ['draw', '--format=text', '-o', '-'], ['check', '--crashes=0']:
             self.assertEqual(call(*other, *faults)[2].decode().splitlines(), notes)
+
+    def test_a_default_end_comes_after_the_faults(self):
+        for start, time in ([], '20s'), ([], '25s'), (['leader-crash'], '1min'):
+            lines, summary = self.run_json(*start, f'--fault={time} crash leader')
+            self.assertNotIn('late_faults', summary)
+            crash = max(line['time_us'] for line in lines if line['kind'] == 'crash')
+            self.assertTrue([line for line in lines if line['kind'] == 'leader' and line['time_us'] > crash])
 
     def test_delivery_to_crashed_node(self):
         """It has an effect: the message is gone."""

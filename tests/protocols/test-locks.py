@@ -455,13 +455,13 @@ class OwnConstants(Case):
         return self.play(*arguments, **keywords)[1].get("lock_notes") or ""
 
     def test_programs_of_an_earlier_release(self):
-        for name, note in (("stores-list.py", "Note: STORES counts as the program’s own"),
-                           ("failover-own.py", "Note: The program reads FAILOVER_TIME")):
-            status, output, errors = command.call("run", "-n", "3", "-u", "100s", "-f", "20s crash 2", "-a",
-                                                  str(LOCKS / name))
-            self.assertEqual((status, errors), (0, b""))
-            self.assertIn(note, output.decode())
-            self.assertIn(note, self.heading(str(LOCKS / name)))
+        note = "Note: The program reads FAILOVER_TIME"
+        status, output, errors = command.call("run", "-n", "3", "-u", "100s", "-f", "20s crash 2", "-a",
+                                              str(LOCKS / "failover-own.py"))
+        self.assertEqual((status, errors), (0, b""))
+        self.assertIn(note, output.decode())
+        self.assertIn(note, self.heading(str(LOCKS / "failover-own.py")))
+        self.assert_refused("fuzz", "-a", str(LOCKS / "stores-list.py"), words=["STORES must be"])
 
     def test_a_value_that_is_no_declaration(self):
         for name, *values in (("STORES", "0", "2.5", "1, 2", "[1]", "'3'", "True", "1000", "lambda: 1"),
@@ -471,7 +471,7 @@ class OwnConstants(Case):
             for value in values:
                 with self.subTest(name, value=value):
                     path = self.plant(("STORES = 1", f"{name} = {value}"))
-                    self.assertIn(f"{name} counts as the program’s own", self.notes(path, "5s shutdown 2"))
+                    self.assert_refused("fuzz", "-a", path, words=[f"{name} must be"])
 
     def test_an_attribute_of_the_class_declares_nothing(self):
         members = "STORES = [1]; FAILOVER_TIME = 0.1; HANDOVER_TIME = 0.001; NEEDS_TIMELY_ANSWERS = 'no'"
@@ -521,16 +521,24 @@ class OwnConstants(Case):
     def test_a_broken_lock_still_fails(self):
         for line in ("STORES = [1]", "FAILOVER_TIME = 1\nclass Own: COPY = FAILOVER_TIME",
                      "STORES = 1\nclass Own: COPY = STORES"):
-            self.play(self.plant(("STORES = 1", line), BUGS["never expires"][1]), "5s crash 2", status=1)
+            path = self.plant(("STORES = 1", line), BUGS["never expires"][1])
+            self.assertEqual(command.call("run", "-a", path, "-n", "3", "-u", "60s", "-f", "5s crash 2")[0], 1)
+
+    def test_a_run_does_not_pass_by_an_invalid_limit(self):
+        for value, status in ("'1s'", 3), ("1", 1), ("60", 0):
+            path = self.plant(("STORES = 1", f"STORES = 1\nFAILOVER_TIME = {value}"))
+            self.assertEqual(command.call("run", "-a", path, "-n", "3", "-u", "70s", "-f", "5s crash 2")[0], status)
 
     def test_computed_times_do_not_shorten_the_failover(self):
         path = self.plant(("LEASE_DURATION = 15", "TTL = 6\nLEASE_DURATION = 2 * TTL"))
         self.assertIn("failover within 39.6 s; a margin of 0 s", self.heading(path))
 
     def test_parameters_behind_a_pipe(self):
-        for name, value in ("failover-time", 1), ("failover-time", 0), ("handover-time", [1, 2]), ("stores", 0.5):
+        program = self.pipe(None, parameters=[{"name": "failover-time", "value": 1}])
+        self.assertIn("FAILOVER_TIME", self.notes(program, until="8s"))
+        for name, value in ("failover-time", 0), ("handover-time", [1, 2]), ("stores", 0.5):
             program = self.pipe(None, parameters=[{"name": name, "value": value}])
-            self.assertIn(name.upper().replace("-", "_"), self.notes(program, until="8s"))
+            self.assert_refused("fuzz", "-a", program, words=[name.upper().replace("-", "_")])
         self.play(self.pipe({"stores": 1}, parameters=[{"name": "failover-time", "value": 1}]), until="8s", status=1)
 
 

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Usage: test-fuzz-reports.py ELECTOR-CLI [TEST...]
 
-What elector-cli fuzz says at one of Elector's limits, of a lock without a holder, and as advice."""
+What elector-cli fuzz says at one of Elector's limits, of a lock without a holder, and as advice; and that it does not
+pass a program whose failure it could have seen."""
 
 import pathlib
 import re
@@ -57,6 +58,52 @@ for line in sys.stdin:
         timers = [{"name": "t", "seconds": 1}] * 501 * (request["event"]["kind"] == "recover")
         reply = {"state": None, "disk": None, "leader": max(request["ring"]), "timers": timers}
     print(json.dumps(reply), flush=True)
+"""
+
+RAFT_WITH_LOG = pathlib.Path(command.DATA, "assignments", "raft-log-reference.py").read_text()
+
+# The highest node that was heard leads. Only a cut link keeps the nodes at odds for long enough to fail the assertion.
+GOSSIP = """\
+class Node:
+    def start(self):
+        self.leader, self.heard, self.disputes = max(self.ring), {}, 0
+        self.beat()
+
+    def tick(self):
+        self.leader = max([self.id, *self.heard]) if 2 * (len(self.heard) + 1) > len(self.ring) else None
+        self.disputes = self.disputes + 1 if set(self.heard.values()) - {self.leader} else 0
+        assert self.disputes < 20
+        self.heard = {}
+        self.beat()
+
+    def beat(self):
+        self.after(0.5, self.tick)
+        self.broadcast("HEARTBEAT", leader=self.leader)
+
+    def on_heartbeat(self, sender, leader):
+        self.heard[sender] = leader
+"""
+
+LOG_WITHOUT_TERMS = """\
+TOLERATES = "nothing"
+
+class Node:
+    def start(self):
+        self.leader, self.log = max(self.ring), []
+
+    def client_write(self):
+        self.log.append(1)
+        return True
+"""
+
+DOUBLES_MESSAGES = """\
+class Node:
+    def start(self):
+        self.leader = max(self.ring)
+        self.broadcast("PING")
+
+    def on_ping(self, sender):
+        self.broadcast("PING")
 """
 
 
@@ -156,6 +203,34 @@ class MissingHolder(Case):
         late, _, nodes = self.tell("        self.after(RETRY_PERIOD, self.poll)\n", "")
         self.assertNotIn("receives", late)
         self.assertRegex("\n".join(nodes), r"sent its last request at 0\.000 s")
+
+
+class Verdicts(Case):
+    def test_accepted_writes_must_be_kept(self):
+        at_once = re.sub(r"(?s)(def client_write.*?)\n\n", r"\1\n        return True\n\n", RAFT_WITH_LOG, count=1)
+        result = self.search(at_once, "--first", "--runs=400", status=1)
+        self.assertEqual([one["property"] for one in result["failures"]], ["writes"])
+
+    def test_who_owes_writes(self):
+        for source, owes in ((RAFT_WITH_LOG, True), ('BASED_ON = "raft"\n' + RAFT_WITH_LOG, True),
+                             ('BASED_ON = "bully"\n' + RAFT_WITH_LOG, False),
+                             (RAFT_WITH_LOG.replace("client_write", "unused"), False)):
+            self.assertEqual("writes" in self.search(source, "--time=1ms", status=3)["properties"], owes)
+        self.assertNotIn("writes", self.search(LOG_WITHOUT_TERMS, status=0)["properties"])
+
+    def test_a_flood_needs_no_fault(self):
+        for head in "", 'TOLERATES = "nothing"\n':
+            result = self.search(head + DOUBLES_MESSAGES, "--first", status=1)
+            self.assertEqual(result["summary"], "The program fails. Without faults, messages or steps multiply.")
+
+    def test_an_error_in_the_search_for_warnings_is_a_failure(self):
+        result = self.search('TOLERATES = "partitions"\n' + GOSSIP, "--runs=1", status=1)
+        self.assertEqual(([one["property"] for one in result["failures"]], result["warnings"]), (["no-error"], []))
+
+    def test_a_term_under_another_name_is_undecided(self):
+        source = 'TOLERATES = "nothing"\n' + RECOVERS.replace("STATEMENT", "self.NAME = 1")
+        self.assertIn("Name it self.term", self.search(source.replace("NAME", "currentTerm"), status=3)["verdict"])
+        self.search(source.replace("NAME", "terminal"), status=0)
 
 
 class Advice(Case):

@@ -164,6 +164,9 @@ class Unchecked(Case):
         _, output, _ = command.call("run", "-a", self.write("x.py", source), "-n", "3", "--until=2s")
         self.assertIn("– Elector does not check self.disk.current_term. Name it self.disk.term.\n", output.decode())
         self.assertIn("– Elector does not check self.disk.votedFor. Name it self.disk.voted_for.\n", output.decode())
+        split = "-n", "3", "--until=8s", "-f", "3s isolate leader"
+        for program, status in (source, 3), (ELECTION, 0):
+            self.assertEqual(command.call("run", "-a", self.write("x.py", program), *split)[0], status)
 
     def test_a_raft_that_cannot_be_checked_is_undecided(self):
         election = ELECTION.replace("voted_for", "ballot").replace("BASED_ON", "UNUSED")

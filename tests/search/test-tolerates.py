@@ -152,9 +152,8 @@ class Table(Declared):
             self.assertEqual((report["rows"][0], finding["kind"]), ("X" if level else "!", "steady-leader"))
             self.assertIn("timeouts", finding["text"])
             self.assertEqual("TOLERATES" in (finding["remark"] or ""), level is None)
-        based = self.report("crashes", 'BASED_ON = "raft"\n' + DEPOSES_ITSELF, 1)
+        based = self.report("partitions", 'BASED_ON = "raft"\n' + DEPOSES_ITSELF, 1)
         self.assertEqual(based["rows"][0], "!")
-        self.assertIn("TOLERATES is ignored", based["advice"])
 
     def test_rare_changes_are_a_note(self):
         report = self.report("partitions", MARGINAL, 1)
@@ -280,14 +279,39 @@ class Commands(Declared):
         for value in "Crashes", "a\0b", 2, ["crashes"]:
             status, _, errors = command.call("run", self.write(declare(value, IGNORES_LEADER_LOSS)), "-f", "1s crash 1")
             self.assertEqual(status, 1)
-            self.assertIn(b"TOLERATES is ignored", errors)
+            self.assertIn(b"TOLERATES must be", errors)
         self.assertEqual(command.call("run", self.write(declare(2, IGNORES_LEADER_LOSS)), "--set", "tolerates=3")[0], 0)
+
+    def test_a_search_refuses_a_declaration_that_it_would_ignore(self):
+        values = '"nothing", "crashes" or "partitions"'
+        for head, words in (('# Mine\nTOLERATES = "partition"', ["mine.py:2:", values]),
+                            ('TOLERATES: str = "Crashes"', ["mine.py:1:", values]),
+                            ('BASED_ON = "bully"\nTOLERATES = "partitions"', ["mine.py:2:", "other guarantees"]),
+                            ('BASED_ON = "raft chek-quorum"', ["mine.py:1:", "chek-quorum", "check-quorum"]),
+                            ('BASED_ON = "lease"\nSTORES = [1]', ["mine.py:2:", "STORES must be"])):
+            for search in "fuzz", "check":
+                with self.subTest(head, search=search):
+                    self.assert_refused(search, self.write(f"{head}\n{IGNORES_LEADER_LOSS}"), words=words)
+
+    def test_declarations_that_agree(self):
+        for base, level in ("bully", "crashes"), ("raft pre-vote", "partitions"), ("ring", "nothing"):
+            program = self.write(declare(level, f'BASED_ON = "{base}"\n{IGNORES_LEADER_LOSS}'))
+            self.assertEqual(command.call("run", program, "-u", "1s")[::2], (0, b""))
+
+    def test_a_run_does_not_pass_by_a_misspelled_declaration(self):
+        program = self.write(declare("partition", NO_QUORUM))
+        saved = program.with_name("saved.elector")
+        split = "-n", "3", "-u", "30s", "-f", "3s partition 1|2,3"
+        self.assertEqual(command.call("run", self.write(declare("partitions", NO_QUORUM)), *split)[0], 1)
+        self.assertEqual(command.call("run", program, *split, "-o", saved)[0], 3)
+        self.assertEqual(command.call("run", saved)[0], 0)
+        self.assert_refused("fuzz", saved, words=["TOLERATES must be"])
 
     def test_pipe(self):
         for value, status in ("nothing", 0), ("crashes", 1), (7, 1):
             program = "exec:" + shlex.join([sys.executable, str(self.write(PIPE)), json.dumps(value)])
             result = command.call("run", "-a", program, "-f", "1s crash 1")
-            self.assertEqual((result[0], b"is ignored" in result[2]), (status, value == 7), result[2])
+            self.assertEqual((result[0], b"must be" in result[2]), (status, value == 7), result[2])
 
     def test_the_grader_ignores_the_declaration(self):
         """The search of "fuzz" fails this bully under "partitions", and ignores its crashes under "nothing"."""

@@ -71,7 +71,7 @@ def describe(program: Program) -> dict[str, Any]:
         if based_on.replace(',', ' ').split()[:1] == ['lease']:
             description['lock'] = describe_lock(evaluation)
     if 'TOLERATES' in evaluation.namespace:
-        # Older programs may use the name for something else, so no value is an error.
+        # No value is an error here, because a saved run must still play; see script/declarations.c.
         tolerates = evaluation.namespace['TOLERATES']
         description['tolerates'] = tolerates if type(tolerates) is str and tolerates.isalpha() else ''
     ordered_links = evaluation.namespace.get('ORDERED_LINKS', False)

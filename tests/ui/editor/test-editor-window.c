@@ -463,6 +463,15 @@ test_tolerates (Fixture *self, gconstpointer data)
   g_assert_true (shows (self, "TOLERATES = \"nothing\""));
   settle (self);
   g_assert_true (says (card, "No Faults") && says (card, "Old result"));
+
+  /* A misspelled value is refused, and the choice repairs it. */
+  type_over (self, "TOLERATES = \"nothing\"", "TOLERATES = \"nothin\"");
+  card = find_bugs (self);
+  ui_fixture_wait_until (has_answer, card);
+  g_assert_true (says (card, "TOLERATES must be") && !says (card, "nothing found"));
+  gtk_widget_activate_action (card, "tolerance.declare", "s", "nothing");
+  ui_fixture_wait_until (has_answer, card);
+  g_assert_true (says (card, "Nothing found without faults.") && !says (card, "TOLERATES must be"));
   type_over (self, "TOLERATES = \"nothing\"", "BASED_ON = \"bully\"");
   g_assert_false (says (card, "Tolerates"));
 }

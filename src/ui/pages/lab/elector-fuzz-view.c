@@ -127,7 +127,8 @@ run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *job)
   const ElectorProtocol *protocol = self->question.config.protocol;
   g_auto (ElectorEffort) effort = { 0 };
 
-  if (elector_config_check_lock (&self->question.config, &self->error) && protocol->script != NULL)
+  if (elector_config_check_lock (&self->question.config, &self->error)
+      && elector_protocol_check_declarations (protocol, &self->error) && protocol->script != NULL)
     self->script = elector_script_new_python (elector_script_get_file_name (protocol->script), protocol->source, NULL,
                                               &self->error);
   if (self->error != NULL)

@@ -142,6 +142,9 @@ run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *backgro
 
   self->background = background;
   self->script = elector_script_new_python (self->file_name, self->source, NULL, &self->error);
+  if (self->script != NULL
+      && !elector_protocol_check_declarations (elector_script_get_protocol (self->script), &self->error))
+    g_clear_pointer (&self->script, elector_script_free);
   if (self->script == NULL)
     return;
   elector_plan_init_for_bugs (&plan, elector_script_get_protocol (self->script));

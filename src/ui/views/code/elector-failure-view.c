@@ -356,7 +356,7 @@ run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *backgro
 
   self->script = elector_script_new_python (elector_script_get_file_name (self->version->script), self->version->source,
                                             NULL, NULL);
-  if (self->script == NULL)
+  if (self->script == NULL || !elector_protocol_check_declarations (elector_script_get_protocol (self->script), NULL))
     return;
   elector_plan_init_for_bugs (&plan, elector_script_get_protocol (self->script));
   elector_effort_init (&effort, plan.config.protocol, CPU_LIMIT, cancellable);

@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Checks the declarations that decide what is required of a program. An invalid one is no error when the program loads,
+ * because a saved run must still play. But a search would then check another claim than the one that was meant. */
+
+#include "base/error.h"
+#include "script/lock.h"
+#include "script/script-private.h"
+
+#include <glib/gi18n-lib.h>
+
+/* Returns "mine.py:3" for the line that assigns a constant at the top level, or else only the program's name. */
+static char *
+locate (const ElectorScript *self, const char *constant)
+{
+  g_autofree char *pattern = g_strdup_printf ("^%s\\s*[:=]", constant);
+  g_auto (GStrv) lines = g_strsplit (self->source != NULL ? self->source : "", "\n", -1);
+
+  /* The last assignment is the one that counts. */
+  for (guint line = g_strv_length (lines); line > 0; line--)
+    if (g_regex_match_simple (pattern, lines[line - 1], 0, 0))
+      return g_strdup_printf ("%s:%u", self->file_name, line);
+  return g_strdup (self->source != NULL ? self->file_name : self->protocol.name);
+}
+
+static gboolean
+refuse (const ElectorScript *self, const char *constant, const char *text, GError **error)
+{
+  g_autofree char *place = locate (self, constant);
+
+  g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_PROGRAM, "%s: %s", place, text);
+  return FALSE;
+}
+
+/* A Python program has constants, and any other program has the members of its hello reply. */
+static const char *
+get_name (const ElectorScript *self, const char *constant, const char *member)
+{
+  return self->source != NULL ? constant : member;
+}
+
+static gboolean
+check_base_options (const ElectorScript *self, GError **error)
+{
+  const ElectorProtocol *base = self->base.protocol;
+  g_autoptr (GString) options = g_string_new (NULL);
+  g_autofree char *text = NULL;
+
+  if (self->unknown_option == NULL)
+    return TRUE;
+  for (guint i = 0; i < base->n_rules; i++)
+    g_string_append_printf (options, "%s%s", i > 0 ? ", " : "", base->rules[i].id);
+  /* Translators: BASED_ON, a word, and an algorithm like “raft” */
+  text = g_strdup_printf (_ ("%s names “%s”, which is no option of %s"), get_name (self, "BASED_ON", "“based_on”"),
+                          self->unknown_option, base->id);
+  if (base->n_rules > 0)
+    {
+      g_autofree char *head = g_steal_pointer (&text);
+
+      text = g_strdup_printf (_ ("%s; expected one of %s"), head, options->str);
+    }
+  return refuse (self, "BASED_ON", text, error);
+}
+
+/* Returns the tolerance that says the same as the guarantees of the base. A base that depends on a server has none. */
+static ElectorTolerance
+find_base_tolerance (const ElectorScript *self)
+{
+  switch ((int) self->protocol.promises[ELECTOR_PROPERTY_AVAILABILITY].kind)
+    {
+    case ELECTOR_PROMISE_ALL_UP:
+      return ELECTOR_TOLERANCE_NOTHING;
+    case ELECTOR_PROMISE_ASSUMING:
+      return ELECTOR_TOLERANCE_CRASHES;
+    case ELECTOR_PROMISE_MAJORITY:
+      return ELECTOR_TOLERANCE_PARTITIONS;
+    default:
+      return ELECTOR_TOLERANCE_UNDECLARED;
+    }
+}
+
+static gboolean
+check_tolerance (const ElectorScript *self, GError **error)
+{
+  ElectorTolerance stated = self->description.tolerance;
+  const char *name = get_name (self, "TOLERATES", "“tolerates”");
+  gboolean is_overruled = stated != ELECTOR_TOLERANCE_UNDECLARED && self->base.protocol != NULL;
+  g_autofree char *text = NULL;
+
+  if (self->description.has_unknown_tolerance)
+    /* Translators: %s is TOLERATES; the quoted words stay as they are */
+    text = g_strdup_printf (_ ("%s must be \"nothing\", \"crashes\" or \"partitions\""), name);
+  else if (is_overruled && stated != find_base_tolerance (self))
+    /* Translators: TOLERATES, a word that stays in English, an algorithm like “raft”, and BASED_ON */
+    text = g_strdup_printf (_ ("%s is \"%s\", but %s in %s has other guarantees; remove one of the two declarations"),
+                            name, elector_tolerance_to_word (stated), self->base.protocol->id,
+                            get_name (self, "BASED_ON", "“based_on”"));
+  return text == NULL || refuse (self, "TOLERATES", text, error);
+}
+
+static gboolean
+check_lock (const ElectorScript *self, GError **error)
+{
+  const char *constant = NULL;
+  const char *problem = elector_script_find_invalid_lock_constant (self, &constant);
+
+  return problem == NULL || refuse (self, constant, problem, error);
+}
+
+gboolean
+elector_protocol_check_declarations (const ElectorProtocol *protocol, GError **error)
+{
+  const ElectorScript *self = protocol->script;
+
+  /* A grade depends on the task alone. */
+  if (!elector_protocol_is_users (protocol) || self->inference.is_active)
+    return TRUE;
+  return check_base_options (self, error) && check_lock (self, error)
+         && (self->ignores_tolerance || check_tolerance (self, error));
+}
