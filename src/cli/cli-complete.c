@@ -8,7 +8,6 @@
 #include "export/export.h"
 #include "grading/assignment.h"
 #include "protocols/registry.h"
-#include "run/elector-library.h"
 #include "run/scenario-names.h"
 #include "textbook/exercise.h"
 
@@ -47,7 +46,14 @@ offer (const Completion *self, const char *value, const char *description)
 static void
 offer_topic (const Completion *self, const char *topic)
 {
-  g_ptr_array_extend_and_steal (self->names, elector_cli_names_list (topic));
+  g_autoptr (GPtrArray) names = elector_cli_names_list (topic);
+
+  for (guint i = 0; i < names->len; i++)
+    {
+      const ElectorCliName *name = names->pdata[i];
+
+      offer (self, name->name, name->summary);
+    }
 }
 
 static gboolean
@@ -58,13 +64,24 @@ is_command (const Completion *self, const char *name)
 
 /* --- Values --- */
 
+static gboolean
+accepts (const Completion *self, const ElectorProtocol *protocol)
+{
+  if (is_command (self, "solve"))
+    return elector_exercise_accepts (protocol, NULL);
+  return !is_command (self, "check") || !protocol->reads_clock;
+}
+
+/* A product may stand for an algorithm, except in a textbook exercise. */
 static void
 offer_algorithms (const Completion *self)
 {
   for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
-    if ((!is_command (self, "solve") || elector_exercise_accepts (elector_registry_get_protocol (i), NULL))
-        && (!is_command (self, "check") || !elector_registry_get_protocol (i)->reads_clock))
+    if (accepts (self, elector_registry_get_protocol (i)))
       offer (self, elector_registry_get_protocol (i)->id, _ (elector_registry_get_protocol (i)->summary));
+  for (guint i = 0; !is_command (self, "solve") && elector_preset_get (i) != NULL; i++)
+    if (accepts (self, elector_registry_find_protocol (elector_preset_get (i)->algorithm)))
+      offer (self, elector_preset_get (i)->id, _ (elector_preset_get (i)->summary));
 }
 
 static void
@@ -223,8 +240,8 @@ elector_cli_list_operands (const char *command, const GOptionEntry *options)
     offer_topic (&self, "experiments");
   if (elector_cli_words_find_option (options, "--algorithm") != NULL)
     offer_algorithms (&self);
-  if (elector_cli_words_find_option (options, "--fault") != NULL)
-    offer_topic (&self, is_command (&self, "forecast") ? "presets" : "scenarios");
+  if (elector_cli_words_find_option (options, "--fault") != NULL && !is_command (&self, "forecast"))
+    offer_topic (&self, "scenarios");
   if (is_command (&self, "grade"))
     offer_topic (&self, "assignments");
   if (is_command (&self, "lesson"))
@@ -260,7 +277,7 @@ find_algorithm (const GOptionEntry *options, char **words)
     {
       const GOptionEntry *option = elector_cli_words_find_option (options, *word);
       const char *equals = strchr (*word, '=');
-      g_autoptr (ElectorScenario) scenario = elector_library_load (*word, NULL);
+      g_autoptr (ElectorScenario) scenario = elector_cli_load_bundled (*word);
       const ElectorProtocol *named = scenario != NULL ? elector_scenario_get_config (scenario)->protocol
                                                       : elector_names_find_protocol (*word, NULL);
 

@@ -97,6 +97,7 @@ scenarios_to_json (void)
       g_autoptr (ElectorScenario) scenario = elector_library_load (ids[i], &error);
       json_t *object = json_pack ("{s:o}", "id", elector_json_string (ids[i]));
 
+      json_object_set_new (object, "operand", elector_json_take_string (elector_cli_spell_scenario (ids[i])));
       if (scenario == NULL)
         json_object_set_new (object, "error", elector_json_string (error->message));
       else
@@ -169,9 +170,10 @@ topic_to_json (const ElectorCliTopic *topic, const char *only)
                   : g_str_equal (topic->id, "scenarios")   ? scenarios_to_json ()
                   : g_str_equal (topic->id, "experiments") ? experiments_to_json ()
                                                            : names_to_json (topic);
+  const char *key = g_str_equal (topic->id, "scenarios") ? "operand" : "id";
 
   for (gsize i = json_array_size (items); only != NULL && i > 0; i--)
-    if (!g_str_equal (json_string_value (json_object_get (json_array_get (items, i - 1), "id")), only))
+    if (!g_str_equal (json_string_value (json_object_get (json_array_get (items, i - 1), key)), only))
       json_array_remove (items, i - 1);
   return items;
 }
@@ -269,9 +271,9 @@ print_faults (const GPtrArray *names, const char *only)
 }
 
 static void
-print_scenario (const char *id)
+print_scenario (const char *word)
 {
-  g_autoptr (ElectorScenario) scenario = elector_library_load (id, NULL);
+  g_autoptr (ElectorScenario) scenario = elector_cli_load_bundled (word);
   guint n_faults = 0;
   const ElectorFault *faults = scenario != NULL ? elector_scenario_get_faults (scenario, &n_faults) : NULL;
 
@@ -350,12 +352,15 @@ print_all (void)
   print_names (scenarios, NULL);
 }
 
-static gboolean
-has_name (const ElectorCliTopic *topic, const char *word)
+/* Returns the topic's name for a word, or NULL if it has none. A product also brings up the scenario with its id, which
+ * shows how to name that scenario. */
+static char *
+find_name (const ElectorCliTopic *topic, const char *word)
 {
   g_autoptr (GPtrArray) names = elector_cli_names_list (topic->id);
+  g_autofree char *name = g_str_equal (topic->id, "scenarios") ? elector_cli_spell_scenario (word) : g_strdup (word);
 
-  return g_strcmp0 (elector_cli_names_find (names, word, ELECTOR_CLI_SAME), word) == 0;
+  return g_strcmp0 (elector_cli_names_find (names, name, ELECTOR_CLI_SAME), name) == 0 ? g_steal_pointer (&name) : NULL;
 }
 
 /* Prints the topic that word names, or else its entry in each topic that has one. Returns FALSE if there is none. */
@@ -369,14 +374,16 @@ print_word (const char *word, json_t *object)
     is_topic |= g_str_equal (topic->id, word);
   for (const ElectorCliTopic *topic = elector_cli_topics; topic->id != NULL; topic++)
     {
-      if (is_topic ? !g_str_equal (topic->id, word) : !has_name (topic, word))
+      g_autofree char *name = is_topic ? NULL : find_name (topic, word);
+
+      if (name == NULL && !g_str_equal (topic->id, word))
         continue;
       if (object == NULL && n_found > 0)
         g_print ("\n");
       if (object == NULL)
-        print_topic (topic, is_topic ? NULL : word);
+        print_topic (topic, name);
       else
-        json_object_set_new (object, topic->id, topic_to_json (topic, is_topic ? NULL : word));
+        json_object_set_new (object, topic->id, topic_to_json (topic, name));
       n_found++;
     }
   if (object != NULL && n_found > 0)

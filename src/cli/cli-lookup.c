@@ -1,11 +1,76 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Finds the name that an unknown word is a spelling of; see cli-names.h. */
+/* Finds what an operand names, and the name that an unknown word is a spelling of; see cli-names.h. */
 
 #include "base/spelling.h"
 #include "cli/cli-names.h"
+#include "cli/cli.h"
+#include "run/elector-library.h"
+#include "run/scenario-names.h"
+#include "script/script.h"
 
 #include <string.h>
+
+/* --- Operands ---
+ *
+ * In every command, a word names an algorithm or product, or else a file, or else a bundled scenario. So "etcd" is the
+ * product, "./etcd" is a file, and "scenarios/etcd" is the bundled scenario. The prefix belongs to the command line: a
+ * file that names a scenario can mean nothing else. */
+
+#define SCENARIO_PREFIX "scenarios/"
+
+static const char *
+skip_prefix (const char *word)
+{
+  return g_str_has_prefix (word, SCENARIO_PREFIX) ? word + strlen (SCENARIO_PREFIX) : word;
+}
+
+/* Whether a word names an algorithm, a product or a program. */
+gboolean
+elector_cli_is_algorithm (const char *word)
+{
+  return elector_script_is_argument (word) || elector_names_find_protocol (word, NULL) != NULL
+         || elector_preset_find (word, NULL) != NULL;
+}
+
+/* Returns the file or bundled scenario that a word names, or NULL. */
+GFile *
+elector_cli_find_scenario (const char *word)
+{
+  g_autoptr (GFile) file = g_file_new_for_commandline_arg (word);
+
+  if (elector_cli_is_algorithm (word))
+    return NULL;
+  if (g_file_query_exists (file, NULL))
+    return g_steal_pointer (&file);
+  return elector_library_find (skip_prefix (word));
+}
+
+/* Returns the bundled scenario that a word names, or NULL. It reads no file of the user's, which may contain code. */
+ElectorScenario *
+elector_cli_load_bundled (const char *word)
+{
+  return elector_cli_is_algorithm (word) ? NULL : elector_library_load (skip_prefix (word), NULL);
+}
+
+gboolean
+elector_cli_is_scenario (const char *word)
+{
+  g_autoptr (GFile) file = elector_cli_find_scenario (word);
+
+  return file != NULL;
+}
+
+/* Returns the shortest word for a bundled scenario. name is its id, with or without the prefix. */
+char *
+elector_cli_spell_scenario (const char *name)
+{
+  const char *id = skip_prefix (name);
+
+  return g_strconcat (elector_cli_is_algorithm (id) ? SCENARIO_PREFIX : "", id, NULL);
+}
+
+/* --- Spellings --- */
 
 /* One slip in a shorter word can make almost any other. */
 #define SLIP_LENGTH_MIN 3

@@ -191,7 +191,7 @@ is_known_operand (const Mender *self, const char *word)
 {
   return g_file_test (word, G_FILE_TEST_EXISTS) || elector_script_is_argument (word)
          || g_strcmp0 (elector_cli_names_find (self->operands, word, ELECTOR_CLI_SAME), word) == 0
-         || (runs_scenario (self) && elector_cli_is_algorithm (word));
+         || (runs_scenario (self) && (elector_cli_is_algorithm (word) || elector_cli_is_scenario (word)));
 }
 
 /* Whether the item is the first one, or at least not what may be the value of an unknown option. */
@@ -502,12 +502,9 @@ mend_name (Mender *self, Item *item)
   g_autoptr (GPtrArray) names = list_values (self, item->option->long_name);
 
   if (item->value == NULL || strpbrk (item->value, ",./:") != NULL
-      || (is_option (item, "algorithm") && runs_scenario (self)
-          && (elector_names_find_preset (item->value) != NULL
-              || elector_names_find_protocol (item->value, NULL) != NULL)))
+      || (is_option (item, "algorithm") && runs_scenario (self) && elector_cli_is_algorithm (item->value)))
     return;
-  if (is_option (item, "algorithm") && elector_cli_is_scenario (item->value) && !elector_cli_is_algorithm (item->value)
-      && runs_scenario (self))
+  if (is_option (item, "algorithm") && elector_cli_is_scenario (item->value) && runs_scenario (self))
     {
       g_clear_pointer (&item->name, g_free);
       *item = (Item) { .value = item->value };

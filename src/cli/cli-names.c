@@ -2,6 +2,7 @@
 
 #include "cli/cli-names.h"
 
+#include "cli/cli.h"
 #include "experiments/experiment.h"
 #include "grading/assignment.h"
 #include "lessons/elector-lesson.h"
@@ -168,8 +169,9 @@ add_scenarios (GPtrArray *names)
     {
       g_autoptr (GError) error = NULL;
       g_autoptr (ElectorScenario) scenario = elector_library_load (ids[i], &error);
+      g_autofree char *word = elector_cli_spell_scenario (ids[i]);
 
-      elector_cli_names_add (names, ids[i], scenario != NULL ? elector_scenario_get_title (scenario) : error->message);
+      elector_cli_names_add (names, word, scenario != NULL ? elector_scenario_get_title (scenario) : error->message);
     }
 }
 

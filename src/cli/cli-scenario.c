@@ -9,7 +9,6 @@
 #include "core/node-ids.h"
 #include "core/parameter.h"
 #include "protocols/registry.h"
-#include "run/elector-library.h"
 #include "run/run-file.h"
 #include "run/scenario-names.h"
 #include "run/scenario-point.h"
@@ -153,25 +152,6 @@ elector_cli_parse_number (const char *option, const char *text, guint64 minimum,
          || elector_cli_blame (option, error);
 }
 
-/* Whether a word names a file or a bundled scenario. */
-gboolean
-elector_cli_is_scenario (const char *name)
-{
-  g_autoptr (GFile) file = g_file_new_for_commandline_arg (name);
-  g_autoptr (GFile) known = elector_library_find (name);
-
-  return known != NULL || g_file_query_exists (file, NULL);
-}
-
-/* Whether a word names a program, or an algorithm or preset and no scenario. */
-gboolean
-elector_cli_is_algorithm (const char *word)
-{
-  return elector_script_is_argument (word)
-         || ((elector_names_find_protocol (word, NULL) != NULL || elector_preset_find (word, NULL) != NULL)
-             && (!elector_cli_is_scenario (word) || g_file_test (word, G_FILE_TEST_IS_DIR)));
-}
-
 /* A file may name a shipped algorithm and mean the program of --algorithm, which had that id first. Takes branches, and
  * returns the file as read for the program if that is possible. */
 static ElectorBranches *
@@ -208,19 +188,35 @@ load_file (GFile *file, const char *algorithm, GError **error)
   return protocol != NULL ? elector_run_file_load_for (file, protocol, error) : NULL;
 }
 
+static gboolean
+refuse_second_algorithm (const char *name, GError **error)
+{
+  g_autofree char *argument = elector_cli_spell_scenario (name);
+
+  if (elector_script_is_argument (name))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is a program, but --algorithm names another"), name);
+  if (elector_cli_is_scenario (argument))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _("“%s” is an algorithm or product, so it cannot stand beside --algorithm; for the "
+                             "scenario, write “%s”"), name, argument);
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                         _("“%s” is an algorithm or product, so it cannot stand beside --algorithm"), name);
+}
+
 static ElectorBranches *
 load (const char *name, const char *algorithm, GError **error)
 {
-  g_autoptr (GFile) file = g_file_new_for_commandline_arg (name);
-  g_autoptr (GFile) known = elector_library_find (name);
+  g_autoptr (GFile) file = elector_cli_find_scenario (name);
 
-  if (elector_script_is_argument (name))
+  if (elector_cli_is_algorithm (name))
     {
-      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is a program, but --algorithm names another"), name);
+      refuse_second_algorithm (name, error);
       return NULL;
     }
-  if (elector_cli_is_scenario (name) || strpbrk (name, "./") != NULL)
-    return load_file (known != NULL && !g_file_query_exists (file, NULL) ? known : file, algorithm, error);
+  if (file == NULL && strpbrk (name, "./") != NULL) /* The reader says why a path does not open. */
+    file = g_file_new_for_commandline_arg (name);
+  if (file != NULL)
+    return load_file (file, algorithm, error);
   elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("there is no file, scenario or algorithm “%s” (see “elector-cli list”)"), name);
   return NULL;
 }

@@ -60,8 +60,11 @@ typedef struct
 GOptionEntry elector_cli_get_trust_option (void);
 gboolean elector_cli_parse (int *argc, char ***argv, const GOptionEntry *entries, ElectorCliScenario *scenario,
                             const char *rest, const char *summary, GError **error);
-gboolean elector_cli_is_scenario (const char *name);
 gboolean elector_cli_is_algorithm (const char *word);
+gboolean elector_cli_is_scenario (const char *word);
+GFile *elector_cli_find_scenario (const char *word);
+ElectorScenario *elector_cli_load_bundled (const char *word);
+char *elector_cli_spell_scenario (const char *name);
 gboolean elector_cli_parse_number (const char *option, const char *text, guint64 minimum, guint64 maximum,
                                    guint64 *number, GError **error);
 ElectorRun *elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error);

@@ -33,7 +33,7 @@ def measure_failovers(call, algorithm, n_runs):
 
 
 def read_preset(call):
-    run = json.loads(call('run', 'etcd', '--format=json', '--until=0s')[1].splitlines()[0])
+    run = json.loads(call('run', 'scenarios/etcd', '--format=json', '--until=0s')[1].splitlines()[0])
     return ['--algorithm=raft', *(f'--rule={rule}' for rule in run['rules']),
             *(f'--set={name}={value}' for name, value in run['parameters'].items())]
 

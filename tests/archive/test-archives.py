@@ -87,9 +87,10 @@ class CommandLine(unittest.TestCase):
         self.assertTrue(scenarios)
         for scenario in scenarios:
             with self.subTest(scenario=scenario.stem):
-                expected = subprocess.run([WORK / 'build/src/cli/elector-cli', 'run', scenario.stem], encoding='utf-8',
+                name = f'scenarios/{scenario.stem}'
+                expected = subprocess.run([WORK / 'build/src/cli/elector-cli', 'run', name], encoding='utf-8',
                                           stdout=subprocess.PIPE, env={'LANG': 'C.UTF-8'}, check=True).stdout
-                self.assertEqual(succeed('elector-cli', 'run', scenario.stem, LANG='C.UTF-8'), expected)
+                self.assertEqual(succeed('elector-cli', 'run', name, LANG='C.UTF-8'), expected)
 
     def test_python_modules(self):
         source = (ROOT / 'src/script/host/libraries.py').read_text()

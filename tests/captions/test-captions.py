@@ -50,7 +50,7 @@ class Captions(Case):
             if name in PYTHON_SCENARIOS:
                 continue
             with self.subTest(name):
-                self.assertTrue(self.play(name))
+                self.assertTrue(self.play(f'scenarios/{name}'))
 
     def test_text_and_json_agree(self):
         captions, verdicts, outlook = runs.call(CLI, 'run', 'cascade', '--beats').split('\n\n')

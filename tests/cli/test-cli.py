@@ -11,6 +11,7 @@ import io
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -360,12 +361,39 @@ class Verdicts(Case):
         self.assertEqual(self.find(summary, 'agreement')['verdict'], 'broken')
 
 
+def list_topic(topic):
+    return command.parse_object(call('list', topic, '--json')[1])[topic]
+
+
 class Scenarios(Case):
+    def test_algorithm_or_product_goes_first(self):
+        names = {item['id'] for topic in ('algorithms', 'presets') for item in list_topic(topic)}
+        self.assertEqual(names & {item['id'] for item in list_topic('experiments')}, set())
+        shared = command.nonempty(sorted(names & {item['id'] for item in list_topic('scenarios')}))
+        lines = [['run', name, '-u', '1ms', '--json', '--no-outlook'] for name in shared]
+        lines += [['draw', 'etcd', '-u', '1s', '--csv'], ['check', 'etcd', '-n', '2', '--max-terms=1'],
+                  ['experiment', 'etcd', '--runs=1', '-f', '4s pause leader', '--csv'],
+                  ['fuzz', 'etcd', '-n', '1', '--runs=1']]
+        with tempfile.TemporaryDirectory() as folder:
+            shutil.copy(os.path.join(DATA, 'scenarios', 'leader-crash.elector'), os.path.join(folder, 'etcd'))
+
+            def answer(*words):
+                status, output, _ = call(*words, cwd=folder)
+                return status, re.sub(rb'[0-9.]+ s\b.*', b'', output)  # without the elapsed time
+
+            for word, name, *options in lines:
+                with self.subTest(command=word, name=name):
+                    self.assertEqual(answer(word, name, *options), (0, answer(word, '-a', name, *options)[1]))
+            self.assertEqual(answer('run', './etcd'), answer('run', 'leader-crash'))
+        self.assertIn(b'scenarios/etcd', call('list', 'etcd')[1])
+        self.assert_refused('run', 'etcd', '-a', 'raft', words=['scenarios/etcd'])
+
     def test_names_and_files(self):
         names = sorted(name[:-len('.elector')] for name in os.listdir(os.path.join(DATA, 'scenarios')))
         self.assertGreater(len(names), 3)
+        operands = {item['id']: item['operand'] for item in list_topic('scenarios')}
         for name in names:
-            by_name = call('run', name)
+            by_name = call('run', operands[name])
             self.assertEqual(by_name[0], 0, name)
             self.assertEqual(by_name, call('run', os.path.join(DATA, 'scenarios', name + '.elector')))
 
@@ -643,7 +671,7 @@ class Usage(Case):
                      'believes-any-victory', 'needs-majority', 'delay', 'loss', 'duplicate', '500ms..700ms'):
             self.assertRegex(text, rf'(?m)^ *{word}\b|\b{word}\b')
         for name in command.nonempty(os.listdir(os.path.join(DATA, 'scenarios'))):
-            self.assertRegex(text, rf'(?m)^ +{name[:-len(".elector")]} +\S')
+            self.assertRegex(text, rf'(?m)^ +(scenarios/)?{name[:-len(".elector")]} +\S')
 
 
 class Golden(Case):
@@ -822,9 +850,10 @@ class Draw(Case):
         def draw(*arguments):
             return self.draw(*arguments, '--format=svg', '-o', '-')
 
-        self.assertEqual(draw('etcd'), draw('etcd', '--axis=events'))
-        self.assertNotEqual(draw('etcd'), draw('etcd', '--axis=time'))
-        for run in ['kubernetes-lease'], ['etcd', '--no-messages'], ['etcd', '--timers=election']:
+        etcd = 'scenarios/etcd'
+        self.assertEqual(draw(etcd), draw(etcd, '--axis=events'))
+        self.assertNotEqual(draw(etcd), draw(etcd, '--axis=time'))
+        for run in ['kubernetes-lease'], [etcd, '--no-messages'], [etcd, '--timers=election']:
             self.assertEqual(draw(*run), draw(*run, '--axis=time'))
         self.assertIn(b'--since', call('draw', 'split-vote', '--format=svg', '-o', '-')[2])
         self.refuse('--axis: “x” is neither events nor time', '--axis=x', '-o', 'a.svg')

@@ -28,6 +28,7 @@ LINES = [
     ('run -a raft --rule pre-v', 'run -a raft --rule pre-vote'),
     ('run --set=dup', 'run --set=duplicate='),
     ('run flaky-fol', 'run flaky-follower'),
+    ('run scenarios/et', 'run scenarios/etcd'),
     ('run my-sce', 'run my-scenario.elector'),
     ('draw --output=my-sce', 'draw --output=my-scenario.elector'),
     ('draw --format=mer', 'draw --format=mermaid'),
@@ -51,6 +52,12 @@ class Candidates(Case):
         self.assertIn('pre-vote', complete('run', '--rule', ''))
         self.assertIn('pre-vote', complete('run', 'split-vote', '--rule', ''))
         self.assertNotIn('pre-vote', complete('run', '--algorithm=bully', '--rule', ''))
+
+    def test_product_and_its_scenario(self):
+        self.assertEqual(complete('check', 'kub'), ['kubernetes', 'kubernetes-lease', ':files'])
+        self.assertEqual(complete('run', 'zoo'), ['zookeeper', ':files'])
+        self.assertIn('scenarios/zookeeper', complete('run', ''))
+        self.assertEqual(complete('run', 'scenarios/kafka', '--rule', ''), [])
 
     def test_formats_are_accepted(self):
         for name, *rest in ['run', '-u', '0'], ['list'], ['experiment', 'raft-wan', '--runs=1']:

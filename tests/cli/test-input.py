@@ -197,7 +197,7 @@ class Conventions(FileCase):
         listed = parse_object(self.output('list', '--format=json'))
         text = self.output('list')
         scenarios = re.findall(r'^  (\S+)', text.partition('\nScenarios')[2], re.MULTILINE)
-        self.assertEqual([scenario['id'] for scenario in listed['scenarios']], scenarios)
+        self.assertEqual([scenario['operand'] for scenario in listed['scenarios']], scenarios)
         self.assertIn('messages', [experiment['id'] for experiment in listed['experiments']])
         for algorithm in nonempty(listed['algorithms']):
             first = self.output('run', '-a', algorithm['id'], '-u', '0', '--format=json').partition('\n')[0]

@@ -60,7 +60,7 @@ class Commands(Case):
                       self.output('run', self.write('[kafka-partition]\nbroker.session.timeout.ms=6000'), '-u', '1s'))
 
     def test_completion(self):
-        for words, offer in ((['run', '-a', 'ka'], 'kafka-partition'), (['check', '-a', 'ka'], ''),
+        for words, offer in ((['run', '-a', 'kafka-'], 'kafka-partition'), (['check', '-a', 'kafka-'], ''),
                              (['run', 'kafka-failover', '--rule', 'a'], 'acks-one'),
                              (['fuzz', KAFKA, '--set', 'min.'], 'min.insync.replicas='),
                              (['fuzz', KAFKA, '--set', 'min-'], 'min-insync-replicas=')):
@@ -157,7 +157,7 @@ class Presets(Case):
         for name in 'etcd', 'mongodb', 'kafka', 'kafka-failover', 'kubernetes-lease', 'zookeeper':
             for options in ['--nodes=3'], ['--nodes=7'], ['--nodes=6', '--seed=2'], ['--ids=10,20,30']:
                 with self.subTest(name=name, options=options):
-                    records, summary = self.run_json(name, *options)
+                    records, summary = self.run_json(f'scenarios/{name}', *options)
                     crash = next(i for i, record in enumerate(records) if record['kind'] == 'crash')
                     roles = {record['node']: record['role'] for record in records[:crash] if 'role' in record}
                     self.assertEqual(roles[records[crash]['node']], 'leader')

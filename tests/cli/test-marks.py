@@ -43,8 +43,8 @@ class Crosses(command.Case):
         statuses = set()
         for path in command.nonempty(sorted(DATA.glob('scenarios/*.elector'))):
             with self.subTest(path.stem):
-                statuses.add(self.play(path.stem))
-                statuses.add(self.play(path.stem, '--fail-on=any'))
+                statuses.add(self.play(str(path)))
+                statuses.add(self.play(str(path), '--fail-on=any'))
         self.assertEqual(statuses, {0, 1})
 
     def test_only_the_failing_property(self):

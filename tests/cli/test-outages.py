@@ -199,7 +199,7 @@ class Experiments(Case):
                 ("--preset=etcd -n 5 -f '3s crash 1,2,3'", r'100.0  still down at the end in 20 of 20'),
                 ("--preset=etcd -n 5 -f '3s crash leader,follower,follower'", 'still down at the end in 20 of 20'),
                 ("raft --down 1,2,3 -f '3s crash 4'", 'still down at the end in 20 of 20'),
-                ("mongodb -f '3s pause leader for 1s'", r'because of: 5s crash 5 \(20/20\)\n'),
+                ("scenarios/mongodb -f '3s pause leader for 1s'", r'because of: 5s crash 5 \(20/20\)\n'),
                 ("raft -f '3s write leader' -f '10s crash leader'", r'100.0 +[78]\d\d ms'),
                 ("raft -f '3s isolate leader' --measure downtime", r'20 +100.0 .*never followed'),
                 ("raft -f '3s cut leader-follower'", 'because of: 3s cut leader-follower'),
@@ -220,7 +220,7 @@ class Experiments(Case):
             self.assertIn('connected longest', ' '.join(text.split()))
         [answer] = json.loads(ask("forecast etcd -n 5 -f 'pause follower' -f 'shutdown leader' --runs=1 --json"))
         self.assertIn('connected longest', answer['failures'][0]['limit'])
-        self.assertIn('longest', ask("run etcd -n 7 -f '6s pause follower' -f '7s shutdown leader' -u 9s"))
+        self.assertIn('longest', ask("run scenarios/etcd -n 7 -f '6s pause follower' -f '7s shutdown leader' -u 9s"))
         self.assertNotIn('longest', ask("run --preset=etcd -f '4s crash leader' -u 5s"))
 
     def test_earlier_terms_count_during_an_outage(self):

@@ -202,7 +202,7 @@ class Shipped(Case):
         for path in paths:
             with self.subTest(path.stem):
                 sentence = re.search(r'^point=[^:]*: (.*)$', path.read_text(), re.MULTILINE)[1]
-                _, output, errors = call('run', path.stem, '--until=point', '--format=json')
+                _, output, errors = call('run', path, '--until=point', '--format=json')
                 self.assertEqual(errors, b'')
                 self.assertLessEqual(len(sentence.split()), 30)
                 self.assertEqual(find_faults(sentence, Run(output)), [], sentence)
@@ -217,7 +217,7 @@ class Shipped(Case):
 class Pictures(Case):
     def read(self, name):
         """Returns the words of a point's picture, without its sentence."""
-        pdf = call('draw', name, '--at=point', '--format=pdf', '-o', '-')[1]
+        pdf = call('draw', f'scenarios/{name}', '--at=point', '--format=pdf', '-o', '-')[1]
         text = subprocess.run(['pdftotext', '-raw', '-', '-'], input=pdf, capture_output=True, check=True).stdout
         sentence = re.search(r'point=[^:]*: (.{12})', (SCENARIOS / f'{name}.elector').read_text())[1]
         return ' '.join(text.decode().replace('ﬁ', 'fi').split()).rpartition(sentence)[0]
@@ -227,7 +227,7 @@ class Pictures(Case):
 
     def test_wait_is_that_of_the_records(self):
         for name, fault in ('etcd', 'crash'), ('kafka', 'crash'), ('mongodb', 'crash'), ('etcd-slow-disk', 'pause'):
-            run = Run(call('run', name, '--until=point', '--format=json')[1])
+            run = Run(call('run', f'scenarios/{name}', '--until=point', '--format=json')[1])
             wait = run.last('role', run.leaders[0])['time_us'] - run.find(fault)[-1]['time_us']
             text = self.read(name)
             self.assertIn(f'{wait / 1e6:.1f} s without a', text)
@@ -269,7 +269,7 @@ class Own(Case):
     def test_point_after_the_default_end(self):
         path = self.write('after 30s: Late.', end='')
         self.assertEqual(self.run_json(path, '--until=point')[1]['time_us'], 30_000_000)
-        for scenario in path, 'etcd':
+        for scenario in path, 'scenarios/etcd':
             drawn = [call('draw', scenario, '--at=point', '--format=png', '-o', '-', *more)
                      for more in ([], ['--until=point'])]
             self.assertEqual((drawn[0][0], drawn[0]), (0, drawn[1]))

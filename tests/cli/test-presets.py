@@ -31,10 +31,10 @@ RESOLVED = [
     ('kubernetes', 'LeaseDuration=1m30.9s leader-elect-retry-period=5s', 'lease-duration=90s retry-period=5s..11s'),
     ('kafka-partition', 'min.insync.replicas=2 leader.imbalance.check.interval.seconds=60',
      'min-insync-replicas=2 rebalance-interval=60s'),
-    ('etcd', 'election-timeout=5000', 'election-timeout=4.9s..9.9s'),
-    ('etcd', 'election-timeout=5s', 'election-timeout=5s'),
-    ('etcd', 'heartbeat=500ms', 'election-timeout=900ms..1.9s'),
-    ('etcd', 'heartbeat=500ms election-timeout=5000', 'election-timeout=4.5s..9.5s'),
+    ('scenarios/etcd', 'election-timeout=5000', 'election-timeout=4.9s..9.9s'),
+    ('scenarios/etcd', 'election-timeout=5s', 'election-timeout=5s'),
+    ('scenarios/etcd', 'heartbeat=500ms', 'election-timeout=900ms..1.9s'),
+    ('scenarios/etcd', 'heartbeat=500ms election-timeout=5000', 'election-timeout=4.5s..9.5s'),
     ('kubernetes-lease', 'lease-duration=2.9s retry-period=1s', 'lease-duration=2.9s retry-period=1s'),
 ]
 
@@ -108,7 +108,7 @@ class Settings(Presets):
 
     def test_warnings(self):
         for line, words in (('--preset=mongodb --set heartbeatTimeoutSecs=3', b'ignores heartbeatTimeoutSecs'),
-                            ('etcd --set election-timeout=5s', b'write election-timeout=5000')):
+                            ('scenarios/etcd --set election-timeout=5s', b'write election-timeout=5000')):
             self.assertIn(words, call('run', '-u', '1ms', '--no-outlook', *line.split())[2])
 
     def test_run_outlasts_its_failover(self):
@@ -117,8 +117,9 @@ class Settings(Presets):
         self.assertRegex(text, r'(?m)^1:[23]\d\.\d+ .*Node')
 
     def test_scenario_keeps_its_run(self):
-        self.assertEqual(self.run_json('etcd', '--set=election-timeout=1000'), self.run_json('etcd'))
-        self.assertIn(b'leads term 2', self.output('run etcd --set election-timeout=5000 --beats'))
+        self.assertEqual(self.run_json('scenarios/etcd', '--set=election-timeout=1000'),
+                         self.run_json('scenarios/etcd'))
+        self.assertIn(b'leads term 2', self.output('run scenarios/etcd --set election-timeout=5000 --beats'))
 
     def test_program_with_the_name_of_a_preset(self):
         path = self.write('algorithm=etcd\n')

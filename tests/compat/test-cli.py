@@ -38,8 +38,19 @@ CORRECTED_STATUSES = {'grade --format=json nobody-leads runs/hand-in.elector': 1
 TOY_DIAGNOSIS = 'import --why --format=json --format-file=systems/toy.format'
 CORRECTED_FIELDS = {f'{TOY_DIAGNOSIS} logs/blocked-b.log': f'{TOY_DIAGNOSIS} logs/impatient-b.log'}
 
+# Recorded command lines that an upgrade step of NEWS changes: their beginning, and what replaces it.
+UPGRADE_STEPS = {'run --format=json zookeeper': 'run --format=json scenarios/zookeeper',
+                 'experiment zookeeper ': 'experiment scenarios/zookeeper '}
+
 # The decks that a corrected model has changed. Raft now transfers leadership to the follower that answered last.
 CORRECTED_DECKS = {('b3c08633', 'etcd')}
+
+
+def upgrade(line):
+    for old, new in UPGRADE_STEPS.items():
+        if line.startswith(old):
+            return new + line.removeprefix(old)
+    return line
 
 
 def get_latest(section, key):
@@ -115,7 +126,7 @@ class Case(unittest.TestCase):
             seen = {word: set() for word in recorded['fields'] if is_chosen(word)}
             for line in (line for line in recorded['statuses'] if is_chosen(line.split()[0])):
                 with self.subTest(release=name, line=line):
-                    arguments = shlex.split(line)
+                    arguments = shlex.split(upgrade(line))
                     result, fields, columns = contract.observe(program, arguments)
                     seen.get(arguments[0], set()).update(fields)
                     if line in CORRECTED_FIELDS:
@@ -287,7 +298,7 @@ class Rest(Case):
                 settings = ' '.join(f'--set={name}={value}' for name, value in offered['parameters'].items())
                 lines.add(f'run -u 1ms -a {algorithm} {settings}')
                 lines.update(f'run -u 1ms -a {algorithm} --rule={rule}' for rule in offered['rules'])
-            lines.update(f'run -u 1ms {scenario}' for scenario in recorded['scenarios'])
+            lines.update(f'run -u 1ms scenarios/{scenario}' for scenario in recorded['scenarios'])
             lines.update(f'experiment {experiment} --runs=1 --shard=1/2' for experiment in recorded['experiments'])
         for line in sorted(lines):
             with self.subTest(line=line):

@@ -17,11 +17,11 @@ NOTICE = b'model was corrected'
 # The outcome of "check --assume=sync" within 96 MiB, and the length of the counterexample. The dear searches run only
 # for a release.
 VERDICTS = {
-    'bully': ('found', 7), 'bully --at-rest': ('holds', 0), 'ring': ('holds', 0), 'ring-list': ('found', 6),
+    'bully': ('found', 7), 'bully --at-rest': ('holds', 0), 'ring': ('holds', 0), 'ring-list': ('found', 19),
     'raft': ('holds', 0), 'lease': ('found', 12), 'kraft -p single-leader': ('found', 20),
     '--preset=etcd': ('holds', 0), 'zookeeper --crashes=0 --max-timeouts=1': ('holds', 0),
 }
-DEAR_VERDICTS = {'kraft': ('holds', 0), 'hirschberg-sinclair': ('found', 42), 'zookeeper': ('stopped', 0)}
+DEAR_VERDICTS = {'kraft': ('holds', 0), 'hirschberg-sinclair': ('found', 42), 'zookeeper': ('found', 16)}
 
 
 def list_faults(records):

@@ -66,8 +66,8 @@ class Outlook(Case):
 
     def test_rates_are_in_proportion(self):
         """Each of these stalls of the leader, or of the store, causes one change."""
-        for run, stall in (('-a raft -n 3', '5s'), ('-a kraft', '5s'), ('-a bully', '4s'), ('etcd', '2.5s'),
-                           ('-a lease -n 2 -u 30s', '1 14s')):
+        for run, stall in (('-a raft -n 3', '5s'), ('-a kraft', '5s'), ('-a bully', '4s'),
+                           ('scenarios/etcd', '2.5s'), ('-a lease -n 2 -u 30s', '1 14s')):
             outlooks = [look(f'{run} -f "1s stall {stall} every {interval}"') for interval in INTERVALS]
             for outlook, seconds in zip(outlooks, INTERVALS.values()):
                 with self.subTest(run=run, seconds=seconds):
@@ -107,7 +107,8 @@ class Outlook(Case):
 
     def test_successors_do_not_hide_joint_stalls(self):
         for interval in INTERVALS:
-            self.assertIn('stall together', look(f'etcd -u 30s -f "1s stall 1.3s every {interval}"')['text'])
+            outlook = look(f'scenarios/etcd -u 30s -f "1s stall 1.3s every {interval}"')
+            self.assertIn('stall together', outlook['text'])
 
     def test_stalls_that_change_no_leader_for_long(self):
         """They are too short, or the lead passes to a node without them."""

@@ -168,7 +168,7 @@ class Complaints(Case):
         self.assertAlmostEqual(interval * n_wins / 600, 1, delta=0.35)
 
     def test_a_timeout_that_is_no_longer_random(self):
-        for run in 'etcd', '--algorithm=raft':
+        for run in 'scenarios/etcd', '--algorithm=raft':
             words = run, '--set=election-timeout=5s', '--set=heartbeat=500ms', '--set=delay=3ms', '--format=json'
             _, output, errors = call('run', *words)
             outlook = parse(output)[-1]['outlook']
@@ -259,7 +259,8 @@ class Complaints(Case):
         self.assertEqual(outlook['remedy'], ['recover 3'])
 
     def test_takeover(self):
-        self.check('mongodb', 'working', 'The cluster works. Node 4 has a higher priority, and will take over.')
+        self.check('scenarios/mongodb', 'working',
+                   'The cluster works. Node 4 has a higher priority, and will take over.')
 
     def test_error(self):
         with tempfile.TemporaryDirectory() as folder:

@@ -147,7 +147,8 @@ class Installer(unittest.TestCase):
         self.assertLessEqual(registry, wine.read_registry())
         self.assertEqual({path for path in wine.list_files() - files if not path.is_relative_to(DEFAULT_FOLDER)},
                          {START_MENU / 'Elector.lnk', START_MENU / 'Elector Command Prompt.lnk'})
-        self.assertEqual(wine.call(program.replace('elector.exe', 'elector-cli.exe'), 'run', 'zookeeper').status, 0)
+        cli = program.replace('elector.exe', 'elector-cli.exe')
+        self.assertEqual(wine.call(cli, 'run', 'scenarios/zookeeper').status, 0)
 
         # An upgrade into another folder removes the first installation, apart from the user's file.
         own_file = DEFAULT_FOLDER / 'share/elector/scenarios/mine.elector'

@@ -38,7 +38,7 @@ MEASUREMENTS = (r'(?<=")(elapsed_us|cpu_us|memory)": \d+', r'[\d.]+\ss, [\d.]+\s
 def list_cases():
     lines = [line for name in ('compat/cases.txt', 'windows/cases.txt')
              for line in (TESTS / name).read_text(encoding='utf-8').splitlines()]
-    return ([f'run {path.stem}' for path in sorted(DATA.glob('scenarios/*.elector'))]
+    return ([f'run scenarios/{path.stem}' for path in sorted(DATA.glob('scenarios/*.elector'))]
             + [line for line in lines if not line.startswith('#')])
 
 

@@ -41,7 +41,7 @@ def measure(folder, recording):
 def simulate(cli, kind, seed):
     """Returns the failover time of one run. The fault strikes at a random time between two fetches."""
     start = random.Random(seed).randrange(3_000_000, 3_500_000)
-    result = subprocess.run([cli, "run", "kafka", f"--seed={seed}", "--format=json", "--until=15s",
+    result = subprocess.run([cli, "run", "scenarios/kafka", f"--seed={seed}", "--format=json", "--until=15s",
                              f"--fault={start}us {SIMULATED_FAULTS[kind]} 3"], capture_output=True, text=True)
     if result.returncode != 0:
         raise RuntimeError(f"elector-cli exited with {result.returncode}: {result.stderr.strip()}")

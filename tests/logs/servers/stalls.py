@@ -88,7 +88,7 @@ def measure_preset(cli, duration, seconds):
         return subprocess.check_output([cli, "run", "--no-outlook", *options], encoding="utf-8",
                                        env={**os.environ, "LC_ALL": "C.UTF-8", "LANGUAGE": ""})
 
-    preset = json.loads(run("etcd", "--format=json", "--until=0s").splitlines()[0])
+    preset = json.loads(run("scenarios/etcd", "--format=json", "--until=0s").splitlines()[0])
     text = "".join(run("--algorithm=raft", f"--nodes={len(MEMBERS)}", f"--seed={seed}", "--set=delay=2ms..4ms",
                        f"--until={WARM_UP + seconds}s", f"--since={WARM_UP}s",
                        f"--fault={WARM_UP}s stall {duration}s every {INTERVAL}s",
