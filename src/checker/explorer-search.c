@@ -193,6 +193,24 @@ elector_search_set_nodes (ElectorSearch *self, guint n_nodes)
     self->max_term = get_standard_term (self);
 }
 
+/* Applies the bound on timeouts that the algorithm declares. Call it when all else is set, because the bound is for the
+ * default search, also with more nodes or crashes. A smaller search may finish without it, and another question may
+ * have a counterexample beyond it. */
+void
+elector_search_bound_timeouts (ElectorSearch *self)
+{
+  gboolean is_default_question = (self->properties & ~get_bit (ELECTOR_PROPERTY_TERM_VOTE))
+                                 == get_bit (ELECTOR_PROPERTY_TERM_LEADER);
+  gboolean is_default_model = !elector_search_counts_messages (self) && !self->merges_ticks;
+  gboolean is_default_start = self->start == NULL && self->config.given == NULL;
+  gboolean is_as_large = self->config.n_nodes >= ELECTOR_EXPLORER_DEFAULT_NODES
+                         && self->max_term == get_standard_term (self)
+                         && self->max_crashes >= STANDARD_CRASHES && self->can_recover;
+
+  if (is_default_question && is_default_model && is_default_start && is_as_large && self->max_timeouts == 0)
+    self->max_timeouts = self->config.protocol->max_timeouts;
+}
+
 /* Returns the last term that a node may enter. */
 guint
 elector_search_get_last_term (const ElectorSearch *self)

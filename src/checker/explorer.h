@@ -26,6 +26,7 @@
 
 #include <gio/gio.h>
 
+#define ELECTOR_EXPLORER_DEFAULT_NODES 3
 #define ELECTOR_EXPLORER_MAX_NODES 7
 #define ELECTOR_EXPLORER_MAX_SYMMETRIC_NODES 5
 #define ELECTOR_EXPLORER_MAX_PENDING 24
@@ -190,6 +191,7 @@ void elector_search_init_from (ElectorSearch *self, ElectorScenario *start);
 void elector_search_set_nodes (ElectorSearch *self, guint n_nodes);
 void elector_search_set_properties (ElectorSearch *self, guint32 properties);
 void elector_search_set_assumption (ElectorSearch *self, ElectorAssumption assumption);
+void elector_search_bound_timeouts (ElectorSearch *self);
 void elector_search_fall_back (ElectorSearch *self);
 gboolean elector_search_check (const ElectorSearch *self, GError **error);
 void elector_search_get_node_config (const ElectorSearch *self, ElectorConfig *config);

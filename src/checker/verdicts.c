@@ -109,7 +109,6 @@ static const struct
   { "raft", "log-repair", BIT (WRITES), 1, 0, 0, 256, .max_writes = 1 },
   { "raft", "commits-old-terms", BIT (WRITES), 1, 0, 0, 256, .max_writes = 1 },
   { "raft", "priorities", BIT (AGREEMENT) | BIT (AVAILABILITY), 0, 0, 0, 256 },
-  { "kraft", NULL, BIT (TERM_LEADER), 1, 1, 3, 512, .max_timeouts = 3 },
   { "kraft", NULL, BIT (WRITES), 0, 0, 3, 512, .max_timeouts = 3 },
   { "kraft", NULL, ELECTOR_LOG_PROPERTIES, 0, 2, 3, 256, .max_timeouts = 3 },
   { "kraft", NULL, BIT (AGREEMENT) | BIT (AVAILABILITY), 0, 0, 0, 1024 },
@@ -138,6 +137,7 @@ elector_question_limit (ElectorSearch *search)
   const ElectorProtocol *protocol = search->config.protocol;
 
   skip_two_terms (search);
+  elector_search_bound_timeouts (search);
   for (guint i = 0; i < G_N_ELEMENTS (limits); i++)
     {
       int rule = limits[i].rule != NULL ? elector_protocol_find_rule (protocol, limits[i].rule) : ELECTOR_RULE_NONE;

@@ -16,7 +16,7 @@
 #define ELECTOR_RULE_NONE (-1)
 
 /* Large enough to tell the rules apart, and small enough to be quick. */
-#define ELECTOR_QUESTION_NODES 3
+#define ELECTOR_QUESTION_NODES ELECTOR_EXPLORER_DEFAULT_NODES
 
 typedef struct
 {

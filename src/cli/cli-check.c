@@ -14,8 +14,6 @@
 
 #include <glib/gi18n.h>
 
-#define STANDARD_NODES "3"
-
 /* An option that was not given. */
 #define STANDARD G_MAXINT
 
@@ -38,7 +36,7 @@ static const struct
   const char *summary;
 } traits[] = {
   { "max-terms", BOUND, MEMBER (max_term), N_("Highest term, or 0 for the highest possible (2)") },
-  { "max-timeouts", BOUND, MEMBER (max_timeouts), N_("Timers that may fire, 0 for no bound (0)") },
+  { "max-timeouts", BOUND, MEMBER (max_timeouts), N_("Timers that may fire, 0 for no bound (0, unless the algorithm needs one)") },
   { "crashes", BOUND, MEMBER (max_crashes), N_("Crashes that may happen (1)") },
   { "cuts", BOUND, MEMBER (max_cuts), N_("In lockstep: links that may be cut, in one direction (0)") },
   { "writes", BOUND, MEMBER (max_writes), N_("Writes that a client may send (0)") },
@@ -147,7 +145,7 @@ parse_start (Options *options, ElectorSearch *search, GError **error)
   if (!elector_cli_scenario_has_run (&options->scenario) && options->scenario.nodes == NULL && options->scenario.ids == NULL
       && options->scenario.sites == NULL
       && options->scenario.given[ELECTOR_GIVEN_LOGS] == NULL && options->scenario.given[ELECTOR_GIVEN_ZXIDS] == NULL)
-    options->scenario.nodes = g_strdup (STANDARD_NODES);
+    options->scenario.nodes = g_strdup (G_STRINGIFY (ELECTOR_EXPLORER_DEFAULT_NODES));
   run = elector_cli_scenario_make_run (&options->scenario, error);
   if (run == NULL)
     return FALSE;
@@ -210,11 +208,12 @@ parse_assumption (const Options *options, ElectorSearch *search, GError **error)
   return TRUE;
 }
 
+/* Whether an option sets the member of ElectorSearch at this offset. */
 static gboolean
-gives_cuts (const Options *options)
+is_given (const Options *options, gsize offset)
 {
   for (guint i = 0; i < G_N_ELEMENTS (traits); i++)
-    if (traits[i].offset == MEMBER (max_cuts))
+    if (traits[i].offset == offset)
       return options->given[i] != STANDARD;
   return FALSE;
 }
@@ -231,8 +230,10 @@ parse_search (Options *options, ElectorSearch *search, GError **error)
         G_STRUCT_MEMBER (int, search, traits[i].offset) = traits[i].effect != TURNS_OFF ? options->given[i] : FALSE;
         search->bounded |= traits[i].effect == MESSAGE_BOUND;
       }
-  if (search->partition && !gives_cuts (options)) /* the partition replaces the default cut of stability */
+  if (search->partition && !is_given (options, MEMBER (max_cuts))) /* it replaces the default cut of stability */
     search->max_cuts = 0;
+  if (!is_given (options, MEMBER (max_timeouts)))
+    elector_search_bound_timeouts (search);
   if (search->unbounded && elector_search_counts_messages (search))
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _("--unbounded: with this algorithm and these options, the search needs a bound on "

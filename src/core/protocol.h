@@ -630,6 +630,7 @@ struct _ElectorProtocol
   ElectorValue values[ELECTOR_MAX_VALUES]; /* what they hold besides */
   gboolean can_transfer; /* whether a leader can hand over */
   gboolean is_endless;   /* whether its nodes count something besides terms that has no end */
+  guint max_timeouts;    /* the model checker's default bound on timeouts, if it cannot finish without one; or 0 */
   gboolean has_log;      /* whether it takes writes (ELECTOR_INPUT_WRITE) and says when they are safe */
   const ElectorParameter *parameters;
   guint n_parameters;

@@ -154,6 +154,9 @@ const ElectorProtocol elector_kraft = {
   .state_size = sizeof (KraftState),
   .peer_size = sizeof (KraftPeer),
   .persistent_size = G_STRUCT_OFFSET (KraftState, role),
+  /* Two timeouts let two candidates compete, or a second leader follow the first, and reach every step of an election.
+   * A third one takes more states than fit into 256 MB. */
+  .max_timeouts = 2,
   .has_log = TRUE,
   .loads_log = TRUE,
   .fields = (1u << ELECTOR_FIELD_VALUES) - 1,

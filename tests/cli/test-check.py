@@ -72,6 +72,15 @@ class Check(Case):
         self.assertEqual((result['properties'], result['max-terms'], result['writes']),
                          (['term-leader', 'term-vote'], 2, 0))
 
+    def test_declared_bound(self):
+        """KRaft's default search finishes. The searches that need no bound on timeouts get none."""
+        result = self.find('kraft', '--memory=64', '--threads=1', status=0)
+        self.assertEqual((result['max-timeouts'], result['max-terms'], result['crashes']), (2, 2, 1))
+        self.assertEqual(result['never_ran'], ['append-write', 'shut-down'])
+        for option, status in ('--nodes=2', 0), ('--property=single-leader', 1), ('--property=term-vote', 0):
+            self.assertEqual(self.find('kraft', option, status=status)['max-timeouts'], 0, option)
+        self.assertEqual(self.find('kraft', '--max-timeouts=0', '--memory=16', status=3)['max-timeouts'], 0)
+
     def test_listing_without_election_restriction(self):
         with open(os.path.join(DATA, 'listings', 'raft_election.py'), encoding='utf-8') as file:
             listing = file.read()
