@@ -226,19 +226,102 @@ may_lose_named_site (char **faults, const ElectorConfig *config, guint max_voter
   return FALSE;
 }
 
+/* Only a deployment can take votes away, and it renumbers the nodes. Without one, more would vote than really can. */
+static gboolean
+check_voters (const ElectorCliForecast *self, ElectorScenario *scenario, GError **error)
+{
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  const ElectorSystemPreset *preset = elector_scenario_get_product (scenario);
+  gboolean needs_ids = names_nodes (self, config) || elector_config_list_without_site (config).n > 0
+                       || may_lose_named_site (self->faults, config, preset->max_voters);
+
+  return !needs_ids
+         || elector_refuse (error, ELECTOR_ERROR_RANGE,
+                            _ ("at most %u members of %s vote, and it is unclear which of these %u do; describe them "
+                               "with --members, like “%u %s, %u %s”"),
+                            preset->max_voters, _ (preset->title), config->n_nodes, preset->max_voters,
+                            preset->roles[0].id, config->n_nodes - preset->max_voters,
+                            preset->roles[preset->n_roles - 1].id);
+}
+
+/* Returns the sites with each one's only id as its size, or NULL if a site has several nodes. */
+static char *
+format_ids_as_sizes (const ElectorConfig *config)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (guint site = 1; site <= elector_config_count_sites (config); site++)
+    {
+      ElectorNodeSet nodes = elector_config_list_site (config, site);
+      const char *name = elector_config_get_sites (config)->names[site - 1];
+
+      if (nodes.n > 1)
+        return NULL;
+      g_string_append_printf (text, "%s%s%s%u", site > 1 ? "+" : "", name != NULL ? name : "", name != NULL ? "=" : "",
+                              elector_config_get_id (config, elector_node_set_get_first (&nodes)));
+    }
+  return g_strdup (text->str);
+}
+
+/* Whether three or more sites count their nodes off, as in "A: 1 | B: 2 | C: 3". */
+static gboolean
+counts_nodes_off (const ElectorConfig *config)
+{
+  for (guint site = 1; site <= elector_config_count_sites (config); site++)
+    if (elector_config_get_site (config, site) != site)
+      return FALSE;
+  return elector_config_count_sites (config) >= 3;
+}
+
+/* "East: 2 | West: 1" lists nodes, but looks like sizes. A verdict on the sites needs every member in its true site. */
+static gboolean
+check_listed_nodes (const ElectorCliScenario *options, const ElectorConfig *config, GError **error)
+{
+  g_autofree char *sizes = format_ids_as_sizes (config);
+  ElectorNodeSet left_out = elector_config_list_without_site (config);
+  gboolean has_size = options->nodes != NULL || options->ids != NULL || options->rest != NULL;
+  gboolean may_be_sizes = sizes != NULL && strchr (options->sites, '|') != NULL && !counts_nodes_off (config);
+
+  if (left_out.n > 0)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _ ("“%s” lists nodes, and leaves node %u out; for sizes, write “%s”"), options->sites,
+                           elector_config_get_id (config, elector_node_set_get_first (&left_out)),
+                           sizes != NULL ? sizes : "East=3+West=2");
+  return has_size || !may_be_sizes
+         || elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                            _ ("“%s” could list nodes or sizes; for sizes, write “%s”, and for nodes, add --nodes"),
+                            options->sites, sizes);
+}
+
+static gboolean
+check_site_option (const ElectorCliForecast *self, ElectorScenario *scenario, GError **error)
+{
+  ElectorDeployment given;
+
+  if (!check_listed_nodes (self->options, elector_scenario_get_config (scenario), error))
+    return FALSE;
+  if (self->members != NULL || elector_scenario_get_product (scenario) == NULL)
+    return TRUE;
+  elector_deployment_init (&given, scenario);
+  return elector_deployment_check_site_names (&given, error);
+}
+
 ElectorScenario *
 elector_cli_forecast_deploy (const ElectorCliForecast *self, ElectorScenario *scenario, ElectorDeployment *deployment,
                              GError **error)
 {
-  const ElectorConfig *config = elector_scenario_get_config (scenario);
   g_autoptr (ElectorScenario) model = NULL;
 
   deployment->preset = NULL;
-  if (self->members == NULL
-      && (!has_too_many_voters (scenario) || names_nodes (self, config)
-          || elector_config_list_without_site (config).n > 0
-          || may_lose_named_site (self->faults, config, elector_scenario_get_product (scenario)->max_voters)))
+  if (self->options->sites != NULL && !check_site_option (self, scenario, error))
+    {
+      elector_cli_blame ("--sites", error);
+      return NULL;
+    }
+  if (self->members == NULL && !has_too_many_voters (scenario))
     return g_object_ref (scenario);
+  if (self->members == NULL && !check_voters (self, scenario, error))
+    return NULL;
   elector_deployment_init (deployment, scenario);
   if (self->members != NULL ? read_members (self, scenario, deployment, error)
                             : elector_deployment_complete (deployment, error))
@@ -252,43 +335,16 @@ elector_cli_forecast_deploy (const ElectorCliForecast *self, ElectorScenario *sc
   return NULL;
 }
 
-/* Returns the sites with each one's only id as its size, or else an example. */
-static char *
-suggest_sizes (const ElectorConfig *config)
-{
-  g_autoptr (GString) text = g_string_new (NULL);
-
-  for (guint site = 1; site <= elector_config_count_sites (config); site++)
-    {
-      ElectorNodeSet nodes = elector_config_list_site (config, site);
-      const char *name = elector_config_get_sites (config)->names[site - 1];
-
-      if (nodes.n > 1)
-        return g_strdup ("East=3+West=2");
-      g_string_append_printf (text, "%s%s%s%u", site > 1 ? "+" : "", name != NULL ? name : "", name != NULL ? "=" : "",
-                              elector_config_get_id (config, elector_node_set_get_first (&nodes)));
-    }
-  return g_strdup (text->str);
-}
-
 void
-elector_cli_forecast_warn_of_members (const ElectorCliForecast *self, ElectorScenario *scenario,
-                                      const ElectorDeployment *deployment)
+elector_cli_forecast_warn_of_members (ElectorScenario *scenario, const ElectorDeployment *deployment)
 {
   const ElectorConfig *config = elector_scenario_get_config (scenario);
   const ElectorDeployment plain = { elector_scenario_get_product (scenario),
                                     .all = { { config->n_nodes - elector_config_list_servers (config).n } } };
-  g_autofree char *sizes = suggest_sizes (config);
   g_autofree char *warning = NULL;
 
   if (plain.preset != NULL)
     warning = elector_deployment_format_warning (deployment->preset != NULL ? deployment : &plain);
   if (warning != NULL)
     g_printerr ("%s %s\n", _ ("Warning:"), warning);
-  if (self->options->sites != NULL && elector_config_list_without_site (config).n > 0)
-    g_printerr (_ ("Warning: --sites was read as ids, and leaves members in no site. For sizes, write “%s”.\n"), sizes);
-  if (has_too_many_voters (scenario))
-    g_printerr (
-        _ ("Warning: at most %u real members vote, but with their ids given, all vote here. --members says which do.\n"),
-        elector_scenario_get_product (scenario)->max_voters);
 }

@@ -327,7 +327,7 @@ add_forecast (ElectorCliForecast *self, ElectorScenario *scenario, GError **erro
   if (model == NULL)
     return FALSE;
   if (self->forecasts->len < self->experiment->settings->len)
-    elector_cli_forecast_warn_of_members (self, model, &deployment);
+    elector_cli_forecast_warn_of_members (model, &deployment);
   g_ptr_array_add (self->recipes, g_object_ref (self->members != NULL ? model : scenario));
   return make_forecast (self, model, deployment.preset != NULL ? &deployment : NULL, error);
 }

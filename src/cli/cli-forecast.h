@@ -40,9 +40,8 @@ ElectorScenario *elector_cli_forecast_deploy (const ElectorCliForecast *self, El
  * "kafka-partition". *name and members may be NULL. */
 void elector_cli_forecast_choose_preset (char **name, const char *members);
 
-/* Warns of members that the options leave in doubt, or that the product refuses. */
-void elector_cli_forecast_warn_of_members (const ElectorCliForecast *self, ElectorScenario *scenario,
-                                           const ElectorDeployment *deployment);
+/* Warns of members that the product refuses. */
+void elector_cli_forecast_warn_of_members (ElectorScenario *scenario, const ElectorDeployment *deployment);
 
 void elector_cli_print_resolved (const ElectorExperiment *experiment);
 void elector_cli_print_preset_limits (const ElectorSystemPreset *preset, guint n_limits);

@@ -264,15 +264,62 @@ get_target (const GOptionEntry *option, const char *value)
                                                                                                 : NULL;
 }
 
-static void
-warn_of_repeats (const GOptionEntry *options, char **words)
+/* Whether the value of --members or --sites begins with the name of a site. */
+static gboolean
+names_site (const char *value)
+{
+  return g_regex_match_simple ("^[^|+]+[:=]", value, G_REGEX_RAW, 0);
+}
+
+/* --sites has "+" between sizes, and "|" between lists of nodes. */
+static char *
+join_sites (const GOptionEntry *option, const char *earlier, const char *value)
+{
+  gboolean has_sizes =
+      g_str_equal (option->long_name, "sites") && (strchr (earlier, ':') == NULL || strchr (earlier, '+') != NULL);
+
+  return g_strconcat (earlier, has_sizes ? "+" : " | ", value, NULL);
+}
+
+/* Returns what counts after an option was given again, or NULL. Sites with names add up, and any other value replaces
+ * the earlier one. Members without a site could do either, as in --members="2 data" --members="1 arbiter". */
+static const char *
+apply_repeat (const GOptionEntry *option, const char *earlier, const char *value, GError **error)
+{
+  gboolean is_members = g_str_equal (option->long_name, "members");
+  gboolean lists_sites = is_members || g_str_equal (option->long_name, "sites");
+  g_autofree char *joined = NULL;
+
+  if (lists_sites && names_site (earlier) && names_site (value))
+    value = joined = join_sites (option, earlier, value);
+  else if (is_members)
+    {
+      elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                      _ ("--members: “%s” could replace “%s” or add to it; give all members in one option, or begin "
+                         "each option with the name of a site, like “East:”"),
+                      value, earlier);
+      return NULL;
+    }
+  else
+    g_printerr (_ ("Warning: --%s is given more than once, so “%s” replaces “%s”.\n"), option->long_name, value,
+                earlier);
+  if (lists_sites)
+    {
+      g_free (*(char **) option->arg_data);
+      *(char **) option->arg_data = g_utf8_make_valid (value, -1);
+    }
+  return g_intern_string (value);
+}
+
+static gboolean
+apply_repeats (const GOptionEntry *options, char **words, GError **error)
 {
   g_autoptr (GHashTable) values = g_hash_table_new (NULL, NULL);
 
   for (guint i = 1; words[i] != NULL && !g_str_equal (words[i], "--"); i++)
     {
       const GOptionEntry *option = elector_cli_words_find_option (options, words[i]);
-      char *value = strchr (words[i], '=');
+      const char *value = strchr (words[i], '=');
       const char *earlier = NULL;
       gconstpointer target = NULL;
 
@@ -282,11 +329,13 @@ warn_of_repeats (const GOptionEntry *options, char **words)
       target = get_target (option, value);
       earlier = g_hash_table_lookup (values, target);
       if (earlier != NULL && !g_str_equal (earlier, value))
-        g_printerr (_ ("Warning: --%s is given more than once, so “%s” replaces “%s”.\n"), option->long_name, value,
-                    earlier);
+        value = apply_repeat (option, earlier, value, error);
+      if (value == NULL)
+        return FALSE;
       if (target != NULL)
-        g_hash_table_insert (values, (gpointer) target, value);
+        g_hash_table_insert (values, (gpointer) target, (gpointer) value);
     }
+  return TRUE;
 }
 
 /* For words that were refused. GOptionContext also takes "-?" and "--help-all" for --help. */
@@ -329,9 +378,7 @@ elector_cli_words_parse (const GOptionEntry *const *tables, const char *operands
       elector_cli_print_help (command, operands, summary, options);
       exit (EXIT_SUCCESS);
     }
-  if (is_valid)
-    warn_of_repeats (options, words);
-  return is_valid && apply_shared (&shared, options, command, words, error);
+  return is_valid && apply_repeats (options, words, error) && apply_shared (&shared, options, command, words, error);
 }
 
 /* Zeroes the static options of a command, which a rehearsal may have filled. Their texts last as long as the program.

@@ -141,7 +141,9 @@ class Arithmetic(Failures):
                             ('etcd -u 100ms', 'It is unknown'),
                             ('kubernetes', 'Without the API server it is down. This holds as long as its etcd'),
                             ('kafka-partition --sites=2+1', 'The controllers need a third site'),
-                            ('etcd -n 5 --sites=East:3|West:2', 'Nodes 1, 4 and 5 are in no site.'),
+                            ('etcd --sites=A:1|B:2|C:3', 'any one site'),
+                            ('etcd -n 2 --sites=East:2|West:1', 'Without East or West'),
+                            ('etcd --sites=East=2 --sites=West=1', 'the loss of West. '),
                             ('bully', 'two leaders')):
             self.assertIn(words, self.text(line).splitlines()[0])
 
@@ -281,6 +283,10 @@ class Command(Failures):
         for line, words in (('etcd --sites=3,2', '3,2'), ('etcd --sites=3+0', '3+0'),
                             ('etcd --sites=3+2 -n 3', 'sites'),
                             ('etcd --sites=East:3|West:2', 'leaves node 1 out'), ('etcd --sites=999+9', 'limit'),
+                            ('etcd -n 5 --sites=East:3|West:2', 'write “East=3+West=2”'),
+                            ('etcd --sites=East:2|West:1', 'write “East=2+West=1”'),
+                            ('mongodb --sites=East=2+Arbiter=1', 'names a role'),
+                            ('mongodb -n 9 --down 1', 'at most 7'),
                             ('mongodb --sites=2+arbiter', 'not modeled'), ('mongodb --arbiters=1', 'not modeled'),
                             ('zookeeper --set weight.1=2', 'not modeled'), ('consul', 'forecast raft'),
                             ('kafka-partition --set replication.factor=3 --sites=2+2', 'already 3'),

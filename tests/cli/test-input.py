@@ -231,7 +231,7 @@ class Conventions(FileCase):
         self.assertNotIn(b'did you mean', call('run', '-a', 'paxos')[2])
 
     def test_repeated_options(self):
-        for line, warning in (('forecast mongodb --runs=1 --members=PSS --members PSA', '“PSA” replaces “PSS”'),
+        for line, warning in (('forecast etcd --runs=1 --sites=3+2 --sites 2+1', '“2+1” replaces “3+2”'),
                               ('run -u 1s -n3 --nodes=4', '--nodes is given more than once, so “4” replaces “3”'),
                               ('run --until=1s --duration 2s', '“2s” replaces “1s”'),
                               ('run -u 1s --set delay=1ms --set Delay=2ms', '“Delay=2ms” replaces “delay=1ms”'),

@@ -90,9 +90,15 @@ class Members(Case):
         self.assertEqual(self.answer('mongodb', '9 data', '--sites=A=4+B=5')['members'], answer['members'])
 
     def test_fault_on_an_eighth_site(self):
-        status, output, _ = call('forecast', 'mongodb', '--sites=1+1+1+1+1+1+1+1', '-f', 'crash Site H', '--runs=1')
-        self.assertEqual(status, 0)
-        self.assertIn(b'if all 8 vote', output)
+        self.assert_refused('forecast', 'mongodb', '--sites=1+1+1+1+1+1+1+1', '-f', 'crash Site H', words=['at most 7'])
+
+    def test_repeated_option_adds_sites(self):
+        answer = self.answer('mongodb', 'East: 2 data', '--members=West: 2 data', '--members', 'Cloud: arbiter')
+        self.assertEqual(answer['members'], 'East: 2 data | West: 2 data | Cloud: 1 arbiter')
+
+    def test_role_that_describes_a_site(self):
+        text = 'data center 1: 2 data | Primary Rio: 1 data | Arbiter Cloud: 1 arbiter | arbiter site: 1 hidden'
+        self.assertEqual(self.answer('mongodb', text)['members'], text)
 
     def test_operators_words(self):
         for text in '3 masters', '3 control-plane', '3 control plane nodes', '3 servers':
@@ -158,6 +164,9 @@ class Members(Case):
         for line, words in (('etcd "2 voters, arbiter"', 'voter, learner'), ('mongodb "3 hidden"', 'be the leader'),
                             ('mongodb PSA -n 5', 'contradicts --nodes'), ('mongodb PS|A --sites=1+2', '--sites'),
                             ('mongodb PSA -f "crash leader"', 'only counted'), ('mongodb PAAAAAAA', 'at most 7'),
+                            ('mongodb "arbiter East: 3 data"', 'names a role'),
+                            ('etcd "A: 2 voters | B Learner: 1 voter"', 'names a role'),
+                            ('mongodb "2 data" --members arbiter', 'could replace'),
                             ('etcd "A: 1,2 | B: 3"', 'numbers and roles'), ('raft "3 voters"', 'only products')):
             product, *rest = shlex.split(line)
             self.assert_refused('forecast', product, '--members', *rest, words=[words])

@@ -273,6 +273,50 @@ begins_with_members (const ElectorSystemPreset *preset, const char *name, Separa
   return items != NULL && (separation != SITES_BY_BAR || matches ("\\d", parts[1]) || find_role (preset, parts[1]) > 0);
 }
 
+/* Whether a word in the name of a site, which also names a role, only describes the site. It does before a word for a
+ * place, as in "Data Center". So does a proper name with a role that fits the site, as in "Primary Frankfurt". */
+static gboolean
+describes_site (const ElectorDeployment *self, guint site, guint role, char **words, guint i)
+{
+  gboolean names_place =
+      words[i + 1] != NULL && matches ("^(site|cent(er|re)|dc|zone|region|room|rack)\\d*$", words[i + 1]);
+  gboolean is_proper_name = g_ascii_isupper (*words[i]) || words[1] == NULL;
+  gboolean fits = role == 0 || self->members[site].of[role] == elector_deployment_count (self, self->members[site], 0);
+
+  return names_place || (is_proper_name && fits);
+}
+
+/* Returns the role that begins at the first of these words, or -1. Its name may have two words. */
+static int
+find_role_at (const ElectorSystemPreset *preset, char **words)
+{
+  g_autofree char *pair = g_strconcat (words[0], " ", words[1], NULL);
+
+  return MAX (elector_preset_find_role (preset, words[0]), elector_preset_find_role (preset, pair));
+}
+
+gboolean
+elector_deployment_check_site_names (const ElectorDeployment *self, GError **error)
+{
+  for (guint site = 1; site <= self->sites.n_sites; site++)
+    {
+      const char *name = elector_sites_get_name (&self->sites, site);
+      g_auto (GStrv) words = g_regex_split_simple ("[ ,/&+()]+", name, 0, 0);
+
+      for (guint i = 0; words[i] != NULL; i++)
+        {
+          int role = find_role_at (self->preset, words + i);
+
+          if (role >= 0 && !describes_site (self, site, (guint) role, words, i))
+            return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                                   _ ("“%s” would only be the name of a site, but it names a role; rename the site, or "
+                                      "give the role after the name, like --members=\"East: 2 %s, 1 %s\""),
+                                   name, self->preset->roles[0].plural, self->preset->roles[role].id);
+        }
+    }
+  return TRUE;
+}
+
 /* Also appends the site's items to all_items. */
 static gboolean
 parse_site (ElectorDeployment *self, const char *text, Separation separation, GArray *all_items, GError **error)
@@ -373,7 +417,7 @@ elector_deployment_parse (ElectorDeployment *self, const ElectorSystemPreset *pr
   for (guint i = 0; sites[i] != NULL; i++)
     if (*g_strstrip (sites[i]) != '\0' && !parse_site (self, sites[i], separation, items, error))
       return FALSE;
-  return TRUE;
+  return elector_deployment_check_site_names (self, error);
 }
 
 /* --- Writing --- */

@@ -79,6 +79,9 @@ ElectorRoleCounts elector_deployment_choose_worst (const ElectorDeployment *self
 gboolean elector_deployment_parse (ElectorDeployment *self, const ElectorSystemPreset *preset, const char *text,
                                    GError **error);
 
+/* Refuses a site like "arbiter East", whose name may be meant as a member. */
+gboolean elector_deployment_check_site_names (const ElectorDeployment *self, GError **error);
+
 /* Returns a text that can be read again; or with is_prose, a translated one. */
 char *elector_deployment_format (const ElectorDeployment *self, gboolean is_prose);
 
