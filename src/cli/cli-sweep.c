@@ -84,6 +84,33 @@ is_list_of_settings (const Sweep *self, char *setting)
   return run == NULL;
 }
 
+/* value is NULL if nothing is swept. */
+static ElectorRun *
+make_run (Sweep *self, const char *value, GError **error)
+{
+  g_autofree char *text = value != NULL && self->slot != &self->options.nodes
+                              ? g_strconcat (self->axis, "=", value, NULL)
+                              : g_strdup (value);
+
+  if (value != NULL)
+    *self->slot = text;
+  return elector_cli_scenario_make_run (&self->options, error);
+}
+
+static gboolean
+is_possible_value (const char *value, gpointer data)
+{
+  Sweep *self = data;
+  char *list = *self->slot;
+  g_autoptr (ElectorRun) run = NULL;
+
+  self->options.is_probe = TRUE;
+  run = make_run (self, value, NULL);
+  self->options.is_probe = FALSE;
+  *self->slot = list;
+  return run != NULL;
+}
+
 static gboolean
 take_list (Sweep *self, char **slot, GError **error)
 {
@@ -100,21 +127,14 @@ take_list (Sweep *self, char **slot, GError **error)
   self->slot = slot;
   self->axis = axis;
   self->values = g_strsplit (equals != NULL ? equals + 1 : *slot, ",", -1);
-  if (g_regex_match_simple (
-          "(^|[=,])\\s*[1-9]\\d{0,2},0\\d\\d(?!\\d)|=\\s*[1-9]\\d{0,2},\\d{3}\\s*[a-z]|=\\s*[1-9],\\d00$", *slot,
-          G_REGEX_RAW, 0))
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                           _ ("in “%s”, a comma separates the values of a sweep: write each number without one"),
-                           *slot);
+  if (equals != NULL && !elector_sweep_check_commas (equals + 1, is_possible_value, self, error))
+    return elector_cli_blame (axis, error);
   if (g_strv_length (self->values) > VALUES_MAX)
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("there are more than 1000 values"));
   for (guint i = 0; self->values[i] != NULL; i++)
     for (guint k = 0; k < i; k++)
       if (g_str_equal (g_strstrip (self->values[i]), g_strstrip (self->values[k])))
         return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("“%s” appears twice"), self->values[i]);
-  if (g_regex_match_simple ("\\d,\\d{3}(?!\\d)", *slot, G_REGEX_RAW, 0))
-    g_printerr (_ ("Warning: in “%s”, a comma separates two values. If you mean one number, leave the comma out.\n"),
-                *slot);
   return TRUE;
 }
 
@@ -195,19 +215,6 @@ add_setting (Sweep *self, ElectorScenario *scenario, const char *value)
   if (setting->crashes)
     setting->crash = use->is_complete ? elector_forecast_get_window (scenario)
                                       : elector_experiment_get_standard_crash (elector_scenario_get_config (scenario));
-}
-
-/* value is NULL if nothing is swept. */
-static ElectorRun *
-make_run (Sweep *self, const char *value, GError **error)
-{
-  g_autofree char *text = value != NULL && self->slot != &self->options.nodes
-                              ? g_strconcat (self->axis, "=", value, NULL)
-                              : g_strdup (value);
-
-  if (value != NULL)
-    *self->slot = text;
-  return elector_cli_scenario_make_run (&self->options, error);
 }
 
 /* Whether all values of the list give the same run. */

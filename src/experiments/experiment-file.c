@@ -127,7 +127,8 @@ read_sweep (Reader *self, GError **error)
     return elector_key_reader_complain (&self->keys, "values", error, _("name a value"));
   self->sweep.axis = resolve_axis (self, axis);
   self->sweep.values = (const char *const *) self->values;
-  return TRUE;
+  return elector_sweep_check_commas (text, elector_sweep_takes_value, &self->sweep, error)
+         || elector_key_reader_locate (&self->keys, "values", error);
 }
 
 /* A declared leader is that of one seed only, so it does not count. */
@@ -235,6 +236,17 @@ format_protocols (guint32 protocols)
   return g_string_free (ids, FALSE);
 }
 
+/* Spaces keep "10, 100" from being taken for one number. */
+static char *
+format_values (const ElectorSweep *sweep)
+{
+  g_autofree char *list = g_strjoinv (",", (GStrv) sweep->values);
+
+  if (elector_sweep_check_commas (list, elector_sweep_takes_value, (gpointer) sweep, NULL))
+    return g_steal_pointer (&list);
+  return g_strjoinv (", ", (GStrv) sweep->values);
+}
+
 /* The scenario as it is swept, called as the experiment is, with the seed of the first run. */
 static void
 write_scenario (const ElectorExperiment *self, GKeyFile *keys)
@@ -279,7 +291,7 @@ elector_experiment_to_data (const ElectorExperiment *self)
   if (sweep->axis != NULL)
     {
       g_key_file_set_string (keys, GROUP, "sweep", sweep->axis);
-      elector_run_file_set (keys, GROUP, "values", g_strjoinv (",", (GStrv) sweep->values));
+      elector_run_file_set (keys, GROUP, "values", format_values (sweep));
     }
   if (sweep->keeps_ratio)
     g_key_file_set_boolean (keys, GROUP, "keep-ratio", TRUE);

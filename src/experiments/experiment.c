@@ -131,6 +131,32 @@ elector_experiment_unref (ElectorExperiment *self)
 
 /* --- Sweeps --- */
 
+/* A comma between digits may belong to one number, as in "12,500" or "1,5s". Such a list is refused if that number is
+ * a possible value, or if no list would be written so: with a leading zero, with a unit on only the second number, or
+ * with one digit before three. So "100,200" is a list of etcd's heartbeat intervals, which cannot be 100 s. */
+gboolean
+elector_sweep_check_commas (const char *list, gboolean (*is_possible) (const char *value, gpointer data), gpointer data,
+                            GError **error)
+{
+  g_autoptr (GRegex) regex = g_regex_new ("(?:^|,)\\s*\\K(?:[1-9]\\d{0,2}(?:,\\d{3})+(?![\\d.])|[1-9]\\d?,\\d+(?= ?[a-z]))"
+                                          "(?: ?[a-z]+)?", G_REGEX_RAW, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
+
+  for (g_regex_match (regex, list, 0, &match); g_match_info_matches (match); g_match_info_next (match, NULL))
+    {
+      g_autofree char *number = g_match_info_fetch (match, 0);
+      g_auto (GStrv) groups = g_strsplit (number, ",", -1);
+      g_autofree char *joined = g_strjoinv ("", groups);
+      gboolean is_odd_list = g_regex_match_simple (",0|[a-z]|^\\d,", number, G_REGEX_RAW, 0);
+
+      if (is_odd_list || is_possible (joined, data))
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                               _("“%s” could be one number or a list: write a number without a comma, and a list with "
+                                 "units or spaces, like “12ms,500ms” or “12, 500”"), number);
+    }
+  return TRUE;
+}
+
 /* The other durations of the algorithm grow or shrink with one. */
 static void
 scale_others (ElectorConfig *config, guint key, ElectorTime before)
@@ -146,6 +172,15 @@ scale_others (ElectorConfig *config, guint key, ElectorTime before)
         range->low = CLAMP (range->low * now / before, minimum, ELECTOR_MAX_DURATION);
         range->high = CLAMP (range->high * now / before, minimum, ELECTOR_MAX_DURATION);
       }
+}
+
+static void
+copy_for_protocol (ElectorScenarioParts *parts, const ElectorSweep *sweep, const ElectorProtocol *protocol)
+{
+  elector_scenario_parts_copy (parts, sweep->scenario);
+  elector_scenario_parts_set_protocol (parts, protocol);
+  if (protocol != elector_scenario_get_config (sweep->scenario)->protocol)
+    parts->use = (ElectorPresetUse) { 0 };
 }
 
 static gboolean
@@ -169,6 +204,24 @@ set_value (ElectorScenarioParts *parts, const ElectorSweep *sweep, const char *v
   if (sweep->keeps_ratio && key >= 0 && !parts->config.protocol->parameters[key].is_count)
     scale_others (&parts->config, (guint) key, before);
   return TRUE;
+}
+
+/* Whether one of the algorithms of an ElectorSweep takes a value. */
+gboolean
+elector_sweep_takes_value (const char *value, gpointer data)
+{
+  const ElectorSweep *sweep = data;
+
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    if ((sweep->protocols >> i & 1) != 0)
+      {
+        g_auto (ElectorScenarioParts) parts = { 0 };
+
+        copy_for_protocol (&parts, sweep, elector_registry_get_protocol (i));
+        if (set_value (&parts, sweep, value, NULL))
+          return TRUE;
+      }
+  return FALSE;
 }
 
 /* The swept value as a number, as parts have it now. */
@@ -205,10 +258,7 @@ add_value (ElectorExperiment *self, const ElectorSweep *sweep, const ElectorProt
   char *name = NULL;
   double x = 0;
 
-  elector_scenario_parts_copy (&parts, sweep->scenario);
-  elector_scenario_parts_set_protocol (&parts, protocol);
-  if (protocol != elector_scenario_get_config (sweep->scenario)->protocol)
-    parts.use = (ElectorPresetUse) { 0 };
+  copy_for_protocol (&parts, sweep, protocol);
   if (!set_value (&parts, sweep, value, error) || !elector_protocol_check_size (protocol, parts.config.n_nodes, error))
     return FALSE;
   if (sweep->axis != NULL)

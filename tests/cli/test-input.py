@@ -248,10 +248,14 @@ class Conventions(FileCase):
             self.assertEqual((status, b'a later --set' in errors), (2 * is_replaced, is_replaced), line)
 
     def test_comma_before_three_digits(self):
-        for values, is_unclear in ('12,500', True), ('9000,12,250', True), ('2000,5000', False), ('900ms,800ms', False):
+        mongodb = 'mongodb', 'electionTimeoutMillis'
+        for preset, name, values, is_unclear in (
+                (*mongodb, '12,500', True), (*mongodb, '9000,12,250', True), (*mongodb, '1,5s,2s', True),
+                (*mongodb, '2000,5000', False), (*mongodb, '900ms,800ms', False),
+                ('etcd', 'heartbeat-interval', '100,200', False), ('zookeeper', 'tickTime', '250, 500', False)):
             for option in '--set', '--sweep':
-                self.assert_warning(f'experiment --preset=mongodb --runs=1 {option} electionTimeoutMillis={values}',
-                                    'a comma separates two values' if is_unclear else None)
+                status, _, errors = call('experiment', f'--preset={preset}', '--runs=1', option, f'{name}={values}')
+                self.assertEqual((status, b'one number or a list' in errors), (2 * is_unclear, is_unclear), values)
 
     def assert_warning(self, line, warning):
         status, _, errors = call(*line.split(), keeps_repeats=True)

@@ -144,6 +144,8 @@ class Settings(Presets):
                           'sweep=electionTimeoutMillis\nvalues=2000,30000\n')
         for row, timeout in zip(self.forecast(path), (2 * SECOND, 30 * SECOND), strict=True):
             self.assertAlmostEqual(row['p50_us'], 1.05 * timeout, delta=0.1 * timeout)
+        unclear = self.write(path.read_text().partition('[run]\n')[2].replace('2000,30000', '12,500'))
+        self.assert_refused('experiment', str(unclear), words=['cluster.elector:10:', 'one number or a list'])
         path.write_text(path.read_text() + 'keep-ratio=true\n')
         self.assert_refused('experiment', str(path), words=['keep-ratio'])
 
