@@ -294,8 +294,7 @@ static void
 print_preset (const ElectorSystemPreset *preset, gboolean has_details)
 {
   g_autofree char *id = g_strconcat (preset->id, "  ", NULL);
-  g_autofree char *ignored = g_strjoinv (", ", preset->ignored);
-  g_autofree char *sentence = g_strdup_printf (_ ("The model ignores %s."), ignored);
+  g_autofree char *sentence = elector_preset_describe_ignored (preset);
 
   elector_cli_print_line (ELECTOR_CLI_HEADLINE, id, _ (preset->summary));
   for (guint i = 0; i < preset->n_settings; i++)

@@ -271,6 +271,9 @@ list_settings (GString *list, ElectorScenario *scenario, ElectorConfig *usual)
       if (setting->rule != NULL)
         usual->rules ^= 1U << elector_protocol_find_rule (config->protocol, setting->rule);
     }
+  for (guint i = 0; i < use->preset->n_harmless; i++)
+    if ((use->ignored >> i & 1) != 0) /* Translators: %s is a setting */
+      elector_forecast_append (list, ", ", g_strdup_printf (_ ("%s (no effect)"), use->preset->ignored[i]));
 }
 
 static void

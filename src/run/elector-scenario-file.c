@@ -304,7 +304,7 @@ read_parameters (ElectorKeyReader *self, const char *group, ElectorScenarioParts
         return refuse_key (self, group, keys[i], parts->config.protocol, error);
       settings[i] = g_strconcat (keys[i], "=", elector_key_reader_get (self, keys[i]), NULL);
     }
-  return elector_scenario_parts_set_all (parts, (const char *const *) settings, &culprit, error)
+  return elector_scenario_parts_set_stored (parts, (const char *const *) settings, &culprit, error)
          || elector_key_reader_locate (self, keys[culprit], error);
 }
 

@@ -16,6 +16,7 @@
 #define ROLE_GROUP "role "
 #define LIMIT_GROUP "limit "
 #define REFUSAL_GROUP "refusal "
+#define ONLY_DEFAULT_GROUP "only-default"
 
 /* --- Reading. The files are compiled in, so a mistake in one is a programming error. --- */
 
@@ -91,6 +92,21 @@ read_limit (ElectorSystemPreset *self, const char *group)
   self->limits[n + 1] = NULL;
 }
 
+static void
+read_ignored (ElectorSystemPreset *self)
+{
+  g_auto (GStrv) harmless = get_list (self->keys, "preset", "ignored", "");
+  g_auto (GStrv) others = g_key_file_get_keys (self->keys, ONLY_DEFAULT_GROUP, NULL, NULL);
+  g_autoptr (GStrvBuilder) all = g_strv_builder_new ();
+
+  g_strv_builder_addv (all, (const char **) harmless);
+  if (others != NULL)
+    g_strv_builder_addv (all, (const char **) others);
+  self->ignored = g_strv_builder_end (all);
+  self->n_harmless = g_strv_length (harmless);
+  g_assert (g_strv_length (self->ignored) <= 32);
+}
+
 static ElectorSystemPreset *
 read_preset (const char *id)
 {
@@ -113,7 +129,6 @@ read_preset (const char *id)
     .n_servers = (guint) g_key_file_get_integer (keys, "preset", "servers", NULL),
     .campaigns = g_key_file_get_boolean (keys, "preset", "campaigns", NULL),
     .load = get_text (keys, "preset", "load"),
-    .ignored = get_list (keys, "preset", "ignored", ""),
     .limits = get_list (keys, "preset", "limits", ""),
     .max_voters = (guint) g_key_file_get_integer (keys, "preset", "max-voters", NULL),
     .max_members = (guint) g_key_file_get_integer (keys, "preset", "max-members", NULL),
@@ -125,6 +140,7 @@ read_preset (const char *id)
     .prefixes = get_list (keys, "preset", "prefixes", ""),
     .keys = keys,
   };
+  read_ignored (self);
   self->n_general_limits = g_strv_length (self->limits);
   groups = g_key_file_get_groups (keys, NULL);
   for (guint i = 0; groups[i] != NULL; i++)
@@ -437,6 +453,73 @@ elector_preset_setting_respell (const ElectorPresetSetting *self, const char *te
   if (self != NULL && self->rule == NULL && elector_preset_setting_parse (self, typed, &value, NULL))
     return elector_preset_setting_format (self, value);
   return g_steal_pointer (&typed);
+}
+
+/* --- Settings that the model lacks --- */
+
+/* Whether the model is right for a value of self->ignored[ignored]. */
+gboolean
+elector_preset_models_value (const ElectorSystemPreset *self, guint ignored, const char *text)
+{
+  const char *usual = get_text (self->keys, ONLY_DEFAULT_GROUP, self->ignored[ignored]);
+  g_autofree char *plain = elector_spelling_normalize (text);
+  ElectorPresetSetting setting = { .name = self->ignored[ignored], .default_value = usual };
+  gboolean is_on = FALSE;
+  double typed = 0, wanted = 0;
+
+  if (usual == NULL)
+    return TRUE;
+  if (g_ascii_isalpha (*usual))
+    return elector_parse_boolean (plain, &is_on) && is_on == g_str_equal (usual, "true");
+  setting.unit = strpbrk (usual, "ms");
+  return elector_preset_setting_parse (&setting, plain, &typed, NULL)
+         && elector_preset_setting_parse (&setting, usual, &wanted, NULL) && typed == wanted;
+}
+
+/* Refuses the first of the settings in ElectorPresetUse.unmodeled. Errors: ELECTOR_ERROR. */
+gboolean
+elector_preset_check_modeled (const ElectorSystemPreset *self, guint32 unmodeled, GError **error)
+{
+  const char *name = NULL;
+
+  if (unmodeled == 0)
+    return TRUE;
+  name = self->ignored[g_bit_nth_lsf (unmodeled, -1)];
+  if (elector_preset_weighs_members (self, name))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, "%s: %s", name, elector_preset_describe_weights ());
+  return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                         _ ("%s is not modeled, and another value than its default, %s, could change the answer"), name,
+                         get_text (self->keys, ONLY_DEFAULT_GROUP, name));
+}
+
+/* Returns translated sentences that list them all. */
+char *
+elector_preset_describe_ignored (const ElectorSystemPreset *self)
+{
+  g_autoptr (GString) harmless = g_string_new (NULL);
+  g_autoptr (GString) others = g_string_new (NULL);
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; self->ignored[i] != NULL; i++)
+    if (i < self->n_harmless)
+      g_string_append_printf (harmless, "%s%s", i > 0 ? ", " : "", self->ignored[i]);
+    else
+      g_string_append_printf (others, "%s%s=%s", others->len > 0 ? ", " : "", self->ignored[i],
+                              get_text (self->keys, ONLY_DEFAULT_GROUP, self->ignored[i]));
+  if (others->len > 0) /* Translators: a list of settings with their values */
+    g_string_append_printf (text, _ ("The model holds only for these defaults: %s."), others->str);
+  if (harmless->len > 0)
+    g_string_append_printf (g_string_append (text, text->len > 0 ? " " : ""), _ ("The model ignores %s."),
+                            harmless->str);
+  return g_string_free (text, FALSE);
+}
+
+/* A translated sentence on arbiters and weights. */
+const char *
+elector_preset_describe_weights (void)
+{
+  return _ ("Priorities and weights are not modeled. For arbiters, observers and other roles, use "
+            "“elector-cli forecast” with --members, like --members=\"2 data, 1 arbiter\".");
 }
 
 /* --- Formulas --- */

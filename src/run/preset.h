@@ -66,6 +66,7 @@ typedef struct
   gboolean campaigns;     /* a member starts the first election at once */
   const char *load;       /* a fault that stands for the clients, or NULL */
   GStrv ignored;          /* the product's settings that the model does not have */
+  guint n_harmless;       /* They come first; the others could change an answer, unless they have their defaults. */
   GStrv limits;           /* where the model is wrong, in sentences; marked for translation */
   guint n_general_limits; /* They come first; the others stand at rows of a forecast. */
   ElectorPresetSetting settings[ELECTOR_PRESET_SETTINGS_MAX];
@@ -94,6 +95,7 @@ typedef struct
   double values[ELECTOR_PRESET_SETTINGS_MAX]; /* durations in milliseconds, and counts; switches are in the config */
   guint32 given;                              /* the settings that were set */
   guint32 ignored;                            /* bit i: preset->ignored[i] was set */
+  guint32 unmodeled;                          /* likewise, to a value that could change an answer */
   guint replication_factor;                   /* as it was set beside --members, or 0 */
 } ElectorPresetUse;
 
@@ -110,6 +112,11 @@ gboolean elector_preset_weighs_members (const ElectorSystemPreset *self, const c
 int elector_preset_find_setting (const ElectorSystemPreset *self, const char *name);
 int elector_preset_find_logged (const ElectorSystemPreset *self, const char *logged_as);
 int elector_preset_find_ignored (const ElectorSystemPreset *self, const char *name);
+
+gboolean elector_preset_models_value (const ElectorSystemPreset *self, guint ignored, const char *text);
+gboolean elector_preset_check_modeled (const ElectorSystemPreset *self, guint32 unmodeled, GError **error);
+char *elector_preset_describe_ignored (const ElectorSystemPreset *self);
+const char *elector_preset_describe_weights (void);
 
 gboolean elector_preset_setting_parse (const ElectorPresetSetting *self, const char *text, double *value,
                                        GError **error);

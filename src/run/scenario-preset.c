@@ -22,6 +22,7 @@ typedef struct
   guint32 ranges;                            /* those that got a range, which no value of the product stands for */
   guint32 kept;                              /* bit i: parameter i was set itself, so no formula applies to it */
   guint places[ELECTOR_PRESET_SETTINGS_MAX]; /* of each changed one in the list */
+  gboolean is_stored;                        /* They are from a file, which must open as in earlier releases. */
 } Batch;
 
 /* Lets a scenario take the names of a product, and changes nothing else. */
@@ -97,6 +98,19 @@ set_product_value (Batch *self, guint i, const char *text, GError **error)
 }
 
 static gboolean
+set_ignored (Batch *self, guint i, const char *text, GError **error)
+{
+  ElectorPresetUse *use = &self->parts.use;
+
+  use->ignored |= 1U << i;
+  use->unmodeled &= ~(1U << i);
+  if (elector_preset_models_value (use->preset, i, text))
+    return TRUE;
+  use->unmodeled |= 1U << i;
+  return self->is_stored || elector_preset_check_modeled (use->preset, 1U << i, error);
+}
+
+static gboolean
 refuse_name (const ElectorSystemPreset *preset, const char *name, GError **error)
 {
   g_autoptr (GString) names = g_string_new (NULL);
@@ -131,10 +145,7 @@ set_one (Batch *self, guint place, const char *name, const char *text, GError **
     return TRUE;
   setting = elector_preset_find_setting (preset, name);
   if (setting < 0)
-    {
-      use->ignored |= 1U << elector_preset_find_ignored (preset, name);
-      return TRUE;
-    }
+    return set_ignored (self, (guint) elector_preset_find_ignored (preset, name), text, error);
   self->places[setting] = place;
   return set_product_value (self, (guint) setting, text, error);
 }
@@ -173,10 +184,10 @@ resolve (Batch *self, guint32 *blamed, GError **error)
   return TRUE;
 }
 
-gboolean
-elector_scenario_parts_set_all (ElectorScenarioParts *self, const char *const *settings, guint *culprit, GError **error)
+static gboolean
+set_all (ElectorScenarioParts *self, const char *const *settings, gboolean is_stored, guint *culprit, GError **error)
 {
-  Batch batch = { .parts = *self };
+  Batch batch = { .parts = *self, .is_stored = is_stored };
   guint32 blamed = 0;
   guint unused = 0;
 
@@ -203,6 +214,19 @@ elector_scenario_parts_set_all (ElectorScenarioParts *self, const char *const *s
     batch.parts.use = self->use;
   *self = batch.parts;
   return TRUE;
+}
+
+gboolean
+elector_scenario_parts_set_all (ElectorScenarioParts *self, const char *const *settings, guint *culprit, GError **error)
+{
+  return set_all (self, settings, FALSE, culprit, error);
+}
+
+gboolean
+elector_scenario_parts_set_stored (ElectorScenarioParts *self, const char *const *settings, guint *culprit,
+                                   GError **error)
+{
+  return set_all (self, settings, TRUE, culprit, error);
 }
 
 /* --- Presets --- */
@@ -443,32 +467,20 @@ elector_scenario_describe_settings (ElectorScenario *self)
   return g_strdup_printf (_ ("In the model, that is %s with %s."), config->protocol->id, list->str);
 }
 
-const char *
-elector_preset_describe_weights (void)
-{
-  return _ ("Priorities and weights are not modeled. For arbiters, observers and other roles, use "
-            "“elector-cli forecast” with --members, like --members=\"2 data, 1 arbiter\".");
-}
-
 char *
 elector_scenario_describe_ignored (ElectorScenario *self)
 {
   const ElectorPresetUse *use = elector_scenario_get_preset (self);
   g_autoptr (GString) list = g_string_new (NULL);
-  g_autofree char *text = NULL;
-  gboolean has_weights = FALSE;
+  g_autoptr (GError) error = NULL;
 
-  if (use->ignored == 0)
-    return NULL;
-  for (guint i = 0; use->preset->ignored[i] != NULL; i++)
+  if (!elector_preset_check_modeled (use->preset, use->unmodeled, &error))
+    return g_strdup (error->message);
+  for (guint i = 0; use->ignored != 0 && i < use->preset->n_harmless; i++)
     if ((use->ignored >> i & 1) != 0)
-      {
-        g_string_append_printf (list, "%s%s", list->len > 0 ? ", " : "", use->preset->ignored[i]);
-        has_weights |= elector_preset_weighs_members (use->preset, use->preset->ignored[i]);
-      }
+      g_string_append_printf (list, "%s%s", list->len > 0 ? ", " : "", use->preset->ignored[i]);
   /* Translators: a list of settings */
-  text = g_strdup_printf (_ ("The model ignores %s."), list->str);
-  return g_strjoin (" ", text, has_weights ? elector_preset_describe_weights () : NULL, NULL);
+  return list->len > 0 ? g_strdup_printf (_ ("The model ignores %s."), list->str) : NULL;
 }
 
 char *

@@ -35,6 +35,10 @@ gboolean elector_scenario_parts_knows_setting (const ElectorScenarioParts *self,
 gboolean elector_scenario_parts_set_all (ElectorScenarioParts *self, const char *const *settings, guint *culprit,
                                          GError **error);
 
+/* The same for the settings of a file. A value that is not modeled is only noted, in ElectorPresetUse.unmodeled. */
+gboolean elector_scenario_parts_set_stored (ElectorScenarioParts *self, const char *const *settings, guint *culprit,
+                                            GError **error);
+
 guint elector_scenario_count_own_faults (ElectorScenario *self);
 
 /* The translated name of the product that a scenario models, or else of its algorithm. */
@@ -54,6 +58,3 @@ char *elector_scenario_format_setting (ElectorScenario *self, guint i);
 char *elector_scenario_describe_settings (ElectorScenario *self);
 char *elector_scenario_describe_ignored (ElectorScenario *self);
 char *elector_scenario_describe_fixed_timeout (ElectorScenario *self);
-
-/* A translated sentence on arbiters and weights. */
-const char *elector_preset_describe_weights (void);

@@ -259,6 +259,7 @@ class Command(Failures):
 
     def test_heading(self):
         for line, heading in (('etcd', 'etcd, 3 members, default settings'),
+                              ('etcd --set snapshot-count=5', 'members, snapshot-count (no effect)'),
                               ('etcd --set loss=3%', 'etcd, 3 members, loss=3%'),
                               ('etcd --no-rule check-quorum --set pre-vote=no', 'pre-vote=false, no-rule=check-quorum'),
                               ('kafka-partition --set replication.factor=2', '2 replicas, default settings')):

@@ -55,6 +55,10 @@ REFUSED = [
     ('kafka-partition', 'replica.lag.time.max.ms=499', 'would refuse'),
     ('kubernetes', 'leader-elect-lease-duration=10s', 'must exceed the renew deadline'),
     ('kubernetes', 'RenewDeadline=2.4s', '1.2 times'),
+    ('kubernetes', 'leader-elect=false', 'its default, true'),
+    ('kafka-partition', 'controlled.shutdown.enable=false', 'not modeled'),
+    ('mongodb', 'heartbeatTimeoutSecs=3', 'its default, 10s'),
+    ('mongodb', 'priority=2', '--members'),
 ]
 
 
@@ -96,6 +100,18 @@ class Settings(Presets):
             settings = ''.join(f' --set {each["id"]}={each["default"]}' for each in preset['settings'])
             self.assertEqual(self.recipe(f'--preset={preset["id"]}{settings}'), self.recipe(f'--preset={preset["id"]}'))
 
+    def test_defaults_that_are_not_modeled(self):
+        for preset in nonempty(sorted(Path(command.DATA, 'presets').glob('*.preset'))):
+            defaults = re.search(r'(?s)\[only-default]\n(.*?)\n\n', preset.read_text())[1]
+            bare = re.sub(r'(?m)(?<=\d)m?s$', '', defaults).upper()
+            status, _, errors = call('run', '-u1ms', '--no-outlook', f'--preset={preset.stem}', '--set', bare)
+            self.assertEqual((status, errors), (0, b''))
+
+    def test_file_with_a_value_that_is_not_modeled(self):
+        path = self.write('preset=mongodb\n[settings]\nheartbeatTimeoutSecs=3\n')
+        self.assertEqual(self.recipe(path), self.recipe('--preset=mongodb'))
+        self.assertEqual(call('forecast', str(path))[:2], (2, b''))
+
     def test_size_counts_members(self):
         for start, nodes in (('kubernetes -n 2', 3), (self.write('preset=kubernetes\nnodes=2'), 3), ('lease -n 2', 2),
                              (self.write('preset=kubernetes'), 4), ('kubernetes-lease -n 3', 3), ('-a etcd -n 2', 2)):
@@ -107,7 +123,7 @@ class Settings(Presets):
         self.assertEqual(self.recipe('kafka-acks-one --set acks=-1')['rules'], [])
 
     def test_warnings(self):
-        for line, words in (('--preset=mongodb --set heartbeatTimeoutSecs=3', b'ignores heartbeatTimeoutSecs'),
+        for line, words in (('--preset=etcd --set snapshot-count=3', b'ignores snapshot-count'),
                             ('scenarios/etcd --set election-timeout=5s', b'write election-timeout=5000')):
             self.assertIn(words, call('run', '-u', '1ms', '--no-outlook', *line.split())[2])
 

@@ -138,12 +138,7 @@ add_details (ElectorForecastView *self, const ElectorForecast *own)
   add_line (self->details, g_strdup_printf (_ ("Modeled system: %s."), _ (preset->summary)), NULL);
   for (guint i = 0; own->n_runs > 0 && i < preset->n_general_limits; i++)
     add_line (self->details, g_strdup (_ (preset->limits[i])), NULL);
-  if (preset->ignored != NULL && preset->ignored[0] != NULL)
-    {
-      g_autofree char *names = g_strjoinv (", ", preset->ignored);
-
-      add_line (self->details, g_strdup_printf (_ ("Settings that the model ignores: %s."), names), NULL);
-    }
+  add_line (self->details, elector_preset_describe_ignored (preset), NULL);
   add_line (self->details, elector_failure_table_describe (self->table), NULL);
 }
 
