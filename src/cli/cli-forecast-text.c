@@ -210,7 +210,8 @@ print_setting (const ElectorCliForecast *self, const ElectorForecast *forecast, 
   g_autofree char *watched = elector_format_duration (MAX (forecast->rows[0].watched, self->until));
 
   take_line (ELECTOR_CLI_HEADLINE, "", elector_forecast_format_headline (forecast));
-  take_line (ELECTOR_CLI_PLAIN, "", elector_forecast_format_subject (forecast->scenario, forecast->deployment));
+  take_line (ELECTOR_CLI_PLAIN, "",
+             elector_forecast_format_subject (forecast->scenario, forecast->deployment, forecast->distances));
   take_line (ELECTOR_CLI_NOTABLE, "",
              elector_config_format_lease_warning (elector_scenario_get_config (forecast->scenario)));
   print_hint (self, forecast);

@@ -124,6 +124,13 @@ distances_to_json (const ElectorForecast *forecast)
   return elector_json_take_string (forecast->distances != NULL ? elector_distances_format (forecast->distances) : NULL);
 }
 
+static json_t *
+subject_to_json (const ElectorForecast *forecast)
+{
+  return elector_json_take_string (
+      elector_forecast_format_subject (forecast->scenario, forecast->deployment, forecast->distances));
+}
+
 static void
 add_failures (json_t *object, const ElectorForecast *forecast)
 {
@@ -150,6 +157,7 @@ add_failures (json_t *object, const ElectorForecast *forecast)
   json_object_set_new (object, "failures", failures);
   json_object_set_new (object, "members", members_to_json (forecast));
   json_object_set_new (object, "rtt", distances_to_json (forecast));
+  json_object_set_new (object, "subject", subject_to_json (forecast));
 }
 
 static void
@@ -241,6 +249,7 @@ print_csv (const ElectorCliForecast *self)
               json_object_update_new (cells, make_verdict (&forecast->rows[k]));
               json_object_set_new (cells, "rtt", distances_to_json (forecast));
             }
+          json_object_set_new (cells, "subject", subject_to_json (forecast));
           print_csv_line (recipe, cells, i + k == 0);
         }
     }
@@ -272,7 +281,7 @@ static gboolean
 make_forecast (ElectorCliForecast *self, ElectorScenario *scenario, const ElectorDeployment *deployment, GError **error)
 {
   const ElectorPresetUse *use = elector_scenario_get_preset (scenario);
-  g_autofree char *subject = elector_forecast_format_subject (scenario, deployment);
+  g_autofree char *subject = elector_forecast_format_subject (scenario, deployment, NULL);
   Progress progress = { subject, self->experiment->n_runs };
   ElectorForecastPlan plan = { .n_runs = progress.n_runs,
                                .n_jobs = self->n_jobs,

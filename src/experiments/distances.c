@@ -273,6 +273,19 @@ elector_distances_format (const ElectorDistances *self)
 }
 
 char *
+elector_distances_list_missing (const ElectorDistances *self)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 1; i <= self->sites.n_sites; i++)
+    for (guint k = i + 1; k <= self->sites.n_sites; k++)
+      if (find_distance (self, i, k) == ELECTOR_NO_DISTANCE)
+        g_string_append_printf (text, "%s%s-%s", text->len > 0 ? ", " : "", elector_sites_get_name (&self->sites, i),
+                                elector_sites_get_name (&self->sites, k));
+  return g_string_free (text, text->len == 0);
+}
+
+char *
 elector_distances_describe (const ElectorDistances *self, const ElectorConfig *config, const char *servers)
 {
   g_autofree char *common = elector_format_duration (MAX (self->common, 0));

@@ -36,6 +36,9 @@ void elector_distances_keep (const ElectorDistances *self, const ElectorConfig *
 /* Returns the texts that elector_distances_add() reads, with ";" between them. */
 char *elector_distances_format (const ElectorDistances *self);
 
+/* Returns the pairs of sites that have no time, like "US-SIN, AMS-SIN"; or NULL. */
+char *elector_distances_list_missing (const ElectorDistances *self);
+
 /* Returns translated sentences that state the times, and what is assumed for nodes in no site. servers is what
  * the real servers are called, or NULL. */
 char *elector_distances_describe (const ElectorDistances *self, const ElectorConfig *config, const char *servers);

@@ -307,7 +307,22 @@ list_network (GString *list, const ElectorNetworkConfig *network, const ElectorS
 }
 
 char *
-elector_forecast_format_subject (ElectorScenario *scenario, const ElectorDeployment *deployment)
+elector_forecast_format_assumptions (const ElectorDeployment *deployment, const ElectorDistances *distances)
+{
+  g_autofree char *pairs = distances != NULL ? elector_distances_list_missing (distances) : NULL;
+  g_autoptr (GString) list = g_string_new (NULL);
+
+  if (deployment != NULL && deployment->replication_factor == 0 && elector_deployment_has_brokers (deployment))
+    g_string_printf (list, "replication.factor=%u", elector_deployment_count_nodes (deployment));
+  if (pairs != NULL) /* Translators: %s is a list of pairs of sites, like "US-SIN, AMS-SIN" */
+    elector_forecast_append (list, ", ", g_strdup_printf (_ ("rtt=0ms for %s"), pairs));
+  /* Translators: %s is a list of settings */
+  return list->len > 0 ? g_strdup_printf (_ ("assumed: %s"), list->str) : NULL;
+}
+
+char *
+elector_forecast_format_subject (ElectorScenario *scenario, const ElectorDeployment *deployment,
+                                 const ElectorDistances *distances)
 {
   const ElectorPresetUse *use = elector_scenario_get_preset (scenario);
   const ElectorConfig *config = elector_scenario_get_config (scenario);
@@ -340,6 +355,8 @@ elector_forecast_format_subject (ElectorScenario *scenario, const ElectorDeploym
   list_network (text, elector_scenario_get_network (scenario), &usual);
   if (text->len == length)
     elector_forecast_append (text, ", ", g_strdup (_ ("default settings")));
+  take_setting (text, "rtt", distances != NULL ? elector_distances_format (distances) : NULL);
+  elector_forecast_append (text, "; ", elector_forecast_format_assumptions (deployment, distances));
   return g_string_free (text, FALSE);
 }
 

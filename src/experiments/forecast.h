@@ -198,8 +198,13 @@ typedef enum
 /* Like "5.71 s", "780 ms" or "> 20 s"; NULL for a sweep that is empty. */
 char *elector_forecast_format_figure (const ElectorForecast *self, ElectorForecastFigure figure);
 
-/* The system, its size, and all that differs from the defaults: "etcd, 5 members (3+2), election-timeout=2000". */
-char *elector_forecast_format_subject (ElectorScenario *scenario, const ElectorDeployment *deployment);
+/* The system, its size, all that differs from the defaults, and the assumptions: "etcd, 5 members (3+2),
+ * election-timeout=2000". deployment and distances may be NULL. */
+char *elector_forecast_format_subject (ElectorScenario *scenario, const ElectorDeployment *deployment,
+                                       const ElectorDistances *distances);
+
+/* The values that Elector has chosen because the user left them out; or NULL. */
+char *elector_forecast_format_assumptions (const ElectorDeployment *deployment, const ElectorDistances *distances);
 
 /* Says that a forecast for so many members is slow; or returns NULL. */
 char *elector_forecast_format_slowness (ElectorScenario *scenario);

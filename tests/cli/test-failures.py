@@ -260,6 +260,9 @@ class Command(Failures):
     def test_heading(self):
         for line, heading in (('etcd', 'etcd, 3 members, default settings'),
                               ('etcd --set snapshot-count=5', 'members, snapshot-count (no effect)'),
+                              ('etcd --sites=1+1+1 --rtt=A-B=80ms',
+                               'rtt=Site A-Site B=80ms; assumed: rtt=0ms for Site A-Site C, Site B-Site C'),
+                              ('kafka --members="2 brokers"', '; assumed: replication.factor=2'),
                               ('etcd --set loss=3%', 'etcd, 3 members, loss=3%'),
                               ('etcd --no-rule check-quorum --set pre-vote=no', 'pre-vote=false, no-rule=check-quorum'),
                               ('kafka-partition --set replication.factor=2', '2 replicas, default settings')):

@@ -143,6 +143,7 @@ class Distance(Case):
             self.assertAlmostEqual(row['p50_us'], 3 * (40 + 3) * MS, delta=3 * MS)
         answer = forecast('etcd --runs=3 --sites=us-east-1=2+eu-west=1+Asia=1 --rtt=200ms --rtt=EU-West-us-east-1=90ms')
         self.assertEqual(answer['rtt'], '200ms;us-east-1-eu-west=90ms')
+        self.assertTrue(answer['subject'].endswith(f'rtt={answer["rtt"]}'))
         for row in answer['failures']:
             self.assertEqual([line.split('delay ')[1] for line in row['scenario'].splitlines() if ' delay ' in line],
                              ['1-3 47ms..49ms', '1-4 102ms..104ms', '2-3 47ms..49ms', '2-4 102ms..104ms',

@@ -23,6 +23,7 @@ struct _ElectorForecastView
 
   ElectorForecast *parts[ELECTOR_N_FORECAST_PARTS];
   gboolean is_old;
+  gboolean is_presented;
 
   /* Template children */
   GtkLabel *subject;
@@ -275,6 +276,17 @@ export_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
 /* --- The widget --- */
 
+/* The subject repeats the form, so it is needed only if the form is hidden or leaves a value open. */
+static void
+update_subject_visibility (ElectorForecastView *self)
+{
+  const ElectorForecast *own = self->parts[ELECTOR_PART_FAILURES];
+  g_autofree char *assumptions =
+      own != NULL ? elector_forecast_format_assumptions (own->deployment, own->distances) : NULL;
+
+  gtk_widget_set_visible (GTK_WIDGET (self->subject), self->is_presented || assumptions != NULL);
+}
+
 static void
 update (ElectorForecastView *self)
 {
@@ -292,12 +304,13 @@ update (ElectorForecastView *self)
   elector_children_remove (self->details);
   if (own == NULL)
     return;
-  subject = elector_forecast_format_subject (own->scenario, own->deployment);
+  subject = elector_forecast_format_subject (own->scenario, own->deployment, own->distances);
   scope = elector_forecast_format_scope (own);
   headline = elector_forecast_format_headline (own);
   if (headline != NULL)
     headline = mark_if_old (self, headline);
   gtk_label_set_label (self->subject, subject);
+  update_subject_visibility (self);
   show_headline (self, headline);
   elector_label_tell (self->scope, scope);
   gtk_widget_set_visible (self->hint, own->n_runs > 0);
@@ -338,7 +351,8 @@ elector_forecast_view_show (ElectorForecastView *self, ElectorForecast *const pa
 void
 elector_forecast_view_set_presented (ElectorForecastView *self, gboolean is_presented)
 {
-  gtk_widget_set_visible (GTK_WIDGET (self->subject), is_presented);
+  self->is_presented = is_presented;
+  update_subject_visibility (self);
   gtk_widget_set_visible (self->tools, !is_presented);
   gtk_widget_set_visible (self->expander, !is_presented);
 }

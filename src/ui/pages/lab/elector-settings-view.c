@@ -142,7 +142,7 @@ request (ElectorSettingsView *self, ElectorScenario *scenario, gboolean of_pause
   static const ElectorBackgroundFuncs funcs = { run_job, show_progress, job_done, release_result };
   g_autofree char *data = elector_scenario_to_data (scenario);
   g_autofree char *subject =
-      elector_forecast_format_subject (scenario, NULL); /* Different settings can give the same model. */
+      elector_forecast_format_subject (scenario, NULL, NULL); /* Different settings can give the same model. */
   g_autofree char *members = elector_deployment_format (&self->deployment, FALSE);
   g_autofree char *rtt = elector_distances_format (&self->distances);
   g_autofree char *key = g_strdup_printf ("%d %d %u %s %s %s %s", of_pauses, self->deployment.is_stated,
