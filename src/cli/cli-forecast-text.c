@@ -310,6 +310,11 @@ print_notes (const ElectorCliForecast *self, const GPtrArray *footnotes)
   elector_cli_print_line (ELECTOR_CLI_PLAIN, "",
                           _ ("“Outages” is the share of runs with a time in which no leader worked. The median "
                              "and the 99th percentile (p99) are of those runs’ total time."));
+  if (self->forecasts->len > self->experiment->settings->len)
+    elector_cli_print_line (ELECTOR_CLI_PLAIN, "",
+                            _ ("In the table of failures, “Defaults” is the median with the default settings."));
+  if (self->is_experiment)
+    elector_cli_print_line (ELECTOR_CLI_PLAIN, "", _ ("A failover lasts until another node is elected."));
   if (self->fault == NULL)
     elector_cli_print_line (ELECTOR_CLI_PLAIN, "", _ ("For another failure, add a fault: -f \"pause leader for 2s\""));
   if (self->is_verbose)

@@ -88,8 +88,10 @@ static json_t *
 make_failure (const ElectorForecast *forecast, const ElectorForecastRow *row)
 {
   const ElectorSites *sites = elector_forecast_get_sites (forecast);
+  /* A row that ended early had an outage in all of its runs or in none, and n_interrupted is scaled to all runs. */
+  guint n_interrupted = MIN (row->n_interrupted, row->n_runs);
   json_t *object = json_pack ("{s:s, s:s, s:i}", "id", elector_loss_kind_to_id (row->kind), "outcome",
-                              elector_forecast_outcome_to_id (row->outcome), "interrupted", (int) row->n_interrupted);
+                              elector_forecast_outcome_to_id (row->outcome), "interrupted", (int) n_interrupted);
 
   json_object_set_new (object, "p50_us", time_to_json (row->p50));
   json_object_set_new (object, "p99_us", time_to_json (row->p99));
@@ -118,17 +120,29 @@ make_verdict (const ElectorForecastRow *row)
                     is_measured ? json_real (round (stability->leaderless_share * 1e6) / 1e6) : json_null ());
 }
 
+/* Names what p50_us and p99_us of a row measure. These columns are the last in CSV. */
+static json_t *
+make_measure (const ElectorForecastRow *row)
+{
+  gboolean is_first_only = elector_forecast_row_is_unstable (row) && row->watched == 0;
+
+  return json_pack ("{s:s, s:i}", "measure", is_first_only ? "first-outage" : "outage", "stability_runs",
+                    (int) row->stability.n_runs);
+}
+
 static json_t *
 distances_to_json (const ElectorForecast *forecast)
 {
   return elector_json_take_string (forecast->distances != NULL ? elector_distances_format (forecast->distances) : NULL);
 }
 
+/* A forecast's failover ends at the election, like the measure "elected" of an experiment. */
 static json_t *
-subject_to_json (const ElectorForecast *forecast)
+make_subject (const ElectorForecast *forecast)
 {
-  return elector_json_take_string (
-      elector_forecast_format_subject (forecast->scenario, forecast->deployment, forecast->distances));
+  char *subject = elector_forecast_format_subject (forecast->scenario, forecast->deployment, forecast->distances);
+
+  return json_pack ("{s:o, s:s}", "subject", elector_json_take_string (subject), "failover_measure", "elected");
 }
 
 static void
@@ -150,6 +164,7 @@ add_failures (json_t *object, const ElectorForecast *forecast)
           failure, "scenario",
           elector_json_take_string (row->example != NULL ? elector_scenario_to_data (row->example) : NULL));
       json_object_update_new (failure, make_verdict (row));
+      json_object_update_new (failure, make_measure (row));
       json_array_append_new (failures, failure);
     }
   json_object_set_new (object, "headline", elector_json_take_string (elector_forecast_format_headline (forecast)));
@@ -157,7 +172,7 @@ add_failures (json_t *object, const ElectorForecast *forecast)
   json_object_set_new (object, "failures", failures);
   json_object_set_new (object, "members", members_to_json (forecast));
   json_object_set_new (object, "rtt", distances_to_json (forecast));
-  json_object_set_new (object, "subject", subject_to_json (forecast));
+  json_object_update_new (object, make_subject (forecast));
 }
 
 static void
@@ -249,7 +264,9 @@ print_csv (const ElectorCliForecast *self)
               json_object_update_new (cells, make_verdict (&forecast->rows[k]));
               json_object_set_new (cells, "rtt", distances_to_json (forecast));
             }
-          json_object_set_new (cells, "subject", subject_to_json (forecast));
+          json_object_update_new (cells, make_subject (forecast));
+          if (!self->is_experiment)
+            json_object_update_new (cells, make_measure (&forecast->rows[k]));
           print_csv_line (recipe, cells, i + k == 0);
         }
     }

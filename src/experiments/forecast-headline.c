@@ -299,6 +299,47 @@ elector_forecast_format_headline (const ElectorForecast *self)
 
 /* --- The scope and the method --- */
 
+/* Returns the runs of the rows that ended early, which is the same number for all of them; or 0. */
+static guint
+count_short_runs (const ElectorForecast *self)
+{
+  for (const ElectorForecastRow *row = self->rows; row < self->rows + self->n_rows; row++)
+    if (row->n_runs > 0 && row->n_runs < self->n_runs)
+      return row->n_runs;
+  return 0;
+}
+
+/* Returns the rows that had so many runs, or NULL. */
+static char *
+list_rows (const ElectorForecast *self, guint n_runs)
+{
+  GString *list = g_string_new (NULL);
+
+  for (const ElectorForecastRow *row = self->rows; row < self->rows + self->n_rows; row++)
+    if (row->n_runs == n_runs)
+      elector_forecast_append (list, "; ", elector_forecast_format_failure (self, row));
+  return g_string_free (list, list->len == 0);
+}
+
+/* Says how many runs each figure covers. */
+static void
+say_runs (const ElectorForecast *self, GString *text)
+{
+  guint n_short = count_short_runs (self);
+  g_autofree char *runs = elector_format_count (self->n_runs);
+  g_autofree char *short_rows = n_short > 0 ? list_rows (self, n_short) : NULL;
+  g_autofree char *counted_rows = list_rows (self, 0);
+
+  if (short_rows != NULL) /* Translators: a number, and a list of failures like "the leader is cut off" */
+    say (text, _ ("These rows had only %u runs: %s."), n_short, short_rows);
+  if (counted_rows != NULL)
+    say (text, _ ("These rows were counted, and had no runs: %s."), counted_rows);
+  say (text,
+       short_rows != NULL || counted_rows != NULL ? _ ("Simulated runs: %s for each other row, and for the pauses.")
+                                                  : _ ("Simulated runs: %s for each row, and for the pauses."),
+       runs);
+}
+
 /* Names what the runs cannot show. */
 static void
 say_limits_of_runs (const ElectorForecast *self, GString *text)
@@ -332,7 +373,10 @@ elector_forecast_format_scope (const ElectorForecast *self)
   GString *text = g_string_new (NULL);
 
   if (self->n_runs > 0)
-    say_limits_of_runs (self, text);
+    {
+      say_runs (self, text);
+      say_limits_of_runs (self, text);
+    }
   if (preset == NULL)
     return g_string_free (text, FALSE);
   if (self->n_runs == 0)
@@ -364,20 +408,6 @@ elector_forecast_format_scope (const ElectorForecast *self)
   return g_string_free (text, FALSE);
 }
 
-static char *
-format_runs (const ElectorForecast *self)
-{
-  g_autofree char *runs = elector_format_count (self->n_runs);
-
-  for (const ElectorForecastRow *row = self->rows; row < self->rows + self->n_rows; row++)
-    if (row->n_runs > 0 && row->n_runs < self->n_runs)
-      return g_strdup_printf (
-          _ ("Simulated runs: %s for each failure, which strikes at a random moment; only %u if all "
-             "of those kept working or went down."),
-          runs, row->n_runs);
-  return g_strdup_printf (_ ("Simulated runs: %s for each failure, which strikes at a random moment."), runs);
-}
-
 char *
 elector_forecast_format_method (const ElectorForecast *self)
 {
@@ -386,7 +416,9 @@ elector_forecast_format_method (const ElectorForecast *self)
 
   if (self->n_runs == 0)
     return g_string_free (text, FALSE);
-  elector_forecast_append (text, "", format_runs (self));
+  say (text, "%s", _ ("Each failure strikes at a random moment."));
+  if (count_short_runs (self) > 0)
+    say (text, "%s", _ ("A row ends early if its first runs all kept working, or all went down."));
   if (!self->names_nodes || elector_config_get_need (config) == ELECTOR_NEED_UNDECLARED)
     say_server_id (self, text);
   if (self->deployment != NULL && !has_placed_servers (self)

@@ -33,6 +33,8 @@ elector_forecast_format_stability (const ElectorForecastRow *row)
     g_string_printf (text, _ ("The cluster was watched for %s in each of %u runs."), watched, stability->n_runs);
   if (stability->leaderless_share > 0) /* Translators: a percentage */
     elector_forecast_append (text, " ", g_strdup_printf (_ ("There is no leader for %s of the time."), share));
+  if (stability->changes_per_hour + stability->leaderless_share > 0)
+    elector_forecast_append (text, " ", g_strdup_printf (_ ("Runs measured for this: %u."), stability->n_runs));
   return g_string_free (text, FALSE);
 }
 

@@ -213,7 +213,7 @@ char *elector_forecast_format_slowness (ElectorScenario *scenario);
  * need. */
 char *elector_forecast_format_headline (const ElectorForecast *self);
 
-/* What the table is about, and the limits that can change the answer; may be empty. */
+/* What the table is about, its runs, and the limits that can change the answer; may be empty. */
 char *elector_forecast_format_scope (const ElectorForecast *self);
 
 /* How the runs were made; may be empty. */

@@ -204,7 +204,7 @@ class Outcomes(Failures):
     def test_no_shortcuts_under_disturbance(self):
         for options, runs in ('', 30), ('--set loss=0.1%', 32), ('-f "stall 1ms every 2s"', 32):
             row = self.rows(f'etcd --runs=32 {options}')['members-lost']
-            self.assertEqual((row['runs'], row['interrupted']), (runs, 32))
+            self.assertEqual((row['runs'], row['interrupted']), (runs, runs))
 
     def test_recurring_fault(self):
         """The leader stalls for a twentieth of the time, and too briefly for an election."""
@@ -270,11 +270,18 @@ class Command(Failures):
 
     def test_method_needs_verbose(self):
         line = 'etcd -n 5 --runs=2'
-        self.assertRegex(self.text(f'{line} --verbose'), r'(?s)Simulated runs: 2 .*In the model, that is')
+        self.assertRegex(self.text(f'{line} --verbose'), r'(?s)at a random moment.*In the model, that is')
         text = self.text(line)
-        self.assertNotRegex(text, 'Simulated runs|In the model, that is')
-        for words in '--verbose', 'Only nodes 1 and 2 led', 'The model has no disk':
+        self.assertNotRegex(text, 'at a random moment|In the model, that is')
+        for words in '--verbose', 'Simulated runs: 2 for each row', 'Only nodes 1 and 2 led', 'The model has no disk':
             self.assertIn(words, text)
+
+    def test_row_that_ends_early(self):
+        line = 'etcd -n 2 --runs=31'
+        self.assertRegex(self.text(line), r'only 30 runs: a follower’s host is lost;.* 31 for each other row')
+        row = next(csv.DictReader(self.text(f'{line} --csv').splitlines()))
+        self.assertEqual([row[key] for key in ('outcome', 'runs', 'interrupted', 'measure', 'failover_measure')],
+                         ['down', '30', '30', 'outage', 'elected'])
 
     def test_pasted_settings(self):
         for text in ('election-timeout: 2000, heartbeat-interval: 200', 'election-timeout=2000,heartbeat-interval=0,2s',
