@@ -34,6 +34,10 @@ GUESSES = [
     ('experiment --system etcd --trials 2', 'experiment --preset etcd --runs 2'),
     ('simulate raft --size 7', 'run raft --nodes 7'),
     ('compare bully raft --runs 2', 'experiment --algorithm bully,raft --runs 2'),
+    ('forecast k3s --runs=1', 'forecast etcd --set election-timeout=5000 --set heartbeat-interval=500 --runs=1'),
+    ('forecast --runs=1 --preset nomad',
+     'forecast raft --set election-timeout=1s..2s --set heartbeat=100ms --set delay=2ms..4ms --rule pre-vote '
+     '--rule leader-stickiness --rule check-quorum --runs=1'),
     ('verify bully', 'check bully'),
     ('logs logs', 'diagnose logs'),
     ('analyze logs', 'diagnose logs'),
@@ -58,7 +62,7 @@ NO_GUESSES = [
     ('experiment --preset etcd --pause 3s', '--fault'), ("run raft -f 'crash 3 2s'", 'time'), ('run craft', 'kraft'),
     ('run raft --prevote=5', '--rule'), ('run raft -n 3 --size 5', '--nodes'), ('run raft --jsno=no', 'from --json'),
     ('list parameters raft', 'list'), ('experiment raft --set electionTimeoutMillis=5000', '--preset=mongodb'),
-    ('experiment --preset=etcd --set election-timeout=5,000', 'comma'),
+    ('experiment --preset=etcd --set election-timeout=5,000', 'comma'), ('forecast patroni', 'diagnose'),
     ('run --preset=etcd --set election-timeout=5,000', 'comma'), (f"run -f '3s crash{' leader' * 3000}'", 'at most'),
 ]
 
