@@ -489,7 +489,7 @@ elector_scenario_parts_set (ElectorScenarioParts *self, const char *key, const c
 {
   g_autofree char *setting = g_strconcat (key, "=", value, NULL);
 
-  return elector_scenario_parts_set_all (self, (const char *const[]) { setting, NULL }, NULL, error);
+  return elector_scenario_parts_set_stored (self, (const char *const[]) { setting, NULL }, NULL, error);
 }
 
 gboolean

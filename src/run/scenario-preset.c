@@ -124,6 +124,25 @@ refuse_name (const ElectorSystemPreset *preset, const char *name, GError **error
                          name, names->str);
 }
 
+/* In a product's scenario, "election-timeout=5s" would take the randomness out of the model's timeout. That is rarely
+ * meant, because the product's own setting looks the same. */
+static gboolean
+check_single_timeout (const Batch *self, const ElectorPresetSetting *setting, const char *text, GError **error)
+{
+  const ElectorConfig *config = &self->parts.config;
+  int fixed = elector_config_find_fixed_timeout (config);
+  gboolean is_fixed = fixed >= 0 && g_strcmp0 (config->protocol->parameters[fixed].id, setting->parameter) == 0;
+  g_autofree char *value = elector_preset_setting_respell (setting, text);
+
+  if (!is_fixed || strstr (text, "..") != NULL || g_str_equal (value, text))
+    return TRUE;
+  /* Translators: a value, a system like "etcd", a setting with its value, and the first value twice */
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                         _ ("“%s” could be the setting of %s, or a timeout that is not random; write %s=%s for the "
+                            "setting, or %s..%s"),
+                         text, _ (self->parts.use.preset->title), setting->name, value, text, text);
+}
+
 /* In a preset, a name that both have is the product's. Anywhere else, what the model accepts keeps its meaning. */
 static gboolean
 set_one (Batch *self, guint place, const char *name, const char *text, GError **error)
@@ -141,9 +160,9 @@ set_one (Batch *self, guint place, const char *name, const char *text, GError **
         return refuse_name (preset, name, error);
       return set_directly (self, name, text, error);
     }
-  if (!use->is_complete && set_directly (self, name, text, NULL))
-    return TRUE;
   setting = elector_preset_find_setting (preset, name);
+  if (!use->is_complete && set_directly (self, name, text, NULL))
+    return self->is_stored || setting < 0 || check_single_timeout (self, &preset->settings[setting], text, error);
   if (setting < 0)
     return set_ignored (self, (guint) elector_preset_find_ignored (preset, name), text, error);
   self->places[setting] = place;

@@ -32,7 +32,7 @@ RESOLVED = [
     ('kafka-partition', 'min.insync.replicas=2 leader.imbalance.check.interval.seconds=60',
      'min-insync-replicas=2 rebalance-interval=60s'),
     ('scenarios/etcd', 'election-timeout=5000', 'election-timeout=4.9s..9.9s'),
-    ('scenarios/etcd', 'election-timeout=5s', 'election-timeout=5s'),
+    ('etcd-healed', 'election-timeout=5s..5s', 'election-timeout=5s'),
     ('scenarios/etcd', 'heartbeat=500ms', 'election-timeout=900ms..1.9s'),
     ('scenarios/etcd', 'heartbeat=500ms election-timeout=5000', 'election-timeout=4.5s..9.5s'),
     ('kubernetes-lease', 'lease-duration=2.9s retry-period=1s', 'lease-duration=2.9s retry-period=1s'),
@@ -92,6 +92,7 @@ class Settings(Presets):
     def test_refused(self):
         for preset, setting, words in REFUSED:
             self.assert_refused('run', '--preset', preset, '--set', setting, words=[words])
+        self.assert_refused('run', 'etcd-healed', '--set', 'election-timeout=5s', words=['write election-timeout=5000'])
         self.assert_refused('run', '--preset=etcd', '-a', 'bully', words=['own algorithm'])
         self.assert_refused('run', '--preset=etcd', 'leader-crash', words=['place of a scenario'])
 
@@ -124,7 +125,7 @@ class Settings(Presets):
 
     def test_warnings(self):
         for line, words in (('--preset=etcd --set snapshot-count=3', b'ignores snapshot-count'),
-                            ('scenarios/etcd --set election-timeout=5s', b'write election-timeout=5000')):
+                            ('scenarios/etcd --set election-timeout=5s..5s', b'write election-timeout=5000')):
             self.assertIn(words, call('run', '-u', '1ms', '--no-outlook', *line.split())[2])
 
     def test_run_outlasts_its_failover(self):
