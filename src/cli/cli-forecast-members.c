@@ -93,7 +93,7 @@ names_nodes (const ElectorCliForecast *self, const ElectorConfig *config)
   gboolean has_ids = self->options->ids != NULL || config->given != NULL;
 
   for (guint i = 0; self->members == NULL && self->faults != NULL && self->faults[i] != NULL; i++)
-    has_ids |= g_regex_match_simple ("(?<![\\w.])\\d++(?![\\w.%])", self->faults[i], 0, 0)
+    has_ids |= g_regex_match_simple ("(?<![\\w.])\\d++(?![\\w.%]| (%|[mu]?s\\b))", self->faults[i], 0, 0)
                && !names_site (self->faults[i], config);
   return has_ids;
 }

@@ -84,7 +84,8 @@ class Members(Case):
                          'A: 2 stacked | B: 1 stacked')
 
     def test_seven_votes(self):
-        answer = parse_object(call('forecast', 'mongodb', '--sites=A=4+B=5', '--runs=1', '--json')[1])[0]
+        answer = parse_object(call('forecast', 'mongodb', '--sites=A=4+B=5', '--runs=1', '--json',
+                                   '-f', 'pause leader for 2 s')[1])[0]
         self.assertEqual((answer['nodes'], answer['members']), (9, 'A: 3 data, 1 non-voter | B: 4 data, 1 non-voter'))
         self.assertRegex(answer['headline'], r'any 3 members\..* Without B it is down\. This holds if 7 of the 9 vote')
         self.assertEqual(self.answer('mongodb', '9 data', '--sites=A=4+B=5')['members'], answer['members'])
@@ -166,6 +167,7 @@ class Members(Case):
                             ('mongodb PSA -f "crash leader"', 'only counted'), ('mongodb PAAAAAAA', 'at most 7'),
                             ('mongodb "arbiter East: 3 data"', 'names a role'),
                             ('etcd "A: 2 voters | B Learner: 1 voter"', 'names a role'),
+                            ('mongodb "PSA East: 3 data"', 'names a role'),
                             ('mongodb "2 data" --members arbiter', 'could replace'),
                             ('etcd "A: 1,2 | B: 3"', 'numbers and roles'), ('raft "3 voters"', 'only products')):
             product, *rest = shlex.split(line)

@@ -302,6 +302,7 @@ test_brokers (Lab *lab, gconstpointer unused)
   gtk_spin_button_set_value (get_cell (lab, 1, 1), 6);
   ui_fixture_wait_until (is_idle, lab->view);
   g_assert_true (shows (lab->view, "This assumes replication factor 3"));
+  g_assert_true (shows (lab->view, "assumed: replication.factor=3"));
   g_assert_false (shows (lab->view, "--set"));
   gtk_spin_button_set_value (elector_member_grid_get_factor_button (ui_fixture_get_child (lab->view, "members")), 1);
   ui_fixture_wait_until (is_idle, lab->view);

@@ -291,7 +291,11 @@ static int
 find_role_at (const ElectorSystemPreset *preset, char **words)
 {
   g_autofree char *pair = g_strconcat (words[0], " ", words[1], NULL);
+  g_autoptr (GArray) items = g_array_new (FALSE, FALSE, sizeof (Item));
 
+  /* A replica set like "PSA" begins with its primary. Shorter words, like "SA" and "PA", are also places. */
+  if (g_regex_match_simple ("^P[A-Z]{2,}$", words[0], 0, 0) && parse_letters (preset, words[0], items))
+    return (int) g_array_index (items, Item, items->len - 1).role;
   return MAX (elector_preset_find_role (preset, words[0]), elector_preset_find_role (preset, pair));
 }
 
