@@ -280,7 +280,8 @@ check_listed_nodes (const ElectorCliScenario *options, const ElectorConfig *conf
   g_autofree char *sizes = format_ids_as_sizes (config);
   ElectorNodeSet left_out = elector_config_list_without_site (config);
   gboolean has_size = options->nodes != NULL || options->ids != NULL || options->rest != NULL;
-  gboolean may_be_sizes = sizes != NULL && strchr (options->sites, '|') != NULL && !counts_nodes_off (config);
+  gboolean lists_nodes = elector_config_count_sites (config) > 1 && strchr (options->sites, '|') != NULL;
+  gboolean may_be_sizes = lists_nodes && sizes != NULL && !counts_nodes_off (config);
 
   if (left_out.n > 0)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,

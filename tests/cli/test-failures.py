@@ -95,6 +95,7 @@ class DownRows(Failures):
             nodes = iter(generator.sample(range(first, first + n), n))
             shuffled = ''.join(','.join(str(next(nodes)) for _ in range(each)) + '|' for each in sizes)
             line = f'{product} --runs={n} --sites={generator.choice([shuffled, "+".join(map(str, sizes))])}'
+            line += f' -n {n}' * (max(sizes) == 1)  # Otherwise "2|1|" could be sizes.
             line += f' --set min.insync.replicas={minimum}' * (product == 'kafka-partition')
             with self.subTest(line):
                 rows = self.answer(line)['failures']
