@@ -23,9 +23,26 @@ print_row_name (const char *name, glong width)
   g_print ("  %s%*s ", name, (int) (width - g_utf8_strlen (name, -1)), "");
 }
 
-void
-elector_cli_print_given_logs (const ElectorExercise *exercise)
+/* The mark of a committed entry stands in the gap before the next column. */
+static void
+print_entries (ElectorEntries log, guint32 n_committed, int width)
 {
+  for (guint32 index = 1; index <= log.length; index++)
+    {
+      gboolean follows_mark = index > 1 && index - 1 <= n_committed;
+
+      g_print ("%*u%s", width - follows_mark, elector_entries_get_term (log, index), index <= n_committed ? "*" : "");
+    }
+  if (log.length == 0)
+    g_print ("%*s", width, "-");
+  g_print ("\n");
+}
+
+void
+elector_cli_print_given_logs (const ElectorExercise *exercise, gboolean is_answer)
+{
+  ElectorCommitBound bound;
+  gboolean has_marks = is_answer && elector_commit_bound_init (&bound, exercise) && bound.committed.length > 0;
   const ElectorConfig *config = &exercise->config;
   glong name_width = g_utf8_strlen (_ ("index"), -1);
   guint32 length = 1;
@@ -40,7 +57,7 @@ elector_cli_print_given_logs (const ElectorExercise *exercise)
       length = MAX (length, elector_exercise_get_length (exercise, node));
       last_term = MAX (last_term, elector_exercise_get_last_term (exercise, node));
     }
-  width = g_snprintf (NULL, 0, " %u", MAX (length, last_term));
+  width = g_snprintf (NULL, 0, " %u", MAX (length, last_term)) + has_marks;
   print_row_name (_ ("index"), name_width);
   for (guint32 index = 1; index <= length; index++)
     g_print ("%*u", width, index);
@@ -48,16 +65,14 @@ elector_cli_print_given_logs (const ElectorExercise *exercise)
   for (guint position = 0; position < config->n_nodes; position++)
     {
       guint node = elector_config_get_ring_node (config, position);
-      ElectorEntries log = elector_exercise_get_log (exercise, node);
+      guint32 n_committed = has_marks ? elector_commit_bound_count (&bound, exercise, node) : 0;
       g_autofree char *name = format_row_name (exercise, node);
 
       print_row_name (name, name_width);
-      for (guint32 index = 1; index <= log.length; index++)
-        g_print ("%*u", width, elector_entries_get_term (log, index));
-      if (log.length == 0)
-        g_print ("%*s", width, "-");
-      g_print ("\n");
+      print_entries (elector_exercise_get_log (exercise, node), n_committed, width);
     }
+  if (has_marks)
+    g_print ("  * %s\n", C_ ("log entry", "committed"));
 }
 
 void
@@ -124,6 +139,20 @@ append_rejections (json_t *rejections, const ElectorSolution *solution, const El
     }
 }
 
+static json_t *
+committed_to_json (const ElectorExercise *exercise, const ElectorCommitBound *bound)
+{
+  json_t *counts = json_array ();
+
+  for (guint position = 0; position < exercise->config.n_nodes; position++)
+    {
+      guint node = elector_config_get_ring_node (&exercise->config, position);
+
+      json_array_append_new (counts, json_integer (elector_commit_bound_count (bound, exercise, node)));
+    }
+  return counts;
+}
+
 void
 elector_cli_add_candidates (json_t *object, const ElectorSolution *solution)
 {
@@ -149,7 +178,8 @@ elector_cli_add_candidates (json_t *object, const ElectorSolution *solution)
   json_object_set_new (object, "majority", json_integer (elector_exercise_get_majority (exercise)));
   json_object_set_new (object, "candidates", candidates);
   json_object_set_new (object, "rejections", rejections);
-  json_object_set_new (object, "safe_index", has_bound ? json_integer (bound.n_safe) : json_null ());
+  json_object_set_new (object, "safe_index", has_bound ? json_integer (bound.committed.length) : json_null ());
+  json_object_set_new (object, "committed", has_bound ? committed_to_json (exercise, &bound) : json_null ());
   json_object_set_new (object, "majority_index", json_integer (bound.n_replicated));
   json_object_set_new (object, "impossible_term", is_impossible ? json_integer (impossible.term) : json_null ());
   json_object_set_new (object, "warning", elector_json_string (warning));

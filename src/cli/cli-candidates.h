@@ -7,7 +7,8 @@
 #include "base/json.h"
 #include "textbook/solution.h"
 
-void elector_cli_print_given_logs (const ElectorExercise *exercise);
+/* The logs of an answer mark the committed entries. */
+void elector_cli_print_given_logs (const ElectorExercise *exercise, gboolean is_answer);
 void elector_cli_print_candidates (const ElectorSolution *solution);
 void elector_cli_add_candidates (json_t *object, const ElectorSolution *solution);
 

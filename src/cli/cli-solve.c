@@ -379,7 +379,7 @@ print_text (const ElectorExercise *exercise, const ElectorSolution *solution, co
   if (elector_exercise_has_logs (exercise))
     {
       g_print ("\n");
-      elector_cli_print_given_logs (exercise);
+      elector_cli_print_given_logs (exercise, solution != NULL);
     }
   if (solution == NULL)
     g_print ("\n%s\n", elector_exercise_get_task (exercise));

@@ -14,13 +14,14 @@
 #define VERDICT_WIDTH 150.0
 
 double
-elector_sheet_paint_logs (const ElectorExercise *exercise, ElectorPen *pen, double x, double y, double width)
+elector_sheet_paint_logs (const ElectorExercise *exercise, gboolean is_answer, ElectorPen *pen, double x, double y,
+                          double width)
 {
   g_auto (ElectorLogGrid) grid = { 0 };
   g_autofree char *description = NULL;
   ElectorPoint size;
 
-  elector_log_grid_init_for_exercise (&grid, exercise);
+  elector_log_grid_init_for_exercise (&grid, exercise, is_answer);
   size = elector_log_layout_measure (&grid, pen, FONT_SIZE);
   size.y = MIN (size.y, MAX_GRID_HEIGHT);
   description = elector_log_grid_describe (&grid);

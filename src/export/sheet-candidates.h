@@ -7,7 +7,8 @@
 #include "scene/pen.h"
 #include "textbook/solution.h"
 
-double elector_sheet_paint_logs (const ElectorExercise *exercise, ElectorPen *pen, double x, double y, double width);
+double elector_sheet_paint_logs (const ElectorExercise *exercise, gboolean is_answer, ElectorPen *pen, double x,
+                                 double y, double width);
 
 /* One row of the table of candidates. */
 double elector_sheet_paint_candidate (const ElectorSolution *solution, guint index, ElectorPen *pen, double x, double y,

@@ -210,7 +210,7 @@ paint_candidates_summary (const ElectorSolution *solution, ElectorPen *pen)
   g_autofree char *footnote = g_strdup_printf (_ ("Conventions: %s"), conventions);
   double y = paint_paragraph (pen, question, &question_ink, MARGIN);
 
-  y += elector_sheet_paint_logs (&solution->exercise, pen, MARGIN, y, WIDTH) + GAP;
+  y += elector_sheet_paint_logs (&solution->exercise, TRUE, pen, MARGIN, y, WIDTH) + GAP;
   y = paint_paragraph (pen, warning, &bold_ink, y);
   y = paint_paragraph (pen, headline, &headline_ink, y);
   y = paint_paragraph (pen, bound, &text_ink, y);
@@ -285,7 +285,7 @@ paint_question (ElectorAnswerSheet *self, ElectorPen *pen)
   double y = paint_paragraph (pen, question, &question_ink, MARGIN);
 
   if (elector_exercise_has_logs (exercise))
-    y += elector_sheet_paint_logs (exercise, pen, MARGIN, y, WIDTH) + GAP;
+    y += elector_sheet_paint_logs (exercise, FALSE, pen, MARGIN, y, WIDTH) + GAP;
   else
     y = paint_circle (self, pen, y);
   y = paint_paragraph (pen, elector_exercise_get_task (exercise), &question_ink, y + GAP);

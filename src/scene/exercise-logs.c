@@ -2,13 +2,19 @@
 
 #include "scene/exercise-logs.h"
 
+#include "textbook/candidates.h"
+
 void
-elector_log_grid_init_for_exercise (ElectorLogGrid *self, const ElectorExercise *exercise)
+elector_log_grid_init_for_exercise (ElectorLogGrid *self, const ElectorExercise *exercise, gboolean is_answer)
 {
   const ElectorConfig *config = &exercise->config;
+  ElectorCommitBound bound;
 
   elector_log_grid_init (self);
   self->config = config;
+  self->knows_commits = is_answer && elector_commit_bound_init (&bound, exercise);
+  if (self->knows_commits)
+    self->committed = bound.committed;
   for (guint position = 0; position < config->n_nodes; position++)
     {
       guint node = elector_config_get_ring_node (config, position);

@@ -7,5 +7,5 @@
 #include "scene/log-grid.h"
 #include "textbook/exercise.h"
 
-/* The exercise has logs, and outlives the grid. */
-void elector_log_grid_init_for_exercise (ElectorLogGrid *self, const ElectorExercise *exercise);
+/* The exercise has logs, and outlives the grid. Only the grid of an answer marks the committed entries. */
+void elector_log_grid_init_for_exercise (ElectorLogGrid *self, const ElectorExercise *exercise, gboolean is_answer);

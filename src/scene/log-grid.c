@@ -167,6 +167,7 @@ elector_log_grid_init_for (ElectorLogGrid *self, const ElectorState *state, Elec
   elector_log_grid_init (self);
   self->config = state->config;
   self->logs = &state->safety.logs;
+  self->knows_commits = TRUE;
   self->has_rival_leaders = (state->safety.violated & ELECTOR_PROPERTY_BIT (TERM_LEADER)) != 0;
   if (!elector_protocol_shows_log (state->config->protocol))
     return;
@@ -247,17 +248,27 @@ find_write (const ElectorLogGrid *self, ElectorEntries log)
   return write != NULL ? write->number : 0;
 }
 
+static guint32
+count_committed (const ElectorLogGrid *self, ElectorEntries log)
+{
+  if (self->logs != NULL)
+    return elector_logs_count_committed (self->logs, log);
+  return elector_entries_count_common (self->committed, log);
+}
+
 /* log is one of the grid's logs, present or overwritten. */
 ElectorLogGridEntry
 elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guint32 index)
 {
   ElectorLogGridEntry entry = { .term = elector_entries_get_term (log, index) };
 
-  if (entry.term == 0 || self->logs == NULL)
+  if (entry.term == 0)
     return entry;
   log = elector_entries_get_prefix (log, index);
+  entry.is_committed = count_committed (self, log) == index;
+  if (self->logs == NULL)
+    return entry;
   entry.write = find_write (self, log);
-  entry.is_committed = elector_logs_count_committed (self->logs, log) == index;
   if (self->has_lost_writes && entry.write != 0)
     entry.is_lost = elector_logs_find_write (self->logs, index, entry.term)->is_lost;
   for (guint i = 0; i < self->losses->len; i++)
@@ -323,7 +334,7 @@ elector_log_grid_describe_row (const ElectorLogGrid *self, const ElectorLogGridR
 {
   g_autofree char *terms = elector_describe_log (row->log);
   GString *text = g_string_new (NULL);
-  guint32 n_committed = self->logs != NULL ? elector_logs_count_committed (self->logs, row->log) : 0;
+  guint32 n_committed = count_committed (self, row->log);
 
   g_string_append_printf (text, _ ("Node %s"), row->name);
   if (row->condition != ELECTOR_CONDITION_UP)

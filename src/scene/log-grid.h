@@ -44,6 +44,8 @@ typedef struct
   guint32 last_lost;
   const ElectorFocus *focus; /* borrowed, or NULL */
   gboolean is_plain;         /* It has no title and no key. */
+  gboolean knows_commits;
+  ElectorEntries committed; /* of a plain list of logs; borrowed */
 
   /*< private >*/
   GArray *losses;

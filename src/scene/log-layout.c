@@ -234,6 +234,7 @@ choose_columns (Choice *self, const ElectorLogGrid *grid, const Groups *groups)
   choose (self, self->last);
   choose (self, longest.length);
   choose (self, grid->first_lost);
+  choose (self, grid->committed.length);
   for (guint i = 0; grid->focus != NULL && i < grid->focus->n_entries; i++)
     {
       choose (self, grid->focus->entries[i].first);
@@ -443,7 +444,7 @@ elector_log_layout_init (ElectorLogLayout *self, const ElectorLogGrid *grid, Ele
   self->text_size = choose_text_size (grid->rows->len, font_size, width, height);
   self->is_plain = grid->is_plain;
   self->has_focus = grid->focus != NULL;
-  self->knows_commits = grid->logs != NULL;
+  self->knows_commits = grid->knows_commits;
   self->subtitle = elector_log_grid_get_word (grid, _ ("each entry shows its term"));
   if (grid->logs != NULL && grid->logs->is_unknown)
     self->subtitle = _ ("only the last entries are certain");
@@ -614,7 +615,7 @@ ElectorPoint
 elector_log_layout_measure (const ElectorLogGrid *grid, ElectorPen *pen, double font_size)
 {
   guint n_lines = MIN (grid->rows->len + (grid->first_lost != 0), MAX_LINES);
-  guint n_text_lines = grid->logs != NULL ? 5 : 2;
+  guint n_text_lines = grid->knows_commits ? 5 : 2;
   double pitch = ceil (fmax (NATURAL_PITCH * font_size, get_min_column_pitch (grid, font_size)));
   double head = 0;
 

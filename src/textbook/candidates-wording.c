@@ -150,31 +150,69 @@ elector_candidate_format_votes (const ElectorExercise *exercise, const ElectorCa
   return elector_vocabulary_reword (config, g_strjoinv ("\n", lines));
 }
 
+/* Logs can have different entries at one index, so the sentences name the nodes that have the committed ones. */
+static void
+append_committed (GString *text, const ElectorExercise *self, const ElectorCommitBound *bound)
+{
+  guint32 length = bound->committed.length;
+  NodeSet has_all = { 0 };
+  NodeSet has_some = { 0 };
+  g_autofree char *holders = NULL;
+  g_autofree char *others = NULL;
+  guint n_holders = 0;
+  guint n_others = 0;
+
+  for (guint node = 1; node <= self->config.n_nodes; node++)
+    {
+      guint32 n = elector_commit_bound_count (bound, self, node);
+
+      has_all[node] = n == length;
+      has_some[node] = n > 0 && n < length;
+    }
+  holders = elector_wording_format_nodes (&self->config, has_all, &n_holders);
+  others = elector_wording_format_nodes (&self->config, has_some, &n_others);
+  if (length == 1)
+    g_string_append_printf (
+        text,
+        ngettext ("Entry 1 of node %s is committed: a majority stores it, and every future leader will have it.",
+                  "Entry 1 of nodes %s is committed: a majority stores it, and every future leader will have it.",
+                  n_holders),
+        holders);
+  else
+    g_string_append_printf (text,
+                            ngettext ("The first %u entries of node %s are committed: a majority stores them, and "
+                                      "every future leader will have them.",
+                                      "The first %u entries of nodes %s are committed: a majority stores them, and "
+                                      "every future leader will have them.",
+                                      n_holders),
+                            length, holders);
+  if (n_others > 0)
+    g_string_append_printf (g_string_append_c (text, ' '),
+                            ngettext ("Node %s has only some of them.", "Nodes %s have only some of them.", n_others),
+                            others);
+  g_string_append_printf (text, " %s", _ ("No other entry can have been committed."));
+}
+
 char *
 elector_exercise_format_commit_bound (const ElectorExercise *self)
 {
   ElectorCommitBound bound;
-  g_autofree char *safe = NULL;
-  g_autofree char *rest = NULL;
+  GString *text = NULL;
 
   if (!elector_commit_bound_init (&bound, self))
     return NULL;
   if (bound.n_replicated == 0)
     return g_strdup (_ ("No entry is stored on a majority, so none is committed."));
-  if (bound.n_safe == 0)
-    safe = g_strdup (_ ("No entry can have been committed."));
-  else if (bound.n_safe == 1)
-    safe = g_strdup (_ ("Entry 1 is safe: a majority stores it, and every future leader will have it. "
-                        "No later entry can have been committed."));
+  text = g_string_new (NULL);
+  if (bound.committed.length == 0)
+    g_string_append (text, _ ("No entry can have been committed."));
   else
-    safe = g_strdup_printf (_ ("The first %u entries are safe: a majority stores them, and every future leader will "
-                               "have them. No later entry can have been committed."),
-                            bound.n_safe);
-  if (bound.rival == ELECTOR_NO_NODE)
-    return g_steal_pointer (&safe);
-  rest = g_strdup_printf (_ ("A majority stores entry %u, but node %s lacks it and has an entry of a later term."),
-                          bound.n_safe + 1, elector_config_name_node (&self->config, bound.rival));
-  return elector_vocabulary_reword (&self->config, g_strjoin (" ", safe, rest, NULL));
+    append_committed (text, self, &bound);
+  if (bound.rival != ELECTOR_NO_NODE)
+    g_string_append_printf (g_string_append_c (text, ' '),
+                            _ ("A majority stores entry %u, but node %s lacks it and has an entry of a later term."),
+                            bound.committed.length + 1, elector_config_name_node (&self->config, bound.rival));
+  return elector_vocabulary_reword (&self->config, g_string_free (text, FALSE));
 }
 
 /* Names the nodes that would have rejected the leader, or the entries that such nodes had. */

@@ -22,7 +22,7 @@ char *elector_candidate_format_votes (const ElectorExercise *exercise, const Ele
 const char *elector_candidate_get_rejection_id (const ElectorExercise *exercise, const ElectorCandidate *self,
                                                 guint voter);
 
-/* Which entries are safe, and which may have been committed; NULL if that is unknown. */
+/* Which entries of which nodes are committed; NULL if that is unknown. */
 char *elector_exercise_format_commit_bound (const ElectorExercise *self);
 
 /* Says why no run of Raft can produce the logs; NULL if the exercise has none, or if no reason is known. */

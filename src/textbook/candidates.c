@@ -183,6 +183,7 @@ gboolean
 elector_commit_bound_init (ElectorCommitBound *self, const ElectorExercise *exercise)
 {
   ElectorEntries log = { 0 };
+  guint32 n_committed = 0;
 
   *self = (ElectorCommitBound) { 0 };
   for (guint node = 1; node <= exercise->config.n_nodes; node++)
@@ -195,15 +196,22 @@ elector_commit_bound_init (ElectorCommitBound *self, const ElectorExercise *exer
           log = elector_exercise_get_log (exercise, node);
         }
     }
-  for (self->n_safe = self->n_replicated; self->n_safe > 0; self->n_safe--)
+  for (n_committed = self->n_replicated; n_committed > 0; n_committed--)
     {
-      ElectorNodeId rival = find_rival (exercise, log, self->n_safe);
+      ElectorNodeId rival = find_rival (exercise, log, n_committed);
 
       if (rival == ELECTOR_NO_NODE)
         break;
       self->rival = rival;
     }
+  self->committed = elector_entries_get_prefix (log, n_committed);
   return exercise->config.protocol->script == NULL
          && elector_config_find_sacrifice (&exercise->config, ELECTOR_PROPERTY_LEADER_COMPLETENESS) == NULL
          && elector_config_find_sacrifice (&exercise->config, ELECTOR_PROPERTY_WRITES) == NULL;
+}
+
+guint32
+elector_commit_bound_count (const ElectorCommitBound *self, const ElectorExercise *exercise, guint node)
+{
+  return elector_entries_count_common (self->committed, elector_exercise_get_log (exercise, node));
 }

@@ -20,9 +20,9 @@ typedef struct
 /* What the logs of all nodes, crashed or not, say about commitment. */
 typedef struct
 {
-  guint32 n_replicated; /* A majority stores the same entries up to this index. */
-  guint32 n_safe;       /* Every future leader has these. No later entry can have been committed. */
-  ElectorNodeId rival;  /* If n_safe is less: a node that lacks entry n_safe + 1, and has an entry of a later term. */
+  guint32 n_replicated;     /* A majority stores the same entries up to this index. */
+  ElectorEntries committed; /* Every future leader has these. No other entry can have been committed. Borrowed. */
+  ElectorNodeId rival;      /* If they are fewer: a node that lacks the next entry, and has one of a later term. */
 } ElectorCommitBound;
 
 /* Returns an ElectorCandidate for each initiator, in ring order. */
@@ -30,3 +30,6 @@ GArray *elector_candidates_find (const ElectorExercise *exercise, GCancellable *
 
 /* Returns FALSE if the bound does not apply, because an option or the user's code may break Raft's rules. */
 gboolean elector_commit_bound_init (ElectorCommitBound *self, const ElectorExercise *exercise);
+
+/* Returns how many entries of a node's log are committed. */
+guint32 elector_commit_bound_count (const ElectorCommitBound *self, const ElectorExercise *exercise, guint node);

@@ -7,7 +7,7 @@ foreach name, tiers : {
 }
   test('textbook-' + name,
     executable('test-' + name, 'test-@0@.c'.format(name), 'exercise-fixture.c', name == 'solution' ? 'reference-model.c' : [],
-      dependencies: [name == 'diagrams' ? scene_dep : textbook_dep, fixture_dep],
+      dependencies: [name in ['candidates', 'diagrams'] ? scene_dep : textbook_dep, fixture_dep],
     ),
     env: run_env,
     protocol: 'tap',

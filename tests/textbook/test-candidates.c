@@ -6,6 +6,7 @@
 
 #include "protocols/registry.h"
 #include "run/elector-run.h"
+#include "scene/exercise-logs.h"
 #include "textbook/candidates-wording.h"
 #include "textbook/elector-playback.h"
 #include "textbook/practice.h"
@@ -179,6 +180,44 @@ find_prefix (const Cluster *self, gboolean checks_leaders, guint *length)
   return "";
 }
 
+/* A cell is committed if its log has the committed entries up to there. The picture of a question marks none. */
+static void
+assert_marks (const Cluster *cluster, const ElectorExercise *exercise, const char *committed, guint length)
+{
+  for (int is_answer = FALSE; is_answer <= TRUE; is_answer++)
+    {
+      g_auto (ElectorLogGrid) grid = { 0 };
+
+      elector_log_grid_init_for_exercise (&grid, exercise, is_answer);
+      for (guint k = 0; k < cluster->n; k++)
+        for (guint index = 1; index <= strlen (cluster->logs[k]); index++)
+          {
+            ElectorEntries log = g_array_index (grid.rows, ElectorLogGridRow, k).log;
+            gboolean is_committed = index <= length && strncmp (cluster->logs[k], committed, index) == 0;
+
+            g_assert_cmpint (elector_log_grid_get_entry (&grid, log, index).is_committed, ==,
+                             is_answer && is_committed);
+          }
+    }
+}
+
+/* The first sentence names exactly the nodes that have all committed entries. No other number in it can be an id. */
+static void
+assert_holders (const Cluster *cluster, const ElectorExercise *exercise, const char *committed, guint length)
+{
+  g_autofree char *text = elector_exercise_format_commit_bound (exercise);
+  const char *nodes = strstr (text, " of node");
+
+  g_assert_cmpint (nodes != NULL, ==, length > 0);
+  for (guint k = 0; k < cluster->n && nodes != NULL; k++)
+    {
+      g_autofree char *id = g_strdup_printf (" %u", get_id (k));
+
+      g_assert_cmpint (g_strstr_len (nodes, strchr (nodes, ':') - nodes, id) != NULL, ==,
+                       strncmp (cluster->logs[k], committed, length) == 0);
+    }
+}
+
 static void
 test_random_bounds (void)
 {
@@ -201,8 +240,10 @@ test_random_bounds (void)
       find_prefix (&cluster, FALSE, &length);
       g_assert_cmpuint (bound.n_replicated, ==, length);
       safe = find_prefix (&cluster, TRUE, &length);
-      g_assert_cmpuint (bound.n_safe, ==, length);
-      n_unsafe += bound.n_safe < bound.n_replicated;
+      g_assert_cmpuint (bound.committed.length, ==, length);
+      assert_marks (&cluster, &exercise, safe, length);
+      assert_holders (&cluster, &exercise, safe, length);
+      n_unsafe += length < bound.n_replicated;
       for (guint k = 0; k < cluster.n; k++)
         if (elector_solution_get_candidate (solution, k)->can_win)
           g_assert_cmpint (strncmp (cluster.logs[k], safe, length), ==, 0);
@@ -223,13 +264,14 @@ assert_bound (const char *logs, const char *expected)
 static void
 test_figure_8 (void)
 {
-  assert_bound ("1 2 4 | 1 2 | 1 2 | 1 | 1 3",
-                "Entry 1 is safe: a majority stores it, and every future leader will have it. No later entry can have "
-                "been committed. A majority stores entry 2, but node 5 lacks it and has an entry of a later term.");
+  assert_bound (
+      "1 2 4 | 1 2 | 1 2 | 1 | 1 3",
+      "Entry 1 of nodes 1 to 5 is committed: a majority stores it, and every future leader will have it. "
+      "No other entry can have been committed. A majority stores entry 2, but node 5 lacks it and has an entry of a later term.");
   assert_bound (
       "1 2 4 | 1 2 4 | 1 2 4 | 1 | 1 3",
-      "The first 3 entries are safe: a majority stores them, and every future leader will have them. No later "
-      "entry can have been committed.");
+      "The first 3 entries of nodes 1, 2 and 3 are committed: a majority stores them, and every future leader will have them. "
+      "Nodes 4 and 5 have only some of them. No other entry can have been committed.");
   assert_bound ("1 | 1 | - | - | -", "No entry is stored on a majority, so none is committed.");
 }
 

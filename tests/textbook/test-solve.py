@@ -157,6 +157,14 @@ class Solve(unittest.TestCase):
         many = '--logs=' + '|'.join('1 ' * length for length in range(1, 25))
         self.assertGreater(self.sheet('b.pdf', '-a', 'raft', many).count(b'/MediaBox'), 1)
 
+    def test_committed_entries(self):
+        words = ['raft', '--logs=1 1 | 1 2 2 2 | 1 2 3']
+        self.assertEqual(self.answer(*words).get('committed'), [1, 2, 2])
+        text = self.output(*words).decode()
+        self.assertIn('  node 1   1* 1\n  node 2   1* 2* 2  2\n  node 3   1* 2* 3\n  * committed\n', text)
+        self.assertIn('The first 2 entries of nodes 2 and 3 are committed', text)
+        self.assertNotIn(b'*', self.output(*words, '--rule=ignores-log'))
+
     def test_other_logs(self):
         self.assertEqual(self.winners('-a', 'raft', '--logs=1 1 | 1 1 | 1 | 1'), [1, 2])
         self.assertEqual(self.winners('-a', 'raft', '--logs=- | - | -', '--down=2'), [1, 3])

@@ -19,15 +19,22 @@
 #define MAX_GRID_HEIGHT 720
 #define CARD_WIDTH_CHARS 32
 
-static void
-draw_logs_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer exercise)
+typedef struct
 {
+  ElectorExercise exercise;
+  gboolean is_answer;
+} Logs;
+
+static void
+draw_logs_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user_data)
+{
+  const Logs *logs = user_data;
   g_auto (ElectorLogGrid) grid = { 0 };
   gboolean fills_slide = gtk_drawing_area_get_content_height (area) == 0;
   double font_size = fills_slide ? fmax (FONT_SIZE, MIN (width, height) * SLIDE_FONT_SHARE) : FONT_SIZE;
   ElectorPen pen;
 
-  elector_log_grid_init_for_exercise (&grid, exercise);
+  elector_log_grid_init_for_exercise (&grid, &logs->exercise, logs->is_answer);
   elector_exercise_drawing_begin (&pen, GTK_WIDGET (area), cairo_reference (cr));
   elector_log_grid_paint (&grid, &pen, font_size, 0, 0, width, height);
   elector_drawing_end (&pen);
@@ -48,26 +55,26 @@ measure_height (const ElectorLogGrid *grid, GtkWidget *widget)
 }
 
 GtkWidget *
-elector_exercise_logs_new (const ElectorExercise *exercise)
+elector_exercise_logs_new (const ElectorExercise *exercise, gboolean is_answer)
 {
+  const Logs logs = { *exercise, is_answer };
   GtkWidget *area = g_object_new (GTK_TYPE_DRAWING_AREA, "accessible-role", GTK_ACCESSIBLE_ROLE_IMG, NULL);
   g_auto (ElectorLogGrid) grid = { 0 };
   g_autofree char *description = NULL;
 
-  elector_log_grid_init_for_exercise (&grid, exercise);
+  elector_log_grid_init_for_exercise (&grid, exercise, is_answer);
   description = elector_log_grid_describe (&grid);
   gtk_accessible_update_property (GTK_ACCESSIBLE (area), GTK_ACCESSIBLE_PROPERTY_LABEL, description, -1);
   gtk_drawing_area_set_content_height (GTK_DRAWING_AREA (area),
                                        (int) MIN (ceil (measure_height (&grid, area)), MAX_GRID_HEIGHT));
-  gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (area), draw_logs_cb, g_memdup2 (exercise, sizeof *exercise),
-                                  g_free);
+  gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (area), draw_logs_cb, g_memdup2 (&logs, sizeof logs), g_free);
   return area;
 }
 
 GtkWidget *
-elector_exercise_logs_new_for_slide (const ElectorExercise *exercise)
+elector_exercise_logs_new_for_slide (const ElectorExercise *exercise, gboolean is_answer)
 {
-  GtkWidget *area = elector_exercise_logs_new (exercise);
+  GtkWidget *area = elector_exercise_logs_new (exercise, is_answer);
 
   gtk_drawing_area_set_content_height (GTK_DRAWING_AREA (area), 0);
   return area;
@@ -82,7 +89,7 @@ elector_exercise_commit_bound_new (const ElectorExercise *exercise)
   if (text == NULL)
     return NULL;
   box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 2);
-  gtk_box_append (GTK_BOX (box), elector_label_new (_ ("Which entries are safe?"), "heading"));
+  gtk_box_append (GTK_BOX (box), elector_label_new (_ ("Which entries are committed?"), "heading"));
   gtk_box_append (GTK_BOX (box), elector_label_new (text, NULL));
   return box;
 }

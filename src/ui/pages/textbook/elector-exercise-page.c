@@ -212,7 +212,7 @@ clear_answer (ElectorExercisePage *self)
                                "crash it, and again to reset it.")
                           : NULL);
   set_card (self->totals,
-            elector_exercise_has_logs (&self->exercise) ? elector_exercise_logs_new (&self->exercise) : NULL);
+            elector_exercise_has_logs (&self->exercise) ? elector_exercise_logs_new (&self->exercise, FALSE) : NULL);
   set_card (self->formula, NULL);
   set_card (self->tallies, NULL);
   while ((card = gtk_flow_box_get_child_at_index (self->rounds, 0)) != NULL)
@@ -242,6 +242,7 @@ show_candidates (ElectorExercisePage *self)
 
   clear_answer (self);
   set_headline (self, headline, "warning");
+  set_card (self->totals, elector_exercise_logs_new (&self->exercise, TRUE));
   set_card (self->formula, elector_exercise_commit_bound_new (&self->exercise));
   enable_actions (self, TRUE, self->exercise.config.n_nodes <= ELECTOR_DIAGRAMS_MAX_NODES);
   for (guint i = 0; i < self->solution->candidates->len; i++)

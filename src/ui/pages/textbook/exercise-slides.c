@@ -106,10 +106,10 @@ fill_question (const ElectorExerciseSlides *self, Slide *slide)
       g_auto (ElectorLogGrid) grid = { 0 };
       g_autofree char *description = NULL;
 
-      elector_log_grid_init_for_exercise (&grid, exercise);
+      elector_log_grid_init_for_exercise (&grid, exercise, FALSE);
       description = elector_log_grid_describe (&grid);
       elector_speech_append (slide->speech, description);
-      slide->picture = elector_exercise_logs_new_for_slide (exercise);
+      slide->picture = elector_exercise_logs_new_for_slide (exercise, FALSE);
     }
   else if (elector_circle_accepts (exercise, NULL))
     {
@@ -147,7 +147,7 @@ fill_candidate (const ElectorSolution *solution, guint index, Slide *slide)
 {
   const ElectorCandidate *candidate = elector_solution_get_candidate (solution, index);
 
-  slide->picture = elector_exercise_logs_new_for_slide (&solution->exercise);
+  slide->picture = elector_exercise_logs_new_for_slide (&solution->exercise, FALSE);
   take_text (slide, elector_candidate_format_verdict (&solution->exercise, candidate), "slide-title");
   take_text (slide, elector_candidate_format_tally (&solution->exercise, candidate), "heading");
   take_text (slide, elector_candidate_format_votes (&solution->exercise, candidate), NULL);
@@ -161,7 +161,7 @@ fill_result (ElectorSolution *solution, Slide *slide)
   take_text (slide, elector_solution_format_headline (solution), "slide-title");
   if (solution->candidates != NULL)
     {
-      slide->picture = elector_exercise_logs_new_for_slide (&solution->exercise);
+      slide->picture = elector_exercise_logs_new_for_slide (&solution->exercise, TRUE);
       take_text (slide, elector_exercise_format_commit_bound (&solution->exercise), NULL);
       return;
     }
