@@ -5,6 +5,7 @@
  * Labels lie in the row of the marks and in the gaps between the lanes, so they never meet the words on the bands. Each
  * thing offers some spots for each form of its name. A spot is out if it covers a label, the end of an arrow or a
  * timer, and otherwise costs more for each line that crosses it. A thing without a spot gets no label.
+ * A label can end up beside any other, so each form that has a duration also says what the duration is of.
  *
  * A finished picture places the names of faults first, so that they are the last to be dropped. A picture that grows by
  * event places all in the order of the trace, and considers only what had happened by then, so that no label moves. */
@@ -408,8 +409,8 @@ label_timeout (Placer *self, const ElectorTimelineTimer *dot)
   g_autofree char *named = elector_story_format_timeout (self->config->protocol, dot->run.timer);
   g_autofree char *full = g_strconcat (named, " · ", length, NULL);
   g_autofree char *brief = g_strconcat (_ ("timeout"), " · ", length, NULL);
-  const char *forms[] = { is_bare ? named : full, is_bare ? _ ("timeout") : brief, is_bare ? "" : length };
-  const double limits[] = { COST_ARROW + 4, 2 * COST_ARROW, MAX_COST };
+  const char *forms[] = { is_bare ? named : full, is_bare ? _ ("timeout") : brief };
+  const double limits[] = { COST_ARROW + 4, is_bare ? 2 * COST_ARROW : MAX_COST };
 
   self->label.kind = ELECTOR_TIMELINE_LABEL_TIMER;
   for (guint i = 0; i < G_N_ELEMENTS (forms) && self->config->start == 0; i++)
@@ -536,21 +537,16 @@ label_reign (Placer *self, const ElectorTimelineReign *reign)
 {
   const ElectorTimelineScene *scene = self->scene;
   g_autofree char *full = elector_timeline_reign_format (reign, self->config);
-  g_autofree char *brief = elector_timeline_format_period (reign->duration);
-  const char *forms[] = { full, brief };
+  ElectorColor color = reign->n_leaders == 0 ? ELECTOR_COLOR_FOREGROUND : ELECTOR_COLOR_CUT;
   double y = (scene->ruler_bottom + scene->marks_bottom) / 2 - 1;
 
   self->label = (ElectorTimelineLabel) { .kind = ELECTOR_TIMELINE_LABEL_OTHER, .position = ELECTOR_NO_RECORD };
-  for (guint i = 0; i < G_N_ELEMENTS (forms); i++)
-    if (begin (self, forms[i],
-               get_mark_ink (self, reign->n_leaders == 0 ? ELECTOR_COLOR_FOREGROUND : ELECTOR_COLOR_CUT), MAX_COST))
-      {
-        offer (self, reign->x + (reign->width - self->label.box.width) / 2, y, 0);
-        offer (self, reign->x + reign->width + REACH + 2, y, 1);
-        offer (self, reign->x - REACH - 2 - self->label.box.width, y, 2);
-        if (finish (self))
-          return;
-      }
+  if (!begin (self, full, get_mark_ink (self, color), MAX_COST))
+    return;
+  offer (self, reign->x + (reign->width - self->label.box.width) / 2, y, 0);
+  offer (self, reign->x + reign->width + REACH + 2, y, 1);
+  offer (self, reign->x - REACH - 2 - self->label.box.width, y, 2);
+  finish (self);
 }
 
 /* --- All of them --- */

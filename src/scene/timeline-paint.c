@@ -641,6 +641,7 @@ paint_marks (ElectorPen *pen, const ElectorTimelineScene *scene)
     }
 }
 
+/* Names of violations and their signs stand beside and above a wait's length, so the length is never bare. */
 static void
 write_waits (ElectorPen *pen, const ElectorTimelineScene *scene)
 {
@@ -650,14 +651,18 @@ write_waits (ElectorPen *pen, const ElectorTimelineScene *scene)
     {
       const ElectorTimelineWait *seen = &g_array_index (scene->waits, ElectorTimelineWait, i);
       g_autofree char *length = elector_timeline_format_wait (seen->wait.duration);
-      double left = seen->x, right = seen->x + seen->width;
+      /* Translators: the length of a stretch that a diagram has folded; keep it short */
+      g_autofree char *text = g_strdup_printf (_("wait %s"), length);
+      double left = seen->x, right = seen->x + seen->width, reach = elector_pen_measure (pen, text, &ink, NULL) / 2;
 
       if (elector_timeline_scene_get_margin (scene) == 0)
         {
           left = MAX (left, scene->left);
           right = MIN (right, scene->width);
         }
-      elector_pen_write (pen, length, &ink, (left + right) / 2, scene->bottom + 0.75 * ink.size, 0.5, right - left);
+      /* An edge of the view would turn "wait 418 ms" into "18 ms". */
+      if ((left + right) / 2 - reach >= scene->left && (left + right) / 2 + reach <= scene->width)
+        elector_pen_write (pen, text, &ink, (left + right) / 2, scene->bottom + 0.75 * ink.size, 0.5, right - left);
     }
 }
 

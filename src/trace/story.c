@@ -20,8 +20,7 @@ G_STATIC_ASSERT (10 * TENTH == STEP);
 #define FIRST_PLACE (STEP / 2)
 #define SHORT_STEP (6 * TENTH) /* to a lost or faded message, and to a verdict */
 #define NAME_STEP (44 * TENTH) /* between two faults, for the name of the first */
-#define WAIT_STEP (34 * TENTH)
-#define NARROW_WAIT_STEP (24 * TENTH) /* right after another wait */
+#define WAIT_STEP (34 * TENTH) /* for a label like "wait 418 ms" */
 
 /* The shade of a wait keeps these distances from the steps before and after it. */
 #define WAIT_LEAD (STEP / 4)
@@ -424,12 +423,6 @@ read_fates (ElectorStory *self, guint head, Effects *effects)
 
 /* --- Steps --- */
 
-static gint64
-get_wait_step (const ElectorStoryStep *before)
-{
-  return before->follows_wait && before->kind != ELECTOR_STORY_FAULT ? NARROW_WAIT_STEP : WAIT_STEP;
-}
-
 /* A cut link has its name on its span, and a write has it on its lane. */
 static gboolean
 has_name_above (const ElectorStory *self, const ElectorStoryStep *step)
@@ -504,7 +497,7 @@ place_step (const ElectorStory *self, ElectorStoryStep *step)
   if (has_name_above (self, last) && has_name_above (self, step))
     step->place = last->place + NAME_STEP;
   else if (step->follows_wait)
-    step->place = last->place + get_wait_step (last);
+    step->place = last->place + WAIT_STEP;
   else
     step->place = last->place + (is_short ? SHORT_STEP : STEP);
   if (step->kind != ELECTOR_STORY_MESSAGE || step->is_faded || !self->has_steps
@@ -949,9 +942,9 @@ get_next (const ElectorStory *self, guint index)
   next.follows_wait = share > 1;
   next.place = last->place + SHORT_STEP / 2 + (gint64) (MIN (share, 1) * SHORT_STEP / 2);
   if (next.follows_wait)
-    next.place += (gint64) ((double) (get_wait_step (last) - SHORT_STEP) * MIN ((share - 1) / 2, 1));
+    next.place += (gint64) ((double) (WAIT_STEP - SHORT_STEP) * MIN ((share - 1) / 2, 1));
   if (self->is_held)
-    next.place = last->place + get_wait_step (last);
+    next.place = last->place + WAIT_STEP;
   return next;
 }
 

@@ -44,6 +44,22 @@ note_text (ElectorPen *pen, PangoLayout *layout, ElectorColor color, double alph
   g_ptr_array_add (canvas.texts, g_strdup (pango_layout_get_text (layout)));
 }
 
+/* By event, a duration without a name stands only in the row of the leaders, on the line that it measures. */
+static void
+assert_no_bare_durations (const Scene *scene)
+{
+  for (guint i = 0; i < canvas.texts->len && scene->by_event; i++)
+    {
+      const char *text = canvas.texts->pdata[i];
+      const char *unit = text + strspn (text, "0123456789.");
+      double y = g_array_index (canvas.boxes, ElectorBox, i).y;
+
+      if ((g_str_equal (unit, " s") || g_str_equal (unit, " ms"))
+          && (y < scene->marks_bottom || y > scene->reigns_bottom))
+        g_error ("“%s” does not say what it measures", text);
+    }
+}
+
 /* Paints a scene, and returns its labels. No two texts may overlap. */
 static GArray *
 paint (const Scene *scene, ElectorTrace *trace)
@@ -53,6 +69,7 @@ paint (const Scene *scene, ElectorTrace *trace)
   g_array_set_size (canvas.boxes, 0);
   g_ptr_array_set_size (canvas.texts, 0);
   elector_timeline_paint (&canvas.pen, scene, elector_trace_get_config (trace), labels);
+  assert_no_bare_durations (scene);
   for (guint i = 0; i < canvas.boxes->len; i++)
     for (guint j = 0; j < i; j++)
       {
@@ -505,6 +522,9 @@ test_words (void)
     { "bully\nuntil=8s\n[faults]\n1=1s crash 5 for 2s\n",
       { "Two leaders at once · 41 ms", "Node 5 crashes at 1 s" },
       "*000 s" },
+    { "bully\nuntil=7s\n[faults]\n1=2s partition 1,2,3|4,5\n2=5s heal\n",
+      { "Two leaders at once · 2.5 s", "wait 1.7 s", "wait 621 ms" },
+      "1.7 s" },
     { kafka, { "session timeout · 9 s", "Metadata (leader 4)", "*write 1*", "FetchRequest" }, "*4.0? s" },
     { kafka, { "session timer" }, "*4.0? s", ELECTOR_TIMELINE_TO_SCALE },
     { "lease\nseed=2\nuntil=9s\n[faults]\n1=2s pause leader for 4s\n", { "Holder paused · 4.0 s" }, "No holder · 4*" },
@@ -524,7 +544,7 @@ test_words (void)
         if (count_texts (cases[i].shown[k]) == 0)
           g_error ("“%s” is missing", cases[i].shown[k]);
       g_assert_cmpuint (count_texts (cases[i].absent), ==, 0);
-      g_assert_cmpuint (scene.breaks->len, ==, count_texts ("Two leaders*"));
+      g_assert_cmpuint (scene.breaks->len, ==, count_texts ("Two leaders*") + count_texts ("The nodes disagree*"));
       g_object_unref (run);
     }
 }
@@ -631,7 +651,7 @@ test_election (void)
 
   g_assert_cmpuint (count_texts ("Node 5 crashes"), ==, 1);
   g_assert_cmpuint (count_texts ("*timeout · 575 ms"), ==, 1);
-  g_assert_cmpuint (count_texts ("418 ms"), ==, 1);
+  g_assert_cmpuint (count_texts ("wait 418 ms"), ==, 1);
   g_assert_cmpuint (count_texts ("VICTORY"), ==, 3);
   g_assert_cmpuint (count_texts ("ELECTION"), >=, 2); /* of three, one of which is only lost */
   g_assert_cmpuint (count_texts ("OK"), ==, 3);
