@@ -141,6 +141,7 @@ elector_playback_make_election (const ElectorSolution *solution)
   const ElectorExercise *exercise = &solution->exercise;
   ElectorFault campaign = { .kind = ELECTOR_FAULT_CAMPAIGN,
                             .node = elector_solution_get_candidate (solution, 0)->node };
+  int repair = elector_protocol_find_rule (exercise->config.protocol, "log-repair");
   ElectorScenarioParts parts;
 
   elector_scenario_parts_init (&parts, exercise->config.protocol, exercise->config.n_nodes);
@@ -148,6 +149,9 @@ elector_playback_make_election (const ElectorSolution *solution)
   parts.description = elector_exercise_format_question (exercise);
   parts.config = exercise->config;
   parts.config.names = NULL;
+  /* The votes are the same either way, but only this option repairs the other logs as the Raft paper does. */
+  if (repair >= 0)
+    parts.config.rules |= 1U << repair;
   elector_exercise_set_down (exercise, &parts.config);
   if (solution->candidates->len == 1)
     g_array_append_val (parts.faults, campaign);

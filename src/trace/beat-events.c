@@ -7,6 +7,10 @@
 /* So many beats can be under way at once. */
 #define MAX_BESIDE 32
 
+/* Next Key Event stops where a key event begins, so the end of each log's repair is a key event of its own. In a larger
+ * cluster, those would be too many to read. */
+#define MAX_SEPARATE_REPAIRS 9
+
 static gboolean
 find_step (const ElectorBeats *self, guint step, guint *position)
 {
@@ -76,6 +80,20 @@ find_text (ElectorBeats *self, guint *step)
     return &elector_common_beats[ELECTOR_BEAT_LEADS];
   if (steps_down (self))
     return &elector_common_beats[ELECTOR_BEAT_LEADS_NO_MORE];
+  return NULL;
+}
+
+/* A node that discards entries has a caption for that. One that is in line as soon as it hears of its leader needs none:
+ * that all nodes follow the leader is the news then. */
+static const ElectorBeatText *
+find_repair_text (const ElectorBeatEvent *event)
+{
+  if (event->drops || event->overwritten_commit > 0)
+    return NULL;
+  if (event->repair == ELECTOR_REPAIR_FINISHED && event->leader_step == 0)
+    return &elector_common_beats[ELECTOR_BEAT_REPAIRED];
+  if (event->repair == ELECTOR_REPAIR_CONTINUED)
+    return &elector_common_beats[ELECTOR_BEAT_REPAIRS];
   return NULL;
 }
 
@@ -276,6 +294,13 @@ tell_other_replicas (ElectorBeats *self, const ElectorBeat *first)
     }
 }
 
+static gboolean
+ends_later_repair (const ElectorBeats *self, const ElectorBeat *beat)
+{
+  return elector_beat_is (beat, ELECTOR_BEAT_REPAIRED) && beat->time < self->event.head->time
+         && self->state.config->n_nodes <= MAX_SEPARATE_REPAIRS;
+}
+
 /* The event is complete. */
 void
 elector_beats_tell_event (ElectorBeats *self)
@@ -287,6 +312,8 @@ elector_beats_tell_event (ElectorBeats *self)
   const ElectorBeatText *text = find_text (self, &step);
   ElectorBeat *beat;
 
+  if (text == NULL)
+    text = find_repair_text (event);
   if (event->relays && event->question != NULL)
     elector_beats_note_messages (self, event->question);
   if (text == NULL || *text->one == '\0' || is_late (self))
@@ -306,7 +333,7 @@ elector_beats_tell_event (ElectorBeats *self)
     beat = find_phase (self, text);
   else
     beat = find_beat (self, text, step, term, head->peer);
-  if (beat == NULL)
+  if (beat == NULL || ends_later_repair (self, beat))
     beat = begin_beat (self, text, step, term);
   g_hash_table_insert (self->events, GUINT_TO_POINTER (event->position), beat);
   g_array_append_val (beat->records, event->position);

@@ -8,6 +8,7 @@
 
 #include "script/shipped/captions.h"
 #include "trace/beats.h"
+#include "trace/log-comparisons.h"
 
 /* So many steps of an event are looked at. */
 #define ELECTOR_BEAT_MAX_STEPS 24
@@ -30,6 +31,8 @@ typedef struct
   gboolean is_asked;  /* The user has sent the write that the node handles. */
   gboolean answers;   /* the node has accepted, refused or appended a write */
   gboolean commits;   /* the node has committed entries */
+  gboolean refuses;   /* the node has answered with a routine message that says no */
+  ElectorRepair repair;
   ElectorEntries log; /* of the node, before it */
   ElectorNodeState before; /* likewise, if the algorithm declares captions */
   guint32 overwritten_commit; /* the first committed entry that the node has lost, or 0 */
@@ -64,6 +67,7 @@ struct _ElectorBeats
   guint broken;        /* bit i: property i does not hold */
   ElectorNodeSet accepted;  /* who has accepted a write since it began to lead */
   ElectorNodeSet unsafe;    /* who has stored one that it could not commit */
+  ElectorNodeSet under_repair; /* whose log is being repaired */
   ElectorNodeSet short_of_replicas; /* who has refused one for that reason since it last accepted one */
   ElectorNodeSet answer_sent; /* to whom a "yes" was sent since it last started an election */
   ElectorNodeSet answer_lost; /* to whom one was dropped since then */

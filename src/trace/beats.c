@@ -143,10 +143,27 @@ begin_event (ElectorBeats *self, const ElectorRecord *record, guint position)
 }
 
 static void
+note_repair (ElectorBeats *self)
+{
+  ElectorBeatEvent *event = &self->event;
+  ElectorNodeId node = event->head->node;
+
+  event->repair = elector_repair_classify (&(ElectorRepairEvent) {
+    event->log, &self->state.safety.nodes[node - 1], event->head->peer, event->refuses,
+    elector_node_set_has (&self->under_repair, node) });
+  if (event->repair == ELECTOR_REPAIR_FINISHED)
+    elector_node_set_remove (&self->under_repair, node);
+  else if (event->repair != ELECTOR_REPAIR_NONE)
+    elector_node_set_add (&self->under_repair, node);
+}
+
+static void
 end_event (ElectorBeats *self)
 {
   if (self->event.head == NULL)
     return;
+  if (self->event.head->kind == ELECTOR_RECORD_DELIVER && self->state.config->protocol->has_log)
+    note_repair (self);
   if (self->event.head->node != ELECTOR_NO_NODE)
     elector_beats_tell_event (self);
   else if (self->event.head->kind == ELECTOR_RECORD_PARTITION)
@@ -257,6 +274,8 @@ note_record (ElectorBeats *self, const ElectorRecord *record, guint position)
         elector_node_set_add (&self->answer_sent, record->peer);
       if (event->crowns || (protocol->quiet_messages >> record->detail & 1) == 0)
         g_array_append_val (self->sent, position);
+      else if (elector_protocol_get_meaning (protocol, record->detail, (guint8) record->code) == ELECTOR_MEANING_NO)
+        event->refuses = TRUE;
       if (event->head->kind == ELECTOR_RECORD_WRITE && !elector_beats_leads (self, record->node))
         elector_beats_tell_passing_on (self, record, position);
       break;

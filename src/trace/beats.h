@@ -169,6 +169,10 @@
   BEAT (DROPS_ENTRIES, .one = N_("{Nodes} discards uncommitted log entries."), \
         .many = N_("{Nodes} discard uncommitted log entries."), \
         .asserts = "discards-entries") \
+  BEAT (REPAIRS, .one = N_("{Nodes} copies missing entries from {peers}."), \
+        .many = N_("{Nodes} copy missing entries from {peers}."), .asserts = "copies-log") \
+  BEAT (REPAIRED, .one = N_("The log of {nodes} now agrees with that of {peers}."), \
+        .many = N_("The logs of {nodes} now agree with that of {peers}."), .asserts = "copies-log log-repaired") \
   BEAT (DROPS_COMMITTED, .one = N_("{Nodes} discards entry {a}, although it was committed."), \
         .asserts = "discards-committed={a}") \
   BEAT (DROPS_COMMITS, .one = N_("{Nodes} discards {b} committed entries, beginning with entry {a}."), \

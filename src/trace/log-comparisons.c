@@ -297,3 +297,27 @@ elector_trace_list_log_refusals (ElectorTrace *trace, guint position)
       g_array_prepend_val (found, refusals[i - 1]);
   return found;
 }
+
+/* --- Repairs --- */
+
+/* A log that ends with an entry of the leader's term is a prefix of the leader's log (Raft's Log Matching Property), so
+ * whatever is appended to it is ordinary replication. A log needs a repair if it lacks entries of earlier terms, or has
+ * entries that the leader lacks. */
+ElectorRepair
+elector_repair_classify (const ElectorRepairEvent *event)
+{
+  const ElectorStatus *status = &event->node->status;
+  ElectorEntries log = event->node->log;
+  guint32 n_kept = elector_entries_count_common (event->before, log);
+  gboolean overwrites = n_kept < event->before.length;
+  gboolean appends = n_kept < log.length;
+  gboolean appends_old = appends && elector_entries_get_term (log, n_kept + 1) < status->term;
+
+  if (status->leader != event->sender || elector_status_leads (status))
+    return ELECTOR_REPAIR_NONE;
+  if (event->refuses)
+    return ELECTOR_REPAIR_REJECTED;
+  if (!overwrites && !appends_old && !(appends && event->is_under_repair))
+    return ELECTOR_REPAIR_NONE;
+  return elector_entries_get_term (log, log.length) < status->term ? ELECTOR_REPAIR_CONTINUED : ELECTOR_REPAIR_FINISHED;
+}

@@ -2,6 +2,7 @@
 
 #include "trace/story.h"
 
+#include "trace/log-comparisons.h"
 #include "trace/write-fates.h"
 
 #include "base/units.h"
@@ -53,6 +54,8 @@ typedef struct
   ElectorStatus status;
   guint32 crowned; /* the position of the event that last made it the leader of a term, or 0 */
   guint32 log_length;
+  gboolean is_under_repair;
+  gboolean is_unheard; /* Its latest routine message to its leader was lost. */
   GArray *spans;
 } Node;
 
@@ -71,6 +74,7 @@ typedef struct
   gboolean tells;        /* of a single write, or of who is in charge */
   gboolean loses;        /* a write */
   gboolean replicates;   /* a single write, so all its messages are shown */
+  gboolean repairs;      /* a log */
 } Effects;
 
 struct ElectorStory
@@ -271,13 +275,10 @@ add_write (ElectorStory *self, guint position, ElectorStoryWriteKind kind, Elect
 }
 
 static void
-read_send (ElectorStory *self, const ElectorRecord *record, guint position, Effects *effects)
+show_send (ElectorStory *self, guint position, Effects *effects)
 {
-  gboolean is_first = record->cause != 0 && record->cause == self->nodes[record->node - 1].crowned;
+  const ElectorRecord *record = get_record (self, position);
 
-  self->delays[self->n_sent++ % N_RECENT_DELAYS] = record->b;
-  if (is_routine (self, record) && !is_first && !effects->replicates)
-    return;
   effects->sends = TRUE;
   if (!self->has_steps)
     return;
@@ -289,6 +290,16 @@ read_send (ElectorStory *self, const ElectorRecord *record, guint position, Effe
   self->n_in_flight += g_array_index (self->flights, guint32, record->a) == 0;
   g_array_index (self->flights, guint32, record->a) = position;
   g_array_index (self->crowds, guint8, record->a) = self->n_in_flight >= DENSE_FLIGHTS;
+}
+
+static void
+read_send (ElectorStory *self, const ElectorRecord *record, guint position, Effects *effects)
+{
+  gboolean is_first = record->cause != 0 && record->cause == self->nodes[record->node - 1].crowned;
+
+  self->delays[self->n_sent++ % N_RECENT_DELAYS] = record->b;
+  if (!is_routine (self, record) || is_first || effects->replicates)
+    show_send (self, position, effects);
 }
 
 static void
@@ -374,6 +385,55 @@ read_record (ElectorStory *self, guint position, guint head, Effects *effects)
     default:
       break;
     }
+}
+
+/* Returns the position of the first routine message that an event sends back to the sender of its message, or 0. */
+static guint
+find_reply (const ElectorStory *self, guint head, guint end)
+{
+  for (guint i = head; i < end; i++)
+    {
+      const ElectorRecord *record = get_record (self, i);
+
+      if (record->kind == ELECTOR_RECORD_SEND && record->peer == get_record (self, head)->peer
+          && is_routine (self, record))
+        return i;
+    }
+  return 0;
+}
+
+/* Shows the exchange with which a leader repairs a follower's log: each message that the follower rejects or takes
+ * entries from, its reply, and what the leader sends in return. While the replies are lost, every heartbeat is rejected
+ * anew, so those rejections are routine until one arrives. */
+static void
+read_repair (ElectorStory *self, guint head, guint end, ElectorEntries before, gboolean is_shown, Effects *effects)
+{
+  const ElectorRecord *record = get_record (self, head);
+  Node *receiver = &self->nodes[record->node - 1];
+  Node *sender = &self->nodes[record->peer - 1];
+  guint reply = find_reply (self, head, end);
+  const ElectorRecord *sent = get_record (self, reply);
+  gboolean refuses =
+      reply != 0
+      && elector_protocol_get_meaning (self->config->protocol, sent->detail, sent->code) == ELECTOR_MEANING_NO;
+  ElectorRepairEvent event = { before, &self->safety.nodes[record->node - 1], record->peer, refuses,
+                               receiver->is_under_repair };
+  ElectorRepair repair = elector_repair_classify (&event);
+  gboolean shows_reply = FALSE;
+
+  if (sender->status.leader == record->node && is_routine (self, record))
+    {
+      sender->is_unheard = record->kind == ELECTOR_RECORD_DROP;
+      shows_reply = sender->is_under_repair && is_shown;
+    }
+  else if (repair != ELECTOR_REPAIR_NONE)
+    {
+      effects->repairs = repair != ELECTOR_REPAIR_REJECTED || !receiver->is_unheard;
+      shows_reply = effects->repairs && (receiver->is_under_repair || repair != ELECTOR_REPAIR_FINISHED);
+      receiver->is_under_repair = repair != ELECTOR_REPAIR_FINISHED;
+    }
+  if (shows_reply && reply != 0)
+    show_send (self, reply, effects);
 }
 
 /* The safety monitor knows which entries an event has overwritten, and which accepted writes a new leader lacks. */
@@ -650,17 +710,24 @@ read_effects (ElectorStory *self, guint head, guint end, Effects *effects)
   for (guint i = head; i < end; i++)
     read_record (self, i, head, effects);
   if (self->safety.nodes != NULL)
-    read_logs (self, head, end, effects);
+    {
+      ElectorEntries before = self->safety.nodes[MAX (record->node, 1) - 1].log;
+
+      read_logs (self, head, end, effects);
+      if (is_message && record->peer != ELECTOR_NO_NODE)
+        read_repair (self, head, end, before, is_shown, effects);
+    }
   if (self->safety.nodes != NULL && self->writes->len > 0)
     read_fates (self, head, effects);
-  if (is_message && (is_shown || effects->changes_role || effects->sends || effects->replicates || effects->tells))
+  is_shown |= effects->changes_role || effects->sends || effects->replicates || effects->repairs || effects->tells;
+  if (is_message && is_shown)
     {
       ElectorMeaning meaning =
           elector_protocol_get_meaning (self->config->protocol, record->detail, get_record (self, record->cause)->code);
 
       step.kind = ELECTOR_STORY_MESSAGE;
       step.is_faded = is_dense && !effects->changes_role && !effects->changes_view && !effects->sends && !effects->tells
-                      && meaning != ELECTOR_MEANING_YES && meaning != ELECTOR_MEANING_NO;
+                      && !effects->repairs && meaning != ELECTOR_MEANING_YES && meaning != ELECTOR_MEANING_NO;
     }
   else if (is_timeout && is_suspenseful (self, record, effects))
     {

@@ -6,9 +6,9 @@
  *
  * An event is a step if it is a fault, a single write, a timeout that has an effect, or the arrival or loss of a
  * message that is not routine. A send shares the step of its cause. A routine message is shown only if it changes a
- * role, a term or existing entries of a log, causes a message that is shown, was delivered by hand, replicates a single
- * write, or is the first one of a new term's leader. Every change of a role, a term or a condition is therefore at a
- * step.
+ * role, a term or existing entries of a log, takes part in the repair of a log, causes a message that is shown, was
+ * delivered by hand, replicates a single write, or is the first one of a new term's leader. Every change of a role, a
+ * term or a condition is therefore at a step.
  *
  * A place is a distance along the axis, in millionths of the usual step. Each step is placed when it happens, by what
  * came before it, so no place changes as the run goes on. The exception is the first partition, which reorders the

@@ -414,6 +414,9 @@ class Assertions:
         stored = self._cluster.nodes[self._peer].stored
         return self._node.log != self._before.log and stored.issuperset(enumerate(self._node.log, 1))
 
+    def log_repaired(self, _value):
+        return self._node.log[-1] == self._node.term
+
     # A controller and its replicas
 
     def _change(self, name):

@@ -205,6 +205,7 @@ class Captions(Case):
                           '-f', '1ms campaign 1', '-u', '2s')
         self.assertIn('Nodes 4 and 5 are down from the start.', texts)
         self.assertIn('Node 2 discards uncommitted log entries.', texts)
+        self.assertEqual(texts[-1], 'The log of node 3 now agrees with that of node 1.')
 
     def test_logs_that_do_not_match(self):
         texts = self.play('-a', 'raft', '--rule', 'majority-of-live-nodes', '--logs', '1 | 2', '-f', '0s partition 1|2',

@@ -725,6 +725,39 @@ test_refusals (void)
   g_assert_nonnull (strstr (text, "Partition 1, 2, 4, 5 | 3"));
 }
 
+/* Plays the election of node 3, which then repairs two logs. Returns the number of the rejections that are drawn. */
+static guint
+count_drawn_rejections (const char *faults, ElectorTime *last_arrival)
+{
+  g_autofree char *text = g_strconcat ("[run]\nalgorithm=raft\nnodes=3\nuntil=1s\nlogs=3 | 3 3 4 | 3 3 5\n[rules]\n"
+                                       "log-repair=true\n[faults]\n1=1ms campaign 3\n",
+                                       faults, NULL);
+  g_auto (Scene) scene = { 0 };
+  g_autoptr (ElectorRun) run = draw (&scene, text, ELECTOR_TIMELINE_BY_EVENT);
+  guint n = 0;
+
+  for (guint i = 0; i < scene.arrows->len; i++)
+    {
+      const ElectorTimelineArrow *arrow = ITEM (scene.arrows, Arrow, i);
+
+      n += g_strcmp0 (arrow->name, "Refused") == 0;
+      if (g_strcmp0 (arrow->name, "AppendEntries") == 0 && arrow->end != ELECTOR_NO_RECORD)
+        *last_arrival = elector_trace_get_record (elector_run_get_trace (run), arrow->end)->time;
+    }
+  return n;
+}
+
+/* The repair is drawn up to the last entry of node 1, and no further. Rejections that keep getting lost are routine. */
+static void
+test_repair (void)
+{
+  ElectorTime end = 0;
+
+  g_assert_cmpuint (count_drawn_rejections ("", &end), ==, 3);
+  g_assert_cmpint (end / ELECTOR_MSEC, ==, 440);
+  g_assert_cmpuint (count_drawn_rejections ("2=100ms cut 1>3\n", &end), <=, 3);
+}
+
 static guint
 count_barriers (const Scene *scene, ElectorTimelineBarrierKind kind)
 {
@@ -852,6 +885,7 @@ main (int argc, char **argv)
   canvas.texts = g_ptr_array_new_with_free_func (g_free);
   g_test_add_func ("/timeline-story/election", test_election);
   g_test_add_func ("/timeline-story/refusals", test_refusals);
+  g_test_add_func ("/timeline-story/repair", test_repair);
   g_test_add_func ("/timeline-story/walls", test_walls);
   g_test_add_func ("/timeline-story/writes", test_writes);
   g_test_add_func ("/timeline-story/words", test_words);

@@ -11,6 +11,7 @@
 #include "textbook/elector-playback.h"
 #include "textbook/practice.h"
 #include "textbook/wording.h"
+#include "trace/beats.h"
 
 #include <string.h>
 
@@ -283,6 +284,7 @@ test_play (void)
   g_autoptr (ElectorScenario) scenario = NULL;
   g_autoptr (ElectorRun) run = NULL;
   const ElectorState *end = NULL;
+  const ElectorBeats *beats = NULL;
 
   g_assert_true (elector_exercise_set_initiators (&exercise, "3", NULL));
   solution = exercise_fixture_solve (&exercise);
@@ -293,6 +295,11 @@ test_play (void)
   g_assert_false (elector_status_is_up (&end->nodes[0].status));
   g_assert_true (elector_status_leads (&end->nodes[2].status));
   g_assert_cmpuint (end->nodes[2].status.term, ==, 4);
+
+  /* The logs are repaired entry by entry, and the last key event is the end of that. */
+  beats = elector_trace_get_beats (elector_run_get_trace (run));
+  g_assert_true (elector_beats_get (beats, elector_beats_get_length (beats) - 1)->text
+                 == &elector_common_beats[ELECTOR_BEAT_REPAIRED]);
 }
 
 static void
