@@ -257,23 +257,6 @@ is_outage (const ElectorResults *results)
   return (results->experiment->quantity->flags & ELECTOR_QUANTITY_OUTAGE) != 0;
 }
 
-/* Returns in how many runs a replacement or an outage came to its end, and sets the times of those: median, 90th
- * percentile, and worst. */
-static guint
-summarize_ended (const ElectorResults *results, guint i, gint64 times[3])
-{
-  g_autofree guint *order = elector_results_sort (results, i);
-  guint n = 0;
-
-  for (guint k = 0; k < results->n; k++)
-    if (!elector_results_is_late (results, i, order[k])
-        && (!is_outage (results) || elector_results_get_value (results, i, order[k]) > 0))
-      order[n++] = order[k];
-  for (guint k = 0; n > 0 && k < 3; k++)
-    times[k] = elector_results_get_value (results, i, order[elector_results_get_rank (n, (guint[]) { 50, 90, 100 }[k])]);
-  return n;
-}
-
 /* The limit follows the timeouts, so the settings of a sweep may have a range of them. */
 static char *
 format_limits (const ElectorExperiment *experiment)
@@ -290,16 +273,14 @@ format_limits (const ElectorExperiment *experiment)
   return elector_format_range (&limits);
 }
 
-/* A leader may be replaced although the measure's end point never comes. The shards of earlier releases have no notes. */
-static guint
-count_replaced (const ElectorResults *results, guint i, guint n_ended)
+/* The table's median leaves runs out. Where that matters, this prints the median that JSON, CSV and the Lab have. */
+static void
+print_overall_median (const ElectorResults *results, const ElectorSummary *summary)
 {
-  guint n = 0, n_faults;
+  g_autofree char *median =
+    elector_results_format_value (results->experiment->quantity, (double) summary->p50, summary->p50 >= summary->cut);
 
-  elector_scenario_get_faults (elector_experiment_get_setting (results->experiment, i)->scenario, &n_faults);
-  for (guint k = 0; k < n_faults; k++)
-    n += elector_results_count_note (results, i, ELECTOR_NOTE (ELECTOR_NOTE_REPLACED, k));
-  return MAX (n, n_ended);
+  g_print (_("  (median of all %u runs: %s)"), results->n, median);
 }
 
 /* Prints how often the leader was replaced, or how often there was an outage, and how long that took. */
@@ -307,25 +288,26 @@ static void
 print_shares (const ElectorResults *results, const char *title, const char *method)
 {
   guint width = get_name_width (results->experiment);
+  g_autofree char *measure = elector_results_format_measure (results);
 
   elector_cli_print_line (ELECTOR_CLI_HEADLINE, "", title);
+  elector_cli_print_line (ELECTOR_CLI_PLAIN, "", measure);
   elector_cli_print_line (ELECTOR_CLI_PLAIN, "", method);
   g_print ("\n%-*s %10s %10s %10s %10s %10s\n", (int) width, "", is_outage (results) ? _("affected") : _("replaced"), "%",
            _("median"), "p90", _("worst"));
   for (guint i = 0; i < results->experiment->settings->len; i++)
     {
-      gint64 times[3] = { 0 };
-      guint n_ended = summarize_ended (results, i, times), n, n_down;
+      ElectorSubset subset = elector_results_summarize_subset (results, i);
+      guint n_ended = subset.n_timed, n = subset.n, n_down;
       guint n_unstruck = is_outage (results) ? 0 : elector_results_count_unstruck (results, i);
       ElectorSummary summary;
 
       elector_results_summarize (results, i, &summary);
-      n = is_outage (results) ? n_ended + summary.n_late : count_replaced (results, i, n_ended);
       g_print ("%-*s", (int) width, elector_experiment_get_setting (results->experiment, i)->name);
       if (n_unstruck < results->n)
         g_print (" %10u %10.1f", n, 100.0 * n / (results->n - n_unstruck));
-      for (guint k = 0; n_ended > 0 && k < G_N_ELEMENTS (times); k++)
-        print_value ((double) times[k], TRUE, FALSE);
+      for (guint k = 0; n_ended > 0 && k < G_N_ELEMENTS (subset.times); k++)
+        print_value ((double) subset.times[k], TRUE, FALSE);
       if (n == 0 && is_outage (results))
         g_print ("  %s", _("no outage"));
       n_down = is_outage (results) ? summary.n_late : elector_results_count_note (results, i, ELECTOR_NOTE_DOWN);
@@ -335,6 +317,8 @@ print_shares (const ElectorResults *results, const char *title, const char *meth
         g_print (_("  (no time for %u of %u runs, in which a live node never followed the new leader)"), n - n_ended, results->n);
       if (n_unstruck > 0)
         g_print (_("  (not counted: %u of %u runs had no leader for the fault to strike)"), n_unstruck, results->n);
+      if (n_ended > 0 && summary.p50 != subset.times[0])
+        print_overall_median (results, &summary);
       g_print ("\n");
     }
 }
@@ -342,13 +326,10 @@ print_shares (const ElectorResults *results, const char *title, const char *meth
 static void
 print_replacements (const ElectorResults *results)
 {
-  ElectorWait wait = results->experiment->quantity->wait;
   g_autofree char *limit = format_limits (results->experiment);
   g_autofree char *title = g_strdup_printf (_("Replacement of the leader within %s of a fault"), limit);
-  g_autofree char *method = g_strdup_printf (_("%u runs each. Times of the runs that replaced it, %s."), results->n,
-                                             wait == ELECTOR_WAIT_LEADER  ? _("until another node is elected")
-                                             : wait == ELECTOR_WAIT_HEARD ? _("until a node hears from the new leader")
-                                                                          : _("until all live nodes follow the new leader"));
+  g_autofree char *method = g_strdup_printf (_("%u runs each. The times cover only the runs that replaced the leader."),
+                                             results->n);
 
   print_shares (results, title, method);
 }
@@ -356,8 +337,8 @@ print_replacements (const ElectorResults *results)
 static void
 print_outages (const ElectorResults *results)
 {
-  g_autofree char *method = g_strdup_printf (_("%u runs each. Total time without a working leader, of the affected runs "
-                                               "that had one at the end."), results->n);
+  g_autofree char *method = g_strdup_printf (_("%u runs each. The times cover only the affected runs, and of those only "
+                                               "the ones that recovered."), results->n);
 
   print_shares (results, results->experiment->title, method);
 }
@@ -368,23 +349,18 @@ print_text (const ElectorResults *results)
   const ElectorExperiment *experiment = results->experiment;
   ElectorRange range = elector_setting_get_latency (elector_experiment_get_setting (experiment, 0));
   g_autofree char *latency = elector_format_range (&range);
+  g_autofree char *method = elector_results_format_method (results);
   guint width = get_name_width (experiment);
 
   elector_cli_print_line (ELECTOR_CLI_HEADLINE, "", experiment->title);
+  elector_cli_print_line (ELECTOR_CLI_PLAIN, "", method);
   if (experiment->sweep != NULL && experiment->sweep->keeps_ratio && experiment->axis != NULL)
     /* Translators: the name of a parameter */
     g_print (_("The algorithm’s other durations, such as its timeouts, change in proportion to “%s”.\n"),
              experiment->axis);
   if (g_strcmp0 (experiment->axis, "delay") != 0)
-    g_print (_("One-way latency: %s, uniformly distributed."), latency);
-  else
-    g_print ("%s.", _(experiment->quantity->name));
-  g_print (" ");
-  if (experiment->quantity->unit == ELECTOR_UNIT_TIME)
-    g_print (_("Times from %u runs each."), results->n);
-  else
-    g_print (_("Counts from %u runs each."), results->n);
-  g_print ("\n\n%-*s %10s %10s %10s %10s %10s %10s\n", (int) width, "", _("mean"), _("median"), "p90", "p99",
+    g_print (_("One-way latency: %s, uniformly distributed.\n"), latency);
+  g_print ("\n%-*s %10s %10s %10s %10s %10s %10s\n", (int) width, "", _("mean"), _("median"), "p90", "p99",
            _("worst"), _("late"));
   for (guint i = 0; i < experiment->settings->len; i++)
     print_row (results, i, width);
@@ -447,15 +423,24 @@ faults_to_json (const ElectorResults *results, guint i, ElectorNoteKind kind)
 }
 
 static void
+add_subset (json_t *object, const ElectorResults *results, guint i)
+{
+  static const char *const suffixes[] = { "_p50_us", "_p90_us", "_max_us" };
+  const char *id = elector_results_get_subset_id (results);
+  ElectorSubset subset = elector_results_summarize_subset (results, i);
+
+  json_object_set_new (object, id, json_integer (subset.n));
+  for (guint k = 0; k < G_N_ELEMENTS (suffixes); k++)
+    {
+      g_autofree char *key = g_strconcat (id, suffixes[k], NULL);
+
+      json_object_set_new (object, key, subset.n_timed > 0 ? json_integer (subset.times[k]) : json_null ());
+    }
+}
+
+static void
 add_replacements (json_t *object, const ElectorResults *results, guint i)
 {
-  static const char *const keys[] = { "replaced_p50_us", "replaced_p90_us", "replaced_max_us" };
-  gint64 times[G_N_ELEMENTS (keys)] = { 0 };
-  guint n = summarize_ended (results, i, times);
-
-  json_object_set_new (object, "replaced", json_integer (count_replaced (results, i, n)));
-  for (guint k = 0; k < G_N_ELEMENTS (keys); k++)
-    json_object_set_new (object, keys[k], n > 0 ? json_integer (times[k]) : json_null ());
   json_object_set_new (object, "no_leader", json_integer (elector_results_count_unstruck (results, i)));
   json_object_set_new (object, "replaced_by", faults_to_json (results, i, ELECTOR_NOTE_REPLACED));
   json_object_set_new (object, "still_down", json_integer (elector_results_count_note (results, i, ELECTOR_NOTE_DOWN)));
@@ -483,6 +468,9 @@ print_json (const ElectorResults *results)
       if ((setting->quantity->flags & ELECTOR_QUANTITY_BY_TYPE) != 0)
         json_object_set_new (object, "mean_by_type", means_to_json (results, i));
       elector_cli_add_setting_numbers (object, setting);
+      json_object_set_new (object, "method", elector_json_take_string (elector_results_format_method (results)));
+      if (elector_results_get_subset_id (results) != NULL)
+        add_subset (object, results, i);
       if (elector_setting_awaits_replacement (setting))
         add_replacements (object, results, i);
       json_object_set_new (object, "missed_faults", faults_to_json (results, i, ELECTOR_NOTE_MISSED));
@@ -598,7 +586,7 @@ replace_algorithms (ElectorExperiment **experiment, const Options *options, GErr
                            "most one Python program and no command"));
 }
 
-/* An experiment that has a name or a file, or the failover of the algorithms. name may be NULL. */
+/* An experiment that has a name or a file, or the downtime of the algorithms. name may be NULL. */
 static ElectorExperiment *
 load_with_algorithms (const char *name, const Options *options, GError **error)
 {
@@ -710,8 +698,7 @@ find_experiment (Options *options, GError **error)
     return load_with_algorithms (rest != NULL ? rest[0] : NULL, options, error);
   options->is_sweep = TRUE;
   if (options->shard == NULL)
-    return elector_cli_make_sweep (&options->scenario, options->algorithms, options->measure,
-                                   options->format_text == NULL || strcmp (options->format_text, "text") == 0, error);
+    return elector_cli_make_sweep (&options->scenario, options->algorithms, options->measure, TRUE, error);
   elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--shard needs an experiment with a name or a file"));
   return NULL;
 }

@@ -223,7 +223,7 @@ fill_heartbeat (ElectorExperiment *self)
 /* If several parameters vary together, the finding names them all. Otherwise a reader would credit one of them with
  * the whole effect. */
 static const ElectorPreset presets[] = {
-  { "raft-timeouts", N_("Failover time"), N_("With Raft, how long does a failover take?"),
+  { "raft-timeouts", N_("Randomized timeouts"), N_("With Raft, how soon is a crashed leader replaced?"),
     N_("A little randomness in the timeouts speeds up the failover. In this experiment, the heartbeat interval "
        "shrinks with the timeouts."),
     N_("Each node waits for a random election timeout before it requests votes; each row is one range of timeouts. "

@@ -296,7 +296,101 @@ elector_results_summarize (const ElectorResults *self, guint setting, ElectorSum
   return TRUE;
 }
 
+static gboolean
+is_outage (const ElectorResults *self)
+{
+  return (self->experiment->quantity->flags & ELECTOR_QUANTITY_OUTAGE) != 0;
+}
+
+/* Returns the name of the subset in JSON and CSV, or NULL if the experiment has none. */
+const char *
+elector_results_get_subset_id (const ElectorResults *self)
+{
+  if (is_outage (self))
+    return "affected";
+  for (guint i = 0; i < self->experiment->settings->len; i++)
+    if (elector_setting_awaits_replacement (elector_experiment_get_setting (self->experiment, i)))
+      return "replaced";
+  return NULL;
+}
+
+/* A leader may be replaced although the measure's end point never comes. The shards of earlier releases have no notes. */
+static guint
+count_replaced (const ElectorResults *self, guint setting, guint n_timed)
+{
+  guint n = 0, n_faults;
+
+  elector_scenario_get_faults (elector_experiment_get_setting (self->experiment, setting)->scenario, &n_faults);
+  for (guint k = 0; k < n_faults; k++)
+    n += elector_results_count_note (self, setting, ELECTOR_NOTE (ELECTOR_NOTE_REPLACED, k));
+  return MAX (n, n_timed);
+}
+
+ElectorSubset
+elector_results_summarize_subset (const ElectorResults *self, guint setting)
+{
+  static const guint percents[] = { 50, 90, 100 };
+  g_autofree guint *order = elector_results_sort (self, setting);
+  ElectorSubset subset = { 0 };
+  guint n_late = 0;
+
+  for (guint k = 0; k < self->n; k++)
+    if (elector_results_is_late (self, setting, order[k]))
+      n_late++;
+    else if (!is_outage (self) || elector_results_get_value (self, setting, order[k]) > 0)
+      order[subset.n_timed++] = order[k];
+  for (guint k = 0; subset.n_timed > 0 && k < G_N_ELEMENTS (percents); k++)
+    subset.times[k] = elector_results_get_value (self, setting, order[elector_results_get_rank (subset.n_timed, percents[k])]);
+  subset.n = is_outage (self) ? subset.n_timed + n_late : count_replaced (self, setting, subset.n_timed);
+  return subset;
+}
+
 /* --- Words --- */
+
+/* Says where the measurement of a setting begins and ends, as elector_setting_run() decides that. */
+static const char *
+get_definition (const ElectorSetting *setting)
+{
+  const ElectorQuantity *quantity = setting->quantity;
+  gboolean is_whole = (quantity->flags & ELECTOR_QUANTITY_WHOLE) != 0;
+
+  if (quantity->wait == ELECTOR_WAIT_LEADER)
+    return _("from the fault until another node is elected");
+  if (quantity->wait == ELECTOR_WAIT_HEARD)
+    return _("from the fault until a node hears from the new leader");
+  if (quantity->wait == ELECTOR_WAIT_AGREED && !is_whole)
+    return _("from the fault until all live nodes follow the new leader");
+  if (quantity->wait == ELECTOR_WAIT_AGREED)
+    return _("from the start until all live nodes follow one leader");
+  if ((quantity->flags & ELECTOR_QUANTITY_OUTAGE) != 0)
+    return _("the total time without a working leader, after the first election");
+  if (quantity->unit == ELECTOR_UNIT_TIME)
+    return _("the total time in which no node has that role, including the first election");
+  if (setting->crashes ? !is_whole : setting->starter != ELECTOR_STARTER_TIMEOUT)
+    return _("counted in one election");
+  return _("counted in the whole run");
+}
+
+/* Returns a sentence that names and defines the measure. */
+char *
+elector_results_format_measure (const ElectorResults *self)
+{
+  const ElectorSetting *first = elector_experiment_get_setting (self->experiment, 0);
+
+  /* Translators: a measure and its definition, like "Failover time: from the fault until another node is elected." */
+  return g_strdup_printf (C_("measure", "%s: %s."), _(first->quantity->name), get_definition (first));
+}
+
+/* Likewise, with a sentence on the runs that an ElectorSummary covers. */
+char *
+elector_results_format_method (const ElectorResults *self)
+{
+  g_autofree char *measure = elector_results_format_measure (self);
+  g_autofree char *runs = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The figures cover %u run of each setting.",
+                                                        "The figures cover all %u runs of each setting.", self->n), self->n);
+
+  return g_strjoin (" ", measure, runs, NULL);
+}
 
 /* A value with its unit, "176 ms", or a number. is_cut: it is only known to be larger, "> 20.0 s". */
 char *
@@ -387,7 +481,7 @@ elector_results_get_caveat (const ElectorResults *results, guint i)
   guint n_faults;
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
 
-  return (results->experiment->quantity->flags & ELECTOR_QUANTITY_OUTAGE) != 0
+  return is_outage (results)
            ? elector_outage_get_caveat (elector_scenario_get_network (scenario), faults, n_faults) : NULL;
 }
 
@@ -481,6 +575,19 @@ get_config (const ElectorResults *self, guint setting)
   return elector_scenario_get_config (elector_experiment_get_setting (self->experiment, setting)->scenario);
 }
 
+static void
+append_subset (GString *text, const ElectorResults *self, guint setting)
+{
+  ElectorSubset subset = elector_results_summarize_subset (self, setting);
+
+  g_string_append_printf (text, ",%u", subset.n);
+  for (guint k = 0; k < G_N_ELEMENTS (subset.times); k++)
+    if (subset.n_timed > 0)
+      g_string_append_printf (text, ",%" PRIi64, subset.times[k]);
+    else
+      g_string_append_c (text, ',');
+}
+
 /* One row for each setting, below a row of names: RFC 4180, but with plain line ends. */
 char *
 elector_results_to_csv (const ElectorResults *self)
@@ -488,11 +595,15 @@ elector_results_to_csv (const ElectorResults *self)
   g_auto (GStrv) columns = elector_results_list_columns (self);
   g_autofree char *names = g_strjoinv (",", columns), *ids = elector_recipe_format_ids ();
   GString *text = g_string_new (ids);
+  const char *subset = elector_results_get_subset_id (self);
   gboolean has_ids = FALSE;
 
   for (guint i = 0; i < self->experiment->settings->len; i++)
     has_ids |= elector_config_has_ids (get_config (self, i));
-  g_string_append_printf (text, ",%s%s,missed_faults\n", names, has_ids ? ",ids" : "");
+  g_string_append_printf (text, ",%s%s,missed_faults", names, has_ids ? ",ids" : "");
+  if (subset != NULL)
+    g_string_append_printf (text, ",%s,%s_p50_us,%s_p90_us,%s_max_us", subset, subset, subset, subset);
+  g_string_append_c (text, '\n');
   for (guint i = 0; i < self->experiment->settings->len; i++)
     {
       g_auto (GStrv) row = elector_results_list_row (self, i);
@@ -511,6 +622,8 @@ elector_results_to_csv (const ElectorResults *self)
       if (has_ids)
         elector_recipe_append_node_ids (text, get_config (self, i));
       elector_csv_append_field (g_string_append_c (text, ','), missed);
+      if (subset != NULL)
+        append_subset (text, self, i);
       g_string_append_c (text, '\n');
     }
   return g_string_free (text, FALSE);

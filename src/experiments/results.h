@@ -50,6 +50,14 @@ typedef struct
                  G_MAXINT64: none was */
 } ElectorSummary;
 
+/* The runs in which the leader was replaced, or in which there was an outage. */
+typedef struct
+{
+  guint n;
+  guint n_timed; /* those in which that came to its end; the times are theirs */
+  gint64 times[3]; /* the median, the 90th percentile, and the worst */
+} ElectorSubset;
+
 ElectorResults *elector_results_new (ElectorExperiment *experiment, guint part, guint n_parts, GError **error);
 void elector_results_unref (ElectorResults *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorResults, elector_results_unref)
@@ -67,9 +75,13 @@ guint64 elector_results_get_seed (const ElectorResults *self, guint run);
 guint *elector_results_sort (const ElectorResults *self, guint setting);
 guint elector_results_get_rank (guint n, guint percent);
 gboolean elector_results_summarize (const ElectorResults *self, guint setting, ElectorSummary *summary);
+const char *elector_results_get_subset_id (const ElectorResults *self);
+ElectorSubset elector_results_summarize_subset (const ElectorResults *self, guint setting);
 
 /* In words, translated: for the Lab and for the command line. */
 char *elector_results_format_value (const ElectorQuantity *quantity, double value, gboolean is_cut);
+char *elector_results_format_measure (const ElectorResults *self);
+char *elector_results_format_method (const ElectorResults *self);
 char *elector_results_format_statement (const ElectorSetting *setting);
 char *elector_results_format_types (const ElectorResults *results, guint setting);
 char *elector_results_format_notes (const ElectorResults *results);

@@ -23,9 +23,9 @@
 
 /* In the order in which they are shown. */
 static const ElectorQuantity quantities[] = {
-  { "downtime", N_("Failover time"), UNTIL (AGREED), NEEDS_CRASH },
+  { "downtime", N_("Time until all follow a new leader"), UNTIL (AGREED), NEEDS_CRASH },
   { "first-heartbeat", N_("Time to a new leader’s first heartbeat"), UNTIL (HEARD), NEEDS_CRASH },
-  { "elected", N_("Time from a crash to the next election win"), UNTIL (LEADER), NEEDS_CRASH },
+  { "elected", N_("Failover time"), UNTIL (LEADER), NEEDS_CRASH },
   { "first-leader", N_("Time to the first leader"), UNTIL (AGREED), WHOLE },
 
   { "messages", N_("Messages sent"), NUMBER (messages), BY_TYPE | COMPARED },

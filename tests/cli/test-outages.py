@@ -239,13 +239,28 @@ class Experiments(Case):
 
     def test_all_rows_have_one_length(self):
         line = "experiment --runs 3 --preset=etcd --set election-timeout=1000,5000 -f '0s loss 100%'"
-        [length] = {row['p50_us'] for row in json.loads(ask(f'{line} --json'))}
+        [length] = {row['p50_us'] for row in json.loads(ask(f'{line} --json --measure=leaderless'))}
         self.assertRegex(ask(line), f'(?s)in a run of {length / SECOND:g}s.*once a role changes')
+
+    def test_formats_agree(self):
+        """The format changes neither the measure nor a figure, and each median says which runs it covers."""
+        line = "experiment raft -f '3s crash 1,2 for 5s' -u 9s --runs=12"
+        [row] = json.loads(ask(f'{line} --json'))
+        [cells] = csv.DictReader(ask(f'{line} --csv').splitlines())
+        self.assertEqual((row['measure'], cells['measure'], row['p50_us']), ('outage', 'outage', 0))
+        self.assertEqual([cells[key] for key in ('affected', 'affected_p50_us')],
+                         [str(row[key]) for key in ('affected', 'affected_p50_us')])
+        median = row['affected_p50_us'] / 1000
+        self.assertRegex(ask(line), rf"raft +{row['affected']} +[\d.]+ +{median:.0f} ms .*all 12 runs: 0")
+
+    def test_failover_time_ends_at_the_election(self):
+        self.assertIn('Failover time: from the fault until another node is elected.',
+                      ask('experiment raft --measure=elected --runs=2'))
+        self.assertNotIn('Failover time', ask('experiment raft --runs=2'))
 
     def test_a_fault_that_never_strikes(self):
         line = "experiment raft --runs 2 -f '30s crash follower' -f '3s crash 1'"
         [row] = json.loads(ask(f'{line} --json'))
-        self.assertEqual(row['measure'], 'leaderless')
         self.assertEqual(row['missed_faults'], [{'fault': '30s crash follower', 'runs': 2}])
         [row] = csv.DictReader(ask(f'{line} --csv').splitlines())
         self.assertEqual(row['missed_faults'], '30s crash follower (2/2)')

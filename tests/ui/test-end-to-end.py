@@ -465,7 +465,7 @@ class Keyboard(unittest.TestCase):
         self.assertIn('Two nodes lead at once', watch.press(hands, 'shift+Tab'))
         self.assertIn('Algorithm', watch.press(hands, 'shift+Tab'))
         watch.press(hands, 'Tab')
-        experiment = watch.press_until(hands, 'Down', 'Failover time')
+        experiment = watch.press_until(hands, 'Down', 'Randomized timeouts')
         self.assertEqual(watch.press(hands, 'Tab'), 'Open…')
         self.assertEqual(watch.press(hands, 'shift+Tab'), experiment)
         watch.press_until(hands, 'Up', 'Two nodes lead at once')

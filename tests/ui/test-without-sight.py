@@ -289,7 +289,7 @@ class WithoutSight(unittest.TestCase):
         for key, tab in ('3', 'Showdown'), ('4', 'Lab'):
             self.show_page(key, tab)
             self.check_with_popups()
-        row = self.program.wait(lambda: self.program.find(lambda name: name == 'Failover time', ('list item',)))
+        row = self.program.wait(lambda: self.program.find(lambda name: name == 'Randomized timeouts', ('list item',)))
         row.parent.querySelection().selectChild(0)
         self.program.wait(lambda: self.program.find(lambda name: name == 'Run', BUTTON_ROLES))
         self.check()

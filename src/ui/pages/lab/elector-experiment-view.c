@@ -119,10 +119,12 @@ describe_cb (const ElectorPlotPick *pick, guint64 id, gpointer user_data)
 static void
 append_notes (GtkLabel *status, const ElectorResults *results)
 {
-  g_autoptr (GString) text = g_string_new (gtk_label_get_label (status));
+  g_autofree char *method = elector_results_format_method (results);
+  g_autoptr (GString) text = g_string_new (method);
   g_autofree char *notes = elector_results_format_notes (results);
   guint n_down = 0, n_runs = elector_results_get_n_runs (results);
 
+  g_string_append_printf (text, " %s", gtk_label_get_label (status));
   for (guint i = 0; i < n_runs && (results->experiment->quantity->flags & ELECTOR_QUANTITY_OUTAGE) != 0; i++)
     n_down += results->late[i];
   if (n_down > 0)
@@ -348,8 +350,13 @@ export_action (GtkWidget *widget, const char *name, GVariant *parameter)
     }
   else
     {
+      guint n = get_results (self)->n;
+      /* Translators: the title of a plot */
+      g_autofree char *title = g_strdup_printf (ngettext ("%s (%u run each)", "%s (%u runs each)", n),
+                                                gtk_label_get_label (self->title), n);
+
       scene = elector_results_plot_new (get_results (self));
-      content = elector_plot_print (scene, gtk_label_get_label (self->title), paper, &error);
+      content = elector_plot_print (scene, title, paper, &error);
     }
   base = g_path_get_basename (get_results (self)->experiment->id);
   dot = strrchr (base, '.');
