@@ -119,7 +119,8 @@ parse_options (Options *self, gboolean is_forecast, int *argc, char ***argv, GEr
     { "nodes", 'n', 0, G_OPTION_ARG_STRING, &self->scenario.nodes,
       N_("Cluster size: a product’s members (3), or an algorithm’s nodes (5)"), N_("N") },
     { "members", 0, 0, G_OPTION_ARG_STRING, &self->members,
-      N_("Members by site and role, like “East: 2 data | West: 2 data | Cloud: arbiter”"), N_("MEMBERS") },
+      N_("Members by site and role, like “East: 2 data | West: 2 data | Cloud: arbiter”; can be repeated"),
+      N_("MEMBERS") },
     { "rtt", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->rtt,
       N_("Round-trip time between all sites, like “80ms”, or between two, like “East-West=80ms”; can be repeated"),
       N_("TIME") },
@@ -169,6 +170,21 @@ read_options (Options *self, ElectorExperiment *experiment, GError **error)
                                                         "instead"));
 }
 
+/* A stored experiment must keep running, even with a value that --set refuses. */
+static void
+warn_of_unmodeled (const ElectorExperiment *experiment)
+{
+  g_autoptr (GError) error = NULL;
+
+  for (guint i = 0; i < experiment->settings->len && error == NULL; i++)
+    {
+      const ElectorPresetUse *use = elector_scenario_get_preset (elector_experiment_get_setting (experiment, i)->scenario);
+
+      if (!elector_preset_check_modeled (use->preset, use->unmodeled, &error))
+        g_printerr ("%s %s\n", _("Warning:"), error->message);
+    }
+}
+
 /* A preset, unless there is a file of that name. */
 static ElectorExperiment *
 load (const char *name, GError **error)
@@ -181,7 +197,10 @@ load (const char *name, GError **error)
   if (g_file_query_exists (file, NULL))
     {
       data = elector_scenario_load_text (file, &length, error);
-      return data != NULL ? elector_experiment_new_from_data (data, (gssize) length, path, error) : NULL;
+      experiment = data != NULL ? elector_experiment_new_from_data (data, (gssize) length, path, error) : NULL;
+      if (experiment != NULL)
+        warn_of_unmodeled (experiment);
+      return experiment;
     }
   experiment = elector_experiment_new_preset (name);
   if (experiment == NULL)
@@ -640,16 +659,15 @@ take_untimed_faults (Options *self)
       fault++;
 }
 
-/* "mongodb" names a scenario and a preset. With a setting in the product's own spelling, or a fault without a time, the
- * question is about the user's cluster, and not about that scenario's faults. */
+/* "zookeeper" names an algorithm and a preset. With a setting in the product's own spelling, or a fault without a time,
+ * the question is about the product. */
 static gboolean
 means_preset (const Options *self, const char *name)
 {
   const ElectorSystemPreset *preset = elector_preset_find (name, NULL);
   g_auto (ElectorScenarioParts) parts = { 0 };
 
-  if (preset == NULL || self->scenario.preset != NULL || g_file_test (name, G_FILE_TEST_IS_REGULAR)
-      || !elector_scenario_parts_init_preset (&parts, preset, NULL))
+  if (preset == NULL || self->scenario.preset != NULL || !elector_scenario_parts_init_preset (&parts, preset, NULL))
     return FALSE;
   for (char **setting = self->scenario.settings; setting != NULL && *setting != NULL; setting++)
     {
@@ -682,7 +700,7 @@ find_experiment (Options *options, GError **error)
   gboolean is_changed = options->measure != NULL || elector_cli_scenario_has_options (&options->scenario);
   g_auto (GStrv) typed = options->algorithms;
 
-  if (rest != NULL && rest[1] == NULL && typed == NULL && names_run (rest[0]) && elector_cli_is_algorithm (rest[0]))
+  if (rest != NULL && rest[1] == NULL && typed == NULL && elector_cli_is_algorithm (rest[0]))
     typed = g_steal_pointer (&options->scenario.rest);
   options->algorithms = elector_cli_split_algorithms (typed);
   rest = options->scenario.rest;
@@ -698,7 +716,7 @@ find_experiment (Options *options, GError **error)
     return load_with_algorithms (rest != NULL ? rest[0] : NULL, options, error);
   options->is_sweep = TRUE;
   if (options->shard == NULL)
-    return elector_cli_make_sweep (&options->scenario, options->algorithms, options->measure, TRUE, error);
+    return elector_cli_make_sweep (&options->scenario, options->algorithms, options->measure, error);
   elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--shard needs an experiment with a name or a file"));
   return NULL;
 }
@@ -781,21 +799,18 @@ explain_foreign_file (const char *name, GError **error)
                     "--set and its members with --members"), name);
 }
 
-/* Gathers the systems of "forecast" in algorithms. An operand that names a scenario, and no product, stays. */
+/* Gathers the systems of "forecast" in algorithms. An operand that names a scenario stays. */
 static gboolean
 take_systems (Options *self, GError **error)
 {
   g_auto (GStrv) typed = g_steal_pointer (&self->algorithms);
   char **rest = self->scenario.rest;
 
-  if (typed == NULL && rest != NULL
-      && (elector_preset_find (rest[0], NULL) != NULL || elector_cli_is_algorithm (rest[0])
-          || !elector_cli_is_scenario (rest[0])))
+  if (typed == NULL && rest != NULL && !elector_cli_is_scenario (rest[0]))
     typed = g_steal_pointer (&self->scenario.rest);
   self->algorithms = elector_cli_split_algorithms (typed);
   for (char **name = self->algorithms; *name != NULL; name++)
-    if (elector_preset_find (*name, NULL) == NULL && elector_names_find_protocol (*name, NULL) == NULL
-        && !elector_cli_is_algorithm (*name))
+    if (!elector_cli_is_algorithm (*name))
       {
         g_autoptr (GPtrArray) presets = elector_cli_names_list ("presets");
         g_autofree char *list = elector_cli_names_join (presets);
@@ -836,7 +851,7 @@ elector_cli_forecast (int argc, char **argv, GError **error)
   elector_cli_forecast_choose_preset (&options.scenario.preset, options.members);
   for (char **name = options.algorithms; *name != NULL; name++)
     elector_cli_forecast_choose_preset (name, options.members);
-  experiment = elector_cli_make_sweep (&options.scenario, options.algorithms, NULL, TRUE, error);
+  experiment = elector_cli_make_sweep (&options.scenario, options.algorithms, NULL, error);
   if (experiment == NULL && options.scenario.rest != NULL)
     explain_foreign_file (options.scenario.rest[0], error);
   if (experiment == NULL || !read_options (&options, experiment, error))

@@ -20,8 +20,7 @@ typedef struct
   char *axis;
   GStrv values;
   const ElectorQuantity *quantity; /* NULL until the first scenario has decided it */
-  gboolean is_text;
-  ElectorTime until; /* the latest end of a scenario */
+  ElectorTime until;               /* the latest end of a scenario */
   ElectorExperiment *experiment;
 } Sweep;
 
@@ -151,15 +150,15 @@ find_list (Sweep *self, GError **error)
 }
 
 /* With a fault on the leader, the question is its replacement; without any fault, a failover. Otherwise it is
- * the outage, but programs that read JSON or CSV rely on "leaderless". */
+ * the outage. */
 static const ElectorQuantity *
-choose_quantity (const Sweep *self, ElectorScenario *scenario)
+choose_quantity (ElectorScenario *scenario)
 {
   guint n_faults = elector_scenario_count_own_faults (scenario);
 
   if (elector_scenario_find_leader_fault (scenario) != G_MAXUINT)
     return elector_quantity_find ("elected");
-  return elector_quantity_find (n_faults == 0 ? "downtime" : self->is_text ? "outage" : "leaderless");
+  return elector_quantity_find (n_faults == 0 ? "downtime" : "outage");
 }
 
 /* As in the Lab, a count without any fault is that of one election, unless --until asks for a whole run. */
@@ -198,8 +197,8 @@ add_setting (Sweep *self, ElectorScenario *scenario, const char *value)
 
   if (self->experiment == NULL)
     {
-      self->experiment = elector_experiment_new ("scenario", self->quantity != NULL ? self->quantity
-                                                                                    : choose_quantity (self, scenario));
+      self->experiment =
+          elector_experiment_new ("scenario", self->quantity != NULL ? self->quantity : choose_quantity (scenario));
       self->experiment->axis = g_strdup (self->axis);
       self->experiment->seed = elector_scenario_get_seed (scenario);
     }
@@ -296,10 +295,9 @@ align_ends (Sweep *self)
 
 /* Each setting is what "run" makes of the options, with one of algorithms, which may be empty. measure may be NULL. */
 ElectorExperiment *
-elector_cli_make_sweep (const ElectorCliScenario *options, char **algorithms, const char *measure, gboolean is_text,
-                        GError **error)
+elector_cli_make_sweep (const ElectorCliScenario *options, char **algorithms, const char *measure, GError **error)
 {
-  g_auto (Sweep) self = { .options = *options, .is_text = is_text };
+  g_auto (Sweep) self = { .options = *options };
 
   self.options.algorithm = algorithms[0];
   if (options->settings != NULL)

@@ -9,4 +9,4 @@
 GStrv elector_cli_split_algorithms (char **arguments);
 gboolean elector_cli_scenario_has_options (const ElectorCliScenario *self);
 ElectorExperiment *elector_cli_make_sweep (const ElectorCliScenario *options, char **algorithms, const char *measure,
-                                           gboolean is_text, GError **error);
+                                           GError **error);

@@ -26,6 +26,7 @@ typedef struct
   guint64 n_runs;
   ElectorSweep sweep;
   GStrv values;
+  gboolean has_results; /* The text comes with a shard, whose results show how its list was read. */
 } Reader;
 
 static const char *
@@ -105,6 +106,19 @@ resolve_axis (const Reader *self, const char *axis)
   return axis;
 }
 
+/* Only a product's setting takes a large number without a unit. Elector itself writes no sweep of such a setting. */
+static gboolean
+check_commas (Reader *self, const char *text, GError **error)
+{
+  g_auto (ElectorScenarioParts) parts = { 0 };
+
+  elector_scenario_parts_copy (&parts, self->sweep.scenario);
+  if (self->has_results || !elector_scenario_parts_knows_setting (&parts, self->sweep.axis))
+    return TRUE;
+  return elector_sweep_check_commas (text, elector_sweep_takes_value, &self->sweep, error)
+         || elector_key_reader_locate (&self->keys, "values", error);
+}
+
 static gboolean
 read_sweep (Reader *self, GError **error)
 {
@@ -127,8 +141,7 @@ read_sweep (Reader *self, GError **error)
     return elector_key_reader_complain (&self->keys, "values", error, _("name a value"));
   self->sweep.axis = resolve_axis (self, axis);
   self->sweep.values = (const char *const *) self->values;
-  return elector_sweep_check_commas (text, elector_sweep_takes_value, &self->sweep, error)
-         || elector_key_reader_locate (&self->keys, "values", error);
+  return check_commas (self, text, error);
 }
 
 /* A declared leader is that of one seed only, so it does not count. */
@@ -201,13 +214,11 @@ make (const Reader *self, GError **error)
   return g_steal_pointer (&experiment);
 }
 
-/* Reads an experiment from text. name is what complaints call the file, and what the experiment is called. length may
- * be -1 for text that ends with a zero. Returns NULL with ELECTOR_ERROR set when the text is bad. */
-ElectorExperiment *
-elector_experiment_new_from_data (const char *data, gssize length, const char *name, GError **error)
+static ElectorExperiment *
+read_experiment (const char *data, gssize length, const char *name, gboolean has_results, GError **error)
 {
   const char *const beyond[] = { GROUP, NULL };
-  Reader self = { .n_runs = 1000 };
+  Reader self = { .n_runs = 1000, .has_results = has_results };
   ElectorExperiment *experiment = NULL;
 
   if (elector_key_reader_init (&self.keys, data, length, name, error))
@@ -223,6 +234,21 @@ elector_experiment_new_from_data (const char *data, gssize length, const char *n
   return experiment;
 }
 
+/* Reads an experiment from text. name is what complaints call the file, and what the experiment is called. length may
+ * be -1 for text that ends with a zero. Returns NULL with ELECTOR_ERROR set when the text is bad. */
+ElectorExperiment *
+elector_experiment_new_from_data (const char *data, gssize length, const char *name, GError **error)
+{
+  return read_experiment (data, length, name, FALSE, error);
+}
+
+/* Likewise, for the text that a shard carries. */
+ElectorExperiment *
+elector_experiment_new_for_shard (const char *text, const char *name, GError **error)
+{
+  return read_experiment (text, -1, name, TRUE, error);
+}
+
 /* --- Writing --- */
 
 static char *
@@ -234,17 +260,6 @@ format_protocols (guint32 protocols)
     if ((protocols >> i & 1) != 0)
       g_string_append_printf (ids, "%s%s", ids->len > 0 ? "," : "", elector_registry_get_protocol (i)->id);
   return g_string_free (ids, FALSE);
-}
-
-/* Spaces keep "10, 100" from being taken for one number. */
-static char *
-format_values (const ElectorSweep *sweep)
-{
-  g_autofree char *list = g_strjoinv (",", (GStrv) sweep->values);
-
-  if (elector_sweep_check_commas (list, elector_sweep_takes_value, (gpointer) sweep, NULL))
-    return g_steal_pointer (&list);
-  return g_strjoinv (", ", (GStrv) sweep->values);
 }
 
 /* The scenario as it is swept, called as the experiment is, with the seed of the first run. */
@@ -291,7 +306,7 @@ elector_experiment_to_data (const ElectorExperiment *self)
   if (sweep->axis != NULL)
     {
       g_key_file_set_string (keys, GROUP, "sweep", sweep->axis);
-      elector_run_file_set (keys, GROUP, "values", format_values (sweep));
+      elector_run_file_set (keys, GROUP, "values", g_strjoinv (",", (GStrv) sweep->values));
     }
   if (sweep->keeps_ratio)
     g_key_file_set_boolean (keys, GROUP, "keep-ratio", TRUE);

@@ -186,7 +186,6 @@ copy_for_protocol (ElectorScenarioParts *parts, const ElectorSweep *sweep, const
 static gboolean
 set_value (ElectorScenarioParts *parts, const ElectorSweep *sweep, const char *value, GError **error)
 {
-  guint32 stored = parts->use.unmodeled;
   guint64 n_nodes;
   int key;
   ElectorTime before;
@@ -200,8 +199,7 @@ set_value (ElectorScenarioParts *parts, const ElectorSweep *sweep, const char *v
   if (sweep->keeps_ratio && (parts->use.is_complete || key < 0) && elector_scenario_parts_knows_setting (parts, sweep->axis))
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“keep-ratio” does not apply to a product’s setting"));
   before = key >= 0 ? parts->config.parameters[key].low : 0;
-  if (!elector_scenario_parts_set (parts, sweep->axis, value, error)
-      || !elector_preset_check_modeled (parts->use.preset, parts->use.unmodeled & ~stored, error))
+  if (!elector_scenario_parts_set (parts, sweep->axis, value, error))
     return FALSE;
   if (sweep->keeps_ratio && key >= 0 && !parts->config.protocol->parameters[key].is_count)
     scale_others (&parts->config, (guint) key, before);

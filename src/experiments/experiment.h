@@ -114,6 +114,7 @@ ElectorExperiment *elector_experiment_new_for_scenario (ElectorScenario *scenari
                                                         const ElectorQuantity *quantity);
 ElectorExperiment *elector_experiment_new_from_data (const char *data, gssize length, const char *name,
                                                      GError **error);
+ElectorExperiment *elector_experiment_new_for_shard (const char *text, const char *name, GError **error);
 char *elector_experiment_to_data (const ElectorExperiment *self);
 
 extern const char *const elector_starters[ELECTOR_N_STARTERS]; /* their words for files */

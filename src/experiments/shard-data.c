@@ -120,7 +120,7 @@ elector_shard_data_load_experiment (const ElectorShardData *self, GError **error
 
   if (self->text != NULL)
     {
-      experiment = elector_experiment_new_from_data (self->text, -1, self->experiment, error);
+      experiment = elector_experiment_new_for_shard (self->text, self->experiment, error);
       if (experiment == NULL)
         g_prefix_error (error, "text: ");
     }

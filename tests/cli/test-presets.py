@@ -166,6 +166,21 @@ class Settings(Presets):
         path.write_text(path.read_text() + 'keep-ratio=true\n')
         self.assert_refused('experiment', str(path), words=['keep-ratio'])
 
+    def test_stored_sweeps_still_open(self):
+        head = '[experiment]\nmeasure=elected\ncrash=5s\nruns=1\n'
+        nodes = self.write(f'algorithm=raft\n{head}sweep=nodes\nvalues=5,100\n')
+        self.assertEqual(call('experiment', str(nodes))[::2], (0, b''))
+        unmodeled = self.write(f'preset=zookeeper\n{head}sweep=initLimit\nvalues=5,10\n')
+        status, _, errors = call('experiment', str(unmodeled))
+        self.assertEqual((status, b'initLimit is not modeled' in errors), (0, True))
+
+        # Earlier releases made shards of a list that is now refused as unclear.
+        ticks = self.write(f'preset=zookeeper\n{head}sweep=tickTime\nvalues=250, 500\n')
+        shard = call('experiment', str(ticks), '--shard=1/1')[1]
+        self.assertIn(b'250, 500', shard)
+        ticks.write_bytes(shard.replace(b'250, 500', b'250,500'))
+        self.assertEqual(call('merge', str(ticks))[::2], (0, b''))
+
 
 class Stops(Presets):
     def test_failover(self):
