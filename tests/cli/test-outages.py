@@ -205,7 +205,7 @@ class Experiments(Case):
                 ("raft -f '3s cut leader-follower'", 'because of: 3s cut leader-follower'),
                 ("raft -f 'crash follower'", 'follower” +Keeps working.*deposed it +0/20'),
                 ("raft -n 3 -f 'crash follower,follower'", 'follower” +Down.*deposed it +0/20'),
-                ("raft -f '30s crash follower'", r'Did not strike.*30s crash follower \(20/20\)')):
+                ("raft -u 20s -f '30s crash follower'", r'Did not strike.*30s crash follower \(20/20\)')):
             with self.subTest(line):
                 self.assertRegex(ask(f'experiment --runs 20 {line}'), re.compile(text, re.DOTALL))
 
@@ -259,7 +259,7 @@ class Experiments(Case):
         self.assertNotIn('Failover time', ask('experiment raft --runs=2'))
 
     def test_a_fault_that_never_strikes(self):
-        line = "experiment raft --runs 2 -f '30s crash follower' -f '3s crash 1'"
+        line = "experiment raft --runs 2 -u 20s -f '30s crash follower' -f '3s crash 1'"
         [row] = json.loads(ask(f'{line} --json'))
         self.assertEqual(row['missed_faults'], [{'fault': '30s crash follower', 'runs': 2}])
         [row] = csv.DictReader(ask(f'{line} --csv').splitlines())
@@ -267,7 +267,7 @@ class Experiments(Case):
         for output in '', '--json', '--csv':
             self.assertIn('“4s crash follower” did not strike', ask(f'grade waiting.assignment selfish.py {output}'))
         for time, missed in (30, ['30s crash follower']), (3, []):
-            result = json.loads(ask(f"fuzz bully -n 3 --runs 1 --json -f '{time}s crash follower'"))
+            result = json.loads(ask(f"fuzz bully -n 3 -u 20s --runs 1 --json -f '{time}s crash follower'"))
             self.assertEqual((result['missed_faults'], 'did not strike' in result['verdict']), (missed, bool(missed)))
 
     def test_shards_keep_the_notes(self):
