@@ -318,28 +318,21 @@ inject (Walker *self, ElectorFaultKind kind, ElectorNodeId node)
   end_step (self, &before);
 }
 
-/* Fires one of a node's timers. A node that is down recovers instead. Returns FALSE if nothing has happened. */
+/* Fires one of some timers of a node, given as bits. asker is the node that the step may answer, or 0. Returns FALSE if
+ * nothing has happened. */
 static gboolean
-fire_timer (Walker *self, ElectorNodeId node)
+fire_one_of (Walker *self, ElectorNodeId node, guint64 timers, ElectorNodeId asker)
 {
   ElectorExecution *execution = self->execution;
   const ElectorQuery *bounds = execution->plan->walk_bounds;
-  guint64 running = 0;
   ElectorNodeView before;
   guint timer = 0;
 
-  if (!elector_execution_is_up (execution, node))
-    {
-      inject (self, ELECTOR_FAULT_RECOVER, node);
-      return can_go_on (self);
-    }
-  for (guint i = 0; i < execution->world.config.protocol->timers.length; i++)
-    running |= (guint64) (execution->world.nodes[node - 1].deadlines[i] != ELECTOR_NEVER) << i;
-  if (!can_go_on (self) || running == 0
+  if (!can_go_on (self) || timers == 0
       || (bounds != NULL && bounds->max_timeouts > 0 && self->walk->n_timeouts == bounds->max_timeouts))
     return FALSE;
   self->walk->n_timeouts++;
-  timer = draw_member (self, running) - 1U;
+  timer = draw_member (self, timers) - 1U;
   before = begin_step (self, node);
   if ((execution->plan->idle_timers >> timer & 1) == 0)
     elector_execution_tick (execution, node, timer);
@@ -348,9 +341,44 @@ fire_timer (Walker *self, ElectorNodeId node)
     for (guint n = happens (self, 5) ? IDLE_TICKS : 1; n > 0; n--)
       if (!elector_execution_fire (execution, node, timer) || execution->was_visible)
         break;
-  describe_messages (self, ELECTOR_NO_NODE);
+  describe_messages (self, asker);
   end_step (self, &before);
   return TRUE;
+}
+
+/* Returns, as bits, the running timers of a node that are due before a time. */
+static guint64
+list_timers (const Walker *self, ElectorNodeId node, ElectorTime before)
+{
+  const ElectorWorld *world = &self->execution->world;
+  guint64 timers = 0;
+
+  for (guint i = 0; i < world->config.protocol->timers.length; i++)
+    timers |= (guint64) (world->nodes[node - 1].deadlines[i] < before) << i;
+  return timers;
+}
+
+/* Fires one of a node's timers. A node that is down recovers instead. Returns FALSE if nothing has happened. */
+static gboolean
+fire_timer (Walker *self, ElectorNodeId node)
+{
+  if (!elector_execution_is_up (self->execution, node))
+    {
+      inject (self, ELECTOR_FAULT_RECOVER, node);
+      return can_go_on (self);
+    }
+  return fire_one_of (self, node, list_timers (self, node, ELECTOR_NEVER), ELECTOR_NO_NODE);
+}
+
+/* Returns the timers of a program's node that are due before any message could arrive. */
+static guint64
+list_imminent_timers (const Walker *self, ElectorNodeId node)
+{
+  const ElectorWorld *world = &self->execution->world;
+
+  if (world->config.protocol->script == NULL)
+    return 0;
+  return list_timers (self, node, world->time + self->execution->setup.network.delay.low);
 }
 
 static guint
@@ -403,6 +431,8 @@ duplicate (Walker *self, guint index)
     g_array_index (messages, ElectorSentMessage, index).origin = 0;
 }
 
+/* A program may answer a moment after the request, as it would after a write to disk. No move would elect a leader
+ * then, so such a timer mostly fires at once. */
 static void
 deliver (Walker *self, guint index)
 {
@@ -410,6 +440,8 @@ deliver (Walker *self, guint index)
   ElectorMessage message = *get_message (self, index);
   ElectorNodeView before = begin_step (self, message.to);
   ElectorReplication *replicated = &self->walk->past[message.to - 1].replicated;
+  guint64 older_timers = list_imminent_timers (self, message.to);
+  guint64 new_timers = 0;
 
   if (happens (self, self->duplicate_rate))
     duplicate (self, index);
@@ -418,6 +450,9 @@ deliver (Walker *self, guint index)
   self->walk->past[message.to - 1].n_replies += sent.is_reply && sent.term == before.status.term;
   note_step_kind (self, message.type, sent.term, &before, describe_messages (self, message.from));
   end_step (self, &before);
+  new_timers = list_imminent_timers (self, message.to) & ~older_timers;
+  if (new_timers != 0 && happens (self, 90))
+    fire_one_of (self, message.to, new_timers, message.from);
 }
 
 /* On an ordered link, a message that overtakes others loses them. So mostly the first one arrives in its place. */
