@@ -216,6 +216,26 @@ prescribes_vote (const ElectorAssignment *assignment)
   return assignment->task != NULL && strstr (assignment->task, "voted_for") != NULL;
 }
 
+static void
+withdraw_pass (ElectorCheckResult *result, const char *reason)
+{
+  result->outcome = ELECTOR_FUZZ_UNDECIDED;
+  result->is_exhaustive = FALSE;
+  result->reason = g_strdup (reason);
+}
+
+/* Logs whose terms are misread seem to match, even if their entries differ. */
+static void
+doubt_entries (const Grader *self, const ElectorCheck *check, ElectorCheckResult *result)
+{
+  guint32 properties = check->invariants | check->query.properties;
+  gboolean compares_logs = (properties & (ELECTOR_LOG_PROPERTIES | ELECTOR_PROPERTY_BIT (WRITES))) != 0;
+
+  if (compares_logs && elector_check_result_has_passed (result) && elector_script_hides_entry_terms (self->script))
+    withdraw_pass (result, _ ("Undecided, because a leader’s new entry does not show the leader’s term. In Python, an "
+                              "entry is its term, has a “term”, or is a tuple that begins with its term."));
+}
+
 /* A check that forbids votes for stale candidates has not passed while it may have missed one. Otherwise a program
  * would gain by ignoring the name in the task. A task without that name does not say that a program must vote at all.
  */
@@ -227,12 +247,8 @@ doubt_votes (const Grader *self, const ElectorCheck *check, ElectorCheckResult *
   if (!elector_check_requires (check, ELECTOR_REQUIRE_CURRENT_LEADER) || !elector_check_result_has_passed (result))
     return;
   if (prescribes_vote (self->assignment) && elector_script_hides_votes (self->script))
-    {
-      result->outcome = ELECTOR_FUZZ_UNDECIDED;
-      result->is_exhaustive = FALSE;
-      result->reason = g_strdup (_ ("Undecided, because the program was not seen to keep its vote where the task says. "
-                                    "In Python, keep the id in self.disk.voted_for."));
-    }
+    withdraw_pass (result, _ ("Undecided, because the program was not seen to keep its vote where the task says. "
+                              "In Python, keep the id in self.disk.voted_for."));
   else if (is_about_raft (self->assignment) && !has_votes)
     append_sentence (&result->work,
                      _ ("No vote was seen, so votes for a candidate of an older term were not checked."));
@@ -247,6 +263,7 @@ add_no_failure (Grader *self, const ElectorCheck *check, const ElectorCheckSearc
   if (result->is_reduced && result->work != NULL && !self->has_advised && !check->is_hidden && !self->effort.is_over)
     add_advice (self, check, result);
   doubt_votes (self, check, result);
+  doubt_entries (self, check, result);
   if (elector_check_result_has_passed (result))
     award_points (self, check, result);
 }

@@ -9,27 +9,50 @@
 
 #include <glib/gi18n-lib.h>
 
-/* Returns "mine.py:3" for the line that assigns a constant at the top level, or else only the program's name. */
-static char *
-locate (const ElectorScript *self, const char *constant)
+/* Returns the last line of the source that matches, from 1; or 0. Of several assignments, the last one counts. */
+static guint
+find_line (const ElectorScript *self, const char *pattern)
 {
-  g_autofree char *pattern = g_strdup_printf ("^%s\\s*[:=]", constant);
+  g_autoptr (GRegex) regex = g_regex_new (pattern, 0, 0, NULL);
   g_auto (GStrv) lines = g_strsplit (self->source != NULL ? self->source : "", "\n", -1);
+  guint line = g_strv_length (lines);
 
-  /* The last assignment is the one that counts. */
-  for (guint line = g_strv_length (lines); line > 0; line--)
-    if (g_regex_match_simple (pattern, lines[line - 1], 0, 0))
-      return g_strdup_printf ("%s:%u", self->file_name, line);
-  return g_strdup (self->source != NULL ? self->file_name : self->protocol.name);
+  while (line > 0 && !g_regex_match (regex, lines[line - 1], 0, NULL))
+    line--;
+  return line;
+}
+
+static gboolean
+refuse_line (const ElectorScript *self, guint line, const char *text, GError **error)
+{
+  if (line > 0)
+    g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_PROGRAM, "%s:%u: %s", self->file_name, line, text);
+  else
+    g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_PROGRAM, "%s: %s",
+                 self->source != NULL ? self->file_name : self->protocol.name, text);
+  return FALSE;
 }
 
 static gboolean
 refuse (const ElectorScript *self, const char *constant, const char *text, GError **error)
 {
-  g_autofree char *place = locate (self, constant);
+  g_autofree char *assignment = g_strdup_printf ("^%s\\s*[:=]", constant);
 
-  g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_PROGRAM, "%s: %s", place, text);
-  return FALSE;
+  return refuse_line (self, find_line (self, assignment), text, error);
+}
+
+/* Refuses a line that is clearly meant as a declaration, but that is indented or has another spelling. */
+static gboolean
+check_lookalike (const ElectorScript *self, const char *constant, const char *pattern, GError **error)
+{
+  guint line = find_line (self, pattern);
+  g_autofree char *text = NULL;
+
+  if (line == 0)
+    return TRUE;
+  /* Translators: TOLERATES or BASED_ON */
+  text = g_strdup_printf (_ ("a declaration must be named %s, and stand at the top level of the file"), constant);
+  return refuse_line (self, line, text, error);
 }
 
 /* A Python program has constants, and any other program has the members of its hello reply. */
@@ -40,12 +63,14 @@ get_name (const ElectorScript *self, const char *constant, const char *member)
 }
 
 static gboolean
-check_base_options (const ElectorScript *self, GError **error)
+check_base (const ElectorScript *self, GError **error)
 {
   const ElectorProtocol *base = self->base.protocol;
   g_autoptr (GString) options = g_string_new (NULL);
   g_autofree char *text = NULL;
 
+  if (base == NULL)
+    return check_lookalike (self, "BASED_ON", "(?i)^\\s*based?_?on\\s*=\\s*[\"']\\w", error);
   if (self->unknown_option == NULL)
     return TRUE;
   for (guint i = 0; i < base->n_rules; i++)
@@ -87,6 +112,8 @@ check_tolerance (const ElectorScript *self, GError **error)
   gboolean is_overruled = stated != ELECTOR_TOLERANCE_UNDECLARED && self->base.protocol != NULL;
   g_autofree char *text = NULL;
 
+  if (stated == ELECTOR_TOLERANCE_UNDECLARED && !self->description.has_unknown_tolerance)
+    return check_lookalike (self, "TOLERATES", "(?i)^\\s*toll?era\\w*\\s*=\\s*[\"'](nothing|crash|partition)", error);
   if (self->description.has_unknown_tolerance)
     /* Translators: %s is TOLERATES; the quoted words stay as they are */
     text = g_strdup_printf (_ ("%s must be \"nothing\", \"crashes\" or \"partitions\""), name);
@@ -115,6 +142,6 @@ elector_protocol_check_declarations (const ElectorProtocol *protocol, GError **e
   /* A grade depends on the task alone. */
   if (!elector_protocol_is_users (protocol) || self->inference.is_active)
     return TRUE;
-  return check_base_options (self, error) && check_lock (self, error)
+  return check_base (self, error) && check_lock (self, error)
          && (self->ignores_tolerance || check_tolerance (self, error));
 }

@@ -162,10 +162,11 @@ struct ElectorScript
   GMutex mutex; /* for the rest, and for learning names; a stand-in begins as a copy of what is above */
   ElectorConnection *connection;
   GError *failure;
-  guint32 seen_fields;     /* what replies have shown, like shows in ElectorDescription */
-  GHashTable *transitions; /* a set of ElectorTransition */
-  gsize cache_size;        /* in bytes */
-  GHashTable *setups;      /* numbers by GBytes */
+  guint32 seen_fields;             /* what replies have shown, like shows in ElectorDescription */
+  gboolean has_hidden_entry_terms; /* atomic; see appends_other_term() */
+  GHashTable *transitions;         /* a set of ElectorTransition */
+  gsize cache_size;                /* in bytes */
+  GHashTable *setups;              /* numbers by GBytes */
   ElectorConfig last_config;
   guint32 last_setup;
 

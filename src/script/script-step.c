@@ -195,6 +195,15 @@ get_line_of_use (const ElectorReply *reply, const char *member)
   return line != NULL ? (guint32) CLAMP (json_integer_value (line), 1, ELECTOR_SCRIPT_LINES_MAX) : 0;
 }
 
+/* A leader's new entry has the leader's term. If it seems to have another, Elector reads the wrong part of the entries,
+ * as it does with (index, term). */
+static gboolean
+appends_other_term (const ElectorScriptKey *key, const ElectorScriptNode *next)
+{
+  return key->kind == ELECTOR_INPUT_WRITE && next->log_length > key->node.log_length && next->term > 0
+         && next->log_term != next->term;
+}
+
 static ElectorTransition *
 ask (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *key, GError **error)
 {
@@ -229,6 +238,8 @@ ask (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *k
   transition = make_transition (self, config, key, reply, error);
   if (transition == NULL)
     return NULL;
+  if (appends_other_term (key, &transition->next))
+    g_atomic_int_set (&self->has_hidden_entry_terms, TRUE);
   transition->seed_line = key->seed != 0 ? get_line_of_use (reply, "seed_used") : 0;
   transition->clock_line = key->clock != 0 ? get_line_of_use (reply, "clock_used") : 0;
   self->traits.uses_seed |= transition->seed_line != 0;

@@ -387,6 +387,12 @@ elector_script_has_reported_commit (ElectorScript *self)
 }
 
 gboolean
+elector_script_hides_entry_terms (ElectorScript *self)
+{
+  return g_atomic_int_get (&self->has_hidden_entry_terms);
+}
+
+gboolean
 elector_script_is_shipped (ElectorScript *self)
 {
   return self->is_shipped;

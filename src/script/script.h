@@ -82,6 +82,9 @@ gboolean elector_script_ignore_tolerance (ElectorScript *self, gboolean ignores)
 /* Whether any reply so far has had a commit index. */
 gboolean elector_script_has_reported_commit (ElectorScript *self);
 
+/* Whether any reply so far has shown that what Elector reads as the term of a log entry is something else. */
+gboolean elector_script_hides_entry_terms (ElectorScript *self);
+
 /* Whether the program handles an input. Others are ignored, like ELECTOR_INPUT_CAMPAIGN without start_election(). */
 gboolean elector_script_handles (ElectorScript *self, ElectorInputKind kind);
 

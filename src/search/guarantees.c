@@ -76,6 +76,7 @@ static const struct
     "“term”" },
   { FIELD (VOTE), BIT (TERM_LEADER) | BIT (TERM_VOTE), N_ ("no vote"), "self.disk.voted_for", "“vote”" },
   { FIELD (LOG_LENGTH), ELECTOR_LOG_PROPERTIES, N_ ("no log"), "self.disk.log", "“log_terms”" },
+  { FIELD (LOG_TERM), ELECTOR_LOG_PROPERTIES, N_ ("no term in its log entries"), "entry.term", "“log_terms”" },
   { FIELD (COMMIT), BIT (COMMIT_MAJORITY) | BIT (LEADER_COMPLETENESS) | ELECTOR_CRITERION_BIT (PROGRESS),
     N_ ("no commit index"), "self.commit_index", "“commit”" },
 };
@@ -93,6 +94,8 @@ list_missing_fields (const ElectorProtocol *protocol)
   if (protocol->has_log && has_field (protocol, ELECTOR_FIELD_LOG_LENGTH)
       && !elector_script_has_reported_commit (protocol->script))
     missing |= FIELD (COMMIT);
+  if (elector_script_hides_entry_terms (protocol->script))
+    missing |= FIELD (LOG_TERM);
   return base != NULL ? missing & base->fields : missing;
 }
 
@@ -155,7 +158,7 @@ elector_plan_lacks_reports (const ElectorPlan *plan)
   const ElectorProtocol *protocol = plan->config.protocol;
   gboolean has_replicated_log = (plan->invariants & ELECTOR_LOG_PROPERTIES) != 0
                                 || elector_tolerance_covers (plan->tolerance, ELECTOR_TOLERANCE_PARTITIONS);
-  guint32 needed = has_replicated_log ? FIELD (COMMIT) : 0;
+  guint32 needed = has_replicated_log ? FIELD (COMMIT) | FIELD (LOG_TERM) : 0;
   g_autofree char *misnamed = NULL;
 
   if (elector_plan_list_unchecked (plan) == 0)
@@ -163,6 +166,10 @@ elector_plan_lacks_reports (const ElectorPlan *plan)
   misnamed = elector_python_attributes_format_misnamed (protocol->source);
   if (misnamed != NULL)
     return TRUE;
+
+  /* A program that commits writes has a log and terms, whatever it calls them. */
+  if (has_replicated_log && protocol->has_log && elector_script_has_reported_commit (protocol->script))
+    needed |= FIELD (TERM) | FIELD (LOG_LENGTH);
   if (elector_script_get_base (protocol->script) != NULL && elector_protocol_is_raft (protocol))
     needed |= FIELD (TERM) | FIELD (VOTE) | (protocol->has_log ? FIELD (LOG_LENGTH) : 0);
   return (list_missing_fields (protocol) & needed) != 0;

@@ -79,8 +79,9 @@ guint32 elector_plan_list_unchecked (const ElectorPlan *plan);
 char *elector_protocol_format_unchecked (const ElectorProtocol *protocol, guint32 criteria);
 
 /* Whether a search that finds nothing is undecided: the program is based on Raft and does not report its term or its
- * vote, or takes writes without reporting a log; or it has a log with writes, and no commit index; or it keeps some of
- * these under another name. A program without terms that tolerates no partitions claims nothing of its log. */
+ * vote, or takes writes without reporting a log; or it replicates writes, and does not report all of term, log and
+ * commit index; or it keeps some of these under another name. A program without terms that tolerates no partitions
+ * claims nothing of its log. */
 gboolean elector_plan_lacks_reports (const ElectorPlan *plan);
 
 /* --- Accounts --- */

@@ -94,6 +94,15 @@ def read_mistake(name):
     return (corpus.HERE / "mistakes" / f"{name}.py").read_text()
 
 
+def defer_answer():
+    """Returns a program that votes for stale candidates, and answers each a millisecond later."""
+    return corpus.edit(read_mistake("raft-stale-votedFor"), [
+        ('self.send(sender, "VOTE", term=self.disk.term, asked=term)',
+         'self.after(0.001, self.answer, sender, self.disk.term)'),
+        ("    def on_vote(", '    def answer(self, to, term):\n'
+                             '        self.send(to, "VOTE", term=term, asked=term)\n\n    def on_vote(')])
+
+
 def generate(assignment, bug=None, **choices):
     style = (styles.list_styles_with_bug(assignment, bug) if bug else styles.list_styles(assignment))[0]
     return styles.generate(assignment, {**style, **choices}, bug)
@@ -177,19 +186,25 @@ class Sample(Case):
             self.assertEqual((check["outcome"], check["points"]), ("pass", 1) if is_seen else ("undecided", 0))
 
     def test_another_name_for_the_vote_earns_no_point(self):
-        deferred = corpus.edit(read_mistake("raft-stale-votedFor"), [
-            ('self.send(sender, "VOTE", term=self.disk.term, asked=term)',
-             'self.after(0.001, self.answer, sender, self.disk.term)'),
-            ("    def on_vote(", '    def answer(self, to, term):\n'
-                                 '        self.send(to, "VOTE", term=term, asked=term)\n\n    def on_vote(')])
         for name, source, outcome in (("stored", read_mistake("raft-stale-votedFor"), "fail"),
                                       ("echo", read_mistake("raft-stale-echo"), "fail"),
                                       ("pre-vote", read_mistake("raft-old-request-prevote"), "undecided"),
-                                      ("deferred", deferred, "undecided")):
+                                      ("deferred", defer_answer(), "undecided")):
             effort = "100%" if outcome == "fail" else "1%"
             with self.subTest(name):
                 check, = self.grade("raft", source.replace("voted_for", "x"), "--check=4", f"--effort={effort}")
                 self.assertEqual((check["outcome"], check["points"]), (outcome, 0))
+
+    def test_a_deferred_answer_hides_no_stale_vote(self):
+        check, = self.grade("raft", defer_answer().replace("votedFor", "voted_for"), "--check=4")
+        self.assertRegex(check["reason"], r"votes for node \d+, which is only in term")
+
+    def test_an_entry_that_hides_its_term_earns_no_point(self):
+        for entry, place, outcome in (("len(self.disk.log) + 1, self.disk.term", 1, "undecided"),
+                                      ("self.disk.term, len(self.disk.log) + 1", 0, "pass")):
+            source = corpus.edit(corpus.solutions("raft-log")["reference"], [
+                ("log[index - 1] if", f"log[index - 1][{place}] if"), ("append(self.disk.term)", f"append(({entry}))")])
+            self.assertEqual(self.grade("raft-log", source, "--check=5", "--effort=5%")[0]["outcome"], outcome)
 
     def grade_own(self, check, source):
         """Grades against an assignment with one check."""

@@ -218,6 +218,10 @@ class Verdicts(Case):
             self.assertEqual("writes" in self.search(source, "--time=1ms", status=3)["properties"], owes)
         self.assertNotIn("writes", self.search(LOG_WITHOUT_TERMS, status=0)["properties"])
 
+    def test_a_log_that_cannot_be_read_is_undecided(self):
+        for old, new, words in (("disk.log", "disk.entries", "no log"), ("disk.term", "disk.epoch", "no term")):
+            self.assertIn(words, self.search(RAFT_WITH_LOG.replace(old, new), status=3)["verdict"])
+
     def test_a_flood_needs_no_fault(self):
         for head in "", 'TOLERATES = "nothing"\n':
             result = self.search(head + DOUBLES_MESSAGES, "--first", status=1)

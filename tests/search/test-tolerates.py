@@ -286,6 +286,8 @@ class Commands(Declared):
         values = '"nothing", "crashes" or "partitions"'
         for head, words in (('# Mine\nTOLERATES = "partition"', ["mine.py:2:", values]),
                             ('TOLERATES: str = "Crashes"', ["mine.py:1:", values]),
+                            ('tolerate = "partitions"', ["mine.py:1:", "named TOLERATES"]),
+                            ('class Own:\n    BASED_ON = "raft"', ["mine.py:2:", "top level"]),
                             ('BASED_ON = "bully"\nTOLERATES = "partitions"', ["mine.py:2:", "other guarantees"]),
                             ('BASED_ON = "raft chek-quorum"', ["mine.py:1:", "chek-quorum", "check-quorum"]),
                             ('BASED_ON = "lease"\nSTORES = [1]', ["mine.py:2:", "STORES must be"])):
