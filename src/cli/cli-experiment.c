@@ -170,19 +170,23 @@ read_options (Options *self, ElectorExperiment *experiment, GError **error)
                                                         "instead"));
 }
 
-/* A stored experiment must keep running, even with a value that --set refuses. */
-static void
-warn_of_unmodeled (const ElectorExperiment *experiment)
+/* A file keeps running with a value that --set refuses. But a sweep of such values would only compare a run with itself. */
+static gboolean
+check_modeled (const ElectorExperiment *experiment, const char *path, GError **error)
 {
-  g_autoptr (GError) error = NULL;
+  const ElectorPresetUse *stored = elector_scenario_get_preset (experiment->sweep->scenario);
+  g_autoptr (GError) warning = NULL;
 
-  for (guint i = 0; i < experiment->settings->len && error == NULL; i++)
+  for (guint i = 0; i < experiment->settings->len; i++)
     {
       const ElectorPresetUse *use = elector_scenario_get_preset (elector_experiment_get_setting (experiment, i)->scenario);
 
-      if (!elector_preset_check_modeled (use->preset, use->unmodeled, &error))
-        g_printerr ("%s %s\n", _("Warning:"), error->message);
+      if (!elector_preset_check_modeled (use->preset, use->unmodeled & ~stored->unmodeled, error))
+        return elector_cli_blame (path, error);
     }
+  if (!elector_preset_check_modeled (stored->preset, stored->unmodeled, &warning))
+    g_printerr ("%s %s\n", _("Warning:"), warning->message);
+  return TRUE;
 }
 
 /* A preset, unless there is a file of that name. */
@@ -198,8 +202,8 @@ load (const char *name, GError **error)
     {
       data = elector_scenario_load_text (file, &length, error);
       experiment = data != NULL ? elector_experiment_new_from_data (data, (gssize) length, path, error) : NULL;
-      if (experiment != NULL)
-        warn_of_unmodeled (experiment);
+      if (experiment != NULL && !check_modeled (experiment, path, error))
+        g_clear_pointer (&experiment, elector_experiment_unref);
       return experiment;
     }
   experiment = elector_experiment_new_preset (name);

@@ -8,6 +8,7 @@
 #include "cli/cli-words.h"
 #include "core/node-ids.h"
 #include "core/parameter.h"
+#include "core/stores.h"
 #include "protocols/registry.h"
 #include "run/run-file.h"
 #include "run/scenario-names.h"
@@ -377,6 +378,28 @@ apply_nodes (const ElectorCliScenario *options, ElectorScenarioParts *parts, GEr
                             parts->config.n_nodes, (guint) n_nodes);
 }
 
+/* With five members, "East: 3 | West: 2" names two nodes and leaves three out, but is surely meant as sizes. */
+static gboolean
+check_not_sizes (const char *sites, const ElectorConfig *config, GError **error)
+{
+  guint n_members = config->n_nodes - elector_config_list_servers (config).n;
+  guint64 sum = 0;
+
+  for (guint site = 1; site <= elector_config_count_sites (config); site++)
+    {
+      ElectorNodeSet nodes = elector_config_list_site (config, site);
+
+      if (nodes.n != 1)
+        return TRUE;
+      sum += elector_config_get_id (config, elector_node_set_get_first (&nodes));
+    }
+  if (sum != n_members || elector_config_list_without_site (config).n == 0)
+    return TRUE;
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                         _("“%s” lists nodes, but looks like sizes; write sizes like “East=3+West=2”, or give every "
+                           "node a site"), sites);
+}
+
 /* Applies --sites, and a product's setting for the number of members. Adds the other settings to rest. */
 static gboolean
 apply_members (const ElectorCliScenario *options, ElectorScenarioParts *parts, GPtrArray *rest, GError **error)
@@ -402,7 +425,8 @@ apply_members (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
     }
   g_ptr_array_add (rest, NULL);
   return options->sites == NULL
-         || elector_scenario_parts_set_sites (parts, options->sites, may_resize && (options->rest == NULL || strchr (options->sites, '+') != NULL), error)
+         || (elector_scenario_parts_set_sites (parts, options->sites, may_resize && (options->rest == NULL || strchr (options->sites, '+') != NULL), error)
+             && check_not_sizes (options->sites, &parts->config, error))
          || elector_cli_blame ("--sites", error);
 }
 

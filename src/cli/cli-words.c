@@ -328,7 +328,7 @@ apply_repeats (const GOptionEntry *options, char **words, GError **error)
       value = value != NULL ? value + 1 : words[++i];
       target = get_target (option, value);
       earlier = g_hash_table_lookup (values, target);
-      if (earlier != NULL && !g_str_equal (earlier, value))
+      if (earlier != NULL && (!g_str_equal (earlier, value) || g_str_equal (option->long_name, "members")))
         value = apply_repeat (option, earlier, value, error);
       if (value == NULL)
         return FALSE;

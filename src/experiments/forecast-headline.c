@@ -234,20 +234,6 @@ say_assumptions (const ElectorForecast *self, const ElectorSystemPreset *preset,
       say (text, "%s", _ (preset->roles[role].assumes[deployment->all.of[role] > 1]));
 }
 
-/* Says nothing unless some members have a site, and others have none. */
-static void
-say_without_site (const ElectorForecast *self, GString *text)
-{
-  const ElectorConfig *config = elector_scenario_get_config (self->scenario);
-  ElectorNodeSet nodes = elector_config_list_without_site (config);
-  g_autofree char *list = NULL;
-
-  if (nodes.n == 0)
-    return;
-  list = elector_node_set_format (&nodes, config, NAMED_MAX);
-  say (text, g_dngettext (GETTEXT_PACKAGE, "Node %s is in no site.", "Nodes %s are in no site.", nodes.n), list);
-}
-
 char *
 elector_forecast_format_headline (const ElectorForecast *self)
 {
@@ -293,7 +279,6 @@ elector_forecast_format_headline (const ElectorForecast *self)
   /* What was assumed. */
   if (preset != NULL)
     say_assumptions (self, preset, text);
-  say_without_site (self, text);
   return g_string_free (text, FALSE);
 }
 

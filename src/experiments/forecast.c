@@ -7,6 +7,7 @@
 #include "experiments/forecast.h"
 
 #include "base/error.h"
+#include "core/node-ids.h"
 #include "base/explorer-crew.h"
 #include "base/memory.h"
 #include "core/given.h"
@@ -391,6 +392,20 @@ share_out_runs (Job *job)
   elector_share_out (n_threads, make_run, job, job->result->n_runs - job->first);
 }
 
+/* A member in no site would outlive the loss of every site, which no real member does. */
+static gboolean
+check_sites (ElectorScenario *scenario, GError **error)
+{
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  ElectorNodeSet left_out = elector_config_list_without_site (config);
+
+  return left_out.n == 0
+         || elector_refuse (error, ELECTOR_ERROR_RANGE,
+                            _ ("node %u is in no site, but a forecast needs the site of every member; for sizes, write "
+                               "the sites like “East=3+West=2”"),
+                            elector_config_get_id (config, elector_node_set_get_first (&left_out)));
+}
+
 ElectorForecast *
 elector_forecast_new (const ElectorForecastPlan *plan, GCancellable *cancellable, GError **error)
 {
@@ -400,6 +415,8 @@ elector_forecast_new (const ElectorForecastPlan *plan, GCancellable *cancellable
   g_autoptr (ElectorForecastTable) table = elector_forecast_table_new (self, plan, failures);
   Job job = { plan, cancellable, self, table, failovers, failures, .failed = G_MAXUINT };
 
+  if (!plan->only_crash && !plan->skips_failures && !check_sites (plan->scenario, error))
+    return NULL;
   if (self->n_runs == 0 && !plan->only_counts && (self->has_packet_loss || self->distances != NULL))
     {
       elector_refuse (error, ELECTOR_ERROR_RANGE,

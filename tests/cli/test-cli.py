@@ -484,7 +484,7 @@ class Experiment(Case):
     def test_late(self):
         """Who waits 20 s for a leader and gives up has not measured 20 s."""
         arguments = ['raft-timeouts', '--runs=5']
-        row = call('experiment', *arguments)[1].decode().splitlines()[4].split()
+        row = call('experiment', *arguments)[1].decode().splitlines()[5].split()
         self.assertEqual(row[:12], ['150-150'] + ['>20.0', 's'] * 5 + ['5'])
         rows = list(csv.DictReader(io.StringIO(call('experiment', *arguments, '--format=csv')[1].decode())))
         curves = json.loads(call('experiment', *arguments, '--format=json')[1])

@@ -113,6 +113,13 @@ class Settings(Presets):
         self.assertEqual(self.recipe(path), self.recipe('--preset=mongodb'))
         self.assertEqual(call('forecast', str(path))[:2], (2, b''))
 
+    def test_sites_that_may_be_sizes(self):
+        path = self.write('preset=etcd\nnodes=5\nsites=East: 3 | West: 2\n')
+        self.assert_refused('forecast', str(path), words=['in no site'])
+        self.assertEqual(call('run', str(path), '-u1ms', '--no-outlook')[0], 0)
+        self.assert_refused('experiment', 'etcd', '-n5', '--sites=East: 3 | West: 2', words=['looks like sizes'])
+        self.assertEqual(call('run', 'etcd', '-n5', '--sites=East: 1 | West: 2', '-u1ms', '--no-outlook')[0], 0)
+
     def test_size_counts_members(self):
         for start, nodes in (('kubernetes -n 2', 3), (self.write('preset=kubernetes\nnodes=2'), 3), ('lease -n 2', 2),
                              (self.write('preset=kubernetes'), 4), ('kubernetes-lease -n 3', 3), ('-a etcd -n 2', 2)):
@@ -171,7 +178,8 @@ class Settings(Presets):
         nodes = self.write(f'algorithm=raft\n{head}sweep=nodes\nvalues=5,100\n')
         self.assertEqual(call('experiment', str(nodes))[::2], (0, b''))
         unmodeled = self.write(f'preset=zookeeper\n{head}sweep=initLimit\nvalues=5,10\n')
-        status, _, errors = call('experiment', str(unmodeled))
+        self.assert_refused('experiment', str(unmodeled), words=['initLimit is not modeled'])
+        status, _, errors = call('experiment', str(self.write(f'preset=zookeeper\n[settings]\ninitLimit=5\n{head}')))
         self.assertEqual((status, b'initLimit is not modeled' in errors), (0, True))
 
         # Earlier releases made shards of a list that is now refused as unclear.

@@ -169,7 +169,7 @@ class Complaints(Case):
 
     def test_a_timeout_that_is_no_longer_random(self):
         for run in 'scenarios/etcd', '--algorithm=raft':
-            words = run, '--set=election-timeout=5s', '--set=heartbeat=500ms', '--set=delay=3ms', '--format=json'
+            words = run, '--set=election-timeout=5s..5s', '--set=heartbeat=500ms', '--set=delay=3ms', '--format=json'
             _, output, errors = call('run', *words)
             outlook = parse(output)[-1]['outlook']
             self.assertIn(b'election-timeout is no longer random', errors)

@@ -315,7 +315,8 @@ elector_deployment_check_site_names (const ElectorDeployment *self, GError **err
             return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                                    _ ("“%s” would only be the name of a site, but it names a role; rename the site, or "
                                       "give the role after the name, like --members=\"East: 2 %s, 1 %s\""),
-                                   name, self->preset->roles[0].plural, self->preset->roles[role].id);
+                                   name, self->preset->roles[0].plural,
+                                   self->preset->roles[role > 0 ? (guint) role : self->preset->n_roles - 1].id);
         }
     }
   return TRUE;
