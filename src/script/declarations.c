@@ -9,6 +9,10 @@
 
 #include <glib/gi18n-lib.h>
 
+/* Lines that are meant as a declaration. Their values keep a program's own variables from matching. */
+#define LIKE_TOLERATES "(?i)^\\s*(self\\.)?toll?era\\w*\\s*=\\s*[[({]?[\"'](nothing|crash|partition)"
+#define LIKE_BASED_ON "(?i)^\\s*based?_?on\\s*=\\s*[\"']\\w"
+
 /* Returns the last line of the source that matches, from 1; or 0. Of several assignments, the last one counts. */
 static guint
 find_line (const ElectorScript *self, const char *pattern)
@@ -70,7 +74,7 @@ check_base (const ElectorScript *self, GError **error)
   g_autofree char *text = NULL;
 
   if (base == NULL)
-    return check_lookalike (self, "BASED_ON", "(?i)^\\s*based?_?on\\s*=\\s*[\"']\\w", error);
+    return check_lookalike (self, "BASED_ON", LIKE_BASED_ON, error);
   if (self->unknown_option == NULL)
     return TRUE;
   for (guint i = 0; i < base->n_rules; i++)
@@ -113,7 +117,7 @@ check_tolerance (const ElectorScript *self, GError **error)
   g_autofree char *text = NULL;
 
   if (stated == ELECTOR_TOLERANCE_UNDECLARED && !self->description.has_unknown_tolerance)
-    return check_lookalike (self, "TOLERATES", "(?i)^\\s*toll?era\\w*\\s*=\\s*[\"'](nothing|crash|partition)", error);
+    return check_lookalike (self, "TOLERATES", LIKE_TOLERATES, error);
   if (self->description.has_unknown_tolerance)
     /* Translators: %s is TOLERATES; the quoted words stay as they are */
     text = g_strdup_printf (_ ("%s must be \"nothing\", \"crashes\" or \"partitions\""), name);

@@ -298,7 +298,7 @@ elector_bug_report_format_verdict (const ElectorBugReport *self)
     }
   if (status == ELECTOR_BUGS_VIOLATED)
     return g_strjoin (" ", _ ("The program fails."), worst->headline, NULL);
-  if (self->is_misnamed && !self->is_unfinished && status < ELECTOR_BUGS_WARNING)
+  if (self->is_misnamed && !self->is_unfinished)
     return g_strdup (_ ("Undecided, because an attribute has another name than Elector reads."));
   if (status == ELECTOR_BUGS_WARNING)
     return g_strjoin (" ", passed != NULL ? passed : _ ("There is a warning."), worst->headline, NULL);

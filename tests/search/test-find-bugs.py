@@ -97,6 +97,12 @@ class Ticks(Case):
             self.assertIn(f"self.disk.{vote}. Name it self.disk.voted_for", report["advice"])
             self.assertEqual("Name it self.disk.term" in report["advice"], term != "term")
 
+    def test_a_misnamed_term_is_undecided(self):
+        source = 'TOLERATES = "nothing"\nclass Node:\n    def start(self):\n        self.leader = max(self.ring)\n'
+        for name, is_undecided in ("current_term", True), ("terminal", False):
+            verdict = find_bugs(self.write(f"{source}        self.{name} = 1\n"))["verdict"]
+            self.assertEqual(verdict.startswith("Undecided"), is_undecided, verdict)
+
     def test_constant_term(self):
         source = (PROGRAMS / "bully_no_cancel.py").read_text()
         for term in (1, 0):
