@@ -244,25 +244,6 @@ check_voters (const ElectorCliForecast *self, ElectorScenario *scenario, GError 
                             preset->roles[preset->n_roles - 1].id);
 }
 
-/* Returns the sites with each one's only id as its size, or NULL if a site has several nodes. */
-static char *
-format_ids_as_sizes (const ElectorConfig *config)
-{
-  g_autoptr (GString) text = g_string_new (NULL);
-
-  for (guint site = 1; site <= elector_config_count_sites (config); site++)
-    {
-      ElectorNodeSet nodes = elector_config_list_site (config, site);
-      const char *name = elector_config_get_sites (config)->names[site - 1];
-
-      if (nodes.n > 1)
-        return NULL;
-      g_string_append_printf (text, "%s%s%s%u", site > 1 ? "+" : "", name != NULL ? name : "", name != NULL ? "=" : "",
-                              elector_config_get_id (config, elector_node_set_get_first (&nodes)));
-    }
-  return g_strdup (text->str);
-}
-
 /* Whether three or more sites count their nodes off, as in "A: 1 | B: 2 | C: 3". */
 static gboolean
 counts_nodes_off (const ElectorConfig *config)
@@ -277,7 +258,7 @@ counts_nodes_off (const ElectorConfig *config)
 static gboolean
 check_listed_nodes (const ElectorCliScenario *options, const ElectorConfig *config, GError **error)
 {
-  g_autofree char *sizes = format_ids_as_sizes (config);
+  g_autofree char *sizes = elector_cli_format_ids_as_sizes (config);
   ElectorNodeSet left_out = elector_config_list_without_site (config);
   gboolean has_size = options->nodes != NULL || options->ids != NULL || options->rest != NULL;
   gboolean lists_nodes = elector_config_count_sites (config) > 1 && strchr (options->sites, '|') != NULL;

@@ -2,7 +2,6 @@
 
 #include "cli/cli.h"
 
-#include "base/escape.h"
 #include "base/error.h"
 #include "base/units.h"
 #include "cli/cli-words.h"
@@ -378,26 +377,40 @@ apply_nodes (const ElectorCliScenario *options, ElectorScenarioParts *parts, GEr
                             parts->config.n_nodes, (guint) n_nodes);
 }
 
-/* With five members, "East: 3 | West: 2" names two nodes and leaves three out, but is surely meant as sizes. */
-static gboolean
-check_not_sizes (const char *sites, const ElectorConfig *config, GError **error)
+/* Returns the sites with each one's only id as its size, or NULL if a site has several nodes. */
+char *
+elector_cli_format_ids_as_sizes (const ElectorConfig *config)
 {
-  guint n_members = config->n_nodes - elector_config_list_servers (config).n;
-  guint64 sum = 0;
+  g_autoptr (GString) text = g_string_new (NULL);
 
   for (guint site = 1; site <= elector_config_count_sites (config); site++)
     {
       ElectorNodeSet nodes = elector_config_list_site (config, site);
+      const char *name = elector_config_get_sites (config)->names[site - 1];
 
-      if (nodes.n != 1)
-        return TRUE;
-      sum += elector_config_get_id (config, elector_node_set_get_first (&nodes));
+      if (nodes.n > 1)
+        return NULL;
+      g_string_append_printf (text, "%s%s%s%u", site > 1 ? "+" : "", name != NULL ? name : "", name != NULL ? "=" : "",
+                              elector_config_get_id (config, elector_node_set_get_first (&nodes)));
     }
-  if (sum != n_members || elector_config_list_without_site (config).n == 0)
+  return g_strdup (text->str);
+}
+
+/* With five members, "East: 3 | West: 2" names two nodes and leaves three out, but is surely meant as sizes. */
+static gboolean
+check_not_sizes (const char *sites, const ElectorConfig *config, GError **error)
+{
+  g_autofree char *sizes = elector_cli_format_ids_as_sizes (config);
+  guint n_members = config->n_nodes - elector_config_list_servers (config).n;
+  guint64 sum = 0;
+
+  for (guint node = 1; node <= config->n_nodes; node++)
+    if (elector_config_get_site (config, node) != ELECTOR_NO_SITE)
+      sum += elector_config_get_id (config, node);
+  if (sizes == NULL || sum != n_members || elector_config_list_without_site (config).n == 0)
     return TRUE;
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                         _("“%s” lists nodes, but looks like sizes; write sizes like “East=3+West=2”, or give every "
-                           "node a site"), sites);
+                         _("“%s” lists nodes, but looks like sizes; write “%s”, or give every node a site"), sites, sizes);
 }
 
 /* Applies --sites, and a product's setting for the number of members. Adds the other settings to rest. */

@@ -65,6 +65,7 @@ gboolean elector_cli_is_scenario (const char *word);
 GFile *elector_cli_find_scenario (const char *word);
 ElectorScenario *elector_cli_load_bundled (const char *word);
 char *elector_cli_spell_scenario (const char *name);
+char *elector_cli_format_ids_as_sizes (const ElectorConfig *config);
 gboolean elector_cli_parse_number (const char *option, const char *text, guint64 minimum, guint64 maximum,
                                    guint64 *number, GError **error);
 ElectorRun *elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error);

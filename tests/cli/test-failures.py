@@ -295,7 +295,7 @@ class Command(Failures):
         for line, words in (('etcd --sites=3,2', '3,2'), ('etcd --sites=3+0', '3+0'),
                             ('etcd --sites=3+2 -n 3', 'sites'),
                             ('etcd --sites=East:3|West:2', 'leaves node 1 out'), ('etcd --sites=999+9', 'limit'),
-                            ('etcd -n 5 --sites=East:3|West:2', '“East=3+West=2”'),
+                            ('etcd -n 5 --sites=East:3|West:2', 'write “East=3+West=2”'),
                             ('etcd --sites=East:2|West:1', 'write “East=2+West=1”'),
                             ('mongodb --sites=East=2+Arbiter=1', 'names a role'),
                             ('mongodb -n 9 --down 1', 'at most 7'),
