@@ -274,12 +274,6 @@ print_row (const ElectorResults *results, guint i, guint width)
   g_print (" %10u%s%s\n", s.n_late, *statement != '\0' ? "  " : "", statement);
 }
 
-static gboolean
-is_outage (const ElectorResults *results)
-{
-  return (results->experiment->quantity->flags & ELECTOR_QUANTITY_OUTAGE) != 0;
-}
-
 /* The limit follows the timeouts, so the settings of a sweep may have a range of them. */
 static char *
 format_limits (const ElectorExperiment *experiment)
@@ -316,13 +310,13 @@ print_shares (const ElectorResults *results, const char *title, const char *meth
   elector_cli_print_line (ELECTOR_CLI_HEADLINE, "", title);
   elector_cli_print_line (ELECTOR_CLI_PLAIN, "", measure);
   elector_cli_print_line (ELECTOR_CLI_PLAIN, "", method);
-  g_print ("\n%-*s %10s %10s %10s %10s %10s\n", (int) width, "", is_outage (results) ? _("affected") : _("replaced"), "%",
+  g_print ("\n%-*s %10s %10s %10s %10s %10s\n", (int) width, "", elector_results_is_outage (results) ? _("affected") : _("replaced"), "%",
            _("median"), "p90", _("worst"));
   for (guint i = 0; i < results->experiment->settings->len; i++)
     {
       ElectorSubset subset = elector_results_summarize_subset (results, i);
       guint n_ended = subset.n_timed, n = subset.n, n_down;
-      guint n_unstruck = is_outage (results) ? 0 : elector_results_count_unstruck (results, i);
+      guint n_unstruck = elector_results_is_outage (results) ? 0 : elector_results_count_unstruck (results, i);
       ElectorSummary summary;
 
       elector_results_summarize (results, i, &summary);
@@ -331,12 +325,12 @@ print_shares (const ElectorResults *results, const char *title, const char *meth
         g_print (" %10u %10.1f", n, 100.0 * n / (results->n - n_unstruck));
       for (guint k = 0; n_ended > 0 && k < G_N_ELEMENTS (subset.times); k++)
         print_value ((double) subset.times[k], TRUE, FALSE);
-      if (n == 0 && is_outage (results))
+      if (n == 0 && elector_results_is_outage (results))
         g_print ("  %s", _("no outage"));
-      n_down = is_outage (results) ? summary.n_late : elector_results_count_note (results, i, ELECTOR_NOTE_DOWN);
+      n_down = elector_results_is_outage (results) ? summary.n_late : elector_results_count_note (results, i, ELECTOR_NOTE_DOWN);
       if (n_down > 0)
         g_print (_("  still down at the end in %u of %u runs"), n_down, results->n);
-      if (n > n_ended && !is_outage (results))
+      if (n > n_ended && !elector_results_is_outage (results))
         g_print (_("  (no time for %u of %u runs, in which a live node never followed the new leader)"), n - n_ended, results->n);
       if (n_unstruck > 0)
         g_print (_("  (not counted: %u of %u runs had no leader for the fault to strike)"), n_unstruck, results->n);
@@ -535,7 +529,7 @@ print_results (const ElectorResults *results, ElectorCliFormat format)
            && elector_setting_awaits_replacement (elector_experiment_get_setting (results->experiment, 0)))
     print_replacements (results);
   else if (format == ELECTOR_CLI_TEXT)
-    (is_outage (results) ? print_outages : print_text) (results);
+    (elector_results_is_outage (results) ? print_outages : print_text) (results);
   else
     {
       csv = elector_results_to_csv (results);

@@ -296,8 +296,8 @@ elector_results_summarize (const ElectorResults *self, guint setting, ElectorSum
   return TRUE;
 }
 
-static gboolean
-is_outage (const ElectorResults *self)
+gboolean
+elector_results_is_outage (const ElectorResults *self)
 {
   return (self->experiment->quantity->flags & ELECTOR_QUANTITY_OUTAGE) != 0;
 }
@@ -306,7 +306,7 @@ is_outage (const ElectorResults *self)
 const char *
 elector_results_get_subset_id (const ElectorResults *self)
 {
-  if (is_outage (self))
+  if (elector_results_is_outage (self))
     return "affected";
   for (guint i = 0; i < self->experiment->settings->len; i++)
     if (elector_setting_awaits_replacement (elector_experiment_get_setting (self->experiment, i)))
@@ -337,11 +337,11 @@ elector_results_summarize_subset (const ElectorResults *self, guint setting)
   for (guint k = 0; k < self->n; k++)
     if (elector_results_is_late (self, setting, order[k]))
       n_late++;
-    else if (!is_outage (self) || elector_results_get_value (self, setting, order[k]) > 0)
+    else if (!elector_results_is_outage (self) || elector_results_get_value (self, setting, order[k]) > 0)
       order[subset.n_timed++] = order[k];
   for (guint k = 0; subset.n_timed > 0 && k < G_N_ELEMENTS (percents); k++)
     subset.times[k] = elector_results_get_value (self, setting, order[elector_results_get_rank (subset.n_timed, percents[k])]);
-  subset.n = is_outage (self) ? subset.n_timed + n_late : count_replaced (self, setting, subset.n_timed);
+  subset.n = elector_results_is_outage (self) ? subset.n_timed + n_late : count_replaced (self, setting, subset.n_timed);
   return subset;
 }
 
@@ -481,7 +481,7 @@ elector_results_get_caveat (const ElectorResults *results, guint i)
   guint n_faults;
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
 
-  return is_outage (results)
+  return elector_results_is_outage (results)
            ? elector_outage_get_caveat (elector_scenario_get_network (scenario), faults, n_faults) : NULL;
 }
 

@@ -75,6 +75,7 @@ guint64 elector_results_get_seed (const ElectorResults *self, guint run);
 guint *elector_results_sort (const ElectorResults *self, guint setting);
 guint elector_results_get_rank (guint n, guint percent);
 gboolean elector_results_summarize (const ElectorResults *self, guint setting, ElectorSummary *summary);
+gboolean elector_results_is_outage (const ElectorResults *self);
 const char *elector_results_get_subset_id (const ElectorResults *self);
 ElectorSubset elector_results_summarize_subset (const ElectorResults *self, guint setting);
 

@@ -78,6 +78,12 @@ is_about_raft (const ElectorAssignment *assignment)
   return (list_properties (assignment) & (ELECTOR_PROPERTY_BIT (TERM_LEADER) | ELECTOR_LOG_PROPERTIES)) != 0;
 }
 
+static gboolean
+prescribes_vote (const ElectorAssignment *assignment)
+{
+  return assignment->task != NULL && strstr (assignment->task, "voted_for") != NULL;
+}
+
 /* A name is prescribed if the task has it, or if a check cannot be decided without it. The model checker needs terms to
  * bound its search. */
 void
@@ -88,8 +94,7 @@ elector_grader_ignore_free_names (const ElectorAssignment *assignment, ElectorSc
   gboolean names_disk_vote = strstr (task, "disk.voted_for") != NULL;
   ElectorPrescribedNames names = {
     .term = strstr (task, ".term") != NULL || is_about_raft (assignment),
-    .vote = (strstr (task, "voted_for") != NULL && !names_disk_vote)
-            || (properties & ELECTOR_PROPERTY_BIT (TERM_VOTE)) != 0,
+    .vote = (prescribes_vote (assignment) && !names_disk_vote) || (properties & ELECTOR_PROPERTY_BIT (TERM_VOTE)) != 0,
     .log =
         strstr (task, ".log") != NULL || (properties & (ELECTOR_LOG_PROPERTIES | ELECTOR_PROPERTY_BIT (WRITES))) != 0,
     .heartbeat = strstr (task, "HEARTBEAT") != NULL,
@@ -208,12 +213,6 @@ add_advice (Grader *self, const ElectorCheck *check, ElectorCheckResult *result)
   self->has_advised = TRUE;
   if (advice != NULL)
     append_sentence (&result->work, advice);
-}
-
-static gboolean
-prescribes_vote (const ElectorAssignment *assignment)
-{
-  return assignment->task != NULL && strstr (assignment->task, "voted_for") != NULL;
 }
 
 static void

@@ -3,7 +3,6 @@
 /* Checks the declarations that decide what is required of a program. An invalid one is no error when the program loads,
  * because a saved run must still play. But a search would then check another claim than the one that was meant. */
 
-#include "base/error.h"
 #include "script/lock.h"
 #include "script/script-private.h"
 
@@ -113,15 +112,14 @@ check_tolerance (const ElectorScript *self, GError **error)
 {
   ElectorTolerance stated = self->description.tolerance;
   const char *name = get_name (self, "TOLERATES", "“tolerates”");
-  gboolean is_overruled = stated != ELECTOR_TOLERANCE_UNDECLARED && self->base.protocol != NULL;
   g_autofree char *text = NULL;
 
-  if (stated == ELECTOR_TOLERANCE_UNDECLARED && !self->description.has_unknown_tolerance)
-    return check_lookalike (self, "TOLERATES", LIKE_TOLERATES, error);
   if (self->description.has_unknown_tolerance)
     /* Translators: %s is TOLERATES; the quoted words stay as they are */
     text = g_strdup_printf (_ ("%s must be \"nothing\", \"crashes\" or \"partitions\""), name);
-  else if (is_overruled && stated != find_base_tolerance (self))
+  else if (stated == ELECTOR_TOLERANCE_UNDECLARED)
+    return check_lookalike (self, "TOLERATES", LIKE_TOLERATES, error);
+  else if (self->base.protocol != NULL && stated != find_base_tolerance (self))
     /* Translators: TOLERATES, a word that stays in English, an algorithm like “raft”, and BASED_ON */
     text = g_strdup_printf (_ ("%s is \"%s\", but %s in %s has other guarantees; remove one of the two declarations"),
                             name, elector_tolerance_to_word (stated), self->base.protocol->id,

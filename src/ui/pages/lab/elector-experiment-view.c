@@ -125,7 +125,7 @@ append_notes (GtkLabel *status, const ElectorResults *results)
   guint n_down = 0, n_runs = elector_results_get_n_runs (results);
 
   g_string_append_printf (text, " %s", gtk_label_get_label (status));
-  for (guint i = 0; i < n_runs && (results->experiment->quantity->flags & ELECTOR_QUANTITY_OUTAGE) != 0; i++)
+  for (guint i = 0; i < n_runs && elector_results_is_outage (results); i++)
     n_down += results->late[i];
   if (n_down > 0)
     g_string_append_printf (text, _("\nStill down at the end in %u of %u runs."), n_down, n_runs);
