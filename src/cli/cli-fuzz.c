@@ -29,7 +29,8 @@
 #define MAX_THREADS 1024
 #define PROGRESS_INTERVAL (500 * ELECTOR_MSEC)
 
-/* With --time, the search for warnings gets as much CPU time again, up to this. */
+/* With --time, the search for warnings gets the CPU time that is left. If little is left, it gets the same time again,
+ * up to this. */
 #define WARNING_TIME (2 * ELECTOR_SEC)
 
 /* Longer runs are only counted in the text. */
@@ -645,19 +646,21 @@ show_progress (const ElectorFuzzResult *result, gpointer data)
   elector_cli_show_status (work);
 }
 
-/* This follows the search for failures, and has its own time. Each kind is reported for its mildest condition. Its runs
- * differ from those of that search, so they can also show the program's first failure. */
+/* This follows the search for failures. Each kind is reported for its mildest condition. Its runs differ from those of
+ * that search, so they can also show the program's first failure. A program has therefore not passed until this ends.
+ */
 static void
 find_warnings (Job *self)
 {
   const ElectorProtocol *protocol = self->plan.config.protocol;
+  ElectorTime cpu_limit = MAX (self->cpu_limit - self->cpu_time, MIN (self->cpu_limit, WARNING_TIME));
   g_auto (ElectorEffort) effort = { 0 };
   guint32 seen =
       self->result->failures->len > 0 ? ELECTOR_CRITERION_BIT (NO_ERROR) | ELECTOR_CRITERION_BIT (NO_FLOOD) : 0;
 
   if (self->only_shrinks || !elector_protocol_is_users (protocol))
     return;
-  elector_effort_init (&effort, protocol, MIN (self->cpu_limit, WARNING_TIME), self->cancellable);
+  elector_effort_init (&effort, protocol, cpu_limit, self->cancellable);
   self->mild = elector_find_warnings (&self->plan, self->result, &effort);
   for (guint i = 0; i < self->mild->findings->len; i++)
     {
@@ -670,6 +673,11 @@ find_warnings (Job *self)
         continue;
       seen |= 1U << finding->failure.criterion;
       g_ptr_array_add (self->warnings, (gpointer) finding);
+    }
+  if (self->mild->is_unfinished && self->result->outcome == ELECTOR_FUZZ_NOTHING_FOUND)
+    {
+      self->result->is_cut_short = TRUE;
+      self->result->outcome = ELECTOR_FUZZ_UNDECIDED;
     }
 }
 
@@ -693,6 +701,7 @@ search_thread (gpointer data)
   elector_effort_init (&effort, plan.config.protocol, self->cpu_limit, self->cancellable);
   self->result = elector_fuzz (&plan, &effort, show_progress, self);
   report_failures (self, self->result);
+  self->cpu_time = elector_effort_get_cpu_time (&effort);
   find_warnings (self);
   report_failures (self, self->result);
   self->cpu_time = elector_effort_get_cpu_time (&effort);

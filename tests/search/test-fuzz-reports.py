@@ -231,6 +231,12 @@ class Verdicts(Case):
         result = self.search('TOLERATES = "partitions"\n' + GOSSIP, "--runs=1", status=1)
         self.assertEqual(([one["property"] for one in result["failures"]], result["warnings"]), (["no-error"], []))
 
+    def test_a_stopped_search_for_warnings_is_undecided(self):
+        """The claim has no random runs, so only the search for warnings is endless."""
+        source = 'TOLERATES = "nothing"\n' + GOSSIP.replace("2 * (len(self.heard) + 1) > len(self.ring)", "True")
+        result = self.search(source.replace("assert ", ""), "--runs=1000000000", "--time=300ms", status=3)
+        self.assertEqual((result["outcome"], result["finished"]), ("undecided", False))
+
     def test_a_term_under_another_name_is_undecided(self):
         source = 'TOLERATES = "nothing"\n' + RECOVERS.replace("STATEMENT", "self.NAME = 1")
         self.assertIn("Name it self.term", self.search(source.replace("NAME", "currentTerm"), status=3)["verdict"])
