@@ -129,6 +129,19 @@ test_from_setup (Lab *lab, gconstpointer unused)
   g_assert_true (shows (lab->window, "leaves out: stalls"));
 }
 
+/* The form has no field for the setting, so its forecast would be that of the default. */
+static void
+test_unmodeled_setting (Lab *lab, gconstpointer unused)
+{
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_from_data (
+      "[elector]\nversion=1\n[run]\npreset=kubernetes\n[settings]\nleader-elect=false\n", -1, "alone", NULL);
+
+  elector_simulation_set_scenario (ui_fixture_get_simulation (lab->window), scenario);
+  ui_fixture_act (lab->window, "win.show-forecast");
+  g_assert_true (shows (lab->window, "No forecast: leader-elect is not modeled"));
+  g_assert_false (shows (lab->view, "lease-duration"));
+}
+
 static void
 take_over (Lab *lab, const char *product)
 {
@@ -489,6 +502,7 @@ main (int argc, char **argv)
   g_test_add ("/lab/all-presets", Lab, NULL, open_lab, test_all_presets, close_lab);
   g_test_add_func ("/lab/share", test_share);
   g_test_add ("/lab/from-setup", Lab, NULL, open_lab, test_from_setup, close_lab);
+  g_test_add ("/lab/unmodeled-setting", Lab, NULL, open_lab, test_unmodeled_setting, close_lab);
   g_test_add ("/lab/restore-form", Lab, NULL, open_lab, test_restore_form, close_lab);
   return g_test_run ();
 }

@@ -337,13 +337,23 @@ show_forecast_action (GtkWidget *widget, const char *name, GVariant *parameter)
   ElectorWindow *self = ELECTOR_WINDOW (widget);
   const ElectorState *state = elector_simulation_get_state (self->simulation);
   g_autoptr (ElectorScenario) cluster = NULL;
+  g_autoptr (GError) error = NULL;
+  const ElectorPresetUse *use = NULL;
   ElectorScenarioParts parts;
 
   elector_scenario_parts_init_conditions (&parts, elector_simulation_get_scenario (self->simulation),
                                           state->config->n_nodes, state);
   cluster = elector_scenario_new (&parts);
-  if (elector_scenario_get_preset (cluster)->preset == NULL)
+  use = elector_scenario_get_preset (cluster);
+  if (use->preset == NULL)
     return;
+  if (!elector_preset_check_modeled (use->preset, use->unmodeled, &error))
+    {
+      g_autofree char *text = g_strdup_printf (_("No forecast: %s"), error->message);
+
+      elector_window_tell (self, text);
+      return;
+    }
   adw_view_stack_set_visible_child_name (self->pages, "lab");
   elector_lab_page_show_cluster (self->lab, cluster);
 }
