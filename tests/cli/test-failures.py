@@ -298,6 +298,7 @@ class Command(Failures):
                             ('etcd -n 5 --sites=East:3|West:2', 'write “East=3+West=2”'),
                             ('etcd --sites=East:2|West:1', 'write “East=2+West=1”'),
                             ('mongodb --sites=East=2+Arbiter=1', 'names a role'),
+                            ('kafka --sites=brokers=6+controllers=3', 'named like a role'),
                             ('mongodb -n 9 --down 1', 'at most 7'),
                             ('mongodb --sites=2+arbiter', 'not modeled'), ('mongodb --arbiters=1', 'not modeled'),
                             ('zookeeper --set weight.1=2', 'not modeled'), ('consul', 'forecast raft'),

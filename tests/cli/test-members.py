@@ -167,6 +167,8 @@ class Members(Case):
                             ('mongodb PSA -f "crash leader"', 'only counted'), ('mongodb PAAAAAAA', 'at most 7'),
                             ('mongodb "arbiter East: 3 data"', 'names a role'),
                             ('etcd "A: 2 voters | B Learner: 1 voter"', 'names a role'),
+                            ('mongodb "East: 2 | West: 2 | Arbiter DC: 1"', 'names a role'),
+                            ('kafka "brokers: 6 | controllers: 3"', 'brokers: 6'),
                             ('mongodb "PSA East: 3 data"', 'names a role'),
                             ('mongodb "2 data" --members arbiter', 'could replace'),
                             ('etcd "A: 1,2 | B: 3"', 'numbers and roles'), ('raft "3 voters"', 'only products')):

@@ -273,8 +273,9 @@ begins_with_members (const ElectorSystemPreset *preset, const char *name, Separa
   return items != NULL && (separation != SITES_BY_BAR || matches ("\\d", parts[1]) || find_role (preset, parts[1]) > 0);
 }
 
-/* Whether a word in the name of a site, which also names a role, only describes the site. It does before a word for a
- * place, as in "Data Center". So does a proper name with a role that fits the site, as in "Primary Frankfurt". */
+/* Whether a word in the name of a site, which also names a role, only describes the site. A role that fits the site
+ * does so as a proper name, as in "Primary Frankfurt", or before a word for a place, as in "data center". Any other
+ * role needs such a word, and no member may have the default role: in "Arbiter site: 1", the user means an arbiter. */
 static gboolean
 describes_site (const ElectorDeployment *self, guint site, guint role, char **words, guint i)
 {
@@ -283,7 +284,9 @@ describes_site (const ElectorDeployment *self, guint site, guint role, char **wo
   gboolean is_proper_name = g_ascii_isupper (*words[i]) || words[1] == NULL;
   gboolean fits = role == 0 || self->members[site].of[role] == elector_deployment_count (self, self->members[site], 0);
 
-  return names_place || (is_proper_name && fits);
+  if (fits)
+    return names_place || is_proper_name;
+  return names_place && self->members[site].of[0] == 0;
 }
 
 /* Returns the role that begins at the first of these words, or -1. Its name may have two words. */
@@ -299,6 +302,16 @@ find_role_at (const ElectorSystemPreset *preset, char **words)
   return MAX (elector_preset_find_role (preset, words[0]), elector_preset_find_role (preset, pair));
 }
 
+/* Whether a word names a role that only the preset for the whole cluster has, as "brokers" does for Kafka. */
+static gboolean
+names_other_role (const ElectorSystemPreset *preset, char **words)
+{
+  const ElectorSystemPreset *whole =
+      preset->other_roles != NULL ? elector_preset_find (preset->other_roles, NULL) : NULL;
+
+  return whole != NULL && find_role_at (preset, words) < 0 && find_role_at (whole, words) > 0;
+}
+
 gboolean
 elector_deployment_check_site_names (const ElectorDeployment *self, GError **error)
 {
@@ -311,6 +324,9 @@ elector_deployment_check_site_names (const ElectorDeployment *self, GError **err
         {
           int role = find_role_at (self->preset, words + i);
 
+          if (names_other_role (self->preset, words + i))
+            return elector_refuse (error, ELECTOR_ERROR_SYNTAX, "%s %s",
+                                   _ ("a site is named like a role; rename the site."), _ (self->preset->hint));
           if (role >= 0 && !describes_site (self, site, (guint) role, words, i))
             return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                                    _ ("“%s” would only be the name of a site, but it names a role; rename the site, or "
