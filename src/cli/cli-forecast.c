@@ -297,7 +297,6 @@ show_progress (guint n_done, gpointer data)
 static gboolean
 make_forecast (ElectorCliForecast *self, ElectorScenario *scenario, const ElectorDeployment *deployment, GError **error)
 {
-  const ElectorPresetUse *use = elector_scenario_get_preset (scenario);
   g_autofree char *subject = elector_forecast_format_subject (scenario, deployment, NULL);
   Progress progress = { subject, self->experiment->n_runs };
   ElectorForecastPlan plan = { .n_runs = progress.n_runs,
@@ -311,8 +310,6 @@ make_forecast (ElectorCliForecast *self, ElectorScenario *scenario, const Electo
   ElectorScenarioParts parts;
   g_autoptr (GArray) faults = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
 
-  if (!elector_preset_check_modeled (use->preset, use->unmodeled, error))
-    return FALSE;
   if (elector_scenario_count_own_faults (scenario) > 0)
     return elector_refuse (
         error, ELECTOR_ERROR_SYNTAX,

@@ -258,8 +258,9 @@ static gboolean
 add_value (Sweep *self, const char *value, GError **error)
 {
   g_autoptr (ElectorRun) run = make_run (self, value, error);
+  const ElectorPresetUse *use = run != NULL ? elector_scenario_get_preset (elector_run_get_scenario (run)) : NULL;
 
-  if (run == NULL)
+  if (run == NULL || !elector_preset_check_modeled (use->preset, use->unmodeled, error))
     return FALSE;
   if (elector_run_get_last (run) != NULL)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,

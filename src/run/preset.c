@@ -104,7 +104,7 @@ read_ignored (ElectorSystemPreset *self)
     g_strv_builder_addv (all, (const char **) others);
   self->ignored = g_strv_builder_end (all);
   self->n_harmless = g_strv_length (harmless);
-  g_assert (g_strv_length (self->ignored) <= 32);
+  g_assert (g_strv_length (self->ignored) <= ELECTOR_PRESET_IGNORED_MAX);
 }
 
 static ElectorSystemPreset *

@@ -9,6 +9,7 @@
 
 #define ELECTOR_PRESET_MEMBERS 3
 #define ELECTOR_PRESET_SETTINGS_MAX 12
+#define ELECTOR_PRESET_IGNORED_MAX 32
 #define ELECTOR_PRESET_ROLES_MAX 5
 
 typedef enum
@@ -96,7 +97,8 @@ typedef struct
   guint32 given;                              /* the settings that were set */
   guint32 ignored;                            /* bit i: preset->ignored[i] was set */
   guint32 unmodeled;                          /* likewise, to a value that could change an answer */
-  guint replication_factor;                   /* as it was set beside --members, or 0 */
+  const char *unmodeled_values[ELECTOR_PRESET_IGNORED_MAX]; /* those values, interned */
+  guint replication_factor;                                 /* as it was set beside --members, or 0 */
 } ElectorPresetUse;
 
 const ElectorSystemPreset *elector_preset_get (guint i); /* NULL after the last */

@@ -428,6 +428,15 @@ write_branch (GString *text, ElectorBranches *branches, guint i, const ElectorCo
     g_string_append_printf (text, "%u=%s\n", k + 1, lines[k]);
 }
 
+/* These values change no run, but without them the saved run would get the forecast of the defaults. */
+static void
+write_unmodeled (GKeyFile *keys, const ElectorPresetUse *use)
+{
+  for (guint i = 0; i < ELECTOR_PRESET_IGNORED_MAX; i++)
+    if ((use->unmodeled >> i & 1) != 0)
+      g_key_file_set_string (keys, "settings", use->preset->ignored[i], use->unmodeled_values[i]);
+}
+
 char *
 elector_run_file_format (ElectorBranches *branches)
 {
@@ -443,6 +452,7 @@ elector_run_file_format (ElectorBranches *branches)
     g_key_file_set_string (keys, "run", "product", preset->id);
   if (elector_scenario_get_product (scenario) != NULL)
     g_key_file_set_boolean (keys, "run", "from-preset", TRUE);
+  write_unmodeled (keys, elector_scenario_get_preset (scenario));
   elector_scenario_write_revision (scenario, keys);
   head = g_key_file_to_data (keys, NULL, NULL);
   text = g_string_new (head);

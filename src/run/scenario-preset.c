@@ -107,6 +107,7 @@ set_ignored (Batch *self, guint i, const char *text, GError **error)
   if (elector_preset_models_value (use->preset, i, text))
     return TRUE;
   use->unmodeled |= 1U << i;
+  use->unmodeled_values[i] = g_intern_string (text);
   return self->is_stored || elector_preset_check_modeled (use->preset, 1U << i, error);
 }
 

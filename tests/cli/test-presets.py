@@ -111,7 +111,12 @@ class Settings(Presets):
     def test_file_with_a_value_that_is_not_modeled(self):
         path = self.write('preset=mongodb\n[settings]\nheartbeatTimeoutSecs=3\n')
         self.assertEqual(self.recipe(path), self.recipe('--preset=mongodb'))
-        self.assertEqual(call('forecast', str(path))[:2], (2, b''))
+        saved = str(path.with_name('saved.elector'))
+        self.assertEqual(call('run', str(path), '-u1ms', '--no-outlook', '-o', saved)[0], 0)
+        for name, file in ('forecast', path), ('experiment', path), ('forecast', saved):
+            status, output, errors = call(name, str(file))
+            self.assertEqual((status, output), (2, b''))
+            self.assertIn(b'elector-cli: heartbeatTimeoutSecs is not modeled', errors)
 
     def test_sites_that_may_be_sizes(self):
         path = self.write('preset=etcd\nnodes=5\nsites=East: 3 | West: 2\n')
