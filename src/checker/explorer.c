@@ -120,6 +120,17 @@ confirm (ElectorExplorer *self, ElectorOutcome outcome)
   return ELECTOR_OUTCOME_TOO_MANY;
 }
 
+/* A search that has compared the wrong parts of log entries has proved nothing about them. */
+static ElectorOutcome
+doubt_log (ElectorExplorer *self, ElectorOutcome outcome)
+{
+  gboolean found_nothing = outcome == ELECTOR_OUTCOME_HOLDS || outcome == ELECTOR_OUTCOME_NO_ROOM;
+
+  self->finding.misreads_log =
+      found_nothing && elector_protocol_misreads_log (self->search.config.protocol, self->search.properties);
+  return self->finding.misreads_log ? ELECTOR_OUTCOME_TOO_MANY : outcome;
+}
+
 /* Runs the search to its end. If it was cancelled, or stopped at its memory limit, it can be called again, and goes on;
  * a limit that was reached is doubled. */
 ElectorOutcome
@@ -147,7 +158,7 @@ elector_explorer_run (ElectorExplorer *self, GCancellable *cancellable)
       outcome = self->walk.kind->finish (self->walk.data, elector_walk_run (&self->walk));
       g_cancellable_disconnect (cancellable, handler);
     }
-  outcome = confirm (self, outcome);
+  outcome = doubt_log (self, confirm (self, outcome));
   if (outcome != ELECTOR_OUTCOME_CANCELLED && outcome != ELECTOR_OUTCOME_MEMORY)
     end (self);
   g_mutex_lock (&self->progress_mutex);

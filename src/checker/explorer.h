@@ -181,6 +181,7 @@ typedef struct
   gboolean committed;      /* likewise for a commit, if a property reads logs */
   gboolean merged_ticks;   /* some step stood for several ticks, so runs were left out */
   gboolean is_unconfirmed; /* ELECTOR_OUTCOME_TOO_MANY: a stateful program did not repeat the counterexample */
+  gboolean misreads_log;   /* ELECTOR_OUTCOME_TOO_MANY: nothing was found, but the terms of log entries were misread */
   GError *error;           /* ELECTOR_OUTCOME_FAILED: of the last move, or of the start if there is no move */
 } ElectorSearchFinding;
 

@@ -139,6 +139,13 @@ tests_guarantees (ElectorRun *run)
   return n_faults > 0 && script != NULL && elector_script_get_base (script) != NULL;
 }
 
+static gboolean
+guarantees_misread_log (const ElectorProtocol *protocol)
+{
+  return protocol->promises[ELECTOR_PROPERTY_LOG_MATCHING].kind == ELECTOR_PROMISE_ALWAYS
+         && elector_protocol_misreads_log (protocol, ELECTOR_LOG_PROPERTIES);
+}
+
 /* A program still plays if Elector does not understand one of its declarations or attributes. But a run that the
  * intended guarantees might fail has not passed. A saved run keeps the status that it had. Returns the exit status. */
 static int
@@ -155,6 +162,11 @@ weigh_misunderstandings (const Options *options, ElectorRun *run, int status)
     cause = g_strdup (error->message);
   else if (is_at_stake && elector_protocol_list_unreported (protocol) != 0)
     cause = elector_python_attributes_format_misnamed (protocol->source);
+  if (cause == NULL && status == ELECTOR_CLI_OK && names_program && guarantees_misread_log (protocol))
+    {
+      g_printerr ("elector-cli: %s\n", elector_script_describe_misread_log ());
+      return ELECTOR_CLI_STOPPED;
+    }
   if (cause == NULL)
     return status;
   message = elector_escape_terminal (g_strdelimit (cause, "\n", ' '));

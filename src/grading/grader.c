@@ -223,16 +223,14 @@ withdraw_pass (ElectorCheckResult *result, const char *reason)
   result->reason = g_strdup (reason);
 }
 
-/* Logs whose terms are misread seem to match, even if their entries differ. */
 static void
 doubt_entries (const Grader *self, const ElectorCheck *check, ElectorCheckResult *result)
 {
   guint32 properties = check->invariants | check->query.properties;
-  gboolean compares_logs = (properties & (ELECTOR_LOG_PROPERTIES | ELECTOR_PROPERTY_BIT (WRITES))) != 0;
 
-  if (compares_logs && elector_check_result_has_passed (result) && elector_script_hides_entry_terms (self->script))
-    withdraw_pass (result, _ ("Undecided, because a leader’s new entry does not show the leader’s term. In Python, an "
-                              "entry is its term, has a “term”, or is a tuple that begins with its term."));
+  if (elector_check_result_has_passed (result)
+      && elector_protocol_misreads_log (elector_script_get_protocol (self->script), properties))
+    withdraw_pass (result, elector_script_describe_misread_log ());
 }
 
 /* A check that forbids votes for stale candidates has not passed while it may have missed one. Otherwise a program

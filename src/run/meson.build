@@ -14,7 +14,6 @@ run_sources = files(
   'intervention.c',
   'preset.c',
   'python-attributes.c',
-  'python-lines.c',
   'run-file.c',
   'scenario-names.c',
   'scenario-point.c',

@@ -3,7 +3,7 @@
 #include "run/python-attributes.h"
 
 #include "base/spelling.h"
-#include "run/python-lines.h"
+#include "script/python-lines.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -42,6 +42,7 @@ typedef struct
   char *name;
   guint line;
   gboolean is_assignment;
+  gboolean takes_write; /* client_write appends to it */
 } Mention;
 
 typedef struct
@@ -130,8 +131,10 @@ add_name (GHashTable *set, const char *name, gsize length)
 
 /* Notes each ".name". Attributes of other objects count too, because those may be the node or its disk. */
 static void
-scan_attributes (Names *self, const char *code, guint line, gboolean is_in_node)
+scan_attributes (Names *self, const ElectorPythonLine *source, guint line, gboolean is_in_node)
 {
+  const char *code = source->bare;
+  gboolean is_in_write = g_strcmp0 (source->function, "client_write") == 0;
   const char *targets_end = find_targets_end (code);
 
   for (const char *at = code, *next = NULL; *at != '\0'; at = next)
@@ -153,7 +156,10 @@ scan_attributes (Names *self, const char *code, guint line, gboolean is_in_node)
       if (!is_self)
         g_hash_table_add (assigns ? self->defined : self->read, g_strdup_printf (DISK "%.*s", (int) length, name));
       else if (is_in_node)
-        g_array_append_vals (self->mentions, &(Mention) { g_strndup (name, length), line, assigns }, 1);
+        g_array_append_vals (
+            self->mentions,
+            &(Mention) { g_strndup (name, length), line, assigns, is_in_write && g_str_has_prefix (next, ".append(") },
+            1);
     }
 }
 
@@ -235,7 +241,7 @@ scan (Names *self, const char *source)
         }
       for (gsize k = 0; k < G_N_ELEMENTS (dynamic); k++)
         self->is_dynamic |= strstr (line->bare, dynamic[k]) != NULL;
-      scan_attributes (self, line->bare, i, is_in_node);
+      scan_attributes (self, line, i, is_in_node);
       if (!g_str_equal (line->code, line->bare))
         scan_strings (self, line->code);
     }
@@ -341,6 +347,23 @@ find_similar (const Names *names, const Mention *mention)
   return best;
 }
 
+static gboolean
+defines (const Names *names, const char *name)
+{
+  g_autofree char *on_disk = g_strconcat (DISK, name, NULL);
+
+  return g_hash_table_contains (names->defined, name) || g_hash_table_contains (names->defined, on_disk);
+}
+
+/* In an election by votes, the list that takes the writes is the log. A program that defers writes may have no log, and
+ * only queue them. */
+static gboolean
+is_misnamed_log (const Names *names, const Mention *mention)
+{
+  return mention->takes_write && defines (names, "voted_for") && !defines (names, "log")
+         && !g_hash_table_contains (names->read, "defer_write");
+}
+
 /* Warns at the first assignment to a usual synonym of an attribute that Elector checks, if the program lacks that. */
 static char *
 check_synonym (const Names *names, const Mention *mention)
@@ -357,6 +380,9 @@ check_synonym (const Names *names, const Mention *mention)
   };
   const char *bare = strip_disk (mention->name);
 
+  if (is_misnamed_log (names, mention))
+    return g_strdup_printf (_ ("Elector does not check `self.%s`. Name it `self.%s`."), mention->name,
+                            bare != mention->name ? DISK "log" : "log");
   if (!mention->is_assignment)
     return NULL;
   for (const Mention *earlier = (gconstpointer) names->mentions->data; earlier < mention; earlier++)
@@ -367,8 +393,7 @@ check_synonym (const Names *names, const Mention *mention)
       g_autofree char *on_disk = g_strconcat (DISK, synonyms[i].name, NULL);
       gboolean is_kept = bare != mention->name && !g_str_equal (synonyms[i].name, "leader");
 
-      if (!g_hash_table_contains (names->defined, synonyms[i].name) && !g_hash_table_contains (names->defined, on_disk)
-          && g_regex_match_simple (synonyms[i].pattern, bare, G_REGEX_CASELESS, 0))
+      if (!defines (names, synonyms[i].name) && g_regex_match_simple (synonyms[i].pattern, bare, G_REGEX_CASELESS, 0))
         return g_strdup_printf (_ ("Elector does not check `self.%s`. Name it `self.%s`."), mention->name,
                                 is_kept ? on_disk : synonyms[i].name);
     }

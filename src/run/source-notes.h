@@ -6,7 +6,7 @@
 #pragma once
 
 #include "core/protocol.h"
-#include "run/python-lines.h"
+#include "script/python-lines.h"
 
 /* Returns the number of the same line in the program that this one was copied from, or -1 if the line is new or was
  * changed or moved to another method. */

@@ -9,7 +9,7 @@
 #include "core/clock.h"
 #include "core/node-text.h"
 #include "run/code-lights.h"
-#include "run/python-lines.h"
+#include "script/python-lines.h"
 #include "script/script-error.h"
 
 #include <glib/gi18n-lib.h>

@@ -4,25 +4,32 @@
  * because a saved run must still play. But a search would then check another claim than the one that was meant. */
 
 #include "script/lock.h"
+#include "script/python-lines.h"
 #include "script/script-private.h"
 
 #include <glib/gi18n-lib.h>
 
 /* Lines that are meant as a declaration. Their values keep a program's own variables from matching. */
-#define LIKE_TOLERATES "(?i)^\\s*(self\\.)?toll?era\\w*\\s*=\\s*[[({]?[\"'](nothing|crash|partition)"
-#define LIKE_BASED_ON "(?i)^\\s*based?_?on\\s*=\\s*[\"']\\w"
+#define ASSIGNS "\\s*(:|(:[^=]+)?=)\\s*"
+#define LIKE_TOLERATES "(?i)^(self\\.)?tol\\w*" ASSIGNS "[[({]?[\"'][\\w ]*(nothing|crash|partition)"
+#define LIKE_BASED_ON "(?i)^based?_?on" ASSIGNS "[\"']\\w"
+#define LIKE_CLIENT_WRITE "(?i)^def\\s+(on|handle)?_?client_?write\\s*\\("
 
-/* Returns the last line of the source that matches, from 1; or 0. Of several assignments, the last one counts. */
+/* Returns the last line that begins a statement and matches, from 1; or 0. Of several assignments, the last counts. */
 static guint
 find_line (const ElectorScript *self, const char *pattern)
 {
   g_autoptr (GRegex) regex = g_regex_new (pattern, 0, 0, NULL);
-  g_auto (GStrv) lines = g_strsplit (self->source != NULL ? self->source : "", "\n", -1);
-  guint line = g_strv_length (lines);
+  g_autoptr (GArray) lines = elector_python_lines_split (self->source != NULL ? self->source : "");
 
-  while (line > 0 && !g_regex_match (regex, lines[line - 1], 0, NULL))
-    line--;
-  return line;
+  for (guint number = lines->len; number > 0; number--)
+    {
+      const ElectorPythonLine *line = &g_array_index (lines, ElectorPythonLine, number - 1);
+
+      if (line->statement == number - 1 && g_regex_match (regex, line->code, 0, NULL))
+        return number;
+    }
+  return 0;
 }
 
 static gboolean
@@ -136,6 +143,16 @@ check_lock (const ElectorScript *self, GError **error)
   return problem == NULL || refuse (self, constant, problem, error);
 }
 
+/* Without client_write, no write reaches the program's log, so no search could lose one. */
+static gboolean
+check_client_write (const ElectorScript *self, GError **error)
+{
+  gboolean has_idle_log = !self->protocol.has_log && (self->protocol.fields >> ELECTOR_FIELD_LOG_LENGTH & 1) != 0;
+  guint line = has_idle_log ? find_line (self, LIKE_CLIENT_WRITE) : 0;
+
+  return line == 0 || refuse_line (self, line, _ ("a client’s write calls only a method named client_write"), error);
+}
+
 gboolean
 elector_protocol_check_declarations (const ElectorProtocol *protocol, GError **error)
 {
@@ -144,6 +161,6 @@ elector_protocol_check_declarations (const ElectorProtocol *protocol, GError **e
   /* A grade depends on the task alone. */
   if (!elector_protocol_is_users (protocol) || self->inference.is_active)
     return TRUE;
-  return check_base (self, error) && check_lock (self, error)
+  return check_base (self, error) && check_lock (self, error) && check_client_write (self, error)
          && (self->ignores_tolerance || check_tolerance (self, error));
 }

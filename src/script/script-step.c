@@ -204,6 +204,18 @@ appends_other_term (const ElectorScriptKey *key, const ElectorScriptNode *next)
          && next->log_term != next->term;
 }
 
+/* The Python host reports every log whose entries it can read, even an empty one. A node that takes a write or commits
+ * one without such a report has a log of another form. */
+static gboolean
+omits_log (const ElectorScript *self, const ElectorScriptKey *key, const ElectorReply *reply)
+{
+  const guint32 log = 1U << ELECTOR_FIELD_LOG_LENGTH;
+  gboolean uses_log = key->kind == ELECTOR_INPUT_WRITE || reply->commit > 0;
+  gboolean is_reported = (reply->fields & log) != 0 || reply->error.text != NULL;
+
+  return self->source != NULL && (self->protocol.fields & log) != 0 && reply->term > 0 && uses_log && !is_reported;
+}
+
 static ElectorTransition *
 ask (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *key, GError **error)
 {
@@ -238,7 +250,7 @@ ask (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *k
   transition = make_transition (self, config, key, reply, error);
   if (transition == NULL)
     return NULL;
-  if (appends_other_term (key, &transition->next))
+  if (appends_other_term (key, &transition->next) || omits_log (self, key, reply))
     g_atomic_int_set (&self->has_hidden_entry_terms, TRUE);
   transition->seed_line = key->seed != 0 ? get_line_of_use (reply, "seed_used") : 0;
   transition->clock_line = key->clock != 0 ? get_line_of_use (reply, "clock_used") : 0;

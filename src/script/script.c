@@ -3,6 +3,7 @@
 #include "script/script.h"
 
 #include "base/encoding.h"
+#include "core/property.h"
 #include "platform/platform.h"
 #include "protocols/registry.h"
 #include "script/script-private.h"
@@ -387,9 +388,18 @@ elector_script_has_reported_commit (ElectorScript *self)
 }
 
 gboolean
-elector_script_hides_entry_terms (ElectorScript *self)
+elector_protocol_misreads_log (const ElectorProtocol *protocol, guint32 properties)
 {
-  return g_atomic_int_get (&self->has_hidden_entry_terms);
+  gboolean needs_entries = (properties & (ELECTOR_LOG_PROPERTIES | ELECTOR_PROPERTY_BIT (WRITES))) != 0;
+
+  return needs_entries && protocol->script != NULL && g_atomic_int_get (&protocol->script->has_hidden_entry_terms);
+}
+
+const char *
+elector_script_describe_misread_log (void)
+{
+  return _ ("Undecided, because a leader’s new entry does not show the leader’s term. In Python, an "
+            "entry is its term, has a “term”, or is a tuple that begins with its term.");
 }
 
 gboolean

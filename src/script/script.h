@@ -82,8 +82,10 @@ gboolean elector_script_ignore_tolerance (ElectorScript *self, gboolean ignores)
 /* Whether any reply so far has had a commit index. */
 gboolean elector_script_has_reported_commit (ElectorScript *self);
 
-/* Whether any reply so far has shown that what Elector reads as the term of a log entry is something else. */
-gboolean elector_script_hides_entry_terms (ElectorScript *self);
+/* Whether one of the properties needs the terms of log entries, and a reply so far has shown that Elector cannot read
+ * them. Logs whose terms are misread seem to match, even if their entries differ. The second returns the verdict. */
+gboolean elector_protocol_misreads_log (const ElectorProtocol *protocol, guint32 properties);
+const char *elector_script_describe_misread_log (void);
 
 /* Whether the program handles an input. Others are ignored, like ELECTOR_INPUT_CAMPAIGN without start_election(). */
 gboolean elector_script_handles (ElectorScript *self, ElectorInputKind kind);

@@ -9,7 +9,7 @@
 #include "base/units.h"
 #include "run/elector-run.h"
 #include "run/python-attributes.h"
-#include "run/python-lines.h"
+#include "script/python-lines.h"
 #include "script/variables.h"
 #include "search/guarantees.h"
 #include "search/repetition.h"

@@ -76,7 +76,8 @@ static const struct
     "“term”" },
   { FIELD (VOTE), BIT (TERM_LEADER) | BIT (TERM_VOTE), N_ ("no vote"), "self.disk.voted_for", "“vote”" },
   { FIELD (LOG_LENGTH), ELECTOR_LOG_PROPERTIES, N_ ("no log"), "self.disk.log", "“log_terms”" },
-  { FIELD (LOG_TERM), ELECTOR_LOG_PROPERTIES, N_ ("no term in its log entries"), "entry.term", "“log_terms”" },
+  { FIELD (LOG_TERM), ELECTOR_LOG_PROPERTIES | BIT (WRITES) | ELECTOR_CRITERION_BIT (PROGRESS),
+    N_ ("no term in its log entries"), "entry.term", "“log_terms”" },
   { FIELD (COMMIT), BIT (COMMIT_MAJORITY) | BIT (LEADER_COMPLETENESS) | ELECTOR_CRITERION_BIT (PROGRESS),
     N_ ("no commit index"), "self.commit_index", "“commit”" },
 };
@@ -94,7 +95,7 @@ list_missing_fields (const ElectorProtocol *protocol)
   if (protocol->has_log && has_field (protocol, ELECTOR_FIELD_LOG_LENGTH)
       && !elector_script_has_reported_commit (protocol->script))
     missing |= FIELD (COMMIT);
-  if (elector_script_hides_entry_terms (protocol->script))
+  if (elector_protocol_misreads_log (protocol, ELECTOR_LOG_PROPERTIES))
     missing |= FIELD (LOG_TERM);
   return base != NULL ? missing & base->fields : missing;
 }
@@ -117,9 +118,17 @@ elector_protocol_list_unreported (const ElectorProtocol *protocol)
 guint32
 elector_plan_list_unchecked (const ElectorPlan *plan)
 {
-  gboolean is_default = plan->monitor == &elector_guarantee_monitor && plan->demanded == 0;
+  const ElectorProtocol *protocol = plan->config.protocol;
 
-  return is_default ? elector_protocol_list_unreported (plan->config.protocol) : 0;
+  if (plan->monitor != &elector_guarantee_monitor)
+    return 0;
+  if (plan->demanded == 0)
+    return elector_protocol_list_unreported (protocol);
+
+  /* A demanded property whose state is missing counts as not tested. But a misread log seems to test it. */
+  return elector_protocol_misreads_log (protocol, plan->demanded)
+             ? elector_protocol_list_unreported (protocol) & plan->demanded
+             : 0;
 }
 
 char *
@@ -164,7 +173,7 @@ elector_plan_lacks_reports (const ElectorPlan *plan)
   if (elector_plan_list_unchecked (plan) == 0)
     return FALSE;
   misnamed = elector_python_attributes_format_misnamed (protocol->source);
-  if (misnamed != NULL)
+  if (misnamed != NULL || plan->demanded != 0)
     return TRUE;
 
   /* A program that commits writes has a log and terms, whatever it calls them. */
@@ -289,7 +298,8 @@ inspect_progress (ElectorDeadlines *self, const ElectorState *state)
   g_autofree char *now = NULL;
   g_autofree char *calm = NULL;
 
-  if (self->is_held || !elector_tolerance_covers (state->judge.tolerance, state->judge.needed))
+  if (self->is_held || !elector_tolerance_covers (state->judge.tolerance, state->judge.needed)
+      || elector_protocol_misreads_log (state->config->protocol, ELECTOR_LOG_PROPERTIES))
     return NULL;
   if (self->n_faults != state->judge.n_faults)
     {

@@ -7,7 +7,7 @@
 
 #include "protocols/bully.h"
 #include "run/elector-listing.h"
-#include "run/python-lines.h"
+#include "script/python-lines.h"
 #include "run/elector-run.h"
 #include "run/source-notes.h"
 #include "script/shipped/shipped.h"

@@ -222,6 +222,23 @@ class Verdicts(Case):
         for old, new, words in (("disk.log", "disk.entries", "no log"), ("disk.term", "disk.epoch", "no term")):
             self.assertIn(words, self.search(RAFT_WITH_LOG.replace(old, new), status=3)["verdict"])
 
+    def test_a_second_wrong_name_earns_no_pass(self):
+        source = RAFT_WITH_LOG.replace("disk.log", "disk.ops").replace("self.commit_index", "self.done")
+        self.path.write_text(source)
+        self.assertIn(b"self.disk.ops. Name it self.disk.log", command.call("run", self.path, "-u1ms")[1])
+        self.path.write_text(RAFT_WITH_LOG.replace("def client_write", "def clientWrite"))
+        self.assert_refused("fuzz", self.path, words=["named client_write"])
+
+    def test_entries_of_another_form_are_undecided(self):
+        bounds = "-p", "log-matching", "--writes=1", "--max-timeouts=1", "--crashes=0", "--max-terms=1"
+        write = "-n", "3", "-f", "3s write leader", "-u25s", "--no-outlook"
+        for form, place, status in ("42, TERM", 1, 3), ("'x', TERM", 1, 3), ("TERM, 42", 0, 0):
+            entry = form.replace("TERM", "self.disk.term")
+            source = RAFT_WITH_LOG.replace("log[index - 1] if", f"log[index - 1][{place}] if")
+            self.path.write_text(source.replace("append(self.disk.term)", f"append(({entry}))"))
+            self.assertEqual(command.call("check", self.path, *bounds)[0], status, entry)
+            self.assertEqual(command.call("run", self.path, *write)[0], status, entry)
+
     def test_a_flood_needs_no_fault(self):
         for head in "", 'TOLERATES = "nothing"\n':
             result = self.search(head + DOUBLES_MESSAGES, "--first", status=1)

@@ -5,7 +5,7 @@
 #include "code-view-private.h"
 
 #include "changes-popover.h"
-#include "run/python-lines.h"
+#include "script/python-lines.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -4,7 +4,7 @@
 
 #include "checker/verdicts.h"
 #include "elector-failure-view.h"
-#include "run/python-lines.h"
+#include "script/python-lines.h"
 #include "ui/widgets/elector-job-bar.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"

@@ -3,7 +3,7 @@
 #include "elector-completion.h"
 
 #include "run/python-attributes.h"
-#include "run/python-lines.h"
+#include "script/python-lines.h"
 
 #include <glib/gi18n.h>
 #include <string.h>

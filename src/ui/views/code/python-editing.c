@@ -2,7 +2,7 @@
 
 #include "python-editing.h"
 
-#include "run/python-lines.h"
+#include "script/python-lines.h"
 
 #include <string.h>
 

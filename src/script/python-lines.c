@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "run/python-lines.h"
+#include "script/python-lines.h"
 
 #include <string.h>
 
