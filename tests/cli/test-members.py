@@ -168,6 +168,7 @@ class Members(Case):
                             ('mongodb "arbiter East: 3 data"', 'names a role'),
                             ('etcd "A: 2 voters | B Learner: 1 voter"', 'names a role'),
                             ('mongodb "East: 2 | West: 2 | Arbiter DC: 1"', 'names a role'),
+                            ('mongodb "data-1: 2 | arbiter-east: 1"', '“arbiter-east”'),
                             ('kafka "brokers: 6 | controllers: 3"', 'brokers: 6'),
                             ('mongodb "PSA East: 3 data"', 'names a role'),
                             ('mongodb "2 data" --members arbiter', 'could replace'),

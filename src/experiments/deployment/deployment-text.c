@@ -312,6 +312,23 @@ names_other_role (const ElectorSystemPreset *preset, char **words)
   return whole != NULL && find_role_at (preset, words) < 0 && find_role_at (whole, words) > 0;
 }
 
+/* Returns a role that is part of a name like "arbiter-east", although the site has members of the default role; or -1.
+ * The default role itself is harmless in such a name, as in "data-1". */
+static int
+find_promised_role (const ElectorDeployment *self, guint site)
+{
+  g_auto (GStrv) parts = g_regex_split_simple ("[-_. \\d]+", elector_sites_get_name (&self->sites, site), 0, 0);
+
+  for (guint i = 0; parts[i] != NULL && self->members[site].of[0] > 0; i++)
+    {
+      int role = elector_preset_find_role (self->preset, parts[i]);
+
+      if (role > 0 && self->members[site].of[role] == 0)
+        return role;
+    }
+  return -1;
+}
+
 gboolean
 elector_deployment_check_site_names (const ElectorDeployment *self, GError **error)
 {
@@ -319,6 +336,7 @@ elector_deployment_check_site_names (const ElectorDeployment *self, GError **err
     {
       const char *name = elector_sites_get_name (&self->sites, site);
       g_auto (GStrv) words = g_regex_split_simple ("[ ,/&+()]+", name, 0, 0);
+      int promised = find_promised_role (self, site);
 
       for (guint i = 0; words[i] != NULL; i++)
         {
@@ -327,7 +345,9 @@ elector_deployment_check_site_names (const ElectorDeployment *self, GError **err
           if (names_other_role (self->preset, words + i))
             return elector_refuse (error, ELECTOR_ERROR_SYNTAX, "%s %s",
                                    _ ("a site is named like a role; rename the site."), _ (self->preset->hint));
-          if (role >= 0 && !describes_site (self, site, (guint) role, words, i))
+          if (role < 0 || describes_site (self, site, (guint) role, words, i))
+            role = promised;
+          if (role >= 0)
             return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                                    _ ("“%s” would only be the name of a site, but it names a role; rename the site, or "
                                       "give the role after the name, like --members=\"East: 2 %s, 1 %s\""),
