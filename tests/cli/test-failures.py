@@ -299,6 +299,7 @@ class Command(Failures):
                             ('etcd --sites=East:2|West:1', 'write “East=2+West=1”'),
                             ('mongodb --sites=East=2+Arbiter=1', 'names a role'),
                             ('kafka --sites=brokers=6+controllers=3', 'named like a role'),
+                            ('kafka --sites=broker-east=2+west=1', 'named like a role'),
                             ('mongodb -n 9 --down 1', 'at most 7'),
                             ('mongodb --sites=2+arbiter', 'not modeled'), ('mongodb --arbiters=1', 'not modeled'),
                             ('zookeeper --set weight.1=2', 'not modeled'), ('consul', 'forecast raft'),

@@ -302,23 +302,42 @@ find_role_at (const ElectorSystemPreset *preset, char **words)
   return MAX (elector_preset_find_role (preset, words[0]), elector_preset_find_role (preset, pair));
 }
 
-/* Whether a word names a role that only the preset for the whole cluster has, as "brokers" does for Kafka. */
-static gboolean
-names_other_role (const ElectorSystemPreset *preset, char **words)
+static GStrv
+split_site_name (const ElectorDeployment *self, guint site)
 {
-  const ElectorSystemPreset *whole =
-      preset->other_roles != NULL ? elector_preset_find (preset->other_roles, NULL) : NULL;
-
-  return whole != NULL && find_role_at (preset, words) < 0 && find_role_at (whole, words) > 0;
+  return g_regex_split_simple ("[-_. ,/&+()\\d]+", elector_sites_get_name (&self->sites, site), 0, 0);
 }
 
-/* Returns a role that is part of a name like "arbiter-east", although the site has members of the default role; or -1.
- * The default role itself is harmless in such a name, as in "data-1". */
-static int
-find_promised_role (const ElectorDeployment *self, guint site)
+/* Whether a site is named after a role that only the preset for the whole cluster has, as "brokers" is for Kafka. */
+static gboolean
+names_other_role (const ElectorDeployment *self, guint site)
 {
-  g_auto (GStrv) parts = g_regex_split_simple ("[-_. \\d]+", elector_sites_get_name (&self->sites, site), 0, 0);
+  const char *id = self->preset->other_roles;
+  const ElectorSystemPreset *whole = id != NULL ? elector_preset_find (id, NULL) : NULL;
+  g_auto (GStrv) parts = split_site_name (self, site);
 
+  for (guint i = 0; whole != NULL && parts[i] != NULL; i++)
+    if (elector_preset_find_role (self->preset, parts[i]) < 0 && elector_preset_find_role (whole, parts[i]) > 0)
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns a role that the name of a site suggests wrongly, or -1. */
+static int
+find_misleading_role (const ElectorDeployment *self, guint site)
+{
+  g_auto (GStrv) words = g_regex_split_simple ("[ ,/&+()]+", elector_sites_get_name (&self->sites, site), 0, 0);
+  g_auto (GStrv) parts = split_site_name (self, site);
+
+  for (guint i = 0; words[i] != NULL; i++)
+    {
+      int role = find_role_at (self->preset, words + i);
+
+      if (role >= 0 && !describes_site (self, site, (guint) role, words, i))
+        return role;
+    }
+
+  /* Inside a word, the default role is harmless, as in "data-1". Any other must be present, as in "arbiter-east". */
   for (guint i = 0; parts[i] != NULL && self->members[site].of[0] > 0; i++)
     {
       int role = elector_preset_find_role (self->preset, parts[i]);
@@ -334,26 +353,17 @@ elector_deployment_check_site_names (const ElectorDeployment *self, GError **err
 {
   for (guint site = 1; site <= self->sites.n_sites; site++)
     {
-      const char *name = elector_sites_get_name (&self->sites, site);
-      g_auto (GStrv) words = g_regex_split_simple ("[ ,/&+()]+", name, 0, 0);
-      int promised = find_promised_role (self, site);
+      int role = find_misleading_role (self, site);
 
-      for (guint i = 0; words[i] != NULL; i++)
-        {
-          int role = find_role_at (self->preset, words + i);
-
-          if (names_other_role (self->preset, words + i))
-            return elector_refuse (error, ELECTOR_ERROR_SYNTAX, "%s %s",
-                                   _ ("a site is named like a role; rename the site."), _ (self->preset->hint));
-          if (role < 0 || describes_site (self, site, (guint) role, words, i))
-            role = promised;
-          if (role >= 0)
-            return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                                   _ ("“%s” would only be the name of a site, but it names a role; rename the site, or "
-                                      "give the role after the name, like --members=\"East: 2 %s, 1 %s\""),
-                                   name, self->preset->roles[0].plural,
-                                   self->preset->roles[role > 0 ? (guint) role : self->preset->n_roles - 1].id);
-        }
+      if (names_other_role (self, site))
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, "%s %s",
+                               _ ("a site is named like a role; rename the site."), _ (self->preset->hint));
+      if (role >= 0)
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                               _ ("“%s” would only be the name of a site, but it names a role; rename the site, or "
+                                  "give the role after the name, like --members=\"East: 2 %s, 1 %s\""),
+                               elector_sites_get_name (&self->sites, site), self->preset->roles[0].plural,
+                               self->preset->roles[role > 0 ? (guint) role : self->preset->n_roles - 1].id);
     }
   return TRUE;
 }
