@@ -11,13 +11,13 @@
 
 /* Lines that are meant as a declaration. Their values keep a program's own variables from matching. */
 #define ASSIGNS "\\s*(:|(:[^=]+)?=)\\s*"
-#define LIKE_TOLERATES "(?i)^(self\\.)?tol\\w*" ASSIGNS "[[({]?[\"'][\\w ]*(nothing|crash|partition)"
+#define LIKE_TOLERATES "(?i)^(self\\.)?toll?[er]\\w*" ASSIGNS "[[({]?[\"'][\\w ]*(nothing|crash|partition)"
 #define LIKE_BASED_ON "(?i)^based?_?on" ASSIGNS "[\"']\\w"
 #define LIKE_CLIENT_WRITE "(?i)^def\\s+(on|handle)?_?client_?write\\s*\\("
 
 /* Returns the last line that begins a statement and matches, from 1; or 0. Of several assignments, the last counts. */
 static guint
-find_line (const ElectorScript *self, const char *pattern)
+find_line (const ElectorScript *self, const char *pattern, gsize max_indentation)
 {
   g_autoptr (GRegex) regex = g_regex_new (pattern, 0, 0, NULL);
   g_autoptr (GArray) lines = elector_python_lines_split (self->source != NULL ? self->source : "");
@@ -26,7 +26,8 @@ find_line (const ElectorScript *self, const char *pattern)
     {
       const ElectorPythonLine *line = &g_array_index (lines, ElectorPythonLine, number - 1);
 
-      if (line->statement == number - 1 && g_regex_match (regex, line->code, 0, NULL))
+      if (line->statement == number - 1 && line->indentation <= max_indentation
+          && g_regex_match (regex, line->code, 0, NULL))
         return number;
     }
   return 0;
@@ -48,14 +49,14 @@ refuse (const ElectorScript *self, const char *constant, const char *text, GErro
 {
   g_autofree char *assignment = g_strdup_printf ("^%s\\s*[:=]", constant);
 
-  return refuse_line (self, find_line (self, assignment), text, error);
+  return refuse_line (self, find_line (self, assignment, 0), text, error);
 }
 
 /* Refuses a line that is clearly meant as a declaration, but that is indented or has another spelling. */
 static gboolean
 check_lookalike (const ElectorScript *self, const char *constant, const char *pattern, GError **error)
 {
-  guint line = find_line (self, pattern);
+  guint line = find_line (self, pattern, G_MAXSIZE);
   g_autofree char *text = NULL;
 
   if (line == 0)
@@ -148,7 +149,7 @@ static gboolean
 check_client_write (const ElectorScript *self, GError **error)
 {
   gboolean has_idle_log = !self->protocol.has_log && (self->protocol.fields >> ELECTOR_FIELD_LOG_LENGTH & 1) != 0;
-  guint line = has_idle_log ? find_line (self, LIKE_CLIENT_WRITE) : 0;
+  guint line = has_idle_log ? find_line (self, LIKE_CLIENT_WRITE, G_MAXSIZE) : 0;
 
   return line == 0 || refuse_line (self, line, _ ("a client’s write calls only a method named client_write"), error);
 }

@@ -287,6 +287,7 @@ class Commands(Declared):
         for head, words in (('# Mine\nTOLERATES = "partition"', ["mine.py:2:", values]),
                             ('TOLERATES: str = "Crashes"', ["mine.py:1:", values]),
                             ('tolerate = "partitions"', ["mine.py:1:", "named TOLERATES"]),
+                            ('TOLERATES = "partition"\nclass Own:\n    TOLERATES = 1', ["mine.py:1:", values]),
                             ('TOLERTES = "network partitions"', ["mine.py:1:", "named TOLERATES"]),
                             ('class Own:\n    TOLERATES: str = "crashes"', ["mine.py:2:", "top level"]),
                             ('class Own:\n    tolerates = ["partitions"]', ["mine.py:2:", "top level"]),
@@ -305,7 +306,7 @@ class Commands(Declared):
 
     def test_a_variable_is_no_declaration(self):
         program = self.write(f'"""Later:\n  TOLERATES = "partitions"\n"""\ntolerance = 3\ntolerated = "nobody"\n'
-                             f'dict(\n    based_on="heartbeats")\n{IGNORES_LEADER_LOSS}')
+                             f'told = "nothing"\ndict(\n    based_on="heartbeats")\n{IGNORES_LEADER_LOSS}')
         self.assertEqual(command.call("run", program, "-u", "1s")[::2], (0, b""))
 
     def test_a_run_does_not_pass_by_a_misspelled_declaration(self):
