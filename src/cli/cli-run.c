@@ -139,11 +139,18 @@ tests_guarantees (ElectorRun *run)
   return n_faults > 0 && script != NULL && elector_script_get_base (script) != NULL;
 }
 
-static gboolean
-guarantees_misread_log (const ElectorProtocol *protocol)
+/* A run has not passed if the program guarantees something of a log that Elector cannot read. Returns the exit status. */
+static int
+weigh_log (const Options *options, ElectorRun *run, int status)
 {
-  return protocol->promises[ELECTOR_PROPERTY_LOG_MATCHING].kind == ELECTOR_PROMISE_ALWAYS
-         && elector_protocol_misreads_log (protocol, ELECTOR_LOG_PROPERTIES);
+  const ElectorProtocol *protocol = elector_scenario_get_config (elector_run_get_scenario (run))->protocol;
+  gboolean is_guaranteed = protocol->promises[ELECTOR_PROPERTY_LOG_MATCHING].kind == ELECTOR_PROMISE_ALWAYS;
+  gboolean is_at_stake = status == ELECTOR_CLI_OK && options->scenario.algorithm != NULL && is_guaranteed;
+
+  if (!is_at_stake || !elector_protocol_misreads_log (protocol, ELECTOR_LOG_PROPERTIES))
+    return status;
+  g_printerr ("elector-cli: %s\n", elector_script_describe_misread_log ());
+  return ELECTOR_CLI_STOPPED;
 }
 
 /* A program still plays if Elector does not understand one of its declarations or attributes. But a run that the
@@ -162,11 +169,6 @@ weigh_misunderstandings (const Options *options, ElectorRun *run, int status)
     cause = g_strdup (error->message);
   else if (is_at_stake && elector_protocol_list_unreported (protocol) != 0)
     cause = elector_python_attributes_format_misnamed (protocol->source);
-  if (cause == NULL && status == ELECTOR_CLI_OK && names_program && guarantees_misread_log (protocol))
-    {
-      g_printerr ("elector-cli: %s\n", elector_script_describe_misread_log ());
-      return ELECTOR_CLI_STOPPED;
-    }
   if (cause == NULL)
     return status;
   message = elector_escape_terminal (g_strdelimit (cause, "\n", ' '));
@@ -213,5 +215,5 @@ elector_cli_run (int argc, char **argv, GError **error)
   missed = elector_run_check_point (run, start);
   if (missed != NULL)
     g_printerr (_("elector-cli: warning: %s\n"), missed->message);
-  return weigh_misunderstandings (&options, run, status);
+  return weigh_log (&options, run, weigh_misunderstandings (&options, run, status));
 }

@@ -164,6 +164,7 @@ struct ElectorScript
   GError *failure;
   guint32 seen_fields;             /* what replies have shown, like shows in ElectorDescription */
   gboolean has_hidden_entry_terms; /* atomic; see appends_other_term() */
+  gboolean has_hidden_log;         /* atomic; see omits_log() */
   GHashTable *transitions;         /* a set of ElectorTransition */
   gsize cache_size;                /* in bytes */
   GHashTable *setups;              /* numbers by GBytes */

@@ -250,8 +250,10 @@ ask (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *k
   transition = make_transition (self, config, key, reply, error);
   if (transition == NULL)
     return NULL;
-  if (appends_other_term (key, &transition->next) || omits_log (self, key, reply))
+  if (appends_other_term (key, &transition->next))
     g_atomic_int_set (&self->has_hidden_entry_terms, TRUE);
+  if (omits_log (self, key, reply))
+    g_atomic_int_set (&self->has_hidden_log, TRUE);
   transition->seed_line = key->seed != 0 ? get_line_of_use (reply, "seed_used") : 0;
   transition->clock_line = key->clock != 0 ? get_line_of_use (reply, "clock_used") : 0;
   self->traits.uses_seed |= transition->seed_line != 0;

@@ -388,11 +388,18 @@ elector_script_has_reported_commit (ElectorScript *self)
 }
 
 gboolean
+elector_protocol_hides_log (const ElectorProtocol *protocol)
+{
+  return protocol->script != NULL && g_atomic_int_get (&protocol->script->has_hidden_log);
+}
+
+gboolean
 elector_protocol_misreads_log (const ElectorProtocol *protocol, guint32 properties)
 {
   gboolean needs_entries = (properties & (ELECTOR_LOG_PROPERTIES | ELECTOR_PROPERTY_BIT (WRITES))) != 0;
+  gboolean hides_terms = protocol->script != NULL && g_atomic_int_get (&protocol->script->has_hidden_entry_terms);
 
-  return needs_entries && protocol->script != NULL && g_atomic_int_get (&protocol->script->has_hidden_entry_terms);
+  return needs_entries && (hides_terms || elector_protocol_hides_log (protocol));
 }
 
 const char *

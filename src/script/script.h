@@ -82,6 +82,9 @@ gboolean elector_script_ignore_tolerance (ElectorScript *self, gboolean ignores)
 /* Whether any reply so far has had a commit index. */
 gboolean elector_script_has_reported_commit (ElectorScript *self);
 
+/* Whether a reply so far has left out a log that the program has, so that not even its length is known. */
+gboolean elector_protocol_hides_log (const ElectorProtocol *protocol);
+
 /* Whether one of the properties needs the terms of log entries, and a reply so far has shown that Elector cannot read
  * them. Logs whose terms are misread seem to match, even if their entries differ. The second returns the verdict. */
 gboolean elector_protocol_misreads_log (const ElectorProtocol *protocol, guint32 properties);

@@ -76,8 +76,8 @@ static const struct
     "“term”" },
   { FIELD (VOTE), BIT (TERM_LEADER) | BIT (TERM_VOTE), N_ ("no vote"), "self.disk.voted_for", "“vote”" },
   { FIELD (LOG_LENGTH), ELECTOR_LOG_PROPERTIES, N_ ("no log"), "self.disk.log", "“log_terms”" },
-  { FIELD (LOG_TERM), ELECTOR_LOG_PROPERTIES | BIT (WRITES) | ELECTOR_CRITERION_BIT (PROGRESS),
-    N_ ("no term in its log entries"), "entry.term", "“log_terms”" },
+  { FIELD (LOG_TERM), ELECTOR_LOG_PROPERTIES | BIT (WRITES), N_ ("no term in its log entries"), "entry.term",
+    "“log_terms”" },
   { FIELD (COMMIT), BIT (COMMIT_MAJORITY) | BIT (LEADER_COMPLETENESS) | ELECTOR_CRITERION_BIT (PROGRESS),
     N_ ("no commit index"), "self.commit_index", "“commit”" },
 };
@@ -95,9 +95,11 @@ list_missing_fields (const ElectorProtocol *protocol)
   if (protocol->has_log && has_field (protocol, ELECTOR_FIELD_LOG_LENGTH)
       && !elector_script_has_reported_commit (protocol->script))
     missing |= FIELD (COMMIT);
+  if (base != NULL)
+    missing &= base->fields;
   if (elector_protocol_misreads_log (protocol, ELECTOR_LOG_PROPERTIES))
     missing |= FIELD (LOG_TERM);
-  return base != NULL ? missing & base->fields : missing;
+  return missing;
 }
 
 guint32
@@ -108,6 +110,10 @@ elector_protocol_list_unreported (const ElectorProtocol *protocol)
 
   for (gsize i = 0; i < G_N_ELEMENTS (reports); i++)
     criteria |= (missing & reports[i].field) != 0 ? reports[i].criteria : 0;
+
+  /* Progress needs the length of the log, but not the terms of its entries. */
+  if (elector_protocol_hides_log (protocol))
+    criteria |= ELECTOR_CRITERION_BIT (PROGRESS);
 
   /* Two leaders of a term show without votes, if the program is known to be meant to have only one. */
   if (protocol->promises[ELECTOR_PROPERTY_TERM_LEADER].kind == ELECTOR_PROMISE_ALWAYS)
@@ -299,7 +305,7 @@ inspect_progress (ElectorDeadlines *self, const ElectorState *state)
   g_autofree char *calm = NULL;
 
   if (self->is_held || !elector_tolerance_covers (state->judge.tolerance, state->judge.needed)
-      || elector_protocol_misreads_log (state->config->protocol, ELECTOR_LOG_PROPERTIES))
+      || elector_protocol_hides_log (state->config->protocol))
     return NULL;
   if (self->n_faults != state->judge.n_faults)
     {

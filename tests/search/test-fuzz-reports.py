@@ -239,6 +239,16 @@ class Verdicts(Case):
             self.assertEqual(command.call("check", self.path, *bounds)[0], status, entry)
             self.assertEqual(command.call("run", self.path, *write)[0], status, entry)
 
+    def test_misread_terms_hide_no_failure_and_earn_no_pass(self):
+        source = RAFT_WITH_LOG.replace("log[index - 1] if", "log[index - 1][1] if")
+        source = source.replace("append(self.disk.term)", "append((42, self.disk.term))")
+        write = "-n", "3", "-f", "3s write leader", "-u25s", "--no-outlook"
+        never_commits = re.sub(r"self\.commit_index = .*", "self.commit_index = 0", source)
+        for program, status in (never_commits, 1), ('TOLERATES = "partition"\n' + source, 3):
+            self.path.write_text(program)
+            self.assertEqual(command.call("run", self.path, *write)[0], status)
+        self.search('BASED_ON = "bully"\n' + source, "-p", "log-matching", status=3)
+
     def test_a_flood_needs_no_fault(self):
         for head in "", 'TOLERATES = "nothing"\n':
             result = self.search(head + DOUBLES_MESSAGES, "--first", status=1)
