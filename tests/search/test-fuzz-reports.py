@@ -239,6 +239,11 @@ class Verdicts(Case):
             self.assertEqual(command.call("check", self.path, *bounds)[0], status, entry)
             self.assertEqual(command.call("run", self.path, *write)[0], status, entry)
 
+    def test_entries_without_a_term_do_not_fail_progress(self):
+        source = RAFT_WITH_LOG.replace("log[index - 1] if", "log[index - 1][1] if")
+        source = source.replace("append(self.disk.term)", "append(('x', self.disk.term))")
+        self.assertIn("no term in its log entries", self.search(source, "--first", status=3)["verdict"])
+
     def test_misread_terms_hide_no_failure_and_earn_no_pass(self):
         source = RAFT_WITH_LOG.replace("log[index - 1] if", "log[index - 1][1] if")
         source = source.replace("append(self.disk.term)", "append((42, self.disk.term))")
