@@ -337,6 +337,7 @@ elector_verdicts_look_up (const ElectorSearch *search, ElectorSearchVerdict *ver
     .depth = (guint) g_key_file_get_integer (store, key, "depth", NULL),
     .vacant = g_key_file_get_boolean (store, key, "vacant", NULL),
     .lacks_commit = g_key_file_get_boolean (store, key, "lacks-commit", NULL),
+    .misreads_log = g_key_file_get_boolean (store, key, "misreads-log", NULL),
   };
   verdict->is_no = means_no (search, verdict->outcome);
   return verdict->outcome != ELECTOR_OUTCOME_NONE;
@@ -390,6 +391,7 @@ elector_verdicts_write (ElectorExplorer *explorer, GKeyFile *store, ElectorSearc
   verdict->is_no = means_no (elector_explorer_get_search (explorer), progress.outcome);
   verdict->vacant = verdict->is_no && elector_search_is_vacuous (elector_explorer_get_search (explorer), finding);
   verdict->lacks_commit = verdict->vacant && finding->elected;
+  verdict->misreads_log = finding->misreads_log;
   if (verdict->outcome == ELECTOR_OUTCOME_NONE || verdict->outcome == ELECTOR_OUTCOME_CANCELLED
       || verdict->outcome == ELECTOR_OUTCOME_FAILED)
     return;
@@ -402,6 +404,8 @@ elector_verdicts_write (ElectorExplorer *explorer, GKeyFile *store, ElectorSearc
     g_key_file_set_boolean (store, key, "vacant", TRUE);
   if (verdict->lacks_commit)
     g_key_file_set_boolean (store, key, "lacks-commit", TRUE);
+  if (verdict->misreads_log)
+    g_key_file_set_boolean (store, key, "misreads-log", TRUE);
   if (run == NULL)
     return;
   text = elector_scenario_to_data (run);

@@ -49,6 +49,7 @@ typedef struct
   gboolean is_no;  /* it has searched all states within its bounds, and found nothing */
   gboolean vacant; /* the "No" says little; see elector_search_is_vacuous() */
   gboolean lacks_commit; /* vacant, although a leader was elected: no entry was ever committed */
+  gboolean misreads_log; /* undecided, because the terms of log entries could not be read */
 } ElectorSearchVerdict;
 
 char *elector_verdicts_make_key (const ElectorSearch *search);

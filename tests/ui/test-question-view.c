@@ -679,6 +679,35 @@ test_fuzz_hang (void)
   lab_clear (&lab);
 }
 
+/* The search ends, so "did not finish" would be false. */
+static void
+test_misread_log (void)
+{
+  const ElectorProtocol *protocol = elector_script_restore_python ("misread.py",
+                                                                   "class Node:\n"
+                                                                   "    def start(self):\n"
+                                                                   "        self.term, self.log = 1, []\n"
+                                                                   "        self.commit_index = 0\n"
+                                                                   "        self.leader = max(self.ring)\n"
+                                                                   "    def client_write(self):\n"
+                                                                   "        self.log.append((42, self.term))\n",
+                                                                   NULL, NULL);
+  ElectorConfig config;
+  ElectorSearch search;
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  elector_config_init (&config, protocol, 3);
+  elector_search_init (&search, &config);
+  search.properties = ELECTOR_PROPERTY_BIT (LOG_MATCHING);
+  search.max_writes = 1;
+  elector_question_view_ask (ELECTOR_QUESTION_VIEW (lab.view), &search);
+  ui_fixture_wait_until (is_answered, lab.view);
+  g_assert_cmpstr (get_text (&lab, "answer"), ==, "Not decided.");
+  g_assert_nonnull (strstr (get_text (&lab, "sentence"), "does not show the leader’s term"));
+  lab_clear (&lab);
+}
+
 /* Every fault that a counterexample may use has a control or is named beside them. */
 static void
 test_faults (void)
@@ -845,6 +874,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/question-view/table", test_table);
   g_test_add_func ("/question-view/narrow", test_narrow);
   g_test_add_func ("/question-view/closed-experts", test_closed_experts);
+  g_test_add_func ("/question-view/misread-log", test_misread_log);
   g_test_add_func ("/question-view/fuzz-hang", test_fuzz_hang);
   g_test_add_func ("/question-view/fuzz", test_fuzz);
   g_test_add_func ("/question-view/marked-step", test_marked_step);

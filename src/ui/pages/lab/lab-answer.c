@@ -153,6 +153,8 @@ explain (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
                        "That delays an election, but need not prevent it."));
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND)
     return g_strdup ("");
+  if (verdict->misreads_log)
+    return g_strdup (elector_script_describe_misread_log ());
   if (!verdict->is_no && verdict->n_states == 0)
     return g_strdup (_("The search stopped while it was still being prepared."));
   if (!verdict->is_no)
