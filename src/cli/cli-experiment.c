@@ -170,25 +170,6 @@ read_options (Options *self, ElectorExperiment *experiment, GError **error)
                                                         "instead"));
 }
 
-/* A file keeps running with a value that --set refuses. But a sweep of such values would only compare a run with itself. */
-static gboolean
-check_modeled (const ElectorExperiment *experiment, const char *path, GError **error)
-{
-  const ElectorPresetUse *stored = elector_scenario_get_preset (experiment->sweep->scenario);
-  g_autoptr (GError) warning = NULL;
-
-  for (guint i = 0; i < experiment->settings->len; i++)
-    {
-      const ElectorPresetUse *use = elector_scenario_get_preset (elector_experiment_get_setting (experiment, i)->scenario);
-
-      if (!elector_preset_check_modeled (use->preset, use->unmodeled & ~stored->unmodeled, error))
-        return elector_cli_blame (path, error);
-    }
-  if (!elector_preset_check_modeled (stored->preset, stored->unmodeled, &warning))
-    g_printerr ("%s %s\n", _("Warning:"), warning->message);
-  return TRUE;
-}
-
 /* A preset, unless there is a file of that name. */
 static ElectorExperiment *
 load (const char *name, GError **error)
@@ -201,10 +182,7 @@ load (const char *name, GError **error)
   if (g_file_query_exists (file, NULL))
     {
       data = elector_scenario_load_text (file, &length, error);
-      experiment = data != NULL ? elector_experiment_new_from_data (data, (gssize) length, path, error) : NULL;
-      if (experiment != NULL && !check_modeled (experiment, path, error))
-        g_clear_pointer (&experiment, elector_experiment_unref);
-      return experiment;
+      return data != NULL ? elector_experiment_new_from_data (data, (gssize) length, path, error) : NULL;
     }
   experiment = elector_experiment_new_preset (name);
   if (experiment == NULL)

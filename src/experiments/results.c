@@ -9,6 +9,7 @@
 #include "base/units.h"
 #include "core/node-text.h"
 #include "run/run-file.h"
+#include "run/scenario-preset.h"
 #include "script/script.h"
 #include "trace/elector-trace.h"
 #include "trace/outages.h"
@@ -152,8 +153,23 @@ list_sound_scripts (const ElectorExperiment *experiment)
   return scripts;
 }
 
+/* A file opens with a value that the model lacks, and so do its shards. But new runs would be those of the default. */
+static gboolean
+check_modeled (const ElectorExperiment *experiment, GError **error)
+{
+  for (guint i = 0; i < experiment->settings->len; i++)
+    {
+      const ElectorSetting *setting = elector_experiment_get_setting (experiment, i);
+      const ElectorPresetUse *use = elector_scenario_get_preset (setting->scenario);
+
+      if (!elector_preset_check_modeled (use->preset, use->unmodeled, error))
+        return FALSE;
+    }
+  return TRUE;
+}
+
 /* Makes the runs, with n_jobs >= 1 threads, this one being one of them. Returns when all threads have ended: FALSE when
- * it was canceled or a step failed (see self->error), and then some runs are missing. Call it once. */
+ * it was canceled, refused or a step failed (see self->error), and then some runs are missing. Call it once. */
 gboolean
 elector_results_run (ElectorResults *self, guint n_jobs, GCancellable *cancellable)
 {
@@ -161,6 +177,8 @@ elector_results_run (ElectorResults *self, guint n_jobs, GCancellable *cancellab
   guint64 memory = THREAD_MEMORY + (has_trace ? ELECTOR_TRACE_LIMIT : 0);
   g_autoptr (GPtrArray) scripts = list_sound_scripts (self->experiment);
 
+  if (!check_modeled (self->experiment, &self->error))
+    return FALSE;
   self->cancellable = cancellable;
   elector_share_out (elector_memory_limit_threads (n_jobs, memory), make_run, self, elector_results_get_n_runs (self));
   /* A step that has hung here must not stop the program's other runs, such as the one on the stage. */

@@ -26,7 +26,7 @@ typedef struct
   GTree **notes;    /* of setting i at [i]: from each ELECTOR_NOTE() to the number of runs that made it */
   const char *producer; /* of a shard that was read: identifies the release that wrote it; interned */
   int n_done;    /* how many have been made, atomic */
-  GError *error; /* of the first run in which a step failed, or NULL */
+  GError *error; /* why it was refused, or of the first run in which a step failed; or NULL */
   guint failed;  /* the number of that run among all, or G_MAXUINT; atomic */
   GMutex lock;   /* of by_type, notes and error */
   GCancellable *cancellable; /* borrowed while the runs are made */

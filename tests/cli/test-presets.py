@@ -184,8 +184,13 @@ class Settings(Presets):
         self.assertEqual(call('experiment', str(nodes))[::2], (0, b''))
         unmodeled = self.write(f'preset=zookeeper\n{head}sweep=initLimit\nvalues=5,10\n')
         self.assert_refused('experiment', str(unmodeled), words=['initLimit is not modeled'])
-        status, _, errors = call('experiment', str(self.write(f'preset=zookeeper\n[settings]\ninitLimit=5\n{head}')))
-        self.assertEqual((status, b'initLimit is not modeled' in errors), (0, True))
+        fixed = self.write(f'preset=zookeeper\n[settings]\ninitLimit=5\n{head}')
+        self.assert_refused('experiment', str(fixed), words=['initLimit is not modeled'])
+        fixed.write_text(fixed.read_text().replace('initLimit=5', 'initLimit=10'))
+        shard = call('experiment', str(fixed), '--shard=1/1')[1]
+        self.assertIn(b'initLimit=10', shard)
+        fixed.write_bytes(shard.replace(b'initLimit=10', b'initLimit=5'))
+        self.assertEqual(call('merge', str(fixed))[0], 0)
 
         # Earlier releases made shards of a list that is now refused as unclear.
         ticks = self.write(f'preset=zookeeper\n{head}sweep=tickTime\nvalues=250, 500\n')

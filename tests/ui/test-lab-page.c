@@ -417,6 +417,38 @@ format (Lab *self)
   return elector_experiment_view_format (ELECTOR_EXPERIMENT_VIEW (self->view));
 }
 
+static gboolean
+refuses_setting (gpointer view)
+{
+  return strstr (gtk_label_get_label (ui_fixture_get_child (view, "status")), "leader-elect is not modeled") != NULL;
+}
+
+static gboolean
+has_ended (gpointer view)
+{
+  return refuses_setting (view) || is_done (view);
+}
+
+/* The file opens, but its figures would be those of the default. A saved copy is about the algorithm alone. */
+static void
+test_unmodeled_setting (void)
+{
+  g_autofree char *saved = NULL;
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  open_text (&lab,
+             "[elector]\nversion=1\n[run]\npreset=kubernetes\n[settings]\nleader-elect=false\n"
+             "[experiment]\nmeasure=elected\ncrash=20s\n",
+             "alone.elector");
+  start (&lab, 1);
+  ui_fixture_wait_until (has_ended, lab.view);
+  g_assert_true (refuses_setting (lab.view));
+  saved = format (&lab);
+  g_assert_null (strstr (saved, "kubernetes"));
+  lab_clear (&lab);
+}
+
 /* What the form says is in the text, and what is in the text the form says, whatever was set in it. */
 static void
 test_round_trip (void)
@@ -620,6 +652,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/lab-page/round-trip", test_round_trip);
   g_test_add_func ("/lab-page/file-form", test_file_form);
   g_test_add_func ("/lab-page/files", test_files);
+  g_test_add_func ("/lab-page/unmodeled-setting", test_unmodeled_setting);
   g_test_add_func ("/lab-page/export", test_export);
   g_test_add_func ("/lab-page/narrow", test_narrow);
   return g_test_run ();
