@@ -363,8 +363,15 @@ note_commit (ElectorModelView *self, ElectorModelNode *node, guint32 position)
     self->commit = elector_model_logs_commit (self->model, node, position);
   if (!elector_search_follows_writes (self->model->search))
     return;
-  if (position == 0)
+  if (position == 0 && self->appended == 0)
     note_accepted (self, node, 0);
+  else if (position == 0)
+    {
+      /* As in world-client.c, a leader may append a write and still accept it at once. Its commit must then not accept
+       * it again. A list of messages shows the loss in a few steps, long before all states of a node are known. */
+      elector_model_logs_accept (self->model, node, 0);
+      position = self->appended;
+    }
   for (; node->pending != 0; node->pending &= node->pending - 1)
     {
       guint oldest = (guint) __builtin_ctzll (node->pending) + 1;
@@ -384,7 +391,10 @@ note_log (ElectorModelView *self, ElectorModelNode *node, guint input, const Ele
                             input < ELECTOR_MODEL_INPUT_TIMER ? elector_numbering_get (&model->messages, input) : NULL);
   if (effect->kind == ELECTOR_RECORD_LOG && input == ELECTOR_MODEL_INPUT_WRITE
       && elector_search_follows_writes (model->search))
-    node->pending |= elector_model_get_position (model, effect->a); /* the log is now this long */
+    {
+      self->appended = effect->a; /* the log is now this long */
+      node->pending |= elector_model_get_position (model, self->appended);
+    }
 }
 
 /* node is followed by its extra timers. */
@@ -705,7 +715,7 @@ work_out (ElectorModelView *self, guint node, guint input, guint32 sent, Elector
   self->effects.length = 0;
   g_clear_pointer (&self->effects.failure, g_free);
   g_array_set_size (self->events, 0);
-  self->commit = 0;
+  self->commit = self->appended = 0;
   self->n_silent_ticks = 0;
   if (input == ELECTOR_MODEL_INPUT_LOSE_TOUCH || input == ELECTOR_MODEL_INPUT_ACKNOWLEDGED)
     get_node (self)->healthy = input == ELECTOR_MODEL_INPUT_ACKNOWLEDGED;

@@ -191,6 +191,7 @@ typedef struct
   GArray *sent;         /* of guint16 */
   GArray *events;       /* of guint16, of one step */
   guint commit;         /* of one step; see elector_model_get_commit() */
+  guint32 appended;     /* of one step: the position of the write that it has added to the log, or 0 */
   guint n_silent_ticks; /* of one step; see ElectorMove */
   ElectorEffects effects;
   guint64 *scratch;     /* an ElectorModelNode and the protocol's state */
