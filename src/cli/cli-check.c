@@ -230,6 +230,10 @@ parse_search (Options *options, ElectorSearch *search, GError **error)
         G_STRUCT_MEMBER (int, search, traits[i].offset) = traits[i].effect != TURNS_OFF ? options->given[i] : FALSE;
         search->bounded |= traits[i].effect == MESSAGE_BOUND;
       }
+  /* The default properties are the guarantees, and a client makes this one apply. */
+  if (options->properties == NULL && search->max_writes > 0
+      && elector_config_get_promise (&search->config, ELECTOR_PROPERTY_WRITES)->kind == ELECTOR_PROMISE_ALWAYS)
+    elector_search_set_properties (search, search->properties | ELECTOR_PROPERTY_BIT (WRITES));
   if (search->partition && !is_given (options, MEMBER (max_cuts))) /* it replaces the default cut of stability */
     search->max_cuts = 0;
   if (!is_given (options, MEMBER (max_timeouts)))
