@@ -218,6 +218,9 @@ make_plan (Job *self, Options *options, GError **error)
     elector_script_ignore_tolerance (config->protocol->script, TRUE);
   if (!self->only_shrinks && !elector_protocol_check_declarations (config->protocol, error))
     return FALSE;
+  if (!self->only_shrinks && (properties & ELECTOR_PROPERTY_BIT (WRITES)) != 0
+      && !elector_protocol_check_log_name (config->protocol, error))
+    return FALSE;
   elector_plan_init (&self->plan, config, elector_scenario_get_network (self->start),
                      min_nodes > 0
                          ? (guint) min_nodes + elector_preset_count_servers (elector_scenario_get_preset (self->start))

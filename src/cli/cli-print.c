@@ -12,8 +12,8 @@
 #include "outlook/header.h"
 #include "outlook/outlook.h"
 #include "outlook/replicas.h"
-#include "run/python-attributes.h"
 #include "script/lock.h"
+#include "script/python-attributes.h"
 #include "script/script.h"
 #include "search/guarantees.h"
 #include "trace/warning.h"
@@ -214,7 +214,9 @@ list_judged (const ElectorCliPrinter *self, const ElectorState *end)
 {
   const Checks *checks = self->checks;
 
-  return checks != NULL ? (checks->deadlines.exercised & ~list_untested (self, end)) | checks->violated : 0;
+  if (checks == NULL)
+    return 0;
+  return (checks->deadlines.exercised & ~list_untested (self, end) & ~list_unchecked (self, end)) | checks->violated;
 }
 
 static const char *
@@ -842,7 +844,8 @@ print_property (const ElectorCliPrinter *self, ElectorProperty property)
       print_failure (trace, property, &finding);
       return;
     }
-  if (is_irrelevant (end, property, finding.verdict) || (list_untested (self, end) >> property & 1) != 0)
+  if (is_irrelevant (end, property, finding.verdict)
+      || ((list_untested (self, end) | list_unchecked (self, end)) >> property & 1) != 0)
     return;
   if (finding.verdict == ELECTOR_VERDICT_BROKEN)
     text = elector_warning_format_allowed (trace, property, &finding);

@@ -8,10 +8,10 @@
 #include "cli/cli-terminal.h"
 #include "cli/cli-words.h"
 #include "experiments/forecast.h"
-#include "run/python-attributes.h"
 #include "run/run-file.h"
 #include "run/scenario-point.h"
 #include "run/scenario-preset.h"
+#include "script/python-attributes.h"
 #include "script/script.h"
 #include "search/guarantees.h"
 
@@ -139,15 +139,26 @@ tests_guarantees (ElectorRun *run)
   return n_faults > 0 && script != NULL && elector_script_get_base (script) != NULL;
 }
 
-/* A run has not passed if the program guarantees something of a log that Elector cannot read. Returns the exit status. */
+/* A run has not passed if the program guarantees something of a log that Elector cannot read, or if a client has written
+ * to a log that Elector does not see. Returns the exit status. */
 static int
 weigh_log (const Options *options, ElectorRun *run, int status)
 {
   const ElectorProtocol *protocol = elector_scenario_get_config (elector_run_get_scenario (run))->protocol;
   gboolean is_guaranteed = protocol->promises[ELECTOR_PROPERTY_LOG_MATCHING].kind == ELECTOR_PROMISE_ALWAYS;
-  gboolean is_at_stake = status == ELECTOR_CLI_OK && options->scenario.algorithm != NULL && is_guaranteed;
+  gboolean has_writes = elector_trace_get_end (elector_run_get_trace (run))->client.asked > 0;
+  g_autoptr (GError) error = NULL;
 
-  if (!is_at_stake || !elector_protocol_misreads_log (protocol, ELECTOR_LOG_PROPERTIES))
+  if (status != ELECTOR_CLI_OK || options->scenario.algorithm == NULL)
+    return status;
+  if (has_writes && !elector_protocol_check_log_name (protocol, &error))
+    {
+      g_autofree char *message = elector_escape_terminal (error->message);
+
+      g_printerr (_("elector-cli: undecided: %s\n"), message);
+      return ELECTOR_CLI_STOPPED;
+    }
+  if (!is_guaranteed || !elector_protocol_misreads_log (protocol, ELECTOR_LOG_PROPERTIES))
     return status;
   g_printerr ("elector-cli: %s\n", elector_script_describe_misread_log ());
   return ELECTOR_CLI_STOPPED;

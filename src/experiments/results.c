@@ -168,8 +168,27 @@ check_modeled (const ElectorExperiment *experiment, GError **error)
   return TRUE;
 }
 
+/* Writes are counted from the log. That its entries are misread shows only in the runs. */
+static gboolean
+check_logs (const ElectorExperiment *experiment, GError **error)
+{
+  if ((experiment->quantity->flags & ELECTOR_QUANTITY_WRITES) == 0)
+    return TRUE;
+  for (guint i = 0; i < experiment->settings->len; i++)
+    {
+      const ElectorSetting *setting = elector_experiment_get_setting (experiment, i);
+      const ElectorProtocol *protocol = elector_scenario_get_config (setting->scenario)->protocol;
+
+      if (!elector_protocol_check_log_name (protocol, error))
+        return FALSE;
+      if (elector_protocol_misreads_log (protocol, ELECTOR_PROPERTY_BIT (WRITES)))
+        return elector_refuse (error, ELECTOR_ERROR_RANGE, "%s", elector_script_describe_misread_log ());
+    }
+  return TRUE;
+}
+
 /* Makes the runs, with n_jobs >= 1 threads, this one being one of them. Returns when all threads have ended: FALSE when
- * it was canceled, refused or a step failed (see self->error), and then some runs are missing. Call it once. */
+ * it was canceled, refused or a step failed (see self->error), and then the results are of no use. Call it once. */
 gboolean
 elector_results_run (ElectorResults *self, guint n_jobs, GCancellable *cancellable)
 {
@@ -177,14 +196,15 @@ elector_results_run (ElectorResults *self, guint n_jobs, GCancellable *cancellab
   guint64 memory = THREAD_MEMORY + (has_trace ? ELECTOR_TRACE_LIMIT : 0);
   g_autoptr (GPtrArray) scripts = list_sound_scripts (self->experiment);
 
-  if (!check_modeled (self->experiment, &self->error))
+  if (!check_modeled (self->experiment, &self->error) || !check_logs (self->experiment, &self->error))
     return FALSE;
   self->cancellable = cancellable;
   elector_share_out (elector_memory_limit_threads (n_jobs, memory), make_run, self, elector_results_get_n_runs (self));
   /* A step that has hung here must not stop the program's other runs, such as the one on the stage. */
   for (guint i = 0; i < scripts->len; i++)
     elector_script_clear_failure (scripts->pdata[i]);
-  return elector_results_get_n_done (self) == elector_results_get_n_runs (self);
+  return elector_results_get_n_done (self) == elector_results_get_n_runs (self)
+         && check_logs (self->experiment, &self->error);
 }
 
 /* How many runs there are, of all settings. */

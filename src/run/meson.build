@@ -13,7 +13,6 @@ run_sources = files(
   'goal.c',
   'intervention.c',
   'preset.c',
-  'python-attributes.c',
   'run-file.c',
   'scenario-names.c',
   'scenario-point.c',

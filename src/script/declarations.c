@@ -4,6 +4,7 @@
  * because a saved run must still play. But a search would then check another claim than the one that was meant. */
 
 #include "script/lock.h"
+#include "script/python-attributes.h"
 #include "script/python-lines.h"
 #include "script/script-private.h"
 
@@ -164,4 +165,24 @@ elector_protocol_check_declarations (const ElectorProtocol *protocol, GError **e
     return TRUE;
   return check_base (self, error) && check_lock (self, error) && check_client_write (self, error)
          && (self->ignores_tolerance || check_tolerance (self, error));
+}
+
+/* A program without a log accepts each write at once, so one with a misnamed log would seem to do that too. */
+gboolean
+elector_protocol_check_log_name (const ElectorProtocol *protocol, GError **error)
+{
+  const ElectorScript *self = protocol->script;
+  g_autofree char *name = NULL;
+  g_autofree char *text = NULL;
+  guint line = 0;
+
+  if (!elector_protocol_is_users (protocol) || self->inference.is_active)
+    return TRUE;
+  name = elector_python_attributes_find_misnamed_log (self->source, &line);
+  if (name == NULL)
+    return TRUE;
+  /* Translators: two attributes of a Python program */
+  text = g_strdup_printf (_ ("Elector cannot follow writes into self.%s. Name it self.%s."), name,
+                          g_str_has_prefix (name, "disk.") ? "disk.log" : "log");
+  return refuse_line (self, line + 1, text, error);
 }

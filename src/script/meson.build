@@ -15,6 +15,7 @@ script_sources = files(
   'log-report.c',
   'message-fields.c',
   'probe.c',
+  'python-attributes.c',
   'python-lines.c',
   'reply-cache.c',
   'reply.c',

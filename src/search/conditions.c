@@ -5,8 +5,8 @@
 #include "core/stores.h"
 #include "elector-conditions.h"
 #include "run/elector-run.h"
-#include "run/python-attributes.h"
 #include "run/scenario-program.h"
+#include "script/python-attributes.h"
 #include "script/script.h"
 
 #include <glib/gi18n-lib.h>

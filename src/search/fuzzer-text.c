@@ -8,7 +8,7 @@
 
 #include "base/units.h"
 #include "run/elector-run.h"
-#include "run/python-attributes.h"
+#include "script/python-attributes.h"
 #include "script/python-lines.h"
 #include "script/variables.h"
 #include "search/guarantees.h"

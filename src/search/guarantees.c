@@ -4,7 +4,7 @@
 
 #include "core/node-ids.h"
 #include "core/state.h"
-#include "run/python-attributes.h"
+#include "script/python-attributes.h"
 #include "script/script.h"
 #include "search/execution.h"
 #include "search/faults.h"
@@ -110,6 +110,9 @@ elector_protocol_list_unreported (const ElectorProtocol *protocol)
 
   for (gsize i = 0; i < G_N_ELEMENTS (reports); i++)
     criteria |= (missing & reports[i].field) != 0 ? reports[i].criteria : 0;
+
+  if (!elector_protocol_check_log_name (protocol, NULL))
+    criteria |= BIT (WRITES) | ELECTOR_CRITERION_BIT (PROGRESS);
 
   /* Progress needs the length of the log, but not the terms of its entries. */
   if (elector_protocol_hides_log (protocol))

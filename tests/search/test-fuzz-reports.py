@@ -61,6 +61,9 @@ for line in sys.stdin:
 """
 
 RAFT_WITH_LOG = pathlib.Path(command.DATA, "assignments", "raft-log-reference.py").read_text()
+ACCEPTS_AT_ONCE = re.sub(r"(?s)(def client_write.*?)\n\n", r"\1\n        return True\n\n", RAFT_WITH_LOG, count=1)
+HIDES_TERMS = (RAFT_WITH_LOG.replace("log[index - 1] if", "log[index - 1][1] if")
+               .replace("append(self.disk.term)", "append(('x', self.disk.term))"))
 
 # The highest node that was heard leads. Only a cut link keeps the nodes at odds for long enough to fail the assertion.
 GOSSIP = """\
@@ -207,9 +210,33 @@ class MissingHolder(Case):
 
 class Verdicts(Case):
     def test_accepted_writes_must_be_kept(self):
-        at_once = re.sub(r"(?s)(def client_write.*?)\n\n", r"\1\n        return True\n\n", RAFT_WITH_LOG, count=1)
-        result = self.search(at_once, "--first", "--runs=400", status=1)
+        result = self.search(ACCEPTS_AT_ONCE, "--first", "--runs=400", status=1)
         self.assertEqual([one["property"] for one in result["failures"]], ["writes"])
+
+    def test_the_model_checker_loses_a_write_only_where_a_run_does(self):
+        """One term has one leader, which keeps its writes. Their later commit does not accept them a second time."""
+        saved = self.path.with_suffix(".elector")
+        self.path.write_text(ACCEPTS_AT_ONCE)
+        check = "check", self.path, "--writes=1", "--crashes=0", "--pending=2"
+        self.assertEqual(command.call(*check, "-p", "writes", "--max-terms=1")[0], 3)
+        status, output, _ = command.call(*check, "-o", saved)
+        self.assertEqual((status, b"an accepted write is lost" in output), (1, True))
+        self.assertIn(b"Writes lost: 1", command.call("run", saved, "--trust", "--no-outlook")[1])
+
+    def test_writes_into_a_misnamed_log_get_no_answer(self):
+        write = "-n", "3", "-f", "3s write leader", "-u4s"
+        count = "experiment", self.path, *write, "--measure=writes-lost", "--runs=1"
+        self.path.write_text(RAFT_WITH_LOG.replace("disk.log", "disk.entries"))
+        for line in ("fuzz", self.path, "-p", "writes"), ("check", self.path, "-p", "writes"), count:
+            self.assert_refused(*line, words=["program.py:62:", "Name it self.disk.log"])
+        status, output, _ = command.call("run", self.path, *write, "--no-outlook")
+        self.assertEqual(status, 3)
+        self.assertNotRegex(output.decode(), "✓.*write")
+        self.assertEqual(command.call("run", self.path, "-u1s", "--no-outlook")[0], 0)
+        self.path.write_text(HIDES_TERMS)
+        self.assert_refused(*count, words=["does not show the leader’s term"])
+        self.path.write_text(RAFT_WITH_LOG)
+        self.assertEqual(command.call(*count)[0], 0)
 
     def test_who_owes_writes(self):
         for source, owes in ((RAFT_WITH_LOG, True), ('BASED_ON = "raft"\n' + RAFT_WITH_LOG, True),
@@ -240,9 +267,7 @@ class Verdicts(Case):
             self.assertEqual(command.call("run", self.path, *write)[0], status, entry)
 
     def test_entries_without_a_term_do_not_fail_progress(self):
-        source = RAFT_WITH_LOG.replace("log[index - 1] if", "log[index - 1][1] if")
-        source = source.replace("append(self.disk.term)", "append(('x', self.disk.term))")
-        self.assertIn("no term in its log entries", self.search(source, "--first", status=3)["verdict"])
+        self.assertIn("no term in its log entries", self.search(HIDES_TERMS, "--first", status=3)["verdict"])
 
     def test_misread_terms_hide_no_failure_and_earn_no_pass(self):
         source = RAFT_WITH_LOG.replace("log[index - 1] if", "log[index - 1][1] if")

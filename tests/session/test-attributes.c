@@ -3,7 +3,7 @@
 /* Misspelled attributes get a warning, and correct programs get none. */
 
 #include "run/elector-library.h"
-#include "run/python-attributes.h"
+#include "script/python-attributes.h"
 
 #include <string.h>
 

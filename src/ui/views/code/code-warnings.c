@@ -6,7 +6,7 @@
 
 #include "scene/palette.h"
 
-#include "run/python-attributes.h"
+#include "script/python-attributes.h"
 
 #include <glib/gi18n-lib.h>
 

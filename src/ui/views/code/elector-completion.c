@@ -2,7 +2,7 @@
 
 #include "elector-completion.h"
 
-#include "run/python-attributes.h"
+#include "script/python-attributes.h"
 #include "script/python-lines.h"
 
 #include <glib/gi18n.h>

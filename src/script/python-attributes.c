@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "run/python-attributes.h"
+#include "script/python-attributes.h"
 
 #include "base/spelling.h"
 #include "script/python-lines.h"
@@ -487,4 +487,23 @@ elector_python_attributes_format_misnamed (const char *source)
     }
   g_string_replace (text, "`", "", 0);
   return g_string_free (text, text->len == 0);
+}
+
+char *
+elector_python_attributes_find_misnamed_log (const char *source, guint *line)
+{
+  g_auto (Names) names = { 0 };
+
+  scan (&names, source != NULL ? source : "");
+  for (guint i = 0; i < names.mentions->len && !names.is_dynamic; i++)
+    {
+      const Mention *mention = &g_array_index (names.mentions, Mention, i);
+
+      if (is_misnamed_log (&names, mention))
+        {
+          *line = mention->line;
+          return g_strdup (mention->name);
+        }
+    }
+  return NULL;
 }

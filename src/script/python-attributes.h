@@ -37,3 +37,7 @@ GArray *elector_python_attributes_check (const char *source);
 /* Returns a sentence for each attribute that Elector would check under another name, like currentTerm; or NULL. source
  * may be NULL. */
 char *elector_python_attributes_format_misnamed (const char *source);
+
+/* Returns the name under which client_write appends to what is clearly a log, like "disk.entries", and its line from 0;
+ * or NULL. source may be NULL. */
+char *elector_python_attributes_find_misnamed_log (const char *source, guint *line);
