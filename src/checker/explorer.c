@@ -120,15 +120,23 @@ confirm (ElectorExplorer *self, ElectorOutcome outcome)
   return ELECTOR_OUTCOME_TOO_MANY;
 }
 
-/* A search that has compared the wrong parts of log entries has proved nothing about them. */
+/* A search that has compared the wrong parts of log entries has proved nothing about them. What it has found about them
+ * counts only if a run repeats it. */
 static ElectorOutcome
 doubt_log (ElectorExplorer *self, ElectorOutcome outcome)
 {
+  const ElectorProtocol *protocol = self->search.config.protocol;
   gboolean found_nothing = outcome == ELECTOR_OUTCOME_HOLDS || outcome == ELECTOR_OUTCOME_NO_ROOM;
 
-  self->finding.misreads_log =
-      found_nothing && elector_protocol_misreads_log (self->search.config.protocol, self->search.properties);
-  return self->finding.misreads_log ? ELECTOR_OUTCOME_TOO_MANY : outcome;
+  if (outcome == ELECTOR_OUTCOME_FOUND)
+    self->finding.misreads_log = elector_protocol_misreads_log (protocol, 1U << self->finding.broken)
+                                 && !elector_counterexample_confirm (&self->search, &self->finding);
+  else
+    self->finding.misreads_log = found_nothing && elector_protocol_misreads_log (protocol, self->search.properties);
+  if (!self->finding.misreads_log)
+    return outcome;
+  g_array_set_size (self->finding.moves, 0);
+  return ELECTOR_OUTCOME_TOO_MANY;
 }
 
 /* Runs the search to its end. If it was cancelled, or stopped at its memory limit, it can be called again, and goes on;
