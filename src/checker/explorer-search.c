@@ -442,8 +442,7 @@ elector_search_check (const ElectorSearch *self, GError **error)
                              (ELECTOR_LOG_PROPERTIES >> i & 1) != 0 ? _("%s has no log, so “%s” does not apply to it")
                                                                     : _("%s has no terms, so “%s” does not apply to it"),
                              _(self->config.protocol->name), elector_property_to_id ((ElectorProperty) i));
-  if ((self->properties & get_bit (ELECTOR_PROPERTY_WRITES)) != 0
-      && !elector_protocol_check_log_name (self->config.protocol, error))
+  if (self->max_writes > 0 && !elector_protocol_check_log_name (self->config.protocol, error))
     return FALSE;
   return elector_protocol_check_declarations (self->config.protocol, error)
          && is_within (_("nodes"), self->config.n_nodes, 1, ELECTOR_EXPLORER_MAX_NODES, error)

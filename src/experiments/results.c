@@ -168,17 +168,17 @@ check_modeled (const ElectorExperiment *experiment, GError **error)
   return TRUE;
 }
 
-/* Writes are counted from the log. That its entries are misread shows only in the runs. */
+/* With a client, outages and violations depend on the log too. That its entries are misread shows only in the runs. */
 static gboolean
 check_logs (const ElectorExperiment *experiment, GError **error)
 {
-  if ((experiment->quantity->flags & ELECTOR_QUANTITY_WRITES) == 0)
-    return TRUE;
   for (guint i = 0; i < experiment->settings->len; i++)
     {
       const ElectorSetting *setting = elector_experiment_get_setting (experiment, i);
       const ElectorProtocol *protocol = elector_scenario_get_config (setting->scenario)->protocol;
 
+      if (!elector_scenario_plans_writes (setting->scenario))
+        continue;
       if (!elector_protocol_check_log_name (protocol, error))
         return FALSE;
       if (elector_protocol_misreads_log (protocol, ELECTOR_PROPERTY_BIT (WRITES)))

@@ -746,6 +746,18 @@ elector_scenario_get_faults (ElectorScenario *self, guint *n_faults)
   return (const ElectorFault *) (gpointer) self->parts.faults->data;
 }
 
+gboolean
+elector_scenario_plans_writes (ElectorScenario *self)
+{
+  guint n_faults;
+  const ElectorFault *faults = elector_scenario_get_faults (self, &n_faults);
+
+  for (guint i = 0; i < n_faults; i++)
+    if (faults[i].kind == ELECTOR_FAULT_WRITE || (faults[i].kind == ELECTOR_FAULT_WRITES && faults[i].delay.high > 0))
+      return TRUE;
+  return FALSE;
+}
+
 /* See elector_network_has_loss(). */
 gboolean
 elector_scenario_has_loss (ElectorScenario *self, ElectorFaultKind kind)

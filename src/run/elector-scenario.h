@@ -111,6 +111,7 @@ ElectorTime elector_scenario_get_start (ElectorScenario *self);
 ElectorTime elector_scenario_get_until (ElectorScenario *self);
 guint32 elector_scenario_get_fail_on (ElectorScenario *self);
 const ElectorFault *elector_scenario_get_faults (ElectorScenario *self, guint *n_faults);
+gboolean elector_scenario_plans_writes (ElectorScenario *self);
 gboolean elector_scenario_has_hold (ElectorScenario *self);
 gboolean elector_scenario_has_loss (ElectorScenario *self, ElectorFaultKind kind);
 guint elector_scenario_find_leader_fault (ElectorScenario *self);

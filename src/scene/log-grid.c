@@ -21,25 +21,13 @@ typedef struct
   guint32 n_kept;
 } Loss;
 
-static gboolean
-plans_writes (ElectorScenario *scenario)
-{
-  guint n_faults;
-  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
-
-  for (guint i = 0; i < n_faults; i++)
-    if (faults[i].kind == ELECTOR_FAULT_WRITE || (faults[i].kind == ELECTOR_FAULT_WRITES && faults[i].delay.high > 0))
-      return TRUE;
-  return FALSE;
-}
-
 /* Returns whether the pictures of a run up to position have a grid. The answer holds for all of them, also for those
  * from before the logs began to matter, so that the grid does not come and go. */
 gboolean
 elector_log_grid_is_wanted (ElectorScenario *scenario, ElectorTrace *trace, guint position)
 {
   return elector_protocol_shows_log (elector_trace_get_config (trace)->protocol)
-         && (plans_writes (scenario) || elector_trace_logs_matter (trace, position));
+         && (elector_scenario_plans_writes (scenario) || elector_trace_logs_matter (trace, position));
 }
 
 /* --- Filling a grid --- */

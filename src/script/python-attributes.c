@@ -51,9 +51,10 @@ typedef struct
   GHashTable *defined; /* sets of names */
   GHashTable *methods;
   GHashTable *read;
-  GHashTable *counts;   /* of the mentions, whose names it borrows */
-  gboolean is_dynamic;  /* the program computes the names of attributes */
-  gboolean is_unclosed; /* an open bracket or string hides the definitions below it */
+  GHashTable *worked_on; /* read by a method that neither takes a write nor sets the node up */
+  GHashTable *counts;    /* of the mentions, whose names it borrows */
+  gboolean is_dynamic;   /* the program computes the names of attributes */
+  gboolean is_unclosed;  /* an open bracket or string hides the definitions below it */
 } Names;
 
 static void
@@ -69,6 +70,7 @@ names_clear (Names *self)
   g_hash_table_unref (self->defined);
   g_hash_table_unref (self->methods);
   g_hash_table_unref (self->read);
+  g_hash_table_unref (self->worked_on);
   g_hash_table_unref (self->counts);
 }
 
@@ -135,6 +137,7 @@ scan_attributes (Names *self, const ElectorPythonLine *source, guint line, gbool
 {
   const char *code = source->bare;
   gboolean is_in_write = g_strcmp0 (source->function, "client_write") == 0;
+  gboolean is_in_setup = g_strcmp0 (source->function, "__init__") == 0 || g_strcmp0 (source->function, "start") == 0;
   const char *targets_end = find_targets_end (code);
 
   for (const char *at = code, *next = NULL; *at != '\0'; at = next)
@@ -153,6 +156,8 @@ scan_attributes (Names *self, const ElectorPythonLine *source, guint line, gbool
       next = name + length;
       assigns = is_target (code, targets_end, at, name + length);
       add_name (assigns ? self->defined : self->read, name, length);
+      if (!assigns && !is_in_write && !is_in_setup)
+        add_name (self->worked_on, name, length);
       if (!is_self)
         g_hash_table_add (assigns ? self->defined : self->read, g_strdup_printf (DISK "%.*s", (int) length, name));
       else if (is_in_node)
@@ -215,6 +220,7 @@ scan (Names *self, const char *source)
   gsize member_indentation = 0;
 
   *self = (Names) { g_array_new (FALSE, FALSE, sizeof (Mention)),
+                    g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL),
                     g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL),
                     g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL),
                     g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL),
@@ -356,12 +362,13 @@ defines (const Names *names, const char *name)
 }
 
 /* In an election by votes, the list that takes the writes is the log. A program that defers writes may have no log, and
- * only queue them. */
+ * only queue them. A list that nothing else reads only records them. */
 static gboolean
 is_misnamed_log (const Names *names, const Mention *mention)
 {
   return mention->takes_write && defines (names, "voted_for") && !defines (names, "log")
-         && !g_hash_table_contains (names->read, "defer_write");
+         && !g_hash_table_contains (names->read, "defer_write")
+         && g_hash_table_contains (names->worked_on, mention->name);
 }
 
 /* Warns at the first assignment to a usual synonym of an attribute that Elector checks, if the program lacks that. */

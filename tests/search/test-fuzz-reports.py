@@ -60,6 +60,7 @@ for line in sys.stdin:
     print(json.dumps(reply), flush=True)
 """
 
+RAFT = pathlib.Path(command.DATA, "assignments", "raft-reference.py").read_text()
 RAFT_WITH_LOG = pathlib.Path(command.DATA, "assignments", "raft-log-reference.py").read_text()
 ACCEPTS_AT_ONCE = re.sub(r"(?s)(def client_write.*?)\n\n", r"\1\n        return True\n\n", RAFT_WITH_LOG, count=1)
 HIDES_TERMS = (RAFT_WITH_LOG.replace("log[index - 1] if", "log[index - 1][1] if")
@@ -225,9 +226,9 @@ class Verdicts(Case):
 
     def test_writes_into_a_misnamed_log_get_no_answer(self):
         write = "-n", "3", "-f", "3s write leader", "-u4s"
-        count = "experiment", self.path, *write, "--measure=writes-lost", "--runs=1"
+        count = "experiment", self.path, *write, "--measure=outage", "--runs=1"
         self.path.write_text(RAFT_WITH_LOG.replace("disk.log", "disk.entries"))
-        for line in ("fuzz", self.path, "-p", "writes"), ("check", self.path, "-p", "writes"), count:
+        for line in ("fuzz", self.path, "-p", "writes"), ("check", self.path, "--writes=1"), count:
             self.assert_refused(*line, words=["program.py:62:", "Name it self.disk.log"])
         status, output, _ = command.call("run", self.path, *write, "--no-outlook")
         self.assertEqual(status, 3)
@@ -235,8 +236,12 @@ class Verdicts(Case):
         self.assertEqual(command.call("run", self.path, "-u1s", "--no-outlook")[0], 0)
         self.path.write_text(HIDES_TERMS)
         self.assert_refused(*count, words=["does not show the leader’s term"])
-        self.path.write_text(RAFT_WITH_LOG)
-        self.assertEqual(command.call(*count)[0], 0)
+        keeps_record = RAFT.replace("def start(self):\n", "def client_write(self):\n        self.served.append(1)\n\n"
+                                    "    def start(self):\n        self.served = []\n")
+        self.assertIn("served", keeps_record)
+        for source in RAFT_WITH_LOG, keeps_record:
+            self.path.write_text(source)
+            self.assertEqual(command.call(*count)[0], 0)
 
     def test_who_owes_writes(self):
         for source, owes in ((RAFT_WITH_LOG, True), ('BASED_ON = "raft"\n' + RAFT_WITH_LOG, True),
@@ -265,6 +270,13 @@ class Verdicts(Case):
             self.path.write_text(source.replace("append(self.disk.term)", f"append(({entry}))"))
             self.assertEqual(command.call("check", self.path, *bounds)[0], status, entry)
             self.assertEqual(command.call("run", self.path, *write)[0], status, entry)
+
+    def test_misread_terms_lose_no_write(self):
+        source = RAFT_WITH_LOG.replace("log[index - 1] if", "log[index - 1][1] if")
+        source = source.replace("append(self.disk.term)", "append((len(self.disk.log) + 1, self.disk.term))")
+        self.path.write_text(source)
+        status, output, _ = command.call("check", self.path, "--writes=2", "--assume=sync")
+        self.assertEqual((status, "does not show the leader’s term" in output.decode()), (3, True))
 
     def test_entries_without_a_term_do_not_fail_progress(self):
         self.assertIn("no term in its log entries", self.search(HIDES_TERMS, "--first", status=3)["verdict"])
