@@ -148,16 +148,18 @@ class Unchecked(Case):
         for old, attribute, unchecked in [
             ("voted_for", "self.disk.voted_for", ["term-vote"]),
             ("disk.term", "self.disk.term", ["term-leader", "term-vote", "leader-completeness"]),
-            ("disk.log", "self.disk.log", ["commit-majority", "leader-completeness", "log-matching"]),
+            ("disk.log", "self.disk.log",
+             ["writes", "commit-majority", "leader-completeness", "log-matching", "progress"]),
             ("commit_index", "self.commit_index", ["commit-majority", "leader-completeness", "progress"]),
         ]:
             with self.subTest(old):
                 result = self.fuzz(plant(old, old + "2"), 3, "--time=1ms")
                 self.assertEqual(result["not_checked"], unchecked)
                 self.assertRegex(result["verdict"], f"Not checked, .*: {', '.join(unchecked)}\\. .*{attribute}")
-                _, summary = self.run_json("-a", str(self.folder / "x.py"), "-n", "3", "--until=21s",
-                                           "--fault=0s writes 1s", status=0)
-                self.assertEqual(summary["not_checked"], unchecked)
+                status, output, errors = command.call("run", "--json", self.folder / "x.py", "-n", "3", "--until=21s",
+                                                      "--fault=0s writes 1s")
+                self.assertEqual((status, bool(errors)), (3, True) if "writes" in unchecked else (0, False))
+                self.assertEqual(command.parse_object(output.splitlines()[-1])["not_checked"], unchecked)
 
     def test_run_names_an_attribute_that_it_would_check_under_another_name(self):
         source = ELECTION.replace("disk.term", "disk.current_term").replace("voted_for", "votedFor")
