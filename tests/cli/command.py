@@ -64,10 +64,10 @@ def nonempty(items):
 
 
 class Case(unittest.TestCase):
-    def run_json(self, *arguments, status=0):
+    def run_json(self, *arguments, status=0, errors=b''):
         """The lines of a run, without the first, which says what is run; and its summary."""
-        got, output, errors = call('run', '--format=json', *arguments)
-        self.assertEqual((got, errors), (status, b''), arguments)
+        got, output, got_errors = call('run', '--format=json', *arguments)
+        self.assertEqual((got, got_errors), (status, errors), arguments)
         self.assertTrue(output.endswith(b'\n'))
         lines = parse(output)
         self.assertEqual(lines[0]['kind'], 'run')

@@ -145,6 +145,8 @@ class Unchecked(Case):
         return self.search("-a", self.write("x.py", source), "-n", "3", "--runs=3", *options, status=status)
 
     def test_the_verdict_names_what_to_report(self):
+        undecided = (b"elector-cli: undecided: x.py:62: Elector cannot follow writes into self.disk.log2. "
+                     b"Name it self.disk.log.\n")
         for old, attribute, unchecked in [
             ("voted_for", "self.disk.voted_for", ["term-vote"]),
             ("disk.term", "self.disk.term", ["term-leader", "term-vote", "leader-completeness"]),
@@ -156,10 +158,10 @@ class Unchecked(Case):
                 result = self.fuzz(plant(old, old + "2"), 3, "--time=1ms")
                 self.assertEqual(result["not_checked"], unchecked)
                 self.assertRegex(result["verdict"], f"Not checked, .*: {', '.join(unchecked)}\\. .*{attribute}")
-                status, output, errors = command.call("run", "--json", self.folder / "x.py", "-n", "3", "--until=21s",
-                                                      "--fault=0s writes 1s")
-                self.assertEqual((status, bool(errors)), (3, True) if "writes" in unchecked else (0, False))
-                self.assertEqual(command.parse_object(output.splitlines()[-1])["not_checked"], unchecked)
+                status, errors = (3, undecided) if "writes" in unchecked else (0, b"")
+                _, summary = self.run_json("-a", str(self.folder / "x.py"), "-n", "3", "--until=21s",
+                                           "--fault=0s writes 1s", status=status, errors=errors)
+                self.assertEqual(summary["not_checked"], unchecked)
 
     def test_run_names_an_attribute_that_it_would_check_under_another_name(self):
         source = ELECTION.replace("disk.term", "disk.current_term").replace("voted_for", "votedFor")
