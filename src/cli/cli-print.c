@@ -462,18 +462,21 @@ print_record_json (ElectorTrace *trace, guint position, const ElectorSafety *saf
 /* --- The summary --- */
 
 static json_t *
-properties_to_json (ElectorTrace *trace)
+properties_to_json (const ElectorCliPrinter *self)
 {
+  ElectorTrace *trace = elector_run_get_trace (self->run);
   const ElectorState *end = elector_trace_get_end (trace);
+  guint32 unchecked = list_unchecked (self, end);
   json_t *properties = json_array ();
 
   for (ElectorProperty property = 0; property < ELECTOR_N_PROPERTIES; property++)
     {
       ElectorFinding finding = elector_state_get_worst (end, property);
       g_autofree char *why = elector_finding_format (&finding, property, end->config);
+      gboolean only_seems_to_hold = (unchecked >> property & 1) != 0 && finding.verdict == ELECTOR_VERDICT_HOLDS;
       json_t *object;
 
-      if (!elector_state_judges (end, property))
+      if (!elector_state_judges (end, property) || only_seems_to_hold)
         continue;
       object = json_pack ("{s:s, s:s, s:o, s:I}",
                           "name", elector_property_to_id (property),
@@ -677,7 +680,7 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   add_leaders (object, end);
   if (end->client.asked > 0)
     json_object_set_new (object, "writes", writes_to_json (counts));
-  json_object_set_new (object, "properties", properties_to_json (elector_run_get_trace (self->run)));
+  json_object_set_new (object, "properties", properties_to_json (self));
   add_faults (object, "idle_faults", self->run, FAULT_IDLE);
   add_faults (object, "late_faults", self->run, FAULT_LATE);
   if (self->checks != NULL)

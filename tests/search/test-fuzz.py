@@ -162,6 +162,7 @@ class Unchecked(Case):
                 _, summary = self.run_json("-a", str(self.folder / "x.py"), "-n", "3", "--until=21s",
                                            "--fault=0s writes 1s", status=status, errors=errors)
                 self.assertEqual(summary["not_checked"], unchecked)
+                self.assertEqual({one["name"] for one in summary["properties"]} & set(unchecked), set())
 
     def test_run_names_an_attribute_that_it_would_check_under_another_name(self):
         source = ELECTION.replace("disk.term", "disk.current_term").replace("voted_for", "votedFor")
