@@ -172,11 +172,13 @@ gboolean
 elector_protocol_check_log_name (const ElectorProtocol *protocol, GError **error)
 {
   const ElectorScript *self = protocol->script;
+  gboolean reports_log = (protocol->fields >> ELECTOR_FIELD_LOG_LENGTH & 1) != 0;
   g_autofree char *name = NULL;
   g_autofree char *text = NULL;
   guint line = 0;
 
-  if (!elector_protocol_is_users (protocol) || self->inference.is_active)
+  /* The summary of a run asks for each property, so the source is scanned only if a log can be missing. */
+  if (!elector_protocol_is_users (protocol) || self->inference.is_active || !protocol->has_log || reports_log)
     return TRUE;
   name = elector_python_attributes_find_misnamed_log (self->source, &line);
   if (name == NULL)
