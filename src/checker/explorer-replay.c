@@ -260,7 +260,7 @@ begin (Replay *self)
     apply (self, (ElectorFault) { .kind = ELECTOR_FAULT_FENCING, .on = !self->world.client.fencing });
 }
 
-/* Whether a run of a stateful program can make the moves of a finding, and then violates its safety property. This
+/* Whether a run of a program can make the moves of a finding, and then violates its safety property. This
  * corrects the numbers of ticks, which a fingerprint need not determine. */
 gboolean
 elector_counterexample_confirm (const ElectorSearch *search, ElectorSearchFinding *finding)
