@@ -3,6 +3,7 @@
 #include "logs/diagnosis/case.h"
 
 #include "logs/diagnosis/continuity.h"
+#include "logs/import/operations.h"
 #include "trace/elector-trace.h"
 
 /* Peers probe an unreachable member every few seconds, so they report it within this time. */
@@ -337,4 +338,46 @@ elector_case_find_downtime (const ElectorCase *self, guint member)
   if (line != NULL && process != NULL && next != NULL && shows_elections (subject) && line->time > self->earliest)
     return next->first;
   return find_refusal (self, member, moment);
+}
+
+/* --- The majority --- */
+
+/* Whether a member takes part in choosing the leader. */
+gboolean
+elector_case_is_elector (const ElectorCase *self, const ElectorMember *member)
+{
+  if (self->cluster->system->election == ELECTOR_ELECTION_MONITOR)
+    return member->is_observer;
+  return elector_member_is_voter_at (member, self->vacancy->detected);
+}
+
+/* Returns how many of the voters, or of the monitors, may fail. If no line lists them, there may be more than the logs
+ * name, and a cluster that tolerates any failure has at least three. */
+guint
+elector_case_count_minority (const ElectorCase *self)
+{
+  gboolean is_size_stated = self->cluster->n_voters > 0;
+  guint size = is_size_stated ? elector_cluster_count_voters_at (self->cluster, self->vacancy->detected) : 3;
+  guint n_named = 0;
+
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    n_named += elector_case_is_elector (self, elector_case_get_member (self, i));
+  return (MAX (n_named, size) - 1) / 2;
+}
+
+/* Returns how many of the leader's peers were down or starting at a time. */
+guint
+elector_case_count_missing_peers (const ElectorCase *self, gint64 time)
+{
+  guint n = 0;
+
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_case_get_member (self, i);
+
+      n += i != self->leader_number && elector_case_is_elector (self, member)
+           && (elector_member_find_absence (member, time) != NULL
+               || elector_member_find_start_up (member, time) != NULL);
+    }
+  return n;
 }

@@ -39,3 +39,7 @@ const ElectorFact *elector_case_find_contact (const ElectorCase *self, gint64 fr
 const ElectorFact *elector_case_find_downtime (const ElectorCase *self, guint member);
 gboolean elector_case_stays_cut_off (const ElectorCase *self, gint64 time);
 gboolean elector_case_is_silent (const ElectorCase *self, guint member, gint64 from, gint64 to);
+
+gboolean elector_case_is_elector (const ElectorCase *self, const ElectorMember *member);
+guint elector_case_count_minority (const ElectorCase *self);
+guint elector_case_count_missing_peers (const ElectorCase *self, gint64 time);
