@@ -12,8 +12,6 @@
 /* So many delays of other members or kinds are skipped in the search for one that is logged late. */
 #define DELAY_LOOKAHEAD 1000
 
-#define SLACK_MAX ELECTOR_SEC
-
 /* Whether the leader was deposed, in the very next term, by the member that it had just asked to take over. */
 static gboolean
 has_handed_over (const ElectorCase *self)
@@ -123,7 +121,7 @@ elector_case_init (ElectorCase *self, const ElectorLeadership *leadership, const
     .vacancy = &self->view,
     .view = *vacancy,
     .timeout = vacancy->timers->timeout,
-    .slack = MIN (vacancy->timers->timeout / 4, SLACK_MAX),
+    .slack = elector_timers_get_slack (vacancy->timers),
     .earliest = before != NULL && !before->is_inherited ? before->start : vacancy->silent_since - 3600 * ELECTOR_SEC,
     .latest = vacancy + 1 < end ? MAX (vacancy[1].silent_since, vacancy->horizon) : leadership->last,
   };
@@ -154,6 +152,33 @@ const ElectorFact *
 elector_case_find_own (const ElectorCase *self, ElectorFactKinds kinds, gint64 from, gint64 to)
 {
   return self->leader != NULL ? elector_member_find_first (self->leader, kinds, MAX (from, self->earliest), to) : NULL;
+}
+
+/* Returns the line of the old leader's step-down that states its reason, or NULL. A leader may announce a step-down,
+ * and give the reason only when it is done. The lines of one step-down end where the member turns to another role or
+ * leader, or its process ends. Stopping a database may wait for the store, but the timeout bounds that wait. */
+const ElectorFact *
+elector_case_find_stated_reason (const ElectorCase *self)
+{
+  const ElectorFactKinds later_events = ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (NEWER)
+                                        | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (NO_LEADER)
+                                        | ELECTOR_FACTS_PROCESS_END;
+  const ElectorFact *first = self->step_down;
+  const ElectorFact *end = NULL;
+
+  if (first == NULL || first->kind != ELECTOR_FACT_LOST)
+    return NULL;
+  end = elector_member_get_fact (self->leader, 0) + self->leader->facts->len;
+  for (const ElectorFact *fact = first; fact < end && fact->time <= first->time + self->timeout; fact++)
+    {
+      gboolean is_own_loss = fact->kind == ELECTOR_FACT_LOST && (fact->peer == 0 || fact->peer == fact->member);
+
+      if (is_own_loss && fact->reason != 0)
+        return fact;
+      if (elector_fact_is (fact, later_events) && !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
+        break;
+    }
+  return NULL;
 }
 
 /* Returns the first line in a period in which another member reports that it cannot reach member, with these flags.
@@ -227,11 +252,12 @@ is_contact (const ElectorFact *fact)
          || (fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER));
 }
 
-/* Returns the old leader's first line from a time on which shows that it hears another member, or NULL. */
+/* Returns the old leader's first line from a time on which shows that it hears another member, or NULL. A leader that
+ * was frozen may wake during a later incident. Its running peers then reach it by the time of their next election. */
 const ElectorFact *
 elector_case_find_contact (const ElectorCase *self, gint64 from)
 {
-  gint64 to = MAX (self->latest, self->vacancy->horizon + 4 * self->timeout);
+  gint64 to = MAX (self->latest, MAX (self->vacancy->horizon, from) + ELECTOR_DOUBT_GAP * self->timeout);
 
   for (guint i = elector_member_seek (self->leader, from); i < self->leader->facts->len; i++)
     {

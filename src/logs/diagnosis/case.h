@@ -17,11 +17,11 @@ typedef struct
   guint leader_number;           /* or 0 */
   const ElectorFact *step_down;  /* or NULL */
   ElectorTime timeout;
-  ElectorTime slack; /* differences below this prove nothing: scheduling, network delay and small clock errors */
-  gint64 earliest;   /* evidence from before this belongs to the previous vacancy */
-  gint64 latest;     /* evidence from after this belongs to the next, or to a hidden one */
-  gint64 next_loss;  /* when the next known vacancy begins, or else the last line */
-  gint64 replaced;   /* the lines show that the old leader had no successor up to this time */
+  ElectorTime slack;            /* see elector_timers_get_slack() */
+  gint64 earliest;              /* evidence from before this belongs to the previous vacancy */
+  gint64 latest;                /* evidence from after this belongs to the next, or to a hidden one */
+  gint64 next_loss;             /* when the next known vacancy begins, or else the last line */
+  gint64 replaced;              /* the lines show that the old leader had no successor up to this time */
   const ElectorFact *aftermath; /* the first line about the end of its process after that, or NULL */
   ElectorMember gated;          /* its log up to that line */
   GArray facts, other_lines;    /* of gated; they borrow their elements */
@@ -31,6 +31,7 @@ void elector_case_init (ElectorCase *self, const ElectorLeadership *leadership, 
 
 const ElectorMember *elector_case_get_member (const ElectorCase *self, guint member);
 const ElectorFact *elector_case_find_own (const ElectorCase *self, ElectorFactKinds kinds, gint64 from, gint64 to);
+const ElectorFact *elector_case_find_stated_reason (const ElectorCase *self);
 const ElectorFact *elector_case_find_report (const ElectorCase *self, guint member, guint flags, gint64 from,
                                              gint64 to);
 const ElectorFact *elector_case_find_longest (const ElectorCase *self, const ElectorMember *member,

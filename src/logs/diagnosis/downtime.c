@@ -4,6 +4,7 @@
 
 #include "logs/diagnosis/continuity.h"
 #include "logs/import/monitor-actions.h"
+#include "logs/import/operations.h"
 
 /* An election follows the last sign that there is no leader within so many timeouts. */
 #define ELECTION_TIME 2
@@ -103,15 +104,88 @@ is_contradicted (const ElectorVacancy *self, const ElectorCluster *cluster, gint
   return FALSE;
 }
 
+/* Returns the line with which a member's last complaint about the lack of a leader ends, if that line suggests a
+ * leader; or NULL. A member also starts as a follower, so both lines must be of its last process. */
+static const ElectorFact *
+find_member_recovery (const ElectorVacancy *self, const ElectorCluster *cluster, const ElectorMember *member)
+{
+  const ElectorFact *recovery = NULL;
+
+  for (guint i = member->facts->len; i > 0; i--)
+    {
+      const ElectorFact *fact = elector_member_get_fact (member, i - 1);
+
+      if (fact->time < self->detected || elector_fact_is (fact, ELECTOR_FACTS_PROCESS_END))
+        break;
+      if (elector_fact_shows_no_leader (fact))
+        return recovery;
+      if (suggests_leader (self, cluster, fact))
+        recovery = fact;
+    }
+  return NULL;
+}
+
+/* Whether a voter can have won unnoticed at a time: it is not known to be down, and its log ends before that. */
+static gboolean
+may_hide_win (const ElectorCluster *cluster, gint64 time, gint64 end)
+{
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+
+      if (elector_member_is_voter_at (member, time) && elector_member_find_absence (member, time) == NULL
+          && elector_member_find_sign_of_life (member, time, end) == NULL)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Returns the first line with which a member may have found a successor whose own log ends early, or NULL. Followers
+ * of some systems do not name their leader, and an isolated member misses it all the same. */
+static const ElectorFact *
+find_recovery (const ElectorVacancy *self, const ElectorCluster *cluster)
+{
+  const ElectorFact *first = NULL;
+
+  if (self->after != NULL || cluster->system->election != ELECTOR_ELECTION_VOTE)
+    return NULL;
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+      const ElectorFact *line = find_member_recovery (self, cluster, member);
+      gboolean is_running = elector_member_find_absence (member, self->horizon) == NULL;
+
+      if (line != NULL && is_running && (first == NULL || line->time < first->time)
+          && may_hide_win (cluster, line->time, self->horizon))
+        first = line;
+    }
+  return first;
+}
+
+/* Whether a lower bound is so short that it would suggest a short outage. A failure usually goes unnoticed for about a
+ * timeout, so a bound below a quarter of that leaves out most of the outage. There are two exceptions. For monitors,
+ * the report adds "plus the time to detect the failure". And a lock holder that gives up its role and takes it again
+ * has waited for no timeout: its own two lines measure how long it did not serve. */
+static gboolean
+is_misleading_bound (const ElectorVacancy *self, const ElectorCluster *cluster, ElectorTime bound)
+{
+  const ElectorTenure *before = self->before;
+  const ElectorTenure *after = self->after;
+  gboolean is_own_interruption = cluster->system->election == ELECTOR_ELECTION_LOCK && before != NULL && after != NULL
+                                 && after->leader == before->leader && after->elected != NULL
+                                 && before->step_down != NULL && before->step_down->kind == ELECTOR_FACT_LOST;
+
+  if (cluster->system->election == ELECTOR_ELECTION_MONITOR && self->may_start_earlier)
+    return FALSE;
+  return bound < (is_own_interruption ? elector_timers_get_slack (self->timers) : self->timers->timeout / 4);
+}
+
 static void
 set (ElectorVacancy *self, const ElectorCluster *cluster, ElectorBound bound, ElectorTime downtime)
 {
   if (downtime <= 0)
     return;
-
-  /* A lower bound of an instant would suggest a short outage. For monitors, the report names what it lacks. */
-  if (bound == ELECTOR_BOUND_AT_LEAST && downtime < self->timers->timeout / 4
-      && !(cluster->system->election == ELECTOR_ELECTION_MONITOR && self->may_start_earlier))
+  if (bound == ELECTOR_BOUND_AT_LEAST && is_misleading_bound (self, cluster, downtime))
     {
       self->min_downtime = downtime;
       return;
@@ -198,12 +272,13 @@ is_store_down (const ElectorVacancy *self, const ElectorCluster *cluster)
   return n_failing >= 2;
 }
 
-/* Sets the downtime and its bound. All other fields must be final. */
+/* Sets the downtime, its bound and the recovery. All other fields must be final. */
 void
 elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
 {
   gboolean is_start_known = self->start != ELECTOR_UNKNOWN_TIME && !self->may_start_earlier && !self->is_assumed;
   gboolean is_missed = self->before != NULL && (self->before->step_down != NULL || self->signal != NULL);
+  gint64 until = self->horizon; /* The outage may have ended after this time. */
   gint64 last_sign;
 
   if (!self->is_timed || self->is_detached)
@@ -232,13 +307,22 @@ elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
                                   : self->is_estimated)))
     return;
   last_sign = elector_vacancy_find_last_sign (self, cluster, self->detected, elector_fact_shows_no_leader);
+  self->recovery = find_recovery (self, cluster);
+  if (self->recovery != NULL)
+    {
+      until = self->recovery->time;
+      last_sign = MIN (last_sign, until);
+    }
   if (is_unbroken (self, cluster, last_sign))
     {
       gboolean is_exact = !self->is_estimated && (self->after->claim->stamp & ELECTOR_STAMP_COARSE) == 0;
+      gboolean is_lower_bound =
+          self->after->may_start_later
+          || (is_start_known && (may_be_longer (self, cluster) || is_dated_by_random_timeout (self, cluster)));
 
       if (self->last_renewal != NULL)
         set (self, cluster, ELECTOR_BOUND_AT_MOST, self->end - self->last_renewal->time);
-      else if (is_start_known && (may_be_longer (self, cluster) || is_dated_by_random_timeout (self, cluster)))
+      else if (is_start_known && is_lower_bound)
         set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->end - get_latest_start (self, cluster));
       else if (is_start_known)
         set (self, cluster, is_exact ? ELECTOR_BOUND_EXACT : ELECTOR_BOUND_ABOUT, self->end - self->start);
@@ -247,7 +331,7 @@ elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
     }
   else if (self->after == NULL && (elector_vacancy_is_outage (self) || is_store_down (self, cluster)))
     set (self, cluster, ELECTOR_BOUND_AT_LEAST,
-         self->horizon - (is_start_known ? get_latest_start (self, cluster) : self->detected));
+         until - (is_start_known ? get_latest_start (self, cluster) : self->detected));
   else if (last_sign > self->detected
            && (cluster->system->election != ELECTOR_ELECTION_VOTE
                || (self->after == NULL && self->is_covered && would_show_election (self, cluster)

@@ -7,6 +7,10 @@
 /* A reply to fewer elections may just be late. */
 #define UNANSWERED_MIN 3
 
+/* No line says for how long a disruptive member was cut off. A random timeout lasts at most twice the setting, so a
+ * simulated cut of this length always makes the member start an election. */
+#define DISRUPTION_TIMEOUTS 3
+
 /* Whether a member waited for the leader until its timeout. An order to take over would come directly before the
  * election, where a log may have been cut. */
 static gboolean
@@ -163,20 +167,23 @@ find_candidacy (const ElectorCase *loss, const ElectorFact *newer, guint32 term)
   return NULL;
 }
 
-/* Returns the term that deposed the leader. If its line has no number, that is the term in which the peer it names
- * last campaigned. Returns 0 if it is unknown. */
-static guint32
-find_deposing_term (const ElectorCase *loss, const ElectorFact *newer)
+/* Returns the line in which the peer that deposed the leader last campaigned, if it still had that term; or NULL. A
+ * member stores its term and starts as a follower, so that role after a start changes nothing. A term from before this
+ * tenure counts only if it is higher than the leader's. */
+static const ElectorFact *
+find_last_candidacy (const ElectorCase *loss, const ElectorFact *newer)
 {
-  const ElectorFact *role;
+  const ElectorMember *peer = elector_case_get_member (loss, newer->peer);
+  const ElectorFact *role =
+      elector_member_find_last (peer, ELECTOR_FACT_BIT (ROLE), G_MININT64, elector_fact_get_latest (newer));
+  guint32 leader_term = loss->vacancy->before->term;
 
-  if (newer->term != 0)
-    return newer->term;
-  role = newer->peer == 0
-             ? NULL
-             : elector_member_find_last (elector_case_get_member (loss, newer->peer), ELECTOR_FACT_BIT (ROLE),
-                                         loss->earliest, elector_fact_get_latest (newer));
-  return role != NULL && elector_fact_has (role, ELECTOR_FACT_IS_CANDIDATE) ? role->term : 0;
+  while (role != NULL && role->flags == 0
+         && elector_member_is_starting (peer, role, ELECTOR_FACT_BIT (ROLE), G_MININT64))
+    role = elector_member_find_last (peer, ELECTOR_FACT_BIT (ROLE), G_MININT64, role->time - 1);
+  if (role == NULL || !elector_fact_has (role, ELECTOR_FACT_IS_CANDIDATE))
+    return NULL;
+  return role->time >= loss->earliest || (leader_term != 0 && role->term > leader_term) ? role : NULL;
 }
 
 /* Whether the leader refused its vote to the member that deposed it, which therefore had fallen behind it. */
@@ -190,50 +197,126 @@ refuses_vote (const ElectorCase *loss, const ElectorFact *newer)
          && !elector_fact_has (answer, ELECTOR_FACT_IS_YES | ELECTOR_FACT_IS_PRE | ELECTOR_FACT_IS_LOYAL);
 }
 
+/* Whether the leader had its majority when it was deposed. If other voters were missing, that majority needed the
+ * candidate, and the leader may have been the one that fell silent. The peer whose message deposed it was running, even
+ * if its start was not yet complete. */
+static gboolean
+had_majority (const ElectorCase *loss, const ElectorFact *newer)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  guint minority = elector_case_count_minority (loss);
+  guint n_missing = elector_case_count_missing_peers (loss, newer->time);
+
+  if (n_missing > 0 && newer->peer != 0
+      && elector_member_find_start_up (elector_case_get_member (loss, newer->peer), newer->time) != NULL)
+    n_missing--;
+  if (vacancy->lacks_support || vacancy->n_doubters > minority)
+    return FALSE;
+  return n_missing == 0 || n_missing + MAX (vacancy->n_doubters, 1) <= minority;
+}
+
+/* Whether the successor won after the leader had stepped down. Each of the two clocks may be off by the slack. */
+static gboolean
+is_elected_afterwards (const ElectorCase *loss, const ElectorFact *newer)
+{
+  const ElectorTenure *after = loss->vacancy->after;
+
+  return after != NULL && after->elected != NULL && after->start >= elector_fact_get_latest (newer) + 2 * loss->slack;
+}
+
+/* Whether nobody led the term that deposed the leader, judging without its number. The successor names the old leader
+ * as the one that it misses, and does so only after the step-down. So until then, it had heard no other leader. */
+static gboolean
+is_unknown_term_leaderless (const ElectorCase *loss, const ElectorFact *newer)
+{
+  const ElectorFact *timeout = NULL;
+
+  if (newer->peer == 0 || !is_elected_afterwards (loss, newer))
+    return FALSE;
+  timeout =
+      elector_member_find_first (elector_case_get_member (loss, loss->vacancy->after->leader),
+                                 ELECTOR_FACT_BIT (TIMEOUT), newer->time - loss->timeout, loss->vacancy->after->start);
+  return timeout != NULL && timeout->peer == loss->leader_number
+         && timeout->time >= elector_fact_get_latest (newer) + 2 * loss->slack;
+}
+
+/* Whether the successor may have led when the leader learned of a term. Then it is an ordinary failover. */
+static gboolean
+may_be_replaced (const ElectorCase *loss, const ElectorFact *newer, guint32 term)
+{
+  const ElectorTenure *after = loss->vacancy->after;
+
+  if (after == NULL)
+    return FALSE;
+  if (after->start < newer->time)
+    return TRUE;
+
+  /* A lower term usually began earlier. But some leaders step down without adopting the higher term, and then their
+   * followers elect a successor in a lower one. */
+  if (!after->is_inherited && after->term < term)
+    return newer->term != 0 || !is_elected_afterwards (loss, newer);
+
+  /* Another member than the sender may still win that very term later. */
+  return after->term == term
+         && (newer->peer == 0 || after->leader == newer->peer || !is_elected_afterwards (loss, newer));
+}
+
+/* Whether the logs may hide a leader of the term. A leader that wakes from a stall logs the same line as one that is
+ * disrupted, and then hears from its successor at once. So something must show that the election went on: a later line
+ * of the old leader, its refusal of the candidate, or the candidate's log. */
+static gboolean
+may_hide_leader (const ElectorCase *loss, const ElectorFact *newer, const ElectorFact *candidacy)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  const ElectorFactKinds election = ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (ANSWER);
+  gint64 later = newer->time + loss->slack;
+  gint64 election_due = elector_fact_get_latest (newer) + elector_vacancy_get_patience (vacancy, loss->cluster);
+  gboolean shows_successor = vacancy->after != NULL && !vacancy->after->is_inherited;
+  gboolean logs_later = elector_case_find_own (loss, ELECTOR_FACTS_ACTIVITY, later, G_MAXINT64) != NULL;
+  gboolean covers_candidate =
+      candidacy != NULL
+      && elector_member_covers (elector_case_get_member (loss, candidacy->member), candidacy->time, newer->time);
+
+  if (refuses_vote (loss, newer))
+    return FALSE;
+  if (!shows_successor && !logs_later && !covers_candidate)
+    return TRUE;
+
+  /* A filter may remove the line about the new leader. Without one, the old leader takes part in an election as soon as
+   * any member's timeout expires. */
+  return loss->leader->is_filtered && candidacy == NULL
+         && elector_case_find_own (loss, election, later, election_due) == NULL;
+}
+
 /* A higher term that nobody leads deposed a leader that still had its majority. */
 static ElectorObservation
 observe_higher_term (const ElectorCase *loss, ElectorEvidence *evidence)
 {
-  const ElectorVacancy *vacancy = loss->vacancy;
-  const ElectorFact *newer = loss->step_down, *candidacy, *learned;
-  guint32 term = ends_by (loss, ELECTOR_FACT_NEWER) ? find_deposing_term (loss, newer) : 0;
-  guint n_missing;
+  const ElectorFact *newer = loss->step_down;
+  const ElectorFact *candidacy = NULL;
+  const ElectorFact *restart = NULL;
+  guint32 term = 0;
 
-  if (term == 0 || vacancy->lacks_support || vacancy->n_doubters > elector_case_count_minority (loss))
+  if (!ends_by (loss, ELECTOR_FACT_NEWER) || !had_majority (loss, newer))
+    return NOTHING;
+  if (newer->term != 0)
+    candidacy = find_candidacy (loss, newer, newer->term);
+  else if (newer->peer != 0)
+    candidacy = find_last_candidacy (loss, newer);
+  term = candidacy != NULL ? candidacy->term : newer->term;
+  if (term != 0 && (may_be_replaced (loss, newer, term) || may_hide_leader (loss, newer, candidacy)))
+    return NOTHING;
+  if (term == 0 && !is_unknown_term_leaderless (loss, newer))
     return NOTHING;
 
-  /* If its majority needed the candidate, the leader may have been the one that fell silent. */
-  n_missing = elector_case_count_missing_peers (loss, newer->time);
-  if (n_missing > 0 && n_missing + MAX (vacancy->n_doubters, 1) > elector_case_count_minority (loss))
-    return NOTHING;
-  if (vacancy->after != NULL
-      && ((!vacancy->after->is_inherited && vacancy->after->term < term) || vacancy->after->start < newer->time))
-    return NOTHING;
-
-  /* Another member may still win that very term later. */
-  if (vacancy->after != NULL && vacancy->after->term == term
-      && (vacancy->after->elected == NULL || vacancy->after->leader == newer->peer || newer->peer == 0
-          || vacancy->after->start < elector_fact_get_latest (newer) + 2 * loss->slack))
-    return NOTHING;
-
-  /* A leader that wakes from a stall logs the same line, and then hears from the leader of that term at once. */
-  learned = elector_case_find_own (loss, ELECTOR_FACTS_ACTIVITY, newer->time + loss->slack, G_MAXINT64);
-  candidacy = find_candidacy (loss, newer, term);
-  if ((vacancy->after == NULL || vacancy->after->is_inherited) && learned == NULL && !refuses_vote (loss, newer)
-      && (candidacy == NULL
-          || !elector_member_covers (elector_case_get_member (loss, candidacy->member), candidacy->time, newer->time)))
-    return NOTHING;
-
-  /* A filter may hide the leader of that term. Without one, an election follows within a timeout. */
-  if (loss->leader->is_filtered && candidacy == NULL && !refuses_vote (loss, newer)
-      && elector_case_find_own (loss, ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (ANSWER),
-                                newer->time + loss->slack,
-                                elector_fact_get_latest (newer) + elector_vacancy_get_patience (vacancy, loss->cluster))
-             == NULL)
-    return NOTHING;
-
-  evidence->fault_length = 3 * loss->timeout;
-  return note (evidence, SEEN (HIGHER_TERM), candidacy != NULL ? candidacy->member : newer->peer, newer, candidacy);
+  evidence->fault_length = DISRUPTION_TIMEOUTS * loss->timeout;
+  if (candidacy == NULL)
+    return note (evidence, SEEN (HIGHER_TERM), newer->peer, newer, NULL);
+  note (evidence, NOTHING, candidacy->member, newer, candidacy);
+  restart = elector_member_find_last (elector_case_get_member (loss, candidacy->member), ELECTOR_FACT_BIT (START),
+                                      candidacy->time + 1, newer->time);
+  elector_evidence_quote (evidence, restart);
+  return restart != NULL ? SEEN (CAME_BACK) : SEEN (HIGHER_TERM);
 }
 
 const ElectorObserver elector_election_observers[] = {

@@ -137,6 +137,7 @@ observe_renewals (const ElectorCase *loss, ElectorEvidence *evidence)
 {
   const ElectorVacancy *vacancy = loss->vacancy;
   const ElectorFact *step_down = loss->step_down, *failure, *throttled, *other;
+  const ElectorFact *stated = elector_case_find_stated_reason (loss);
   gint64 noticed = step_down != NULL ? step_down->time : vacancy->horizon, gave_up = MIN (noticed, vacancy->horizon);
   ElectorObservation observation;
 
@@ -154,7 +155,8 @@ observe_renewals (const ElectorCase *loss, ElectorEvidence *evidence)
     return NOTHING;
   observation = compare_other_members (loss, MIN (failure->time, gave_up - vacancy->timers->deadline), &other);
   evidence->is_certain = ends_by (loss, ELECTOR_FACT_LOST) && !elector_fact_has (failure, ELECTOR_FACT_IS_TENTATIVE);
-  note (evidence, observation, observation == SEEN (HOLDER_CUT_OFF) ? loss->leader_number : 0, failure, step_down);
+  note (evidence, observation, observation == SEEN (HOLDER_CUT_OFF) ? loss->leader_number : 0, failure,
+        stated != NULL ? stated : step_down);
   return note (evidence, observation, 0, other, NULL);
 }
 

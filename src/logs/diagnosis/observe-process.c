@@ -74,37 +74,57 @@ observe_own_error (const ElectorCase *loss, ElectorEvidence *evidence)
   return note (evidence, SEEN (RESIGNED), loss->leader_number, error, end);
 }
 
-/* The leader's line about its own end gives a reason. Several lines of one instant may announce that end. */
+/* Returns what one line of the leader's step-down says about it. */
+static ElectorObservation
+read_own_end (const ElectorCase *loss, const ElectorFact *fact, ElectorEvidence *evidence)
+{
+  gboolean is_own_loss = fact->kind == ELECTOR_FACT_LOST && (fact->peer == 0 || fact->peer == fact->member);
+
+  evidence->is_certain = fact->kind != ELECTOR_FACT_DIED || !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE);
+  if (fact->kind == ELECTOR_FACT_DIED && fact == loss->step_down)
+    return note (evidence, SEEN (DIED), loss->leader_number, fact, NULL);
+  if (fact->kind == ELECTOR_FACT_ALONE)
+    return note (evidence, SEEN (ALONE), 0, fact, NULL);
+  if (is_own_loss && elector_fact_has (fact, ELECTOR_FACT_IS_UNRENEWED))
+    return note (evidence, is_elected_by (loss, ELECTOR_ELECTION_LOCK) ? SEEN (UNRENEWED) : SEEN (ALONE), 0, fact,
+                 NULL);
+
+  /* After a signal, the stated reason is a step of the shutdown. */
+  if (is_own_loss && fact->reason != 0 && loss->vacancy->signal == NULL)
+    return note (evidence, elector_fact_has (fact, ELECTOR_FACT_IS_HELD) ? SEEN (SERVICE_DOWN) : SEEN (RESIGNED),
+                 loss->leader_number, fact, NULL);
+  return NOTHING;
+}
+
+/* The leader's own lines about its end give a reason. Several lines of one instant may announce that end, and the
+ * reason may follow when the step-down is done. A step-down after the successor's win is a consequence of the loss. */
 static ElectorObservation
 observe_own_end (const ElectorCase *loss, ElectorEvidence *evidence)
 {
-  const ElectorFact *end =
-      loss->step_down != NULL ? elector_member_get_fact (loss->leader, 0) + loss->leader->facts->len : NULL;
-  const ElectorVacancy *vacancy = loss->vacancy;
+  const ElectorFact *first = loss->step_down;
+  const ElectorFact *end = NULL;
+  const ElectorFact *stated = elector_case_find_stated_reason (loss);
+  gint64 instant_end = 0;
 
-  for (const ElectorFact *fact = loss->step_down;
-       fact != NULL && fact < end && fact->time <= MIN (loss->step_down->time, vacancy->horizon) + loss->slack; fact++)
+  if (first == NULL)
+    return NOTHING;
+  end = elector_member_get_fact (loss->leader, 0) + loss->leader->facts->len;
+  instant_end = MIN (first->time, loss->vacancy->horizon) + loss->slack;
+  for (const ElectorFact *fact = first; fact < end && fact->time <= instant_end; fact++)
     {
-      gboolean is_own_loss = fact->kind == ELECTOR_FACT_LOST && (fact->peer == 0 || fact->peer == fact->member);
+      ElectorObservation observation = read_own_end (loss, fact, evidence);
 
-      evidence->is_certain = fact->kind != ELECTOR_FACT_DIED || !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE);
-      if (fact->kind == ELECTOR_FACT_DIED && fact == loss->step_down)
-        return note (evidence, SEEN (DIED), loss->leader_number, fact, NULL);
-      if (fact->kind == ELECTOR_FACT_ALONE)
-        return note (evidence, SEEN (ALONE), 0, fact, NULL);
-      if (is_own_loss && elector_fact_has (fact, ELECTOR_FACT_IS_UNRENEWED))
-        return note (evidence, is_elected_by (loss, ELECTOR_ELECTION_LOCK) ? SEEN (UNRENEWED) : SEEN (ALONE), 0, fact,
-                     NULL);
-      if (is_own_loss && fact->reason != 0 && vacancy->signal == NULL)
-        return note (evidence, elector_fact_has (fact, ELECTOR_FACT_IS_HELD) ? SEEN (SERVICE_DOWN) : SEEN (RESIGNED),
-                     loss->leader_number, fact, NULL);
+      if (observation != NOTHING)
+        return observation;
       if (elector_fact_is (fact, ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (START)))
         break;
     }
+  if (stated != NULL && first->time <= instant_end)
+    return read_own_end (loss, stated, evidence);
 
-  /* It may also give up only after it has been replaced. */
+  /* A leader without a majority may give up only after it has been replaced, and its line still says why. */
   if (ends_by (loss, ELECTOR_FACT_ALONE))
-    return note (evidence, SEEN (ALONE), 0, loss->step_down, NULL);
+    return note (evidence, SEEN (ALONE), 0, first, NULL);
   return NOTHING;
 }
 

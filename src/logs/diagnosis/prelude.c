@@ -14,6 +14,7 @@ typedef struct
   gboolean is_blocked;      /* a member says why it does not take over */
   gboolean has_election;    /* a member stands for election or votes */
   guint32 term;             /* the first that a line names */
+  guint32 highest_term;     /* in which a member stands for election */
   gboolean is_led;          /* a member refuses to vote because it has a leader */
 } Prelude;
 
@@ -31,6 +32,8 @@ read_prelude (const ElectorMember *member, guint first_term, gint64 from, gint64
         prelude->is_led = TRUE;
       prelude->has_election |= elector_fact_has (fact, ELECTOR_FACT_IS_CANDIDATE) || elector_fact_is_grant (fact);
       prelude->term = prelude->term != 0 ? prelude->term : fact->term;
+      if (elector_fact_is_campaign (fact))
+        prelude->highest_term = MAX (prelude->highest_term, fact->term);
       prelude->misses_peer |= fact->kind == ELECTOR_FACT_SILENT;
       prelude->is_blocked |= fact->kind == ELECTOR_FACT_BLOCKED;
       if (elector_fact_shows_no_leader (fact) && fact->time >= from)
@@ -227,6 +230,10 @@ elector_prelude_find_doubt (const ElectorCluster *cluster, const ElectorVacancy 
     return NULL;
   if (cluster->system->election == ELECTOR_ELECTION_VOTE ? was_led_all_along (cluster, vacancy, prelude.first)
                                                          : prelude.is_start_up && !prelude.is_blocked)
+    return NULL;
+
+  /* Terms only grow, so a leader of an earlier term than these elections is not their winner. */
+  if (first != NULL && first->elected == NULL && first->term != 0 && prelude.highest_term > first->term)
     return NULL;
 
   /* A member that was cut off finds the same leader again, in the same term if lines name it. */

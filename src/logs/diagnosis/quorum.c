@@ -14,6 +14,7 @@ typedef enum
   STATE_DOWN, /* or still starting */
   STATE_UNREACHABLE,
   STATE_LEADERLESS,
+  STATE_REPLACED, /* It still takes itself for the leader. */
   N_STATES
 } State;
 
@@ -79,7 +80,7 @@ has_whole_log (const Finder *self, guint number, gint64 since)
   return elector_member_has_whole_log (elector_cluster_get_member (self->cluster, number), since);
 }
 
-/* --- The three states --- */
+/* --- The states --- */
 
 static void
 find_down (const Finder *self, guint number)
@@ -96,6 +97,26 @@ find_down (const Finder *self, guint number)
         *begin_interval (self, number, STATE_DOWN, process->end) =
             (Interval) { process->down_from, restarts ? next->ready : process->down_to, process->end,
                          restarts ? next->first : process->end };
+    }
+}
+
+/* A leader that was replaced while it was frozen or cut off supports no successor until it steps down. Its peers may
+ * never report it, but its own unfiltered log shows that it kept its role. */
+static void
+find_replaced (const Finder *self)
+{
+  for (guint i = 0; i + 1 < self->tenures->len; i++)
+    {
+      const ElectorTenure *tenure = self->tenures->pdata[i];
+      const ElectorTenure *next = self->tenures->pdata[i + 1];
+      const ElectorFact *step_down = tenure->step_down;
+      gboolean has_kept_role = elector_fact_is_direct_step_down (step_down) && step_down->time > next->start
+                               && next->leader != tenure->leader
+                               && has_whole_log (self, tenure->leader, step_down->time);
+
+      if (has_kept_role && find_interval (self, tenure->leader, STATE_REPLACED, next->start, G_MAXINT64) == NULL)
+        *begin_interval (self, tenure->leader, STATE_REPLACED, next->claim) =
+            (Interval) { next->start, step_down->time, next->claim, step_down };
     }
 }
 
@@ -134,6 +155,45 @@ outlasts_silence (const Finder *self, const Interval *interval, const ElectorFac
          && is_quiet (self, next->member, last->time + timeout * 5 / 4, next->time - 2 * timeout);
 }
 
+/* Whether a line shows that its writer has a leader, or that the process which lacked one is gone. */
+static gboolean
+ends_complaint (const Finder *self, const ElectorFact *fact)
+{
+  gboolean has_heard_leader =
+      fact->kind == ELECTOR_FACT_LEADER && elector_fact_proves (fact, ELECTOR_LINE_PROOF_PEER_ALIVE);
+
+  return has_heard_leader
+         || elector_fact_is (fact, ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (DIED) | ELECTOR_FACT_BIT (START))
+         || elector_fact_has (fact, ELECTOR_FACT_IS_LEADER | ELECTOR_FACT_IS_LOYAL)
+         || elector_fact_follows_unnamed_leader (fact, self->cluster);
+}
+
+/* Whether a line may show a leader, or only that its writer has fallen back on the one that it knew. */
+static gboolean
+may_recall_leader (const ElectorFact *fact)
+{
+  return fact->kind == ELECTOR_FACT_LEADER || (fact->kind == ELECTOR_FACT_ROLE && fact->flags == 0 && fact->term == 0);
+}
+
+/* Whether a member stopped complaining only because it was frozen, and so lacked a leader until a later line. It must
+ * have been in a role that it cannot leave without a line. That line may come just before the one that names the
+ * leader. */
+static gboolean
+was_frozen_until (const Finder *self, const ElectorFact *complaint, const ElectorFact *line)
+{
+  const ElectorMember *member = elector_cluster_get_member (self->cluster, line->member);
+  const ElectorTimers *timers = elector_timers_find (self->timers, line->time);
+  gint64 before = line->time - elector_timers_get_slack (timers);
+  const ElectorFact *role = NULL;
+
+  /* A running member complains again within two timeouts. One that wakes reconnects within that time. */
+  if (!is_quiet (self, line->member, complaint->time + 2 * timers->timeout, line->time - 2 * timers->timeout))
+    return FALSE;
+  role = elector_member_find_last (member, ELECTOR_FACT_BIT (ROLE), complaint->time - timers->timeout, before);
+  return (role != NULL ? elector_fact_is_campaign (role) : elector_cluster_needs_leader_to_follow (self->cluster))
+         && elector_member_stays_leaderless (member, self->cluster, timers->timeout, complaint->time, before);
+}
+
 /* A member misses the leader from its first complaint until a line shows that it has one. Some systems log no such
  * line, so the state also ends with the last complaint if the next one is overdue and silence does not explain that. A
  * line that may only recall the old leader ends it unless the very next timeout expires again. */
@@ -148,6 +208,8 @@ find_leaderless (const Finder *self, guint number)
   for (guint i = 0; i < member->facts->len; i++)
     {
       const ElectorFact *fact = elector_member_get_fact (member, i);
+      gboolean is_open = current != NULL && is_complaint (current->last);
+      gboolean may_end = is_open && (ends_complaint (self, fact) || may_recall_leader (fact));
 
       if (is_complaint (fact) && elector_fact_is_timed (fact))
         {
@@ -156,18 +218,12 @@ find_leaderless (const Finder *self, guint number)
           due = fact->time
                 + MAX (ELECTOR_DOUBT_GAP * get_timeout (self, fact->time), logs_return ? ELECTOR_BACKOFF_MAX : 0);
         }
-      else if (current == NULL || fact->time > due || !is_complaint (current->last))
+      else if (!may_end || (fact->time > due && !was_frozen_until (self, current->last, fact)))
         continue;
-      else if (elector_fact_is (fact, ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (DIED) | ELECTOR_FACT_BIT (START))
-               || elector_fact_has (fact, ELECTOR_FACT_IS_LEADER | ELECTOR_FACT_IS_LOYAL)
-               || (fact->kind == ELECTOR_FACT_LEADER && elector_fact_proves (fact, ELECTOR_LINE_PROOF_PEER_ALIVE))
-               || elector_fact_follows_unnamed_leader (fact, self->cluster))
+      else if (ends_complaint (self, fact))
         due = G_MININT64;
-      else if (fact->kind == ELECTOR_FACT_LEADER
-               || (fact->kind == ELECTOR_FACT_ROLE && fact->flags == 0 && fact->term == 0))
+      else /* The extra quarter of a timeout is the time that its timer may be late. */
         due = fact->time + get_timeout (self, fact->time) * 5 / 4;
-      else
-        continue;
       current->to = fact->time;
       current->last = fact;
     }
@@ -389,16 +445,31 @@ find_outage (const Finder *self, gint64 from, gint64 until, ElectorQuorumLoss *o
   return recovery;
 }
 
+/* Whether a voter could not have taken part in an election at a time during an outage. A report that it is out of
+ * contact counts only from before the outage, because the leader itself may have been cut off since. Silence counts for
+ * a leader that a follower has missed, and for a follower once the others are stuck. */
+static gboolean
+is_absent (const Finder *self, const ElectorQuorumLoss *outage, guint member, gint64 time, gboolean silence_counts)
+{
+  gint64 before_outage = outage->start == outage->from ? outage->start - 1 : outage->start;
+  gboolean is_silent =
+      find_interval (self, member, STATE_LEADERLESS, time, time) == NULL && is_quiet (self, member, outage->from, time);
+
+  return find_interval (self, member, STATE_DOWN, time, time) != NULL
+         || find_interval (self, member, STATE_REPLACED, time, time) != NULL
+         || find_interval (self, member, STATE_UNREACHABLE, time, before_outage) != NULL
+         || (is_silent && silence_counts);
+}
+
 /* Lists the voters for lack of which no election succeeded: at the end of an open outage, and otherwise in its middle.
- * Besides those that are down, or were out of contact before the leader could have been cut off, that is a quiet
- * leader, and a quiet follower once the others have long campaigned in vain, or state that they reach no majority. */
+ * The others are stuck if they have campaigned for longer than any running member takes to join them, or if they state
+ * that they reach no majority. */
 static void
 list_absent (const Finder *self, ElectorQuorumLoss *outage, guint leader, gint64 until)
 {
-  gint64 time =
-      until == self->last && outage->to > until ? until : outage->from + (MIN (outage->to, until) - outage->from) / 2;
-  ElectorTime timeout = get_timeout (self, time);
-  gboolean is_stuck = time - outage->from > ELECTOR_DOUBT_SPREAD * timeout;
+  gboolean is_open = until == self->last && outage->to > until;
+  gint64 time = is_open ? until : outage->from + (MIN (outage->to, until) - outage->from) / 2;
+  gboolean is_stuck = time - outage->from > ELECTOR_DOUBT_SPREAD * get_timeout (self, time);
 
   for (guint i = 1; i <= self->cluster->members->len; i++)
     {
@@ -407,13 +478,13 @@ list_absent (const Finder *self, ElectorQuorumLoss *outage, guint leader, gint64
       is_stuck |= own != NULL && elector_fact_has (own->last, ELECTOR_FACT_IS_UNRENEWED);
     }
   for (guint i = 1; i <= self->cluster->members->len; i++)
-    if (elector_member_is_voter_at (elector_cluster_get_member (self->cluster, i), time)
-        && (find_interval (self, i, STATE_DOWN, time, time) != NULL
-            || (find_interval (self, i, STATE_UNREACHABLE, time, outage->start - (outage->start == outage->from))
-                != NULL)
-            || (find_interval (self, i, STATE_LEADERLESS, time, time) == NULL && is_quiet (self, i, outage->from, time)
-                && (i == leader ? outage->is_complaint : is_stuck && has_whole_log (self, i, outage->from)))))
-      elector_node_set_add (&outage->absent, i);
+    {
+      gboolean silence_counts = i == leader ? outage->is_complaint : is_stuck && has_whole_log (self, i, outage->from);
+
+      if (elector_member_is_voter_at (elector_cluster_get_member (self->cluster, i), time)
+          && is_absent (self, outage, i, time, silence_counts))
+        elector_node_set_add (&outage->absent, i);
+    }
   outage->n_needed = outage->absent.n - MIN (outage->absent.n, count_dispensable (self, time));
 }
 
@@ -520,14 +591,16 @@ divide_tenure (const Finder *self, ElectorTenure *tenure, gint64 until, gboolean
       tenure->outage = outage;
       tenure->step_down = NULL;
       tenure = result->pdata[result->len - 1];
-      *tenure = (ElectorTenure) { .leader = tenure->leader,
-                                  .term = tenure->term,
-                                  .start = outage.to,
-                                  .claim = recovery,
-                                  .step_down = tenure->step_down,
-                                  .is_continued = TRUE,
-                                  .era = tenure->era,
-                                  .rank = tenure->rank };
+      *tenure =
+          (ElectorTenure) { .leader = tenure->leader,
+                            .term = tenure->term,
+                            .start = outage.to,
+                            .claim = recovery,
+                            .step_down = tenure->step_down,
+                            .is_continued = TRUE,
+                            .may_start_later = is_complaint (recovery) || elector_fact_reports_lost_contact (recovery),
+                            .era = tenure->era,
+                            .rank = tenure->rank };
     }
 }
 
@@ -555,6 +628,7 @@ elector_tenures_find_outages (GPtrArray *tenures, const ElectorCluster *cluster,
         elector_node_set_add (leaderless, i);
     }
   find_unreachable (&self);
+  find_replaced (&self);
   whole = (ElectorTenure **) g_ptr_array_steal (tenures, &n);
   for (gsize i = 0; i < n; i++)
     divide_tenure (&self, whole[i], i + 1 < n ? whole[i + 1]->start : self.last, i + 1 == n, tenures);

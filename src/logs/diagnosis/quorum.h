@@ -2,8 +2,9 @@
 
 /* Finds the outages of a cluster whose members vote, whether or not its leader logs anything.
  *
- * A voter supports no leader while it is down, out of contact, or missing the leader. While the other voters are no
- * majority, there is an outage. Each of the three states needs a line: a log that is absent or quiet shows none.
+ * A voter supports no leader while it is down, out of contact, missing the leader, or unaware that it was replaced as
+ * the leader. While the other voters are no majority, there is an outage. Each of these states needs a line: a log that
+ * is absent or quiet shows none.
  *
  * A tenure that outlasts an outage is split, so that every incident lies between two tenures. */
 

@@ -30,6 +30,7 @@
 #define DELAYED (SEEN (SLOW_SYNC) | SEEN (PAUSED) | SEEN (LATE_HEARTBEAT) | SEEN (OVERDUE) | SEEN (ALL_AT_ONCE))
 #define BAD_LINKS (SEEN (DOWN_AND_CUT) | SEEN (SHORT_CUTS))
 #define GONE (SEEN (RESTARTED) | SEEN (REFUSED) | SEEN (DISCONNECTED))
+#define DISRUPTED (SEEN (HIGHER_TERM) | SEEN (CAME_BACK))
 #define EXPIRED (SEEN (LOCK_OVERDUE) | SEEN (LOCK_LAPSED) | SEEN (STORE_ANSWERED))
 
 #define ROW(name, id, weight, supports, excludes, sentence, ...) \
@@ -104,6 +105,8 @@ static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
   ROW (
       HIGHER_TERM, "higher-term", DESCRIBES, DISRUPTION, ENDED | PLANNED | UNHEARD | QUORUM,
       N_ ("{culprits} started an election while {leader} was leading, and its higher term forced {leader} to step down.")),
+  ROW (CAME_BACK, "came-back", DESCRIBES, DISRUPTION, ENDED | PLANNED | UNHEARD | QUORUM,
+       N_ ("{culprits} came back from a restart with a higher term, which forced {leader} to step down.")),
   ROW (
       LOCK_OVERDUE, "lock-overdue", DESCRIBES, STALL, OTHERS,
       N_ ("{leader} gave up the lock only after its successor had acquired it. A running holder gives it up before it expires.")),
@@ -147,10 +150,9 @@ static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
        N_ ("The log of {leader} covers that time, and shows no shutdown."), SEEN (EXITED)),
   ROW (NO_SLOW_SYNC, "no-slow-sync", NARROWS, 0, DISK,
        N_ ("The log of {leader} covers that time, and shows no slow sync.")),
-  ROW (NEXT_TERM, "next-term", NARROWS, 0, DISRUPTION, N_ ("The successor won the very next term."),
-       SEEN (HIGHER_TERM)),
+  ROW (NEXT_TERM, "next-term", NARROWS, 0, DISRUPTION, N_ ("The successor won the very next term."), DISRUPTED),
   ROW (PRE_VOTE, "pre-vote", NARROWS, 0, DISRUPTION, N_ ("The members ask for pre-votes before they raise their term."),
-       SEEN (HIGHER_TERM)),
+       DISRUPTED),
   ROW (WAITED, "waited", NARROWS, 0, 0,
        N_ ("The election waited {measure} for a majority, because these members were down: {culprits}.")),
   ROW (KEPT_ROLE, "kept-role", NARROWS, 0, ENDED | PLANNED | DISRUPTION,
@@ -308,6 +310,22 @@ decide (ElectorCauseFinding *self, const ElectorLeadership *leadership, guint64 
       excluded = exclude (self, excluded, i, evidence);
 }
 
+/* Whether the leader was running when it stepped down for lack of a majority. A frozen leader logs the same line when
+ * it wakes, but then a line measures its delay, or it is itself among the members that did not respond. */
+static gboolean
+has_resigned_while_running (const ElectorVacancy *vacancy, guint64 observed, const ElectorEvidence *evidence)
+{
+  const ElectorEvidence *unresponsive = &evidence[ELECTOR_OBSERVED_PEERS_UNRESPONSIVE];
+  const ElectorFact *step_down = vacancy->before != NULL ? vacancy->before->step_down : NULL;
+
+  if (step_down == NULL || step_down->kind != ELECTOR_FACT_ALONE || (observed & DELAYED) != 0)
+    return FALSE;
+  for (guint i = 0; i < unresponsive->n_culprits; i++)
+    if (unresponsive->culprits[i] == step_down->member)
+      return FALSE;
+  return TRUE;
+}
+
 /* An incident answers two questions: why was the leader lost, and why was its successor late? A missing majority
  * answers both only if a running leader stepped down for lack of it. Otherwise the leader's fate is decided without it.
  */
@@ -318,7 +336,6 @@ elector_cause_finding_decide (ElectorCauseFinding *self, const ElectorLeadership
   ElectorEvidence evidence[ELECTOR_N_OBSERVATIONS] = { { 0 } };
   guint64 observed = elector_vacancy_observe (vacancy, leadership, evidence);
   guint64 absent = drop_replaced (observed) & (SEEN (PEERS_DOWN) | SEEN (PEERS_UNRESPONSIVE));
-  const ElectorFact *step_down = vacancy->before != NULL ? vacancy->before->step_down : NULL;
   gboolean is_late = (observed & (absent | SEEN (WAITED))) != 0 || vacancy->after == NULL
                      || vacancy->horizon - vacancy->detected > MIN (vacancy->timers->timeout, PROMPT_ELECTION);
 
@@ -333,7 +350,7 @@ elector_cause_finding_decide (ElectorCauseFinding *self, const ElectorLeadership
     }
   absent |= observed & SEEN (PEERS_UNUSABLE);
   if (absent != 0 && table[self->observation].weight != ELECTOR_WEIGHT_STATES
-      && (step_down == NULL || step_down->kind != ELECTOR_FACT_ALONE || (observed & DELAYED) != 0))
+      && !has_resigned_while_running (vacancy, observed, evidence))
     {
       ElectorCauseFinding leader;
 

@@ -36,6 +36,7 @@ typedef struct
   guint32 earlier_term;    /* the one that it named before that */
   guint32 campaign_term;   /* in which it is a candidate, or 0 */
   guint32 leader_term;     /* the highest for which it named a leader */
+  guint32 resigned_term;   /* in which it last gave up its own leadership, if the line names that; or 0 */
   ElectorTenure *view;     /* the last tenure that it knew of */
   ElectorTenure *own;      /* its own latest tenure */
   gboolean leads;          /* in its own opinion */
@@ -43,6 +44,7 @@ typedef struct
   gboolean has_restarted;  /* since its latest tenure began */
   ElectorTenure *missed;   /* during which it found that there was no working leader, or NULL */
   ElectorTenure *left;     /* the last tenure whose leader it reported as lost, or NULL */
+  gboolean is_candidate;   /* according to its last line about its role */
   gboolean has_campaigned; /* since its latest tenure began */
   const ElectorFact *win;  /* its first line in its latest tenure that is logged once for each win, or NULL */
   gboolean is_doubted;     /* a member has timed out on it since the last line that named it as the leader */
@@ -239,24 +241,31 @@ read_election (Finder *self, const ElectorFact *fact)
 }
 
 /* Whether a belief names a member that led before the logs begin, and has not yet noticed its replacement. Its
- * unfiltered log shows no election. Either the line is its own, and the current leader's log shows that it leads on; or
- * the writer has just missed the current leader, and the named member's log began before that. */
+ * unfiltered log shows no election, and one of these rules out an election before that log begins:
+ *
+ * - The current leader's log shows that it leads on, and the line is the named member's own, or that of a candidate. A
+ *   member that had voted for a new leader would follow it.
+ * - The writer missed the current leader within the last timeout, and the named member's log began before that. */
 static gboolean
 is_woken_predecessor (const Finder *self, guint leader, const ElectorFact *fact)
 {
   const ElectorTenure *current = self->current;
   const ElectorMember *named = elector_cluster_get_member (self->cluster, leader);
   const ElectorMember *incumbent = elector_cluster_get_member (self->cluster, current->leader);
+  const ElectorMember *writer = elector_cluster_get_member (self->cluster, fact->member);
   ElectorTime timeout = elector_timers_find (self->timers, fact->time)->timeout;
-  const ElectorFact *complaint =
-      elector_member_find_first (elector_cluster_get_member (self->cluster, fact->member), ELECTOR_FACT_BIT (TIMEOUT),
-                                 MAX (current->start, fact->time - timeout), fact->time);
+  const ElectorFact *complaint = NULL;
+  gboolean leads_on = self->members[current->leader].leads && !incumbent->is_filtered
+                      && elector_member_covers (incumbent, current->start, fact->time);
 
   if (self->cluster->system->election != ELECTOR_ELECTION_VOTE || named->is_filtered)
     return FALSE;
   if (fact->member == leader)
-    return self->members[current->leader].leads && !incumbent->is_filtered
-           && elector_member_covers (incumbent, current->start, fact->time);
+    return leads_on;
+  if (leads_on && self->members[fact->member].is_candidate && elector_member_has_whole_log (named, fact->time))
+    return TRUE;
+  complaint = elector_member_find_first (writer, ELECTOR_FACT_BIT (TIMEOUT), MAX (current->start, fact->time - timeout),
+                                         fact->time);
   return complaint != NULL && elector_member_has_whole_log (named, complaint->time);
 }
 
@@ -324,6 +333,19 @@ implies_later_tenure (const Finder *self, const ElectorTenure *own, const Electo
          && state->view->rank >= own->rank && state->view->start > own->start && rank_term (term) > state->view->rank;
 }
 
+/* Whether a leader that logs a late heartbeat had fallen silent while, or before, another tenure went on. It was then
+ * elected before that tenure. Of two leaders that wake together, the one with the longer silence came first. A follower
+ * misses its leader within two timeouts, unless it has just woken too. */
+static gboolean
+fell_silent_before (const ElectorFact *late, const ElectorTenure *other, ElectorTime timeout)
+{
+  gint64 silent_since = late->time - elector_fact_get_duration (late);
+
+  if (other->claim->kind == ELECTOR_FACT_LATE_HEARTBEAT)
+    return silent_since < other->claim->time - elector_fact_get_duration (other->claim);
+  return silent_since < other->start - 2 * timeout && late->time > other->start + timeout;
+}
+
 /* Whether the leader whose loss a line reports has led before the current one, and not after it. A leader that was
  * stalled or cut off reports its loss late. */
 static gboolean
@@ -336,6 +358,9 @@ precedes_current (const Finder *self, guint leader, const ElectorFact *fact)
 
   if (current == NULL || current->leader == leader)
     return FALSE;
+
+  if (fact->kind == ELECTOR_FACT_LATE_HEARTBEAT && fell_silent_before (fact, current, timers->timeout))
+    return TRUE;
 
   /* A member that was away reports the change to the current leader late. */
   if (fact->kind == ELECTOR_FACT_LEADER && fact->peer == current->leader && (fact->term == 0 || !current->is_inherited))
@@ -552,15 +577,18 @@ find_belief_term (const Finder *self, guint leader, const ElectorFact *fact)
   return fact->term;
 }
 
-/* A member that starts may name the leader and the term that it has stored. If that leader has restarted and left the
- * term since, the line is about its last known tenure, and not about a new one. */
+/* Whether a belief is about a leader's last known tenure, although that has no term by which to find it. A member that
+ * starts names the leader that it has stored, and one that wakes reads old messages. If the leader has left that term,
+ * or was already missed in a later one, the line cannot begin a new tenure. */
 static gboolean
-recalls_past_tenure (const Finder *self, guint leader, guint32 term, const ElectorFact *fact)
+recalls_past_tenure (const Finder *self, guint leader, guint32 term)
 {
   const MemberState *state = &self->members[leader];
+  gboolean has_left_term = state->term > term || (state->resigned_term == term && !state->leads);
 
-  return self->members[fact->member].has_restarted && state->has_restarted && state->term > term && state->own != NULL
-         && state->own->term == 0 && state->own->is_inherited;
+  if (state->own == NULL || state->own->term != 0 || !state->own->is_inherited)
+    return FALSE;
+  return has_left_term || state->own->term_max > term;
 }
 
 static void
@@ -572,7 +600,7 @@ read_belief (Finder *self, const ElectorFact *fact)
 
   if (fact->previous != 0 && fact->previous != leader)
     read_implied (self, fact->previous, fact);
-  if (term != 0 && recalls_past_tenure (self, leader, term, fact))
+  if (term != 0 && recalls_past_tenure (self, leader, term))
     state->view = self->members[leader].own;
   else if (term != 0)
     state->view = find_by_term (self, leader, term, fact);
@@ -685,6 +713,8 @@ read_fact (Finder *self, const ElectorFact *fact)
   read_term (state, fact);
   if (ends_tenure (self->cluster, fact))
     state->leads = FALSE;
+  if (fact->kind == ELECTOR_FACT_LOST && !names_other && fact->term != 0)
+    state->resigned_term = fact->term;
   if (fact->kind == ELECTOR_FACT_TIMEOUT && !elector_fact_has (fact, ELECTOR_FACT_IS_IMMEDIATE))
     state->has_campaigned = TRUE;
   if (fact->kind == ELECTOR_FACT_START && !is_first_start (self, state->own, fact))
@@ -721,6 +751,8 @@ read_fact (Finder *self, const ElectorFact *fact)
       || elector_cluster_find_monitor_loss (self->cluster, fact) != NULL)
     read_interruption (self, fact);
 
+  if (fact->kind == ELECTOR_FACT_ROLE)
+    state->is_candidate = elector_fact_is_campaign (fact);
   if (fact->kind == ELECTOR_FACT_ROLE && !elector_fact_has (fact, ELECTOR_FACT_IS_LEADER))
     state->campaign_term = elector_fact_has (fact, ELECTOR_FACT_IS_CANDIDATE) ? fact->term : 0;
 }
@@ -889,9 +921,7 @@ has_election (const ElectorCluster *cluster, gint64 from, gint64 to)
   return FALSE;
 }
 
-/* Whether a tenure's term had begun during an earlier one of the same leader. That holds if the leader's log shows no
- * election since, or if the member that names the term has only returned to the one in which it had missed the leader.
- * A member that joins or restarts only learns who leads, so its line needs another that shows a loss or an election. */
+/* Whether a tenure's term had begun during an earlier one of the same leader, which has no step-down. */
 static gboolean
 began_before (const Finder *self, const ElectorTenure *tenure, const ElectorTenure *earlier)
 {
@@ -899,13 +929,27 @@ began_before (const Finder *self, const ElectorTenure *tenure, const ElectorTenu
   const ElectorMember *writer = elector_cluster_get_member (self->cluster, tenure->claim->member);
   const ElectorFact *timeout =
       elector_member_find_first (writer, ELECTOR_FACT_BIT (TIMEOUT), earlier->start, tenure->start);
+  ElectorTime slack = elector_timers_get_slack (elector_timers_find (self->timers, tenure->start));
+  gboolean fits_term = earlier->term_max == 0 || tenure->term <= earlier->term_max;
 
-  return tenure->term != 0
-         && ((!leader->is_filtered && elector_member_covers (leader, earlier->start, tenure->start))
-             || (timeout != NULL && timeout->term == tenure->term)
-             || (elector_member_is_starting (writer, tenure->claim, ELECTOR_FACT_BIT (LEADER), G_MININT64)
-                 && (earlier->term_max == 0 || tenure->term <= earlier->term_max)
-                 && !has_election (self->cluster, earlier->start, tenure->start)));
+  if (tenure->term == 0)
+    return FALSE;
+
+  /* The leader's log would show an election. */
+  if (!leader->is_filtered && elector_member_covers (leader, earlier->start, tenure->start))
+    return TRUE;
+
+  /* The member that names the term has only returned to the one in which it had missed the leader. */
+  if (timeout != NULL && timeout->term == tenure->term)
+    return TRUE;
+
+  /* The leader has just sent a heartbeat. A new election would take a timeout. */
+  if (earlier->claim->kind == ELECTOR_FACT_LATE_HEARTBEAT && tenure->start - earlier->start < slack)
+    return TRUE;
+
+  /* A member that joins or restarts only learns who leads, so a new term needs another line that shows an election. */
+  return elector_member_is_starting (writer, tenure->claim, ELECTOR_FACT_BIT (LEADER), G_MININT64) && fits_term
+         && !has_election (self->cluster, earlier->start, tenure->start);
 }
 
 /* A tenure that a line only implies may turn out to be the same as the next, whose term a later line names, or to be

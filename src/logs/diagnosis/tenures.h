@@ -43,6 +43,7 @@ typedef struct
   guint era;                    /* counts how often the terms have started over */
   gint64 rank;                  /* orders the tenures of an era */
   gboolean is_continued;        /* it goes on with the one before it, after an outage without an election */
+  gboolean may_start_later;     /* start is only the last sign of that outage, and no line shows the recovery */
   ElectorQuorumLoss outage;     /* in which it ends */
 } ElectorTenure;
 

@@ -119,7 +119,8 @@ elector_format_elapsed (ElectorTime duration)
   return g_strdup_printf (_ ("%.1f h"), seconds / 3600);
 }
 
-/* Like elector_format_elapsed(), but rounds a lower bound down and an upper bound up, so that it remains true. */
+/* Like elector_format_elapsed(), but rounds a lower bound down and an upper bound up, so that it remains true. Logs
+ * cut their timestamps to milliseconds, so a lower bound that misses the next digit by a millisecond has reached it. */
 char *
 elector_format_elapsed_bound (ElectorTime duration, ElectorBound bound)
 {
@@ -131,6 +132,8 @@ elector_format_elapsed_bound (ElectorTime duration, ElectorBound bound)
 
   if (bound == ELECTOR_BOUND_AT_MOST)
     duration += last_digit - 1;
+  if (bound == ELECTOR_BOUND_AT_LEAST && last_digit > ELECTOR_MSEC)
+    duration += ELECTOR_MSEC;
   if (bound == ELECTOR_BOUND_AT_MOST || bound == ELECTOR_BOUND_AT_LEAST)
     duration -= duration % last_digit;
   return elector_format_elapsed (duration);

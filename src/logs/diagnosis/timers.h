@@ -18,3 +18,11 @@ typedef struct
 
 GArray *elector_timers_collect (const ElectorCluster *cluster);
 const ElectorTimers *elector_timers_find (GArray *timers, gint64 time);
+
+/* Returns the difference in time below which two lines count as one instant. Scheduling, network delay and small clock
+ * errors stay below a second. A cluster with a short timeout works only if they stay well below that timeout too. */
+static inline ElectorTime
+elector_timers_get_slack (const ElectorTimers *self)
+{
+  return MIN (self->timeout / 4, ELECTOR_SEC);
+}

@@ -38,6 +38,7 @@ typedef struct
   ElectorTime min_downtime; /* a measured lower bound that is too short to be reported as the downtime, or 0 */
 
   const ElectorFact *doubt;        /* the first sign that the other members missed the leader, or NULL */
+  const ElectorFact *recovery;     /* There is no known successor, but with this line a member may have found one. */
   const ElectorFact *signal;       /* the old leader's line about being told to stop, or NULL */
   const ElectorFact *takeover;     /* the successor's line about an election that no timeout started, or NULL */
   const ElectorFact *departure;    /* another member's line that the old leader has stopped in order, or NULL */

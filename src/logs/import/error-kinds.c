@@ -166,9 +166,9 @@ guint
 elector_line_match_searches (const char *text, gsize length)
 {
   static const char *const elections[] = {
-    "lead",      "elect",  "vote",    "voti",   "term",  "primary", "raft",   "lease",      "lock",  "heartbeat",
-    "candidate", "follow", "looking", "promot", "demot", "switch",  "became", "transition", "state", "timeout",
-    "timed out", "error",  "warn",    "fail",   "fatal", "panic",   "repl",   NULL,
+    "lead",      "elect",     "vote",      "voti",    "term",   "primary", "raft",   "lease",  "lock",
+    "heartbeat", "candidate", "follow",    "looking", "promot", "demot",   "switch", "became", "transition",
+    "state",     "timeout",   "timed out", "error",   "warn",   "fail",    "fatal",  "panic",  NULL,
   };
   static const char *const connections[] = { "connect", "refused", NULL };
   static const char *const starts[] = { "start", "stop", "shut", "signal", "lead", NULL };
@@ -181,8 +181,9 @@ elector_line_match_searches (const char *text, gsize length)
   for (guint i = 0; i < ELECTOR_N_SEARCHES; i++)
     found |= (guint) elector_word_filter_matches (&filters[i], text, length) << i;
   if (g_once_init_enter (&more_elections))
-    g_once_init_leave (&more_elections, g_regex_new ("(?i:master)(?![-\\d])|\"s\":\"[WEF]\"|\\b[WEF]\\d{4} | [WEF] \\|",
-                                                     G_REGEX_OPTIMIZE | G_REGEX_RAW, 0, NULL));
+    g_once_init_leave (&more_elections,
+                       g_regex_new ("(?i:master(?![-\\d])|repl(?!ay))|\"s\":\"[WEF]\"|\\b[WEF]\\d{4} | [WEF] \\|",
+                                    G_REGEX_OPTIMIZE | G_REGEX_RAW, 0, NULL));
   if ((found & 1) == 0 && g_regex_match_full (more_elections, text, (gssize) length, 0, 0, NULL, NULL))
     found |= 1;
   return found;
