@@ -154,6 +154,9 @@ choose_fix (const ElectorIncident *self)
     {
     case ELECTOR_OBSERVED_DOWN_AND_CUT:
       return N_ ("Keep {down} running, and check the network between {leader} and {cut}.");
+    case ELECTOR_OBSERVED_CAME_BACK:
+      return N_ ("{culprits} raised its term in an election before its restart. Use a version and settings with "
+                 "pre-vote, which prevents that.");
     case ELECTOR_OBSERVED_SHORT_CUTS:
       return N_ ("Check the network between the members for packet loss.");
     case ELECTOR_OBSERVED_PEERS_UNRESPONSIVE:
@@ -295,6 +298,63 @@ format_open_repairs (const ElectorIncident *self)
   return elector_cluster_report_format_repairs (self->report, &state);
 }
 
+static char *
+join_absent_monitors (const ElectorMonitorView *view, const char *separator)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < G_N_ELEMENTS (view->absent) && view->absent[i] != NULL; i++)
+    g_string_append_printf (text, "%s%s", i > 0 ? separator : "", view->absent[i]);
+  if (view->n_known - view->n_answering > G_N_ELEMENTS (view->absent))
+    g_string_append (text, ", …");
+  return g_string_free (text, FALSE);
+}
+
+/* Returns which monitors to bring back if too few answer at the last line; otherwise NULL. */
+char *
+elector_incident_format_monitor_repairs (const ElectorIncident *self)
+{
+  const ElectorMonitorView *view = self->open_shortage;
+  g_autofree char *addresses = NULL;
+  g_autofree char *count = NULL;
+  g_autofree char *command = NULL;
+  guint n_missing = 0;
+
+  if (view == NULL)
+    return NULL;
+  n_missing = view->n_needed - view->n_answering;
+  addresses = join_absent_monitors (view, view->is_complete && n_missing == 1 ? _ (" or ") : ", ");
+  if (!view->is_complete)
+    /* Translators: a member, and addresses */
+    return g_strdup_printf (_ ("For a failover, start or reconnect the monitors that do not answer %s: %s."),
+                            get_name (self, view->line->member), addresses);
+  count = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Only %u of %u monitors answers, and a failover needs %u.",
+                                        "Only %u of %u monitors answer, and a failover needs %u.", view->n_answering),
+                           view->n_answering, view->n_known, view->n_needed);
+  if (n_missing == 1)
+    /* Translators: addresses, like "192.0.2.2:26379 or 192.0.2.4:26379" */
+    command = g_strdup_printf (_ ("Start or reconnect the monitor at %s."), addresses);
+  else
+    command = g_strdup_printf (_ ("Start or reconnect %u of these monitors: %s."), n_missing, addresses);
+  return g_strjoin (" ", count, command, NULL);
+}
+
+/* Returns how to let a blocked failover succeed, or NULL if it needs no advice of its own. */
+static char *
+format_unblocking (const ElectorIncident *self)
+{
+  if (self->open_shortage != NULL)
+    return elector_incident_format_monitor_repairs (self);
+  if (self->shortage != NULL)
+    return g_strdup (_ ("Keep enough monitors running and connected for a failover."));
+
+  /* A holder that keeps its lock has a remedy by its cause. A tentative obstacle that has passed needs none. */
+  if (self->blocked == NULL || elector_fact_has (self->blocked, ELECTOR_FACT_IS_HELD)
+      || (elector_fact_has (self->blocked, ELECTOR_FACT_IS_TENTATIVE) && self->vacancy->after != NULL))
+    return NULL;
+  return g_strdup (_ ("For a failover, first remove what blocked it."));
+}
+
 /* Returns what a majority needs or needed, and the remedy; or NULL. */
 char *
 elector_incident_format_fix (const ElectorIncident *self)
@@ -303,12 +363,9 @@ elector_incident_format_fix (const ElectorIncident *self)
   gboolean are_repairs_enough = repairs != NULL && self->finding.observation == ELECTOR_OBSERVED_DOWN_AND_CUT;
   g_autofree char *remedy = are_repairs_enough ? NULL : elector_incident_format_remedy (self);
   g_autofree char *fix = repairs != NULL ? g_strjoin (" ", repairs, remedy, NULL) : g_steal_pointer (&remedy);
-  const char *failover = _ ("For a failover, first remove what blocked it.");
+  g_autofree char *unblocking = format_unblocking (self);
 
-  if (self->blocked == NULL || elector_fact_has (self->blocked, ELECTOR_FACT_IS_HELD)
-      || (elector_fact_has (self->blocked, ELECTOR_FACT_IS_TENTATIVE) && self->vacancy->after != NULL))
-    return g_steal_pointer (&fix);
-  return fix != NULL ? g_strjoin (" ", fix, failover, NULL) : g_strdup (failover);
+  return fix != NULL ? g_strjoin (" ", fix, unblocking, NULL) : g_steal_pointer (&unblocking);
 }
 
 static char *

@@ -8,6 +8,7 @@
 #include "logs/diagnosis/final-state.h"
 
 char *elector_incident_format_next_step (const ElectorIncident *self);
+char *elector_incident_format_monitor_repairs (const ElectorIncident *self);
 char *elector_incident_format_fix (const ElectorIncident *self);
 char *elector_incident_format_workaround (const ElectorIncident *self);
 gboolean elector_incident_has_trade_off (const ElectorIncident *self);

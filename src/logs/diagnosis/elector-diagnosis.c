@@ -267,6 +267,17 @@ elector_incident_shows_election (const ElectorIncident *self)
               || (doubt->kind == ELECTOR_FACT_TIMEOUT && elector_fact_has (doubt, ELECTOR_FACT_IS_UNRENEWED)));
 }
 
+/* Returns the line in which a member discards writes that may have been acknowledged, or NULL. A leader that waited for
+ * its successor also discards log entries, but it has acknowledged none of those. */
+const ElectorFact *
+elector_incident_get_rollback (const ElectorIncident *self)
+{
+  gboolean is_harmless =
+      self->is_synchronous && self->rollback != NULL && elector_fact_has (self->rollback, ELECTOR_FACT_IS_TENTATIVE);
+
+  return is_harmless ? NULL : self->rollback;
+}
+
 /* Returns whether writes were lost. Sets member, unless it is NULL, to the member that had accepted them, or to 0.
  *
  * A loss is certain if a member logs that it rolled back writes, or if the leader came back without any data and led
@@ -275,7 +286,7 @@ ElectorWriteLoss
 elector_incident_get_write_loss (const ElectorIncident *self, guint *member)
 {
   const ElectorTenure *before = self->vacancy->before;
-  const ElectorFact *line = self->rollback;
+  const ElectorFact *line = elector_incident_get_rollback (self);
   guint owner = before != NULL ? before->leader : line != NULL ? line->member : 0;
   ElectorWriteLoss loss = ELECTOR_WRITE_LOSS_NONE;
 

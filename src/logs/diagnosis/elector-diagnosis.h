@@ -38,16 +38,19 @@ struct _ElectorIncident
   const ElectorVacancy *vacancy;
   ElectorCauseFinding finding;
   ElectorUnderlyingCause underlying;
-  const ElectorWorkaround *workaround; /* or NULL */
-  const ElectorFact *reason;           /* the line that states what went wrong, or NULL */
-  const ElectorFact *blocked;          /* the line that states why no member took over, or NULL */
-  const ElectorFact *rollback;         /* the line in which a member discards writes afterwards, or NULL */
-  gboolean came_back_empty;            /* that member is the leader, which restarted without any data */
-  const ElectorFact *unreplicated;     /* the line that shows the successor cut off from the running leader, or NULL */
-  gboolean may_still_lead;             /* no line shows what became of the replaced leader */
-  const ElectorFact *aftermath;        /* the old leader's process ends after it may have been replaced; or NULL */
-  ElectorTime write_downtime;          /* lines show that writes were rejected for so long; 0: they do not tell */
-  guint n_errors;                      /* 0 unless the cause is unknown */
+  const ElectorWorkaround *workaround;     /* or NULL */
+  const ElectorFact *reason;               /* the line that states what went wrong, or NULL */
+  const ElectorFact *blocked;              /* the line that states why no member took over, or NULL */
+  const ElectorMonitorView *shortage;      /* Too few monitors answered the writer of that line; or NULL. */
+  const ElectorMonitorView *open_shortage; /* likewise at the last line, if there is no successor */
+  gboolean is_synchronous;                 /* The old leader acknowledged only writes that its successor had. */
+  const ElectorFact *rollback;             /* the line in which a member discards writes afterwards, or NULL */
+  gboolean came_back_empty;                /* that member is the leader, which restarted without any data */
+  const ElectorFact *unreplicated; /* the line that shows the successor cut off from the running leader, or NULL */
+  gboolean may_still_lead;         /* no line shows what became of the replaced leader */
+  const ElectorFact *aftermath;    /* the old leader's process ends after it may have been replaced; or NULL */
+  ElectorTime write_downtime;      /* lines show that writes were rejected for so long; 0: they do not tell */
+  guint n_errors;                  /* 0 unless the cause is unknown */
   const ElectorFact *errors[ELECTOR_INCIDENT_MAX_ERRORS]; /* the nearest in time, recognized or not, by time */
 };
 
@@ -80,4 +83,5 @@ elector_cluster_report_get_incident (const ElectorClusterReport *self, guint i)
 
 gboolean elector_incident_is_only_lost_contact (const ElectorIncident *self);
 gboolean elector_incident_shows_election (const ElectorIncident *self);
+const ElectorFact *elector_incident_get_rollback (const ElectorIncident *self);
 ElectorWriteLoss elector_incident_get_write_loss (const ElectorIncident *self, guint *member);

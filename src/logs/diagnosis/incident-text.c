@@ -386,6 +386,10 @@ elector_incident_format_blockage (const ElectorIncident *self, ElectorLogSet *lo
   if (self->blocked == NULL)
     return NULL;
   name = elector_cluster_get_member (get_cluster (self), self->blocked->member)->name;
+  if (self->shortage != NULL && self->shortage->is_complete)
+    /* Translators: a member, and three numbers */
+    return g_strdup_printf (_ ("%s reached only %u of %u monitors, itself included, and a failover needs %u."), name,
+                            self->shortage->n_answering, self->shortage->n_known, self->shortage->n_needed);
   if (elector_fact_has (self->blocked, ELECTOR_FACT_IS_ABSENT))
     return g_strdup_printf (_ ("%s could not reach a majority of the monitors."), name);
   if (reason != NULL)
@@ -398,39 +402,39 @@ elector_incident_format_blockage (const ElectorIncident *self, ElectorLogSet *lo
 char *
 elector_incident_format_rollback (const ElectorIncident *self, ElectorLogSet *logs)
 {
-  g_autofree char *detail = elector_quote_reason (logs, self->rollback);
+  const ElectorFact *rollback = elector_incident_get_rollback (self);
+  g_autofree char *detail = elector_quote_reason (logs, rollback);
   g_autofree char *sentence = NULL;
   const char *name;
 
-  if (self->rollback == NULL && self->vacancy->before != NULL && self->vacancy->before->overlaps_next)
+  if (rollback == NULL && self->vacancy->before != NULL && self->vacancy->before->overlaps_next)
     return elector_incident_fill_in (
         self,
         _ ("Possibly. {leader} remained a leader after it was replaced, and its successor lacks any writes that it accepted then."));
-  if (self->rollback == NULL && self->unreplicated != NULL)
+  if (rollback == NULL && self->unreplicated != NULL)
     return elector_incident_fill_in (
         self,
-        _ ("Possibly. {leader} kept leading while its successor was cut off from it. Unless replication was synchronous, any writes that {leader} accepted then are lost."));
-  if (self->rollback == NULL && self->may_still_lead)
+        _ ("Possibly. {leader} kept leading while its successor was cut off from it. Unless the successor was a synchronous standby, any writes that {leader} accepted then are lost."));
+  if (rollback == NULL && self->may_still_lead)
     return elector_incident_fill_in (
         self,
         _ ("Possibly. No line shows that {leader} has stopped or was demoted. If it is still running, it is a second leader, and any writes that it accepts will be lost."));
-  if (self->rollback == NULL)
+  if (rollback == NULL)
     return NULL;
-  name = elector_cluster_get_member (get_cluster (self), self->rollback->member)->name;
-  if (elector_fact_has (self->rollback, ELECTOR_FACT_IS_EMPTY) && self->vacancy->after != NULL
-      && self->rollback->member
-             == elector_cluster_find_leader_log (get_cluster (self), self->vacancy->after->leader,
-                                                 self->rollback->time))
+  name = elector_cluster_get_member (get_cluster (self), rollback->member)->name;
+  if (elector_fact_has (rollback, ELECTOR_FACT_IS_EMPTY) && self->vacancy->after != NULL
+      && rollback->member
+             == elector_cluster_find_leader_log (get_cluster (self), self->vacancy->after->leader, rollback->time))
     return g_strdup_printf (
         self->came_back_empty
             ? _ ("%s came back empty and led again, so its replicas had to discard their data too.")
             : _ ("Possibly. %s came back with an older snapshot and led again, so any later writes are lost."),
         name);
-  if (elector_fact_has (self->rollback, ELECTOR_FACT_IS_EMPTY))
+  if (elector_fact_has (rollback, ELECTOR_FACT_IS_EMPTY))
     return g_strdup_printf (
         _ ("Possibly. The restarted leader resynchronized %s from offset 0, so data that the leader had not saved is lost."),
         name);
-  if (elector_fact_has (self->rollback, ELECTOR_FACT_IS_TENTATIVE))
+  if (elector_fact_has (rollback, ELECTOR_FACT_IS_TENTATIVE))
     sentence = g_strdup_printf (_ ("Possibly. %s rolled back the log entries that the new leader lacks."), name);
   else
     sentence = g_strdup_printf (_ ("%s rolled back writes that it had accepted but not replicated."), name);
@@ -463,7 +467,7 @@ elector_incident_list_evidence (const ElectorIncident *self)
     add_line (lines, underlying->incident->finding.evidence.lines[0]);
   add_line (lines, self->reason);
   add_line (lines, self->blocked);
-  add_line (lines, self->rollback != NULL ? self->rollback : self->unreplicated);
+  add_line (lines, self->rollback != NULL ? elector_incident_get_rollback (self) : self->unreplicated);
   return lines;
 }
 

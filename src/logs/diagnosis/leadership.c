@@ -232,6 +232,7 @@ elector_leadership_new (const ElectorCluster *cluster)
   self->second_leaders = elector_second_leaders_extract (cluster, self->tenures);
   self->links = elector_links_find (cluster, self->tenures, self->timers);
   self->short_cuts = elector_links_find_short_cuts (self->links, self->timers);
+  self->monitor_views = elector_monitor_views_find (cluster);
   elector_tenures_find_outages (self->tenures, cluster, self->links, self->timers, &self->leaderless);
   self->vacancies = elector_vacancies_find (cluster, self->tenures, self->second_leaders, self->links, self->timers);
   self->periods = g_array_new (FALSE, FALSE, sizeof (ElectorPeriod));
@@ -248,6 +249,7 @@ elector_leadership_free (ElectorLeadership *self)
 {
   g_array_unref (self->periods);
   g_array_unref (self->vacancies);
+  g_array_unref (self->monitor_views);
   g_ptr_array_unref (self->short_cuts);
   g_array_unref (self->links);
   g_array_unref (self->second_leaders);

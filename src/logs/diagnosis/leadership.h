@@ -6,6 +6,7 @@
 #pragma once
 
 #include "logs/diagnosis/links.h"
+#include "logs/diagnosis/monitors.h"
 #include "logs/diagnosis/second-leaders.h"
 #include "logs/diagnosis/vacancies.h"
 
@@ -37,6 +38,7 @@ typedef struct
   GArray *second_leaders;       /* of ElectorSecondLeader */
   GArray *links;                /* of ElectorBrokenLink */
   GPtrArray *short_cuts;        /* those of them that may be due to packet loss */
+  GArray *monitor_views;        /* of ElectorMonitorView */
   ElectorNodeSet leaderless;    /* the members that still miss a leader at the last line */
   GArray *vacancies;            /* of ElectorVacancy */
   GArray *periods;              /* of ElectorPeriod, from first to last without overlap */

@@ -13,6 +13,7 @@ diagnosis_sources = files(
   'link-text.c',
   'links.c',
   'member-text.c',
+  'monitors.c',
   'observations.c',
   'observe-delays.c',
   'observe-election.c',

@@ -262,6 +262,48 @@ find_refusal (Search *self)
     self->incident->blocked = NULL;
 }
 
+/* Returns the best view of a running monitor that misses the leader at the last line, if even that has too few
+ * monitors for a failover; otherwise NULL. A monitor that died earlier misses no leader, and its view is outdated. */
+static const ElectorMonitorView *
+find_open_shortage (const ElectorCase *loss)
+{
+  const ElectorMonitorView *best = NULL;
+  gint64 end = loss->leadership->last;
+
+  for (guint i = 1; i <= loss->cluster->members->len; i++)
+    {
+      const ElectorMember *monitor = elector_cluster_get_member (loss->cluster, i);
+      const ElectorMonitorView *view = elector_monitor_views_find_shortage (loss->leadership->monitor_views, i, end);
+
+      if (!monitor->is_observer || elector_member_find_absence (monitor, end) != NULL
+          || elector_member_find_monitor_timeout (monitor, loss->leader_number, end) == NULL)
+        continue;
+      if (view == NULL)
+        return NULL;
+      if (best == NULL || view->n_answering > best->n_answering)
+        best = view;
+    }
+  return best;
+}
+
+/* Finds whether the failover was blocked because too few monitors answered. A monitor that states a definite obstacle,
+ * such as the lack of a replica, was elected, and so had enough. One failure can end the leader and some monitors, so
+ * the reports about those monitors may follow the line about the leader. */
+static void
+find_shortage (Search *self)
+{
+  ElectorIncident *incident = self->incident;
+  const ElectorFact *blocked = incident->blocked;
+
+  if (blocked == NULL
+      || (blocked->kind == ELECTOR_FACT_BLOCKED && !elector_fact_has (blocked, ELECTOR_FACT_IS_TENTATIVE)))
+    return;
+  incident->shortage = elector_monitor_views_find_shortage (self->loss.leadership->monitor_views, blocked->member,
+                                                            blocked->time + ELECTOR_MONITOR_SPREAD);
+  if (incident->vacancy->after == NULL)
+    incident->open_shortage = find_open_shortage (&self->loss);
+}
+
 /* Returns the first or the last line of a member in a period that has one of these kinds and proves this, or NULL. */
 static const ElectorFact *
 find_proof (const ElectorMember *member, ElectorFactKinds kinds, ElectorLineProof proof, gint64 from, gint64 to,
@@ -346,18 +388,29 @@ consider_rollback (Search *self, const ElectorFact *line)
     self->incident->rollback = line;
 }
 
-/* Whether the old leader acknowledged only writes that its successor has. Its last line about that decides. Such lines
- * are rare, so without one the successor's first counts, which shows the mode that it has inherited. */
+/* Whether the old leader acknowledged only writes that its successor has. The leader's last line about that decides,
+ * and must name the successor if it names any replica. The mode alone proves nothing, because an operator can promote a
+ * replica for which the leader did not wait. */
 static gboolean
-is_synchronous (const ElectorCase *loss, const ElectorMember *leader, const ElectorMember *successor)
+is_synchronous (const ElectorCase *loss)
 {
-  gint64 promotion = loss->vacancy->after->start;
-  const ElectorFact *line =
-      elector_member_find_last (leader, ELECTOR_FACT_BIT (SYNCHRONOUS), loss->vacancy->before->start, promotion);
+  const ElectorTenure *before = loss->vacancy->before, *after = loss->vacancy->after;
+  const ElectorMember *leader = elector_cluster_get_member (loss->cluster, before->leader);
+  const ElectorFact *last = NULL;
 
-  if (line == NULL)
-    line = elector_member_find_first (successor, ELECTOR_FACT_BIT (SYNCHRONOUS), promotion, loss->next_loss);
-  return line != NULL && elector_fact_has (line, ELECTOR_FACT_IS_YES);
+  if ((leader->kinds & ELECTOR_FACT_BIT (SYNCHRONOUS)) != 0)
+    last = elector_member_find_last (leader, ELECTOR_FACT_BIT (SYNCHRONOUS), before->start, after->start);
+  if (last == NULL || !elector_fact_has (last, ELECTOR_FACT_IS_YES))
+    return FALSE;
+  for (guint i = elector_member_seek (leader, last->time); elector_member_get_fact (leader, i) < last; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (leader, i);
+      gboolean is_same_line = fact->file == last->file && fact->line == last->line;
+
+      if (is_same_line && fact->peer == after->leader)
+        return TRUE;
+    }
+  return last->peer == 0 || last->peer == after->leader;
 }
 
 /* Returns the line in which a replica's replication last timed out in a period, unless it resumed; or NULL. */
@@ -420,8 +473,8 @@ find_failed_request (const ElectorCase *loss, const ElectorMember *member, const
  * - The old leader failed to renew its lock, and was cut off from the successor too: the successor's replication or
  *   request failed, or all replicas timed out. One replica is not enough, because the line does not say which it is.
  *
- * Nothing is lost if replication was synchronous. Nor is it if the successor saw the old leader stop in order, because
- * a leader then sends its remaining writes first. */
+ * Nothing is lost if the successor saw the old leader stop in order, because a leader then sends its remaining writes
+ * first. */
 static const ElectorFact *
 find_unreplicated (const ElectorCase *loss)
 {
@@ -432,8 +485,7 @@ find_unreplicated (const ElectorCase *loss)
   gint64 end = before->step_down != NULL ? MIN (before->step_down->time, after->start) : after->start, since;
   const ElectorFact *renewal, *line;
 
-  if (!elector_log_system_logs (loss->cluster->system, ELECTOR_FACT_REPLICA_LOST, 0)
-      || is_synchronous (loss, leader, successor))
+  if (!elector_log_system_logs (loss->cluster->system, ELECTOR_FACT_REPLICA_LOST, 0))
     return NULL;
   if (before->elected != NULL && after->elected != NULL
       && (after->elected->flags & (ELECTOR_FACT_IS_WON | ELECTOR_FACT_IS_PROMOTED)) == ELECTOR_FACT_IS_WON
@@ -535,6 +587,7 @@ elector_incident_find_reasons (ElectorIncident *self)
     self->reason = self->blocked;
   if (self->blocked == NULL && self->finding.cause != ELECTOR_ROOT_CAUSE_QUORUM_LOSS)
     self->blocked = elector_cluster_find_monitor_loss (search.loss.cluster, vacancy->doubt);
+  find_shortage (&search);
 
   self->write_downtime = measure_write_downtime (&search);
   search.from = vacancy->detected;
@@ -554,6 +607,9 @@ elector_incident_find_reasons (ElectorIncident *self)
   if (vacancy->before == NULL || vacancy->after == NULL || vacancy->after->leader == vacancy->before->leader)
     return;
   self->may_still_lead = elector_tenure_may_continue (vacancy->before, vacancy->after, search.loss.cluster);
-  if (!vacancy->is_broken)
+  if (vacancy->is_broken)
+    return;
+  self->is_synchronous = is_synchronous (&search.loss);
+  if (!self->is_synchronous)
     self->unreplicated = find_unreplicated (&search.loss);
 }

@@ -41,6 +41,7 @@ elector_cluster_free (ElectorCluster *self)
 {
   g_free (self->version);
   g_free (self->group);
+  g_clear_pointer (&self->identifiers, g_ptr_array_unref);
   g_ptr_array_unref (self->members);
   g_array_unref (self->sizes);
   g_free (self);

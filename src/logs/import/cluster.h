@@ -46,6 +46,7 @@ typedef struct
   const ElectorProduct *product;
   char *version;               /* or NULL */
   char *group;                 /* the name of the lock or of the monitored group, or NULL */
+  GPtrArray *identifiers;      /* of char *: the texts of the identifiers that remain in facts; or NULL */
   GPtrArray *members;          /* of ElectorMember, by name; member i is at i - 1 */
   guint n_voters;              /* at the end of the logs; 0 unless a line lists the voters */
   GArray *sizes;               /* of ElectorFact: the lists of voters that applied, by time */

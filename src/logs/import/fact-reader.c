@@ -279,6 +279,8 @@ count_repetition (ElectorLogStream *stream, const ElectorFact *fact)
     {
       ElectorFact *earlier = elector_log_stream_get_fact (stream, i - 1);
 
+      if (earlier->kind == ELECTOR_FACT_MONITOR) /* It belongs to the line before it. */
+        continue;
       if (!elector_fact_is (earlier, REPEATING_KINDS) || earlier->time / ELECTOR_SEC != fact->time / ELECTOR_SEC)
         break;
 
@@ -303,7 +305,42 @@ is_informative (OpenStream *open, const ElectorFact *fact)
          || (fact->term != 0 && fact->term != open->term);
 }
 
-/* Adds the facts for the groups that any pattern may have besides its event: names, settings and voters. */
+/* Adds an event. A line that lists several replicas gives one fact about each. */
+static void
+append_event (Reader *self, OpenStream *open, const ElectorLogMatch *match, const ElectorFact *event)
+{
+  g_autoptr (GArray) replicas =
+      event->kind == ELECTOR_FACT_SYNCHRONOUS ? elector_log_match_list_replicas (match) : NULL;
+  ElectorFact fact = *event;
+
+  if (replicas != NULL && replicas->len == 0)
+    fact.flags &= ~ELECTOR_FACT_IS_YES;
+  if (replicas == NULL || replicas->len == 0)
+    append_fact (self, open, &fact);
+  for (guint i = 0; replicas != NULL && i < replicas->len; i++)
+    {
+      fact.peer = g_array_index (replicas, guint16, i);
+      append_fact (self, open, &fact);
+    }
+}
+
+/* Adds what a line says about another monitor, and about the quorum. fact has the time and the place of the line. */
+static void
+add_monitor_facts (Reader *self, OpenStream *open, const ElectorLogMatch *match, ElectorFact fact, guint event_flags)
+{
+  fact.kind = ELECTOR_FACT_MONITOR;
+  fact.quorum = elector_log_match_get_number (match, ELECTOR_CAPTURE_QUORUM);
+  if (fact.quorum != 0)
+    append_fact (self, open, &fact);
+  fact.previous = elector_log_match_get_identifier (match, ELECTOR_CAPTURE_MONITOR);
+  fact.address = elector_log_match_get_identifier (match, ELECTOR_CAPTURE_MONITOR_ADDRESS);
+  fact.flags =
+      match->pattern->kind == ELECTOR_FACT_MONITOR ? ELECTOR_FACT_IS_YES : event_flags & ELECTOR_FACT_IS_ABSENT;
+  if (fact.previous != 0)
+    append_fact (self, open, &fact);
+}
+
+/* Adds the facts for the groups that any pattern may have besides its event: names, settings, monitors and voters. */
 static void
 add_attributes (Reader *self, OpenStream *open, const ElectorLogMatch *match, const ElectorFact *event)
 {
@@ -317,7 +354,9 @@ add_attributes (Reader *self, OpenStream *open, const ElectorLogMatch *match, co
   };
   guint16 version = elector_log_match_get_identifier (match, ELECTOR_CAPTURE_VERSION);
   ElectorFact list = blank;
+  ElectorFact of_group = blank; /* Each lock or monitored group has its own settings and monitors. */
 
+  of_group.group = event->group;
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)
     {
       ElectorFact fact = blank;
@@ -331,13 +370,14 @@ add_attributes (Reader *self, OpenStream *open, const ElectorLogMatch *match, co
   open->tick = elector_log_match_get_tick (match, open->tick);
   for (guint i = 0; i < ELECTOR_N_SETTINGS; i++)
     {
-      ElectorFact fact = blank;
+      ElectorFact fact = of_group;
 
       fact.kind = ELECTOR_FACT_SETTING;
       fact.previous = (guint16) i;
       if (elector_log_match_get_setting (match, (ElectorTimerSetting) i, open->tick, &fact.setting))
         append_fact (self, open, &fact);
     }
+  add_monitor_facts (self, open, match, of_group, event->flags);
   if (version != 0)
     open->stream->version = self->contents->identifiers->pdata[version];
   if (self->product != NULL)
@@ -392,7 +432,7 @@ add_own_term (Reader *self, OpenStream *open, const ElectorLogMatch *match, cons
     .file = event->file,
     .line = event->line,
     .member = event->member,
-    .term = elector_log_match_get_term (match, ELECTOR_CAPTURE_OWN_TERM),
+    .term = elector_log_match_get_number (match, ELECTOR_CAPTURE_OWN_TERM),
   };
 
   if (fact.term != 0 && fact.term != open->term)
@@ -478,7 +518,7 @@ add_match (Reader *self, const Candidate *candidate, const GMatchInfo *info, con
       self->is_stray = !continue_fact (open->stream, &fact, self->previous_line);
       return TRUE;
     }
-  if (fact.kind == ELECTOR_FACT_NAME || fact.kind == ELECTOR_FACT_SETTING)
+  if (elector_fact_is (&fact, ELECTOR_FACT_BIT (NAME) | ELECTOR_FACT_BIT (SETTING) | ELECTOR_FACT_BIT (MONITOR)))
     fact.kind = ELECTOR_FACT_NONE; /* add_attributes() makes these */
   self->is_unread = elector_fact_has (&fact, ELECTOR_FACT_IS_UNREAD);
   add_own_term (self, open, &match, &fact);
@@ -495,7 +535,7 @@ add_match (Reader *self, const Candidate *candidate, const GMatchInfo *info, con
           || !elector_log_match_store_reason (&match, &fact, error))
         return FALSE;
       self->has_event = self->has_event || elector_fact_is (&fact, EVENT_KINDS);
-      append_fact (self, open, &fact);
+      append_event (self, open, &match, &fact);
     }
   add_attributes (self, open, &match, &fact);
   if (fact.member != 0)

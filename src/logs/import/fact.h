@@ -13,9 +13,10 @@ typedef enum
   ELECTOR_FACT_NAME,           /* peer is an identifier of the member; `previous` is an ElectorNameKind */
   ELECTOR_FACT_MEMBER,         /* peer belongs to the cluster, or that has `n_voters` */
   ELECTOR_FACT_SETTING,        /* the setting `previous` has the value `setting` */
+  ELECTOR_FACT_MONITOR,        /* it names the other monitor `previous` at `address`, or else states its `quorum` */
   ELECTOR_FACT_REPLICA_LOST,   /* it stopped replicating to a replica that no longer answered */
   ELECTOR_FACT_REPLICATING,    /* it has begun to receive writes from its leader */
-  ELECTOR_FACT_SYNCHRONOUS,    /* it states whether a write waits for the replica that would be promoted */
+  ELECTOR_FACT_SYNCHRONOUS,    /* it states whether a write waits for the replica peer, or else for any successor */
   ELECTOR_FACT_START,          /* the process started */
   ELECTOR_FACT_SIGNAL,         /* it was told to stop */
   ELECTOR_FACT_STOP,           /* it exited */
@@ -62,7 +63,7 @@ G_STATIC_ASSERT (ELECTOR_N_FACT_KINDS <= 64);
 
 typedef enum
 {
-  ELECTOR_FACT_IS_YES = 1 << 0,        /* the vote is granted; replication is synchronous */
+  ELECTOR_FACT_IS_YES = 1 << 0,        /* the vote is granted; replication is synchronous; the monitor is new */
   ELECTOR_FACT_IS_PRE = 1 << 1,        /* the vote is a pre-vote */
   ELECTOR_FACT_IS_LOYAL = 1 << 2,      /* the vote is refused because the member has a leader */
   ELECTOR_FACT_IS_ASKING = 1 << 3,     /* the role is pre-candidate */
@@ -178,6 +179,8 @@ typedef struct
     guint32 duration;  /* in milliseconds; 0: the line names none */
     guint32 setting;   /* SETTING: a duration, or 1 or 0 for pre-vote */
     guint32 n_voters;  /* MEMBER: how many the line lists, or 0 */
+    guint32 address;   /* MONITOR: an identifier, or 0 */
+    guint32 quorum;    /* MONITOR without `previous` */
     guint32 host_line; /* with ELECTOR_FACT_IS_HOST: an index */
   };
   guint32 flags; /* ElectorFactFlags */
@@ -185,7 +188,7 @@ typedef struct
   guint16 file;
   guint16 member; /* who wrote the line */
   guint16 peer;
-  guint16 previous;  /* LEADER, ROLE: who led before */
+  guint16 previous;  /* LEADER, ROLE: who led before; MONITOR: an identifier */
   guint16 group;     /* the identifier of the lock or the monitored group that the line names */
   guint kind : 6;    /* ElectorFactKind */
   guint stamp : 5;   /* ElectorStamp */
@@ -227,11 +230,12 @@ elector_fact_is_timed (const ElectorFact *self)
   return (self->stamp & ELECTOR_STAMP_TIME) != 0;
 }
 
-/* Whether an ANSWER or a VOTE grants a binding vote. */
+/* Whether a fact is an ANSWER or a VOTE that grants a binding vote. */
 static inline gboolean
 elector_fact_is_grant (const ElectorFact *self)
 {
-  return (self->flags & (ELECTOR_FACT_IS_YES | ELECTOR_FACT_IS_PRE)) == ELECTOR_FACT_IS_YES;
+  return elector_fact_is (self, ELECTOR_FACT_BIT (ANSWER) | ELECTOR_FACT_BIT (VOTE))
+         && (self->flags & (ELECTOR_FACT_IS_YES | ELECTOR_FACT_IS_PRE)) == ELECTOR_FACT_IS_YES;
 }
 
 /* Whether the writer cannot reach its peer, or has dropped it. */

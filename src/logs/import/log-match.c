@@ -69,7 +69,8 @@ elector_log_match_get_identifier (const ElectorLogMatch *self, ElectorCapture ca
   /* "192.0.2.1 6379" is the same member as "192.0.2.1:6379". */
   space = memchr (text, ' ', length);
   if (space != NULL && length < sizeof address && g_ascii_isdigit (space[1])
-      && (capture == ELECTOR_CAPTURE_PEER || capture == ELECTOR_CAPTURE_PREVIOUS))
+      && (capture == ELECTOR_CAPTURE_PEER || capture == ELECTOR_CAPTURE_PREVIOUS
+          || capture == ELECTOR_CAPTURE_MONITOR_ADDRESS))
     {
       memcpy (address, text, length);
       address[space - text] = ':';
@@ -147,9 +148,9 @@ elector_log_match_get_setting (const ElectorLogMatch *self, ElectorTimerSetting 
   return *value > 0;
 }
 
-/* Returns 0 if the line names no term in this group. */
+/* Returns 0 if the line has no number in this group. */
 guint32
-elector_log_match_get_term (const ElectorLogMatch *self, ElectorCapture capture)
+elector_log_match_get_number (const ElectorLogMatch *self, ElectorCapture capture)
 {
   const char *text;
   gsize length;
@@ -189,7 +190,7 @@ elector_log_match_fill_fact (const ElectorLogMatch *self, ElectorFact *fact)
     fact->peer = elector_log_match_get_identifier (self, ELECTOR_CAPTURE_PEER_ADDRESS);
   fact->previous = elector_log_match_get_identifier (self, ELECTOR_CAPTURE_PREVIOUS);
   fact->group = identify_group (self);
-  fact->term = elector_log_match_get_term (self, ELECTOR_CAPTURE_TERM);
+  fact->term = elector_log_match_get_number (self, ELECTOR_CAPTURE_TERM);
   if (elector_log_match_get_text (self, ELECTOR_CAPTURE_DURATION, &text, &length))
     fact->duration = parse_duration (text, length, self->pattern->unit);
   for (guint i = ELECTOR_CAPTURE_FLAGS; self->pattern->captures >> i != 0; i++)
@@ -272,6 +273,31 @@ read_voters (const ElectorLogMatch *self, ElectorLogStream *stream, const char *
     }
   stream->n_voters = MAX (stream->n_voters, n_voters);
   return n_voters;
+}
+
+/* Returns the identifiers in the group "replicas", as an array of guint16; or NULL if the line lacks that group. */
+GArray *
+elector_log_match_list_replicas (const ElectorLogMatch *self)
+{
+  const char *text = NULL;
+  gsize length = 0;
+  g_autofree char *list = NULL;
+  g_auto (GStrv) names = NULL;
+  GArray *replicas = NULL;
+
+  if (!elector_log_match_get_text (self, ELECTOR_CAPTURE_REPLICAS, &text, &length))
+    return NULL;
+  list = g_strndup (text, length);
+  names = g_strsplit_set (list, ", '\"", -1);
+  replicas = g_array_new (FALSE, FALSE, sizeof (guint16));
+  for (guint i = 0; names[i] != NULL; i++)
+    {
+      guint16 replica = elector_log_identify_text (self->contents, names[i], strlen (names[i]));
+
+      if (replica != 0)
+        g_array_append_val (replicas, replica);
+    }
+  return replicas;
 }
 
 /* Records in the stream who votes, and which id belongs to which address. Returns the number of voters listed. */

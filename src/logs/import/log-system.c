@@ -23,6 +23,7 @@ static const char *const event_names[ELECTOR_N_FACT_KINDS + 1] = {
   [ELECTOR_FACT_NAME] = "name",
   [ELECTOR_FACT_MEMBER] = "member",
   [ELECTOR_FACT_SETTING] = "setting",
+  [ELECTOR_FACT_MONITOR] = "monitor",
   [ELECTOR_FACT_REPLICA_LOST] = "replica-lost",
   [ELECTOR_FACT_REPLICATING] = "replicating",
   [ELECTOR_FACT_SYNCHRONOUS] = "synchronous",
@@ -61,12 +62,13 @@ static const char *const election_names[] = { "vote", "lock", "monitor", NULL };
 
 /* In the order of ElectorCapture, ElectorTimerSetting and ElectorFactFlags. */
 static const char *const capture_names[] = {
-  "node",      "address",   "port",      "name",     "peer",    "peeraddress", "previous",      "group",
-  "term",      "duration",  "voters",    "version",  "reason",  "ownterm",     "namespace",     "tick",
-  "timeout",   "heartbeat", "deadline",  "prevote",  "yes",     "pre",         "loyal",         "asking",
-  "candidate", "leader",    "wanted",    "ending",   "refused", "immediate",   "taken",         "observer",
-  "unrenewed", "tentative", "bootstrap", "done",     "held",    "unread",      "attempt",       "reconfigured",
-  "removed",   "won",       "promoted",  "follower", "reply",   "peerabsent",  "startsleading", "emptysync",
+  "node",     "address",    "port",           "name",         "peer",      "peeraddress", "previous",  "group",
+  "term",     "duration",   "voters",         "version",      "reason",    "ownterm",     "namespace", "tick",
+  "replicas", "monitor",    "monitoraddress", "quorum",       "timeout",   "heartbeat",   "deadline",  "prevote",
+  "yes",      "pre",        "loyal",          "asking",       "candidate", "leader",      "wanted",    "ending",
+  "refused",  "immediate",  "taken",          "observer",     "unrenewed", "tentative",   "bootstrap", "done",
+  "held",     "unread",     "attempt",        "reconfigured", "removed",   "won",         "promoted",  "follower",
+  "reply",    "peerabsent", "startsleading",  "emptysync",
 };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (capture_names) == ELECTOR_N_CAPTURES);

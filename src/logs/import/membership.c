@@ -399,6 +399,7 @@ add_members (const Former *self, const ElectorLogSystem *system, const char *gro
         {
           by_island[draft->island] = elector_cluster_new (system);
           by_island[draft->island]->group = g_strdup (group);
+          by_island[draft->island]->identifiers = g_ptr_array_ref (self->contents->identifiers);
           g_ptr_array_add (clusters, by_island[draft->island]);
         }
       draft->cluster = by_island[draft->island];

@@ -185,7 +185,7 @@ format_incident_subtitle (const ElectorIncident *incident)
   GString *text = g_string_new (time);
 
   g_string_append_printf (text, "%s%s", time != NULL ? " · " : "", label);
-  if (incident->rollback != NULL)
+  if (elector_incident_get_rollback (incident) != NULL)
     g_string_append_printf (text, " · %s", _ ("Rollback"));
   return g_string_free (text, FALSE);
 }
