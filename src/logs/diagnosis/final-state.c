@@ -117,44 +117,119 @@ is_heard_since_last_line (const ElectorCluster *cluster, guint member)
   return process != NULL && elector_cluster_has_heard (cluster, member, process->last_seen + ELECTOR_SEC);
 }
 
-/* A member that is not down, and that no listed link explains, is unresponsive if others miss it, or if it fell silent
- * without a leader. Otherwise it campaigns if it has had no leader for longer than an election takes. */
-static void
-add_member (ElectorFinalState *self, const ElectorClusterReport *report, guint number)
+static gboolean
+is_listed_pair (const ElectorFinalState *self, guint one, guint other)
+{
+  for (guint i = 0; i < self->faults.links->len; i++)
+    {
+      const ElectorBrokenLink *link = self->faults.links->pdata[i];
+
+      if ((link->member == one && link->peer == other) || (link->member == other && link->peer == one))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether another member misses a member to the end, no listed link between the two explains that, and the member has
+ * logged nothing since. A cut link to a third member says nothing about whether it still runs. */
+static gboolean
+has_unexplained_complaint (const ElectorFinalState *self, const ElectorLeadership *leadership, guint number)
+{
+  const ElectorMember *member = elector_cluster_get_member (leadership->cluster, number);
+
+  for (guint i = 1; i <= leadership->cluster->members->len; i++)
+    {
+      const ElectorBrokenLink *link = elector_links_lookup (leadership->links, i, number, G_MAXINT64, G_MAXINT64);
+
+      if (link != NULL && link->is_lasting && !is_listed_pair (self, i, number)
+          && elector_member_find_sign_of_life (member, link->first->time, leadership->last) == NULL)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether most monitors miss a member at the last line. A few may only be cut off from it. */
+static gboolean
+is_missed_by_monitors (const ElectorLeadership *leadership, guint number)
+{
+  guint n_monitors = 0;
+  guint n_missing = 0;
+
+  for (guint i = 1; i <= leadership->cluster->members->len; i++)
+    if (elector_cluster_get_member (leadership->cluster, i)->is_observer)
+      {
+        const ElectorBrokenLink *link = elector_links_lookup (leadership->links, i, number, G_MAXINT64, G_MAXINT64);
+
+        n_monitors++;
+        n_missing += link != NULL && link->state == ELECTOR_LINK_BROKEN;
+      }
+  return leadership->cluster->system->election == ELECTOR_ELECTION_MONITOR && 2 * n_missing > n_monitors;
+}
+
+/* Whether a voter has had no leader for longer than an election takes, although the cluster has one. */
+static gboolean
+lacks_leader (const ElectorFinalState *self, const ElectorClusterReport *report, guint number)
+{
+  const ElectorLeadership *leadership = report->leadership;
+  gboolean is_led = self->leader != 0 || (self->outage == NULL && report->cluster->peers_quiet_until != 0);
+
+  return is_led && elector_member_is_voter_at (elector_cluster_get_member (report->cluster, number), leadership->last)
+         && (elector_node_set_has (&leadership->leaderless, number) || keeps_timing_out (self, leadership, number));
+}
+
+/* Whether a member that is not known to be down does not respond: others miss it, an open outage lacks it, or it fell
+ * silent without a leader. A listed link may explain each of these. */
+static gboolean
+is_unresponsive (const ElectorFinalState *self, const ElectorClusterReport *report, guint number)
 {
   const ElectorLeadership *leadership = report->leadership;
   const ElectorMember *member = elector_cluster_get_member (report->cluster, number);
-  const ElectorOperation *operation = elector_member_find_operation (member, G_MAXINT64, G_MAXINT64);
   const ElectorVacancy *vacancy = self->outage != NULL ? self->outage->vacancy : NULL;
-  gint64 last = leadership->last;
-  gint64 recent = last - elector_links_get_detection_time (elector_timers_find (leadership->timers, last)->timeout);
+  gboolean is_planned = elector_member_find_operation (member, G_MAXINT64, G_MAXINT64) != NULL;
   gboolean is_lacking = vacancy != NULL && elector_vacancy_is_outage (vacancy)
                         && vacancy->before->outage.to == G_MAXINT64
                         && elector_node_set_has (&vacancy->before->outage.absent, number);
-  gboolean is_leaderless =
-      (self->leader != 0 || (self->outage == NULL && report->cluster->peers_quiet_until != 0))
-      && elector_member_is_voter_at (member, last)
-      && (elector_node_set_has (&leadership->leaderless, number) || keeps_timing_out (self, leadership, number));
-  gboolean is_silent = elector_member_find_sign_of_life (member, recent, last) == NULL;
-  const ElectorMemberProcess *process = elector_member_find_process (member, G_MAXINT64);
+  gboolean is_unexplained = has_unexplained_complaint (self, leadership, number);
 
-  if (process != NULL && process->end != NULL && process->down_to == process->down_from
-      && report->cluster->system->has_fixed_members && (operation == NULL || !operation->is_removal))
+  /* The member may be the unnamed leader, and those that miss it may be cut off. */
+  if (vacancy != NULL && vacancy->recovery != NULL)
+    return FALSE;
+  if (has_broken_link (self, number) && !is_unexplained)
+    return FALSE;
+  return has_lost_contact (self, member) || is_lacking
+         || (lacks_leader (self, report, number) && !is_heard_since_last_line (report->cluster, number))
+         || (!is_planned && is_missed_by_leader (self, leadership, number))
+         || (!is_planned && is_unexplained && is_missed_by_monitors (leadership, number));
+}
+
+/* A member without a leader campaigns as long as it logs. It has fallen silent if it logs nothing for longer than its
+ * peers need to miss it. */
+static void
+add_member (ElectorFinalState *self, const ElectorClusterReport *report, guint number)
+{
+  const ElectorMember *member = elector_cluster_get_member (report->cluster, number);
+  const ElectorOperation *operation = elector_member_find_operation (member, G_MAXINT64, G_MAXINT64);
+  const ElectorMemberProcess *process = elector_member_find_process (member, G_MAXINT64);
+  gint64 last = report->leadership->last;
+  ElectorTime timeout = elector_timers_find (report->leadership->timers, last)->timeout;
+  gboolean is_removed = operation != NULL && operation->is_removal;
+  gboolean may_have_restarted = process != NULL && process->end != NULL && process->down_to == process->down_from;
+  gboolean is_silent =
+      elector_member_find_sign_of_life (member, last - elector_links_get_detection_time (timeout), last) == NULL;
+
+  if (may_have_restarted && report->cluster->system->has_fixed_members && !is_removed)
     elector_node_set_add (&self->exited, number);
   if (elector_member_find_absence (member, G_MAXINT64 - 1) != NULL)
     {
       elector_node_set_add (&self->faults.down, number);
-      if (operation != NULL && operation->is_removal)
+      if (is_removed)
         elector_node_set_add (&self->removed, number);
     }
   else if (number == self->leader)
     self->is_confirmed = self->is_confirmed && (member->lost_contact == NULL || has_broken_link (self, number));
-  else if (is_leaderless && !is_silent)
+  else if (lacks_leader (self, report, number) && !is_silent)
     elector_node_set_add (&self->campaigning, number);
-  else if (!has_broken_link (self, number)
-           && (has_lost_contact (self, member) || is_lacking
-               || (is_leaderless && !is_heard_since_last_line (report->cluster, number))
-               || (operation == NULL && is_missed_by_leader (self, leadership, number))))
+  else if (is_unresponsive (self, report, number))
     elector_node_set_add (&self->faults.unresponsive, number);
 }
 

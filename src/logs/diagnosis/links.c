@@ -171,19 +171,49 @@ get_validity (const Finder *self, const ElectorBrokenLink *link)
   return link->is_retried ? MAX (validity, ELECTOR_BACKOFF_MAX) : validity;
 }
 
+/* Returns the peer's process at a time if it has started since a lasting complaint; or NULL. A refused or closed
+ * connection was about the previous process, and not about the link. */
+static const ElectorMemberProcess *
+find_restart (const Finder *self, const ElectorBrokenLink *link, gint64 time)
+{
+  const ElectorMemberProcess *process = NULL;
+
+  if (link->peer != ELECTOR_STORE_PEER && link->is_lasting && !link->is_answered)
+    process = elector_member_find_process (get_member (self, link->peer), time);
+  return process != NULL && process->first->time > link->last->time ? process : NULL;
+}
+
+/* Whether a link is still broken after the peer's restart: the member runs on for longer than it needs to reach the new
+ * process, and logs no contact before a time. Its last lines before that time may already belong to the contact. */
+static gboolean
+outlasts_restart (const Finder *self, const ElectorBrokenLink *link, const ElectorMemberProcess *restart, gint64 time)
+{
+  gint64 due = restart->ready + get_patience (self, restart->ready);
+  gint64 end = MIN (time, self->last);
+
+  return due < end
+         && elector_member_find_sign_of_life (get_member (self, link->member), due, end - RECONNECT_TIME) != NULL;
+}
+
+/* Whether the logs end after the peer's restart without any contact, but too soon to show that the link is broken. */
+static gboolean
+is_undecided_after_restart (const Finder *self, const ElectorBrokenLink *link)
+{
+  const ElectorMemberProcess *restart = find_restart (self, link, G_MAXINT64);
+
+  return restart != NULL && !outlasts_restart (self, link, restart, G_MAXINT64);
+}
+
 /* Returns when the exit of the peer ends a link, given that no contact is logged before a time. A peer that restarts
- * behind a cut does not end it: the member runs on, and would have logged contact with the new process. */
+ * behind a cut does not end it, unless contact follows soon. */
 static gint64
 find_peer_exit (const Finder *self, const ElectorBrokenLink *link, gint64 time)
 {
   const ElectorMember *peer = get_member (self, link->peer);
-  const ElectorMemberProcess *process = elector_member_find_process (peer, time);
-  gint64 due = process != NULL ? process->ready + get_patience (self, process->ready) : G_MAXINT64;
-  gint64 end = MIN (time, self->last);
+  const ElectorMemberProcess *restart = find_restart (self, link, time);
 
-  if (link->is_lasting && !link->is_answered && due < end && process->first->time > link->last->time
-      && elector_member_find_sign_of_life (get_member (self, link->member), due, end - RECONNECT_TIME) != NULL)
-    return find_exit (peer, due);
+  if (restart != NULL && (time == G_MAXINT64 || outlasts_restart (self, link, restart, time)))
+    return find_exit (peer, restart->ready);
   return find_exit (peer, link->last->time);
 }
 
@@ -370,7 +400,7 @@ read_fact (Finder *self, Complaints *all, const ElectorFact *fact)
 static gboolean
 is_outdated (const Finder *self, const ElectorBrokenLink *link, gint64 last_seen)
 {
-  if (get_member (self, link->member)->is_filtered)
+  if (get_member (self, link->member)->is_filtered || is_undecided_after_restart (self, link))
     return TRUE;
   if (self->cluster->system->election == ELECTOR_ELECTION_LOCK)
     return self->last - last_seen > get_timeout (self, self->last);
@@ -378,9 +408,26 @@ is_outdated (const Finder *self, const ElectorBrokenLink *link, gint64 last_seen
          && self->last - link->last->time > 2 * get_patience (self, self->last);
 }
 
-/* A link is broken at the end unless the peer has heard the member too late for the member's log to show contact. A
- * complaint that can expire may also be about an attempt before the peer heard the member. If the logs end before a
- * dropped complaint could have been repeated, the link may still be broken. */
+/* Whether the peer has heard the member too late for the member's log to show contact. A complaint that can expire may
+ * also be about an attempt before the peer heard the member. A peer that starts contacts all members by itself, which
+ * says nothing about the other direction. */
+static gboolean
+is_heard_by_peer (const Finder *self, const ElectorBrokenLink *link, gint64 last_seen)
+{
+  const ElectorMember *peer = NULL;
+
+  if (link->peer == ELECTOR_STORE_PEER || is_undecided_after_restart (self, link))
+    return FALSE;
+  peer = get_member (self, link->peer);
+  if (link->is_lasting)
+    return has_heard (peer, link->member, CONTACTS, MAX (link->last->time, last_seen - get_patience (self, last_seen)),
+                      G_MAXINT64);
+  return has_heard (peer, link->member, ELECTOR_FACT_BIT (REACHABLE),
+                    MAX (link->first->time, link->last->time - ELECTOR_REPORT_INTERVAL), G_MAXINT64);
+}
+
+/* A link is broken at the end unless the peer has heard the member. If the logs end before a dropped complaint could
+ * have been repeated, the link may still be broken. */
 static void
 read_log (Finder *self, const ElectorMember *member)
 {
@@ -408,14 +455,10 @@ read_log (Finder *self, const ElectorMember *member)
       {
         ElectorBrokenLink *link = &all[peer].link;
         gboolean is_pending = all[peer].pending_until != 0 && all[peer].pending_until >= self->last;
-        gint64 since = link->is_lasting ? MAX (link->last->time, last_seen - get_patience (self, last_seen))
-                                        : MAX (link->first->time, link->last->time - ELECTOR_REPORT_INTERVAL);
 
         if (is_pending)
           link->to = G_MAXINT64;
-        if (peer != ELECTOR_STORE_PEER
-            && has_heard (get_member (self, peer), link->member,
-                          link->is_lasting ? CONTACTS : ELECTOR_FACT_BIT (REACHABLE), since, G_MAXINT64))
+        if (is_heard_by_peer (self, link, last_seen))
           end_link (self, link, link->last->time, ELECTOR_LINK_UNKNOWN);
         else
           end_link (self, link, G_MAXINT64,

@@ -47,6 +47,40 @@ elector_cluster_report_format_members (const ElectorClusterReport *self, const E
 
 /* --- The end of the logs --- */
 
+/* A candidate starts a new election about once in a timeout. If a member's log ends earlier than that before the
+ * others, the member may have found a leader since, so the clause only says when it last had none. */
+static void
+add_campaigns (GString *text, const ElectorClusterReport *self, const ElectorFinalState *state)
+{
+  gint64 last = self->leadership->last;
+  gint64 recent = last - elector_timers_find (self->leadership->timers, last)->timeout;
+  ElectorNodeSet current = { 0 };
+  g_autofree char *names = NULL;
+
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
+      const ElectorMemberProcess *process = elector_member_find_process (member, last);
+      g_autofree char *time = NULL;
+
+      if (!elector_node_set_has (&state->campaigning, i))
+        continue;
+      if (process == NULL || elector_member_find_sign_of_life (member, recent, last) != NULL)
+        {
+          elector_node_set_add (&current, i);
+          continue;
+        }
+      time = elector_cluster_report_format_time (self, process->last_seen);
+      /* Translators: a member, and a time of day */
+      add_clause (text, "; ", g_strdup_printf (_ ("%s had no leader when its log ended at %s"), member->name, time));
+    }
+  names = elector_cluster_report_format_members (self, &current);
+  if (current.n > 0)
+    add_clause (
+        text, "; ",
+        g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s still campaigns", "%s still campaign", current.n), names));
+}
+
 char *
 elector_cluster_report_format_faults (const ElectorClusterReport *self, const ElectorFinalState *state)
 {
@@ -54,7 +88,6 @@ elector_cluster_report_format_faults (const ElectorClusterReport *self, const El
   GString *text = g_string_new (NULL);
   g_autoptr (GString) down = g_string_new (NULL);
   g_autofree char *lost = elector_cluster_report_format_members (self, &faults->unresponsive);
-  g_autofree char *campaigning = elector_cluster_report_format_members (self, &state->campaigning);
   g_auto (GStrv) links = elector_cluster_report_describe_links (self, faults->links, ELECTOR_LINK_WORDING_STATE);
 
   for (guint i = 1; i <= self->cluster->members->len; i++)
@@ -68,11 +101,7 @@ elector_cluster_report_format_faults (const ElectorClusterReport *self, const El
         g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s is down", "%s are down", faults->down.n), down->str));
   for (guint i = 0; links[i] != NULL; i++)
     add_clause (text, "; ", g_strdup (links[i]));
-  if (state->campaigning.n > 0)
-    add_clause (
-        text, "; ",
-        g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s still campaigns", "%s still campaign", state->campaigning.n),
-                         campaigning));
+  add_campaigns (text, self, state);
   if (faults->unresponsive.n > 0)
     add_clause (text, "; ", g_strdup_printf (_ ("contact with %s is lost"), lost));
   return g_string_free (text, FALSE);

@@ -50,9 +50,11 @@ static gboolean
 lasts_to_end (const ElectorIncident *outage)
 {
   const ElectorVacancy *vacancy = outage->vacancy;
+  gboolean is_measured = vacancy->downtime_bound != ELECTOR_BOUND_UNKNOWN;
+  ElectorTime unmeasured = vacancy->horizon - vacancy->detected - vacancy->downtime;
 
-  return vacancy->downtime_bound != ELECTOR_BOUND_UNKNOWN && !elector_incident_is_only_lost_contact (outage)
-         && vacancy->horizon - vacancy->detected - vacancy->downtime <= ELECTOR_DOUBT_GAP * vacancy->timers->timeout;
+  return is_measured && vacancy->recovery == NULL && !elector_incident_is_only_lost_contact (outage)
+         && unmeasured <= ELECTOR_DOUBT_GAP * vacancy->timers->timeout;
 }
 
 static char *
@@ -357,10 +359,20 @@ add_repairs (GString *line, const ElectorClusterReport *report, const ElectorFin
   if (outage == NULL)
     return;
 
+  if (outage->vacancy->recovery != NULL)
+    {
+      add (line,
+           g_strdup_printf (_ ("%s may follow a leader whose log ends early. Add any later lines of all members."),
+                            get_name (report, outage->vacancy->recovery->member)));
+      return;
+    }
+
   /* A stated error outlasts those repairs. */
   if (repairs == NULL || (outage->reason != NULL && outage->reason->error >= ELECTOR_ERROR_KIND_DNS))
     remedy = elector_incident_format_remedy (outage);
-  if (outage->blocked != NULL && !elector_fact_has (outage->blocked, ELECTOR_FACT_IS_HELD))
+  if (outage->open_shortage != NULL)
+    add (line, elector_incident_format_monitor_repairs (outage));
+  else if (outage->blocked != NULL && !elector_fact_has (outage->blocked, ELECTOR_FACT_IS_HELD))
     add (line, g_strdup (_ ("The failover is blocked; the last incident says why.")));
   else if (repairs == NULL && remedy == NULL)
     remedy = elector_incident_format_next_step (outage);
