@@ -33,6 +33,11 @@ def load(name):
             for path in nonempty(sorted((HERE / "reports/whole" / name).glob("*.xz")))}
 
 
+def read_made_up(name):
+    """Returns the logs of a folder in reports/made-up by file name. They were composed, and not recorded."""
+    return {path.name: path.read_text() for path in nonempty(sorted((HERE / "reports/made-up" / name).glob("*.log")))}
+
+
 def seek(text, clock):
     """Returns the offset of the first line at or after a time of day, or the length of the log."""
     return next((stamp.start() for stamp in STAMP.finditer(text) if stamp[1] >= clock), len(text))

@@ -70,6 +70,35 @@ def elections(n, reply=False):
     return etcd(rows + reply * [(2 * n, "aa", f"raft: aa received MsgVoteResp rejection from bb at term {n + 9}")])
 
 
+class EarlyEnds(DiagnosisTest):
+    """The logs end while a fault is undecided, or one log ends before the others."""
+
+    def test_the_log_of_the_next_leader_ends_before_its_win(self):
+        # In Vault, n3 was isolated, and n2 won at 03:11:24. In ZooKeeper, n2 won at 03:15:24.
+        for name, own_end, end in ("vault", "03:11:21", "03:11:39"), ("zookeeper", "03:15:24", "03:15:32"):
+            with self.subTest(name):
+                files = window(read_recording(name), end=end)
+                files |= window({"n2.log": files["n2.log"]}, end=own_end)
+                leader, _, action = self.text(files).splitlines()[:3]
+                self.assertEqual(leader, "At the end, no leader is known.")
+                self.assertIn("n1 may follow a leader whose log ends early.", action)
+                self.assertNotIn("n2", action)
+                self.assertLess(self.diagnose(files)["incidents"][-1]["downtime_ms"], 9000)
+
+    def test_a_restart_does_not_hide_a_cut(self):
+        for end in "14:59:52", "15:00:05", "15:00:18":
+            with self.subTest(end):
+                action = self.text(window(load("mongodb-restart-behind-cut"), end=end)).splitlines()[2]
+                self.assertIn("n3 could not reach n2 (last logged at 14:59:38). Check the link", action)
+
+    def test_a_member_whose_log_ends_early_may_have_found_the_leader(self):
+        files = load("kafka-quiet-after-heal")
+        files |= window({"n1.log": files["n1.log"]}, end="15:17:05")
+        text = self.text(files)
+        self.assertNotIn("still campaigns", text)
+        self.assertIn("n1 had no leader when its log ended at 15:17:04", text)
+
+
 class Answer(DiagnosisTest):
     def test_the_first_three_lines(self):
         for name, texts in ANSWERS.items():

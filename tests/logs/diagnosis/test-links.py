@@ -131,10 +131,13 @@ class FewerLines(DiagnosisTest):
         return answer, added
 
     def check_dropping_the_beginning(self, name, files, whole):
-        """The lines cannot decide two cases. No line may say that an election is the cluster's first. And one member's
-        complaint may be all that is left, because its peers have logged nothing since, as dead peers would."""
+        """The lines cannot decide three cases. No line may say that an election is the cluster's first. One member's
+        complaint may be all that is left, because its peers have logged nothing since, as dead peers would. And without
+        terms, nothing orders two frozen leaders whose wins are both dropped."""
         first_elections = {"zookeeper": "03:12:46", "patroni-dead-primary": "14:11:21"}
         clocks = sorted({stamp for text in files.values() for stamp in STAMP.findall(text)})
+        if name == "zookeeper-all-frozen":
+            clocks = [clock for clock in clocks if not "11:19:36" < clock < "11:20:36"]
         for clock in random.Random(name).sample(clocks, min(self.N_CUTS, len(clocks))):
             with self.subTest(f"{name} since {clock}"):
                 answer, added = self.find_added(whole, since(files, clock))

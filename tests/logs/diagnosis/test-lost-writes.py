@@ -55,10 +55,30 @@ class LostWrites(DiagnosisTest):
         chosen = "19:32:45,000 INFO: Assigning synchronous standby status to ['n3']"
         self.assertFalse(self.is_lost(edit(n1=[chosen])))
         self.assertFalse(self.is_lost(edit(n1=["19:32:45,000 INFO: Setting synchronous replication to 1 of 1 (n3)"])))
-        self.assertFalse(self.is_lost(edit(n3=["19:33:34,000 INFO: Assigning synchronous standby status to ['n2']"])))
         for end in "Disabled synchronous replication", "Assigning synchronous standby status to []":
             with self.subTest(end):
                 self.assertTrue(self.is_lost(edit(n1=[chosen, f"19:32:48,000 INFO: {end}"])))
+
+    def test_synchronous_mode_protects_only_if_the_successor_was_a_standby(self):
+        assigned, quorum = "Assigning synchronous standby status to", "Setting synchronous replication to"
+        for line, is_lost in {
+            f"{assigned} ['n2']": True, f"{assigned} n2": True, f"{assigned} ['*']": True, f"{assigned} None": True,
+            f"{quorum} 1 of 1 (n2)": True, f"{quorum} 0 of 0 ()": True, f"{quorum} 1 of 1 (*)": True,
+            f"{assigned} n3": False, f"{assigned} ['n3', 'n2']": False, f"{quorum} 1 of 2 (n2, n3)": False,
+        }.items():
+            with self.subTest(line):
+                files = edit(n1=[f"19:32:44,000 INFO: {assigned} ['n3']", f"19:32:45,000 INFO: {line}"])
+                self.assertEqual(self.is_lost(files), is_lost)
+
+        # The successor's own line shows the mode, but not that the old leader had waited for it.
+        self.assertTrue(self.is_lost(edit(n3=[f"19:33:34,000 INFO: {assigned} ['n2']"])))
+
+    def test_a_rewind_discards_no_acknowledged_write_of_a_synchronous_pair(self):
+        files = load("patroni-synchronous")
+        self.assertNotIn("lost.", self.text(files).splitlines()[0])
+        self.assertIsNone(self.diagnose(files)["incidents"][0]["lost_writes"])
+        files["n3.log"] = files["n3.log"].replace("standby status to ['n1']", "standby status to ['n2']")
+        self.assertIn("n3 rolled back", self.diagnose(files)["incidents"][0]["lost_writes"])
 
     def test_replication_had_timed_out_before_the_primary_failed(self):
         timeout = "19:32:45.000 UTC [13780] FATAL:  terminating walreceiver due to timeout"

@@ -147,14 +147,14 @@ class Sentinel(DiagnosisTest):
             with self.subTest(name):
                 self.assertEqual(self.incident(name)["downtime_ms"], downtime)
                 self.assertEqual(self.incident(name)["failover_blocked"],
-                                 "s1 could not reach a majority of the monitors.")
+                                 "s1 reached only 1 of 3 monitors, itself included, and a failover needs 2.")
         self.assertIsNone(self.incident("freeze")["failover_blocked"])
 
     def test_sentinels_that_cannot_agree_leave_an_outage(self):
         incident = self.incident("link-freeze")
         self.assertEqual((incident["new_leader"], incident["downtime_bound"], incident["downtime_ms"]),
                          (incident["old_leader"], "at-least", 25063))
-        self.assertEqual(incident["failover_blocked"], "s3 could not reach a majority of the monitors.")
+        self.assertIn("s3 reached only 1 of 3 monitors", incident["failover_blocked"])
 
     def test_no_outage_while_a_sentinel_may_see_the_master(self):
         for members in "*", "?[23]":
