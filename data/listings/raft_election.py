@@ -84,6 +84,7 @@ class Node:                                           #: class
             self.peers, 0)                            #: first-match
         #+log-repair self.next_index = dict.fromkeys(  #: first-next
             #+log-repair self.peers, len(self.disk.log))  #: first-next
+        #+quorum-timeout self.active = set()          #: none-active
         self.heartbeat()                              #: first-heartbeat
         #+check-quorum self.watch_quorum()            #: first-quorum
         self.try_commit()                             #: commit-noop
@@ -176,6 +177,8 @@ class Node:                                           #: class
     # Heartbeats and log replication                  #: section-log
 
     def heartbeat(self):                              #: def-heartbeat
+        #+quorum-timeout if self.is_majority(len(self.active)):  #: if-count-done
+            #+quorum-timeout self.active = {self.id}  #: next-count
         self.broadcast("AppendEntries",               #: heartbeat -log-repair
                        log=self.disk.log,             #: heartbeat -log-repair
                        term=self.disk.term)           #: heartbeat -log-repair
@@ -262,6 +265,9 @@ class Node:                                           #: class
         if stale or self.leader != self.id:           #: if-late-reply
             return  # I no longer lead that term.     #: late-reply
         #+check-quorum self.active.add(sender)        #: add-active
+        #+quorum-timeout if self.is_majority(len(self.active)):  #: if-heard-majority
+            #+quorum-timeout self.after(min(ELECTION_TIMEOUT),  #: renew-quorum
+                       #+quorum-timeout self.check_quorum)  #: renew-quorum
         if success:                                   #: if-success
             self.record_match(sender, length)         #: call-record-match
         else:                                         #: else-rejected
@@ -428,6 +434,7 @@ BASED_ON = "raft"                                     #: based-on
 #+commits-old-terms BASED_ON += " commits-old-terms"  #: based-on-option
 #+keeps-timeout BASED_ON += " keeps-timeout"          #: based-on-option
 #+transfer-on-shutdown BASED_ON += " transfer-on-shutdown"  #: based-on-option
+#+quorum-timeout BASED_ON += " quorum-timeout"        #: based-on-option
 HEARTBEAT = 0.1  # time between heartbeats            #: heartbeat-interval
 ELECTION_TIMEOUT = 0.6, 1.2  # wait for a leader      #: election-timeout
 

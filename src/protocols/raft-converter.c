@@ -57,7 +57,7 @@ convert_options (const ElectorConversion *self, const RaftState *state, json_t *
     json_object_set_new (attributes, "lease", json_boolean (state->lease));
   if (has_rule (self, RAFT_RULE_KEEPS_TIMEOUT))
     json_object_set_new (attributes, "redraw", json_boolean (!state->has_drawn));
-  if (has_rule (self, RAFT_RULE_CHECK_QUORUM) && leads)
+  if ((self->config->rules & RAFT_QUORUM_RULES) != 0 && leads)
     json_object_set_new (attributes, "active", collect_flagged (self, state, G_STRUCT_OFFSET (RaftPeer, active), TRUE));
   if (has_rule (self, RAFT_RULE_TRANSFER_ON_SHUTDOWN) && leads)
     json_object_set_new (attributes, "best", elector_conversion_node (self, state->best));

@@ -152,6 +152,12 @@ static const ElectorRule rules[RAFT_N_RULES] = {
     N_("A leader that is shut down just stops."),
     N_("Adds: a planned restart does not cost an election timeout"),
     .title = N_("Leadership transfer on shutdown"), .kind = ELECTOR_RULE_KIND_FEATURE, .is_for_shutdown = TRUE },
+  [RAFT_RULE_QUORUM_TIMEOUT] = { "quorum-timeout",
+    N_("a leader steps down one election timeout after it last heard from a majority, as in MongoDB; implies "
+       "check-quorum"),
+    N_("With check-quorum, a leader counts its followers only once per election timeout."),
+    N_("Adds: an isolated leader steps down after one timeout instead of up to two"),
+    .implies = 1u << RAFT_RULE_CHECK_QUORUM, .title = N_("Quorum timeout"), .kind = ELECTOR_RULE_KIND_FEATURE },
 };
 
 /* A heartbeat has to come before the shortest timeout runs out, and a question and its answer have to fit into what

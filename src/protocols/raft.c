@@ -24,6 +24,12 @@ repairs_log (const ElectorInput *input)
   return (input->config->rules & RAFT_REPAIR_RULES) != 0;
 }
 
+static gboolean
+checks_quorum (const ElectorInput *input)
+{
+  return (input->config->rules & RAFT_QUORUM_RULES) != 0;
+}
+
 /* With keeps-timeout, the timeout is the generator's next number, which stays there until the term or role changes.
  * etcd draws in raft.reset(), which runs when a node becomes follower, candidate or leader, but not
  * pre-candidate. */
@@ -244,9 +250,34 @@ replicate (const RaftState *self, const ElectorInput *input, ElectorEffects *eff
     send (self, input, effects, RAFT_APPEND, self->term, 0, to);
 }
 
+/* The leader and the followers that have answered it since the last count. */
+static guint
+count_active (const RaftState *self, const ElectorInput *input)
+{
+  return count (self, input, G_STRUCT_OFFSET (RaftPeer, active)) + 1;
+}
+
+static void
+forget_active (RaftState *self, const ElectorInput *input)
+{
+  for (guint i = 0; i < input->config->n_nodes; i++)
+    self->peers[i].active = FALSE;
+}
+
+/* With quorum-timeout, the replies of a majority restart the quorum timer, and the next heartbeat starts a new count.
+ * MongoDB instead keeps the time of each member's last reply, but the model checker has no clock. The replies of a
+ * minority stay in the count, because those of a slow majority can be spread over several heartbeats. */
+static gboolean
+has_renewed_quorum (const RaftState *self, const ElectorInput *input)
+{
+  return elector_input_has_rule (input, RAFT_RULE_QUORUM_TIMEOUT) && is_majority (input, count_active (self, input));
+}
+
 static void
 send_heartbeats (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 {
+  if (has_renewed_quorum (self, input))
+    forget_active (self, input);
   STEP (HEARTBEAT, input->node, self->term, 0);
   for (guint id = 1; id <= input->config->n_nodes; id++)
     if (id != input->node)
@@ -297,7 +328,7 @@ become_leader (RaftState *self, const ElectorInput *input, ElectorEffects *effec
     if (id != input->node)
       set_next_index (self, effects, (ElectorNodeId) id, self->first);
   send_heartbeats (self, input, effects);
-  if (elector_input_has_rule (input, RAFT_RULE_CHECK_QUORUM))
+  if (checks_quorum (input))
     start_timer (self, input, effects, RAFT_TIMER_QUORUM);
   commit (self, input, effects, self->log_length);
 }
@@ -740,7 +771,9 @@ receive_append_reply (RaftState *self, const ElectorInput *input, ElectorEffects
       STEP (LATE_REPLY, message->from, message->values[RAFT_TERM], self->term);
       return;
     }
-  self->peers[message->from - 1].active = elector_input_has_rule (input, RAFT_RULE_CHECK_QUORUM);
+  self->peers[message->from - 1].active = (guint8) checks_quorum (input);
+  if (has_renewed_quorum (self, input))
+    start_timer (self, input, effects, RAFT_TIMER_QUORUM);
   if ((message->flags & RAFT_FLAG_GRANTED) != 0)
     {
       record_match (self, input, effects);
@@ -761,13 +794,12 @@ receive_append_reply (RaftState *self, const ElectorInput *input, ElectorEffects
 static void
 check_quorum (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 {
-  guint active = count (self, input, G_STRUCT_OFFSET (RaftPeer, active)) + 1; /* and itself */
+  guint active = count_active (self, input);
 
   if (is_majority (input, active))
     {
       STEP (QUORUM, active, input->config->n_nodes, 0);
-      for (guint i = 0; i < input->config->n_nodes; i++)
-        self->peers[i].active = FALSE;
+      forget_active (self, input);
       start_timer (self, input, effects, RAFT_TIMER_QUORUM);
     }
   else

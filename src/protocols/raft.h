@@ -100,6 +100,7 @@ typedef enum
   RAFT_RULE_COMMITS_OLD_TERMS,
   RAFT_RULE_KEEPS_TIMEOUT,
   RAFT_RULE_TRANSFER_ON_SHUTDOWN,
+  RAFT_RULE_QUORUM_TIMEOUT,
   RAFT_N_RULES
 } RaftRule;
 
@@ -107,6 +108,12 @@ typedef enum
 enum
 {
   RAFT_REPAIR_RULES = 1 << RAFT_RULE_LOG_REPAIR | 1 << RAFT_RULE_COMMITS_OLD_TERMS
+};
+
+/* The rules with which a leader without a majority steps down. */
+enum
+{
+  RAFT_QUORUM_RULES = 1 << RAFT_RULE_CHECK_QUORUM | 1 << RAFT_RULE_QUORUM_TIMEOUT
 };
 
 /* What each step is called in the listing, and why it runs. Its explanation is in
