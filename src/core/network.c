@@ -2,6 +2,8 @@
 
 #include "core/network.h"
 
+#include "base/units.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -232,4 +234,12 @@ elector_groups_number (const guint16 *groups, guint n_nodes, guint16 *numbered)
         first++;
       numbered[i] = first < i ? numbered[first] : ++last;
     }
+}
+
+/* Whether a link is open, and does not lose everything. */
+gboolean
+elector_network_can_deliver (const ElectorNetwork *self, ElectorNodeId from, ElectorNodeId to)
+{
+  return elector_network_is_open (self, from, to)
+         && elector_network_config_get_any_loss (elector_network_get_config (self, from, to)) < ELECTOR_PER_MILLION;
 }

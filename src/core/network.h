@@ -23,6 +23,7 @@ typedef struct
   guint duplicate; /* per million */
   guint packet_loss; /* per million; a lost packet is sent again, see sim/world-packets.c */
   ElectorLinkOrder order; /* of all links. Packet loss makes them ordered for the rest of the run. */
+  ElectorTime connection_timeout; /* after which the nodes replace a stalled connection; 0: they leave that to TCP */
 } ElectorNetworkConfig;
 
 typedef struct
@@ -60,6 +61,7 @@ void elector_network_copy (ElectorNetwork *self, const ElectorNetwork *other);
 void elector_network_clear (ElectorNetwork *self);
 
 gboolean elector_network_is_cut (const ElectorNetwork *self, ElectorNodeId from, ElectorNodeId to);
+gboolean elector_network_can_deliver (const ElectorNetwork *self, ElectorNodeId from, ElectorNodeId to);
 gboolean elector_network_is_whole (const ElectorNetwork *self);
 ElectorLinkConfig *elector_network_find_link (const ElectorNetwork *self, ElectorNodeId from, ElectorNodeId to);
 gboolean elector_network_fold (ElectorNetwork *self, const ElectorRecord *record);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
+#include "core/needs.h"
 #include "sim/world-moves.h"
 #include "sim/world-private.h"
 
@@ -46,6 +47,61 @@ pause_node (ElectorWorld *self, ElectorNodeId node)
   elector_world_change_status (self, &record);
 }
 
+/* Whether a follower does not answer its leader, although their connection may still seem to be open. */
+static gboolean
+is_silent (const ElectorWorld *self, ElectorNodeId follower, ElectorNodeId leader)
+{
+  ElectorCondition condition = elector_world_get_condition (self, follower);
+
+  if (condition == ELECTOR_CONDITION_CRASHED)
+    return self->time < self->nodes[follower - 1].seems_up_until;
+  return condition == ELECTOR_CONDITION_PAUSED || !elector_network_can_deliver (&self->network, leader, follower)
+         || !elector_network_can_deliver (&self->network, follower, leader);
+}
+
+/* Follows each fault, because one that strikes together with the shutdown may come after it in the list. */
+static void
+note_silent_followers (ElectorWorld *self)
+{
+  if (self->stopped_leader == ELECTOR_NO_NODE || self->stopped_time != self->time)
+    return;
+  for (ElectorNodeId node = 1; node <= self->config.n_nodes; node++)
+    if (node != self->stopped_leader && is_silent (self, node, self->stopped_leader))
+      self->uncertain_until[ELECTOR_UNCERTAIN_TRANSFER] = self->time;
+}
+
+/* Returns a bit for each ElectorUncertainty that has held at some time from since on. */
+guint
+elector_world_list_uncertainties (const ElectorWorld *self, ElectorTime since)
+{
+  guint found = 0;
+
+  for (guint i = 0; i < ELECTOR_N_UNCERTAINTIES; i++)
+    if (self->uncertain_until[i] >= since)
+      found |= 1u << i;
+  return found;
+}
+
+/* A leader without a majority is replaced whatever it does as it stops. */
+static gboolean
+is_working_leader (const ElectorWorld *self, ElectorNodeId node)
+{
+  ElectorTopology topology;
+
+  ELECTOR_TOPOLOGY_INIT (&topology, &self->config, self);
+  return elector_need_works (&topology, node, elector_world_get_state (self, node));
+}
+
+/* A crash is the loss of a host, which its peers notice only by a timeout. The connections of a process that is killed
+ * or shut down close at once. */
+static void
+crash (ElectorWorld *self, ElectorNodeId node, gboolean kills)
+{
+  if (!kills)
+    self->nodes[node - 1].seems_up_until = self->time + self->network.config.connection_timeout;
+  elector_world_crash (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_CRASH, .node = node });
+}
+
 /* Lets a node take a last step, if its protocol has one, and then takes it down. Both are one event. */
 static void
 shut_down (ElectorWorld *self, ElectorNodeId node, gboolean kills)
@@ -57,6 +113,11 @@ shut_down (ElectorWorld *self, ElectorNodeId node, gboolean kills)
                            .code = ELECTOR_RECORD_GRACEFUL,
                            .cause = cause };
 
+  if (elector_config_handles_shutdown (&self->config) && is_working_leader (self, node))
+    {
+      self->stopped_leader = node;
+      self->stopped_time = self->time;
+    }
   if (elector_config_handles_shutdown (&self->config))
     elector_world_run_step (self, &(ElectorInput) { .kind = ELECTOR_INPUT_SHUTDOWN, .node = node }, cause);
   if (self->error == NULL && elector_world_get_condition (self, node) != ELECTOR_CONDITION_CRASHED)
@@ -140,8 +201,9 @@ apply_to_node (ElectorWorld *self, const ElectorFault *fault)
   if ((fitting[fault->kills ? ELECTOR_FAULT_CRASH : kind] >> elector_world_get_condition (self, node) & 1) == 0
       && (kind != ELECTOR_FAULT_PAUSE || !self->nodes[node - 1].status.is_stalled))
     return FALSE;
+  self->nodes[node - 1].seems_up_until = 0;
   if (kind == ELECTOR_FAULT_CRASH)
-    elector_world_crash (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_CRASH, .node = node });
+    crash (self, node, fault->kills);
   else if (kind == ELECTOR_FAULT_SHUTDOWN)
     shut_down (self, node, fault->kills);
   else if (kind == ELECTOR_FAULT_RECOVER)
@@ -303,6 +365,7 @@ elector_world_apply_plain (ElectorWorld *self, const ElectorFault *fault, guint 
     {
       self->elections = (ElectorElections) { .since = self->time };
       elector_world_update_connections (self);
+      note_silent_followers (self);
     }
   self->applied = (ElectorAppliedFault) { self->applied.number + 1, index, *fault };
   self->applied.fault.time = self->time;

@@ -179,13 +179,6 @@ tell_content (ElectorWorld *self, const ElectorMessage *message, guint32 slot, g
                                                  .cause = sent });
 }
 
-static gboolean
-can_deliver (const ElectorNetwork *network, ElectorNodeId from, ElectorNodeId to)
-{
-  return elector_network_is_open (network, from, to)
-         && elector_network_config_get_any_loss (elector_network_get_config (network, from, to)) < ELECTOR_PER_MILLION;
-}
-
 /* A connection whose reverse direction fails delivers until its timeout. A crash ends it sooner, and a new one needs
  * both directions. */
 void
@@ -195,9 +188,9 @@ elector_world_update_connections (ElectorWorld *self)
 
   for (ElectorNodeId from = 1; until != NULL && from <= self->config.n_nodes; from++)
     for (ElectorNodeId to = 1; to <= self->config.n_nodes; to++, until++)
-      if (!can_deliver (&self->network, from, to))
+      if (!elector_network_can_deliver (&self->network, from, to))
         *until = -1;
-      else if (can_deliver (&self->network, to, from))
+      else if (elector_network_can_deliver (&self->network, to, from))
         *until = ELECTOR_NEVER;
       else if (elector_status_is_alive (&self->nodes[from - 1].status)
                && elector_status_is_alive (&self->nodes[to - 1].status))

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Packet loss, as TCP turns it into delay. A message is one packet. If that packet is lost, it is sent again after
- * 200 ms plus a round trip, and this wait doubles with each further loss. The link keeps its order, so later messages
- * wait too. A link that has stalled for 120 s drops its queue.
+ * 200 ms plus a round trip, and this wait doubles with each further loss, up to 120 s. The link keeps its order, so
+ * later messages wait too. A link that has stalled for its connection timeout needs a new connection. It drops its
+ * queue, and all that is sent until that connection is open.
  *
  * All attempts of a message are drawn when it is sent, so that its SEND record can state the whole delay. Only a crash
  * or a lower loss rate ends a stall sooner. */
@@ -13,14 +14,35 @@
 /* Linux's minimum retransmission timeout. */
 #define RETRANSMISSION_MIN (200 * ELECTOR_MSEC)
 
-/* Linux's maximum retransmission timeout. */
-#define STALL_MAX (120 * ELECTOR_SEC)
+/* Linux gives a connection up after 924.6 s without an acknowledgment; see tcp_retries2 in its ip-sysctl manual. */
+#define TCP_TIMEOUT (924600 * ELECTOR_MSEC)
+
+/* A new connection needs SYN, SYN-ACK, a request and its response. If one of them is lost, the model starts again after
+ * Linux's initial retransmission timeout. Without this cost, heavy loss would allow far too many elections. */
+#define HANDSHAKE_PACKETS 4
+#define REDIAL_INTERVAL ELECTOR_SEC
+
+/* Under total loss no attempt succeeds, so the draw needs an end. The next message then stalls again. */
+#define REDIALING_MAX (120 * ELECTOR_SEC)
+
+static ElectorTime
+get_connection_timeout (const ElectorWorld *self)
+{
+  ElectorTime own = self->network.config.connection_timeout;
+
+  return own > 0 ? MIN (own, TCP_TIMEOUT) : TCP_TIMEOUT;
+}
 
 /* Returns the time from the first attempt until the attempt that follows n_lost losses. */
 static ElectorTime
 get_stall (const ElectorTurn *turn, guint n_lost)
 {
-  return (RETRANSMISSION_MIN + 2 * (ElectorTime) turn->transit) * ((1 << n_lost) - 1);
+  ElectorTime wait = RETRANSMISSION_MIN + 2 * (ElectorTime) turn->transit;
+  ElectorTime stall = 0;
+
+  for (guint i = 0; i < n_lost; i++, wait *= 2)
+    stall += MIN (wait, ELECTOR_RETRANSMISSION_MAX);
+  return stall;
 }
 
 /* Returns when a message arrives or is dropped, given its own losses and the message ahead of it. */
@@ -31,11 +53,39 @@ find_due (ElectorWorld *self, guint32 slot)
   const ElectorTurn *ahead = turn->ahead != 0 ? &self->turns[turn->ahead - 1] : NULL;
   ElectorTime ahead_due = ahead != NULL ? self->flights[turn->ahead - 1].due : 0;
   ElectorTime stall = get_stall (turn, turn->n_lost);
-  ElectorTime own = turn->sent + (stall < STALL_MAX ? stall + turn->transit : STALL_MAX);
+  ElectorTime timeout = get_connection_timeout (self);
+  ElectorTime reconnected = timeout + turn->redialing;
+  ElectorTime own = turn->sent + (stall < timeout ? stall + turn->transit : reconnected);
 
   turn->is_stalled = turn->n_lost > 0 || (ahead != NULL && ahead->is_stalled && (ahead->times_out || ahead_due > own));
-  turn->times_out = stall >= STALL_MAX || (ahead != NULL && ahead->times_out);
+  turn->times_out = stall >= timeout || (ahead != NULL && ahead->times_out);
   return ahead != NULL && ahead->times_out ? ahead_due : MAX (own, ahead_due);
+}
+
+static gboolean
+loses_handshake (ElectorWorld *self, guint packet_loss)
+{
+  for (guint i = 0; i < HANDSHAKE_PACKETS; i++)
+    if (elector_rng_chance (&self->rng, packet_loss))
+      return TRUE;
+  return FALSE;
+}
+
+/* If a message times out, draws when the new connection is open. Attempts that are already in progress go on at a
+ * random phase, because a real dialer's own timeouts keep it from staying in step with the start of the loss. */
+static void
+draw_redialing (ElectorWorld *self, ElectorTurn *turn)
+{
+  ElectorTime timeout = get_connection_timeout (self);
+  ElectorTime wait = MAX (self->time - (turn->sent + timeout), 0);
+
+  if (get_stall (turn, turn->n_lost) < timeout)
+    return;
+  if (wait > 0)
+    wait += elector_rng_range (&self->rng, (ElectorRange) { 0, REDIAL_INTERVAL });
+  while (wait < REDIALING_MAX && loses_handshake (self, turn->packet_loss))
+    wait += REDIAL_INTERVAL;
+  turn->redialing = (guint32) MIN (wait, REDIALING_MAX);
 }
 
 /* Draws the attempts of a message that has just joined its link. Returns its whole delay. */
@@ -43,12 +93,14 @@ ElectorTime
 elector_world_transmit (ElectorWorld *self, guint32 slot, ElectorTime transit, guint packet_loss)
 {
   ElectorTurn *turn = &self->turns[slot];
+  ElectorTime timeout = get_connection_timeout (self);
 
   turn->sent = self->time;
   turn->transit = (guint32) transit;
-  while (get_stall (turn, turn->n_lost) < STALL_MAX && elector_rng_chance (&self->rng, packet_loss))
+  while (get_stall (turn, turn->n_lost) < timeout && elector_rng_chance (&self->rng, packet_loss))
     turn->n_lost++;
   turn->packet_loss = packet_loss;
+  draw_redialing (self, turn);
   return CLAMP (find_due (self, slot) - self->time, 0, G_MAXUINT32); /* A record has 32 bits. */
 }
 
@@ -64,6 +116,18 @@ redraw (ElectorWorld *self, ElectorTurn *turn, guint packet_loss)
         && elector_rng_below (&self->rng, turn->packet_loss) >= packet_loss)
       turn->n_lost = (guint8) attempt;
   turn->packet_loss = packet_loss;
+  draw_redialing (self, turn);
+}
+
+/* After a repair, a stalled link stays silent until its next retransmission. Most products replace the connection
+ * sooner, so that wait is uncertain unless their timeout is known. */
+static void
+note_wait_after_repair (ElectorWorld *self, ElectorTime due)
+{
+  ElectorTime *until = &self->uncertain_until[ELECTOR_UNCERTAIN_RECONNECTION];
+
+  if (self->network.config.connection_timeout == 0)
+    *until = MAX (*until, due);
 }
 
 /* Lets the stalled messages of one link arrive sooner if it now loses fewer packets. first is the oldest message. */
@@ -77,6 +141,7 @@ shorten_stall (ElectorWorld *self, guint32 first)
     {
       guint32 slot = next - 1;
       ElectorFlight *flight = &self->flights[slot];
+      gboolean is_repaired = packet_loss < self->turns[slot].packet_loss;
       ElectorTime due = 0;
 
       if (!self->turns[slot].is_stalled || flight->due <= self->time)
@@ -86,6 +151,8 @@ shorten_stall (ElectorWorld *self, guint32 first)
       if (due != flight->due)
         elector_world_schedule_flight (self, slot, due);
       flight->due = due;
+      if (is_repaired)
+        note_wait_after_repair (self, due);
     }
 }
 

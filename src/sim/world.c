@@ -53,6 +53,8 @@ elector_world_init (ElectorWorld *self, const ElectorConfig *config, const Elect
   self->state_size = size;
   self->config = *config;
   self->seed = seed;
+  for (guint i = 0; i < ELECTOR_N_UNCERTAINTIES; i++)
+    self->uncertain_until[i] = -1;
   elector_network_init (&self->network, network, config->n_nodes);
   self->tails = g_malloc0 (get_tails_size (self));
   elector_rng_seed (&self->rng, seed, 0);

@@ -18,6 +18,18 @@
 #include "core/status.h"
 #include "sim/queue.h"
 
+/* Linux's maximum retransmission timeout. It caps each wait, and does not end the connection. */
+#define ELECTOR_RETRANSMISSION_MAX (120 * ELECTOR_SEC)
+
+/* Situations in which a real product's timing can depend on something that is not modeled. The world only notes them;
+ * elector_preset_explain_uncertainty() says whether one concerns a product. Shards store these numbers. */
+typedef enum
+{
+  ELECTOR_UNCERTAIN_TRANSFER = 0,     /* A leader was shut down while a follower was silent. */
+  ELECTOR_UNCERTAIN_RECONNECTION = 1, /* A link without a connection timeout was still stalled after its repair. */
+  ELECTOR_N_UNCERTAINTIES
+} ElectorUncertainty;
+
 typedef struct
 {
   ElectorTime *deadlines;                    /* one for each timer; ELECTOR_NEVER: not running */
@@ -26,6 +38,7 @@ typedef struct
   guint64 wake_order;                        /* how to recognize it; others are stale */
   ElectorTime clock_lead;                    /* how far its clock is ahead, by drift, or by timers that fired early */
   ElectorTime clock_since;                   /* when its rate last changed; clock_lead includes the drift until then */
+  ElectorTime seems_up_until;                /* after a crash: until when its connections seem to be open */
   guint32 clock_rate;                        /* see core/clock.h */
   guint32 grant;                             /* the number of the last lease that the server has given it, or 0 */
   guint32 token;                             /* what grant was when it began to lead */
@@ -67,6 +80,7 @@ typedef struct
   guint8 is_stalled;   /* its own packet or one ahead of it was lost, which delays it */
   guint8 times_out;    /* the link drops it when it is due */
   guint8 n_lost;       /* how many attempts to send it fail */
+  guint32 redialing;   /* if its connection times out: how long it then takes to open a new one */
   guint32 packet_loss; /* the rate with which those were drawn */
   guint32 transit;     /* the delay of the attempt that succeeds */
   ElectorTime sent;    /* the time of the first attempt */
@@ -140,6 +154,10 @@ typedef struct
   ElectorClient client;
   ElectorElections elections;
 
+  ElectorTime uncertain_until[ELECTOR_N_UNCERTAINTIES]; /* the last time at which each held, or -1 */
+  ElectorNodeId stopped_leader;                         /* the last working leader that was shut down, or 0 */
+  ElectorTime stopped_time;
+
   guint64 seed;
   ElectorStaller *stallers; /* node i at [i - 1]; NULL until a node is made to stall */
 
@@ -174,6 +192,7 @@ gboolean elector_world_is_waiting (const ElectorWorld *self, guint index);
 gboolean elector_world_has_struck (const ElectorWorld *self, guint index);
 gboolean elector_world_expects_faults (const ElectorWorld *self, guint n_faults, ElectorTime until);
 ElectorTime elector_world_get_next_fault_time (const ElectorWorld *self);
+guint elector_world_list_uncertainties (const ElectorWorld *self, ElectorTime since);
 guint elector_world_get_ordinal (const ElectorWorld *self, guint32 slot);
 void elector_world_suspend_stalls (ElectorWorld *self);
 void elector_world_stall_once (ElectorWorld *self, ElectorNodeId node, ElectorTime duration);

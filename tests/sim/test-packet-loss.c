@@ -90,24 +90,43 @@ test_order (void)
     }
 }
 
+/* The connection times out at 5 s. Its messages are dropped when a new one opens, within a second after the repair. */
 static void
 test_timeout (void)
 {
   g_autoptr (ElectorFixture) fixture = new_pair (1, "packet-loss 100%");
+  ElectorTime reconnected = 0;
 
+  fixture->world.network.config.connection_timeout = 5 * ELECTOR_SEC;
   elector_fixture_do (fixture, "campaign 1");
-  elector_fixture_run (fixture, "100s");
+  elector_fixture_run (fixture, "30s");
   elector_fixture_do (fixture, "campaign 1");
-  elector_fixture_run (fixture, "121s");
+  elector_fixture_do (fixture, "packet-loss 0%");
+  elector_fixture_run (fixture, "32s");
   elector_fixture_do (fixture, "campaign 1");
-  elector_fixture_run (fixture, "300s");
-  g_assert_cmpint (find_probe (fixture, ELECTOR_RECORD_DROP, 0), ==, 120 * ELECTOR_SEC);
-  g_assert_cmpint (find_probe (fixture, ELECTOR_RECORD_DROP, 1), ==, 120 * ELECTOR_SEC);
-  g_assert_cmpint (find_probe (fixture, ELECTOR_RECORD_DROP, 2), ==, 241 * ELECTOR_SEC);
-  g_assert_cmpint (find_probe (fixture, ELECTOR_RECORD_DELIVER, 0), ==, ELECTOR_NEVER);
+  elector_fixture_run (fixture, "200s");
+  reconnected = find_probe (fixture, ELECTOR_RECORD_DROP, 0);
+  g_assert_cmpint (reconnected, >=, 30 * ELECTOR_SEC);
+  g_assert_cmpint (reconnected, <=, 31 * ELECTOR_SEC);
+  g_assert_cmpint (find_probe (fixture, ELECTOR_RECORD_DROP, 1), ==, reconnected);
+  g_assert_cmpint (find_probe (fixture, ELECTOR_RECORD_DELIVER, 0), ==, 32010 * ELECTOR_MSEC);
 }
 
-/* A link holds at most the messages of 120 s, however long the loss lasts. Node 1 sends one in each second. */
+/* The first ten waits double, and add up to 225.06 s. The next one lasts 120 s, and the connection survives it. */
+static void
+test_longest_wait (void)
+{
+  g_autoptr (ElectorFixture) fixture = new_pair (1, "packet-loss 100%");
+
+  elector_fixture_do (fixture, "campaign 1");
+  elector_fixture_run (fixture, "300s");
+  elector_fixture_do (fixture, "packet-loss 0%");
+  elector_fixture_run (fixture, "400s");
+  g_assert_cmpint (find_probe (fixture, ELECTOR_RECORD_DELIVER, 0), ==, 345070 * ELECTOR_MSEC);
+}
+
+/* A link holds at most the messages of TCP's 924.6 s and of 120 s of redialing, however long the loss lasts. Node 1
+ * sends one in each second. */
 static void
 test_bounded_queue (void)
 {
@@ -124,8 +143,8 @@ test_bounded_queue (void)
           elector_world_apply (&fixture->world, &(ElectorFault) { .kind = ELECTOR_FAULT_CAMPAIGN, .node = 1 });
         }
       g_assert_no_error (fixture->world.error);
-      g_assert_cmpuint (fixture->world.n_flights, >, 100);
-      g_assert_cmpuint (fixture->world.n_flights, <=, (i + 1) * 121); /* At 90 %, the replies queue up too. */
+      g_assert_cmpuint (fixture->world.n_flights, >, 900);
+      g_assert_cmpuint (fixture->world.n_flights, <=, (i + 1) * 1046); /* At 90 %, the replies queue up too. */
     }
 }
 
@@ -212,6 +231,7 @@ main (int argc, char **argv)
   g_test_add_func ("/distribution", test_distribution);
   g_test_add_func ("/order", test_order);
   g_test_add_func ("/timeout", test_timeout);
+  g_test_add_func ("/longest-wait", test_longest_wait);
   g_test_add_func ("/bounded-queue", test_bounded_queue);
   g_test_add_func ("/end-of-loss", test_end_of_loss);
   g_test_add_func ("/crash", test_crash);
