@@ -2163,10 +2163,10 @@ N_("a node checks whether it could win before it starts a new term")
 N_("election-timeout must be at least 5 times heartbeat-interval")
 /* Translators: because of [refusal 2] in the preset etcd */
 N_("election-timeout must be at most 50000")
-/* Translators: because of [limit 1] in the preset etcd */
-N_("A transfer takes three message delays. The model transfers leadership to a follower that has just "
-   "replied, but etcd picks the follower that has been connected longest. When that follower was frozen,"
-   " a real transfer failed, and a successor came after 8 s.")
+/* Translators: because of [uncertain transfer] in the preset etcd */
+N_("The time is unknown, because a follower is paused, cut off or just lost at the shutdown. etcd "
+   "transfers leadership to the follower that has been connected longest, which is not modeled. If that "
+   "follower is the silent one, the transfer fails.")
 /* Translators: title of [preset] in the preset kafka-partition */
 N_("Kafka partition")
 /* Translators: summary of [preset] in the preset kafka-partition */
@@ -2274,8 +2274,7 @@ N_("the lease duration must exceed the renew deadline")
 N_("the renew deadline must exceed 1.2 times the retry period")
 /* Translators: because of [limit 1] in the preset kubernetes */
 N_("If requests to the API server vanish instead of failing, a real holder survives only shorter "
-   "outages: 5 to 7 s with the defaults, not 8 to 10 s. Until a holder gives up, it counts as working "
-   "here, although a controller could do little.")
+   "outages. Until a holder gives up, it counts as working here, although a controller could do little.")
 /* Translators: because of [limit 2] in the preset kubernetes */
 N_("ReleaseOnCancel shortens a stop: without it, the others wait for the lease to expire.")
 /* Translators: summary of [preset] in the preset mongodb */
@@ -2283,8 +2282,7 @@ N_("a MongoDB replica set with equal priorities, under writes")
 /* Translators: hint of [preset] in the preset mongodb */
 N_("For arbiters, and for hidden or delayed members, add an option like --members=\"2 data, 1 arbiter\".")
 /* Translators: counted of [preset] in the preset mongodb */
-N_("After a silent loss of its primary, a real PSA set with the defaults elected in 21 s in four of five"
-   " trials, twice as slowly as three data members.")
+N_("With an arbiter, an election can take longer than with data members alone.")
 /* Translators: limits of [preset] in the preset mongodb */
 N_("A simulated client writes every 100 ms, so a longer heartbeatIntervalMillis changes nothing. Without"
    " writes, a real MongoDB survives more pauses than the model does.")
@@ -2321,9 +2319,9 @@ N_("non-voters")
 /* Translators: summary of [setting electionTimeoutMillis] in the preset mongodb */
 N_("how long a secondary waits for its primary")
 /* Translators: because of [limit 1] in the preset mongodb */
-N_("This is the time until the election. After a silent loss of a real primary, majority writes resumed "
-   "after 12 to 23 s with the defaults, and after about 15 s with half the timeout: the winner waits for"
-   " heartbeatTimeoutSecs, and the other secondary for its oplog fetch.")
+N_("An outage ends here with the election. After a silent loss of the primary, majority writes resume "
+   "later: the winner waits for heartbeatTimeoutSecs, and the other secondaries wait for their oplog "
+   "fetch.")
 /* Translators: title of [preset] in the preset zookeeper */
 N_("ZooKeeper")
 /* Translators: summary of [preset] in the preset zookeeper */
@@ -2349,8 +2347,8 @@ N_("the length of a tick; the leader pings twice in each")
 /* Translators: summary of [setting syncLimit] in the preset zookeeper */
 N_("how many ticks a follower waits for its leader")
 /* Translators: because of [limit 1] in the preset zookeeper */
-N_("Processing takes no time in the model, so real servers take longer. On an overloaded host, 4 of 20 "
-   "failovers took 22 to 23 s: the follower gave up connecting, and the winner waited for initLimit.")
+N_("Processing takes no time in the model, so real servers take longer. On an overloaded host, a "
+   "follower can give up connecting, and the winner then waits for initLimit.")
 /* Translators: name of a condition of Find Bugs */
 N_("Without faults")
 /* Translators: passed of a condition of Find Bugs */
@@ -4258,6 +4256,8 @@ N_("This is nextIndex: the first entry to send to each follower. The leader star
    "assuming that the followers have everything before it.")
 /* Translators: first-heartbeat of the listing raft_election */
 N_("The first heartbeat announces the new leader, before another node times out.")
+/* Translators: none-active of the listing raft_election */
+N_("No follower has replied to the new leader yet.")
 /* Translators: first-quorum of the listing raft_election */
 N_("From now on the leader checks that it still reaches a majority.")
 /* Translators: commit-noop of the listing raft_election */
@@ -4535,6 +4535,15 @@ N_("Is the reply from a term that this node no longer leads?")
 N_("Ignores the reply, because it belongs to a term that this node does not lead.")
 /* Translators: add-active of the listing raft_election */
 N_("The follower counts towards the next quorum check.")
+/* Translators: if-heard-majority of the listing raft_election */
+N_("Has a majority replied, including the leader itself?")
+/* Translators: renew-quorum of the listing raft_election */
+N_("Restarts the quorum timer. The leader therefore steps down one election timeout after it last heard "
+   "from a majority.")
+/* Translators: if-count-done of the listing raft_election */
+N_("Has a majority replied since the count began?")
+/* Translators: next-count of the listing raft_election */
+N_("Starts a new count, so that the same replies cannot restart the quorum timer again.")
 /* Translators: if-success of the listing raft_election */
 N_("Has the follower accepted the AppendEntries?")
 /* Translators: call-record-match of the listing raft_election */

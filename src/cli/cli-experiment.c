@@ -213,14 +213,26 @@ names_run (const char *name)
 
 #define NAME_WIDTH_MIN 12
 
+#define VALUE_WIDTH 10
+#define BOUND_WIDTH 17 /* for "at least 10.2 s" */
+
+static int
+get_value_width (const ElectorResults *results)
+{
+  return elector_results_has_bound (results) ? BOUND_WIDTH : VALUE_WIDTH;
+}
+
 /* is_cut: it would have been larger. */
 static void
-print_value (double value, gboolean is_time, gboolean is_cut)
+print_value (const ElectorResults *results, guint setting, double value, gboolean is_cut)
 {
-  g_autofree char *number = is_time ? elector_format_measured ((ElectorTime) value) : g_strdup_printf ("%.1f", value);
-  g_autofree char *text = g_strconcat (is_cut ? ">" : "", number, NULL);
+  gboolean is_time = results->experiment->quantity->unit == ELECTOR_UNIT_TIME;
+  gboolean is_known = elector_results_explain_unknown (results, setting) == NULL;
+  g_autofree char *number = is_time ? elector_results_format_value (results, setting, value, FALSE)
+                                    : g_strdup_printf ("%.1f", value);
+  g_autofree char *text = g_strconcat (is_cut && is_known ? ">" : "", number, NULL);
 
-  g_print (" %10s", text);
+  g_print (" %*s", get_value_width (results), text);
 }
 
 static guint
@@ -237,18 +249,17 @@ static void
 print_row (const ElectorResults *results, guint i, guint width)
 {
   const ElectorSetting *setting = elector_experiment_get_setting (results->experiment, i);
-  gboolean is_time = setting->quantity->unit == ELECTOR_UNIT_TIME;
   g_autofree char *statement = elector_results_format_statement (setting);
   ElectorSummary s;
 
   if (!elector_results_summarize (results, i, &s))
     return;
   g_print ("%-*s", (int) width, setting->name);
-  print_value (s.mean, is_time, s.cut < G_MAXINT64);
-  print_value ((double) s.p50, is_time, s.p50 >= s.cut);
-  print_value ((double) s.p90, is_time, s.p90 >= s.cut);
-  print_value ((double) s.p99, is_time, s.p99 >= s.cut);
-  print_value ((double) s.max, is_time, s.max >= s.cut);
+  print_value (results, i, s.mean, s.cut < G_MAXINT64);
+  print_value (results, i, (double) s.p50, s.p50 >= s.cut);
+  print_value (results, i, (double) s.p90, s.p90 >= s.cut);
+  print_value (results, i, (double) s.p99, s.p99 >= s.cut);
+  print_value (results, i, (double) s.max, s.max >= s.cut);
   g_print (" %10u%s%s\n", s.n_late, *statement != '\0' ? "  " : "", statement);
 }
 
@@ -270,10 +281,10 @@ format_limits (const ElectorExperiment *experiment)
 
 /* The table's median leaves runs out. Where that matters, this prints the median that JSON, CSV and the Lab have. */
 static void
-print_overall_median (const ElectorResults *results, const ElectorSummary *summary)
+print_overall_median (const ElectorResults *results, guint i, const ElectorSummary *summary)
 {
   g_autofree char *median =
-    elector_results_format_value (results->experiment->quantity, (double) summary->p50, summary->p50 >= summary->cut);
+    elector_results_format_value (results, i, (double) summary->p50, summary->p50 >= summary->cut);
 
   g_print (_("  (median of all %u runs: %s)"), results->n, median);
 }
@@ -283,13 +294,14 @@ static void
 print_shares (const ElectorResults *results, const char *title, const char *method)
 {
   guint width = get_name_width (results->experiment);
+  int value_width = get_value_width (results);
   g_autofree char *measure = elector_results_format_measure (results);
 
   elector_cli_print_line (ELECTOR_CLI_HEADLINE, "", title);
   elector_cli_print_line (ELECTOR_CLI_PLAIN, "", measure);
   elector_cli_print_line (ELECTOR_CLI_PLAIN, "", method);
-  g_print ("\n%-*s %10s %10s %10s %10s %10s\n", (int) width, "", elector_results_is_outage (results) ? _("affected") : _("replaced"), "%",
-           _("median"), "p90", _("worst"));
+  g_print ("\n%-*s %10s %10s", (int) width, "", elector_results_is_outage (results) ? _("affected") : _("replaced"), "%");
+  g_print (" %*s %*s %*s\n", value_width, _("median"), value_width, "p90", value_width, _("worst"));
   for (guint i = 0; i < results->experiment->settings->len; i++)
     {
       ElectorSubset subset = elector_results_summarize_subset (results, i);
@@ -302,18 +314,20 @@ print_shares (const ElectorResults *results, const char *title, const char *meth
       if (n_unstruck < results->n)
         g_print (" %10u %10.1f", n, 100.0 * n / (results->n - n_unstruck));
       for (guint k = 0; n_ended > 0 && k < G_N_ELEMENTS (subset.times); k++)
-        print_value ((double) subset.times[k], TRUE, FALSE);
+        print_value (results, i, (double) subset.times[k], FALSE);
       if (n == 0 && elector_results_is_outage (results))
         g_print ("  %s", _("no outage"));
       n_down = elector_results_is_outage (results) ? summary.n_late : elector_results_count_note (results, i, ELECTOR_NOTE_DOWN);
-      if (n_down > 0)
+      if (n_down > 0 && elector_results_explain_unknown (results, i) != NULL)
+        g_print (_("  (only the model is known to be down at the end, in %u of %u runs)"), n_down, results->n);
+      else if (n_down > 0)
         g_print (_("  still down at the end in %u of %u runs"), n_down, results->n);
       if (n > n_ended && !elector_results_is_outage (results))
         g_print (_("  (no time for %u of %u runs, in which a live node never followed the new leader)"), n - n_ended, results->n);
       if (n_unstruck > 0)
         g_print (_("  (not counted: %u of %u runs had no leader for the fault to strike)"), n_unstruck, results->n);
-      if (n_ended > 0 && summary.p50 != subset.times[0])
-        print_overall_median (results, &summary);
+      if (n_ended > 0 && summary.p50 != subset.times[0] && elector_results_explain_unknown (results, i) == NULL)
+        print_overall_median (results, i, &summary);
       g_print ("\n");
     }
 }
@@ -423,13 +437,14 @@ add_subset (json_t *object, const ElectorResults *results, guint i)
   static const char *const suffixes[] = { "_p50_us", "_p90_us", "_max_us" };
   const char *id = elector_results_get_subset_id (results);
   ElectorSubset subset = elector_results_summarize_subset (results, i);
+  gboolean has_times = subset.n_timed > 0 && elector_results_explain_unknown (results, i) == NULL;
 
   json_object_set_new (object, id, json_integer (subset.n));
   for (guint k = 0; k < G_N_ELEMENTS (suffixes); k++)
     {
       g_autofree char *key = g_strconcat (id, suffixes[k], NULL);
 
-      json_object_set_new (object, key, subset.n_timed > 0 ? json_integer (subset.times[k]) : json_null ());
+      json_object_set_new (object, key, has_times ? json_integer (subset.times[k]) : json_null ());
     }
 }
 
@@ -439,6 +454,17 @@ add_replacements (json_t *object, const ElectorResults *results, guint i)
   json_object_set_new (object, "no_leader", json_integer (elector_results_count_unstruck (results, i)));
   json_object_set_new (object, "replaced_by", faults_to_json (results, i, ELECTOR_NOTE_REPLACED));
   json_object_set_new (object, "still_down", json_integer (elector_results_count_note (results, i, ELECTOR_NOTE_DOWN)));
+}
+
+static void
+add_validity (json_t *object, const ElectorResults *results, guint i)
+{
+  const char *unknown = elector_results_explain_unknown (results, i);
+  const char *bound = elector_results_explain_bound (results, i);
+
+  json_object_set_new (object, "at_least", json_boolean (bound != NULL));
+  json_object_set_new (object, "time_unknown", json_boolean (unknown != NULL));
+  json_object_set_new (object, "time_note", elector_json_string (unknown != NULL ? unknown : bound));
 }
 
 static void
@@ -471,14 +497,17 @@ print_json (const ElectorResults *results)
       json_object_set_new (object, "missed_faults", faults_to_json (results, i, ELECTOR_NOTE_MISSED));
       if (elector_results_get_caveat (results, i) != NULL)
         json_object_set_new (object, "outage_note", elector_json_string (elector_results_get_caveat (results, i)));
+      if (elector_results_times_product (results))
+        add_validity (object, results, i);
       json_array_append_new (settings, object);
     }
   elector_cli_print_json (settings, TRUE);
 }
 
 static void
-print_preset_notes (const ElectorExperiment *experiment)
+print_preset_notes (const ElectorResults *results)
 {
+  const ElectorExperiment *experiment = results->experiment;
   const ElectorSetting *first = elector_experiment_get_setting (experiment, 0);
   const ElectorPresetUse *use = elector_scenario_get_preset (first->scenario);
 
@@ -489,8 +518,9 @@ print_preset_notes (const ElectorExperiment *experiment)
   if (use->is_complete && elector_setting_awaits_replacement (first))
     elector_cli_print_line (ELECTOR_CLI_PLAIN, "",
                             _("The fault strikes at the same time in each run. Leave that time out to draw it at random."));
-  if (use->is_complete)
-    elector_cli_print_preset_limits (use->preset, g_strv_length (use->preset->limits));
+  if (use->is_complete) /* The notes on a bound have already stated the limit of its failure. */
+    elector_cli_print_preset_limits (use->preset, elector_results_has_bound (results) ? use->preset->n_general_limits
+                                                                                      : g_strv_length (use->preset->limits));
   else
     g_print ("%s\n    elector-cli forecast %s\n", _("To ask about your own cluster, add its settings to:"),
              use->preset->id);
@@ -517,7 +547,7 @@ print_results (const ElectorResults *results, ElectorCliFormat format)
     return;
   notes = elector_results_format_notes (results);
   g_print ("%s", notes);
-  print_preset_notes (results->experiment);
+  print_preset_notes (results);
 }
 
 /* --- Making it --- */

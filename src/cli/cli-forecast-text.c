@@ -140,12 +140,14 @@ add_figures (GPtrArray *cells, const ElectorForecast *forecast, const ElectorFor
   if (row->p50 == ELECTOR_NEVER && (row->n_interrupted == 0 || row->n_interrupted == forecast->n_runs))
     return;
   g_ptr_array_add (cells, elector_forecast_format_interrupted (forecast, row));
+  if (row->is_time_unknown)
+    return;
   g_ptr_array_add (cells,
                    (row->p50 != ELECTOR_NEVER ? elector_forecast_format_outage : format_briefly) (row, row->p50));
   g_ptr_array_add (cells, format_briefly (row, row->p99));
   if (usual != NULL)
     g_ptr_array_add (cells, usual->outcome == ELECTOR_FORECAST_RECOVERS && usual->n_interrupted > 0
-                                    && !elector_forecast_row_is_unstable (usual)
+                                    && !usual->is_time_unknown && !elector_forecast_row_is_unstable (usual)
                                 ? format_briefly (usual, usual->p50)
                                 : g_strdup (elector_forecast_row_get_title (usual)));
 }

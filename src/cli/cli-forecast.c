@@ -126,8 +126,8 @@ make_measure (const ElectorForecastRow *row)
 {
   gboolean is_first_only = elector_forecast_row_is_unstable (row) && row->watched == 0;
 
-  return json_pack ("{s:s, s:i}", "measure", is_first_only ? "first-outage" : "outage", "stability_runs",
-                    (int) row->stability.n_runs);
+  return json_pack ("{s:s, s:i, s:b, s:b}", "measure", is_first_only ? "first-outage" : "outage", "stability_runs",
+                    (int) row->stability.n_runs, "at_least", row->may_be_longer, "time_unknown", row->is_time_unknown);
 }
 
 static json_t *

@@ -9,6 +9,7 @@
 #include "cli/cli-terminal.h"
 #include "core/judge-text.h"
 #include "core/node-text.h"
+#include "experiments/forecast.h"
 #include "outlook/header.h"
 #include "outlook/outlook.h"
 #include "outlook/replicas.h"
@@ -653,22 +654,71 @@ get_outage_caveat (ElectorRun *run)
   return elector_outage_get_caveat (elector_scenario_get_network (inputs), faults, n_faults);
 }
 
+/* Returns the limit that the run's product declares for its outages, or NULL. *is_bound: they are lower bounds. */
+static const char *
+get_outage_limit (ElectorRun *run, gboolean *is_bound)
+{
+  ElectorPlace end = elector_run_get_place (run);
+  g_autoptr (ElectorScenario) inputs = elector_run_copy_inputs (run, &end);
+  guint n_faults;
+  const ElectorFault *faults = elector_scenario_get_faults (inputs, &n_faults);
+
+  while (n_faults > 0 && faults[n_faults - 1].time > end.time)
+    n_faults--;
+  return elector_forecast_find_limit_of_faults (elector_run_get_scenario (run), faults, n_faults, is_bound);
+}
+
+/* Returns why the first of these intervals with an unknown length has none, or NULL. */
+static const char *
+explain_unknown (const GArray *intervals)
+{
+  for (guint i = 0; i < intervals->len; i++)
+    if (g_array_index (intervals, ElectorCliInterval, i).unknown != NULL)
+      return g_array_index (intervals, ElectorCliInterval, i).unknown;
+  return NULL;
+}
+
 static void
 add_outages (json_t *object, const ElectorCliPrinter *self)
 {
   json_t *outages = json_array ();
   const char *caveat = get_outage_caveat (self->run);
+  gboolean is_bound = FALSE;
+  const char *limit = get_outage_limit (self->run, &is_bound);
 
   for (guint i = 0; i < self->outages->len; i++)
     {
-      ElectorRange outage = g_array_index (self->outages, ElectorRange, i);
+      const ElectorCliInterval *outage = &g_array_index (self->outages, ElectorCliInterval, i);
+      gboolean has_ended = outage->span.high != ELECTOR_NEVER;
+      json_t *item = json_pack ("{s:I, s:o?}", "start_us", (json_int_t) outage->span.low, "end_us",
+                                has_ended ? json_integer (outage->span.high) : NULL);
 
-      json_array_append_new (outages, json_pack ("{s:I, s:o?}", "start_us", (json_int_t) outage.low, "end_us",
-                                                 outage.high != ELECTOR_NEVER ? json_integer (outage.high) : NULL));
+      if (outage->unknown != NULL)
+        json_object_update_new (item, json_pack ("{s:b, s:o}", "time_unknown", TRUE, "time_note",
+                                                 elector_json_string (outage->unknown)));
+      else if (is_bound && has_ended)
+        json_object_update_new (item, json_pack ("{s:b, s:o}", "at_least", TRUE, "time_note", elector_json_string (limit)));
+      json_array_append_new (outages, item);
     }
   json_object_set_new (object, "outages", outages);
   if (caveat != NULL)
     json_object_set_new (object, "outage_note", elector_json_string (caveat));
+}
+
+static void
+add_failovers (json_t *object, const GArray *failovers)
+{
+  g_autoptr (json_t) lengths = json_array ();
+
+  for (guint i = 0; i < failovers->len; i++)
+    {
+      const ElectorCliInterval *failover = &g_array_index (failovers, ElectorCliInterval, i);
+
+      if (failover->unknown == NULL)
+        json_array_append_new (lengths, json_integer (failover->span.high - failover->span.low));
+    }
+  if (json_array_size (lengths) > 0)
+    json_object_set (object, "failovers_us", lengths);
 }
 
 static void
@@ -694,11 +744,7 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
     }
   add_lock_notes (object, end->config);
   add_faults (object, "waiting_faults", self->run, FAULT_WAITING);
-  if (self->failovers->len > 0)
-    json_object_set_new (object, "failovers_us", json_array ());
-  for (guint i = 0; i < self->failovers->len; i++)
-    json_array_append_new (json_object_get (object, "failovers_us"),
-                           json_integer (g_array_index (self->failovers, ElectorTime, i)));
+  add_failovers (object, self->failovers);
   if (self->checks != NULL)
     add_outages (object, self);
   elector_cli_print_json (object, FALSE);
@@ -767,7 +813,9 @@ print_quantity (const ElectorCliPrinter *self, const ElectorQuantity *quantity, 
                 const ElectorState *end)
 {
   gint64 value = elector_counts_get (counts, quantity);
-  g_autofree char *duration = elector_format_measured (value);
+  /* The only time among the quantities is that without a leader, which includes the outages. */
+  g_autofree char *duration = explain_unknown (self->outages) != NULL ? g_strdup (_("unknown"))
+                                                                      : elector_format_measured (value);
 
   /* A program that reports no candidates may still hold elections. */
   if (value == 0 && end->config->protocol->script != NULL && g_str_equal (quantity->id, "elections"))
@@ -929,6 +977,16 @@ print_margin (const ElectorConfig *config)
 
 #define FAILOVERS_SHOWN 5
 
+static char *
+format_length (const ElectorCliInterval *interval, gboolean is_bound)
+{
+  g_autofree char *length = elector_format_measured (interval->span.high - interval->span.low);
+
+  if (interval->unknown != NULL)
+    return g_strdup (_("an unknown time"));
+  return is_bound ? g_strdup_printf (_("at least %s"), length) : g_steal_pointer (&length);
+}
+
 static void
 print_failovers (const GArray *times)
 {
@@ -936,7 +994,8 @@ print_failovers (const GArray *times)
 
   for (guint i = 0; i < MIN (times->len, FAILOVERS_SHOWN); i++)
     {
-      g_autofree char *time = elector_format_measured (g_array_index (times, ElectorTime, i));
+      const ElectorCliInterval *failover = &g_array_index (times, ElectorCliInterval, i);
+      g_autofree char *time = failover->unknown != NULL ? g_strdup (_("unknown")) : format_length (failover, FALSE);
 
       g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", time);
     }
@@ -968,12 +1027,17 @@ print_outages (const ElectorCliPrinter *self)
   const char *caveat = get_outage_caveat (self->run);
   guint n_ended = self->outages->len - elector_outage_watch_is_down (&self->watch);
   g_autofree char *since = elector_format_clock (self->watch.outage.low);
+  const char *unknown = explain_unknown (self->outages);
+  gboolean is_bound = FALSE;
+  const char *limit = get_outage_limit (self->run, &is_bound);
+  gboolean shows_length = FALSE;
 
   for (guint i = 0; i < MIN (n_ended, FAILOVERS_SHOWN); i++)
     {
-      ElectorRange outage = g_array_index (self->outages, ElectorRange, i);
-      g_autofree char *length = elector_format_measured (outage.high - outage.low), *start = elector_format_clock (outage.low);
+      const ElectorCliInterval *outage = &g_array_index (self->outages, ElectorCliInterval, i);
+      g_autofree char *length = format_length (outage, is_bound), *start = elector_format_clock (outage->span.low);
 
+      shows_length |= outage->unknown == NULL;
       /* Translators: the length of an outage, and when it began */
       g_string_append_printf (g_string_append (text, i > 0 ? ", " : ""), _("%s from %s"), length, start);
     }
@@ -985,6 +1049,10 @@ print_outages (const ElectorCliPrinter *self)
                                                                               : _("still down at the end, since %s"), since);
   print_escaped (_("Outages:"), " ",
                  text->len > 0 ? text->str : self->watch.has_worked ? C_("outages", "none") : _("no leader was ever elected"));
+  if (unknown != NULL)
+    print_escaped (" ", " ", unknown);
+  if (limit != NULL && shows_length)
+    print_escaped (" ", " ", limit);
   if (caveat != NULL)
     print_escaped (" ", " ", caveat);
 }
@@ -1024,6 +1092,16 @@ print_recipe_json (const ElectorCliPrinter *self)
   elector_cli_print_json (object, FALSE);
 }
 
+/* uncertainties: the bits of ElectorUncertainty that held during it. */
+static void
+add_interval (const ElectorCliPrinter *self, GArray *intervals, ElectorRange span, guint uncertainties)
+{
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (elector_run_get_scenario (self->run))->preset;
+  ElectorCliInterval interval = { span, elector_preset_explain_uncertainty (preset, uncertainties) };
+
+  g_array_append_val (intervals, interval);
+}
+
 /* Like elector_run_step(), with the checks. An outage or a failover counts in full if it ends after self->since. */
 static gboolean
 step (ElectorCliPrinter *self, ElectorTime until)
@@ -1039,9 +1117,13 @@ step (ElectorCliPrinter *self, ElectorTime until)
     elector_outage_watch_fold (&self->watch, elector_trace_get_record (trace, position));
   news = elector_outage_watch_look (&self->watch, world);
   if ((news & ELECTOR_WATCH_OUTAGE_ENDED) != 0 && world->time >= self->since)
-    g_array_append_val (self->outages, self->watch.outage);
+    add_interval (self, self->outages, self->watch.outage, elector_world_list_uncertainties (world, self->watch.outage.low));
   if ((news & ELECTOR_WATCH_FAILED_OVER) != 0 && world->time >= self->since)
-    g_array_append_val (self->failovers, self->watch.failover);
+    {
+      ElectorRange failover = { world->time - self->watch.failover, world->time };
+
+      add_interval (self, self->failovers, failover, elector_world_list_uncertainties (world, failover.low));
+    }
   return happened;
 }
 
@@ -1150,7 +1232,8 @@ print_summary (ElectorCliPrinter *self)
 
   elector_counts_read_since (&counts, end, &self->before);
   if (elector_outage_watch_is_down (&self->watch))
-    g_array_append_val (self->outages, self->watch.outage);
+    add_interval (self, self->outages, self->watch.outage,
+                  elector_outage_watch_list_open_uncertainties (&self->watch, elector_run_get_world (self->run)));
   if (self->format == ELECTOR_CLI_JSON)
     print_summary_json (self, &counts, end);
   else
@@ -1350,8 +1433,8 @@ int
 elector_cli_print_run (ElectorCliPrinter *self)
 {
   ElectorTime until = elector_scenario_get_until (elector_run_get_scenario (self->run));
-  g_autoptr (GArray) failovers = g_array_new (FALSE, FALSE, sizeof (ElectorTime));
-  g_autoptr (GArray) outages = g_array_new (FALSE, FALSE, sizeof (ElectorRange));
+  g_autoptr (GArray) failovers = g_array_new (FALSE, FALSE, sizeof (ElectorCliInterval));
+  g_autoptr (GArray) outages = g_array_new (FALSE, FALSE, sizeof (ElectorCliInterval));
   g_auto (Checks) checks = { 0 };
   g_autoptr (GError) error = NULL;
   int status;

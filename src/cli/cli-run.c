@@ -7,7 +7,6 @@
 #include "base/units.h"
 #include "cli/cli-terminal.h"
 #include "cli/cli-words.h"
-#include "experiments/forecast.h"
 #include "run/run-file.h"
 #include "run/scenario-point.h"
 #include "run/scenario-preset.h"
@@ -101,26 +100,6 @@ save_run (ElectorRun *run, const char *path, GError **error)
   g_autofree char *text = elector_run_file_format (branches);
 
   return elector_run_file_save (file, text, error) || elector_cli_blame ("--output", error);
-}
-
-/* If a product shuts down in this run, says how the real one differs from the model then. */
-static void
-print_shutdown_limit (ElectorScenario *scenario)
-{
-  const ElectorSystemPreset *product = elector_scenario_get_preset (scenario)->preset;
-  guint n_faults;
-  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
-  const char *limit = NULL;
-
-  for (guint i = 0; product != NULL && limit == NULL && i < n_faults; i++)
-    if (faults[i].kind == ELECTOR_FAULT_SHUTDOWN && faults[i].time <= elector_scenario_get_until (scenario))
-      limit = elector_preset_find_limit (product, elector_loss_kind_to_id (ELECTOR_LOSS_LEADER_STOPPED),
-                                         &(gboolean) { FALSE });
-  if (limit != NULL)
-    {
-      g_print ("\n%s\n", _("When a real leader shuts down:"));
-      elector_cli_print_line (ELECTOR_CLI_PLAIN, "  - ", limit);
-    }
 }
 
 /* Whether stricter guarantees could make the run fail. They may forbid a violation that is allowed now. Those of a base
@@ -221,8 +200,6 @@ elector_cli_run (int argc, char **argv, GError **error)
     elector_cli_print_line (ELECTOR_CLI_PLAIN, "", resolved);
   start = elector_trace_get_length (elector_run_get_trace (run));
   status = elector_cli_print_run (printer);
-  if (printer->format == ELECTOR_CLI_TEXT)
-    print_shutdown_limit (elector_run_get_scenario (run));
   missed = elector_run_check_point (run, start);
   if (missed != NULL)
     g_printerr (_("elector-cli: warning: %s\n"), missed->message);

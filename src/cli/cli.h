@@ -78,6 +78,13 @@ gboolean elector_cli_scenario_has_run (const ElectorCliScenario *self);
 gboolean elector_cli_blame (const char *option, GError **error);
 gboolean elector_cli_blame_given (ElectorGivenPart part, GError **error);
 
+/* An outage or a failover. */
+typedef struct
+{
+  ElectorRange span;   /* high is ELECTOR_NEVER if it has not ended */
+  const char *unknown; /* translated: why its length says nothing about the run's product; or NULL */
+} ElectorCliInterval;
+
 /* Prints the records of a run, and its summary, to standard output. The first six are wishes. */
 typedef struct
 {
@@ -92,8 +99,8 @@ typedef struct
   guint stated;          /* bit i: the text has stated a violation of property i that has not ended */
   ElectorCounts before; /* what had been counted when since came */
   ElectorOutageWatch watch;
-  GArray *outages;      /* of ElectorRange */
-  GArray *failovers;    /* of ElectorTime */
+  GArray *outages;      /* of ElectorCliInterval */
+  GArray *failovers;    /* likewise */
   ElectorSafety safety; /* the logs after the last record that was printed as JSON */
   struct ElectorCliChecks *checks; /* what is watched besides the properties; NULL for a recorded run */
 } ElectorCliPrinter;

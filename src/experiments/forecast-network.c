@@ -52,11 +52,13 @@ append_stability (const ElectorForecast *self, GString *text)
     g_string_append (text, _ ("It is unstable even if no member fails."));
   else if (self->has_packet_loss && first->outcome == ELECTOR_FORECAST_UNKNOWN)
     g_string_append (text, _ ("With this packet loss, it is unknown whether it keeps a leader."));
+  else if (first->is_time_unknown)
+    return;
   else if (self->has_packet_loss && first->outcome <= ELECTOR_FORECAST_RECOVERS)
     g_string_append (text, first->stability.changes_per_hour + first->stability.leaderless_share > 0
                                ? _ ("This packet loss deposes the leader now and then.")
                                : _ ("This packet loss deposed no leader."));
-  if (text->len > 0)
+  if (text->len > 0 && first->stability.n_runs > 0)
     elector_forecast_append (text, " ", elector_forecast_format_stability (first));
 }
 

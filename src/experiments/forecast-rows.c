@@ -42,7 +42,8 @@ typedef struct
   guint8 has_effect;
   guint8 has_failed; /* the leader */
   guint8 has_one_outage;
-  guint8 has_error; /* of the program */
+  guint8 has_error;     /* of the program */
+  guint8 uncertainties; /* of its outages: bits of ElectorUncertainty */
 } Sample;
 
 typedef struct
@@ -180,6 +181,8 @@ take_sample (const ElectorForecastTable *self, const ElectorForecastFailure *fai
   sample.has_one_outage = sample.outage == branch->first_outage;
   sample.has_failed = (guint8) branch->has_failed;
   sample.has_error = branch->world.error != NULL;
+  sample.uncertainties =
+      (guint8) (branch->uncertainties | elector_outage_watch_list_open_uncertainties (&branch->watch, &branch->world));
   if (run->error != NULL)
     sample.outcome = ELECTOR_FORECAST_UNKNOWN;
   else if (branch->watch.n_working == 0)
@@ -271,29 +274,57 @@ elector_forecast_find_limit (const ElectorForecast *self, ElectorLossKind kind, 
   return preset != NULL ? elector_preset_find_limit (preset, elector_loss_kind_to_id (kind), is_bound) : NULL;
 }
 
-/* Asked faults have the limit of the usual failure that one of them resembles. */
-static const char *
-find_asked_limit (const ElectorForecastTable *self, gboolean *is_bound)
+/* Repairs, clients and the campaign with which a preset starts are no failures. */
+static gboolean
+is_failure (const ElectorFault *fault)
 {
+  switch ((int) fault->kind)
+    {
+    case ELECTOR_FAULT_RECOVER:
+    case ELECTOR_FAULT_RESUME:
+    case ELECTOR_FAULT_RESTORE:
+    case ELECTOR_FAULT_HEAL:
+    case ELECTOR_FAULT_WRITE:
+    case ELECTOR_FAULT_WRITES:
+    case ELECTOR_FAULT_FENCING:
+    case ELECTOR_FAULT_CAMPAIGN:
+      return FALSE;
+    default:
+      return TRUE;
+    }
+}
+
+/* Returns the usual failure that a fault resembles. */
+static ElectorLossKind
+classify (const ElectorFault *fault, const ElectorConfig *config)
+{
+  if (fault->kind == ELECTOR_FAULT_PARTITION || fault->kind == ELECTOR_FAULT_CUT || fault->kind == ELECTOR_FAULT_LOSS
+      || fault->kind == ELECTOR_FAULT_PACKET_LOSS)
+    return ELECTOR_LOSS_LEADER_ISOLATED;
+  if (elector_config_is_server (config, fault->node))
+    return ELECTOR_LOSS_SERVER;
+  if (fault->kills)
+    return ELECTOR_LOSS_LEADER_KILLED;
+  if (fault->kind == ELECTOR_FAULT_SHUTDOWN || fault->kind == ELECTOR_FAULT_TRANSFER)
+    return ELECTOR_LOSS_LEADER_STOPPED;
+  return ELECTOR_LOSS_LEADER;
+}
+
+const char *
+elector_forecast_find_limit_of_faults (ElectorScenario *scenario, const ElectorFault *faults, guint n_faults,
+                                       gboolean *is_bound)
+{
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (scenario)->preset;
   const char *limit = NULL;
 
-  for (guint i = 0; !*is_bound && i <= self->plan->n_further; i++)
+  *is_bound = FALSE;
+  for (guint i = 0; preset != NULL && !*is_bound && i < n_faults; i++)
     {
-      const ElectorFault *fault = &self->plan->fault[i];
-      ElectorLossKind kind = ELECTOR_LOSS_LEADER;
+      const char *failure = elector_loss_kind_to_id (classify (&faults[i], elector_scenario_get_config (scenario)));
+      const char *found = is_failure (&faults[i]) ? elector_preset_find_limit (preset, failure, is_bound) : NULL;
 
-      if (fault->kind == ELECTOR_FAULT_PARTITION || fault->kind == ELECTOR_FAULT_CUT
-          || fault->kind == ELECTOR_FAULT_LOSS || fault->kind == ELECTOR_FAULT_PACKET_LOSS)
-        kind = ELECTOR_LOSS_LEADER_ISOLATED;
-      else if (elector_config_is_server (self->config, fault->node))
-        kind = ELECTOR_LOSS_SERVER;
-      else if (fault->kills)
-        kind = ELECTOR_LOSS_LEADER_KILLED;
-      else if (fault->kind == ELECTOR_FAULT_SHUTDOWN || fault->kind == ELECTOR_FAULT_TRANSFER)
-        kind = ELECTOR_LOSS_LEADER_STOPPED;
-      const char *found = elector_forecast_find_limit (self->forecast, kind, is_bound);
-
-      limit = found != NULL ? found : limit;
+      if (found != NULL)
+        limit = found;
     }
   return limit;
 }
@@ -317,7 +348,8 @@ count_outages (const ElectorForecastTable *self, ElectorForecastRow *row, const 
     elector_forecast_rank (outages, row->n_interrupted, &row->p50, &row->p99);
   if (row->n_interrupted > 0 ? row->p50 != ELECTOR_NEVER : has_failed)
     row->limit = row->kind == ELECTOR_LOSS_ASKED
-                     ? find_asked_limit (self, &row->may_be_longer)
+                     ? elector_forecast_find_limit_of_faults (self->forecast->scenario, self->plan->fault,
+                                                              self->plan->n_further + 1, &row->may_be_longer)
                      : elector_forecast_find_limit (self->forecast, row->kind, &row->may_be_longer);
 }
 
@@ -609,6 +641,31 @@ export_warning (const ElectorForecastTable *self, guint index, const char *title
   return elector_forecast_run_export (&run, faults, end.world.time, title);
 }
 
+/* One uncertain run is enough, because the percentiles of the other runs would leave out the slow ones. */
+static void
+withhold_uncertain_times (const ElectorForecastTable *self, ElectorForecastRow *row, const Sample *samples)
+{
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (self->forecast->scenario)->preset;
+  guint uncertainties = 0;
+  const char *explanation = NULL;
+  g_autofree char *other_reason = NULL;
+
+  for (guint i = 0; i < row->n_runs; i++)
+    uncertainties |= samples[i].uncertainties;
+  explanation = elector_preset_explain_uncertainty (preset, uncertainties);
+  if (explanation == NULL || row->outcome == ELECTOR_FORECAST_DOWN)
+    return;
+  row->is_time_unknown = TRUE;
+  row->p50 = row->p99 = ELECTOR_NEVER;
+  row->limit = NULL;
+  row->may_be_longer = FALSE;
+  /* The share of the time without a leader would state the same times in another form. */
+  if (!row->stability.is_unstable)
+    row->stability = (ElectorForecastStability) { 0 };
+  other_reason = g_steal_pointer (&row->reason);
+  row->reason = g_strjoin (" ", explanation, other_reason, NULL);
+}
+
 static void
 conclude (const ElectorForecastTable *self, guint index, GCancellable *cancellable)
 {
@@ -651,6 +708,7 @@ conclude (const ElectorForecastTable *self, guint index, GCancellable *cancellab
     explain_changes (self, row, samples, &end);
   if (row->reason == NULL)
     row->reason = warn (self, row, samples, &end);
+  withhold_uncertain_times (self, row, samples);
   if (row->kind == ELECTOR_LOSS_ASKED)
     name_targets (self, row, &run);
 }

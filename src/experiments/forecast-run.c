@@ -58,6 +58,8 @@ look (ElectorForecastBranch *self)
     return;
   if (n_working != 1)
     *(n_working == 0 ? &self->outage : &self->overlap) += self->world.time - self->changed;
+  if (n_working == 0)
+    self->uncertainties |= elector_world_list_uncertainties (&self->world, self->changed);
   if (self->first_outage == 0)
     self->first_outage = self->outage;
   self->changed = self->world.time;

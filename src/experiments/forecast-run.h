@@ -24,6 +24,7 @@ typedef struct
   ElectorTime outage;       /* the total time without a working leader until then */
   ElectorTime overlap;      /* and with several */
   ElectorTime first_outage; /* its length once it has ended, or 0 */
+  guint uncertainties;      /* of those outages that have ended: bits of ElectorUncertainty */
   guint n_elected;          /* how often a node has become the leader */
   ElectorTime elected;      /* when one last did */
 } ElectorForecastBranch;

@@ -115,6 +115,7 @@ typedef struct
   guint n_split;                  /* runs in which two leaders work at once */
   ElectorTime p50;                /* of their total outage; ELECTOR_NEVER if there is none, or if it had no end */
   ElectorTime p99;
+  gboolean is_time_unknown; /* The model cannot time these outages. Both are then ELECTOR_NEVER, and reason says why. */
   ElectorTime watched;      /* for how long every run was watched; 0 if each ended with its outcome */
   char *reason;             /* translated: why it is down, unknown or split, or else a warning; or NULL */
   const char *limit;        /* translated: how the product's outage may differ; or NULL */
@@ -175,6 +176,11 @@ const ElectorForecastRow *elector_forecast_find_row (const ElectorForecast *self
 
 /* One run of a pause or of the asked fault: one that deposes the leader, if any does. */
 ElectorScenario *elector_forecast_make_example (const ElectorForecast *self, const ElectorForecastPoint *point);
+
+/* Returns the translated limit that the scenario's product declares for the outages that these faults cause, or NULL.
+ * *is_bound says whether the product's outages are at least as long as the model's. */
+const char *elector_forecast_find_limit_of_faults (ElectorScenario *scenario, const ElectorFault *faults,
+                                                   guint n_faults, gboolean *is_bound);
 
 /* Never NULL. A deployment may have sites that the scenario lacks. */
 const ElectorSites *elector_forecast_get_sites (const ElectorForecast *self);

@@ -8,6 +8,7 @@
 #include "base/memory.h"
 #include "base/units.h"
 #include "core/node-text.h"
+#include "experiments/forecast.h"
 #include "run/run-file.h"
 #include "run/scenario-preset.h"
 #include "script/script.h"
@@ -383,6 +384,65 @@ elector_results_summarize_subset (const ElectorResults *self, guint setting)
   return subset;
 }
 
+/* --- What the times say about a real product --- */
+
+static const ElectorSystemPreset *
+get_preset (const ElectorResults *self, guint setting)
+{
+  return elector_scenario_get_preset (elector_experiment_get_setting (self->experiment, setting)->scenario)->preset;
+}
+
+/* Whether the values are times, and those of some setting are a product's. Only such values are unknown, or bounds. */
+gboolean
+elector_results_times_product (const ElectorResults *self)
+{
+  for (guint i = 0; i < self->experiment->settings->len; i++)
+    if (get_preset (self, i) != NULL)
+      return self->experiment->quantity->unit == ELECTOR_UNIT_TIME;
+  return FALSE;
+}
+
+/* Returns a translated sentence on why a setting's times must not be shown, or NULL. One uncertain run is enough,
+ * because the statistics of the other runs would leave out the slow ones. */
+const char *
+elector_results_explain_unknown (const ElectorResults *self, guint setting)
+{
+  guint uncertainties = 0;
+
+  for (guint i = 0; i < ELECTOR_N_UNCERTAINTIES; i++)
+    if (elector_results_count_note (self, setting, ELECTOR_NOTE (ELECTOR_NOTE_UNCERTAIN, i)) > 0)
+      uncertainties |= 1u << i;
+  return elector_preset_explain_uncertainty (get_preset (self, setting), uncertainties);
+}
+
+/* Returns a translated sentence on why a setting's outages are only lower bounds, or NULL. */
+const char *
+elector_results_explain_bound (const ElectorResults *self, guint setting)
+{
+  const ElectorSetting *own = elector_experiment_get_setting (self->experiment, setting);
+  const ElectorFault crash = { .kind = ELECTOR_FAULT_CRASH };
+  guint n_faults = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (own->scenario, &n_faults);
+  gboolean is_bound = FALSE;
+  const char *limit = NULL;
+
+  if (!elector_results_is_outage (self) || elector_results_explain_unknown (self, setting) != NULL)
+    return NULL;
+  limit = elector_forecast_find_limit_of_faults (own->scenario, faults, n_faults, &is_bound);
+  if (!is_bound && own->crashes)
+    limit = elector_forecast_find_limit_of_faults (own->scenario, &crash, 1, &is_bound);
+  return is_bound ? limit : NULL;
+}
+
+gboolean
+elector_results_has_bound (const ElectorResults *self)
+{
+  for (guint i = 0; i < self->experiment->settings->len; i++)
+    if (elector_results_explain_bound (self, i) != NULL)
+      return TRUE;
+  return FALSE;
+}
+
 /* --- Words --- */
 
 /* Says where the measurement of a setting begins and ends, as elector_setting_run() decides that. */
@@ -430,15 +490,22 @@ elector_results_format_method (const ElectorResults *self)
   return g_strjoin (" ", measure, runs, NULL);
 }
 
-/* A value with its unit, "176 ms", or a number. is_cut: it is only known to be larger, "> 20.0 s". */
+/* A value of a setting: "176 ms", "at least 10.2 s", "unknown", or a number. is_cut: it is only known to be larger,
+ * "> 20.0 s". */
 char *
-elector_results_format_value (const ElectorQuantity *quantity, double value, gboolean is_cut)
+elector_results_format_value (const ElectorResults *self, guint setting, double value, gboolean is_cut)
 {
   g_autofree char *time = elector_format_measured ((ElectorTime) value);
 
-  if (quantity->unit == ELECTOR_UNIT_TIME)
-    return g_strconcat (is_cut ? "> " : "", time, NULL);
-  return g_strdup_printf (value < 100 ? "%.4g" : "%.0f", value);
+  if (self->experiment->quantity->unit != ELECTOR_UNIT_TIME)
+    return g_strdup_printf (value < 100 ? "%.4g" : "%.0f", value);
+  if (elector_results_explain_unknown (self, setting) != NULL)
+    return g_strdup (_("unknown"));
+  if (is_cut)
+    return g_strconcat ("> ", time, NULL);
+  if (value > 0 && elector_results_explain_bound (self, setting) != NULL)
+    return g_strdup_printf (_("at least %s"), time);
+  return g_steal_pointer (&time);
 }
 
 static void
@@ -540,6 +607,10 @@ format_notes (const ElectorResults *results, guint i)
     if (elector_results_count_note (results, i, ELECTOR_NOTE (ELECTOR_NOTE_LED, node)) == results->n)
       g_string_append_printf (text, _("Node %u led in every run; with another leader, the result may differ.\n"),
                               elector_config_get_id (config, node));
+  if (elector_results_explain_unknown (results, i) != NULL)
+    g_string_append_printf (text, "%s\n", elector_results_explain_unknown (results, i));
+  if (elector_results_explain_bound (results, i) != NULL)
+    g_string_append_printf (text, "%s\n", elector_results_explain_bound (results, i));
   if (elector_results_get_caveat (results, i) != NULL)
     g_string_append_printf (text, "%s\n", elector_results_get_caveat (results, i));
   return g_string_free (text, FALSE);
@@ -578,7 +649,8 @@ elector_results_list_columns (const ElectorResults *self)
                              : "crash,starter,name,measure,n,late,mean,min,p10,p50,p90,p99,max", ",", -1);
 }
 
-/* What stands there for a setting; nothing where a value is only known to be larger. NULL: it has no runs. */
+/* What stands there for a setting; nothing where a value is unknown, or only known to be larger. NULL: it has no
+ * runs. */
 GStrv
 elector_results_list_row (const ElectorResults *self, guint i)
 {
@@ -589,6 +661,8 @@ elector_results_list_row (const ElectorResults *self, guint i)
 
   if (!elector_results_summarize (self, i, &s))
     return NULL;
+  if (elector_results_explain_unknown (self, i) != NULL)
+    s.cut = 0;
   g_ascii_formatd (mean, sizeof mean, "%.3f", s.mean);
   g_ptr_array_add (row, setting->crashes ? elector_format_range (&setting->crash) : g_strdup (""));
   g_ptr_array_add (row, g_strdup (elector_starters[setting->starter]));
@@ -617,13 +691,25 @@ static void
 append_subset (GString *text, const ElectorResults *self, guint setting)
 {
   ElectorSubset subset = elector_results_summarize_subset (self, setting);
+  gboolean has_times = subset.n_timed > 0 && elector_results_explain_unknown (self, setting) == NULL;
 
   g_string_append_printf (text, ",%u", subset.n);
   for (guint k = 0; k < G_N_ELEMENTS (subset.times); k++)
-    if (subset.n_timed > 0)
+    if (has_times)
       g_string_append_printf (text, ",%" PRIi64, subset.times[k]);
     else
       g_string_append_c (text, ',');
+}
+
+static void
+append_validity (GString *text, const ElectorResults *self, guint setting)
+{
+  const char *unknown = elector_results_explain_unknown (self, setting);
+  const char *bound = elector_results_explain_bound (self, setting);
+  const char *reason = unknown != NULL ? unknown : bound;
+
+  g_string_append_printf (text, ",%s,%s,", bound != NULL ? "true" : "false", unknown != NULL ? "true" : "false");
+  elector_csv_append_field (text, reason != NULL ? reason : "");
 }
 
 /* One row for each setting, below a row of names: RFC 4180, but with plain line ends. */
@@ -634,6 +720,7 @@ elector_results_to_csv (const ElectorResults *self)
   g_autofree char *names = g_strjoinv (",", columns), *ids = elector_recipe_format_ids ();
   GString *text = g_string_new (ids);
   const char *subset = elector_results_get_subset_id (self);
+  gboolean times_product = elector_results_times_product (self);
   gboolean has_ids = FALSE;
 
   for (guint i = 0; i < self->experiment->settings->len; i++)
@@ -641,6 +728,8 @@ elector_results_to_csv (const ElectorResults *self)
   g_string_append_printf (text, ",%s%s,missed_faults", names, has_ids ? ",ids" : "");
   if (subset != NULL)
     g_string_append_printf (text, ",%s,%s_p50_us,%s_p90_us,%s_max_us", subset, subset, subset, subset);
+  if (times_product)
+    g_string_append (text, ",at_least,time_unknown,time_note");
   g_string_append_c (text, '\n');
   for (guint i = 0; i < self->experiment->settings->len; i++)
     {
@@ -662,6 +751,8 @@ elector_results_to_csv (const ElectorResults *self)
       elector_csv_append_field (g_string_append_c (text, ','), missed);
       if (subset != NULL)
         append_subset (text, self, i);
+      if (times_product)
+        append_validity (text, self, i);
       g_string_append_c (text, '\n');
     }
   return g_string_free (text, FALSE);

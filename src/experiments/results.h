@@ -80,12 +80,16 @@ const char *elector_results_get_subset_id (const ElectorResults *self);
 ElectorSubset elector_results_summarize_subset (const ElectorResults *self, guint setting);
 
 /* In words, translated: for the Lab and for the command line. */
-char *elector_results_format_value (const ElectorQuantity *quantity, double value, gboolean is_cut);
+char *elector_results_format_value (const ElectorResults *self, guint setting, double value, gboolean is_cut);
 char *elector_results_format_measure (const ElectorResults *self);
 char *elector_results_format_method (const ElectorResults *self);
 char *elector_results_format_statement (const ElectorSetting *setting);
 char *elector_results_format_types (const ElectorResults *results, guint setting);
 char *elector_results_format_notes (const ElectorResults *results);
+const char *elector_results_explain_unknown (const ElectorResults *self, guint setting);
+const char *elector_results_explain_bound (const ElectorResults *self, guint setting);
+gboolean elector_results_has_bound (const ElectorResults *self);
+gboolean elector_results_times_product (const ElectorResults *self);
 const char *elector_results_get_caveat (const ElectorResults *results, guint setting);
 
 GStrv elector_results_list_columns (const ElectorResults *self);

@@ -231,6 +231,15 @@ format_span (ElectorTime time)
                             : elector_format_measured (time);
 }
 
+/* The Setup panel has no room for the words "at least". */
+static char *
+format_failover (ElectorTime time, gboolean is_bound)
+{
+  g_autofree char *text = elector_format_measured (time);
+
+  return g_strconcat (is_bound ? "≥ " : "", text, NULL);
+}
+
 /* The median alone would make a failover look good that has two leaders, or that some runs never finish. */
 static void
 describe_failover (const ElectorTradeOff *self, ElectorFigureText *text)
@@ -241,7 +250,7 @@ describe_failover (const ElectorTradeOff *self, ElectorFigureText *text)
       _ ("The median time without a leader after the leader’s host is lost. Runs: %u."), self->forecast->n_runs);
 
   text->method = g_strjoin (" ", method, row->reason != NULL ? row->reason : row->limit, NULL);
-  text->value = self->failover != ELECTOR_NEVER                ? elector_format_measured (self->failover)
+  text->value = self->failover != ELECTOR_NEVER                ? format_failover (self->failover, row->may_be_longer)
                 : row->n_unrecovered == 0 || row->n_errors > 0 ? g_strdup (_ ("unknown"))
                 : row->outcome == ELECTOR_FORECAST_DOWN && row->n_unrecovered == self->forecast->n_runs
                     ? g_strdup (C_ ("failover", "never"))

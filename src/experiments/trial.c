@@ -38,6 +38,7 @@ typedef struct
   ElectorNodeId led;            /* see ELECTOR_NOTE_LED */
   ElectorNodeId struck;         /* the leader that has been replaced, or 0 */
   GArray *notes;                /* borrowed, or NULL */
+  guint uncertainties;          /* of the measured time: bits of ElectorUncertainty */
   gboolean news;                /* a node is not what it was */
   guint n_events;
   guint max_events;    /* or 0 */
@@ -208,7 +209,10 @@ look (Trial *self)
 {
   self->happened = elector_outage_watch_look (&self->watch, &self->world);
   if ((self->happened & ELECTOR_WATCH_OUTAGE_ENDED) != 0)
-    self->counts.outage += self->watch.outage.high - self->watch.outage.low;
+    {
+      self->counts.outage += self->watch.outage.high - self->watch.outage.low;
+      self->uncertainties |= elector_world_list_uncertainties (&self->world, self->watch.outage.low);
+    }
   if (self->watch.outage.high == 0)
     self->led = self->watch.leader;
 }
@@ -361,6 +365,7 @@ run_crash (Trial *self, guint64 seed, ElectorTrial *trial)
   if (quantity->wait != ELECTOR_WAIT_NONE)
     {
       trial->value = self->world.time - crash;
+      self->uncertainties = elector_world_list_uncertainties (&self->world, crash);
       return;
     }
   add_count (self, FALSE, trial);
@@ -407,6 +412,7 @@ run_replacement (Trial *self, guint index, ElectorTrial *trial)
           elector_world_set_time (&self->world, end);
           if (has_struck && elector_outage_watch_is_down (&self->watch))
             add_note (self, ELECTOR_NOTE_DOWN, 0);
+          self->uncertainties = elector_outage_watch_list_open_uncertainties (&self->watch, world);
           return;
         }
       fault = world->applied.number != n_applied ? world->applied.index : ELECTOR_NOT_LISTED;
@@ -429,11 +435,13 @@ run_replacement (Trial *self, guint index, ElectorTrial *trial)
         }
     }
   trial->value = self->limit;
+  self->uncertainties = elector_world_list_uncertainties (world, start);
   if (world->time > start + self->limit)
     return;
   add_note (self, ELECTOR_NOTE_REPLACED, culprit);
   trial->late = !await_end_point (self, start + self->limit);
   trial->value = world->time - start;
+  self->uncertainties = elector_world_list_uncertainties (world, start);
 }
 
 /* Nobody crashes; somebody is asked for an election in a settled system. */
@@ -462,6 +470,7 @@ run_whole (Trial *self, guint64 seed, ElectorTrial *trial)
     {
       trial->late = run_until (self, conditions[wait], self->limit) == ELECTOR_NO_NODE;
       trial->value = self->world.time;
+      self->uncertainties = elector_world_list_uncertainties (&self->world, 0);
       return;
     }
   if (is_outage)
@@ -474,6 +483,10 @@ run_whole (Trial *self, guint64 seed, ElectorTrial *trial)
   trial->late = is_outage && (elector_outage_watch_is_down (&self->watch) || !self->watch.has_worked);
   if (trial->late)
     self->counts.outage += self->world.time - self->watch.outage.low;
+  if (is_outage)
+    self->uncertainties |= elector_outage_watch_list_open_uncertainties (&self->watch, &self->world);
+  else
+    self->uncertainties = elector_world_list_uncertainties (&self->world, 0);
   if (is_outage && self->led != ELECTOR_NO_NODE)
     add_note (self, ELECTOR_NOTE_LED, self->led);
   add_count (self, FALSE, trial);
@@ -555,6 +568,9 @@ elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *tri
   for (guint i = 0; i < n_faults; i++)
     if (!elector_world_has_struck (&state.world, i))
       add_note (&state, ELECTOR_NOTE_MISSED, i);
+  for (guint i = 0; i < ELECTOR_N_UNCERTAINTIES && self->quantity->unit == ELECTOR_UNIT_TIME; i++)
+    if ((state.uncertainties >> i & 1) != 0)
+      add_note (&state, ELECTOR_NOTE_UNCERTAIN, i);
   trial->end = state.world.time;
   trial->error = g_steal_pointer (&state.world.error);
   g_free (state.nodes);

@@ -280,6 +280,13 @@ read_network (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **erro
     {
       g_autofree char *value = elector_spelling_normalize (elector_key_reader_get (self, keys[i]));
 
+      /* Only files have this key, because on the command line a program's own parameter may have its name. */
+      if (g_str_equal (keys[i], "connection-timeout"))
+        {
+          if (!elector_parse_duration (value, &parts->network.connection_timeout, error))
+            return elector_key_reader_locate (self, keys[i], error);
+          continue;
+        }
       if (!g_strv_contains (elector_network_parameters, keys[i]))
         return refuse_key (self, "network", keys[i], parts->config.protocol, error);
       if (!elector_scenario_parts_set_network (parts, keys[i], value, error))
@@ -419,14 +426,16 @@ read_faults (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error
 static gboolean
 read_revision (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
 {
-  const char *const known[] = { "revision", NULL };
-  guint64 revision = 0;
+  const char *const known[] = { "revision", "simulator-revision", NULL };
+  guint64 revision = 0, simulator_revision = 0;
 
   if (!elector_key_reader_enter (self, "model") || elector_spelling_is_same_name (parts->config.protocol->id, "model"))
     return TRUE;
   if (!elector_key_reader_check_keys (self, known, error)
-      || !elector_key_reader_get_number (self, "revision", 0, G_MAXUINT32, &revision, error))
+      || !elector_key_reader_get_number (self, "revision", 0, G_MAXUINT32, &revision, error)
+      || !elector_key_reader_get_number (self, "simulator-revision", 0, G_MAXUINT32, &simulator_revision, error))
     return FALSE;
+  parts->simulator_revision = (guint) simulator_revision;
   parts->revision = (guint) revision;
   return TRUE;
 }
@@ -628,6 +637,20 @@ write_system (GKeyFile *keys, const ElectorScenarioParts *parts, gboolean comple
       g_key_file_set_boolean (keys, "rules", protocol->rules[i].id, TRUE);
 }
 
+/* A scenario file names no product, so it must state the product's timeout if its run depends on that. A saved run names
+ * its product, but may get packet loss later. Earlier releases refuse the key, so it is left out otherwise. */
+static void
+write_connection_timeout (ElectorScenario *self, GKeyFile *keys, gboolean is_run)
+{
+  ElectorTime timeout = elector_scenario_get_network (self)->connection_timeout;
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (self)->preset;
+  gboolean is_products = preset != NULL && preset->connection_timeout == timeout;
+  gboolean is_needed = is_run ? !is_products : elector_scenario_has_loss (self, ELECTOR_FAULT_PACKET_LOSS);
+
+  if (timeout > 0 && is_needed)
+    elector_run_file_set (keys, "network", "connection-timeout", elector_format_duration (timeout));
+}
+
 /* GKeyFile searches the group for each key that is set, but not for one that is loaded. So the faults are loaded as
  * text, which takes linear time. A fault needs no escaping. */
 static void
@@ -662,6 +685,7 @@ elector_scenario_write (ElectorScenario *self, GKeyFile *keys, gboolean is_run)
   parts.network = *elector_scenario_get_network (self);
   write_header (keys, &parts, is_run ? ELECTOR_RUN_VERSION : ELECTOR_SCENARIO_VERSION);
   write_system (keys, &parts, is_run);
+  write_connection_timeout (self, keys, is_run);
   write_faults (self, keys);
   elector_program_write (self, keys);
 }
@@ -684,6 +708,17 @@ elector_scenario_write_revision (ElectorScenario *self, GKeyFile *keys)
 
   if (revision > 0)
     g_key_file_set_uint64 (keys, "model", "revision", revision);
+  if (elector_scenario_has_loss (self, ELECTOR_FAULT_PACKET_LOSS))
+    elector_scenario_write_simulator_revision (self, keys);
+}
+
+/* Earlier releases refuse this key, so call this only for a run that the revision can concern. */
+void
+elector_scenario_write_simulator_revision (ElectorScenario *self, GKeyFile *keys)
+{
+  /* A program that is called "model" has its parameters in this group. */
+  if (!elector_spelling_is_same_name (elector_scenario_get_config (self)->protocol->id, "model"))
+    g_key_file_set_uint64 (keys, "model", "simulator-revision", ELECTOR_SIMULATOR_REVISION);
 }
 
 /* Like elector_scenario_to_data(), for a run that a search has found. */

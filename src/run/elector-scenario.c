@@ -25,7 +25,7 @@ struct _ElectorScenario
   GObject parent_instance;
 
   ElectorScenarioParts parts; /* faults sorted by time; title and description not translated */
-  ElectorNetworkConfig network; /* that of parts, with the order that the program declares */
+  ElectorNetworkConfig network; /* that of parts, with what the program and the preset declare */
 };
 
 G_DEFINE_FINAL_TYPE (ElectorScenario, elector_scenario, G_TYPE_OBJECT)
@@ -492,6 +492,25 @@ elector_scenario_parts_set (ElectorScenarioParts *self, const char *key, const c
   return elector_scenario_parts_set_stored (self, (const char *const[]) { setting, NULL }, NULL, error);
 }
 
+/* A feature that implies another one refines it. A bug does not: it is kept whatever else is turned off. */
+static guint32
+list_refined (const ElectorProtocol *protocol, guint rule)
+{
+  return elector_rule_is_bug (&protocol->rules[rule]) ? 0 : protocol->rules[rule].implies;
+}
+
+static guint32
+list_refinements (const ElectorProtocol *protocol, guint rule)
+{
+  guint32 refinements = 0;
+
+  for (guint i = 0; i < protocol->n_rules; i++)
+    if ((list_refined (protocol, i) >> rule & 1) != 0)
+      refinements |= 1u << i;
+  return refinements;
+}
+
+/* A rule is turned on with those that it refines, and off with those that refine it. */
 gboolean
 elector_scenario_parts_set_rule (ElectorScenarioParts *self, const char *id, gboolean on, GError **error)
 {
@@ -499,9 +518,10 @@ elector_scenario_parts_set_rule (ElectorScenarioParts *self, const char *id, gbo
 
   if (rule < 0)
     return FALSE;
-  self->config.rules &= ~(1u << rule);
   if (on)
-    self->config.rules |= 1u << rule;
+    self->config.rules |= 1u << rule | list_refined (self->config.protocol, (guint) rule);
+  else
+    self->config.rules &= ~(1u << rule | list_refinements (self->config.protocol, (guint) rule));
   return TRUE;
 }
 
@@ -547,6 +567,8 @@ elector_scenario_new (ElectorScenarioParts *parts)
   if (self->network.order == ELECTOR_LINKS_AS_DECLARED)
     self->network.order = elector_protocol_declares_ordered_links (parts->config.protocol) ? ELECTOR_LINKS_ORDERED
                                                                                            : ELECTOR_LINKS_UNORDERED;
+  if (self->network.connection_timeout == 0 && parts->use.preset != NULL)
+    self->network.connection_timeout = parts->use.preset->connection_timeout;
   memset (parts, 0, sizeof *parts);
   g_array_sort (self->parts.faults, compare_faults); /* stable: faults of one time keep their order */
   return self;
@@ -684,6 +706,13 @@ gboolean
 elector_scenario_has_other_revision (ElectorScenario *self)
 {
   return self->parts.revision != self->parts.config.protocol->revision;
+}
+
+/* Whether its file may have been written before the last ELECTOR_SIMULATOR_REVISION. */
+gboolean
+elector_scenario_has_older_simulator (ElectorScenario *self)
+{
+  return self->parts.simulator_revision < ELECTOR_SIMULATOR_REVISION;
 }
 
 /* Whether the one correction since its file was written concerns only the shutdown of a leader. */

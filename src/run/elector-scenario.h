@@ -41,7 +41,12 @@ typedef struct
   ElectorPresetUse use; /* see run/scenario-preset.h; files store the parameters that it has resolved */
   ElectorPresetUse former_use; /* of the algorithm whose edited copy runs here; it returns with that algorithm */
   guint revision;       /* of the model, as its file records it; otherwise 0 */
+  guint simulator_revision; /* likewise */
 } ElectorScenarioParts;
+
+/* Counts the corrections that belong to no algorithm, and so raise no algorithm's revision. Revision 1 has changed the
+ * long stalls of packet loss, and has given presets their added rules. */
+#define ELECTOR_SIMULATOR_REVISION 1
 
 /* The versions of the formats. A run is a scenario and branches of what was done to it. */
 #define ELECTOR_SCENARIO_VERSION 1
@@ -86,9 +91,11 @@ ElectorScenario *elector_scenario_new_from_data (const char *data, gssize length
 void elector_scenario_write (ElectorScenario *self, GKeyFile *keys, gboolean is_run);
 char *elector_scenario_to_data (ElectorScenario *self);
 void elector_scenario_write_revision (ElectorScenario *self, GKeyFile *keys);
+void elector_scenario_write_simulator_revision (ElectorScenario *self, GKeyFile *keys);
 char *elector_scenario_format_found (ElectorScenario *self);
 guint elector_scenario_get_revision (ElectorScenario *self);
 gboolean elector_scenario_has_other_revision (ElectorScenario *self);
+gboolean elector_scenario_has_older_simulator (ElectorScenario *self);
 gboolean elector_scenario_differs_only_at_shutdown (ElectorScenario *self);
 char *elector_scenario_format_correction (ElectorScenario *self);
 gboolean elector_scenario_save (ElectorScenario *self, GFile *file, GError **error);

@@ -7,6 +7,7 @@
 #include "base/spelling.h"
 #include "base/units.h"
 #include "elector-presets.h"
+#include "sim/world.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -16,6 +17,7 @@
 #define ROLE_GROUP "role "
 #define LIMIT_GROUP "limit "
 #define REFUSAL_GROUP "refusal "
+#define UNCERTAIN_TRANSFER_GROUP "uncertain transfer"
 #define ONLY_DEFAULT_GROUP "only-default"
 
 /* --- Reading. The files are compiled in, so a mistake in one is a programming error. --- */
@@ -34,6 +36,18 @@ get_list (GKeyFile *keys, const char *group, const char *key, const char *fallba
   const char *text = get_text (keys, group, key);
 
   return g_strsplit (text != NULL ? text : fallback, ";", -1);
+}
+
+/* Returns 0 if the key is missing. */
+static ElectorTime
+get_duration (GKeyFile *keys, const char *group, const char *key)
+{
+  const char *text = get_text (keys, group, key);
+  ElectorTime duration = 0;
+
+  if (text != NULL && !elector_parse_duration (text, &duration, NULL))
+    g_error ("%s=%s is no duration", key, text);
+  return duration;
 }
 
 static void
@@ -125,7 +139,9 @@ read_preset (const char *id)
     .algorithm = get_text (keys, "preset", "algorithm"),
     .vocabulary = get_text (keys, "preset", "vocabulary"),
     .rules = get_list (keys, "preset", "rules", ""),
+    .added_rules = get_list (keys, "preset", "added-rules", ""),
     .delay = get_text (keys, "preset", "delay"),
+    .connection_timeout = get_duration (keys, "preset", "connection-timeout"),
     .n_servers = (guint) g_key_file_get_integer (keys, "preset", "servers", NULL),
     .campaigns = g_key_file_get_boolean (keys, "preset", "campaigns", NULL),
     .load = get_text (keys, "preset", "load"),
@@ -278,6 +294,23 @@ elector_preset_find_limit (const ElectorSystemPreset *self, const char *failure,
         return _ (get_text (self->keys, groups[i], "because"));
       }
   return NULL;
+}
+
+/* Returns a translated sentence on why the product gets no time for an outage with these bits of ElectorUncertainty; or
+ * NULL if it gets one. self may be NULL: a plain algorithm makes no claim about a real system. */
+const char *
+elector_preset_explain_uncertainty (const ElectorSystemPreset *self, guint uncertainties)
+{
+  const char *transfer = NULL;
+
+  if (self == NULL)
+    return NULL;
+  if ((uncertainties & 1u << ELECTOR_UNCERTAIN_RECONNECTION) != 0)
+    return _ ("The recovery time is unknown: it depends on when this product replaces a connection that packet loss "
+              "has stalled, which is not modeled.");
+  if ((uncertainties & 1u << ELECTOR_UNCERTAIN_TRANSFER) != 0)
+    transfer = get_text (self->keys, UNCERTAIN_TRANSFER_GROUP, "because");
+  return transfer != NULL ? _ (transfer) : NULL;
 }
 
 /* Whether a setting of the product is its number of members. */

@@ -62,7 +62,9 @@ typedef struct
   const char *algorithm;
   const char *vocabulary; /* or NULL */
   GStrv rules;
+  GStrv added_rules; /* those of them that runs saved with an older ELECTOR_SIMULATOR_REVISION lack */
   const char *delay;
+  ElectorTime connection_timeout; /* after which the product replaces a silent connection; 0 if that is unknown */
   guint n_servers;
   gboolean campaigns;     /* a member starts the first election at once */
   const char *load;       /* a fault that stands for the clients, or NULL */
@@ -107,6 +109,7 @@ const ElectorSystemPreset *elector_preset_find_owner (const char *setting);
 gboolean elector_preset_check_algorithm (const ElectorSystemPreset *self, const char *id, GError **error);
 
 const char *elector_preset_find_limit (const ElectorSystemPreset *self, const char *failure, gboolean *is_bound);
+const char *elector_preset_explain_uncertainty (const ElectorSystemPreset *self, guint uncertainties);
 int elector_preset_find_role (const ElectorSystemPreset *self, const char *name);
 gboolean elector_preset_counts_members (const ElectorSystemPreset *self, const char *name);
 gboolean elector_preset_weighs_members (const ElectorSystemPreset *self, const char *name);

@@ -249,15 +249,94 @@ sends_at_shutdown (ElectorScenario *scenario, ElectorIntervention *last)
   return FALSE;
 }
 
-/* Whether the file is a saved run that a correction of its model may have changed. */
 static gboolean
-is_outdated (Reader *self)
+has_packet_loss (ElectorScenario *scenario, ElectorBranch *branch)
+{
+  for (const ElectorIntervention *it = elector_branch_get_last (branch); it != NULL; it = it->before)
+    if (it->fault.kind == ELECTOR_FAULT_PACKET_LOSS)
+      return TRUE;
+  return elector_scenario_has_loss (scenario, ELECTOR_FAULT_PACKET_LOSS);
+}
+
+/* Whether packet loss stalls a message for as long as the connection timeout, or as the longest retransmission timeout.
+ * Until then, a run is the same as before ELECTOR_SIMULATOR_REVISION 1. */
+static gboolean
+has_long_stall (ElectorScenario *scenario, ElectorBranch *branch)
+{
+  ElectorIntervention *last = elector_branch_get_last (branch);
+  ElectorTime timeout = elector_scenario_get_network (scenario)->connection_timeout;
+  ElectorTime stall = timeout > 0 ? timeout : ELECTOR_RETRANSMISSION_MAX;
+  ElectorTime until = MAX (elector_branch_get_time (branch), last != NULL ? last->fault.time : 0);
+  g_autoptr (ElectorRun) run = NULL;
+  ElectorTrace *trace = NULL;
+  guint position = 0;
+
+  if (!has_packet_loss (scenario, branch))
+    return FALSE;
+  if (elector_scenario_get_until (scenario) != ELECTOR_NEVER)
+    until = MAX (until, elector_scenario_get_until (scenario));
+  run = elector_run_new_planned (scenario, last);
+  trace = elector_run_get_trace (run);
+  while (elector_run_step (run, until))
+    for (; position < elector_trace_get_length (trace); position++)
+      {
+        const ElectorRecord *record = elector_trace_get_record (trace, position);
+
+        if (record->kind == ELECTOR_RECORD_SEND && record->b >= stall)
+          return TRUE;
+      }
+  return FALSE;
+}
+
+/* Unlike a scenario, a saved run makes claims about its events. */
+static gboolean
+is_saved_run (Reader *self)
 {
   guint64 version = 0;
 
   elector_key_reader_enter (&self->keys, "elector");
-  if (!elector_key_reader_get_number (&self->keys, "version", 0, G_MAXUINT32, &version, NULL)
-      || version != ELECTOR_RUN_VERSION || !elector_scenario_has_other_revision (self->scenario))
+  return elector_key_reader_get_number (&self->keys, "version", 0, G_MAXUINT32, &version, NULL)
+         && version == ELECTOR_RUN_VERSION;
+}
+
+/* A saved run lists its rules, so it lacks those that its preset has gained since. Adds them, except for one that
+ * refines a rule which the user had turned off. Returns whether it has added any. */
+static gboolean
+add_preset_rules (Reader *self)
+{
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (self->scenario)->preset;
+  const ElectorConfig *config = elector_scenario_get_config (self->scenario);
+  guint32 rules = config->rules;
+  ElectorScenarioParts parts;
+
+  if (preset == NULL || !elector_scenario_has_older_simulator (self->scenario) || !is_saved_run (self))
+    return FALSE;
+  for (char **id = preset->added_rules; *id != NULL; id++)
+    {
+      int rule = elector_protocol_find_rule (config->protocol, *id);
+
+      if (rule >= 0 && (config->protocol->rules[rule].implies & ~config->rules) == 0)
+        rules |= 1u << rule;
+    }
+  if (rules == config->rules)
+    return FALSE;
+  elector_scenario_parts_copy (&parts, self->scenario);
+  parts.config.rules = rules;
+  g_object_unref (self->scenario);
+  self->scenario = elector_scenario_new (&parts);
+  return TRUE;
+}
+
+/* Whether the file is a saved run that a correction of its model may have changed. */
+static gboolean
+is_outdated (Reader *self)
+{
+  if (!is_saved_run (self))
+    return FALSE;
+  for (guint i = 0; i < self->branches->len && elector_scenario_has_older_simulator (self->scenario); i++)
+    if (has_long_stall (self->scenario, self->branches->pdata[i]))
+      return TRUE;
+  if (!elector_scenario_has_other_revision (self->scenario))
     return FALSE;
   if (!elector_scenario_differs_only_at_shutdown (self->scenario))
     return TRUE;
@@ -308,12 +387,13 @@ parse (const char *data, gssize length, const char *name, const ElectorProtocol 
   self.branches = g_ptr_array_new_with_free_func (g_object_unref);
   if (elector_key_reader_init (&self.keys, data, length, name, error))
     self.scenario = elector_scenario_read (&self.keys, ELECTOR_RUN_VERSION, beyond, error);
+  is_migrated = self.scenario != NULL && add_preset_rules (&self);
   if (self.scenario != NULL
       && elector_key_reader_read_numbered (&self.keys, ELECTOR_BRANCH_GROUP_PREFIX, read_branch, &self, error))
     {
       if (self.branches->len == 0)
         add_branch (&self, _("Original"), (ElectorPlace) { 0 });
-      is_migrated = is_outdated (&self);
+      is_migrated = is_migrated || is_outdated (&self);
       if (is_migrated)
         place_by_time (self.branches);
       branches = elector_branches_new_of (self.branches, (guint) MAX (self.current, 0));
@@ -327,7 +407,7 @@ parse (const char *data, gssize length, const char *name, const ElectorProtocol 
 }
 
 /* Reads a run, or a scenario. name is what complaints call the file: "FILE:LINE: what is wrong". length may be -1 for
- * text that ends with a zero. Nothing is run yet, except to migrate a shutdown. Returns NULL with ELECTOR_ERROR
+ * text that ends with a zero. Nothing is run yet, except to see whether a correction has changed the run. Returns NULL with ELECTOR_ERROR
  * set when the text is bad. */
 ElectorBranches *
 elector_run_file_parse (const char *data, gssize length, const char *name, GError **error)
@@ -454,6 +534,11 @@ elector_run_file_format (ElectorBranches *branches)
     g_key_file_set_boolean (keys, "run", "from-preset", TRUE);
   write_unmodeled (keys, elector_scenario_get_preset (scenario));
   elector_scenario_write_revision (scenario, keys);
+  if (preset != NULL && preset->added_rules[0] != NULL)
+    elector_scenario_write_simulator_revision (scenario, keys);
+  for (guint i = 0; i < elector_branches_get_n (branches); i++)
+    if (has_packet_loss (scenario, elector_branches_get (branches, i)))
+      elector_scenario_write_simulator_revision (scenario, keys);
   head = g_key_file_to_data (keys, NULL, NULL);
   text = g_string_new (head);
   for (guint i = 0; i < elector_branches_get_n (branches); i++)

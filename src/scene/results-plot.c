@@ -75,7 +75,7 @@ elector_results_plot_describe (const ElectorResults *results, guint64 id)
 
   elector_results_plot_split_id (id, &i, &run);
   setting = elector_experiment_get_setting (experiment, i);
-  value = elector_results_format_value (setting->quantity, (double) elector_results_get_value (results, i, run), FALSE);
+  value = elector_results_format_value (results, i, (double) elector_results_get_value (results, i, run), FALSE);
   swept = experiment->axis != NULL ? g_strdup_printf (", %s %s", experiment->axis, setting->x_text) : g_strdup ("");
   g_string_append_printf (text, "%s%s\n", setting->series, swept);
   if (elector_results_is_late (results, i, run))
@@ -87,6 +87,26 @@ elector_results_plot_describe (const ElectorResults *results, guint64 id)
                                   "%.1f%% of the runs need at most this"), get_percentage (results, i, run));
   g_string_append (text, _("\nClick to see this run"));
   return g_string_free (text, FALSE);
+}
+
+/* A limit of the measurement is no result, and neither is a time that the model cannot know. */
+static gboolean
+has_result (const ElectorResults *results, guint setting, guint run)
+{
+  return !elector_results_is_late (results, setting, run) && elector_results_explain_unknown (results, setting) == NULL;
+}
+
+static char *
+format_value_axis (const ElectorResults *results)
+{
+  const char *name = _(results->experiment->quantity->name);
+
+  if (results->experiment->quantity->unit != ELECTOR_UNIT_TIME)
+    return g_strdup (name);
+  if (elector_results_has_bound (results)) /* Translators: the title of an axis that shows lower bounds of durations */
+    return g_strdup_printf (_("%s, at least (ms)"), name);
+  /* Translators: the title of an axis that shows durations */
+  return g_strdup_printf (_("%s (ms)"), name);
 }
 
 /* --- How values are distributed --- */
@@ -114,7 +134,7 @@ add_distribution (ElectorPlotScene *scene, const ElectorResults *results, guint 
       ElectorPlotDot dot = { (double) elector_results_get_value (results, i, runs[rank]), (rank + 1.0) / n,
                              elector_results_plot_make_id (i, runs[rank]) };
 
-      if (elector_results_is_late (results, i, runs[rank]))
+      if (!has_result (results, i, runs[rank]))
         break;
       g_array_append_vals (curve->vertices, &(ElectorPlotVertex) { dot.x, dot.y, 0, 0 }, 1);
       g_array_append_val (curve->dots, dot);
@@ -135,6 +155,8 @@ add_swept (ElectorPlotCurve *curve, const ElectorResults *results, guint i)
   guint n = results->n, n_shown = MIN (n, SWEPT_DOTS_MAX);
   ElectorSummary s;
 
+  if (elector_results_explain_unknown (results, i) != NULL)
+    return;
   elector_results_summarize (results, i, &s);
   g_array_append_vals (curve->vertices,
                        &(ElectorPlotVertex) { setting->x, (double) s.p50, (double) s.p10, (double) s.p90 }, 1);
@@ -189,12 +211,9 @@ elector_results_plot_new (const ElectorResults *results)
   const ElectorExperiment *experiment = results->experiment;
   gboolean is_time = experiment->quantity->unit == ELECTOR_UNIT_TIME;
   ElectorPlotUnit unit = is_time ? ELECTOR_PLOT_TIME : ELECTOR_PLOT_NUMBER, swept_unit = ELECTOR_PLOT_TIME;
-  g_autofree char *value = NULL, *swept = NULL;
+  g_autofree char *value = format_value_axis (results), *swept = NULL;
   ElectorPlotScene *scene;
 
-  /* Translators: the title of an axis that shows durations */
-  value = is_time ? g_strdup_printf (_("%s (ms)"), _(experiment->quantity->name))
-                  : g_strdup (_(experiment->quantity->name));
   if (experiment->axis == NULL)
     {
       scene = elector_plot_scene_new (value, unit, _("Share of the runs"), ELECTOR_PLOT_SHARE);
@@ -236,7 +255,7 @@ add_row (ElectorPlotScene *scene, const ElectorResults *results, guint i, double
       double last = n > 0 ? g_array_index (curve->dots, ElectorPlotDot, n - n_here).x : 0;
       ElectorPlotDot dot;
 
-      if (elector_results_is_late (results, i, runs[k])) /* a limit of the measurement is no result */
+      if (!has_result (results, i, runs[k]))
         continue;
       n_here = n > 0 && value <= last * factor + distance ? n_here + 1 : 1;
       dot = (ElectorPlotDot) { value, (n_here / 2) * (n_here % 2 == 0 ? 1.0 : -1.0),
@@ -262,14 +281,14 @@ ElectorPlotScene *
 elector_results_plot_new_rows (const ElectorResults *results)
 {
   const ElectorExperiment *experiment = results->experiment;
-  g_autofree char *value = g_strdup_printf (_("%s (ms)"), _(experiment->quantity->name));
+  g_autofree char *value = format_value_axis (results);
   ElectorPlotScene *scene = elector_plot_scene_new (value, ELECTOR_PLOT_TIME, "", ELECTOR_PLOT_ROW);
   gint64 longest = 0, shortest = G_MAXINT64;
   gboolean is_log;
 
   for (guint i = 0; i < experiment->settings->len; i++)
     for (guint run = 0; run < results->n; run++)
-      if (!elector_results_is_late (results, i, run))
+      if (has_result (results, i, run))
         {
           longest = MAX (longest, elector_results_get_value (results, i, run));
           shortest = MIN (shortest, elector_results_get_value (results, i, run));

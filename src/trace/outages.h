@@ -66,5 +66,15 @@ elector_outage_watch_is_down (const ElectorOutageWatch *self)
   return self->outage.high == ELECTOR_NEVER;
 }
 
+/* Returns the bits of ElectorUncertainty that make it uncertain whether the outage that is still open would have ended.
+ * A transfer does not: a real one can only take longer than the model's. */
+static inline guint
+elector_outage_watch_list_open_uncertainties (const ElectorOutageWatch *self, const ElectorWorld *world)
+{
+  if (!elector_outage_watch_is_down (self))
+    return 0;
+  return elector_world_list_uncertainties (world, self->outage.low) & ~(1u << ELECTOR_UNCERTAIN_TRANSFER);
+}
+
 /* Returns a translated sentence if a run has loss or delay that the watch cannot see, or else NULL. */
 const char *elector_outage_get_caveat (const ElectorNetworkConfig *network, const ElectorFault *faults, guint n_faults);

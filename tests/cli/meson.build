@@ -38,6 +38,7 @@ foreach name, tiers : {
   'output': ['quick', 'sanitized-release'],
   'points': ['ci'],
   'presets': ['ci', 'sanitized-release'],
+  'product-times': ['ci', 'sanitized-release'],
   'roles': ['ci'],
 }
   test(name, python,

@@ -194,7 +194,8 @@ class Runs(Case):
 class Experiments(Case):
     def test_text(self):
         for line, text in (
-                ("--preset=mongodb -n 5 -f '10s partition 1,2|3,4,5 for 30s'", r'100.0 +(8|9|10)\.\d+ s.*Node 1 led'),
+                ("--preset=mongodb -n 5 -f '10s partition 1,2|3,4,5 for 30s'",
+                 r'100.0 +at least (8|9|10)\..*Node 1 led'),
                 ("raft --rule pre-vote -f '3s isolate follower for 5s'", 'no outage'),
                 ("--preset=etcd -n 5 -f '3s crash 1,2,3'", r'100.0  still down at the end in 20 of 20'),
                 ("--preset=etcd -n 5 -f '3s crash leader,follower,follower'", 'still down at the end in 20 of 20'),
@@ -213,15 +214,6 @@ class Experiments(Case):
         line = "raft -s 3 -f '3s pause leader for 2s' -f '8s isolate leader'"
         [row] = json.loads(ask(f'experiment --runs 1 --json --measure outage {line}'))
         self.assertEqual(row['p50_us'], sum(item['end_us'] - item['start_us'] for item in play(line)[1]['outages']))
-
-    def test_caveat_of_a_shutdown(self):
-        line = "--preset=etcd -n 5 -f '3s pause follower' -f '4s shutdown leader'"
-        for text in ask(f'run {line} -u 5s'), ask(f'experiment {line} --runs=1'):
-            self.assertIn('connected longest', ' '.join(text.split()))
-        [answer] = json.loads(ask("forecast etcd -n 5 -f 'pause follower' -f 'shutdown leader' --runs=1 --json"))
-        self.assertIn('connected longest', answer['failures'][0]['limit'])
-        self.assertIn('longest', ask("run scenarios/etcd -n 7 -f '6s pause follower' -f '7s shutdown leader' -u 9s"))
-        self.assertNotIn('longest', ask("run --preset=etcd -f '4s crash leader' -u 5s"))
 
     def test_earlier_terms_count_during_an_outage(self):
         listings = shlex.quote(str(Path(command.HERE, '../../data/listings').resolve()))

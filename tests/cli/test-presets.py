@@ -205,7 +205,7 @@ class Stops(Presets):
         for system, fault, low, high in (
                 ('etcd', 'shutdown leader', 0.006, 0.012),  # TimeoutNow, RequestVote and Vote take 2 to 4 ms each.
                 ('etcd', 'kill leader', 0.8, 2),
-                ('etcd -n 5 -f "1s crash 5"', 'shutdown leader', 0.006, 0.012),
+                ('etcd -n 5 -f "1s kill 5"', 'shutdown leader', 0.006, 0.012),
                 ('mongodb', 'shutdown leader', 0.006, 0.012),
                 ('zookeeper', 'kill leader', 0.2, 0.22),  # finalizeWait
                 ('kubernetes', 'shutdown leader', 13, 24),
@@ -264,7 +264,7 @@ class Forecast(Presets):
         for row, cells in zip(rows, table, strict=True):
             for key in 'failover_p50_us', 'failover_p99_us', 'pause_survived_us', 'pause_deposed_us':
                 self.assertEqual(int(cells[key]), row[key])
-                self.assertIn(f' {row[key] / SECOND:.3g} s', text)
+                self.assertRegex(text, rf' {row[key] / SECOND:.3g}(\.?0+)? s')
         self.assertIn('heartbeatTimeoutSecs', text)
 
     def test_unsafe_lease(self):

@@ -34,9 +34,13 @@ SLOW_COMMANDS = {'check', 'draw', 'experiment', 'fuzz', 'grade', 'lesson', 'shri
 CORRECTED_STATUSES = {'grade --format=json nobody-leads runs/hand-in.elector': 1}
 
 # Recorded command lines whose corrected result no longer has some JSON fields, and a line whose result has them. In the
-# first log, b has no leader from its timeout on, so the warning "failing-elections" was wrong.
+# first log, b has no leader from its timeout on, so the warning "failing-elections" was wrong. No row of etcd has
+# a limit any more.
 TOY_DIAGNOSIS = 'import --why --format=json --format-file=systems/toy.format'
-CORRECTED_FIELDS = {f'{TOY_DIAGNOSIS} logs/blocked-b.log': f'{TOY_DIAGNOSIS} logs/impatient-b.log'}
+ETCD_PAUSE = ("experiment --json --preset=etcd --set=election-timeout=2000 --set=snapshot-count=5 --runs=3 "
+              "-f 'pause leader for 2s'")
+CORRECTED_FIELDS = {f'{TOY_DIAGNOSIS} logs/blocked-b.log': f'{TOY_DIAGNOSIS} logs/impatient-b.log',
+                    ETCD_PAUSE: 'experiment --json --preset=mongodb --runs=1'}
 
 # Recorded command lines that an upgrade step of NEWS changes: their beginning, and what replaces it.
 UPGRADE_STEPS = {'run --format=json zookeeper': 'run --format=json scenarios/zookeeper',

@@ -449,6 +449,54 @@ test_unmodeled_setting (void)
   lab_clear (&lab);
 }
 
+/* A cell of the first row: a label, or a button with one. */
+static const char *
+read_cell (Lab *self, int column)
+{
+  GtkWidget *scrolled = adw_bin_get_child (ui_fixture_get_child (self->view, "table"));
+  GtkWidget *viewport = gtk_scrolled_window_get_child (GTK_SCROLLED_WINDOW (scrolled));
+  GtkWidget *cell = gtk_grid_get_child_at (GTK_GRID (gtk_viewport_get_child (GTK_VIEWPORT (viewport))), column, 1);
+
+  return GTK_IS_BUTTON (cell) ? gtk_button_get_label (GTK_BUTTON (cell)) : gtk_label_get_text (GTK_LABEL (cell));
+}
+
+/* The table qualifies a product's times, the plot leaves unknown ones out, and the status says why. */
+static void
+test_product_times (void)
+{
+  static const struct
+  {
+    const char *preset;
+    const char *sweep;
+    const char *cell;
+    const char *reason;
+    guint n_dots;
+  } cases[] = { { "mongodb", "", "at least ", "An outage ends here", 2 },
+                { "etcd", "", "unknown", "connected longest", 0 },
+                { "etcd", "sweep=nodes\nvalues=5,7\n", "unknown", "connected longest", 0 } };
+  const int mean_column = 2, worst_column = 6;
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = g_strdup_printf ("[elector]\nversion=1\n[run]\npreset=%s\nnodes=5\nuntil=3s\n"
+                                               "[faults]\n1=1s pause follower\n2=2s shutdown leader\n"
+                                               "[experiment]\nmeasure=outage\n%s", cases[i].preset, cases[i].sweep);
+      Lab lab;
+
+      lab_init (&lab, 1200);
+      open_text (&lab, text, "product.elector");
+      start (&lab, 2);
+      ui_fixture_wait_until (is_done, lab.view);
+      g_assert_true (g_str_has_prefix (read_cell (&lab, mean_column), cases[i].cell));
+      g_assert_true (g_str_has_prefix (read_cell (&lab, worst_column), cases[i].cell));
+      g_assert_nonnull (strstr (gtk_label_get_label (ui_fixture_get_child (lab.view, "status")), cases[i].reason));
+      g_assert_cmpuint (elector_plot_scene_get_curve (elector_plot_get_scene (get_plot (&lab)), 0)->dots->len, ==,
+                        cases[i].n_dots);
+      count_painted (GTK_WIDGET (get_plot (&lab)));
+      lab_clear (&lab);
+    }
+}
+
 /* What the form says is in the text, and what is in the text the form says, whatever was set in it. */
 static void
 test_round_trip (void)
@@ -653,6 +701,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/lab-page/file-form", test_file_form);
   g_test_add_func ("/lab-page/files", test_files);
   g_test_add_func ("/lab-page/unmodeled-setting", test_unmodeled_setting);
+  g_test_add_func ("/lab-page/product-times", test_product_times);
   g_test_add_func ("/lab-page/export", test_export);
   g_test_add_func ("/lab-page/narrow", test_narrow);
   return g_test_run ();

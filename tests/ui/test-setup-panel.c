@@ -368,12 +368,13 @@ test_options (gpointer unused, gconstpointer data)
       for (guint k = 0; k < protocol->n_rules; k++)
         {
           g_autofree char *title = elector_text_capitalize (protocol->rules[k].title);
+          guint32 refined = elector_rule_is_bug (&protocol->rules[k]) ? 0 : protocol->rules[k].implies;
           const char *asked = NULL;
 
           g_variant_get (gtk_actionable_get_action_target_value (get (title, GTK_TYPE_BUTTON)), "(&s&s)", NULL, &asked);
           g_assert_cmpstr (asked, ==, protocol->rules[k].id);
           turn (title, TRUE);
-          g_assert_cmpuint (state->config->rules, ==, 1U << k);
+          g_assert_cmpuint (state->config->rules, ==, 1U << k | refined);
           assert_kept (42);
           ui_fixture_act (window, "win.undo-run");
         }

@@ -85,7 +85,7 @@ make_run_button (const ElectorResults *results, guint setting, const guint *runs
 {
   const ElectorSetting *what = elector_experiment_get_setting (results->experiment, setting);
   gint64 value = elector_results_get_value (results, setting, runs[rank]);
-  g_autofree char *text = elector_results_format_value (what->quantity, (double) value, value >= cut);
+  g_autofree char *text = elector_results_format_value (results, setting, (double) value, value >= cut);
   g_autofree char *name = write_name (results->experiment, what);
   g_autofree char *label = NULL;
   GtkWidget *button = gtk_button_new_with_label (text);
@@ -133,7 +133,7 @@ attach_row (GtkGrid *grid, const ElectorResults *results, guint i)
   int row = (int) i + 1;
 
   elector_results_summarize (results, i, &summary);
-  mean = elector_results_format_value (setting->quantity, summary.mean, summary.cut < G_MAXINT64);
+  mean = elector_results_format_value (results, i, summary.mean, summary.cut < G_MAXINT64);
   late = g_strdup_printf ("%u", summary.n_late);
   gtk_grid_attach (grid, make_sample (elector_results_plot_get_curve (results->experiment, i)), COLUMN_SAMPLE, row, 1,
                    1);

@@ -1,0 +1,179 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A product's times are true, or are stated as bounds, or are left out: test-product-times.py ELECTOR_CLI
+
+docs/comparisons.md has the measurements behind these tests."""
+
+import csv
+import json
+import re
+import shlex
+import tempfile
+from pathlib import Path
+
+from command import Case, call, main
+
+SECOND = 1_000_000
+SHUTDOWN = '--preset=etcd -n 5 -f "6s shutdown leader"'
+TOTAL_LOSS = '-f "20s packet-loss 100%" -f "80s packet-loss 0%"'
+NOTICE = b'model was corrected'
+
+
+def ask(line):
+    status, output, errors = call(*shlex.split(line))
+    assert status in (0, 1), (line, errors)
+    return output.decode()
+
+
+def measure(line):
+    return json.loads(ask(f'experiment --json --runs=3 {line}'))[0]
+
+
+def play(line):
+    return [json.loads(text) for text in ask(f'run --json --no-outlook {line}').splitlines()]
+
+
+class Files(Case):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.path = Path(folder.name) / 'file'
+
+
+class EtcdShutdown(Files):
+    def test_silent_follower(self):
+        for fault in ('3s pause follower', '3s isolate follower', '3s cut follower>leader', '3s partition 1,2,3,4|5',
+                      '3s crash follower', '5s packet-loss follower 100%', '6s pause 2'):
+            with self.subTest(fault=fault):
+                row = measure(f'{SHUTDOWN} -f "{fault}"')
+                self.assertEqual((row['replaced'], row['max_us'], row['replaced_max_us']), (3, None, None))
+                self.assertIn('connected longest', row['time_note'])
+
+    def test_no_silent_follower(self):
+        for fault in '3s kill follower', '500ms crash follower', '3s pause follower for 500ms', '7s pause follower':
+            with self.subTest(fault=fault):
+                text = ask(f'experiment --runs=3 {SHUTDOWN} -f "{fault}"')
+                self.assertRegex(text, r'100\.0( +[\d.]+ ms){3}')
+                self.assertNotIn('connected longest', text)
+        self.assertNotIn('connected longest', ask('forecast etcd --runs=3 --json'))
+
+    def test_only_etcd(self):
+        line = '-n 5 -f "3s pause follower" -f "6s shutdown leader"'
+        self.assertIsNotNone(measure(f'--preset=mongodb {line}')['max_us'])
+        self.assertIsNotNone(measure(f'raft --rule=transfer-on-shutdown {line}')['max_us'])
+
+    def test_every_output(self):
+        line = f'{SHUTDOWN} -f "3s pause follower"'
+        for measured in 'elected', 'outage', 'leaderless':
+            self.assertRegex(ask(f'experiment --runs=3 --measure={measured} {line}'), r'( +unknown){3}')
+        row, = csv.DictReader(ask(f'experiment --runs=3 --csv {line}').splitlines())
+        self.assertEqual((row['p50_us'], row['replaced_p50_us'], row['time_unknown']), ('', '', 'true'))
+        self.assertRegex(ask(f'run -u 7s {line}'),
+                         r'Outages: an unknown time.*\n.*connected longest.*\nFailover time: unk')
+        self.assertIn('longest', ask('run scenarios/etcd -n 7 -f "6s pause follower" -f "7s shutdown leader" -u 9s'))
+        self.assertNotIn('failovers_us', play(f'-u 7s {line}')[-1])
+        asked = json.loads(ask('forecast etcd -n 5 --runs=3 --json -f "shutdown leader" -f "pause follower"'))
+        self.assertEqual([(row['id'], row['p50_us']) for row in asked[0]['failures'] if row['time_unknown']],
+                         [('asked', None)])
+
+    def test_shards(self):
+        self.path.write_text('[elector]\nversion=1\n[run]\npreset=etcd\nnodes=5\n[experiment]\nmeasure=elected\n'
+                             '[faults]\n1=3s pause follower\n2=6s shutdown leader\n')
+        shard = self.path.with_name('shard')
+        shard.write_text(ask(f'experiment {self.path} --runs=3 --shard=1/1'))
+        self.assertTrue(json.loads(ask(f'merge --json {shard}'))[0]['time_unknown'])
+
+
+class TotalLoss(Files):
+    def test_etcd_replaces_its_connections(self):
+        outage, = play(f'--preset=etcd -n 3 {TOTAL_LOSS} --since=80s -u 90s')[-1]['outages']
+        self.assertIn(outage['end_us'], range(80 * SECOND, 83 * SECOND))
+
+    def test_an_example_keeps_the_timeout(self):
+        row = json.loads(ask('forecast etcd --runs=1 --json --until=30s -f "packet-loss 60%"'))[0]['failures'][0]
+        self.assertIn('connection-timeout=5s', row['scenario'])
+        self.path.write_text(row['scenario'])
+        # Without a timeout, no message would be dropped so soon.
+        self.assertIn('drop', [record['kind'] for record in play(self.path)])
+
+    def test_unknown_timeout(self):
+        for preset in 'mongodb', 'zookeeper', 'kafka', 'kubernetes':
+            with self.subTest(preset=preset):
+                row = measure(f'--preset={preset} {TOTAL_LOSS} --measure=outage -u 150s')
+                self.assertEqual((row['affected'], row['p50_us'], row['affected_p50_us']), (3, None, None))
+        self.assertIn('Outages: an unknown time', ask(f'run --preset=kafka {TOTAL_LOSS} -u 150s --no-outlook'))
+
+    def test_later_outage_has_a_time(self):
+        first, second = play(f'--preset=kafka {TOTAL_LOSS} -f "200s crash leader" -u 210s')[-1]['outages']
+        self.assertEqual(('time_unknown' in first, 'time_unknown' in second), (True, False))
+
+
+class MongoDBOutage(Case):
+    LINE = '--preset=mongodb -f "20s crash leader"'
+
+    def test_lower_bound(self):
+        self.assertRegex(ask(f'experiment --runs=3 {self.LINE} --measure=outage'), r'( +at least 1\d\.\d s){3}')
+        self.assertTrue(measure(f'{self.LINE} --measure=outage')['at_least'])
+        row, = csv.DictReader(ask(f'experiment --runs=3 --csv {self.LINE} --measure=outage').splitlines())
+        self.assertEqual(row['at_least'], 'true')
+        self.assertIn('Outages: at least 1', ask(f'run {self.LINE} -u 35s --no-outlook'))
+        self.assertTrue(play(f'{self.LINE} -u 35s')[-1]['outages'][0]['at_least'])
+
+    def test_exact_figures(self):
+        """The election itself comes when the model says, and a killed process closes its connections."""
+        self.assertFalse(measure(self.LINE)['at_least'])
+        self.assertFalse(measure('--preset=mongodb -f "20s kill leader" --measure=outage')['at_least'])
+        self.assertFalse(measure('--preset=etcd -f "3s crash leader" --measure=outage')['at_least'])
+
+    def test_no_measurements_in_presets(self):
+        for path in (Path(__file__).parents[2] / 'data/presets').glob('*.preset'):
+            for line in re.findall(r'(?m)^(?:because|limits|counted)=.*', path.read_text(encoding='utf-8')):
+                self.assertNotRegex(line, r'\btrials?\b|\d of \d|\d s\b', path.name)
+
+
+class MongoDBStepDown(Case):
+    def list_role_changes(self, line):
+        return [(record['node'], record['role'], record['time_us']) for record in play(line)
+                if record['kind'] == 'role' and record['time_us'] > SECOND and record['role'] in ('leader', 'follower')]
+
+    def test_one_timeout_after_the_last_majority(self):
+        for options, fault, timeout in (('-n 3', 'isolate leader', 10), ('-n 5', 'partition 1,2|3,4,5', 10),
+                                        ('-n 7 --set electionTimeoutMillis=4000', 'partition 1,2,3|4,5,6,7', 4)):
+            for start in 21, 24, 29:
+                with self.subTest(options=options, start=start):
+                    node, role, time = self.list_role_changes(f'--preset=mongodb {options} -f "{start}s {fault}" '
+                                                              f'--since={start}s -u {start + 12}s')[0]
+                    self.assertEqual((node, role), (1, 'follower'))
+                    self.assertAlmostEqual(time / SECOND, start + timeout - 0.05, delta=0.06)  # It writes every 0.1 s.
+
+    def test_a_majority_keeps_it(self):
+        self.assertEqual(self.list_role_changes('--preset=mongodb -n 5 -f "2s crash 4,5" -u 25s'), [])
+        self.assertEqual(self.list_role_changes('--preset=mongodb -n 1 -u 25s'), [])
+
+    def test_without_check_quorum(self):
+        changes = self.list_role_changes('--preset=mongodb --no-rule check-quorum -f "2s isolate leader" -u 25s')
+        self.assertNotIn(1, [node for node, _, _ in changes])
+
+
+class SavedRuns(Files):
+    def has_notice_when_old(self, line):
+        """Saves a run, and removes what release 1.11 did not write."""
+        self.path.unlink(missing_ok=True)
+        ask(f'run --no-outlook {line} -o {self.path}')
+        self.assertNotIn(NOTICE, call('run', '--no-outlook', self.path)[2])
+        self.path.write_text(re.sub('(?m)^(simulator-revision|quorum-timeout)=.*\n', '', self.path.read_text()))
+        return NOTICE in call('run', '--no-outlook', self.path)[2]
+
+    def test_mongodb(self):
+        self.assertTrue(self.has_notice_when_old('--preset=mongodb -f "2s isolate leader" -u 13s'))
+        self.assertRegex(ask(f'run --no-outlook {self.path}'), r'0:11\.9.*steps down')
+        self.assertFalse(self.has_notice_when_old('--preset=mongodb --no-rule check-quorum -u 1s'))
+
+    def test_packet_loss(self):
+        self.assertTrue(self.has_notice_when_old('--preset=etcd -f "1s packet-loss 100%" -u 2s'))
+        self.assertTrue(self.has_notice_when_old('bully -f "1s packet-loss 100%" -u 2s'))
+        self.assertFalse(self.has_notice_when_old('--preset=etcd -f "1s packet-loss 2%" -u 2s'))
+        self.assertFalse(self.has_notice_when_old('--preset=etcd -f "1s crash leader" -u 2s'))
+
+
+if __name__ == '__main__':
+    raise SystemExit(main())
