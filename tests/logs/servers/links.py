@@ -3,6 +3,7 @@
 
 import argparse
 import json
+import math
 import os
 import random
 import shutil
@@ -31,6 +32,10 @@ RECORDED = Path(__file__).with_name("link-trials.json")
 SECONDS = 480  # The forecast watches packet loss for as long.
 WRITES_PER_SECOND = 4
 KILLS = 30
+RECOVERY_SECONDS = 10  # For which the model is watched after a total loss.
+REPAIRS = 12
+# The length of a total loss is drawn, so that the repair meets etcd at any point between two attempts to connect.
+TOTAL_LOSS_SECONDS = (10, 60)
 REST_SECONDS = 6  # Lets TCP adapt to a new round trip time.
 PATIENCE = 120  # Seconds after which a failover counts as failed.
 PARALLEL_CLUSTERS = 10
@@ -38,6 +43,7 @@ FEW_RUNS = "--runs=30"  # For the forecasts that simulate minutes in each run.
 ELECTIONS_FACTOR = 2
 ELECTIONS_MARGIN = 2  # Applies where it is wider than the factor.
 FAILOVER_TOLERANCE = 0.25
+RECOVERY_FACTOR = 2
 A, B, C = MEMBERS
 
 METHOD = (
@@ -46,8 +52,9 @@ METHOD = (
     f"{WRITES_PER_SECOND} times a second, one write at a time, and gives a write up after {WRITE_SECONDS} s. Under "
     f"packet loss, nftables drops arriving IP packets at random for {SECONDS} s, and 'elections' counts the log lines "
     "'became leader'. Under a round trip time, each of 'failovers' is the time in seconds from SIGKILL of the leader "
-    "to the next such line, and 'failover' is their median. 'worst_lag' is the most seconds by which the packet relay "
-    "woke late."
+    "to the next such line, and 'failover' is their median. Under total loss, nftables drops all packets for each of "
+    "the seconds in 'losses', and each of 'recoveries' is the time in seconds from the repair to the next such line. "
+    "'worst_lag' is the most seconds by which the packet relay woke late."
 )
 
 
@@ -129,6 +136,38 @@ class Distance(NamedTuple):
         return passed, f"{text}, predicted {predicted:.2f} s"
 
 
+class TotalLoss(NamedTuple):
+    trials: int = 2
+    pre_vote: bool = True
+
+    def measure(self, cluster, observer, generator):
+        losses = [round(generator.uniform(*TOTAL_LOSS_SECONDS), 1) for _ in range(REPAIRS)]
+        with writing(cluster, observer):
+            recoveries = [self._time_recovery(cluster, observer, seconds) for seconds in losses]
+        return {"losses": losses, "recoveries": recoveries}
+
+    def _time_recovery(self, cluster, observer, seconds):
+        recorder.settle(cluster, observer)
+        cluster.network.lose_packets(100, MEMBERS)
+        time.sleep(seconds)
+        if observer.leader():
+            raise RuntimeError(f"etcd kept its leader without a network; see {cluster.logs}")
+        start = time.time()
+        cluster.network.stop_losing_packets()
+        elections = wait_for("a leader", lambda: observer.leader() and elections_since(cluster, start), PATIENCE)
+        return round(elections[0] - start, 3)
+
+    def check(self, cli, trials):
+        """Replays each loss in the model. Single recoveries depend on the phase of the timers, so the medians count."""
+        losses = [seconds for trial in trials for seconds in trial["losses"]]
+        times = [seconds for trial in trials for seconds in trial["recoveries"]]
+        predictions = [predict_recovery(cli, seconds, seed) for seed, seconds in enumerate(losses, 1)]
+        real, predicted = statistics.median(times), statistics.median(predictions)
+        return (real / RECOVERY_FACTOR <= predicted <= real * RECOVERY_FACTOR,
+                f"a leader after a median of {real:.2f} s ({min(times):.2f} to {max(times):.2f} s), "
+                f"predicted {predicted:.2f} s ({min(predictions):.2f} to {max(predictions):.2f} s)")
+
+
 SETTINGS = {
     "1 % loss": PacketLoss(1),
     "5 % loss": PacketLoss(5),
@@ -138,12 +177,24 @@ SETTINGS = {
     "30 % loss, no pre-vote": PacketLoss(30, trials=2, pre_vote=False),
     "10 % loss, one member down": PacketLoss(10, trials=3, one_down=True),
     "30 % loss at one follower": PacketLoss(30, trials=2, follower_only=True),
+    "total loss, then repair": TotalLoss(),
     "100 ms on all links": Distance(dict.fromkeys(combinations(MEMBERS, 2), 0.1), ["--rtt=100ms"],
                                     {"id": "leader-killed"}, FAILOVER_TOLERANCE),
     "1 s to a far site": Distance({(A, C): 1.0, (B, C): 1.0},
                                   ["--sites=A=1+B=1+C=1", "--rtt=A-C=1s", "--rtt=B-C=1s", FEW_RUNS],
                                   {"id": "site-lost", "site": "A"}, None),
 }
+
+
+def predict_recovery(cli, seconds, seed):
+    """Returns the seconds from the end of a total loss of this length until the model has a leader again."""
+    repair = REST_SECONDS + seconds
+    output = subprocess.check_output(
+        [cli, "run", "--preset=etcd", "--format=json", "--no-outlook", f"--seed={seed}",
+         f"--fault={REST_SECONDS}s packet-loss 100%", f"--fault={repair:.1f}s packet-loss 0%",
+         f"--since={repair:.1f}s", f"--until={repair + RECOVERY_SECONDS:.1f}s"], encoding="utf-8")
+    end = json.loads(output.splitlines()[-1])["outages"][0]["end_us"]
+    return end / 1e6 - repair if end else math.inf
 
 
 def elections_since(cluster, start):

@@ -161,7 +161,12 @@ class RoutedNetwork:
                 nft("add table ip faults",
                     "add chain ip faults input { type filter hook input priority 0; }",
                     f"add rule ip faults input ip saddr {{ {sources} }} counter "
-                    f"numgen random mod 100 < {percent} counter drop")
+                    f"numgen random mod 100 <= {percent - 1} counter drop")
+
+    def stop_losing_packets(self):
+        for host in self.hosts:
+            with self.inside(host):
+                nft("delete table ip faults")
 
     def count_packets(self):
         """Returns how many packets the lossy links have carried, and how many of these were dropped."""
