@@ -365,7 +365,9 @@ derive_defaults (ElectorLogSystem *self, ElectorTime setting, ElectorProduct *pr
   product->timeout_spread = (double) timeout.high / (double) timeout.low;
   product->defaults[ELECTOR_SETTING_HEARTBEAT] = heartbeat;
   product->defaults[ELECTOR_SETTING_PRE_VOTE] = has_rule (&parts.config, "pre-vote");
-  if (has_rule (&parts.config, "check-quorum"))
+  if (has_rule (&parts.config, "quorum-timeout"))
+    product->defaults[ELECTOR_SETTING_DEADLINE] = timeout.low;
+  else if (has_rule (&parts.config, "check-quorum"))
     product->defaults[ELECTOR_SETTING_DEADLINE] = 2 * timeout.low;
   return TRUE;
 }
