@@ -1400,6 +1400,8 @@ play_beats (ElectorCliPrinter *self, ElectorTime until, GError **error)
       return TRUE;
     }
   print_account (self);
+  if (explain_unknown (self->outages) != NULL) /* The times of the key events would pass for the product's. */
+    elector_cli_print_line (ELECTOR_CLI_PLAIN, "", explain_unknown (self->outages));
   if (self->checks != NULL && elector_run_get_error (self->run) == NULL)
     {
       g_print ("\n");

@@ -47,6 +47,7 @@ class EtcdShutdown(Files):
                 row = measure(f'{SHUTDOWN} -f "{fault}"')
                 self.assertEqual((row['replaced'], row['max_us'], row['replaced_max_us']), (3, None, None))
                 self.assertIn('connected longest', row['time_note'])
+        self.assertIn('connected longest', ask(f'run --beats {SHUTDOWN} -u 8s -f "3s pause follower"'))
 
     def test_no_silent_follower(self):
         for fault in '3s kill follower', '500ms crash follower', '3s pause follower for 500ms', '7s pause follower':
