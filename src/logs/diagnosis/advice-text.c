@@ -299,13 +299,18 @@ format_open_repairs (const ElectorIncident *self)
 }
 
 static char *
-join_absent_monitors (const ElectorMonitorView *view, const char *separator)
+join_absent_monitors (const ElectorMonitorView *view, const char *last_separator)
 {
   GString *text = g_string_new (NULL);
+  guint n_absent = view->n_known - view->n_answering;
 
   for (guint i = 0; i < G_N_ELEMENTS (view->absent) && view->absent[i] != NULL; i++)
-    g_string_append_printf (text, "%s%s", i > 0 ? separator : "", view->absent[i]);
-  if (view->n_known - view->n_answering > G_N_ELEMENTS (view->absent))
+    {
+      if (i > 0)
+        g_string_append (text, i + 1 == n_absent ? last_separator : ", ");
+      g_string_append (text, view->absent[i]);
+    }
+  if (n_absent > G_N_ELEMENTS (view->absent))
     g_string_append (text, ", …");
   return g_string_free (text, FALSE);
 }

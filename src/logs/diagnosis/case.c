@@ -171,9 +171,7 @@ elector_case_find_stated_reason (const ElectorCase *self)
   end = elector_member_get_fact (self->leader, 0) + self->leader->facts->len;
   for (const ElectorFact *fact = first; fact < end && fact->time <= first->time + self->timeout; fact++)
     {
-      gboolean is_own_loss = fact->kind == ELECTOR_FACT_LOST && (fact->peer == 0 || fact->peer == fact->member);
-
-      if (is_own_loss && fact->reason != 0)
+      if (elector_fact_is_own_loss (fact) && fact->reason != 0)
         return fact;
       if (elector_fact_is (fact, later_events) && !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
         break;

@@ -125,41 +125,72 @@ find_member_recovery (const ElectorVacancy *self, const ElectorCluster *cluster,
   return NULL;
 }
 
-/* Whether a voter can have won unnoticed at a time: it is not known to be down, and its log ends before that. */
+/* Whether a member is known to be down at a time. If it has logged nothing since the loss, a refused connection shows
+ * that. */
 static gboolean
-may_hide_win (const ElectorCluster *cluster, gint64 time, gint64 end)
+is_down (const ElectorVacancy *self, const ElectorCluster *cluster, guint number, gint64 time)
 {
+  const ElectorMember *member = elector_cluster_get_member (cluster, number);
+  gboolean is_silent = elector_member_find_sign_of_life (member, self->detected, self->horizon) == NULL;
+
+  for (guint i = 1; i <= cluster->members->len && is_silent; i++)
+    {
+      const ElectorMember *witness = elector_cluster_get_member (cluster, i);
+
+      for (guint k = elector_member_seek (witness, self->detected); k < witness->facts->len; k++)
+        if (elector_member_get_fact (witness, k)->peer == number
+            && elector_fact_has (elector_member_get_fact (witness, k), ELECTOR_FACT_IS_REFUSED))
+          return TRUE;
+    }
+  return elector_member_find_absence (member, time) != NULL;
+}
+
+/* Returns a voter that can have won unnoticed at a time, or 0. Its log must be missing or end before that time, and a
+ * majority must have been running. The old leader is the least likely one. */
+static guint
+find_hidden_winner (const ElectorVacancy *self, const ElectorCluster *cluster, gint64 time)
+{
+  guint old_leader = self->before != NULL ? self->before->leader : 0;
+  guint n_down = 0;
+  guint winner = 0;
+
   for (guint i = 1; i <= cluster->members->len; i++)
     {
       const ElectorMember *member = elector_cluster_get_member (cluster, i);
 
-      if (elector_member_is_voter_at (member, time) && elector_member_find_absence (member, time) == NULL
-          && elector_member_find_sign_of_life (member, time, end) == NULL)
-        return TRUE;
+      if (!elector_member_is_voter_at (member, time))
+        continue;
+      if (is_down (self, cluster, i, time))
+        n_down++;
+      else if (elector_member_find_sign_of_life (member, time, self->horizon) == NULL
+               && (winner == 0 || winner == old_leader))
+        winner = i;
     }
-  return FALSE;
+  return 2 * n_down < elector_cluster_count_voters_at (cluster, time) ? winner : 0;
 }
 
-/* Returns the first line with which a member may have found a successor whose own log ends early, or NULL. Followers
+/* Finds the first line with which a member may have found a successor whose own log is missing or ends early. Followers
  * of some systems do not name their leader, and an isolated member misses it all the same. */
-static const ElectorFact *
-find_recovery (const ElectorVacancy *self, const ElectorCluster *cluster)
+static void
+find_recovery (ElectorVacancy *self, const ElectorCluster *cluster)
 {
   const ElectorFact *first = NULL;
 
   if (self->after != NULL || cluster->system->election != ELECTOR_ELECTION_VOTE)
-    return NULL;
+    return;
   for (guint i = 1; i <= cluster->members->len; i++)
     {
       const ElectorMember *member = elector_cluster_get_member (cluster, i);
       const ElectorFact *line = find_member_recovery (self, cluster, member);
       gboolean is_running = elector_member_find_absence (member, self->horizon) == NULL;
 
-      if (line != NULL && is_running && (first == NULL || line->time < first->time)
-          && may_hide_win (cluster, line->time, self->horizon))
+      if (line != NULL && is_running && (first == NULL || line->time < first->time))
         first = line;
     }
-  return first;
+  if (first != NULL)
+    self->hidden_winner = find_hidden_winner (self, cluster, first->time);
+  if (self->hidden_winner != 0)
+    self->recovery = first;
 }
 
 /* Whether a lower bound is so short that it would suggest a short outage. A failure usually goes unnoticed for about a
@@ -307,7 +338,7 @@ elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
                                   : self->is_estimated)))
     return;
   last_sign = elector_vacancy_find_last_sign (self, cluster, self->detected, elector_fact_shows_no_leader);
-  self->recovery = find_recovery (self, cluster);
+  find_recovery (self, cluster);
   if (self->recovery != NULL)
     {
       until = self->recovery->time;

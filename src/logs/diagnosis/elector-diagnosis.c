@@ -268,12 +268,14 @@ elector_incident_shows_election (const ElectorIncident *self)
 }
 
 /* Returns the line in which a member discards writes that may have been acknowledged, or NULL. A leader that waited for
- * its successor also discards log entries, but it has acknowledged none of those. */
+ * its successor also discards log entries, but it has acknowledged none of those. Only a line that names the successor
+ * is sure enough to outweigh a rollback. */
 const ElectorFact *
 elector_incident_get_rollback (const ElectorIncident *self)
 {
+  gboolean names_successor = self->synchronous != NULL && self->synchronous->peer != 0;
   gboolean is_harmless =
-      self->is_synchronous && self->rollback != NULL && elector_fact_has (self->rollback, ELECTOR_FACT_IS_TENTATIVE);
+      names_successor && self->rollback != NULL && elector_fact_has (self->rollback, ELECTOR_FACT_IS_TENTATIVE);
 
   return is_harmless ? NULL : self->rollback;
 }

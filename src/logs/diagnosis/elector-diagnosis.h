@@ -43,9 +43,9 @@ struct _ElectorIncident
   const ElectorFact *blocked;              /* the line that states why no member took over, or NULL */
   const ElectorMonitorView *shortage;      /* Too few monitors answered the writer of that line; or NULL. */
   const ElectorMonitorView *open_shortage; /* likewise at the last line, if there is no successor */
-  gboolean is_synchronous;                 /* The old leader acknowledged only writes that its successor had. */
-  const ElectorFact *rollback;             /* the line in which a member discards writes afterwards, or NULL */
-  gboolean came_back_empty;                /* that member is the leader, which restarted without any data */
+  const ElectorFact *synchronous;  /* the line that shows that the old leader waited for its successor, or NULL */
+  const ElectorFact *rollback;     /* the line in which a member discards writes afterwards, or NULL */
+  gboolean came_back_empty;        /* that member is the leader, which restarted without any data */
   const ElectorFact *unreplicated; /* the line that shows the successor cut off from the running leader, or NULL */
   gboolean may_still_lead;         /* no line shows what became of the replaced leader */
   const ElectorFact *aftermath;    /* the old leader's process ends after it may have been replaced; or NULL */

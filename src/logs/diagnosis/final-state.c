@@ -148,22 +148,27 @@ has_unexplained_complaint (const ElectorFinalState *self, const ElectorLeadershi
   return FALSE;
 }
 
-/* Whether most monitors miss a member at the last line. A few may only be cut off from it. */
+/* Whether most monitors miss a member at the last line. A few may only be cut off from it. There may be more
+ * monitors than logs, and a deployment has at least three. */
 static gboolean
 is_missed_by_monitors (const ElectorLeadership *leadership, guint number)
 {
   guint n_monitors = 0;
+  guint n_known = 3;
   guint n_missing = 0;
 
   for (guint i = 1; i <= leadership->cluster->members->len; i++)
     if (elector_cluster_get_member (leadership->cluster, i)->is_observer)
       {
         const ElectorBrokenLink *link = elector_links_lookup (leadership->links, i, number, G_MAXINT64, G_MAXINT64);
+        const ElectorMonitorView *view = elector_monitor_views_lookup (leadership->monitor_views, i, G_MAXINT64);
 
         n_monitors++;
+        if (view != NULL)
+          n_known = MAX (n_known, view->n_known);
         n_missing += link != NULL && link->state == ELECTOR_LINK_BROKEN;
       }
-  return leadership->cluster->system->election == ELECTOR_ELECTION_MONITOR && 2 * n_missing > n_monitors;
+  return leadership->cluster->system->election == ELECTOR_ELECTION_MONITOR && 2 * n_missing > MAX (n_monitors, n_known);
 }
 
 /* Whether a voter has had no leader for longer than an election takes, although the cluster has one. */
@@ -194,6 +199,10 @@ is_unresponsive (const ElectorFinalState *self, const ElectorClusterReport *repo
   /* The member may be the unnamed leader, and those that miss it may be cut off. */
   if (vacancy != NULL && vacancy->recovery != NULL)
     return FALSE;
+
+  /* A replaced leader of unknown fate has advice of its own: it must not accept writes. */
+  if (number == self->unaccounted)
+    is_unexplained = FALSE;
   if (has_broken_link (self, number) && !is_unexplained)
     return FALSE;
   return has_lost_contact (self, member) || is_lacking

@@ -7,6 +7,11 @@
 /* Each line costs one pass over the peers. No real deployment has so many, so a log with more is not counted. */
 #define MAX_PEERS 100
 
+/* Monitors that are set up together find each other with their first announcements, which come every 2 s. One whose
+ * first discovery comes later than this probably knew others from its configuration file, and its log names none of
+ * those. */
+#define SET_UP_TIME (10 * ELECTOR_SEC)
+
 /* Another monitor, as the writer of a log knows it. */
 typedef struct
 {
@@ -16,11 +21,20 @@ typedef struct
   gboolean is_absent;
 } Peer;
 
+/* What a monitor's log has shown so far. */
+typedef struct
+{
+  GArray *peers; /* of Peer */
+  guint quorum;
+  gint64 set_up_until;   /* A first discovery up to this time belongs to the set-up. */
+  gboolean shows_set_up; /* The list of peers began with such a discovery. */
+} Reader;
+
 /* Returns the peer that a line names, and adds it if it is new. A new monitor replaces one at the same address. */
 static Peer *
 find_peer (GArray *peers, const ElectorFact *line)
 {
-  Peer *replaced = NULL;
+  guint index = peers->len;
 
   for (guint i = 0; i < peers->len; i++)
     {
@@ -29,82 +43,103 @@ find_peer (GArray *peers, const ElectorFact *line)
       if (peer->id == line->previous)
         return peer;
       if (line->address != 0 && peer->address == line->address)
-        replaced = peer;
+        index = i;
     }
-  if (replaced == NULL)
-    replaced = &g_array_index (g_array_set_size (peers, peers->len + 1), Peer, peers->len - 1);
-  *replaced = (Peer) { .id = line->previous };
-  return replaced;
+  g_array_set_size (peers, MAX (peers->len, index + 1));
+  g_array_index (peers, Peer, index) = (Peer) { .id = line->previous };
+  return &g_array_index (peers, Peer, index);
 }
 
 static void
-read_mention (GArray *peers, const ElectorFact *line)
+forget_peers (Reader *self)
+{
+  g_array_set_size (self->peers, 0);
+  self->set_up_until = G_MAXINT64;
+}
+
+static void
+read_mention (Reader *self, const ElectorFact *line)
 {
   gboolean is_discovery = elector_fact_has (line, ELECTOR_FACT_IS_YES);
-  Peer *peer = find_peer (peers, line);
+  Peer *peer = NULL;
 
-  /* A monitor discovers each peer once. If it does so again, it has forgotten them all, for example after a reset. */
-  if (is_discovery && peer->is_discovered)
-    peer = find_peer (g_array_set_size (peers, 0), line);
+  /* A monitor discovers each peer once. If it does so again, it has started with a new configuration file. */
+  for (guint i = 0; is_discovery && i < self->peers->len; i++)
+    if (g_array_index (self->peers, Peer, i).id == line->previous)
+      forget_peers (self);
+  if (self->peers->len == 0)
+    self->shows_set_up = line->time <= self->set_up_until;
+  peer = find_peer (self->peers, line);
   peer->is_discovered |= is_discovery;
   peer->is_absent = elector_fact_has (line, ELECTOR_FACT_IS_ABSENT);
   if (line->address != 0)
     peer->address = line->address;
 }
 
-static ElectorMonitorView
-summarize (const ElectorCluster *cluster, const GArray *peers, guint quorum, const ElectorFact *line)
+/* A monitor stores its peers, so it knows them after a restart. It does not store which of them were absent. It states
+ * its quorum when it begins to watch. */
+static void
+read_line (Reader *self, const ElectorFact *line)
 {
-  ElectorMonitorView view = { .line = line, .n_known = peers->len + 1, .n_answering = 1, .is_complete = TRUE };
+  if (line->kind == ELECTOR_FACT_START)
+    for (guint i = 0; i < self->peers->len; i++)
+      g_array_index (self->peers, Peer, i).is_absent = FALSE;
+  else if (line->previous != 0)
+    read_mention (self, line);
+  else if (line->quorum == 0)
+    forget_peers (self);
+  else
+    {
+      self->quorum = line->quorum;
+      self->set_up_until = MAX (self->set_up_until, line->time + SET_UP_TIME);
+    }
+}
+
+static ElectorMonitorView
+summarize (const Reader *self, const ElectorCluster *cluster, const ElectorFact *line)
+{
+  ElectorMonitorView view = {
+    .line = line, .n_known = self->peers->len + 1, .n_answering = 1, .is_complete = self->shows_set_up
+  };
   guint n_listed = 0;
 
-  for (guint i = 0; i < peers->len; i++)
+  for (guint i = 0; i < self->peers->len; i++)
     {
-      const Peer *peer = &g_array_index (peers, Peer, i);
+      const Peer *peer = &g_array_index (self->peers, Peer, i);
 
       view.n_answering += !peer->is_absent;
       view.is_complete &= peer->is_discovered;
       if (peer->is_absent && n_listed < G_N_ELEMENTS (view.absent))
         view.absent[n_listed++] = cluster->identifiers->pdata[peer->address != 0 ? peer->address : peer->id];
     }
-  view.n_needed = MAX (view.n_known / 2 + 1, quorum);
+  view.n_needed = MAX (view.n_known / 2 + 1, self->quorum);
 
   /* A filter may hide a discovery. A quorum above the count suggests peers that a configuration file names. */
-  if (elector_cluster_get_member (cluster, line->member)->is_filtered || quorum > view.n_known)
+  if (elector_cluster_get_member (cluster, line->member)->is_filtered || self->quorum > view.n_known)
     view.is_complete = FALSE;
   return view;
 }
 
-/* A monitor stores its peers, so it knows them after a restart. It does not store which of them were absent. */
 static void
 read_log (const ElectorCluster *cluster, const ElectorMember *monitor, GArray *views)
 {
   g_autoptr (GArray) peers = g_array_new (FALSE, FALSE, sizeof (Peer));
+  Reader self = { .peers = peers, .set_up_until = G_MININT64 };
   guint n_earlier = views->len;
-  guint quorum = 0;
 
-  for (guint i = 0; i < monitor->facts->len; i++)
+  for (guint i = 0; i < monitor->facts->len && peers->len <= MAX_PEERS; i++)
     {
       const ElectorFact *line = elector_member_get_fact (monitor, i);
       ElectorMonitorView view;
 
-      if (line->kind == ELECTOR_FACT_START)
-        for (guint k = 0; k < peers->len; k++)
-          g_array_index (peers, Peer, k).is_absent = FALSE;
-      else if (line->kind != ELECTOR_FACT_MONITOR)
+      if (line->kind != ELECTOR_FACT_START && line->kind != ELECTOR_FACT_MONITOR)
         continue;
-      else if (line->previous == 0)
-        quorum = line->quorum;
-      else
-        read_mention (peers, line);
-      if (peers->len > MAX_PEERS)
-        {
-          g_array_set_size (views, n_earlier);
-          return;
-        }
-      view = summarize (cluster, peers, quorum, line);
+      read_line (&self, line);
+      view = summarize (&self, cluster, line);
       g_array_append_val (views, view);
     }
+  if (peers->len > MAX_PEERS)
+    g_array_set_size (views, n_earlier);
 }
 
 GArray *
@@ -119,14 +154,22 @@ elector_monitor_views_find (const ElectorCluster *cluster)
 }
 
 const ElectorMonitorView *
-elector_monitor_views_find_shortage (const GArray *views, guint member, gint64 time)
+elector_monitor_views_lookup (const GArray *views, guint member, gint64 time)
 {
   const ElectorMonitorView *all = (gconstpointer) views->data;
   guint n_earlier = ELECTOR_BISECT (
       i, 0, views->len, all[i].line->member < member || (all[i].line->member == member && all[i].line->time <= time));
-  const ElectorMonitorView *view = n_earlier > 0 ? &all[n_earlier - 1] : NULL;
 
-  if (view == NULL || view->line->member != member)
+  return n_earlier > 0 && all[n_earlier - 1].line->member == member ? &all[n_earlier - 1] : NULL;
+}
+
+/* If the number of monitors is unknown, there are probably at least three, and those tolerate one absence. */
+const ElectorMonitorView *
+elector_monitor_views_find_shortage (const GArray *views, guint member, gint64 time)
+{
+  const ElectorMonitorView *view = elector_monitor_views_lookup (views, member, time);
+
+  if (view == NULL || view->n_answering >= view->n_needed)
     return NULL;
-  return view->absent[0] != NULL && view->n_answering < view->n_needed ? view : NULL;
+  return view->n_known - view->n_answering >= (view->is_complete ? 1 : 2) ? view : NULL;
 }

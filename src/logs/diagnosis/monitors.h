@@ -15,11 +15,14 @@ typedef struct
   guint n_answering;
   guint n_needed;        /* for a failover: a majority, and at least the configured quorum */
   gboolean is_complete;  /* The log shows the discovery of each monitor. Otherwise there may be more than are known. */
-  const char *absent[8]; /* the addresses of the first that do not answer; the unused elements are NULL */
+  const char *absent[8]; /* the addresses of those that do not answer, as many as fit into a sentence; then NULL */
 } ElectorMonitorView;
 
 /* Returns the ElectorMonitorView array by member and time. */
 GArray *elector_monitor_views_find (const ElectorCluster *cluster);
+
+/* Returns a monitor's view at a time, or NULL. */
+const ElectorMonitorView *elector_monitor_views_lookup (const GArray *views, guint member, gint64 time);
 
 /* Returns a monitor's view at a time if too few monitors answer it for a failover; otherwise NULL. */
 const ElectorMonitorView *elector_monitor_views_find_shortage (const GArray *views, guint member, gint64 time);

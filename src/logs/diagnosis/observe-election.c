@@ -11,6 +11,9 @@
  * simulated cut of this length always makes the member start an election. */
 #define DISRUPTION_TIMEOUTS 3
 
+/* A candidacy is searched back across so many restarts. Without a limit, a restart loop would take quadratic time. */
+#define RESTARTS_MAX 10
+
 /* Whether a member waited for the leader until its timeout. An order to take over would come directly before the
  * election, where a log may have been cut. */
 static gboolean
@@ -178,9 +181,12 @@ find_last_candidacy (const ElectorCase *loss, const ElectorFact *newer)
       elector_member_find_last (peer, ELECTOR_FACT_BIT (ROLE), G_MININT64, elector_fact_get_latest (newer));
   guint32 leader_term = loss->vacancy->before->term;
 
-  while (role != NULL && role->flags == 0
-         && elector_member_is_starting (peer, role, ELECTOR_FACT_BIT (ROLE), G_MININT64))
-    role = elector_member_find_last (peer, ELECTOR_FACT_BIT (ROLE), G_MININT64, role->time - 1);
+  for (guint i = 0; i < RESTARTS_MAX && role != NULL && role->flags == 0; i++)
+    {
+      if (!elector_member_is_starting (peer, role, ELECTOR_FACT_BIT (ROLE), G_MININT64))
+        return NULL;
+      role = elector_member_find_last (peer, ELECTOR_FACT_BIT (ROLE), G_MININT64, role->time - 1);
+    }
   if (role == NULL || !elector_fact_has (role, ELECTOR_FACT_IS_CANDIDATE))
     return NULL;
   return role->time >= loss->earliest || (leader_term != 0 && role->term > leader_term) ? role : NULL;

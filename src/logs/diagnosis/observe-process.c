@@ -78,7 +78,7 @@ observe_own_error (const ElectorCase *loss, ElectorEvidence *evidence)
 static ElectorObservation
 read_own_end (const ElectorCase *loss, const ElectorFact *fact, ElectorEvidence *evidence)
 {
-  gboolean is_own_loss = fact->kind == ELECTOR_FACT_LOST && (fact->peer == 0 || fact->peer == fact->member);
+  gboolean is_own_loss = elector_fact_is_own_loss (fact);
 
   evidence->is_certain = fact->kind != ELECTOR_FACT_DIED || !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE);
   if (fact->kind == ELECTOR_FACT_DIED && fact == loss->step_down)

@@ -388,11 +388,40 @@ consider_rollback (Search *self, const ElectorFact *line)
     self->incident->rollback = line;
 }
 
-/* Whether the old leader acknowledged only writes that its successor has. The leader's last line about that decides,
- * and must name the successor if it names any replica. The mode alone proves nothing, because an operator can promote a
- * replica for which the leader did not wait. */
+/* Whether a line of the leader names a replica. The line has given one fact for each, and last is the last of those. */
 static gboolean
-is_synchronous (const ElectorCase *loss)
+names_replica (const ElectorMember *leader, const ElectorFact *last, guint replica)
+{
+  for (guint i = elector_member_seek (leader, last->time); elector_member_get_fact (leader, i) < last; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (leader, i);
+
+      if (fact->file == last->file && fact->line == last->line && fact->peer == replica)
+        return TRUE;
+    }
+  return last->peer == replica;
+}
+
+/* Whether the successor was chosen by the usual checks. It logs that an operator has overridden them just before its
+ * promotion, and a timeout bounds the time that a promotion can take. */
+static gboolean
+has_passed_checks (const ElectorCase *loss)
+{
+  const ElectorTenure *after = loss->vacancy->after;
+  const ElectorMember *successor = elector_cluster_get_member (loss->cluster, after->leader);
+  const ElectorFact *override =
+      elector_member_find_last (successor, ELECTOR_FACT_BIT (SYNCHRONOUS), after->start - loss->timeout, after->start);
+
+  return after->elected != NULL && elector_member_has_whole_log (successor, after->start - 1)
+         && (override == NULL || !elector_fact_has (override, ELECTOR_FACT_IS_TENTATIVE));
+}
+
+/* Returns the line which shows that the old leader acknowledged only writes that its successor has, or NULL. The
+ * leader's last line about that decides, and must name the successor if it names any replica. The mode alone proves
+ * nothing, because an operator can promote a replica for which the leader did not wait. If the leader waited for only
+ * some of the named replicas, the checks of a failover pick one that has every write. */
+static const ElectorFact *
+find_synchronous (const ElectorCase *loss)
 {
   const ElectorTenure *before = loss->vacancy->before, *after = loss->vacancy->after;
   const ElectorMember *leader = elector_cluster_get_member (loss->cluster, before->leader);
@@ -401,16 +430,10 @@ is_synchronous (const ElectorCase *loss)
   if ((leader->kinds & ELECTOR_FACT_BIT (SYNCHRONOUS)) != 0)
     last = elector_member_find_last (leader, ELECTOR_FACT_BIT (SYNCHRONOUS), before->start, after->start);
   if (last == NULL || !elector_fact_has (last, ELECTOR_FACT_IS_YES))
-    return FALSE;
-  for (guint i = elector_member_seek (leader, last->time); elector_member_get_fact (leader, i) < last; i++)
-    {
-      const ElectorFact *fact = elector_member_get_fact (leader, i);
-      gboolean is_same_line = fact->file == last->file && fact->line == last->line;
-
-      if (is_same_line && fact->peer == after->leader)
-        return TRUE;
-    }
-  return last->peer == 0 || last->peer == after->leader;
+    return NULL;
+  if (last->peer != 0 && !names_replica (leader, last, after->leader))
+    return NULL;
+  return !elector_fact_has (last, ELECTOR_FACT_IS_TENTATIVE) || has_passed_checks (loss) ? last : NULL;
 }
 
 /* Returns the line in which a replica's replication last timed out in a period, unless it resumed; or NULL. */
@@ -609,7 +632,7 @@ elector_incident_find_reasons (ElectorIncident *self)
   self->may_still_lead = elector_tenure_may_continue (vacancy->before, vacancy->after, search.loss.cluster);
   if (vacancy->is_broken)
     return;
-  self->is_synchronous = is_synchronous (&search.loss);
-  if (!self->is_synchronous)
+  self->synchronous = find_synchronous (&search.loss);
+  if (self->synchronous == NULL)
     self->unreplicated = find_unreplicated (&search.loss);
 }

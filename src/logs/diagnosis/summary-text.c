@@ -346,12 +346,18 @@ add_repairs (GString *line, const ElectorClusterReport *report, const ElectorFin
 {
   g_autofree char *repairs = elector_cluster_report_format_repairs (report, state);
   const ElectorIncident *outage = state->outage;
+  gboolean is_blocked =
+      outage != NULL && outage->blocked != NULL && !elector_fact_has (outage->blocked, ELECTOR_FACT_IS_HELD);
   char *remedy = NULL;
 
   if (state->unaccounted != 0)
     add (line,
          g_strdup_printf (_ ("Make sure that %s no longer accepts writes."), get_name (report, state->unaccounted)));
   add_members (line, report, _ ("Stop the writes to {members}."), &state->second_leaders);
+
+  /* A failover comes first, because a leader that restarts without its data makes its replicas discard theirs. */
+  if (outage != NULL)
+    add (line, elector_incident_format_monitor_repairs (outage));
   add (line, g_strdup (repairs));
   if (repairs == NULL || state->faults.links->len == 0)
     add_members (line, report, _ ("Check the network between {members} and the leader."), &state->campaigning);
@@ -361,20 +367,18 @@ add_repairs (GString *line, const ElectorClusterReport *report, const ElectorFin
 
   if (outage->vacancy->recovery != NULL)
     {
-      add (line,
-           g_strdup_printf (_ ("%s may follow a leader whose log ends early. Add any later lines of all members."),
-                            get_name (report, outage->vacancy->recovery->member)));
+      add (line, g_strdup_printf (_ ("%s may follow a leader that these lines do not show. Add the whole log of %s."),
+                                  get_name (report, outage->vacancy->recovery->member),
+                                  get_name (report, outage->vacancy->hidden_winner)));
       return;
     }
 
   /* A stated error outlasts those repairs. */
   if (repairs == NULL || (outage->reason != NULL && outage->reason->error >= ELECTOR_ERROR_KIND_DNS))
     remedy = elector_incident_format_remedy (outage);
-  if (outage->open_shortage != NULL)
-    add (line, elector_incident_format_monitor_repairs (outage));
-  else if (outage->blocked != NULL && !elector_fact_has (outage->blocked, ELECTOR_FACT_IS_HELD))
+  if (is_blocked && outage->open_shortage == NULL)
     add (line, g_strdup (_ ("The failover is blocked; the last incident says why.")));
-  else if (repairs == NULL && remedy == NULL)
+  if (!is_blocked && repairs == NULL && remedy == NULL)
     remedy = elector_incident_format_next_step (outage);
   add (line, remedy);
 }

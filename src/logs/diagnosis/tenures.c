@@ -713,7 +713,7 @@ read_fact (Finder *self, const ElectorFact *fact)
   read_term (state, fact);
   if (ends_tenure (self->cluster, fact))
     state->leads = FALSE;
-  if (fact->kind == ELECTOR_FACT_LOST && !names_other && fact->term != 0)
+  if (elector_fact_is_own_loss (fact) && fact->term != 0)
     state->resigned_term = fact->term;
   if (fact->kind == ELECTOR_FACT_TIMEOUT && !elector_fact_has (fact, ELECTOR_FACT_IS_IMMEDIATE))
     state->has_campaigned = TRUE;

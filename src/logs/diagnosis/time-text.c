@@ -119,8 +119,8 @@ elector_format_elapsed (ElectorTime duration)
   return g_strdup_printf (_ ("%.1f h"), seconds / 3600);
 }
 
-/* Like elector_format_elapsed(), but rounds a lower bound down and an upper bound up, so that it remains true. Logs
- * cut their timestamps to milliseconds, so a lower bound that misses the next digit by a millisecond has reached it. */
+/* Like elector_format_elapsed(), but rounds a lower bound down and an upper bound up, so that it remains true. No log
+ * dates an event to better than a millisecond, so a lower bound that misses the next digit by that much reaches it. */
 char *
 elector_format_elapsed_bound (ElectorTime duration, ElectorBound bound)
 {

@@ -39,6 +39,7 @@ typedef struct
 
   const ElectorFact *doubt;        /* the first sign that the other members missed the leader, or NULL */
   const ElectorFact *recovery;     /* There is no known successor, but with this line a member may have found one. */
+  guint hidden_winner;             /* a member that can be that successor, or 0 */
   const ElectorFact *signal;       /* the old leader's line about being told to stop, or NULL */
   const ElectorFact *takeover;     /* the successor's line about an election that no timeout started, or NULL */
   const ElectorFact *departure;    /* another member's line that the old leader has stopped in order, or NULL */

@@ -336,7 +336,7 @@ add_monitor_facts (Reader *self, OpenStream *open, const ElectorLogMatch *match,
   fact.address = elector_log_match_get_identifier (match, ELECTOR_CAPTURE_MONITOR_ADDRESS);
   fact.flags =
       match->pattern->kind == ELECTOR_FACT_MONITOR ? ELECTOR_FACT_IS_YES : event_flags & ELECTOR_FACT_IS_ABSENT;
-  if (fact.previous != 0)
+  if (fact.previous != 0 || match->pattern->kind == ELECTOR_FACT_MONITOR)
     append_fact (self, open, &fact);
 }
 

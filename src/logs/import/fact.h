@@ -9,11 +9,11 @@
 /* docs/log-formats.md describes each kind under its name in a .format file. */
 typedef enum
 {
-  ELECTOR_FACT_NONE,           /* nothing beyond the member's identity and term */
-  ELECTOR_FACT_NAME,           /* peer is an identifier of the member; `previous` is an ElectorNameKind */
-  ELECTOR_FACT_MEMBER,         /* peer belongs to the cluster, or that has `n_voters` */
-  ELECTOR_FACT_SETTING,        /* the setting `previous` has the value `setting` */
-  ELECTOR_FACT_MONITOR,        /* it names the other monitor `previous` at `address`, or else states its `quorum` */
+  ELECTOR_FACT_NONE,    /* nothing beyond the member's identity and term */
+  ELECTOR_FACT_NAME,    /* peer is an identifier of the member; `previous` is an ElectorNameKind */
+  ELECTOR_FACT_MEMBER,  /* peer belongs to the cluster, or that has `n_voters` */
+  ELECTOR_FACT_SETTING, /* the setting `previous` has the value `setting` */
+  ELECTOR_FACT_MONITOR, /* it names the other monitor `previous` at `address`, forgets all, or states its `quorum` */
   ELECTOR_FACT_REPLICA_LOST,   /* it stopped replicating to a replica that no longer answered */
   ELECTOR_FACT_REPLICATING,    /* it has begun to receive writes from its leader */
   ELECTOR_FACT_SYNCHRONOUS,    /* it states whether a write waits for the replica peer, or else for any successor */
@@ -236,6 +236,13 @@ elector_fact_is_grant (const ElectorFact *self)
 {
   return elector_fact_is (self, ELECTOR_FACT_BIT (ANSWER) | ELECTOR_FACT_BIT (VOTE))
          && (self->flags & (ELECTOR_FACT_IS_YES | ELECTOR_FACT_IS_PRE)) == ELECTOR_FACT_IS_YES;
+}
+
+/* Whether the writer gives up its own leadership. */
+static inline gboolean
+elector_fact_is_own_loss (const ElectorFact *self)
+{
+  return self->kind == ELECTOR_FACT_LOST && (self->peer == 0 || self->peer == self->member);
 }
 
 /* Whether the writer cannot reach its peer, or has dropped it. */

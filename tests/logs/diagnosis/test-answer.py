@@ -9,7 +9,7 @@ import re
 import unittest
 from datetime import datetime, timedelta
 
-from harness import HERE, DiagnosisTest, load, read_recording, seek
+from harness import HERE, DiagnosisTest, load, read_made_up, read_recording, seek
 
 HEALTHY = "No member or link is known to need repair now."
 
@@ -81,9 +81,14 @@ class EarlyEnds(DiagnosisTest):
                 files |= window({"n2.log": files["n2.log"]}, end=own_end)
                 leader, _, action = self.text(files).splitlines()[:3]
                 self.assertEqual(leader, "At the end, no leader is known.")
-                self.assertIn("n1 may follow a leader whose log ends early.", action)
-                self.assertNotIn("n2", action)
+                self.assertIn("n1 may follow a leader that these lines do not show. Add the whole log of n2.", action)
+                self.assertEqual(action.count("n2"), 1)
                 self.assertLess(self.diagnose(files)["incidents"][-1]["downtime_ms"], 9000)
+
+    def test_no_leader_hides_where_a_majority_is_down(self):
+        text = self.text(read_made_up("consul-three-of-five-dead"))
+        self.assertIn("these members were down", text)
+        self.assertNotIn("may follow", text)
 
     def test_a_restart_does_not_hide_a_cut(self):
         for end in "14:59:52", "15:00:05", "15:00:18":

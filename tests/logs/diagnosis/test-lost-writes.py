@@ -73,6 +73,13 @@ class LostWrites(DiagnosisTest):
         # The successor's own line shows the mode, but not that the old leader had waited for it.
         self.assertTrue(self.is_lost(edit(n3=[f"19:33:34,000 INFO: {assigned} ['n2']"])))
 
+    def test_an_operator_may_promote_the_standby_of_a_quorum_that_lags(self):
+        manual = "19:33:22,600 INFO: Cleaning up failover key after acquiring leader lock..."
+        for count, is_lost in ("1 of 2", True), ("2 of 2", False):
+            with self.subTest(count):
+                quorum = f"19:32:45,000 INFO: Setting synchronous replication to {count} (n2, n3)"
+                self.assertEqual(self.is_lost(edit(n1=[quorum], n3=[manual])), is_lost)
+
     def test_a_rewind_discards_no_acknowledged_write_of_a_synchronous_pair(self):
         files = load("patroni-synchronous")
         self.assertNotIn("lost.", self.text(files).splitlines()[0])

@@ -73,6 +73,19 @@ class Monitors(DiagnosisTest):
     def test_a_reset_forgets_the_sentinels(self):
         files = blocked(5, 2, (2, 3), (100, sentinel("+sentinel", 2)), (100, sentinel("+sentinel", 3)))
         self.assertIn("Only 1 of 3 monitors answers", self.action(files))
+        files = blocked(3, 2, (4,), (50, sentinel("+sdown", 2)), (50, sentinel("+sdown", 3)),
+                        (99, f"# +reset-master master {MASTER}"), (200, sentinel("+sentinel", 4)),
+                        (200, sentinel("+sentinel", 5)))
+        self.assertNotIn("reconnect", self.action(files))
+
+    def test_a_configuration_file_may_name_further_sentinels(self):
+        for found in [], [(200, sentinel("+sentinel", 2))]:
+            with self.subTest(found):
+                self.assertNotIn("reconnect", self.text(blocked(1, 2, (2,), *found)))
+        self.assertIn("Only 1 of 2 monitors answers", self.action(blocked(2, 2, (2,))))
+
+    def test_one_sentinel_is_not_most(self):
+        self.assertNotIn("contact with", self.action({"s2.log": load("sentinel-replica-isolated")["s2.log"]}))
 
     def test_without_their_discovery_the_number_is_unknown(self):
         files = blocked(4, 2, (2, 3))
