@@ -303,12 +303,46 @@ is_store_down (const ElectorVacancy *self, const ElectorCluster *cluster)
   return n_failing >= 2;
 }
 
+/* Measures a vacancy in which the lines show no leader from the first sign of the loss to the successor. */
+static void
+measure_whole (ElectorVacancy *self, const ElectorCluster *cluster, gboolean is_start_known)
+{
+  gboolean is_exact = !self->is_estimated && (self->after->claim->stamp & ELECTOR_STAMP_COARSE) == 0;
+
+  if (self->last_renewal != NULL)
+    set (self, cluster, ELECTOR_BOUND_AT_MOST, self->end - self->last_renewal->time);
+  else if (!is_start_known)
+    set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->end - self->detected);
+  else if (self->after->may_start_later || may_be_longer (self, cluster) || is_dated_by_random_timeout (self, cluster))
+    set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->end - get_latest_start (self, cluster));
+  else
+    set (self, cluster, is_exact ? ELECTOR_BOUND_EXACT : ELECTOR_BOUND_ABOUT, self->end - self->start);
+}
+
+/* Measures a vacancy up to the last sign that there was no leader. A voter may lack a leader that the others have, so
+ * among voters the logs must also rule out an election. An estimated start counts only if the old leader's own line
+ * confirms the loss within a timeout. */
+static void
+measure_to_last_sign (ElectorVacancy *self, const ElectorCluster *cluster, gboolean is_start_known, gint64 last_sign)
+{
+  gboolean has_own_line = self->before != NULL && (self->before->step_down != NULL || self->signal != NULL);
+  gboolean is_start_confirmed = is_start_known && has_own_line && self->detected - self->start <= self->timers->timeout;
+
+  if (last_sign <= self->detected)
+    return;
+  if (cluster->system->election == ELECTOR_ELECTION_VOTE
+      && (self->after != NULL || !self->is_covered || !would_show_election (self, cluster)
+          || is_contradicted (self, cluster, last_sign)))
+    return;
+  set (self, cluster, ELECTOR_BOUND_AT_LEAST,
+       last_sign - (is_start_confirmed ? get_latest_start (self, cluster) : self->detected));
+}
+
 /* Sets the downtime, its bound and the recovery. All other fields must be final. */
 void
 elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
 {
   gboolean is_start_known = self->start != ELECTOR_UNKNOWN_TIME && !self->may_start_earlier && !self->is_assumed;
-  gboolean is_missed = self->before != NULL && (self->before->step_down != NULL || self->signal != NULL);
   gint64 until = self->horizon; /* The outage may have ended after this time. */
   gint64 last_sign;
 
@@ -345,31 +379,10 @@ elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
       last_sign = MIN (last_sign, until);
     }
   if (is_unbroken (self, cluster, last_sign))
-    {
-      gboolean is_exact = !self->is_estimated && (self->after->claim->stamp & ELECTOR_STAMP_COARSE) == 0;
-      gboolean is_lower_bound =
-          self->after->may_start_later
-          || (is_start_known && (may_be_longer (self, cluster) || is_dated_by_random_timeout (self, cluster)));
-
-      if (self->last_renewal != NULL)
-        set (self, cluster, ELECTOR_BOUND_AT_MOST, self->end - self->last_renewal->time);
-      else if (is_start_known && is_lower_bound)
-        set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->end - get_latest_start (self, cluster));
-      else if (is_start_known)
-        set (self, cluster, is_exact ? ELECTOR_BOUND_EXACT : ELECTOR_BOUND_ABOUT, self->end - self->start);
-      else
-        set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->end - self->detected);
-    }
+    measure_whole (self, cluster, is_start_known);
   else if (self->after == NULL && (elector_vacancy_is_outage (self) || is_store_down (self, cluster)))
     set (self, cluster, ELECTOR_BOUND_AT_LEAST,
          until - (is_start_known ? get_latest_start (self, cluster) : self->detected));
-  else if (last_sign > self->detected
-           && (cluster->system->election != ELECTOR_ELECTION_VOTE
-               || (self->after == NULL && self->is_covered && would_show_election (self, cluster)
-                   && !is_contradicted (self, cluster, last_sign))))
-    set (self, cluster, ELECTOR_BOUND_AT_LEAST,
-         last_sign
-             - (is_start_known && is_missed && self->detected - self->start <= self->timers->timeout
-                    ? get_latest_start (self, cluster)
-                    : self->detected));
+  else
+    measure_to_last_sign (self, cluster, is_start_known, last_sign);
 }

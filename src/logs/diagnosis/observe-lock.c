@@ -132,27 +132,42 @@ compare_other_members (const ElectorCase *loss, gint64 began, const ElectorFact 
   return SEEN (RENEWALS_FAILED);
 }
 
+/* Whether the line of the step-down itself blames the store. A holder that was frozen gives up with the same words, but
+ * then its error is an expired deadline. */
+static gboolean
+blames_store (const ElectorCase *loss)
+{
+  const ElectorFact *line = loss->step_down;
+
+  return ends_by (loss, ELECTOR_FACT_LOST) && elector_fact_has (line, ELECTOR_FACT_IS_UNRENEWED) && line->reason != 0
+         && line->error != ELECTOR_ERROR_KIND_TIMEOUT && line->error != ELECTOR_ERROR_KIND_RATE_LIMIT;
+}
+
+/* The holder's requests failed before it gave up or was replaced. A failure may be logged in the same instant as the
+ * step-down that it causes. */
 static ElectorObservation
 observe_renewals (const ElectorCase *loss, ElectorEvidence *evidence)
 {
   const ElectorVacancy *vacancy = loss->vacancy;
-  const ElectorFact *step_down = loss->step_down, *failure, *throttled, *other;
+  const ElectorFact *step_down = loss->step_down;
   const ElectorFact *stated = elector_case_find_stated_reason (loss);
-  gint64 noticed = step_down != NULL ? step_down->time : vacancy->horizon, gave_up = MIN (noticed, vacancy->horizon);
-  ElectorObservation observation;
+  gint64 noticed = step_down != NULL ? step_down->time : vacancy->horizon;
+  gint64 gave_up = MIN (noticed, vacancy->horizon);
+  const ElectorFact *throttled = find_failed_renewal (loss, FAILURE_THROTTLED, noticed + loss->slack);
+  const ElectorFact *failure = find_failed_renewal (loss, FAILURE_UNANSWERED, gave_up + loss->slack);
+  const ElectorFact *other = NULL;
+  gboolean is_of_next_process = FALSE;
+  ElectorObservation observation = NOTHING;
 
-  throttled = find_failed_renewal (loss, FAILURE_THROTTLED, noticed + loss->slack);
   if (throttled != NULL && find_failed_renewal (loss, FAILURE_UNANSWERED, noticed + loss->slack) == NULL)
     return note (evidence, SEEN (THROTTLED), loss->leader_number, throttled, step_down);
-
-  /* A holder that was frozen gives up with the same words, so the line itself must blame the store. */
-  failure = find_failed_renewal (loss, FAILURE_UNANSWERED, gave_up + loss->slack);
-  if (failure == NULL && ends_by (loss, ELECTOR_FACT_LOST) && elector_fact_has (step_down, ELECTOR_FACT_IS_UNRENEWED)
-      && step_down->reason != 0 && step_down->error != ELECTOR_ERROR_KIND_TIMEOUT
-      && step_down->error != ELECTOR_ERROR_KIND_RATE_LIMIT)
-    return note (evidence, SEEN (RENEWALS_FAILED), 0, step_down, NULL);
-  if (failure == NULL || (ends_by (loss, ELECTOR_FACT_START) && step_down->time - failure->time < loss->slack))
+  if (failure == NULL)
+    return blames_store (loss) ? note (evidence, SEEN (RENEWALS_FAILED), 0, step_down, NULL) : NOTHING;
+  is_of_next_process = ends_by (loss, ELECTOR_FACT_START) && step_down->time - failure->time < loss->slack;
+  if (is_of_next_process)
     return NOTHING;
+
+  /* The holder tries until its deadline, so the trouble began at least that long before it gave up. */
   observation = compare_other_members (loss, MIN (failure->time, gave_up - vacancy->timers->deadline), &other);
   evidence->is_certain = ends_by (loss, ELECTOR_FACT_LOST) && !elector_fact_has (failure, ELECTOR_FACT_IS_TENTATIVE);
   note (evidence, observation, observation == SEEN (HOLDER_CUT_OFF) ? loss->leader_number : 0, failure,

@@ -7,13 +7,19 @@
 /* A member reports why it cannot reach a peer within so many timeouts. */
 #define PROBE_TIMEOUTS 30
 
+/* A leader checks its majority once in a timeout, so it may report a lost peer this long before it steps down. */
+#define REPORT_LEAD_TIMEOUTS 2
+
+/* Its first failed reconnection waits for a connect timeout, which is a few election timeouts by default. */
+#define REPORT_LAG_TIMEOUTS 5
+
 /* Whether a running member would have logged something by now: the others have been without a leader for longer than
  * any of its timeouts. */
 static gboolean
 is_unresponsive (const ElectorCase *loss, guint member)
 {
   const ElectorVacancy *vacancy = loss->vacancy;
-  gint64 due = vacancy->detected + 3 * loss->timeout;
+  gint64 due = vacancy->detected + ELECTOR_DOUBT_SPREAD * loss->timeout;
 
   return vacancy->is_timed && vacancy->horizon > due && elector_case_is_silent (loss, member, vacancy->detected, due);
 }
@@ -29,14 +35,65 @@ had_lost_majority (const ElectorCase *loss)
          > elector_case_count_minority (loss);
 }
 
+/* Whether the return of a member that was down can explain the next election: it was starting, starts again by then, or
+ * its log does not tell. Its start may be logged in the same second as the election. */
+static gboolean
+may_have_returned (const ElectorVacancy *vacancy, const ElectorMember *member)
+{
+  return elector_member_find_start_up (member, vacancy->detected) != NULL
+         || !elector_member_covers (member, vacancy->detected, vacancy->horizon)
+         || elector_member_find_first (member, ELECTOR_FACT_BIT (START), vacancy->detected,
+                                       vacancy->horizon + ELECTOR_SEC)
+                != NULL;
+}
+
+/* Returns the line which shows that a voter was down at the loss, or NULL. A member that is starting does not answer a
+ * leader that counts its followers. */
+static const ElectorFact *
+find_down_peer (const ElectorCase *loss, guint number)
+{
+  const ElectorFact *sign = elector_case_find_downtime (loss, number);
+  const ElectorMemberProcess *starting =
+      elector_member_find_start_up (elector_case_get_member (loss, number), loss->vacancy->detected);
+
+  return sign == NULL && starting != NULL && ends_by (loss, ELECTOR_FACT_ALONE) ? starting->first : sign;
+}
+
+/* Returns a report about a voter whose log has ended, around the step-down of a leader without a majority; or NULL. */
+static const ElectorFact *
+find_unreachable_peer (const ElectorCase *loss, guint number)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  gboolean has_later_lines =
+      elector_member_covers (elector_case_get_member (loss, number), G_MAXINT64, vacancy->silent_since);
+
+  if (!ends_by (loss, ELECTOR_FACT_ALONE) || has_later_lines)
+    return NULL;
+  return elector_case_find_report (loss, number, 0, vacancy->silent_since - REPORT_LEAD_TIMEOUTS * loss->timeout,
+                                   MIN (vacancy->detected + REPORT_LAG_TIMEOUTS * loss->timeout, vacancy->horizon));
+}
+
+/* Whether the first election succeeded at once, and no later than a running follower would have begun it. It then had
+ * its majority. */
+static gboolean
+is_replaced_promptly (const ElectorCase *loss)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+
+  return vacancy->after != NULL && !ends_by (loss, ELECTOR_FACT_ALONE) && vacancy->doubt != NULL
+         && vacancy->horizon - vacancy->detected < loss->slack
+         && vacancy->horizon - vacancy->start < ELECTOR_DOUBT_SPREAD * loss->timeout;
+}
+
 /* A majority was down. The leader may be one of them. */
 static ElectorObservation
 observe_peers_down (const ElectorCase *loss, ElectorEvidence *evidence)
 {
   const ElectorVacancy *vacancy = loss->vacancy;
-  gboolean has_returned = vacancy->after == NULL;
-  guint n_down = 0, n_unresponsive = 0, n_unreachable = 0;
+  gboolean explains_end = vacancy->after == NULL; /* There is no successor, or an absent voter came back for it. */
   guint minority = elector_case_count_minority (loss);
+  guint n_down = 0;
+  guint n_absent = 0;
 
   /* A restart alone does not tell when the leader was lost, and so who was down then. */
   if (ends_by (loss, ELECTOR_FACT_START) && vacancy->doubt == NULL && (vacancy->is_broken || vacancy->after == NULL))
@@ -44,49 +101,28 @@ observe_peers_down (const ElectorCase *loss, ElectorEvidence *evidence)
   for (guint i = 1; i <= loss->cluster->members->len; i++)
     {
       const ElectorMember *member = elector_case_get_member (loss, i);
-      const ElectorFact *sign = elector_case_is_elector (loss, member) ? elector_case_find_downtime (loss, i) : NULL;
-      const ElectorMemberProcess *starting = elector_member_find_start_up (member, vacancy->detected);
+      const ElectorFact *sign = NULL;
 
-      /* A member that is starting does not answer a leader that counts its followers. */
-      if (sign == NULL && starting != NULL && elector_case_is_elector (loss, member)
-          && ends_by (loss, ELECTOR_FACT_ALONE))
-        sign = starting->first;
+      if (!elector_case_is_elector (loss, member))
+        continue;
+      sign = find_down_peer (loss, i);
       if (sign != NULL)
         {
           n_down++;
-          evidence->starting |= (guint) (starting != NULL) << evidence->n_culprits;
-          has_returned = has_returned || starting != NULL
-                         || !elector_member_covers (member, vacancy->detected, vacancy->horizon)
-                         || elector_member_find_first (member, ELECTOR_FACT_BIT (START), vacancy->detected,
-                                                       vacancy->horizon + ELECTOR_SEC)
-                                != NULL;
+          if (elector_member_find_start_up (member, vacancy->detected) != NULL)
+            evidence->starting |= 1u << evidence->n_culprits;
+          explains_end = explains_end || may_have_returned (vacancy, member);
         }
-      else if (elector_case_is_elector (loss, member) && is_unresponsive (loss, i))
-        {
-          n_unresponsive++;
-          has_returned = TRUE;
-        }
-      else if (ends_by (loss, ELECTOR_FACT_ALONE) && elector_case_is_elector (loss, member)
-               && !elector_member_covers (member, G_MAXINT64, vacancy->silent_since))
-        {
-          /* One refused connection shows that the leader's own network works. */
-          sign = elector_case_find_report (loss, i, 0, vacancy->silent_since - 2 * loss->timeout,
-                                           MIN (vacancy->detected + 5 * loss->timeout, vacancy->horizon));
-          if (sign == NULL)
-            continue;
-          n_unreachable++;
-        }
-      else
+      else if (is_unresponsive (loss, i))
+        explains_end = TRUE;
+      else if ((sign = find_unreachable_peer (loss, i)) == NULL)
         continue;
+      n_absent++;
       blame (evidence, i, sign);
     }
-  if (n_down == 0 || n_down + n_unresponsive + n_unreachable <= minority || !has_returned)
-    return NOTHING;
 
-  /* An election that succeeds at once had its majority. */
-  if (vacancy->after != NULL && !ends_by (loss, ELECTOR_FACT_ALONE)
-      && vacancy->horizon - vacancy->detected < loss->slack && vacancy->doubt != NULL
-      && vacancy->horizon - vacancy->start < 3 * loss->timeout)
+  /* Without one member that is known to be down, the leader's own network may have failed instead. */
+  if (n_down == 0 || n_absent <= minority || !explains_end || is_replaced_promptly (loss))
     return NOTHING;
   evidence->precedes_loss = had_lost_majority (loss);
   return note (evidence, n_down > minority ? SEEN (PEERS_DOWN) : SEEN (PEERS_UNRESPONSIVE), 0,
