@@ -285,6 +285,11 @@ is_stale (const Finder *self, guint leader, const ElectorFact *fact)
       && self->cluster->system->election == ELECTOR_ELECTION_VOTE)
     return TRUE;
 
+  /* Monitors may promote a former leader that never stepped down, which then has no change of role to log. */
+  if (self->cluster->system->election == ELECTOR_ELECTION_MONITOR && fact->previous == self->current->leader
+      && self->members[self->current->leader].is_doubted)
+    return FALSE;
+
   /* The leader's own log would show a new election. */
   if (elector_member_covers (elector_cluster_get_member (self->cluster, leader), own->start, fact->time))
     return TRUE;

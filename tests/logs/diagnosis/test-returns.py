@@ -34,6 +34,10 @@ class Freezes(DiagnosisTest):
                 files = {file: text[seek(text, since):] for file, text in load(name).items()}
                 self.assertEqual([change[:2] for change in changes(self.diagnose(files))], expected)
 
+    def test_sentinels_promote_a_master_that_never_stepped_down(self):
+        answer = self.diagnose(load("sentinel-former-master-promoted"))
+        self.assertEqual([change[:2] for change in changes(answer)], [("n1", "n2"), ("n2", "n3"), ("n3", "n1")])
+
     def test_a_frozen_leader_that_misses_its_majority_on_waking_was_stalled(self):
         incident = self.diagnose(load("kafka-all-frozen"))["incidents"][1]
         self.assertEqual((incident["old_leader"], incident["cause"]), ("n2", "stall"))
