@@ -719,7 +719,7 @@ struct _ElectorProtocol
 
   /* If set, its messages use connections, which need both directions of a link. Returns for how long one direction
    * still delivers after the other has failed. */
-  ElectorTime (*get_connection_timeout) (const ElectorConfig *config);
+  ElectorTime (*get_half_open_time) (const ElectorConfig *config);
 
   const ElectorNativeSetting *native_settings; /* for hints in errors; the last has no name. May be NULL. */
 

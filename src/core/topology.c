@@ -80,6 +80,6 @@ elector_topology_delivers (const ElectorTopology *self, guint from, guint to)
 {
   return elector_topology_is_up (self, to)
          && elector_network_is_open (self->network, (ElectorNodeId) from, (ElectorNodeId) to)
-         && (self->config->protocol->get_connection_timeout == NULL
+         && (self->config->protocol->get_half_open_time == NULL
              || elector_network_is_open (self->network, (ElectorNodeId) to, (ElectorNodeId) from));
 }

@@ -196,7 +196,7 @@ get_settle_time (const ElectorConfig *config)
 
 /* One more heartbeat arrives. It gets no answer, and the broker cannot connect again. */
 static ElectorTime
-get_connection_timeout (const ElectorConfig *config)
+get_half_open_time (const ElectorConfig *config)
 {
   return config->parameters[KAFKA_TIMER_HEARTBEAT].high;
 }
@@ -300,6 +300,6 @@ const ElectorProtocol elector_kafka_partition = {
   .get_persistent_fields = get_persistent_fields,
   .get_delay_bound = get_delay_bound,
   .get_settle_time = get_settle_time,
-  .get_connection_timeout = get_connection_timeout,
+  .get_half_open_time = get_half_open_time,
   .revision = 2,
 };

@@ -407,8 +407,8 @@ parse (const char *data, gssize length, const char *name, const ElectorProtocol 
 }
 
 /* Reads a run, or a scenario. name is what complaints call the file: "FILE:LINE: what is wrong". length may be -1 for
- * text that ends with a zero. Nothing is run yet, except to see whether a correction has changed the run. Returns NULL with ELECTOR_ERROR
- * set when the text is bad. */
+ * text that ends with a zero. Nothing is run yet, except to see whether a correction has changed the run. Returns NULL
+ * with ELECTOR_ERROR set when the text is bad. */
 ElectorBranches *
 elector_run_file_parse (const char *data, gssize length, const char *name, GError **error)
 {

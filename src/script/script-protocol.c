@@ -683,11 +683,11 @@ read_replicas (const ElectorConfig *config, const guint32 *values, ElectorReplic
 }
 
 static ElectorTime
-get_connection_timeout (const ElectorConfig *config)
+get_half_open_time (const ElectorConfig *config)
 {
   ElectorConfig base = get_base_config (config);
 
-  return base.protocol->get_connection_timeout (&base);
+  return base.protocol->get_half_open_time (&base);
 }
 
 /* The program reports the base's values by keeping them on its disk, under their ids. */
@@ -718,8 +718,8 @@ inherit_traits (ElectorScript *self, GError **error)
     self->protocol.deciding_values = base->deciding_values;
   self->protocol.get_base_config = get_base_config;
   self->protocol.native_settings = base->native_settings;
-  if (base->get_connection_timeout != NULL)
-    self->protocol.get_connection_timeout = get_connection_timeout;
+  if (base->get_half_open_time != NULL)
+    self->protocol.get_half_open_time = get_half_open_time;
   if (base->read_replicas != NULL)
     inherit_replicas (&self->protocol, base);
   if (elector_protocol_get_selection (base) != ELECTOR_SELECTION_LOCK)

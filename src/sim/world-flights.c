@@ -179,8 +179,8 @@ tell_content (ElectorWorld *self, const ElectorMessage *message, guint32 slot, g
                                                  .cause = sent });
 }
 
-/* A connection whose reverse direction fails delivers until its timeout. A crash ends it sooner, and a new one needs
- * both directions. */
+/* A connection whose reverse direction fails is half-open, and delivers for a while. A crash ends it sooner, and a new
+ * one needs both directions. */
 void
 elector_world_update_connections (ElectorWorld *self)
 {
@@ -194,7 +194,7 @@ elector_world_update_connections (ElectorWorld *self)
         *until = ELECTOR_NEVER;
       else if (elector_status_is_alive (&self->nodes[from - 1].status)
                && elector_status_is_alive (&self->nodes[to - 1].status))
-        *until = MIN (*until, self->time + self->config.protocol->get_connection_timeout (&self->config));
+        *until = MIN (*until, self->time + self->config.protocol->get_half_open_time (&self->config));
       else
         *until = -1;
 }

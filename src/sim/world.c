@@ -28,7 +28,7 @@ get_tails_size (const ElectorWorld *self)
 static gsize
 get_connections_size (const ElectorConfig *config)
 {
-  return config->protocol->get_connection_timeout != NULL ? sizeof (ElectorTime) * config->n_nodes * config->n_nodes : 0;
+  return config->protocol->get_half_open_time != NULL ? sizeof (ElectorTime) * config->n_nodes * config->n_nodes : 0;
 }
 
 /* Points each node at its deadlines, which follow the last node. */
@@ -54,7 +54,7 @@ elector_world_init (ElectorWorld *self, const ElectorConfig *config, const Elect
   self->config = *config;
   self->seed = seed;
   for (guint i = 0; i < ELECTOR_N_UNCERTAINTIES; i++)
-    self->uncertain_until[i] = -1;
+    self->uncertain_until[i] = ELECTOR_NOT_YET;
   elector_network_init (&self->network, network, config->n_nodes);
   self->tails = g_malloc0 (get_tails_size (self));
   elector_rng_seed (&self->rng, seed, 0);

@@ -30,6 +30,9 @@ typedef enum
   ELECTOR_N_UNCERTAINTIES
 } ElectorUncertainty;
 
+/* The last time of something that has never happened. It is earlier than any time of a run. */
+#define ELECTOR_NOT_YET ((ElectorTime) -1)
+
 typedef struct
 {
   ElectorTime *deadlines;                    /* one for each timer; ELECTOR_NEVER: not running */
@@ -154,7 +157,7 @@ typedef struct
   ElectorClient client;
   ElectorElections elections;
 
-  ElectorTime uncertain_until[ELECTOR_N_UNCERTAINTIES]; /* the last time at which each held, or -1 */
+  ElectorTime uncertain_until[ELECTOR_N_UNCERTAINTIES]; /* the last time at which each holds, or ELECTOR_NOT_YET */
   ElectorNodeId stopped_leader;                         /* the last working leader that was shut down, or 0 */
   ElectorTime stopped_time;
 

@@ -151,7 +151,7 @@ add_faults (ElectorRng *rng, ElectorScenarioParts *parts, ElectorTime timeout)
   for (ElectorTime time = 0; time < parts->until; time += elector_rng_range (rng, (ElectorRange) { 0, timeout / 2 }))
     {
       g_autofree char *fault = draw_fault (rng, &parts->config, timeout);
-      gboolean cuts_connection = parts->config.protocol->get_connection_timeout && g_str_has_prefix (fault, "cut");
+      gboolean cuts_connection = parts->config.protocol->get_half_open_time && g_str_has_prefix (fault, "cut");
       g_autofree char *text = g_strdup_printf ("%" G_GINT64_FORMAT "us %s", MAX (time, cuts_connection ? 1 : 0), fault);
       g_autoptr (GError) error = NULL;
 
