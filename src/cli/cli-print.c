@@ -9,7 +9,6 @@
 #include "cli/cli-terminal.h"
 #include "core/judge-text.h"
 #include "core/node-text.h"
-#include "experiments/forecast.h"
 #include "outlook/header.h"
 #include "outlook/outlook.h"
 #include "outlook/replicas.h"
@@ -654,28 +653,38 @@ get_outage_caveat (ElectorRun *run)
   return elector_outage_get_caveat (elector_scenario_get_network (inputs), faults, n_faults);
 }
 
-/* Returns the limit that the run's product declares for its outages, or NULL. *is_bound: they are lower bounds. */
-static const char *
-get_outage_limit (ElectorRun *run, gboolean *is_bound)
+static const ElectorSystemPreset *
+get_preset (const ElectorCliPrinter *self)
 {
-  ElectorPlace end = elector_run_get_place (run);
-  g_autoptr (ElectorScenario) inputs = elector_run_copy_inputs (run, &end);
-  guint n_faults;
-  const ElectorFault *faults = elector_scenario_get_faults (inputs, &n_faults);
-
-  while (n_faults > 0 && faults[n_faults - 1].time > end.time)
-    n_faults--;
-  return elector_forecast_find_limit_of_faults (elector_run_get_scenario (run), faults, n_faults, is_bound);
+  return elector_scenario_get_preset (elector_run_get_scenario (self->run))->preset;
 }
 
-/* Returns why the first of these intervals with an unknown length has none, or NULL. */
-static const char *
-explain_unknown (const GArray *intervals)
+/* The time without a leader lies within the boot and the outages. */
+static ElectorValidity
+qualify_leaderless (const ElectorCliPrinter *self)
 {
-  for (guint i = 0; i < intervals->len; i++)
-    if (g_array_index (intervals, ElectorCliInterval, i).unknown != NULL)
-      return g_array_index (intervals, ElectorCliInterval, i).unknown;
-  return NULL;
+  gboolean is_simulated = self->checks != NULL;
+  gboolean includes_boot = !self->watch.has_worked || self->watch.booted >= self->since;
+  ElectorCircumstances circumstances = { 0 };
+
+  if (is_simulated && includes_boot)
+    circumstances = elector_outage_watch_describe_boot (&self->watch, elector_run_get_world (self->run));
+  for (guint i = 0; i < self->outages->len; i++)
+    elector_circumstances_add (&circumstances, g_array_index (self->outages, ElectorCliInterval, i).circumstances);
+  return elector_preset_qualify (get_preset (self), circumstances, ELECTOR_END_ELECTION);
+}
+
+/* Flags a time that is unknown or a bound. The names of the members begin with prefix. */
+static void
+add_validity (json_t *object, const char *prefix, ElectorValidity validity)
+{
+  g_autofree char *flag = g_strconcat (prefix, validity.is_unknown ? "time_unknown" : "at_least", NULL);
+  g_autofree char *note = g_strconcat (prefix, "time_note", NULL);
+
+  if (!validity.is_unknown && !validity.is_bound)
+    return;
+  json_object_set_new (object, flag, json_true ());
+  json_object_set_new (object, note, elector_json_string (validity.note));
 }
 
 static void
@@ -683,8 +692,6 @@ add_outages (json_t *object, const ElectorCliPrinter *self)
 {
   json_t *outages = json_array ();
   const char *caveat = get_outage_caveat (self->run);
-  gboolean is_bound = FALSE;
-  const char *limit = get_outage_limit (self->run, &is_bound);
 
   for (guint i = 0; i < self->outages->len; i++)
     {
@@ -693,11 +700,7 @@ add_outages (json_t *object, const ElectorCliPrinter *self)
       json_t *item = json_pack ("{s:I, s:o?}", "start_us", (json_int_t) outage->span.low, "end_us",
                                 has_ended ? json_integer (outage->span.high) : NULL);
 
-      if (outage->unknown != NULL)
-        json_object_update_new (item, json_pack ("{s:b, s:o}", "time_unknown", TRUE, "time_note",
-                                                 elector_json_string (outage->unknown)));
-      else if (is_bound && has_ended)
-        json_object_update_new (item, json_pack ("{s:b, s:o}", "at_least", TRUE, "time_note", elector_json_string (limit)));
+      add_validity (item, "", outage->validity);
       json_array_append_new (outages, item);
     }
   json_object_set_new (object, "outages", outages);
@@ -708,17 +711,23 @@ add_outages (json_t *object, const ElectorCliPrinter *self)
 static void
 add_failovers (json_t *object, const GArray *failovers)
 {
-  g_autoptr (json_t) lengths = json_array ();
+  g_autoptr (json_t) lengths = json_array (), bounds = json_array ();
+  gboolean has_bound = FALSE;
 
   for (guint i = 0; i < failovers->len; i++)
     {
       const ElectorCliInterval *failover = &g_array_index (failovers, ElectorCliInterval, i);
 
-      if (failover->unknown == NULL)
-        json_array_append_new (lengths, json_integer (failover->span.high - failover->span.low));
+      if (failover->validity.is_unknown)
+        continue;
+      json_array_append_new (lengths, json_integer (failover->span.high - failover->span.low));
+      json_array_append_new (bounds, json_boolean (failover->validity.is_bound));
+      has_bound |= failover->validity.is_bound;
     }
   if (json_array_size (lengths) > 0)
     json_object_set (object, "failovers_us", lengths);
+  if (has_bound)
+    json_object_set (object, "failovers_at_least", bounds);
 }
 
 static void
@@ -745,6 +754,7 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   add_lock_notes (object, end->config);
   add_faults (object, "waiting_faults", self->run, FAULT_WAITING);
   add_failovers (object, self->failovers);
+  add_validity (object, "leaderless_", qualify_leaderless (self));
   if (self->checks != NULL)
     add_outages (object, self);
   elector_cli_print_json (object, FALSE);
@@ -808,14 +818,33 @@ get_quantity_name (const ElectorCliPrinter *self, const ElectorQuantity *quantit
   return _(quantity->name);
 }
 
+static char *
+format_time (ElectorTime time, ElectorValidity validity)
+{
+  g_autofree char *text = elector_format_measured (time);
+
+  if (validity.is_unknown)
+    return g_strdup (_("unknown"));
+  return validity.is_bound ? g_strdup_printf (_("at least %s"), text) : g_steal_pointer (&text);
+}
+
+/* Prints the note on a time, unless the summary has stated it already. */
+static void
+print_note (GString *stated, ElectorValidity validity)
+{
+  if (validity.note == NULL || strstr (stated->str, validity.note) != NULL)
+    return;
+  g_string_append_printf (stated, "%s ", validity.note);
+  print_escaped (" ", " ", validity.note);
+}
+
 static void
 print_quantity (const ElectorCliPrinter *self, const ElectorQuantity *quantity, const ElectorCounts *counts,
-                const ElectorState *end)
+                const ElectorState *end, GString *stated)
 {
   gint64 value = elector_counts_get (counts, quantity);
-  /* The only time among the quantities is that without a leader, which includes the outages. */
-  g_autofree char *duration = explain_unknown (self->outages) != NULL ? g_strdup (_("unknown"))
-                                                                      : elector_format_measured (value);
+  ElectorValidity validity = g_str_equal (quantity->id, "leaderless") ? qualify_leaderless (self) : (ElectorValidity) { 0 };
+  g_autofree char *duration = format_time (value, validity);
 
   /* A program that reports no candidates may still hold elections. */
   if (value == 0 && end->config->protocol->script != NULL && g_str_equal (quantity->id, "elections"))
@@ -831,6 +860,8 @@ print_quantity (const ElectorCliPrinter *self, const ElectorQuantity *quantity, 
         g_print ("  %s %" PRIi64, elector_protocol_get_message_name (end->config->protocol, i),
                  elector_counts_get_part (counts, quantity, i));
   g_print ("\n");
+  if (validity.is_unknown || validity.is_bound)
+    print_note (stated, validity);
 }
 
 static void
@@ -978,24 +1009,32 @@ print_margin (const ElectorConfig *config)
 #define FAILOVERS_SHOWN 5
 
 static char *
-format_length (const ElectorCliInterval *interval, gboolean is_bound)
+format_length (const ElectorCliInterval *interval)
 {
-  g_autofree char *length = elector_format_measured (interval->span.high - interval->span.low);
+  return format_time (interval->span.high - interval->span.low, interval->validity);
+}
 
-  if (interval->unknown != NULL)
-    return g_strdup (_("an unknown time"));
-  return is_bound ? g_strdup_printf (_("at least %s"), length) : g_steal_pointer (&length);
+/* Prints the notes on the intervals that are shown: the first ones, and one that is still open. */
+static void
+print_notes (GString *stated, const GArray *intervals)
+{
+  for (guint i = 0; i < intervals->len; i++)
+    {
+      const ElectorCliInterval *interval = &g_array_index (intervals, ElectorCliInterval, i);
+
+      if (i < FAILOVERS_SHOWN || interval->span.high == ELECTOR_NEVER)
+        print_note (stated, interval->validity);
+    }
 }
 
 static void
-print_failovers (const GArray *times)
+print_failovers (const GArray *times, GString *stated)
 {
   g_autoptr (GString) text = g_string_new (NULL);
 
   for (guint i = 0; i < MIN (times->len, FAILOVERS_SHOWN); i++)
     {
-      const ElectorCliInterval *failover = &g_array_index (times, ElectorCliInterval, i);
-      g_autofree char *time = failover->unknown != NULL ? g_strdup (_("unknown")) : format_length (failover, FALSE);
+      g_autofree char *time = format_length (&g_array_index (times, ElectorCliInterval, i));
 
       g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", time);
     }
@@ -1003,6 +1042,7 @@ print_failovers (const GArray *times)
     g_string_append_printf (text, _(", and %u more"), times->len - FAILOVERS_SHOWN);
   if (times->len > 0)
     g_print ("%s: %s\n", _("Failover time"), text->str);
+  print_notes (stated, times);
 }
 
 /* Whether a leader takes writes, which then wait for an in-sync replica that does not fetch. */
@@ -1021,23 +1061,19 @@ delays_writes (const ElectorWorld *world)
 
 /* An outage that is still open is always shown. */
 static void
-print_outages (const ElectorCliPrinter *self)
+print_outages (const ElectorCliPrinter *self, GString *stated)
 {
   g_autoptr (GString) text = g_string_new (NULL);
   const char *caveat = get_outage_caveat (self->run);
   guint n_ended = self->outages->len - elector_outage_watch_is_down (&self->watch);
   g_autofree char *since = elector_format_clock (self->watch.outage.low);
-  const char *unknown = explain_unknown (self->outages);
-  gboolean is_bound = FALSE;
-  const char *limit = get_outage_limit (self->run, &is_bound);
-  gboolean shows_length = FALSE;
 
   for (guint i = 0; i < MIN (n_ended, FAILOVERS_SHOWN); i++)
     {
       const ElectorCliInterval *outage = &g_array_index (self->outages, ElectorCliInterval, i);
-      g_autofree char *length = format_length (outage, is_bound), *start = elector_format_clock (outage->span.low);
+      g_autofree char *length = outage->validity.is_unknown ? g_strdup (_("an unknown time")) : format_length (outage);
+      g_autofree char *start = elector_format_clock (outage->span.low);
 
-      shows_length |= outage->unknown == NULL;
       /* Translators: the length of an outage, and when it began */
       g_string_append_printf (g_string_append (text, i > 0 ? ", " : ""), _("%s from %s"), length, start);
     }
@@ -1049,10 +1085,7 @@ print_outages (const ElectorCliPrinter *self)
                                                                               : _("still down at the end, since %s"), since);
   print_escaped (_("Outages:"), " ",
                  text->len > 0 ? text->str : self->watch.has_worked ? C_("outages", "none") : _("no leader was ever elected"));
-  if (unknown != NULL)
-    print_escaped (" ", " ", unknown);
-  if (limit != NULL && shows_length)
-    print_escaped (" ", " ", limit);
+  print_notes (stated, self->outages);
   if (caveat != NULL)
     print_escaped (" ", " ", caveat);
 }
@@ -1061,6 +1094,7 @@ static void
 print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, const ElectorState *end)
 {
   g_autofree char *headline = elector_state_format_headline (end);
+  g_autoptr (GString) stated = g_string_new (NULL);
   guint n;
   const ElectorQuantity *quantities = elector_quantities_get (&n);
 
@@ -1068,12 +1102,12 @@ print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   print_timed (ELECTOR_CLI_HEADLINE, end->time, headline);
   g_print ("\n");
   if (self->checks != NULL)
-    print_outages (self);
-  print_failovers (self->failovers);
+    print_outages (self, stated);
+  print_failovers (self->failovers, stated);
   for (guint i = 0; i < n; i++)
     if ((quantities[i].flags & (ELECTOR_QUANTITY_COMPARED | ELECTOR_QUANTITY_WRITES)) != 0
         && (quantities[i].flags & ELECTOR_QUANTITY_BY_PROPERTY) == 0 && elector_counts_uses (counts, &quantities[i]))
-      print_quantity (self, &quantities[i], counts, end);
+      print_quantity (self, &quantities[i], counts, end, stated);
   print_verdicts (self, end);
   print_margin (end->config);
   print_useless_faults (self->run, g_print);
@@ -1092,14 +1126,25 @@ print_recipe_json (const ElectorCliPrinter *self)
   elector_cli_print_json (object, FALSE);
 }
 
-/* uncertainties: the bits of ElectorUncertainty that held during it. */
 static void
-add_interval (const ElectorCliPrinter *self, GArray *intervals, ElectorRange span, guint uncertainties)
+add_outage (ElectorCliPrinter *self)
 {
-  const ElectorSystemPreset *preset = elector_scenario_get_preset (elector_run_get_scenario (self->run))->preset;
-  ElectorCliInterval interval = { span, elector_preset_explain_uncertainty (preset, uncertainties) };
+  ElectorCliInterval outage = { .span = self->watch.outage };
 
-  g_array_append_val (intervals, interval);
+  outage.circumstances = elector_outage_watch_describe_outage (&self->watch, elector_run_get_world (self->run));
+  outage.validity = elector_preset_qualify (get_preset (self), outage.circumstances, ELECTOR_END_OUTAGE);
+  g_array_append_val (self->outages, outage);
+}
+
+static void
+add_failover (ElectorCliPrinter *self)
+{
+  const ElectorWorld *world = elector_run_get_world (self->run);
+  ElectorCliInterval failover = { .span = { world->time - self->watch.failover, world->time } };
+
+  failover.circumstances = elector_outage_watch_describe_failover (&self->watch, world);
+  failover.validity = elector_preset_qualify (get_preset (self), failover.circumstances, ELECTOR_END_ELECTION);
+  g_array_append_val (self->failovers, failover);
 }
 
 /* Like elector_run_step(), with the checks. An outage or a failover counts in full if it ends after self->since. */
@@ -1117,13 +1162,9 @@ step (ElectorCliPrinter *self, ElectorTime until)
     elector_outage_watch_fold (&self->watch, elector_trace_get_record (trace, position));
   news = elector_outage_watch_look (&self->watch, world);
   if ((news & ELECTOR_WATCH_OUTAGE_ENDED) != 0 && world->time >= self->since)
-    add_interval (self, self->outages, self->watch.outage, elector_world_list_uncertainties (world, self->watch.outage.low));
+    add_outage (self);
   if ((news & ELECTOR_WATCH_FAILED_OVER) != 0 && world->time >= self->since)
-    {
-      ElectorRange failover = { world->time - self->watch.failover, world->time };
-
-      add_interval (self, self->failovers, failover, elector_world_list_uncertainties (world, failover.low));
-    }
+    add_failover (self);
   return happened;
 }
 
@@ -1232,8 +1273,7 @@ print_summary (ElectorCliPrinter *self)
 
   elector_counts_read_since (&counts, end, &self->before);
   if (elector_outage_watch_is_down (&self->watch))
-    add_interval (self, self->outages, self->watch.outage,
-                  elector_outage_watch_list_open_uncertainties (&self->watch, elector_run_get_world (self->run)));
+    add_outage (self);
   if (self->format == ELECTOR_CLI_JSON)
     print_summary_json (self, &counts, end);
   else

@@ -81,8 +81,9 @@ gboolean elector_cli_blame_given (ElectorGivenPart part, GError **error);
 /* An outage or a failover. */
 typedef struct
 {
-  ElectorRange span;   /* high is ELECTOR_NEVER if it has not ended */
-  const char *unknown; /* translated: why its length says nothing about the run's product; or NULL */
+  ElectorRange span; /* high is ELECTOR_NEVER if it has not ended */
+  ElectorCircumstances circumstances;
+  ElectorValidity validity; /* of its length */
 } ElectorCliInterval;
 
 /* Prints the records of a run, and its summary, to standard output. The first six are wishes. */

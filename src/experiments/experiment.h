@@ -129,6 +129,7 @@ typedef enum
   ELECTOR_NOTE_LED = 2,      /* This node led when the first outage began, or else at the end. */
   ELECTOR_NOTE_DOWN = 3,     /* The leader was not replaced, and none worked at the end. Its index is 0. */
   ELECTOR_NOTE_UNCERTAIN = 4, /* This ElectorUncertainty held during the measured time. */
+  ELECTOR_NOTE_CAUSE = 5,     /* The measured time, or a part of it, began with this ElectorCause. */
 } ElectorNoteKind;
 
 #define ELECTOR_NOTE(kind, index) (8 * (guint) (index) + (kind))

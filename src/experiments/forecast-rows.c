@@ -44,6 +44,7 @@ typedef struct
   guint8 has_one_outage;
   guint8 has_error;     /* of the program */
   guint8 uncertainties; /* of its outages: bits of ElectorUncertainty */
+  guint8 causes;        /* likewise, of ElectorCause */
 } Sample;
 
 typedef struct
@@ -181,8 +182,14 @@ take_sample (const ElectorForecastTable *self, const ElectorForecastFailure *fai
   sample.has_one_outage = sample.outage == branch->first_outage;
   sample.has_failed = (guint8) branch->has_failed;
   sample.has_error = branch->world.error != NULL;
-  sample.uncertainties =
-      (guint8) (branch->uncertainties | elector_outage_watch_list_open_uncertainties (&branch->watch, &branch->world));
+  if (branch->watch.n_working == 0)
+    elector_circumstances_add (&branch->circumstances,
+                               elector_outage_watch_describe_outage (&branch->watch, &branch->world));
+  sample.uncertainties = (guint8) branch->circumstances.uncertainties;
+  sample.causes = (guint8) branch->circumstances.causes;
+  /* A failure that the model's leader survives may still cost the product an outage. */
+  if (sample.outage == 0 && branch->has_failed)
+    sample.causes = (guint8) branch->watch.failure_causes;
   if (run->error != NULL)
     sample.outcome = ELECTOR_FORECAST_UNKNOWN;
   else if (branch->watch.n_working == 0)
@@ -274,59 +281,19 @@ elector_forecast_find_limit (const ElectorForecast *self, ElectorLossKind kind, 
   return preset != NULL ? elector_preset_find_limit (preset, elector_loss_kind_to_id (kind), is_bound) : NULL;
 }
 
-/* Repairs, clients and the campaign with which a preset starts are no failures. */
-static gboolean
-is_failure (const ElectorFault *fault)
+/* Asked faults have the limits of the failures that they bring about. */
+static void
+find_asked_limit (const ElectorForecastTable *self, ElectorForecastRow *row, const Sample *samples)
 {
-  switch ((int) fault->kind)
-    {
-    case ELECTOR_FAULT_RECOVER:
-    case ELECTOR_FAULT_RESUME:
-    case ELECTOR_FAULT_RESTORE:
-    case ELECTOR_FAULT_HEAL:
-    case ELECTOR_FAULT_WRITE:
-    case ELECTOR_FAULT_WRITES:
-    case ELECTOR_FAULT_FENCING:
-    case ELECTOR_FAULT_CAMPAIGN:
-      return FALSE;
-    default:
-      return TRUE;
-    }
-}
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (self->forecast->scenario)->preset;
+  ElectorCircumstances circumstances = { 0 };
+  ElectorValidity validity;
 
-/* Returns the usual failure that a fault resembles. */
-static ElectorLossKind
-classify (const ElectorFault *fault, const ElectorConfig *config)
-{
-  if (fault->kind == ELECTOR_FAULT_PARTITION || fault->kind == ELECTOR_FAULT_CUT || fault->kind == ELECTOR_FAULT_LOSS
-      || fault->kind == ELECTOR_FAULT_PACKET_LOSS)
-    return ELECTOR_LOSS_LEADER_ISOLATED;
-  if (elector_config_is_server (config, fault->node))
-    return ELECTOR_LOSS_SERVER;
-  if (fault->kills)
-    return ELECTOR_LOSS_LEADER_KILLED;
-  if (fault->kind == ELECTOR_FAULT_SHUTDOWN || fault->kind == ELECTOR_FAULT_TRANSFER)
-    return ELECTOR_LOSS_LEADER_STOPPED;
-  return ELECTOR_LOSS_LEADER;
-}
-
-const char *
-elector_forecast_find_limit_of_faults (ElectorScenario *scenario, const ElectorFault *faults, guint n_faults,
-                                       gboolean *is_bound)
-{
-  const ElectorSystemPreset *preset = elector_scenario_get_preset (scenario)->preset;
-  const char *limit = NULL;
-
-  *is_bound = FALSE;
-  for (guint i = 0; preset != NULL && !*is_bound && i < n_faults; i++)
-    {
-      const char *failure = elector_loss_kind_to_id (classify (&faults[i], elector_scenario_get_config (scenario)));
-      const char *found = is_failure (&faults[i]) ? elector_preset_find_limit (preset, failure, is_bound) : NULL;
-
-      if (found != NULL)
-        limit = found;
-    }
-  return limit;
+  for (guint i = 0; i < self->forecast->n_runs; i++)
+    circumstances.causes |= samples[i].causes;
+  validity = elector_preset_qualify (preset, circumstances, ELECTOR_END_OUTAGE);
+  row->limit = validity.note;
+  row->may_be_longer = validity.is_bound;
 }
 
 static void
@@ -346,11 +313,12 @@ count_outages (const ElectorForecastTable *self, ElectorForecastRow *row, const 
     }
   if (row->n_interrupted > 0)
     elector_forecast_rank (outages, row->n_interrupted, &row->p50, &row->p99);
-  if (row->n_interrupted > 0 ? row->p50 != ELECTOR_NEVER : has_failed)
-    row->limit = row->kind == ELECTOR_LOSS_ASKED
-                     ? elector_forecast_find_limit_of_faults (self->forecast->scenario, self->plan->fault,
-                                                              self->plan->n_further + 1, &row->may_be_longer)
-                     : elector_forecast_find_limit (self->forecast, row->kind, &row->may_be_longer);
+  if (row->n_interrupted > 0 ? row->p50 == ELECTOR_NEVER : !has_failed)
+    return;
+  if (row->kind == ELECTOR_LOSS_ASKED)
+    find_asked_limit (self, row, samples);
+  else
+    row->limit = elector_forecast_find_limit (self->forecast, row->kind, &row->may_be_longer);
 }
 
 static char *
@@ -646,14 +614,14 @@ static void
 withhold_uncertain_times (const ElectorForecastTable *self, ElectorForecastRow *row, const Sample *samples)
 {
   const ElectorSystemPreset *preset = elector_scenario_get_preset (self->forecast->scenario)->preset;
-  guint uncertainties = 0;
-  const char *explanation = NULL;
+  ElectorCircumstances circumstances = { 0 };
+  ElectorValidity validity;
   g_autofree char *other_reason = NULL;
 
   for (guint i = 0; i < row->n_runs; i++)
-    uncertainties |= samples[i].uncertainties;
-  explanation = elector_preset_explain_uncertainty (preset, uncertainties);
-  if (explanation == NULL || row->outcome == ELECTOR_FORECAST_DOWN)
+    circumstances.uncertainties |= samples[i].uncertainties;
+  validity = elector_preset_qualify (preset, circumstances, ELECTOR_END_OUTAGE);
+  if (!validity.is_unknown || row->outcome == ELECTOR_FORECAST_DOWN)
     return;
   row->is_time_unknown = TRUE;
   row->p50 = row->p99 = ELECTOR_NEVER;
@@ -663,7 +631,7 @@ withhold_uncertain_times (const ElectorForecastTable *self, ElectorForecastRow *
   if (!row->stability.is_unstable)
     row->stability = (ElectorForecastStability) { 0 };
   other_reason = g_steal_pointer (&row->reason);
-  row->reason = g_strjoin (" ", explanation, other_reason, NULL);
+  row->reason = g_strjoin (" ", validity.note, other_reason, NULL);
 }
 
 static void

@@ -59,7 +59,7 @@ look (ElectorForecastBranch *self)
   if (n_working != 1)
     *(n_working == 0 ? &self->outage : &self->overlap) += self->world.time - self->changed;
   if (n_working == 0)
-    self->uncertainties |= elector_world_list_uncertainties (&self->world, self->changed);
+    elector_circumstances_add (&self->circumstances, elector_outage_watch_describe_outage (&self->watch, &self->world));
   if (self->first_outage == 0)
     self->first_outage = self->outage;
   self->changed = self->world.time;

@@ -18,15 +18,15 @@ typedef struct
   gboolean is_deposed; /* the run's leader */
   gboolean has_failed; /* likewise; see trace/outages.h */
   gboolean has_failed_over;
-  gboolean was_forced;      /* The faults at once failed the leader, or took its role. */
-  guint n_quiet;            /* the leader's messages since a node last changed its role, term or leader */
-  ElectorTime changed;      /* when the number of working leaders last did */
-  ElectorTime outage;       /* the total time without a working leader until then */
-  ElectorTime overlap;      /* and with several */
-  ElectorTime first_outage; /* its length once it has ended, or 0 */
-  guint uncertainties;      /* of those outages that have ended: bits of ElectorUncertainty */
-  guint n_elected;          /* how often a node has become the leader */
-  ElectorTime elected;      /* when one last did */
+  gboolean was_forced;                /* The faults at once failed the leader, or took its role. */
+  guint n_quiet;                      /* the leader's messages since a node last changed its role, term or leader */
+  ElectorTime changed;                /* when the number of working leaders last did */
+  ElectorTime outage;                 /* the total time without a working leader until then */
+  ElectorTime overlap;                /* and with several */
+  ElectorTime first_outage;           /* its length once it has ended, or 0 */
+  ElectorCircumstances circumstances; /* of the outages that have ended */
+  guint n_elected;                    /* how often a node has become the leader */
+  ElectorTime elected;                /* when one last did */
 } ElectorForecastBranch;
 
 struct ElectorForecastRun

@@ -177,11 +177,6 @@ const ElectorForecastRow *elector_forecast_find_row (const ElectorForecast *self
 /* One run of a pause or of the asked fault: one that deposes the leader, if any does. */
 ElectorScenario *elector_forecast_make_example (const ElectorForecast *self, const ElectorForecastPoint *point);
 
-/* Returns the translated limit that the scenario's product declares for the outages that these faults cause, or NULL.
- * *is_bound says whether the product's outages are at least as long as the model's. */
-const char *elector_forecast_find_limit_of_faults (ElectorScenario *scenario, const ElectorFault *faults,
-                                                   guint n_faults, gboolean *is_bound);
-
 /* Never NULL. A deployment may have sites that the scenario lacks. */
 const ElectorSites *elector_forecast_get_sites (const ElectorForecast *self);
 

@@ -8,7 +8,6 @@
 #include "base/memory.h"
 #include "base/units.h"
 #include "core/node-text.h"
-#include "experiments/forecast.h"
 #include "run/run-file.h"
 #include "run/scenario-preset.h"
 #include "script/script.h"
@@ -402,36 +401,46 @@ elector_results_times_product (const ElectorResults *self)
   return FALSE;
 }
 
-/* Returns a translated sentence on why a setting's times must not be shown, or NULL. One uncertain run is enough,
- * because the statistics of the other runs would leave out the slow ones. */
+/* Returns a bit for each index below n for which some run has a note of this kind. */
+static guint
+list_noted (const ElectorResults *self, guint setting, ElectorNoteKind kind, guint n)
+{
+  guint bits = 0;
+
+  for (guint i = 0; i < n; i++)
+    if (elector_results_count_note (self, setting, ELECTOR_NOTE (kind, i)) > 0)
+      bits |= 1u << i;
+  return bits;
+}
+
+/* One run is enough to qualify all of a setting's times, because the statistics of the other runs would leave out the
+ * slow ones. */
+static ElectorValidity
+qualify (const ElectorResults *self, guint setting)
+{
+  ElectorCircumstances circumstances = { list_noted (self, setting, ELECTOR_NOTE_CAUSE, ELECTOR_N_CAUSES),
+                                         list_noted (self, setting, ELECTOR_NOTE_UNCERTAIN, ELECTOR_N_UNCERTAINTIES) };
+
+  return elector_preset_qualify (get_preset (self, setting), circumstances,
+                                 elector_results_is_outage (self) ? ELECTOR_END_OUTAGE : ELECTOR_END_ELECTION);
+}
+
+/* Returns translated sentences on why a setting's times must not be shown, or NULL. */
 const char *
 elector_results_explain_unknown (const ElectorResults *self, guint setting)
 {
-  guint uncertainties = 0;
+  ElectorValidity validity = qualify (self, setting);
 
-  for (guint i = 0; i < ELECTOR_N_UNCERTAINTIES; i++)
-    if (elector_results_count_note (self, setting, ELECTOR_NOTE (ELECTOR_NOTE_UNCERTAIN, i)) > 0)
-      uncertainties |= 1u << i;
-  return elector_preset_explain_uncertainty (get_preset (self, setting), uncertainties);
+  return validity.is_unknown ? validity.note : NULL;
 }
 
-/* Returns a translated sentence on why a setting's outages are only lower bounds, or NULL. */
+/* Returns translated sentences on why a setting's times are only lower bounds, or NULL. */
 const char *
 elector_results_explain_bound (const ElectorResults *self, guint setting)
 {
-  const ElectorSetting *own = elector_experiment_get_setting (self->experiment, setting);
-  const ElectorFault crash = { .kind = ELECTOR_FAULT_CRASH };
-  guint n_faults = 0;
-  const ElectorFault *faults = elector_scenario_get_faults (own->scenario, &n_faults);
-  gboolean is_bound = FALSE;
-  const char *limit = NULL;
+  ElectorValidity validity = qualify (self, setting);
 
-  if (!elector_results_is_outage (self) || elector_results_explain_unknown (self, setting) != NULL)
-    return NULL;
-  limit = elector_forecast_find_limit_of_faults (own->scenario, faults, n_faults, &is_bound);
-  if (!is_bound && own->crashes)
-    limit = elector_forecast_find_limit_of_faults (own->scenario, &crash, 1, &is_bound);
-  return is_bound ? limit : NULL;
+  return validity.is_bound ? validity.note : NULL;
 }
 
 gboolean

@@ -7,6 +7,7 @@
 #include "core/node-text.h"
 #include "experiments/experiment.h"
 #include "run/elector-run.h"
+#include "run/scenario-preset.h"
 #include "script/script.h"
 #include "trace/outages.h"
 
@@ -38,7 +39,7 @@ typedef struct
   ElectorNodeId led;            /* see ELECTOR_NOTE_LED */
   ElectorNodeId struck;         /* the leader that has been replaced, or 0 */
   GArray *notes;                /* borrowed, or NULL */
-  guint uncertainties;          /* of the measured time: bits of ElectorUncertainty */
+  ElectorCircumstances circumstances; /* of the measured time */
   gboolean news;                /* a node is not what it was */
   guint n_events;
   guint max_events;    /* or 0 */
@@ -114,6 +115,15 @@ add_note (const Trial *self, ElectorNoteKind kind, guint index)
 
   if (self->notes != NULL)
     g_array_append_val (self->notes, note);
+}
+
+/* Adds a note for each bit. */
+static void
+add_notes (const Trial *self, ElectorNoteKind kind, guint bits)
+{
+  for (guint i = 0; bits >> i != 0; i++)
+    if ((bits >> i & 1) != 0)
+      add_note (self, kind, i);
 }
 
 /* A built-in algorithm may announce its leader with a routine message, as Raft does, so its copies count those too. */
@@ -204,6 +214,19 @@ static const Condition conditions[] = {
 
 /* --- Running --- */
 
+static void
+add_outage (Trial *self)
+{
+  elector_circumstances_add (&self->circumstances, elector_outage_watch_describe_outage (&self->watch, &self->world));
+}
+
+/* For a time from start until now, which began with these bits of ElectorCause. */
+static void
+set_circumstances (Trial *self, ElectorTime start, guint causes)
+{
+  self->circumstances = (ElectorCircumstances) { causes, elector_world_list_uncertainties (&self->world, start) };
+}
+
 static G_GNUC_NO_INLINE void
 look (Trial *self)
 {
@@ -211,7 +234,7 @@ look (Trial *self)
   if ((self->happened & ELECTOR_WATCH_OUTAGE_ENDED) != 0)
     {
       self->counts.outage += self->watch.outage.high - self->watch.outage.low;
-      self->uncertainties |= elector_world_list_uncertainties (&self->world, self->watch.outage.low);
+      add_outage (self);
     }
   if (self->watch.outage.high == 0)
     self->led = self->watch.leader;
@@ -365,7 +388,7 @@ run_crash (Trial *self, guint64 seed, ElectorTrial *trial)
   if (quantity->wait != ELECTOR_WAIT_NONE)
     {
       trial->value = self->world.time - crash;
-      self->uncertainties = elector_world_list_uncertainties (&self->world, crash);
+      set_circumstances (self, crash, 1u << ELECTOR_CAUSE_LEADER_LOST);
       return;
     }
   add_count (self, FALSE, trial);
@@ -393,7 +416,7 @@ run_replacement (Trial *self, guint index, ElectorTrial *trial)
   const ElectorWorld *world = &self->world;
   ElectorTime end = world->faults[world->n_faults - 1].time + self->limit;
   ElectorTime start = ELECTOR_NEVER, suspected = ELECTOR_NEVER;
-  guint culprit = index, suspect = index;
+  guint culprit = index, suspect = index, causes = 0;
   gboolean has_struck = FALSE;
 
   trial->late = TRUE;
@@ -412,7 +435,9 @@ run_replacement (Trial *self, guint index, ElectorTrial *trial)
           elector_world_set_time (&self->world, end);
           if (has_struck && elector_outage_watch_is_down (&self->watch))
             add_note (self, ELECTOR_NOTE_DOWN, 0);
-          self->uncertainties = elector_outage_watch_list_open_uncertainties (&self->watch, world);
+          self->circumstances = (ElectorCircumstances) { 0 };
+          if (elector_outage_watch_is_down (&self->watch))
+            add_outage (self);
           return;
         }
       fault = world->applied.number != n_applied ? world->applied.index : ELECTOR_NOT_LISTED;
@@ -427,21 +452,25 @@ run_replacement (Trial *self, guint index, ElectorTrial *trial)
           suspected = world->time;
         }
       if (has_struck && (self->happened & ELECTOR_WATCH_FAILED_OVER) != 0)
-        start = world->time - self->watch.failover;
+        {
+          start = world->time - self->watch.failover;
+          causes = self->watch.failure_causes;
+        }
       else if (self->watch.leader != ELECTOR_NO_NODE && self->watch.leader != self->struck)
         {
           culprit = suspect;
           start = suspected;
+          causes = self->watch.outage.low >= start ? self->watch.outage_causes : 0;
         }
     }
   trial->value = self->limit;
-  self->uncertainties = elector_world_list_uncertainties (world, start);
+  set_circumstances (self, start, causes);
   if (world->time > start + self->limit)
     return;
   add_note (self, ELECTOR_NOTE_REPLACED, culprit);
   trial->late = !await_end_point (self, start + self->limit);
   trial->value = world->time - start;
-  self->uncertainties = elector_world_list_uncertainties (world, start);
+  set_circumstances (self, start, causes);
 }
 
 /* Nobody crashes; somebody is asked for an election in a settled system. */
@@ -459,6 +488,12 @@ run_asked (Trial *self, ElectorTrial *trial)
 
 /* --- Whole runs --- */
 
+static gboolean
+times_product (const ElectorSetting *setting)
+{
+  return setting->quantity->unit == ELECTOR_UNIT_TIME && elector_scenario_get_preset (setting->scenario)->preset != NULL;
+}
+
 static void
 run_whole (Trial *self, guint64 seed, ElectorTrial *trial)
 {
@@ -470,10 +505,10 @@ run_whole (Trial *self, guint64 seed, ElectorTrial *trial)
     {
       trial->late = run_until (self, conditions[wait], self->limit) == ELECTOR_NO_NODE;
       trial->value = self->world.time;
-      self->uncertainties = elector_world_list_uncertainties (&self->world, 0);
+      set_circumstances (self, 0, 0);
       return;
     }
-  if (is_outage)
+  if (is_outage || times_product (self->setting))
     elector_outage_watch_init (&self->watch, &self->world);
   if (self->setting->crashes)
     crash_leader (self, seed, trial);
@@ -483,10 +518,10 @@ run_whole (Trial *self, guint64 seed, ElectorTrial *trial)
   trial->late = is_outage && (elector_outage_watch_is_down (&self->watch) || !self->watch.has_worked);
   if (trial->late)
     self->counts.outage += self->world.time - self->watch.outage.low;
-  if (is_outage)
-    self->uncertainties |= elector_outage_watch_list_open_uncertainties (&self->watch, &self->world);
-  else
-    self->uncertainties = elector_world_list_uncertainties (&self->world, 0);
+  if (elector_outage_watch_is_down (&self->watch))
+    add_outage (self);
+  if (!is_outage)
+    elector_circumstances_add (&self->circumstances, elector_outage_watch_describe_boot (&self->watch, &self->world));
   if (is_outage && self->led != ELECTOR_NO_NODE)
     add_note (self, ELECTOR_NOTE_LED, self->led);
   add_count (self, FALSE, trial);
@@ -568,9 +603,11 @@ elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *tri
   for (guint i = 0; i < n_faults; i++)
     if (!elector_world_has_struck (&state.world, i))
       add_note (&state, ELECTOR_NOTE_MISSED, i);
-  for (guint i = 0; i < ELECTOR_N_UNCERTAINTIES && self->quantity->unit == ELECTOR_UNIT_TIME; i++)
-    if ((state.uncertainties >> i & 1) != 0)
-      add_note (&state, ELECTOR_NOTE_UNCERTAIN, i);
+  if (times_product (self))
+    {
+      add_notes (&state, ELECTOR_NOTE_UNCERTAIN, state.circumstances.uncertainties);
+      add_notes (&state, ELECTOR_NOTE_CAUSE, state.circumstances.causes);
+    }
   trial->end = state.world.time;
   trial->error = g_steal_pointer (&state.world.error);
   g_free (state.nodes);

@@ -7,7 +7,6 @@
 #include "base/spelling.h"
 #include "base/units.h"
 #include "elector-presets.h"
-#include "sim/world.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -296,21 +295,75 @@ elector_preset_find_limit (const ElectorSystemPreset *self, const char *failure,
   return NULL;
 }
 
-/* Returns a translated sentence on why the product gets no time for an outage with these bits of ElectorUncertainty; or
- * NULL if it gets one. self may be NULL: a plain algorithm makes no claim about a real system. */
-const char *
-elector_preset_explain_uncertainty (const ElectorSystemPreset *self, guint uncertainties)
+/* Returns a translated sentence on why the product gets no time with these bits of ElectorUncertainty, or NULL. */
+static const char *
+explain_uncertainty (const ElectorSystemPreset *self, guint uncertainties)
 {
   const char *transfer = NULL;
 
-  if (self == NULL)
-    return NULL;
   if ((uncertainties & 1u << ELECTOR_UNCERTAIN_RECONNECTION) != 0)
     return _ ("The recovery time is unknown: it depends on when this product replaces a connection that packet loss "
               "has stalled, which is not modeled.");
   if ((uncertainties & 1u << ELECTOR_UNCERTAIN_TRANSFER) != 0)
     transfer = get_text (self->keys, UNCERTAIN_TRANSFER_GROUP, "because");
   return transfer != NULL ? _ (transfer) : NULL;
+}
+
+/* Whether a group is a limit that concerns a time with these bits of ElectorCause. */
+static gboolean
+limit_applies (const ElectorSystemPreset *self, const char *group, guint causes, ElectorTimeEnd end)
+{
+  /* These are also the ids of a forecast's rows. */
+  static const char *const failures[ELECTOR_N_CAUSES] = {
+    [ELECTOR_CAUSE_LEADER_STOPPED] = "leader-stopped", [ELECTOR_CAUSE_LEADER_KILLED] = "leader-killed",
+    [ELECTOR_CAUSE_LEADER_LOST] = "leader-lost",       [ELECTOR_CAUSE_LEADER_ISOLATED] = "leader-isolated",
+    [ELECTOR_CAUSE_FOLLOWER_LOST] = "follower-lost",   [ELECTOR_CAUSE_SERVER_LOST] = "server-lost",
+  };
+
+  if (!g_str_has_prefix (group, LIMIT_GROUP))
+    return FALSE;
+  if (end == ELECTOR_END_ELECTION && g_key_file_get_boolean (self->keys, group, "after-election", NULL))
+    return FALSE;
+  /* A lost follower can hold up writes, but it costs no election. */
+  if (end == ELECTOR_END_ELECTION)
+    causes &= ~(1u << ELECTOR_CAUSE_FOLLOWER_LOST);
+  for (guint i = 0; i < ELECTOR_N_CAUSES; i++)
+    if ((causes >> i & 1) != 0 && is_listed (self, group, "failures", failures[i]))
+      return TRUE;
+  return FALSE;
+}
+
+static ElectorValidity
+apply_limits (const ElectorSystemPreset *self, guint causes, ElectorTimeEnd end)
+{
+  g_auto (GStrv) groups = g_key_file_get_groups (self->keys, NULL);
+  g_autoptr (GString) note = g_string_new (NULL);
+  ElectorValidity validity = { 0 };
+
+  for (guint i = 0; groups[i] != NULL; i++)
+    if (limit_applies (self, groups[i], causes, end))
+      {
+        validity.is_bound |= !g_key_file_get_boolean (self->keys, groups[i], "may-be-shorter", NULL);
+        g_string_append_printf (note, "%s%s", note->len > 0 ? " " : "",
+                                _ (get_text (self->keys, groups[i], "because")));
+      }
+  if (note->len > 0)
+    validity.note = g_intern_string (note->str);
+  return validity;
+}
+
+/* Says what a time of the model means for the product. self may be NULL: a plain algorithm makes no claim about a real
+ * system. */
+ElectorValidity
+elector_preset_qualify (const ElectorSystemPreset *self, ElectorCircumstances circumstances, ElectorTimeEnd end)
+{
+  const char *unknown = self != NULL ? explain_uncertainty (self, circumstances.uncertainties) : NULL;
+
+  if (unknown != NULL)
+    return (ElectorValidity) { .is_unknown = TRUE, .note = g_intern_string (unknown) };
+  if (self == NULL || circumstances.causes == 0)
+    return (ElectorValidity) { 0 };
+  return apply_limits (self, circumstances.causes, end);
 }
 
 /* Whether a setting of the product is its number of members. */

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "core/protocol.h"
+#include "trace/outages.h"
 
 #define ELECTOR_PRESET_MEMBERS 3
 #define ELECTOR_PRESET_SETTINGS_MAX 12
@@ -90,6 +91,21 @@ typedef struct
   GKeyFile *keys;
 } ElectorSystemPreset;
 
+/* Where a measured time ends. */
+typedef enum
+{
+  ELECTOR_END_ELECTION, /* a failover, or time without a leader */
+  ELECTOR_END_OUTAGE,   /* when the cluster works again */
+} ElectorTimeEnd;
+
+/* What a time of the model says about a real product. All zeros: the time holds as it is. */
+typedef struct
+{
+  gboolean is_unknown; /* It says nothing. */
+  gboolean is_bound;   /* The product's time is at least as long. Never with is_unknown. */
+  const char *note;    /* translated and interned: why, or how else the product differs; or NULL */
+} ElectorValidity;
+
 /* How a scenario uses a preset. In the sets, bit i is setting i. */
 typedef struct
 {
@@ -109,7 +125,8 @@ const ElectorSystemPreset *elector_preset_find_owner (const char *setting);
 gboolean elector_preset_check_algorithm (const ElectorSystemPreset *self, const char *id, GError **error);
 
 const char *elector_preset_find_limit (const ElectorSystemPreset *self, const char *failure, gboolean *is_bound);
-const char *elector_preset_explain_uncertainty (const ElectorSystemPreset *self, guint uncertainties);
+ElectorValidity elector_preset_qualify (const ElectorSystemPreset *self, ElectorCircumstances circumstances,
+                                        ElectorTimeEnd end);
 int elector_preset_find_role (const ElectorSystemPreset *self, const char *name);
 gboolean elector_preset_counts_members (const ElectorSystemPreset *self, const char *name);
 gboolean elector_preset_weighs_members (const ElectorSystemPreset *self, const char *name);

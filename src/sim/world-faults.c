@@ -202,6 +202,8 @@ apply_to_node (ElectorWorld *self, const ElectorFault *fault)
       && (kind != ELECTOR_FAULT_PAUSE || !self->nodes[node - 1].status.is_stalled))
     return FALSE;
   self->nodes[node - 1].seems_up_until = 0;
+  self->nodes[node - 1].is_killed = (guint8) fault->kills;
+  self->nodes[node - 1].is_shut_down = kind == ELECTOR_FAULT_SHUTDOWN;
   if (kind == ELECTOR_FAULT_CRASH)
     crash (self, node, fault->kills);
   else if (kind == ELECTOR_FAULT_SHUTDOWN)

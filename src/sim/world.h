@@ -22,7 +22,7 @@
 #define ELECTOR_RETRANSMISSION_MAX (120 * ELECTOR_SEC)
 
 /* Situations in which a real product's timing can depend on something that is not modeled. The world only notes them;
- * elector_preset_explain_uncertainty() says whether one concerns a product. Shards store these numbers. */
+ * elector_preset_qualify() says whether one concerns a product. Shards store these numbers. */
 typedef enum
 {
   ELECTOR_UNCERTAIN_TRANSFER = 0,     /* A leader was shut down while a follower was silent. */
@@ -42,6 +42,8 @@ typedef struct
   ElectorTime clock_lead;                    /* how far its clock is ahead, by drift, or by timers that fired early */
   ElectorTime clock_since;                   /* when its rate last changed; clock_lead includes the drift until then */
   ElectorTime seems_up_until;                /* after a crash: until when its connections seem to be open */
+  guint8 is_killed;                          /* after a crash: only its process has ended, and not its host */
+  guint8 is_shut_down;                       /* likewise, but the process took a last step */
   guint32 clock_rate;                        /* see core/clock.h */
   guint32 grant;                             /* the number of the last lease that the server has given it, or 0 */
   guint32 token;                             /* what grant was when it began to lead */

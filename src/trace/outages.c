@@ -3,6 +3,7 @@
 #include "trace/outages.h"
 
 #include "core/needs.h"
+#include "core/stores.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -84,6 +85,113 @@ is_contested (const ElectorTopology *topology, guint leader)
   return FALSE;
 }
 
+/* --- Causes. They follow from the state, so that a fault which leaves the leader working is never blamed. --- */
+
+static ElectorCause
+classify_stop (const ElectorWorldNode *leader)
+{
+  if (leader->is_killed)
+    return ELECTOR_CAUSE_LEADER_KILLED;
+  return leader->is_shut_down ? ELECTOR_CAUSE_LEADER_STOPPED : ELECTOR_CAUSE_LEADER_LOST;
+}
+
+static gboolean
+is_lossy (const ElectorNetwork *network, ElectorNodeId one, ElectorNodeId other)
+{
+  return elector_network_config_get_any_loss (elector_network_get_config (network, one, other)) > 0
+         || elector_network_config_get_any_loss (elector_network_get_config (network, other, one)) > 0;
+}
+
+/* Returns the bits of ElectorCause for which another node can keep a running leader from working. */
+static guint
+list_causes_at (const ElectorWorld *world, const ElectorTopology *topology, ElectorNodeId leader, ElectorNodeId node)
+{
+  guint lost = 1u << ELECTOR_CAUSE_FOLLOWER_LOST;
+
+  if (elector_config_is_server (&world->config, node))
+    lost = 1u << ELECTOR_CAUSE_SERVER_LOST;
+  if (!elector_topology_is_up (topology, node))
+    return lost;
+  /* The topology cannot tell whether a leader keeps its support under loss, so any loss may have cut it off. */
+  if (is_lossy (&world->network, leader, node))
+    return 1u << ELECTOR_CAUSE_LEADER_ISOLATED;
+  if (elector_topology_connects (topology, leader, node))
+    return 0;
+  return has_support (topology, leader) ? lost : 1u << ELECTOR_CAUSE_LEADER_ISOLATED;
+}
+
+/* Returns the bits of ElectorCause for a leader that has just failed, or ceased to work. */
+static guint
+list_causes (const ElectorWorld *world, const ElectorTopology *topology, ElectorNodeId leader)
+{
+  gboolean is_transferring = world->applied.fault.kind == ELECTOR_FAULT_TRANSFER && world->elections.n == 0;
+  guint causes = 0;
+
+  if (leader == ELECTOR_NO_NODE)
+    return 0;
+  if (!elector_topology_is_up (topology, leader))
+    return 1u << classify_stop (&world->nodes[leader - 1]);
+  if (is_transferring)
+    return 1u << ELECTOR_CAUSE_LEADER_STOPPED;
+  for (ElectorNodeId node = 1; node <= world->config.n_nodes; node++)
+    if (node != leader)
+      causes |= list_causes_at (world, topology, leader, node);
+  return causes;
+}
+
+/* before is the watch as it was before this update. */
+static void
+follow_causes (ElectorOutageWatch *self, const ElectorOutageWatch *before, const ElectorWorld *world,
+               const ElectorTopology *topology, ElectorWatchNews news)
+{
+  gboolean is_down = elector_outage_watch_is_down (self);
+  gboolean has_begun = is_down && !elector_outage_watch_is_down (before);
+  gboolean has_failed = (news & ELECTOR_WATCH_LEADER_FAILED) != 0;
+  gboolean is_repaired = (news & ELECTOR_WATCH_OUTAGE_ENDED) != 0 && self->is_disturbed;
+
+  if (has_failed)
+    self->failure_causes = list_causes (world, topology, before->leader);
+  if (has_begun)
+    self->outage_causes = list_causes (world, topology, before->leader);
+  else if (is_down && has_failed)
+    self->outage_causes |= self->failure_causes;
+  /* A leader that is back from a failure can still lose its role to a timer that the failure has let run out. */
+  if (has_begun && self->outage_causes == 0 && before->failed != ELECTOR_NEVER)
+    self->outage_causes = self->failure_causes;
+  /* If the end of a fault lets the old leader work again, the outage owes nothing to how the cluster recovers. */
+  if (is_repaired)
+    self->outage_causes = 0;
+}
+
+ElectorCircumstances
+elector_outage_watch_describe_outage (const ElectorOutageWatch *self, const ElectorWorld *world)
+{
+  guint uncertainties = elector_world_list_uncertainties (world, self->outage.low);
+
+  /* An open outage has no length, so the only question is whether it would have ended. A transfer leaves no doubt about
+   * that, because a real one can only take longer than the model's. */
+  if (elector_outage_watch_is_down (self))
+    return (ElectorCircumstances) { .uncertainties = uncertainties & ~(1u << ELECTOR_UNCERTAIN_TRANSFER) };
+  return (ElectorCircumstances) { self->outage_causes, uncertainties };
+}
+
+ElectorCircumstances
+elector_outage_watch_describe_failover (const ElectorOutageWatch *self, const ElectorWorld *world)
+{
+  return (ElectorCircumstances) { self->failure_causes,
+                                  elector_world_list_uncertainties (world, world->time - self->failover) };
+}
+
+ElectorCircumstances
+elector_outage_watch_describe_boot (const ElectorOutageWatch *self, const ElectorWorld *world)
+{
+  guint uncertainties = self->has_worked ? self->boot_uncertainties : elector_world_list_uncertainties (world, 0);
+
+  return (ElectorCircumstances) { .uncertainties = uncertainties };
+}
+
+/* --- Following a run --- */
+
 static void
 watch (ElectorOutageWatch *self, const ElectorTopology *topology, ElectorNodeId leader)
 {
@@ -138,6 +246,7 @@ follow_outage (ElectorOutageWatch *self, gboolean works, ElectorTime now)
 ElectorWatchNews
 elector_outage_watch_update (ElectorOutageWatch *self, const ElectorWorld *world)
 {
+  const ElectorOutageWatch before = *self;
   ElectorWatchNews news = 0;
   ElectorTopology topology;
 
@@ -170,6 +279,12 @@ elector_outage_watch_update (ElectorOutageWatch *self, const ElectorWorld *world
   if (self->n_working == 0 && world->config.protocol->list_proposed != NULL)
     self->kinds |= KIND (DELIVER); /* A proposal can end without a record of its own. */
   news |= follow_outage (self, self->n_working > 0, world->time);
+  follow_causes (self, &before, world, &topology, news);
+  if (self->has_worked && !before.has_worked)
+    {
+      self->booted = world->time;
+      self->boot_uncertainties = elector_world_list_uncertainties (world, 0);
+    }
   self->elected = ELECTOR_NO_NODE;
   self->is_dirty = self->is_disturbed = FALSE;
   return news;

@@ -19,6 +19,33 @@ typedef enum
   ELECTOR_WATCH_FAILED_OVER = 1 << 2,
 } ElectorWatchNews;
 
+/* The failures with which an outage or a failover can begin. Presets declare their limits for these. Shards store these
+ * numbers. */
+typedef enum
+{
+  ELECTOR_CAUSE_LEADER_STOPPED = 0, /* or asked to transfer leadership */
+  ELECTOR_CAUSE_LEADER_KILLED = 1,
+  ELECTOR_CAUSE_LEADER_LOST = 2, /* or paused */
+  ELECTOR_CAUSE_LEADER_ISOLATED = 3,
+  ELECTOR_CAUSE_FOLLOWER_LOST = 4,
+  ELECTOR_CAUSE_SERVER_LOST = 5,
+  ELECTOR_N_CAUSES
+} ElectorCause;
+
+/* What decides whether a measured time holds for a real product; see elector_preset_qualify(). */
+typedef struct
+{
+  guint causes;        /* bits of ElectorCause */
+  guint uncertainties; /* bits of ElectorUncertainty */
+} ElectorCircumstances;
+
+static inline void
+elector_circumstances_add (ElectorCircumstances *self, ElectorCircumstances other)
+{
+  self->causes |= other.causes;
+  self->uncertainties |= other.uncertainties;
+}
+
 typedef struct
 {
   ElectorRange outage;     /* the latest; high is ELECTOR_NEVER while it lasts, and both are 0 before the first */
@@ -26,6 +53,11 @@ typedef struct
   guint n_working;         /* leaders */
   gboolean has_worked;     /* some leader has */
   gboolean assumes_quorum; /* may be set after init: a leader works only with elector_need_has_quorum() */
+
+  guint outage_causes;      /* of the latest outage: bits of ElectorCause; none if a repair has ended it */
+  guint failure_causes;     /* likewise, of the leader's latest failure */
+  ElectorTime booted;       /* with has_worked: when the first leader began to work */
+  guint boot_uncertainties; /* until then: bits of ElectorUncertainty */
 
   ElectorNodeId leader; /* the one that is watched, or 0 */
   gboolean had_support; /* at some time; one that never had cannot lose it */
@@ -66,15 +98,14 @@ elector_outage_watch_is_down (const ElectorOutageWatch *self)
   return self->outage.high == ELECTOR_NEVER;
 }
 
-/* Returns the bits of ElectorUncertainty that make it uncertain whether the outage that is still open would have ended.
- * A transfer does not: a real one can only take longer than the model's. */
-static inline guint
-elector_outage_watch_list_open_uncertainties (const ElectorOutageWatch *self, const ElectorWorld *world)
-{
-  if (!elector_outage_watch_is_down (self))
-    return 0;
-  return elector_world_list_uncertainties (world, self->outage.low) & ~(1u << ELECTOR_UNCERTAIN_TRANSFER);
-}
+/* Those of the latest outage. Call this as the outage ends, or while it is open. */
+ElectorCircumstances elector_outage_watch_describe_outage (const ElectorOutageWatch *self, const ElectorWorld *world);
+
+/* Those of the latest failover. Call this as it ends. */
+ElectorCircumstances elector_outage_watch_describe_failover (const ElectorOutageWatch *self, const ElectorWorld *world);
+
+/* Those of the time before the first leader worked, which is no outage, but is time without a leader. */
+ElectorCircumstances elector_outage_watch_describe_boot (const ElectorOutageWatch *self, const ElectorWorld *world);
 
 /* Returns a translated sentence if a run has loss or delay that the watch cannot see, or else NULL. */
 const char *elector_outage_get_caveat (const ElectorNetworkConfig *network, const ElectorFault *faults, guint n_faults);

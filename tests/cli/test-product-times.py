@@ -103,6 +103,12 @@ class TotalLoss(Files):
                 self.assertEqual((row['affected'], row['p50_us'], row['affected_p50_us']), (3, None, None))
         self.assertIn('Outages: an unknown time', ask(f'run --preset=kafka {TOTAL_LOSS} -u 150s --no-outlook'))
 
+    def test_loss_from_the_start(self):
+        line = '--preset=zookeeper --set packet-loss=100% -f "80s packet-loss 0%" -u 250s'
+        self.assertRegex(ask(f'run --no-outlook {line}'), r'Time without a leader: unknown\n.*not modeled')
+        self.assertTrue(play(line)[-1]['leaderless_time_unknown'])
+        self.assertTrue(measure(f'{line} --measure=leaderless')['time_unknown'])
+
     def test_later_outage_has_a_time(self):
         first, second = play(f'--preset=kafka {TOTAL_LOSS} -f "200s crash leader" -u 210s')[-1]['outages']
         self.assertEqual(('time_unknown' in first, 'time_unknown' in second), (True, False))
@@ -129,6 +135,44 @@ class MongoDBOutage(Case):
         for path in (Path(__file__).parents[2] / 'data/presets').glob('*.preset'):
             for line in re.findall(r'(?m)^(?:because|limits|counted)=.*', path.read_text(encoding='utf-8')):
                 self.assertNotRegex(line, r'\btrials?\b|\d of \d|\d s\b', path.name)
+
+
+class Bounds(Case):
+    def test_a_limit_can_delay_the_election(self):
+        for line in ('--preset=mongodb -f "20s shutdown leader"', '--preset=zookeeper -f "20s kill leader"',
+                     '--preset=kafka -f "20s shutdown leader"'):
+            with self.subTest(line=line):
+                for measured in 'elected', 'downtime', 'first-heartbeat', 'leaderless':
+                    self.assertTrue(measure(f'{line} --measure={measured} -u 22s')['at_least'], measured)
+                text = ask(f'run {line} -u 22s --no-outlook')
+                self.assertRegex(text, r'(?s)Failover time: at least.*Time without a leader: at least')
+                summary = play(f'{line} -u 22s')[-1]
+                self.assertEqual((summary['failovers_at_least'], summary['leaderless_at_least']), ([True], True))
+
+    def test_each_outage_has_its_own_reason(self):
+        line = '--preset=mongodb -f "10s shutdown leader for 1s" -f "30s crash leader" -u 45s'
+        summary = play(line)[-1]
+        self.assertEqual(['majority writes' in outage['time_note'] for outage in summary['outages']], [False, True])
+        self.assertEqual(summary['failovers_at_least'], [True, False])
+        for text in ask(f'run --no-outlook {line}'), ask(f'experiment --runs=1 --measure=outage {line}'):
+            self.assertEqual([' '.join(text.split()).count(words) for words in ('majority writes', 'real transfer')],
+                             [1, 1])
+        row = measure('--preset=mongodb -f "10s crash follower for 1s" -f "30s shutdown leader" --measure=outage')
+        self.assertNotIn('silent loss', row['time_note'])
+
+    def test_unrelated_faults(self):
+        for line in ('--preset=mongodb -f "10s delay 5ms" -f "30s kill leader"',
+                     '--preset=zookeeper -f "10s kill follower for 1s" -f "30s crash leader"',
+                     '--preset=kubernetes -f "10s packet-loss 0%" -f "30s crash leader"',
+                     '--preset=mongodb -f "20s pause leader for 2s"', '--preset=mongodb -f "20s crash follower"'):
+            with self.subTest(line=line):
+                self.assertIsNone(measure(f'{line} --measure=outage -u 60s')['time_note'])
+                self.assertNotIn('time_note', json.dumps(play(f'{line} --since=30s -u 60s')[-1]))
+
+    def test_asked_faults(self):
+        for fault, is_bound in ('crash leader', True), ('kill leader', False), ('pause leader for 2s', False):
+            row = json.loads(ask(f'forecast mongodb --runs=3 --json -f "{fault}"'))[0]['failures'][0]
+            self.assertEqual((row['id'], row['at_least']), ('asked', is_bound), fault)
 
 
 class MongoDBStepDown(Case):

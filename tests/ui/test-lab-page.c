@@ -471,7 +471,7 @@ test_product_times (void)
     const char *cell;
     const char *reason;
     guint n_dots;
-  } cases[] = { { "mongodb", "", "at least ", "An outage ends here", 2 },
+  } cases[] = { { "mongodb", "", "at least ", "a real transfer", 2 },
                 { "etcd", "", "unknown", "connected longest", 0 },
                 { "etcd", "sweep=nodes\nvalues=5,7\n", "unknown", "connected longest", 0 } };
   const int mean_column = 2, worst_column = 6;
