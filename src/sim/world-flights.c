@@ -189,14 +189,14 @@ elector_world_update_connections (ElectorWorld *self)
   for (ElectorNodeId from = 1; until != NULL && from <= self->config.n_nodes; from++)
     for (ElectorNodeId to = 1; to <= self->config.n_nodes; to++, until++)
       if (!elector_network_can_deliver (&self->network, from, to))
-        *until = -1;
+        *until = MIN (*until, self->time - 1);
       else if (elector_network_can_deliver (&self->network, to, from))
         *until = ELECTOR_NEVER;
       else if (elector_status_is_alive (&self->nodes[from - 1].status)
                && elector_status_is_alive (&self->nodes[to - 1].status))
         *until = MIN (*until, self->time + self->config.protocol->get_half_open_time (&self->config));
       else
-        *until = -1;
+        *until = MIN (*until, self->time - 1);
 }
 
 /* Puts one copy of a message on its way, by a link that is like config. What will not arrive flies half the way, and is

@@ -156,13 +156,33 @@ shorten_stall (ElectorWorld *self, guint32 first)
     }
 }
 
-/* Follows a change of the packet loss. */
+/* An algorithm with connections loses them under total packet loss, so none of its messages stall. The model connects
+ * again as soon as both directions deliver, whereas a product would still wait for a retransmission. The waits double,
+ * so that one is at most as long as the silence before it. */
+static void
+note_reconnection (ElectorWorld *self, ElectorNodeId from, ElectorNodeId to)
+{
+  ElectorTime delivered = self->connected_until[(from - 1) * self->config.n_nodes + to - 1];
+  gboolean is_usable = elector_network_can_deliver (&self->network, from, to)
+                       && elector_network_can_deliver (&self->network, to, from)
+                       && elector_status_is_alive (&self->nodes[from - 1].status)
+                       && elector_status_is_alive (&self->nodes[to - 1].status);
+
+  if (is_usable && delivered < self->time)
+    note_wait_after_repair (self, self->time + MIN (self->time - delivered, ELECTOR_RETRANSMISSION_MAX));
+}
+
+/* Follows a change of the packet loss, before elector_world_update_connections() does. */
 void
 elector_world_update_retransmissions (ElectorWorld *self)
 {
   for (guint i = 0; self->tails != NULL && i < self->config.n_nodes * self->config.n_nodes; i++)
     if (self->tails[i] != 0)
       shorten_stall (self, elector_world_get_first_on_link (self, self->tails[i] - 1));
+  for (guint from = 1; self->connected_until != NULL && from <= self->config.n_nodes; from++)
+    for (guint to = 1; to <= self->config.n_nodes; to++)
+      if (from != to)
+        note_reconnection (self, (ElectorNodeId) from, (ElectorNodeId) to);
 }
 
 /* The connections of a node end when it crashes, so the messages that wait for a retransmission never arrive. */

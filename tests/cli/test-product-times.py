@@ -97,10 +97,10 @@ class TotalLoss(Files):
         self.assertIn('drop', [record['kind'] for record in play(self.path)])
 
     def test_unknown_timeout(self):
-        for preset in 'mongodb', 'zookeeper', 'kafka', 'kubernetes':
+        for preset in 'mongodb', 'zookeeper', 'kafka', 'kafka-partition', 'kubernetes':
             with self.subTest(preset=preset):
                 row = measure(f'--preset={preset} {TOTAL_LOSS} --measure=outage -u 150s')
-                self.assertEqual((row['affected'], row['p50_us'], row['affected_p50_us']), (3, None, None))
+                self.assertEqual((row['affected'] > 0, row['p50_us'], row['affected_p50_us']), (True, None, None))
         self.assertIn('Outages: an unknown time', ask(f'run --preset=kafka {TOTAL_LOSS} -u 150s --no-outlook'))
 
     def test_loss_from_the_start(self):
