@@ -75,6 +75,7 @@ elector_cli_names_add_network (GPtrArray *names)
   elector_cli_names_add (names, "duplicate", _ ("the share of messages that are duplicated, like 5%"));
   elector_cli_names_add (names, "ordered-links", _ ("whether each link keeps the order of its messages, as TCP does"));
   elector_cli_names_add (names, "packet-loss", _ ("the share of packets that are lost and sent again, as with TCP"));
+  elector_cli_names_add (names, "connection-timeout", _ ("after how long the nodes replace a stalled connection"));
 }
 
 /* Includes those of the network. */

@@ -280,13 +280,6 @@ read_network (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **erro
     {
       g_autofree char *value = elector_spelling_normalize (elector_key_reader_get (self, keys[i]));
 
-      /* Only files have this key, because on the command line a program's own parameter may have its name. */
-      if (g_str_equal (keys[i], "connection-timeout"))
-        {
-          if (!elector_parse_duration (value, &parts->network.connection_timeout, error))
-            return elector_key_reader_locate (self, keys[i], error);
-          continue;
-        }
       if (!g_strv_contains (elector_network_parameters, keys[i]))
         return refuse_key (self, "network", keys[i], parts->config.protocol, error);
       if (!elector_scenario_parts_set_network (parts, keys[i], value, error))

@@ -433,7 +433,9 @@ set_order (ElectorScenarioParts *self, const char *value, GError **error)
   return TRUE;
 }
 
-const char *const elector_network_parameters[] = { "delay", "loss", "duplicate", "ordered-links", "packet-loss", NULL };
+const char *const elector_network_parameters[] = {
+  "delay", "loss", "duplicate", "ordered-links", "packet-loss", "connection-timeout", NULL
+};
 
 gboolean
 elector_scenario_parts_has_parameter (const ElectorScenarioParts *self, const char *key)
@@ -456,18 +458,22 @@ elector_scenario_parts_set_network (ElectorScenarioParts *self, const char *key,
     return elector_parse_share (value, &self->network.duplicate, error);
   if (elector_spelling_is_same_name (key, "packet-loss"))
     return elector_parse_share (value, &self->network.packet_loss, error);
+  if (elector_spelling_is_same_name (key, "connection-timeout"))
+    return elector_parse_duration (value, &self->network.connection_timeout, error);
   return set_order (self, value, error);
 }
 
-/* Whether a name is that of a parameter of the network. A program may have its own parameter "packet-loss", which then
- * keeps its meaning. */
+/* Whether a name is that of a parameter of the network. A program may have its own parameter "packet-loss" or
+ * "connection-timeout", which then keeps its meaning. */
 gboolean
 elector_config_is_network_parameter (const ElectorConfig *self, const char *key)
 {
+  gboolean is_reserved = !elector_spelling_is_same_name (key, "packet-loss")
+                         && !elector_spelling_is_same_name (key, "connection-timeout");
+
   for (guint i = 0; elector_network_parameters[i] != NULL; i++)
     if (elector_spelling_is_same_name (key, elector_network_parameters[i]))
-      return !g_str_equal (elector_network_parameters[i], "packet-loss")
-             || elector_names_find_parameter (self->protocol, key, NULL) < 0;
+      return is_reserved || elector_names_find_parameter (self->protocol, key, NULL) < 0;
   return FALSE;
 }
 

@@ -250,9 +250,9 @@ sends_at_shutdown (ElectorScenario *scenario, ElectorIntervention *last)
 }
 
 static gboolean
-has_packet_loss (ElectorScenario *scenario, ElectorBranch *branch)
+has_packet_loss (ElectorScenario *scenario, const ElectorIntervention *last)
 {
-  for (const ElectorIntervention *it = elector_branch_get_last (branch); it != NULL; it = it->before)
+  for (const ElectorIntervention *it = last; it != NULL; it = it->before)
     if (it->fault.kind == ELECTOR_FAULT_PACKET_LOSS)
       return TRUE;
   return elector_scenario_has_loss (scenario, ELECTOR_FAULT_PACKET_LOSS);
@@ -271,7 +271,7 @@ has_long_stall (ElectorScenario *scenario, ElectorBranch *branch)
   ElectorTrace *trace = NULL;
   guint position = 0;
 
-  if (!has_packet_loss (scenario, branch))
+  if (!has_packet_loss (scenario, last))
     return FALSE;
   if (elector_scenario_get_until (scenario) != ELECTOR_NEVER)
     until = MAX (until, elector_scenario_get_until (scenario));
@@ -537,7 +537,7 @@ elector_run_file_format (ElectorBranches *branches)
   if (preset != NULL && preset->added_rules[0] != NULL)
     elector_scenario_write_simulator_revision (scenario, keys);
   for (guint i = 0; i < elector_branches_get_n (branches); i++)
-    if (has_packet_loss (scenario, elector_branches_get (branches, i)))
+    if (has_packet_loss (scenario, elector_branch_get_last (elector_branches_get (branches, i))))
       elector_scenario_write_simulator_revision (scenario, keys);
   head = g_key_file_to_data (keys, NULL, NULL);
   text = g_string_new (head);
@@ -621,10 +621,15 @@ elector_recipe_list (ElectorRecipeItem item, ElectorScenario *scenario, guint64 
   g_autoptr (GKeyFile) file = g_key_file_new ();
   g_autoptr (GStrvBuilder) words = g_strv_builder_new ();
   g_auto (GStrv) keys = NULL;
+  ElectorIntervention *last = run != NULL ? elector_run_get_last (run) : NULL;
+  ElectorTime timeout = elector_scenario_get_network (scenario)->connection_timeout;
 
   if (item == ELECTOR_RECIPE_INTERVENTIONS)
-    return list_interventions (run != NULL ? elector_run_get_last (run) : NULL, 0, config);
+    return list_interventions (last, 0, config);
   elector_scenario_write (scenario, file, TRUE);
+  /* A saved run leaves the timeout to its product, but no item names the product. */
+  if (timeout > 0 && has_packet_loss (scenario, last))
+    elector_run_file_set (file, "network", "connection-timeout", elector_format_duration (timeout));
   g_key_file_set_string (file, PROGRAM, "version", ELECTOR_VERSION);
   g_key_file_set_uint64 (file, "run", "seed", seed);
   keys = g_key_file_get_keys (file, group, NULL, NULL);

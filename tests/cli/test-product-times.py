@@ -96,6 +96,14 @@ class TotalLoss(Files):
         # Without a timeout, no message would be dropped so soon.
         self.assertIn('drop', [record['kind'] for record in play(self.path)])
 
+    def test_the_first_line_repeats_the_run(self):
+        first, *records, _ = play('--preset=etcd -f "2s packet-loss 100%" -f "12s packet-loss 0%" -u 15s')
+        options = [f'--rule={rule}' for rule in first['rules']] + [f'--fault={fault}' for fault in first['faults']]
+        options += [f'--set={key}={value}' for key, value in (first['parameters'] | first['network']).items()]
+        line = f"{first['algorithm']} -n {first['nodes']} --seed={first['seed']} -u {first['until']}"
+        self.assertTrue(play(f'{line} {shlex.join(options)}')[1:-1] == records)
+        self.assertIn('connection-timeout=5s', ask('experiment --preset=etcd --set packet-loss=1% --runs=1 --csv'))
+
     def test_unknown_timeout(self):
         for preset in 'mongodb', 'zookeeper', 'kafka', 'kafka-partition', 'kubernetes':
             with self.subTest(preset=preset):
