@@ -40,9 +40,12 @@ join_link (ElectorWorld *self, const ElectorMessage *message, guint32 slot, guin
 {
   guint32 *tail = get_tail (self, message);
 
-  self->turns[slot] = (ElectorTurn) { .number = number, .ahead = *tail };
+  self->turns[slot] = (ElectorTurn) { .number = number, .ahead = *tail, .first = slot + 1 };
   if (*tail != 0)
-    self->turns[*tail - 1].behind = slot + 1;
+    {
+      self->turns[*tail - 1].behind = slot + 1;
+      self->turns[slot].first = self->turns[*tail - 1].first;
+    }
   *tail = slot + 1;
 }
 
@@ -82,12 +85,18 @@ leave_link (ElectorWorld *self, guint32 slot)
 {
   const ElectorTurn *turn = &self->turns[slot];
   ElectorTurn *next = turn->behind != 0 ? &self->turns[turn->behind - 1] : NULL;
+  guint32 *tail = get_tail (self, &self->flights[slot].message);
 
   if (turn->ahead != 0)
-    self->turns[turn->ahead - 1].behind = turn->behind;
+    {
+      self->turns[turn->ahead - 1].behind = turn->behind;
+      self->turns[turn->ahead - 1].first = turn->first;
+    }
+  else
+    self->turns[*tail - 1].first = turn->behind;
   if (next == NULL)
     {
-      *get_tail (self, &self->flights[slot].message) = turn->ahead;
+      *tail = turn->ahead;
       return;
     }
   next->ahead = turn->ahead;
@@ -217,7 +226,12 @@ launch (ElectorWorld *self, const ElectorNetworkConfig *config, const ElectorMes
       open = open && elector_network_is_open (&self->network, message->to, message->from);
       lost = TRUE;
     }
-  if (G_UNLIKELY (self->turns != NULL))
+  if (G_UNLIKELY (self->turns != NULL) && elector_world_is_link_full (self, message->from, message->to))
+    {
+      self->turns[slot] = (ElectorTurn) { .number = self->queue.sequence, .is_overtaken = TRUE };
+      lost = TRUE;
+    }
+  else if (G_UNLIKELY (self->turns != NULL))
     {
       gboolean is_connected = open && !lost && elector_status_is_alive (&self->nodes[message->to - 1].status);
 

@@ -2,8 +2,8 @@
 
 /* Packet loss, as TCP turns it into delay. A message is one packet. If that packet is lost, it is sent again after
  * 200 ms plus a round trip, and this wait doubles with each further loss, up to 120 s. The link keeps its order, so
- * later messages wait too. A link that has stalled for its connection timeout needs a new connection. It drops its
- * queue, and all that is sent until that connection is open.
+ * later messages wait too, as far as the send buffer holds them. A link that has stalled for its connection timeout
+ * needs a new connection. It drops its queue, and all that is sent until that connection is open.
  *
  * All attempts of a message are drawn when it is sent, so that its SEND record can state the whole delay. Only a crash
  * or a lower loss rate ends a stall sooner. */
@@ -24,6 +24,10 @@
 
 /* Under total loss no attempt succeeds, so the draw needs an end. The next message then stalls again. */
 #define REDIALING_MAX (120 * ELECTOR_SEC)
+
+/* A send buffer is finite. Messages have no size here, so the buffer holds what is sent in this time. Only a stall that
+ * outlasts the longest retransmission timeout fills it, and by then the nodes' own timers have long run out. */
+#define SEND_BUFFER_SPAN ELECTOR_RETRANSMISSION_MAX
 
 static ElectorTime
 get_connection_timeout (const ElectorWorld *self)
@@ -88,6 +92,32 @@ draw_redialing (ElectorWorld *self, ElectorTurn *turn)
   turn->redialing = (guint32) MIN (wait, REDIALING_MAX);
 }
 
+static guint32
+get_tail (const ElectorWorld *self, ElectorNodeId from, ElectorNodeId to)
+{
+  return self->tails[(from - 1) * self->config.n_nodes + to - 1];
+}
+
+/* Whether a message still waits for a retransmission: its own, or that of a message ahead of it. */
+static gboolean
+is_waiting (const ElectorWorld *self, guint32 slot)
+{
+  return self->turns[slot].is_stalled && self->flights[slot].due > self->time;
+}
+
+/* Whether the send buffer of an ordered link is full, so that a new message is lost. */
+gboolean
+elector_world_is_link_full (const ElectorWorld *self, ElectorNodeId from, ElectorNodeId to)
+{
+  guint32 tail = get_tail (self, from, to);
+  guint32 first = 0;
+
+  if (tail == 0)
+    return FALSE;
+  first = self->turns[tail - 1].first - 1;
+  return is_waiting (self, first) && self->time - self->turns[first].sent >= SEND_BUFFER_SPAN;
+}
+
 /* Draws the attempts of a message that has just joined its link. Returns its whole delay. */
 ElectorTime
 elector_world_transmit (ElectorWorld *self, guint32 slot, ElectorTime transit, guint packet_loss)
@@ -144,7 +174,7 @@ shorten_stall (ElectorWorld *self, guint32 first)
       gboolean is_repaired = packet_loss < self->turns[slot].packet_loss;
       ElectorTime due = 0;
 
-      if (!self->turns[slot].is_stalled || flight->due <= self->time)
+      if (!is_waiting (self, slot))
         continue;
       redraw (self, &self->turns[slot], packet_loss);
       due = MAX (find_due (self, slot), self->time);
@@ -194,8 +224,7 @@ elector_world_drop_stalled (ElectorWorld *self, ElectorNodeId node)
       ElectorFlight *flight = &self->flights[slot];
       ElectorTurn *turn = &self->turns[slot];
 
-      if (flight->order == 0 || !turn->is_stalled || flight->due <= self->time
-          || (flight->message.from != node && flight->message.to != node))
+      if (flight->order == 0 || !is_waiting (self, slot) || (flight->message.from != node && flight->message.to != node))
         continue;
       turn->is_stalled = turn->times_out = FALSE;
       flight->due = self->time;

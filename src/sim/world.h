@@ -78,8 +78,9 @@ typedef struct
   guint64 number;      /* rises with each message that is sent */
   guint32 ahead;       /* the message that was sent before it */
   guint32 behind;
+  guint32 first;       /* the oldest message of the link; only the last one keeps this up to date */
   guint8 is_blocked;   /* it is due, but waits for the one ahead; no queued event takes it further */
-  guint8 is_overtaken; /* a fault has delivered a later one: it has left the list, and can only be lost */
+  guint8 is_overtaken; /* it is not in the list, and can only be lost: a later one was delivered, or the link was full */
 
   /* Its retransmissions; see world-packets.c. */
   guint8 is_stalled;   /* its own packet or one ahead of it was lost, which delays it */

@@ -125,8 +125,7 @@ test_longest_wait (void)
   g_assert_cmpint (find_probe (fixture, ELECTOR_RECORD_DELIVER, 0), ==, 345070 * ELECTOR_MSEC);
 }
 
-/* A link holds at most the messages of TCP's 924.6 s and of 120 s of redialing, however long the loss lasts. Node 1
- * sends one in each second. */
+/* A link holds at most the messages of 120 s, however long the loss lasts. Node 1 sends one in each second. */
 static void
 test_bounded_queue (void)
 {
@@ -143,8 +142,8 @@ test_bounded_queue (void)
           elector_world_apply (&fixture->world, &(ElectorFault) { .kind = ELECTOR_FAULT_CAMPAIGN, .node = 1 });
         }
       g_assert_no_error (fixture->world.error);
-      g_assert_cmpuint (fixture->world.n_flights, >, 900);
-      g_assert_cmpuint (fixture->world.n_flights, <=, (i + 1) * 1046); /* At 90 %, the replies queue up too. */
+      g_assert_cmpuint (fixture->world.n_flights, >, 100);
+      g_assert_cmpuint (fixture->world.n_flights, <=, (i + 1) * 121); /* At 90 %, the replies queue up too. */
     }
 }
 
