@@ -457,17 +457,6 @@ add_replacements (json_t *object, const ElectorResults *results, guint i)
 }
 
 static void
-add_validity (json_t *object, const ElectorResults *results, guint i)
-{
-  const char *unknown = elector_results_explain_unknown (results, i);
-  const char *bound = elector_results_explain_bound (results, i);
-
-  json_object_set_new (object, "at_least", json_boolean (bound != NULL));
-  json_object_set_new (object, "time_unknown", json_boolean (unknown != NULL));
-  json_object_set_new (object, "time_note", elector_json_string (unknown != NULL ? unknown : bound));
-}
-
-static void
 print_json (const ElectorResults *results)
 {
   g_autoptr (json_t) settings = json_array ();
@@ -498,7 +487,7 @@ print_json (const ElectorResults *results)
       if (elector_results_get_caveat (results, i) != NULL)
         json_object_set_new (object, "outage_note", elector_json_string (elector_results_get_caveat (results, i)));
       if (elector_results_times_product (results))
-        add_validity (object, results, i);
+        json_object_update_new (object, elector_results_validity_to_json (results, i));
       json_array_append_new (settings, object);
     }
   elector_cli_print_json (settings, TRUE);

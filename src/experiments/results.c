@@ -443,6 +443,25 @@ elector_results_explain_bound (const ElectorResults *self, guint setting)
   return validity.is_bound ? validity.note : NULL;
 }
 
+/* Another release may not have noted what qualifies a time, so a missing note proves nothing then. */
+static json_t *
+flag_to_json (const ElectorResults *self, gboolean is_set)
+{
+  return !is_set && self->is_of_other_release ? json_null () : json_boolean (is_set);
+}
+
+/* Returns the fields that qualify a setting's times, in the order of their columns in CSV. */
+json_t *
+elector_results_validity_to_json (const ElectorResults *self, guint setting)
+{
+  ElectorValidity validity = qualify (self, setting);
+  gboolean is_qualified = validity.is_bound || validity.is_unknown;
+
+  return json_pack ("{s:o, s:o, s:o}", "at_least", flag_to_json (self, validity.is_bound), "time_unknown",
+                    flag_to_json (self, validity.is_unknown), "time_note",
+                    elector_json_string (is_qualified ? validity.note : NULL));
+}
+
 gboolean
 elector_results_has_bound (const ElectorResults *self)
 {
@@ -665,13 +684,12 @@ elector_results_list_row (const ElectorResults *self, guint i)
 {
   const ElectorSetting *setting = elector_experiment_get_setting (self->experiment, i);
   g_autoptr (GPtrArray) row = g_ptr_array_new ();
+  gboolean is_known = elector_results_explain_unknown (self, i) == NULL;
   char mean[G_ASCII_DTOSTR_BUF_SIZE];
   ElectorSummary s;
 
   if (!elector_results_summarize (self, i, &s))
     return NULL;
-  if (elector_results_explain_unknown (self, i) != NULL)
-    s.cut = 0;
   g_ascii_formatd (mean, sizeof mean, "%.3f", s.mean);
   g_ptr_array_add (row, setting->crashes ? elector_format_range (&setting->crash) : g_strdup (""));
   g_ptr_array_add (row, g_strdup (elector_starters[setting->starter]));
@@ -679,12 +697,12 @@ elector_results_list_row (const ElectorResults *self, guint i)
   g_ptr_array_add (row, g_strdup (setting->quantity->id));
   g_ptr_array_add (row, g_strdup_printf ("%u", s.n));
   g_ptr_array_add (row, g_strdup_printf ("%u", s.n_late));
-  g_ptr_array_add (row, g_strdup (s.cut == G_MAXINT64 ? mean : ""));
+  g_ptr_array_add (row, g_strdup (is_known && s.cut == G_MAXINT64 ? mean : ""));
   for (guint k = 0; k < 6; k++)
     {
       gint64 value = (const gint64[]) { s.min, s.p10, s.p50, s.p90, s.p99, s.max }[k];
 
-      g_ptr_array_add (row, value < s.cut ? g_strdup_printf ("%" PRIi64, value) : g_strdup (""));
+      g_ptr_array_add (row, is_known && value < s.cut ? g_strdup_printf ("%" PRIi64, value) : g_strdup (""));
     }
   g_ptr_array_add (row, NULL);
   return (GStrv) g_ptr_array_steal (row, NULL);
@@ -713,12 +731,18 @@ append_subset (GString *text, const ElectorResults *self, guint setting)
 static void
 append_validity (GString *text, const ElectorResults *self, guint setting)
 {
-  const char *unknown = elector_results_explain_unknown (self, setting);
-  const char *bound = elector_results_explain_bound (self, setting);
-  const char *reason = unknown != NULL ? unknown : bound;
+  g_autoptr (json_t) fields = elector_results_validity_to_json (self, setting);
+  const char *name = NULL;
+  json_t *value = NULL;
 
-  g_string_append_printf (text, ",%s,%s,", bound != NULL ? "true" : "false", unknown != NULL ? "true" : "false");
-  elector_csv_append_field (text, reason != NULL ? reason : "");
+  json_object_foreach (fields, name, value)
+    {
+      g_string_append_c (text, ',');
+      if (json_is_string (value))
+        elector_csv_append_field (text, json_string_value (value));
+      else if (json_is_boolean (value))
+        g_string_append (text, json_is_true (value) ? "true" : "false");
+    }
 }
 
 /* One row for each setting, below a row of names: RFC 4180, but with plain line ends. */

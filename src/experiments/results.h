@@ -7,6 +7,7 @@
 
 #pragma once
 
+#include "base/json.h"
 #include "experiments/experiment.h"
 
 #define ELECTOR_RESULTS_RUNS_MAX 20000000 /* of all settings together */
@@ -25,6 +26,7 @@ typedef struct
   guint64 *by_type; /* of setting i at [i * ELECTOR_MAX_MESSAGE_TYPES + type]: sums over its runs */
   GTree **notes;    /* of setting i at [i]: from each ELECTOR_NOTE() to the number of runs that made it */
   const char *producer; /* of a shard that was read: identifies the release that wrote it; interned */
+  gboolean is_of_other_release; /* Some runs come from its shards, whose notes may not say what the times are worth. */
   int n_done;    /* how many have been made, atomic */
   GError *error; /* why it was refused, or of the first run in which a step failed; or NULL */
   guint failed;  /* the number of that run among all, or G_MAXUINT; atomic */
@@ -88,6 +90,7 @@ char *elector_results_format_types (const ElectorResults *results, guint setting
 char *elector_results_format_notes (const ElectorResults *results);
 const char *elector_results_explain_unknown (const ElectorResults *self, guint setting);
 const char *elector_results_explain_bound (const ElectorResults *self, guint setting);
+json_t *elector_results_validity_to_json (const ElectorResults *self, guint setting);
 gboolean elector_results_has_bound (const ElectorResults *self);
 gboolean elector_results_times_product (const ElectorResults *self);
 const char *elector_results_get_caveat (const ElectorResults *results, guint setting);

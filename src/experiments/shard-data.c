@@ -306,5 +306,6 @@ elector_shard_data_to_results (const ElectorShardData *self, GError **error)
     }
   results->n_done = (int) elector_results_get_n_runs (results);
   results->producer = g_intern_string (self->producer);
+  results->is_of_other_release = !g_str_has_suffix (self->producer, " " ELECTOR_VERSION);
   return g_steal_pointer (&results);
 }

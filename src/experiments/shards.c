@@ -87,6 +87,7 @@ add_shard (ElectorResults *self, const ElectorResults *shard)
   for (gsize i = 0; i < n_settings * ELECTOR_MAX_MESSAGE_TYPES; i++)
     self->by_type[i] += shard->by_type[i];
   self->n_done += shard->n_done;
+  self->is_of_other_release |= shard->is_of_other_release;
 }
 
 /* Merges n_shards >= 1 shards, given in any order. names are their file names, for error messages. Fails with

@@ -82,6 +82,13 @@ class EtcdShutdown(Files):
         shard = self.path.with_name('shard')
         shard.write_text(ask(f'experiment {self.path} --runs=3 --shard=1/1'))
         self.assertTrue(json.loads(ask(f'merge --json {shard}'))[0]['time_unknown'])
+        old = json.loads(shard.read_text()) | {'version': '1.11.0'}
+        old['settings'][0]['notes'] = []
+        shard.write_text(json.dumps(old))
+        row, = json.loads(ask(f'merge --json {shard}'))
+        self.assertEqual((row['n'], row['at_least'], row['time_unknown']), (3, None, None))
+        row, = csv.DictReader(ask(f'merge --format=csv {shard}').splitlines())
+        self.assertEqual((row['at_least'], row['time_unknown']), ('', ''))
 
 
 class TotalLoss(Files):
