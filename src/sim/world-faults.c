@@ -47,6 +47,15 @@ pause_node (ElectorWorld *self, ElectorNodeId node)
   elector_world_change_status (self, &record);
 }
 
+/* A leader gives a transfer up after an election timeout. A shorter stall only delays the transfer, as a lost packet of
+ * the model's own transfer does. */
+static gboolean
+blocks_transfer (const ElectorWorld *self, ElectorNodeId from, ElectorNodeId to)
+{
+  return !elector_network_can_deliver (&self->network, from, to)
+         || elector_world_is_link_stalled (self, from, to, elector_config_get_leader_timeout (&self->config));
+}
+
 /* Whether a follower does not answer its leader, although their connection may still seem to be open. */
 static gboolean
 is_silent (const ElectorWorld *self, ElectorNodeId follower, ElectorNodeId leader)
@@ -55,8 +64,8 @@ is_silent (const ElectorWorld *self, ElectorNodeId follower, ElectorNodeId leade
 
   if (condition == ELECTOR_CONDITION_CRASHED)
     return self->time < self->nodes[follower - 1].seems_up_until;
-  return condition == ELECTOR_CONDITION_PAUSED || !elector_network_can_deliver (&self->network, leader, follower)
-         || !elector_network_can_deliver (&self->network, follower, leader);
+  return condition == ELECTOR_CONDITION_PAUSED || blocks_transfer (self, leader, follower)
+         || blocks_transfer (self, follower, leader);
 }
 
 /* Follows each fault, because one that strikes together with the shutdown may come after it in the list. */
@@ -117,6 +126,7 @@ shut_down (ElectorWorld *self, ElectorNodeId node, gboolean kills)
     {
       self->stopped_leader = node;
       self->stopped_time = self->time;
+      note_silent_followers (self); /* The crash below empties its stalled links. */
     }
   if (elector_config_handles_shutdown (&self->config))
     elector_world_run_step (self, &(ElectorInput) { .kind = ELECTOR_INPUT_SHUTDOWN, .node = node }, cause);

@@ -118,6 +118,17 @@ elector_world_is_link_full (const ElectorWorld *self, ElectorNodeId from, Electo
   return is_waiting (self, first) && self->time - self->turns[first].sent >= SEND_BUFFER_SPAN;
 }
 
+/* Whether packet loss now holds up a message of this link, and delays it by at least so long in all. */
+gboolean
+elector_world_is_link_stalled (const ElectorWorld *self, ElectorNodeId from, ElectorNodeId to, ElectorTime duration)
+{
+  for (guint32 next = self->tails != NULL ? get_tail (self, from, to) : 0; next != 0;
+       next = self->turns[next - 1].ahead)
+    if (is_waiting (self, next - 1) && self->flights[next - 1].due - self->turns[next - 1].sent >= duration)
+      return TRUE;
+  return FALSE;
+}
+
 /* Draws the attempts of a message that has just joined its link. Returns its whole delay. */
 ElectorTime
 elector_world_transmit (ElectorWorld *self, guint32 slot, ElectorTime transit, guint packet_loss)
@@ -181,6 +192,7 @@ shorten_stall (ElectorWorld *self, guint32 first)
       if (due != flight->due)
         elector_world_schedule_flight (self, slot, due);
       flight->due = due;
+      self->turns[slot].is_repaired |= is_repaired;
       if (is_repaired)
         note_wait_after_repair (self, due);
     }
@@ -215,6 +227,20 @@ elector_world_update_retransmissions (ElectorWorld *self)
         note_reconnection (self, (ElectorNodeId) from, (ElectorNodeId) to);
 }
 
+/* A wait after a repair is uncertain only for as long as its link exists. */
+static void
+shorten_uncertainty (ElectorWorld *self)
+{
+  ElectorTime *until = &self->uncertain_until[ELECTOR_UNCERTAIN_RECONNECTION];
+
+  if (self->turns == NULL || *until <= self->time)
+    return;
+  *until = self->time;
+  for (guint32 slot = 0; slot < self->n_flights; slot++)
+    if (self->flights[slot].order != 0 && self->turns[slot].is_repaired && is_waiting (self, slot))
+      note_wait_after_repair (self, self->flights[slot].due);
+}
+
 /* The connections of a node end when it crashes, so the messages that wait for a retransmission never arrive. */
 void
 elector_world_drop_stalled (ElectorWorld *self, ElectorNodeId node)
@@ -224,11 +250,13 @@ elector_world_drop_stalled (ElectorWorld *self, ElectorNodeId node)
       ElectorFlight *flight = &self->flights[slot];
       ElectorTurn *turn = &self->turns[slot];
 
-      if (flight->order == 0 || !is_waiting (self, slot) || (flight->message.from != node && flight->message.to != node))
+      if (flight->order == 0 || !is_waiting (self, slot)
+          || (flight->message.from != node && flight->message.to != node))
         continue;
       turn->is_stalled = turn->times_out = FALSE;
       flight->due = self->time;
       flight->doomed = 1 + (flight->message.to == node ? ELECTOR_DROP_CRASHED : ELECTOR_DROP_LOST);
       elector_world_schedule_flight (self, slot, self->time);
     }
+  shorten_uncertainty (self);
 }

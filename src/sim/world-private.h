@@ -27,6 +27,8 @@ void elector_world_order_links (ElectorWorld *self);
 
 ElectorTime elector_world_transmit (ElectorWorld *self, guint32 slot, ElectorTime transit, guint packet_loss);
 gboolean elector_world_is_link_full (const ElectorWorld *self, ElectorNodeId from, ElectorNodeId to);
+gboolean elector_world_is_link_stalled (const ElectorWorld *self, ElectorNodeId from, ElectorNodeId to,
+                                        ElectorTime duration);
 void elector_world_update_retransmissions (ElectorWorld *self);
 void elector_world_drop_stalled (ElectorWorld *self, ElectorNodeId node);
 

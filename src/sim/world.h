@@ -85,6 +85,7 @@ typedef struct
   /* Its retransmissions; see world-packets.c. */
   guint8 is_stalled;   /* its own packet or one ahead of it was lost, which delays it */
   guint8 times_out;    /* the link drops it when it is due */
+  guint8 is_repaired;  /* it still waits although the loss has been lowered */
   guint8 n_lost;       /* how many attempts to send it fail */
   guint32 redialing;   /* if its connection times out: how long it then takes to open a new one */
   guint32 packet_loss; /* the rate with which those were drawn */

@@ -42,7 +42,7 @@ class Files(Case):
 class EtcdShutdown(Files):
     def test_silent_follower(self):
         for fault in ('3s pause follower', '3s isolate follower', '3s cut follower>leader', '3s partition 1,2,3,4|5',
-                      '3s crash follower', '5s packet-loss follower 100%', '6s pause 2'):
+                      '3s crash follower', '5s packet-loss follower 100%', '3s packet-loss 1-2 99%', '6s pause 2'):
             with self.subTest(fault=fault):
                 row = measure(f'{SHUTDOWN} -f "{fault}"')
                 self.assertEqual((row['replaced'], row['max_us'], row['replaced_max_us']), (3, None, None))
@@ -123,6 +123,11 @@ class TotalLoss(Files):
         self.assertRegex(ask(f'run --no-outlook {line}'), r'Time without a leader: unknown\n.*not modeled')
         self.assertTrue(play(line)[-1]['leaderless_time_unknown'])
         self.assertTrue(measure(f'{line} --measure=leaderless')['time_unknown'])
+
+    def test_a_crash_ends_the_uncertainty_of_its_links(self):
+        line = '--preset=zookeeper -n 5 -f "10s packet-loss 1 100%" -f "70s packet-loss 1 0%" -f "75s kill leader"'
+        self.assertIn('time_unknown', json.dumps(play(f'{line} -f "71s crash 2" --since=70s -u 80s')[-1]))
+        self.assertNotIn('time_unknown', json.dumps(play(f'{line} -f "71s crash 1" --since=70s -u 80s')[-1]))
 
     def test_later_outage_has_a_time(self):
         first, second = play(f'--preset=kafka {TOTAL_LOSS} -f "200s crash leader" -u 210s')[-1]['outages']
