@@ -2164,9 +2164,9 @@ N_("election-timeout must be at least 5 times heartbeat-interval")
 /* Translators: because of [refusal 2] in the preset etcd */
 N_("election-timeout must be at most 50000")
 /* Translators: because of [uncertain transfer] in the preset etcd */
-N_("The time is unknown, because a follower is paused, cut off or just lost at the shutdown. etcd "
-   "transfers leadership to the follower that has been connected longest, which is not modeled. If that "
-   "follower is the silent one, the transfer fails.")
+N_("The time is unknown, because at the shutdown a follower is paused or cut off, or its host was lost "
+   "within the last 5 s. etcd transfers leadership to the follower that has been connected longest, "
+   "which is not modeled. If that follower is the silent one, the transfer fails.")
 /* Translators: title of [preset] in the preset kafka-partition */
 N_("Kafka partition")
 /* Translators: summary of [preset] in the preset kafka-partition */

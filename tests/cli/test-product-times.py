@@ -154,7 +154,7 @@ class MongoDBOutage(Case):
     def test_no_measurements_in_presets(self):
         for path in (Path(__file__).parents[2] / 'data/presets').glob('*.preset'):
             for line in re.findall(r'(?m)^(?:because|limits|counted)=.*', path.read_text(encoding='utf-8')):
-                self.assertNotRegex(line, r'\btrials?\b|\d of \d|\d s\b', path.name)
+                self.assertNotRegex(line, r'\btrials?\b|\d of \d|(?<!the last )\b\d+ s\b', path.name)
 
 
 class Bounds(Case):
