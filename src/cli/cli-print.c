@@ -1422,6 +1422,7 @@ static gboolean
 play_beats (ElectorCliPrinter *self, ElectorTime until, GError **error)
 {
   ElectorTrace *trace = elector_run_get_trace (self->run);
+  ElectorValidity validity;
 
   while (step (self, until))
     if (!elector_trace_check_beats (trace, error))
@@ -1440,8 +1441,9 @@ play_beats (ElectorCliPrinter *self, ElectorTime until, GError **error)
       return TRUE;
     }
   print_account (self);
-  if (explain_unknown (self->outages) != NULL) /* The times of the key events would pass for the product's. */
-    elector_cli_print_line (ELECTOR_CLI_PLAIN, "", explain_unknown (self->outages));
+  validity = qualify_leaderless (self);
+  if (validity.is_unknown) /* The times of the key events would pass for the product's. */
+    elector_cli_print_line (ELECTOR_CLI_PLAIN, "", validity.note);
   if (self->checks != NULL && elector_run_get_error (self->run) == NULL)
     {
       g_print ("\n");
