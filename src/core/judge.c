@@ -68,12 +68,19 @@ elector_judge_init_topology (const ElectorState *state, ElectorTopology *topolog
 {
   ELECTOR_TOPOLOGY_INIT (topology, state->config, state);
   elector_topology_ignore_brief_pauses (topology);
+  elector_topology_heed_total_loss (topology);
+}
+
+static gboolean
+all_links_deliver (const ElectorState *state)
+{
+  return elector_network_is_whole (&state->network) && !state->network.has_total_loss;
 }
 
 static gboolean
 assumptions_hold (const ElectorState *state)
 {
-  if (!elector_network_is_whole (&state->network))
+  if (!all_links_deliver (state))
     return FALSE;
   for (guint i = 0; i < state->config->n_nodes; i++)
     if (state->nodes[i].status.condition == ELECTOR_CONDITION_PAUSED && !is_up (state, i))
@@ -84,11 +91,11 @@ assumptions_hold (const ElectorState *state)
 static gboolean
 is_cut_off (const ElectorState *state, ElectorNodeId node)
 {
-  if (elector_network_is_whole (&state->network))
+  if (all_links_deliver (state))
     return FALSE;
   for (guint i = 0; i < state->config->n_nodes; i++)
     if (elector_status_leads (&state->nodes[i].status)
-        && elector_network_is_open (&state->network, (ElectorNodeId) (i + 1), node))
+        && elector_network_can_deliver (&state->network, (ElectorNodeId) (i + 1), node))
       return FALSE;
   return TRUE;
 }
@@ -134,6 +141,7 @@ elector_state_reaches_majority (const ElectorState *state, ElectorNodeId node)
   ElectorTopology topology;
 
   ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
+  elector_topology_heed_total_loss (&topology);
   return elector_topology_reaches_majority (&topology, node);
 }
 
@@ -204,7 +212,7 @@ look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
         finding->a += elector_node_set_has (&state->judge.stores, node) && is_up (state, node - 1);
       return candidates.has_leader;
     }
-  if (elector_network_is_whole (&state->network)) /* all reach all */
+  if (all_links_deliver (state)) /* all reach all */
     {
       finding->a = count_up (state);
       return finding->a < majority || state->n_leaders > 0;
@@ -234,7 +242,7 @@ is_well_connected (const ElectorState *state, ElectorNodeId node)
 {
   ElectorTopology topology;
 
-  if (state->timings == NULL && elector_network_is_whole (&state->network))
+  if (state->timings == NULL && all_links_deliver (state))
     return is_up (state, node - 1u) && count_up (state) >= elector_config_get_majority (state->config);
   elector_judge_init_topology (state, &topology);
   if (state->timings == NULL)
@@ -253,8 +261,8 @@ is_acknowledged (const ElectorState *state, ElectorNodeId node)
       ElectorNodeId other = (ElectorNodeId) (i + 1);
 
       if (other != node && is_up (state, i) && state->nodes[i].status.leader != node
-          && elector_network_is_open (&state->network, node, other)
-          && elector_network_is_open (&state->network, other, node))
+          && elector_network_can_deliver (&state->network, node, other)
+          && elector_network_can_deliver (&state->network, other, node))
         return FALSE;
     }
   return is_well_connected (state, node);
@@ -387,7 +395,7 @@ meets_assumptions (const ElectorState *state, ElectorProperty property)
       if (property == ELECTOR_PROPERTY_STABILITY)
         return TRUE;
       if (property == ELECTOR_PROPERTY_AVAILABILITY)
-        return state->network.n_cuts == 0;
+        return state->network.n_cuts == 0 && !state->network.has_total_loss;
       return assumptions_hold (state) && count_up (state) >= elector_config_get_majority (state->config);
     case ELECTOR_PROMISE_SERVER:
       return lock_owes_holder (state);

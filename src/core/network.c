@@ -14,6 +14,12 @@ elector_network_config_init (ElectorNetworkConfig *self)
   *self = (ElectorNetworkConfig) { .delay = { 40 * ELECTOR_MSEC, 70 * ELECTOR_MSEC } };
 }
 
+static gboolean
+loses_everything (const ElectorNetworkConfig *config)
+{
+  return elector_network_config_get_any_loss (config) >= ELECTOR_PER_MILLION;
+}
+
 void
 elector_network_init (ElectorNetwork *self, const ElectorNetworkConfig *config, guint n_nodes)
 {
@@ -22,6 +28,7 @@ elector_network_init (ElectorNetwork *self, const ElectorNetworkConfig *config, 
   if (config->packet_loss > 0)
     self->config.order = ELECTOR_LINKS_ORDERED;
   self->n_nodes = n_nodes;
+  self->has_total_loss = loses_everything (config);
   self->groups = g_new0 (guint16, n_nodes);
 }
 
@@ -181,6 +188,17 @@ set_quality (ElectorNetwork *self, const ElectorRecord *record)
   return changed;
 }
 
+static gboolean
+set_loss (ElectorNetwork *self, const ElectorRecord *record)
+{
+  if (!set_quality (self, record))
+    return FALSE;
+  self->has_total_loss = self->n_links < self->n_nodes * (self->n_nodes - 1) && loses_everything (&self->config);
+  for (guint i = 0; i < self->n_links && !self->has_total_loss; i++)
+    self->has_total_loss = loses_everything (&self->links[i].config);
+  return TRUE;
+}
+
 /* Does what a record tells of the network. Returns FALSE when it changes nothing. */
 gboolean
 elector_network_fold (ElectorNetwork *self, const ElectorRecord *record)
@@ -205,10 +223,11 @@ elector_network_fold (ElectorNetwork *self, const ElectorRecord *record)
       self->n_cuts = 0;
       return !was_whole;
     case ELECTOR_RECORD_LOSS:
+      return set_loss (self, record);
     case ELECTOR_RECORD_DELAY:
       return set_quality (self, record);
     case ELECTOR_RECORD_PACKET_LOSS:
-      if (!set_quality (self, record))
+      if (!set_loss (self, record))
         return FALSE;
       self->config.order = ELECTOR_LINKS_ORDERED;
       return TRUE;
@@ -241,5 +260,5 @@ gboolean
 elector_network_can_deliver (const ElectorNetwork *self, ElectorNodeId from, ElectorNodeId to)
 {
   return elector_network_is_open (self, from, to)
-         && elector_network_config_get_any_loss (elector_network_get_config (self, from, to)) < ELECTOR_PER_MILLION;
+         && !(self->has_total_loss && loses_everything (elector_network_get_config (self, from, to)));
 }

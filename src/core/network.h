@@ -46,6 +46,7 @@ typedef struct
   ElectorNetworkConfig config; /* of every link that has none of its own */
   guint n_nodes;
   gboolean partitioned;
+  gboolean has_total_loss; /* Some link loses everything. */
   guint16 *groups; /* of node i at [i - 1] */
   ElectorLink *cuts; /* one way each, sorted */
   guint n_cuts;

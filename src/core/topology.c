@@ -27,7 +27,7 @@ elector_topology_init (ElectorTopology *self, const ElectorConfig *config, const
   self->first = first;
   self->values = values;
   self->stride = stride;
-  self->ignores_stalls = self->ignores_brief_pauses = FALSE;
+  self->ignores_stalls = self->ignores_brief_pauses = self->cuts_lossy_links = FALSE;
   count_nodes (self);
 }
 
@@ -46,12 +46,29 @@ elector_topology_ignore_brief_pauses (ElectorTopology *self)
     count_nodes (self);
 }
 
+static gboolean
+is_open (const ElectorTopology *self, guint from, guint to)
+{
+  if (self->cuts_lossy_links && from != to)
+    return elector_network_can_deliver (self->network, (ElectorNodeId) from, (ElectorNodeId) to);
+  return elector_network_is_open (self->network, (ElectorNodeId) from, (ElectorNodeId) to);
+}
+
 gboolean
 elector_topology_connects (const ElectorTopology *self, guint one, guint other)
 {
-  return elector_topology_is_up (self, one) && elector_topology_is_up (self, other)
-         && elector_network_is_open (self->network, (ElectorNodeId) one, (ElectorNodeId) other)
-         && elector_network_is_open (self->network, (ElectorNodeId) other, (ElectorNodeId) one);
+  return elector_topology_is_up (self, one) && elector_topology_is_up (self, other) && is_open (self, one, other)
+         && is_open (self, other, one);
+}
+
+static guint
+count_connections (const ElectorTopology *self, guint node)
+{
+  guint n = 0;
+
+  for (guint other = 1; other <= self->config->n_nodes; other++)
+    n += elector_topology_connects (self, node, other);
+  return n;
 }
 
 guint
@@ -62,6 +79,8 @@ elector_topology_count_reach (const ElectorTopology *self, guint node)
 
   if (!elector_topology_is_up (self, node))
     return 0;
+  if (self->cuts_lossy_links)
+    return count_connections (self, node);
   for (guint i = 0; i < network->n_cuts; i++)
     {
       ElectorLink link = network->cuts[i];
@@ -78,8 +97,6 @@ elector_topology_count_reach (const ElectorTopology *self, guint node)
 gboolean
 elector_topology_delivers (const ElectorTopology *self, guint from, guint to)
 {
-  return elector_topology_is_up (self, to)
-         && elector_network_is_open (self->network, (ElectorNodeId) from, (ElectorNodeId) to)
-         && (self->config->protocol->get_half_open_time == NULL
-             || elector_network_is_open (self->network, (ElectorNodeId) to, (ElectorNodeId) from));
+  return elector_topology_is_up (self, to) && is_open (self, from, to)
+         && (self->config->protocol->get_half_open_time == NULL || is_open (self, to, from));
 }

@@ -18,6 +18,7 @@ typedef struct
   gsize stride;               /* bytes from one node to the next */
   gboolean ignores_stalls;    /* A node that stalls counts as up. */
   gboolean ignores_brief_pauses;
+  gboolean cuts_lossy_links; /* those that lose everything */
   guint n_up;
   guint16 n_up_in_group[ELECTOR_MAX_NODES + 1];
 } ElectorTopology;
@@ -30,6 +31,13 @@ void elector_topology_ignore_stalls (ElectorTopology *self);
 
 /* Makes it the monitor's view, in which the nodes that are paused briefly count as up. */
 void elector_topology_ignore_brief_pauses (ElectorTopology *self);
+
+/* Makes a link that loses everything count as cut, as it must wherever a verdict calls nodes connected. */
+static inline void
+elector_topology_heed_total_loss (ElectorTopology *self)
+{
+  self->cuts_lossy_links = self->network->has_total_loss;
+}
 
 /* For an ElectorState or an ElectorWorld, whose nodes both have a status and values. */
 #define ELECTOR_TOPOLOGY_INIT(self, config, owner) \

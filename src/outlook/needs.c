@@ -37,6 +37,9 @@ format_missing_majority (const ElectorTopology *topology)
     largest = MAX (largest, topology->n_up_in_group[network->groups[i]]);
   if (largest < quorum)
     return g_strdup_printf (_ ("No side has a majority: a leader needs %u nodes that are up and connected."), quorum);
+  if (topology->cuts_lossy_links)
+    return g_strdup_printf (_ ("Links lose every message, so no node reaches the %u nodes that a leader needs."),
+                            quorum);
   return g_strdup_printf (_ ("Links are cut, so no node reaches the %u nodes that a leader needs."), quorum);
 }
 

@@ -287,7 +287,8 @@ find_majority (const ElectorState *state)
   ElectorNodeSet nodes = { 0 };
   ElectorTopology topology;
 
-  if (state->network.n_cuts > 0 || (!state->judge.only_majority && !elector_network_is_whole (&state->network)))
+  if (state->network.n_cuts > 0 || state->network.has_total_loss
+      || (!state->judge.only_majority && !elector_network_is_whole (&state->network)))
     return nodes;
   elector_judge_init_topology (state, &topology);
   for (guint node = 1; node <= state->config->n_nodes; node++)

@@ -96,6 +96,15 @@ class TotalLoss(Files):
         outage, = play(f'--preset=etcd -n 3 {TOTAL_LOSS} --since=80s -u 90s')[-1]['outages']
         self.assertIn(outage['end_us'], range(80 * SECOND, 83 * SECOND))
 
+    def test_no_verdict_calls_the_nodes_connected(self):
+        claims = re.compile('connected majority had no leader|although it could reach a majority')
+        for system in '--preset=etcd', '--preset=kafka', '--preset=zookeeper', 'raft --rule=check-quorum':
+            for fault in 'packet-loss 100%', 'loss 100%', 'loss leader 100%':
+                self.assertNotRegex(ask(f'run {system} -n 3 -f "20s {fault}" -u 60s --no-outlook'), claims)
+        self.assertIn('Links lose every message', ask(f'run --preset=etcd {TOTAL_LOSS} -u 90s'))
+        # Links that still deliver something count as connected.
+        self.assertRegex(ask('run --preset=etcd -n 3 -f "20s loss 99%" -u 60s --no-outlook'), claims)
+
     def test_an_example_keeps_the_timeout(self):
         row = json.loads(ask('forecast etcd --runs=1 --json --until=30s -f "packet-loss 60%"'))[0]['failures'][0]
         self.assertIn('connection-timeout=5s', row['scenario'])
