@@ -93,12 +93,14 @@ paint_axes (const ElectorPlotScene *scene, ElectorPen *pen)
     {
       double tick = g_array_index (scene->y.ticks, double, i), y = elector_plot_scene_get_y (scene, tick);
       g_autofree char *label = elector_plot_scene_format_y (scene, tick);
+      const char *absence = scene->y.unit == ELECTOR_PLOT_ROW
+                              ? elector_plot_scene_get_curve (scene, scene->curves->len - 1 - i)->absence
+                              : NULL;
 
       elector_pen_fill (pen, ELECTOR_COLOR_FOREGROUND, GRID_ALPHA, left, elector_pen_snap (pen, y), scene->width, 1);
       write_text (pen, label, left - GAP, y, 1);
-      if (scene->y.unit == ELECTOR_PLOT_ROW
-          && elector_plot_scene_get_curve (scene, scene->curves->len - 1 - i)->dots->len == 0)
-        write_text (pen, _("No leader in 20 s"), left + GAP, y - line / 2, 0);
+      if (absence != NULL)
+        write_text (pen, absence, left + GAP, y - line / 2, 0);
     }
   for (guint i = 0; i < scene->x.ticks->len; i++)
     {

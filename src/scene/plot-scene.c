@@ -30,6 +30,7 @@ free_curve (gpointer data)
   ElectorPlotCurve *self = data;
 
   g_free (self->name);
+  g_free (self->absence);
   g_array_unref (self->vertices);
   g_array_unref (self->dots);
   g_array_unref (self->marks);
@@ -211,10 +212,12 @@ static void
 scale_axis (ElectorPlotAxis *self, guint n_max, gboolean counts)
 {
   g_array_set_size (self->ticks, 0);
-  if (self->low > self->high) /* no data */
+  if (self->low > self->high) /* no data, and so no scale */
     {
       self->low = 0;
       self->high = 1;
+      self->has_zero = self->is_log = FALSE;
+      return;
     }
   self->has_zero = counts && self->low == 0 && self->high > ELECTOR_PLOT_LOG_FACTOR;
   if (self->has_zero)

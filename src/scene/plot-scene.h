@@ -62,6 +62,7 @@ typedef struct
 typedef struct
 {
   char *name;        /* owned */
+  char *absence;     /* why a row has no dots; owned, or NULL */
   gboolean is_steps; /* y jumps at each vertex, instead of going there in a straight line */
   gboolean has_band;
   gboolean shows_dots;

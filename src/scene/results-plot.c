@@ -235,6 +235,18 @@ elector_results_plot_new (const ElectorResults *results)
 
 /* --- Each dot is a run --- */
 
+/* Says why a setting has no dots. */
+static char *
+explain_absence (const ElectorResults *results, guint i, guint shortest_run)
+{
+  g_autofree char *time = elector_format_measured (elector_results_get_value (results, i, shortest_run));
+
+  if (elector_results_explain_unknown (results, i) != NULL)
+    return g_strdup (_("The time is unknown"));
+  /* Translators: a duration */
+  return g_strdup_printf (_("No leader in %s"), time);
+}
+
 /* Puts the runs of a setting into a row: each where its value is, and those with nearly the same, up to a factor or a
  * distance, above each other. */
 static void
@@ -270,7 +282,9 @@ add_row (ElectorPlotScene *scene, const ElectorResults *results, guint i, double
 
       dot->y = row + dot->y * MIN (ROW_STEP, ROW_HALF / (n_most / 2 + 1));
     }
-  if (n > 0)
+  if (n == 0)
+    curve->absence = explain_absence (results, i, runs[0]);
+  else
     for (int end = -1; end <= 1; end += 2)
       g_array_append_vals (curve->vertices,
                            &(ElectorPlotVertex) { (double) summary.p50, row + ROW_HALF * end, 0, 0 }, 1);
