@@ -693,6 +693,28 @@ elector_scenario_to_data (ElectorScenario *self)
   return g_key_file_to_data (keys, NULL, NULL);
 }
 
+/* These values change no run, but without them the saved file would get the figures of the defaults. */
+static void
+write_unmodeled (GKeyFile *keys, const ElectorPresetUse *use)
+{
+  for (guint i = 0; i < ELECTOR_PRESET_IGNORED_MAX; i++)
+    if ((use->unmodeled >> i & 1) != 0)
+      g_key_file_set_string (keys, "settings", use->preset->ignored[i], use->unmodeled_values[i]);
+}
+
+/* Names the product whose settings the scenario takes, if there is one. */
+void
+elector_scenario_write_product (ElectorScenario *self, GKeyFile *keys)
+{
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (self)->preset;
+
+  if (preset != NULL)
+    g_key_file_set_string (keys, "run", "product", preset->id);
+  if (elector_scenario_get_product (self) != NULL)
+    g_key_file_set_boolean (keys, "run", "from-preset", TRUE);
+  write_unmodeled (keys, elector_scenario_get_preset (self));
+}
+
 /* Records the present revision of the model, for a file that makes claims about its run. */
 void
 elector_scenario_write_revision (ElectorScenario *self, GKeyFile *keys)

@@ -90,6 +90,7 @@ ElectorScenario *elector_scenario_new_from_data (const char *data, gssize length
 
 void elector_scenario_write (ElectorScenario *self, GKeyFile *keys, gboolean is_run);
 char *elector_scenario_to_data (ElectorScenario *self);
+void elector_scenario_write_product (ElectorScenario *self, GKeyFile *keys);
 void elector_scenario_write_revision (ElectorScenario *self, GKeyFile *keys);
 void elector_scenario_write_simulator_revision (ElectorScenario *self, GKeyFile *keys);
 char *elector_scenario_format_found (ElectorScenario *self);

@@ -508,15 +508,6 @@ write_branch (GString *text, ElectorBranches *branches, guint i, const ElectorCo
     g_string_append_printf (text, "%u=%s\n", k + 1, lines[k]);
 }
 
-/* These values change no run, but without them the saved run would get the forecast of the defaults. */
-static void
-write_unmodeled (GKeyFile *keys, const ElectorPresetUse *use)
-{
-  for (guint i = 0; i < ELECTOR_PRESET_IGNORED_MAX; i++)
-    if ((use->unmodeled >> i & 1) != 0)
-      g_key_file_set_string (keys, "settings", use->preset->ignored[i], use->unmodeled_values[i]);
-}
-
 char *
 elector_run_file_format (ElectorBranches *branches)
 {
@@ -528,11 +519,7 @@ elector_run_file_format (ElectorBranches *branches)
   GString *text;
 
   elector_scenario_write (scenario, keys, TRUE);
-  if (preset != NULL)
-    g_key_file_set_string (keys, "run", "product", preset->id);
-  if (elector_scenario_get_product (scenario) != NULL)
-    g_key_file_set_boolean (keys, "run", "from-preset", TRUE);
-  write_unmodeled (keys, elector_scenario_get_preset (scenario));
+  elector_scenario_write_product (scenario, keys);
   elector_scenario_write_revision (scenario, keys);
   if (preset != NULL && preset->added_rules[0] != NULL)
     elector_scenario_write_simulator_revision (scenario, keys);

@@ -168,6 +168,32 @@ check_round_trip (const ElectorExperiment *experiment)
   assert_same_settings (experiment, read);
 }
 
+/* Without its product, a saved experiment would state the model's times as exact. */
+static void
+test_write_product (void)
+{
+  static const char *const products[] = { "etcd", "mongodb", "kafka", "kafka-partition", "kubernetes" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (products); i++)
+    {
+      g_autofree char *text = g_strdup_printf ("[elector]\nversion=1\n[run]\npreset=%s\nuntil=60s\n[experiment]\n"
+                                               "measure=outage\nsweep=loss\nvalues=0%%,1%%\n", products[i]);
+      g_autoptr (GError) error = NULL;
+      g_autoptr (ElectorExperiment) experiment = elector_experiment_new_from_data (text, -1, "f", &error);
+      g_autoptr (ElectorExperiment) read = NULL;
+      g_autofree char *saved = NULL;
+      const ElectorSystemPreset *product = NULL;
+
+      g_assert_no_error (error);
+      check_round_trip (experiment);
+      saved = elector_experiment_to_data (experiment);
+      read = elector_experiment_new_from_data (saved, -1, "f", NULL);
+      product = elector_scenario_get_product (elector_experiment_get_setting (read, 0)->scenario);
+      g_assert_nonnull (product);
+      g_assert_cmpstr (product->id, ==, products[i]);
+    }
+}
+
 static void
 test_write (void)
 {
@@ -270,6 +296,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/experiment-file/bad", test_bad);
   g_test_add_func ("/experiment-file/scenario", test_scenario);
   g_test_add_func ("/experiment-file/write", test_write);
+  g_test_add_func ("/experiment-file/write-product", test_write_product);
   g_test_add_func ("/experiment-file/write-others", test_write_others);
   g_test_add_func ("/experiment-file/protocols", test_protocols);
   g_test_add_func ("/experiment-file/kind", test_kind);

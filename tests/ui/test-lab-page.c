@@ -429,7 +429,7 @@ has_ended (gpointer view)
   return refuses_setting (view) || is_done (view);
 }
 
-/* The file opens, but its figures would be those of the default. A saved copy is about the algorithm alone. */
+/* The file opens, but its figures would be those of the default. A saved copy keeps the setting. */
 static void
 test_unmodeled_setting (void)
 {
@@ -445,7 +445,11 @@ test_unmodeled_setting (void)
   ui_fixture_wait_until (has_ended, lab.view);
   g_assert_true (refuses_setting (lab.view));
   saved = format (&lab);
-  g_assert_null (strstr (saved, "kubernetes"));
+  open_text (&lab, saved, "copy.elector");
+  g_assert_false (refuses_setting (lab.view));
+  start (&lab, 1);
+  ui_fixture_wait_until (has_ended, lab.view);
+  g_assert_true (refuses_setting (lab.view));
   lab_clear (&lab);
 }
 
@@ -471,9 +475,10 @@ test_product_times (void)
     const char *cell;
     const char *reason;
     guint n_dots;
-  } cases[] = { { "mongodb", "", "at least ", "a real transfer", 2 },
-                { "etcd", "", "unknown", "connected longest", 0 },
-                { "etcd", "sweep=nodes\nvalues=5,7\n", "unknown", "connected longest", 0 } };
+    const char *absence;
+  } cases[] = { { "mongodb", "", "at least ", "a real transfer", 2, NULL },
+                { "etcd", "", "unknown", "connected longest", 0, "The time is unknown" },
+                { "etcd", "sweep=nodes\nvalues=5,7\n", "unknown", "connected longest", 0, NULL } };
   const int mean_column = 2, worst_column = 6;
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
@@ -481,6 +486,7 @@ test_product_times (void)
       g_autofree char *text = g_strdup_printf ("[elector]\nversion=1\n[run]\npreset=%s\nnodes=5\nuntil=3s\n"
                                                "[faults]\n1=1s pause follower\n2=2s shutdown leader\n"
                                                "[experiment]\nmeasure=outage\n%s", cases[i].preset, cases[i].sweep);
+      const ElectorPlotScene *scene = NULL;
       Lab lab;
 
       lab_init (&lab, 1200);
@@ -490,9 +496,11 @@ test_product_times (void)
       g_assert_true (g_str_has_prefix (read_cell (&lab, mean_column), cases[i].cell));
       g_assert_true (g_str_has_prefix (read_cell (&lab, worst_column), cases[i].cell));
       g_assert_nonnull (strstr (gtk_label_get_label (ui_fixture_get_child (lab.view, "status")), cases[i].reason));
-      g_assert_cmpuint (elector_plot_scene_get_curve (elector_plot_get_scene (get_plot (&lab)), 0)->dots->len, ==,
-                        cases[i].n_dots);
       count_painted (GTK_WIDGET (get_plot (&lab)));
+      scene = elector_plot_get_scene (get_plot (&lab));
+      g_assert_cmpuint (elector_plot_scene_get_curve (scene, 0)->dots->len, ==, cases[i].n_dots);
+      g_assert_cmpstr (elector_plot_scene_get_curve (scene, 0)->absence, ==, cases[i].absence);
+      g_assert_true ((scene->x.ticks->len > 0) == (cases[i].n_dots > 0));
       lab_clear (&lab);
     }
 }
