@@ -31,11 +31,11 @@ elector_vacancy_observe (const ElectorVacancy *vacancy, const ElectorLeadership 
       {
         gboolean fits_system = (observer->elections >> loss.cluster->system->election & 1) != 0;
         ElectorEvidence found = { 0 };
-        ElectorObservation observation = NOTHING;
+        ElectorObservation observation = ELECTOR_OBSERVED_NOTHING;
 
         if (fits_system && (loss.leader != NULL || !observer->needs_leader))
           observation = observer->observe (&loss, &found);
-        if (observation == NOTHING || (observed >> observation & 1) != 0)
+        if (observation == ELECTOR_OBSERVED_NOTHING || (observed >> observation & 1) != 0)
           continue;
         observed |= G_GUINT64_CONSTANT (1) << observation;
         evidence[observation] = found;

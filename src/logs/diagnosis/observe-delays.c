@@ -38,7 +38,7 @@ elector_case_find_overdue_line (const ElectorCase *loss)
   gint64 since;
 
   if (!vacancy->is_timed || vacancy->timers->deadline == 0 || vacancy->doubt == NULL || loss->step_down == NULL
-      || ends_by (loss, ELECTOR_FACT_START) || !elector_member_covers (loss->leader, vacancy->detected, 0))
+      || elector_case_ends_by (loss, ELECTOR_FACT_START) || !elector_member_covers (loss->leader, vacancy->detected, 0))
     return NULL;
   /* One member that misses the leader may have a problem of its own. */
   if (vacancy->n_doubters <= elector_case_count_minority (loss) && !vacancy->lacks_support
@@ -68,7 +68,8 @@ is_noticed_at_once (const ElectorCase *loss, ElectorEvidence *evidence)
   gint64 moment = loss->vacancy->detected;
   guint n_peers = 0;
 
-  if (!ends_by (loss, ELECTOR_FACT_ALONE) || !loss->vacancy->is_timed || loss->step_down->time - moment > SIMULTANEOUS)
+  if (!elector_case_ends_by (loss, ELECTOR_FACT_ALONE) || !loss->vacancy->is_timed
+      || loss->step_down->time - moment > SIMULTANEOUS)
     return FALSE;
   elector_evidence_quote (evidence, loss->step_down);
   for (guint i = 1; i <= loss->cluster->members->len; i++)
@@ -107,11 +108,11 @@ observe_disk (const ElectorCase *loss, ElectorEvidence *evidence)
                    && elector_case_find_own (loss, ELECTOR_FACT_BIT (SLOW_DISK) | ELECTOR_FACT_BIT (START),
                                              loss->vacancy->silent_since - 2 * loss->timeout, to + loss->slack)
                           == NULL
-               ? SEEN (NO_SLOW_SYNC)
-               : NOTHING;
+               ? ELECTOR_OBSERVED_NO_SLOW_SYNC
+               : ELECTOR_OBSERVED_NOTHING;
   evidence->measure = elector_fact_get_duration (sync);
   evidence->fault_length = MAX (evidence->measure, late != NULL ? elector_fact_get_duration (late) : 0);
-  return note (evidence, SEEN (SLOW_SYNC), loss->leader_number, sync, late);
+  return elector_evidence_note (evidence, ELECTOR_OBSERVED_SLOW_SYNC, loss->leader_number, sync, late);
 }
 
 static ElectorObservation
@@ -126,14 +127,15 @@ observe_delay (const ElectorCase *loss, ElectorEvidence *evidence)
 
       evidence->measure = elector_fact_get_duration (delay);
       evidence->fault_length = evidence->measure + (is_pause ? 0 : 2 * loss->vacancy->timers->heartbeat);
-      return note (evidence, is_pause ? SEEN (PAUSED) : SEEN (LATE_HEARTBEAT), loss->leader_number, delay,
-                   loss->step_down);
+      return elector_evidence_note (evidence, is_pause ? ELECTOR_OBSERVED_PAUSED : ELECTOR_OBSERVED_LATE_HEARTBEAT,
+                                    loss->leader_number, delay, loss->step_down);
     }
-  if (!is_elected_by (loss, ELECTOR_ELECTION_VOTE))
-    return NOTHING;
+  if (!elector_case_is_elected_by (loss, ELECTOR_ELECTION_VOTE))
+    return ELECTOR_OBSERVED_NOTHING;
   if (elector_case_find_overdue_line (loss) != NULL)
-    return note (evidence, SEEN (OVERDUE), loss->leader_number, loss->vacancy->doubt, loss->step_down);
-  return is_noticed_at_once (loss, evidence) ? SEEN (ALL_AT_ONCE) : NOTHING;
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_OVERDUE, loss->leader_number, loss->vacancy->doubt,
+                                  loss->step_down);
+  return is_noticed_at_once (loss, evidence) ? ELECTOR_OBSERVED_ALL_AT_ONCE : ELECTOR_OBSERVED_NOTHING;
 }
 
 const ElectorObserver elector_delays_observers[] = {

@@ -60,16 +60,17 @@ observe_following (const ElectorCase *loss, ElectorEvidence *evidence)
 {
   const ElectorFact *line = loss->step_down == NULL ? find_seen_following (loss) : NULL;
 
-  return line != NULL ? note (evidence, SEEN (SEEN_FOLLOWING), 0, line, NULL) : NOTHING;
+  return line != NULL ? elector_evidence_note (evidence, ELECTOR_OBSERVED_SEEN_FOLLOWING, 0, line, NULL)
+                      : ELECTOR_OBSERVED_NOTHING;
 }
 
 /* A restarted process also learns of a higher term, but not from the reply to a leader's message. */
 static ElectorObservation
 observe_reply (const ElectorCase *loss, ElectorEvidence *evidence)
 {
-  return ends_by (loss, ELECTOR_FACT_NEWER) && elector_fact_has (loss->step_down, ELECTOR_FACT_IS_REPLY)
-             ? note (evidence, SEEN (ANSWERED), 0, loss->step_down, NULL)
-             : NOTHING;
+  return elector_case_ends_by (loss, ELECTOR_FACT_NEWER) && elector_fact_has (loss->step_down, ELECTOR_FACT_IS_REPLY)
+             ? elector_evidence_note (evidence, ELECTOR_OBSERVED_ANSWERED, 0, loss->step_down, NULL)
+             : ELECTOR_OBSERVED_NOTHING;
 }
 
 /* Whether the leader may have been told to step down, although the election began with a timeout. In a system that
@@ -103,10 +104,11 @@ observe_timeout (const ElectorCase *loss, ElectorEvidence *evidence)
       || doubt->kind != ELECTOR_FACT_TIMEOUT
       || elector_fact_has (doubt, ELECTOR_FACT_IS_WANTED | ELECTOR_FACT_IS_ATTEMPT)
       || (loss->step_down != NULL && loss->step_down->time < doubt->time)
-      || (is_elected_by (loss, ELECTOR_ELECTION_VOTE) && vacancy->after != NULL && vacancy->n_doubters < 2
+      || (elector_case_is_elected_by (loss, ELECTOR_ELECTION_VOTE) && vacancy->after != NULL && vacancy->n_doubters < 2
           && vacancy->after->leader != doubt->member))
-    return NOTHING;
-  return note (evidence, may_be_forced (loss) ? SEEN (NO_TAKEOVER) : SEEN (TIMED_OUT), 0, doubt, NULL);
+    return ELECTOR_OBSERVED_NOTHING;
+  return elector_evidence_note (
+      evidence, may_be_forced (loss) ? ELECTOR_OBSERVED_NO_TAKEOVER : ELECTOR_OBSERVED_TIMED_OUT, 0, doubt, NULL);
 }
 
 /* No term was raised in vain: the leader has kept its own, the successor has the very next one, or members ask before
@@ -118,11 +120,12 @@ observe_terms (const ElectorCase *loss, ElectorEvidence *evidence)
   const ElectorFact *role = find_pre_vote (loss);
 
   if (vacancy->after != NULL && vacancy->after->is_continued)
-    return note (evidence, SEEN (KEPT_ROLE), 0, vacancy->after->claim, NULL);
-  if (vacancy->before != NULL && has_other_successor (loss) && vacancy->before->term != 0
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_KEPT_ROLE, 0, vacancy->after->claim, NULL);
+  if (vacancy->before != NULL && elector_case_has_other_successor (loss) && vacancy->before->term != 0
       && vacancy->after->term == vacancy->before->term + 1)
-    return note (evidence, SEEN (NEXT_TERM), 0, vacancy->after->claim, NULL);
-  return role != NULL ? note (evidence, SEEN (PRE_VOTE), 0, role, NULL) : NOTHING;
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_NEXT_TERM, 0, vacancy->after->claim, NULL);
+  return role != NULL ? elector_evidence_note (evidence, ELECTOR_OBSERVED_PRE_VOTE, 0, role, NULL)
+                      : ELECTOR_OBSERVED_NOTHING;
 }
 
 /* A member starts election after election, and its log, which shows the votes that it receives, has no message from
@@ -134,17 +137,19 @@ observe_unanswered (const ElectorCase *loss, ElectorEvidence *evidence)
   const ElectorMember *member = doubt != NULL ? elector_case_get_member (loss, doubt->member) : NULL;
 
   if (member == NULL || loss->vacancy->after != NULL || (member->kinds & ELECTOR_FACT_BIT (VOTE)) == 0)
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   for (guint i = elector_member_seek (member, doubt->time);
        i < member->facts->len && elector_member_get_fact (member, i)->time <= loss->vacancy->horizon; i++)
     {
       const ElectorFact *fact = elector_member_get_fact (member, i);
 
       if (elector_fact_proves (fact, ELECTOR_LINE_PROOF_PEER_ALIVE) && fact->peer != 0 && fact->peer != fact->member)
-        return NOTHING;
+        return ELECTOR_OBSERVED_NOTHING;
       evidence->count += fact->kind == ELECTOR_FACT_ROLE && elector_fact_is_campaign (fact) ? fact->count : 0;
     }
-  return evidence->count >= UNANSWERED_MIN ? note (evidence, SEEN (UNANSWERED), doubt->member, doubt, NULL) : NOTHING;
+  return evidence->count >= UNANSWERED_MIN
+             ? elector_evidence_note (evidence, ELECTOR_OBSERVED_UNANSWERED, doubt->member, doubt, NULL)
+             : ELECTOR_OBSERVED_NOTHING;
 }
 
 /* --- A higher term --- */
@@ -303,26 +308,26 @@ observe_higher_term (const ElectorCase *loss, ElectorEvidence *evidence)
   const ElectorFact *restart = NULL;
   guint32 term = 0;
 
-  if (!ends_by (loss, ELECTOR_FACT_NEWER) || !had_majority (loss, newer))
-    return NOTHING;
+  if (!elector_case_ends_by (loss, ELECTOR_FACT_NEWER) || !had_majority (loss, newer))
+    return ELECTOR_OBSERVED_NOTHING;
   if (newer->term != 0)
     candidacy = find_candidacy (loss, newer, newer->term);
   else if (newer->peer != 0)
     candidacy = find_last_candidacy (loss, newer);
   term = candidacy != NULL ? candidacy->term : newer->term;
   if (term != 0 && (may_be_replaced (loss, newer, term) || may_hide_leader (loss, newer, candidacy)))
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   if (term == 0 && !is_unknown_term_leaderless (loss, newer))
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
 
   evidence->fault_length = DISRUPTION_TIMEOUTS * loss->timeout;
   if (candidacy == NULL)
-    return note (evidence, SEEN (HIGHER_TERM), newer->peer, newer, NULL);
-  note (evidence, NOTHING, candidacy->member, newer, candidacy);
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_HIGHER_TERM, newer->peer, newer, NULL);
+  elector_evidence_note (evidence, ELECTOR_OBSERVED_NOTHING, candidacy->member, newer, candidacy);
   restart = elector_member_find_last (elector_case_get_member (loss, candidacy->member), ELECTOR_FACT_BIT (START),
                                       candidacy->time + 1, newer->time);
   elector_evidence_quote (evidence, restart);
-  return restart != NULL ? SEEN (CAME_BACK) : SEEN (HIGHER_TERM);
+  return restart != NULL ? ELECTOR_OBSERVED_CAME_BACK : ELECTOR_OBSERVED_HIGHER_TERM;
 }
 
 const ElectorObserver elector_election_observers[] = {

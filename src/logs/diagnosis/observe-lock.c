@@ -73,34 +73,35 @@ observe_expiry (const ElectorCase *loss, ElectorEvidence *evidence)
   const ElectorVacancy *vacancy = loss->vacancy;
   const ElectorFact *taken, *lapse;
 
-  if (loss->step_down == NULL || ends_by (loss, ELECTOR_FACT_START)
+  if (loss->step_down == NULL || elector_case_ends_by (loss, ELECTOR_FACT_START)
       || find_failed_renewal (loss, FAILURE_UNANSWERED, MIN (vacancy->horizon, loss->step_down->time - loss->slack))
              != NULL)
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   if (vacancy->after != NULL && vacancy->after->elected != NULL && vacancy->is_timed
       && loss->step_down->time > vacancy->horizon + loss->slack && !loss->leader->is_filtered
       && elector_member_covers (loss->leader, vacancy->horizon, G_MININT64)
       && elector_member_find_sign_of_life (loss->leader, vacancy->horizon - loss->timeout / 3, vacancy->horizon)
              == NULL)
-    return note (evidence, SEEN (LOCK_OVERDUE), loss->leader_number, vacancy->after->elected, loss->step_down);
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_LOCK_OVERDUE, loss->leader_number, vacancy->after->elected,
+                                  loss->step_down);
   lapse = find_lapse (loss);
   if (lapse != NULL)
     {
       evidence->measure = loss->timeout;
-      note (evidence, SEEN (LOCK_LAPSED), loss->leader_number, lapse,
-            elector_fact_has (lapse + 1, ELECTOR_FACT_IS_TAKEN) ? lapse + 1 : NULL);
-      return note (evidence, SEEN (LOCK_LAPSED), 0, loss->step_down, NULL);
+      elector_evidence_note (evidence, ELECTOR_OBSERVED_LOCK_LAPSED, loss->leader_number, lapse,
+                             elector_fact_has (lapse + 1, ELECTOR_FACT_IS_TAKEN) ? lapse + 1 : NULL);
+      return elector_evidence_note (evidence, ELECTOR_OBSERVED_LOCK_LAPSED, 0, loss->step_down, NULL);
     }
   taken = find_failed_renewal (loss, FAILURE_TAKEN, loss->step_down->time);
   if (taken == NULL)
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
 
   /* A conflict can also follow the holder's own request that timed out, so the log must reach back to that. */
   return find_failed_renewal (loss, FAILURE_UNANSWERED, loss->step_down->time) == NULL
                  && (taken->kind == ELECTOR_FACT_ERROR
                      || elector_member_covers (loss->leader, vacancy->detected - vacancy->timers->deadline, G_MININT64))
-             ? note (evidence, SEEN (STORE_ANSWERED), 0, taken, NULL)
-             : NOTHING;
+             ? elector_evidence_note (evidence, ELECTOR_OBSERVED_STORE_ANSWERED, 0, taken, NULL)
+             : ELECTOR_OBSERVED_NOTHING;
 }
 
 /* Tells from the other members' logs whether the store or the holder's path to it failed. Also returns their last
@@ -122,14 +123,14 @@ compare_other_members (const ElectorCase *loss, gint64 began, const ElectorFact 
         *last_failure = failure;
     }
   if (*last_failure != NULL)
-    return SEEN (STORE_DOWN);
+    return ELECTOR_OBSERVED_STORE_DOWN;
   if (vacancy->after != NULL && vacancy->after->leader != loss->leader_number && vacancy->is_timed
       && vacancy->after->elected != NULL && vacancy->horizon - began < 2 * loss->timeout
       && elector_member_would_show (elector_case_get_member (loss, vacancy->after->leader),
                                     ELECTOR_FACT_BIT (RENEWAL_FAILED))
       && elector_member_covers (elector_case_get_member (loss, vacancy->after->leader), began, to))
-    return SEEN (HOLDER_CUT_OFF);
-  return SEEN (RENEWALS_FAILED);
+    return ELECTOR_OBSERVED_HOLDER_CUT_OFF;
+  return ELECTOR_OBSERVED_RENEWALS_FAILED;
 }
 
 /* Whether the line of the step-down itself blames the store. A holder that was frozen gives up with the same words, but
@@ -139,8 +140,9 @@ blames_store (const ElectorCase *loss)
 {
   const ElectorFact *line = loss->step_down;
 
-  return ends_by (loss, ELECTOR_FACT_LOST) && elector_fact_has (line, ELECTOR_FACT_IS_UNRENEWED) && line->reason != 0
-         && line->error != ELECTOR_ERROR_KIND_TIMEOUT && line->error != ELECTOR_ERROR_KIND_RATE_LIMIT;
+  return elector_case_ends_by (loss, ELECTOR_FACT_LOST) && elector_fact_has (line, ELECTOR_FACT_IS_UNRENEWED)
+         && line->reason != 0 && line->error != ELECTOR_ERROR_KIND_TIMEOUT
+         && line->error != ELECTOR_ERROR_KIND_RATE_LIMIT;
 }
 
 /* The holder's requests failed before it gave up or was replaced. A failure may be logged in the same instant as the
@@ -157,22 +159,25 @@ observe_renewals (const ElectorCase *loss, ElectorEvidence *evidence)
   const ElectorFact *failure = find_failed_renewal (loss, FAILURE_UNANSWERED, gave_up + loss->slack);
   const ElectorFact *other = NULL;
   gboolean is_of_next_process = FALSE;
-  ElectorObservation observation = NOTHING;
+  ElectorObservation observation = ELECTOR_OBSERVED_NOTHING;
 
   if (throttled != NULL && find_failed_renewal (loss, FAILURE_UNANSWERED, noticed + loss->slack) == NULL)
-    return note (evidence, SEEN (THROTTLED), loss->leader_number, throttled, step_down);
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_THROTTLED, loss->leader_number, throttled, step_down);
   if (failure == NULL)
-    return blames_store (loss) ? note (evidence, SEEN (RENEWALS_FAILED), 0, step_down, NULL) : NOTHING;
-  is_of_next_process = ends_by (loss, ELECTOR_FACT_START) && step_down->time - failure->time < loss->slack;
+    return blames_store (loss) ? elector_evidence_note (evidence, ELECTOR_OBSERVED_RENEWALS_FAILED, 0, step_down, NULL)
+                               : ELECTOR_OBSERVED_NOTHING;
+  is_of_next_process = elector_case_ends_by (loss, ELECTOR_FACT_START) && step_down->time - failure->time < loss->slack;
   if (is_of_next_process)
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
 
   /* The holder tries until its deadline, so the trouble began at least that long before it gave up. */
   observation = compare_other_members (loss, MIN (failure->time, gave_up - vacancy->timers->deadline), &other);
-  evidence->is_certain = ends_by (loss, ELECTOR_FACT_LOST) && !elector_fact_has (failure, ELECTOR_FACT_IS_TENTATIVE);
-  note (evidence, observation, observation == SEEN (HOLDER_CUT_OFF) ? loss->leader_number : 0, failure,
-        stated != NULL ? stated : step_down);
-  return note (evidence, observation, 0, other, NULL);
+  evidence->is_certain =
+      elector_case_ends_by (loss, ELECTOR_FACT_LOST) && !elector_fact_has (failure, ELECTOR_FACT_IS_TENTATIVE);
+  elector_evidence_note (evidence, observation,
+                         observation == ELECTOR_OBSERVED_HOLDER_CUT_OFF ? loss->leader_number : 0, failure,
+                         stated != NULL ? stated : step_down);
+  return elector_evidence_note (evidence, observation, 0, other, NULL);
 }
 
 const ElectorObserver elector_lock_observers[] = {

@@ -56,7 +56,7 @@ find_down_peer (const ElectorCase *loss, guint number)
   const ElectorMemberProcess *starting =
       elector_member_find_start_up (elector_case_get_member (loss, number), loss->vacancy->detected);
 
-  return sign == NULL && starting != NULL && ends_by (loss, ELECTOR_FACT_ALONE) ? starting->first : sign;
+  return sign == NULL && starting != NULL && elector_case_ends_by (loss, ELECTOR_FACT_ALONE) ? starting->first : sign;
 }
 
 /* Returns a report about a voter whose log has ended, around the step-down of a leader without a majority; or NULL. */
@@ -67,7 +67,7 @@ find_unreachable_peer (const ElectorCase *loss, guint number)
   gboolean has_later_lines =
       elector_member_covers (elector_case_get_member (loss, number), G_MAXINT64, vacancy->silent_since);
 
-  if (!ends_by (loss, ELECTOR_FACT_ALONE) || has_later_lines)
+  if (!elector_case_ends_by (loss, ELECTOR_FACT_ALONE) || has_later_lines)
     return NULL;
   return elector_case_find_report (loss, number, 0, vacancy->silent_since - REPORT_LEAD_TIMEOUTS * loss->timeout,
                                    MIN (vacancy->detected + REPORT_LAG_TIMEOUTS * loss->timeout, vacancy->horizon));
@@ -80,7 +80,7 @@ is_replaced_promptly (const ElectorCase *loss)
 {
   const ElectorVacancy *vacancy = loss->vacancy;
 
-  return vacancy->after != NULL && !ends_by (loss, ELECTOR_FACT_ALONE) && vacancy->doubt != NULL
+  return vacancy->after != NULL && !elector_case_ends_by (loss, ELECTOR_FACT_ALONE) && vacancy->doubt != NULL
          && vacancy->horizon - vacancy->detected < loss->slack
          && vacancy->horizon - vacancy->start < ELECTOR_DOUBT_SPREAD * loss->timeout;
 }
@@ -96,8 +96,9 @@ observe_peers_down (const ElectorCase *loss, ElectorEvidence *evidence)
   guint n_absent = 0;
 
   /* A restart alone does not tell when the leader was lost, and so who was down then. */
-  if (ends_by (loss, ELECTOR_FACT_START) && vacancy->doubt == NULL && (vacancy->is_broken || vacancy->after == NULL))
-    return NOTHING;
+  if (elector_case_ends_by (loss, ELECTOR_FACT_START) && vacancy->doubt == NULL
+      && (vacancy->is_broken || vacancy->after == NULL))
+    return ELECTOR_OBSERVED_NOTHING;
   for (guint i = 1; i <= loss->cluster->members->len; i++)
     {
       const ElectorMember *member = elector_case_get_member (loss, i);
@@ -118,15 +119,16 @@ observe_peers_down (const ElectorCase *loss, ElectorEvidence *evidence)
       else if ((sign = find_unreachable_peer (loss, i)) == NULL)
         continue;
       n_absent++;
-      blame (evidence, i, sign);
+      elector_evidence_blame (evidence, i, sign);
     }
 
   /* Without one member that is known to be down, the leader's own network may have failed instead. */
   if (n_down == 0 || n_absent <= minority || !explains_end || is_replaced_promptly (loss))
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   evidence->precedes_loss = had_lost_majority (loss);
-  return note (evidence, n_down > minority ? SEEN (PEERS_DOWN) : SEEN (PEERS_UNRESPONSIVE), 0,
-               ends_by (loss, ELECTOR_FACT_ALONE) ? loss->step_down : vacancy->doubt, NULL);
+  return elector_evidence_note (
+      evidence, n_down > minority ? ELECTOR_OBSERVED_PEERS_DOWN : ELECTOR_OBSERVED_PEERS_UNRESPONSIVE, 0,
+      elector_case_ends_by (loss, ELECTOR_FACT_ALONE) ? loss->step_down : vacancy->doubt, NULL);
 }
 
 /* No election could succeed, although the absent voters were not all down. */
@@ -145,13 +147,13 @@ observe_outage (const ElectorCase *loss, ElectorEvidence *evidence)
         gboolean is_down =
             process != NULL && (process->down_from <= loss->vacancy->horizon || process->ready > outage->start);
 
-        blame (evidence, member, is_down && process->down_from <= outage->from ? process->end : NULL);
+        elector_evidence_blame (evidence, member, is_down && process->down_from <= outage->from ? process->end : NULL);
         n_down += is_down;
       }
   return outage->n_needed > 0 && n_down <= elector_case_count_minority (loss)
                  && elector_vacancy_is_outage (loss->vacancy)
-             ? SEEN (PEERS_UNRESPONSIVE)
-             : NOTHING;
+             ? ELECTOR_OBSERVED_PEERS_UNRESPONSIVE
+             : ELECTOR_OBSERVED_NOTHING;
 }
 
 /* Whether too few electors can have run at a time, for lack of others than the old leader. Blames those. A member that
@@ -173,7 +175,7 @@ lacks_majority (const ElectorCase *loss, gint64 time, ElectorEvidence *evidence)
       if (absence == NULL && starting != NULL && i != loss->leader_number)
         evidence->starting |= 1u << evidence->n_culprits;
       if ((absence != NULL || starting != NULL) && i != loss->leader_number)
-        blame (evidence, i, absence != NULL ? absence->end : starting->first);
+        elector_evidence_blame (evidence, i, absence != NULL ? absence->end : starting->first);
       n_missing += absence != NULL || starting != NULL
                    || (i == loss->leader_number && elector_case_is_silent (loss, i, loss->vacancy->detected, time));
     }
@@ -221,7 +223,7 @@ observe_wait (const ElectorCase *loss, ElectorEvidence *evidence)
       evidence->measure += next - time;
     }
   evidence->precedes_loss = had_lost_majority (loss);
-  return evidence->measure > 2 * loss->slack ? SEEN (WAITED) : NOTHING;
+  return evidence->measure > 2 * loss->slack ? ELECTOR_OBSERVED_WAITED : ELECTOR_OBSERVED_NOTHING;
 }
 
 /* Returns a member's line about a lasting failure to reach peer during the outage, or NULL. */
@@ -247,27 +249,27 @@ static ElectorObservation
 observe_connections (const ElectorCase *loss, ElectorEvidence *evidence)
 {
   const ElectorVacancy *vacancy = loss->vacancy;
-  const ElectorFact *witness = ends_by (loss, ELECTOR_FACT_ALONE) ? loss->step_down : vacancy->doubt;
+  const ElectorFact *witness = elector_case_ends_by (loss, ELECTOR_FACT_ALONE) ? loss->step_down : vacancy->doubt;
 
   if (witness == NULL || (vacancy->after != NULL && vacancy->horizon - vacancy->detected < 3 * loss->timeout))
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   for (guint i = 1; i <= loss->cluster->members->len; i++)
     {
       const ElectorFact *failure = find_failure (loss, elector_case_get_member (loss, witness->member), i);
 
       if (failure != NULL && elector_case_get_member (loss, i)->is_voter)
-        blame (evidence, i, failure);
+        elector_evidence_blame (evidence, i, failure);
     }
 
   /* Peers that belong to another cluster do not need this member. */
   if (evidence->n_culprits > elector_case_count_minority (loss))
-    return note (evidence,
-                 evidence->lines[0]->error == ELECTOR_ERROR_KIND_MISMATCH && witness == vacancy->doubt
-                         && vacancy->n_doubters <= 1
-                     ? SEEN (REJECTED)
-                     : SEEN (PEERS_UNUSABLE),
-                 0, witness, NULL);
-  return NOTHING;
+    return elector_evidence_note (evidence,
+                                  evidence->lines[0]->error == ELECTOR_ERROR_KIND_MISMATCH && witness == vacancy->doubt
+                                          && vacancy->n_doubters <= 1
+                                      ? ELECTOR_OBSERVED_REJECTED
+                                      : ELECTOR_OBSERVED_PEERS_UNUSABLE,
+                                  0, witness, NULL);
+  return ELECTOR_OBSERVED_NOTHING;
 }
 
 /* The member that finds no leader states why, without naming its peers. */
@@ -277,22 +279,22 @@ observe_obstacle (const ElectorCase *loss, ElectorEvidence *evidence)
   const ElectorFact *doubt = loss->vacancy->doubt, *end;
 
   if (doubt == NULL || loss->vacancy->after != NULL || loss->step_down != NULL)
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   end = doubt + 1;
   for (const ElectorMember *member = elector_case_get_member (loss, doubt->member);
        end < elector_member_get_fact (member, 0) + member->facts->len && end->time <= doubt->time + 3 * loss->timeout;
        end++)
     if (end->kind == ELECTOR_FACT_LEADER || (end->kind == ELECTOR_FACT_ROLE && end->flags == 0))
-      return NOTHING;
+      return ELECTOR_OBSERVED_NOTHING;
   for (const ElectorFact *fact = doubt; fact < end; fact++)
     {
       evidence->is_certain = TRUE;
       if (fact->kind == ELECTOR_FACT_ERROR && fact->error == ELECTOR_ERROR_KIND_MISMATCH && loss->leader == NULL)
-        return note (evidence, SEEN (REJECTED), doubt->member, fact, doubt);
+        return elector_evidence_note (evidence, ELECTOR_OBSERVED_REJECTED, doubt->member, fact, doubt);
       if (elector_fact_has (fact, ELECTOR_FACT_IS_UNRENEWED))
-        return note (evidence, SEEN (NO_MAJORITY), doubt->member, fact, NULL);
+        return elector_evidence_note (evidence, ELECTOR_OBSERVED_NO_MAJORITY, doubt->member, fact, NULL);
     }
-  return NOTHING;
+  return ELECTOR_OBSERVED_NOTHING;
 }
 
 /* Whether the old leader still reached nobody after the others had elected a successor. */
@@ -317,9 +319,9 @@ observe_peers_frozen (const ElectorCase *loss, ElectorEvidence *evidence)
   gboolean has_sync = FALSE;
   gint64 due;
 
-  if (!ends_by (loss, ELECTOR_FACT_ALONE) || !vacancy->is_timed || stays_isolated (loss)
-      || (has_other_successor (loss) && vacancy->horizon <= loss->step_down->time))
-    return NOTHING;
+  if (!elector_case_ends_by (loss, ELECTOR_FACT_ALONE) || !vacancy->is_timed || stays_isolated (loss)
+      || (elector_case_has_other_successor (loss) && vacancy->horizon <= loss->step_down->time))
+    return ELECTOR_OBSERVED_NOTHING;
 
   /* Had the leader been cut off, its peers would have timed out by now. */
   due = elector_fact_get_latest (loss->step_down) - MIN (vacancy->timers->deadline, loss->timeout)
@@ -336,11 +338,13 @@ observe_peers_frozen (const ElectorCase *loss, ElectorEvidence *evidence)
       if (delay == NULL && !elector_case_is_silent (loss, i, loss->step_down->time - loss->slack, due))
         continue;
       has_sync = has_sync || (delay != NULL && delay->kind == ELECTOR_FACT_SLOW_DISK);
-      blame (evidence, i, delay);
+      elector_evidence_blame (evidence, i, delay);
     }
   return evidence->n_culprits > elector_case_count_minority (loss)
-             ? note (evidence, has_sync ? SEEN (PEERS_SLOW_SYNC) : SEEN (PEERS_SILENT), 0, loss->step_down, NULL)
-             : NOTHING;
+             ? elector_evidence_note (evidence,
+                                      has_sync ? ELECTOR_OBSERVED_PEERS_SLOW_SYNC : ELECTOR_OBSERVED_PEERS_SILENT, 0,
+                                      loss->step_down, NULL)
+             : ELECTOR_OBSERVED_NOTHING;
 }
 
 const ElectorObserver elector_majority_observers[] = {

@@ -49,18 +49,18 @@ observe_isolation (const ElectorCase *loss, ElectorEvidence *evidence)
   gint64 both;
 
   if (vacancy->doubt == NULL || !vacancy->is_timed)
-    return NOTHING;
-  running = ends_by (loss, ELECTOR_FACT_ALONE)
+    return ELECTOR_OBSERVED_NOTHING;
+  running = elector_case_ends_by (loss, ELECTOR_FACT_ALONE)
                 ? loss->step_down
                 : elector_case_find_own (loss, isolation, vacancy->silent_since, vacancy->horizon);
   if (running == NULL || !has_peer_kept_running (loss, running) || has_heard_leader (loss, running))
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
 
   /* A refused connection has crossed the network. */
   later = elector_case_find_own (loss, ELECTOR_FACT_BIT (SILENT), vacancy->silent_since, vacancy->horizon);
   if (later != NULL && elector_fact_has (later, ELECTOR_FACT_IS_REFUSED)
       && (vacancy->after == NULL || later->peer == vacancy->after->leader || later->peer == vacancy->doubt->member))
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
 
   /* Where lines may be missing, one must show that it was still alone after its peers had elected a successor. */
   if ((loss->leader->is_filtered || elector_case_get_member (loss, vacancy->doubt->member)->is_filtered)
@@ -68,28 +68,29 @@ observe_isolation (const ElectorCase *loss, ElectorEvidence *evidence)
           || elector_case_find_own (loss, isolation, elector_fact_get_latest (vacancy->after->claim) + loss->slack,
                                     loss->latest)
                  == NULL))
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
 
   both = MAX (running->time, vacancy->doubt->time) + loss->slack;
   contact = elector_case_find_contact (loss, MIN (running->time, vacancy->doubt->time));
   if (contact != NULL && contact->time <= both + (vacancy->before->outage.absent.n > 0 ? loss->timeout : 0))
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
 
   /* Peers that miss the leader only after it has stepped down may just have woken up. Then it takes part in the next
    * election. */
   if (vacancy->doubt->time > running->time + loss->timeout / 2
       && (vacancy->after == NULL || vacancy->after->leader == loss->leader_number
           || (contact != NULL && contact->time <= elector_fact_get_latest (vacancy->after->claim) + loss->slack)))
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
 
   /* Some systems do not log what they hear, so the isolation must show in a later line. */
   later = elector_case_find_own (loss, isolation, both, contact != NULL ? contact->time : loss->latest);
   if (later == NULL
-      && (!ends_by (loss, ELECTOR_FACT_ALONE) || contact == NULL || contact->time <= vacancy->horizon + loss->slack))
-    return NOTHING;
+      && (!elector_case_ends_by (loss, ELECTOR_FACT_ALONE) || contact == NULL
+          || contact->time <= vacancy->horizon + loss->slack))
+    return ELECTOR_OBSERVED_NOTHING;
 
-  note (evidence, SEEN (CUT_OFF), loss->leader_number, running, vacancy->doubt);
-  return note (evidence, SEEN (CUT_OFF), 0, later, NULL);
+  elector_evidence_note (evidence, ELECTOR_OBSERVED_CUT_OFF, loss->leader_number, running, vacancy->doubt);
+  return elector_evidence_note (evidence, ELECTOR_OBSERVED_CUT_OFF, 0, later, NULL);
 }
 
 /* Whether the leader's process ran on through the loss, without a delay that would explain it. */
@@ -99,7 +100,8 @@ has_kept_running (const ElectorCase *loss)
   gint64 detected = loss->vacancy->detected;
 
   return loss->vacancy->is_timed && elector_member_runs_at (loss->leader, detected)
-         && (ends_by (loss, ELECTOR_FACT_ALONE) || loss->step_down == NULL || loss->step_down->time > detected)
+         && (elector_case_ends_by (loss, ELECTOR_FACT_ALONE) || loss->step_down == NULL
+             || loss->step_down->time > detected)
          && elector_case_find_end_of_process (loss) == NULL
          && elector_case_find_delay (loss, ELECTOR_FACTS_DELAY) == NULL
          && elector_case_find_overdue_line (loss) == NULL;
@@ -130,8 +132,9 @@ observe_links (const ElectorCase *loss, ElectorEvidence *evidence)
   guint n_down = 0, n_cut = 0;
 
   if (!has_kept_running (loss))
-    return NOTHING;
-  elector_evidence_quote (evidence, ends_by (loss, ELECTOR_FACT_ALONE) ? loss->step_down : loss->vacancy->doubt);
+    return ELECTOR_OBSERVED_NOTHING;
+  elector_evidence_quote (evidence,
+                          elector_case_ends_by (loss, ELECTOR_FACT_ALONE) ? loss->step_down : loss->vacancy->doubt);
   for (guint i = 1; i <= loss->cluster->members->len; i++)
     {
       const ElectorMember *member = elector_case_get_member (loss, i);
@@ -143,15 +146,15 @@ observe_links (const ElectorCase *loss, ElectorEvidence *evidence)
       n_down += absence != NULL;
       n_cut += link != NULL;
       evidence->cut |= (guint) (link != NULL) << evidence->n_culprits;
-      blame (evidence, i, link != NULL ? link->first : absence->end);
+      elector_evidence_blame (evidence, i, link != NULL ? link->first : absence->end);
     }
   if (n_down > elector_case_count_minority (loss) || n_down + n_cut <= elector_case_count_minority (loss))
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   if (n_down > 0)
-    return SEEN (DOWN_AND_CUT);
+    return ELECTOR_OBSERVED_DOWN_AND_CUT;
   evidence->n_culprits = evidence->cut = 0;
   evidence->omits_culprits = FALSE;
-  return note (evidence, SEEN (CUT_OFF), loss->leader_number, NULL, NULL);
+  return elector_evidence_note (evidence, ELECTOR_OBSERVED_CUT_OFF, loss->leader_number, NULL, NULL);
 }
 
 /* A running leader lost its majority for a short time, no voter was down, and single links often broke around then. */
@@ -162,12 +165,12 @@ observe_short_cuts (const ElectorCase *loss, ElectorEvidence *evidence)
   guint first = 0;
 
   evidence->count = elector_short_cuts_count (loss->leadership->short_cuts, vacancy->detected, &first);
-  if (evidence->count == 0 || !ends_by (loss, ELECTOR_FACT_ALONE) || !has_kept_running (loss)
+  if (evidence->count == 0 || !elector_case_ends_by (loss, ELECTOR_FACT_ALONE) || !has_kept_running (loss)
       || elector_case_count_missing_peers (loss, vacancy->detected) > 0
       || vacancy->horizon - vacancy->detected > 3 * elector_links_get_detection_time (loss->timeout))
-    return NOTHING;
-  return note (evidence, SEEN (SHORT_CUTS), 0, loss->step_down,
-               ((const ElectorBrokenLink *) loss->leadership->short_cuts->pdata[first])->first);
+    return ELECTOR_OBSERVED_NOTHING;
+  return elector_evidence_note (evidence, ELECTOR_OBSERVED_SHORT_CUTS, 0, loss->step_down,
+                                ((const ElectorBrokenLink *) loss->leadership->short_cuts->pdata[first])->first);
 }
 
 const ElectorObserver elector_network_observers[] = {

@@ -18,10 +18,10 @@ observe_signal (const ElectorCase *loss, ElectorEvidence *evidence)
   const ElectorFact *signal = loss->vacancy->signal, *exit;
 
   if (signal == NULL)
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   exit = elector_case_find_own (loss, consequences, signal->time, loss->vacancy->horizon + loss->timeout);
   evidence->is_certain = exit != NULL;
-  return note (evidence, SEEN (SIGNALLED), loss->leader_number, signal, exit);
+  return elector_evidence_note (evidence, ELECTOR_OBSERVED_SIGNALLED, loss->leader_number, signal, exit);
 }
 
 /* Any member may log that the leader was removed. It must not have been missed well before that. A peer that has
@@ -49,11 +49,12 @@ observe_removal (const ElectorCase *loss, ElectorEvidence *evidence)
                                                   fact->time - ELECTOR_START_UP_TIME)))
             {
               evidence->is_certain = TRUE;
-              return note (evidence, SEEN (REMOVED), loss->leader_number, fact, loss->step_down);
+              return elector_evidence_note (evidence, ELECTOR_OBSERVED_REMOVED, loss->leader_number, fact,
+                                            loss->step_down);
             }
         }
     }
-  return NOTHING;
+  return ELECTOR_OBSERVED_NOTHING;
 }
 
 /* Some errors make a leader stop or hand over by itself, with the words that it also has for a request. */
@@ -65,13 +66,13 @@ observe_own_error (const ElectorCase *loss, ElectorEvidence *evidence)
   const ElectorFact *end = loss->vacancy->signal != NULL ? loss->vacancy->signal : loss->step_down, *error;
 
   if (end == NULL || !elector_fact_is (end, voluntary))
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   error = elector_member_find_last (loss->leader, ELECTOR_FACT_BIT (ERROR),
                                     MAX (end->time - loss->timeout, loss->earliest), end->time);
   if (error == NULL || error > end || !elector_fact_has (error, ELECTOR_FACT_IS_ENDING))
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   evidence->is_certain = TRUE;
-  return note (evidence, SEEN (RESIGNED), loss->leader_number, error, end);
+  return elector_evidence_note (evidence, ELECTOR_OBSERVED_RESIGNED, loss->leader_number, error, end);
 }
 
 /* Returns what one line of the leader's step-down says about it. */
@@ -82,18 +83,22 @@ read_own_end (const ElectorCase *loss, const ElectorFact *fact, ElectorEvidence 
 
   evidence->is_certain = fact->kind != ELECTOR_FACT_DIED || !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE);
   if (fact->kind == ELECTOR_FACT_DIED && fact == loss->step_down)
-    return note (evidence, SEEN (DIED), loss->leader_number, fact, NULL);
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_DIED, loss->leader_number, fact, NULL);
   if (fact->kind == ELECTOR_FACT_ALONE)
-    return note (evidence, SEEN (ALONE), 0, fact, NULL);
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_ALONE, 0, fact, NULL);
   if (is_own_loss && elector_fact_has (fact, ELECTOR_FACT_IS_UNRENEWED))
-    return note (evidence, is_elected_by (loss, ELECTOR_ELECTION_LOCK) ? SEEN (UNRENEWED) : SEEN (ALONE), 0, fact,
-                 NULL);
+    return elector_evidence_note (evidence,
+                                  elector_case_is_elected_by (loss, ELECTOR_ELECTION_LOCK) ? ELECTOR_OBSERVED_UNRENEWED
+                                                                                           : ELECTOR_OBSERVED_ALONE,
+                                  0, fact, NULL);
 
   /* After a signal, the stated reason is a step of the shutdown. */
   if (is_own_loss && fact->reason != 0 && loss->vacancy->signal == NULL)
-    return note (evidence, elector_fact_has (fact, ELECTOR_FACT_IS_HELD) ? SEEN (SERVICE_DOWN) : SEEN (RESIGNED),
-                 loss->leader_number, fact, NULL);
-  return NOTHING;
+    return elector_evidence_note (evidence,
+                                  elector_fact_has (fact, ELECTOR_FACT_IS_HELD) ? ELECTOR_OBSERVED_SERVICE_DOWN
+                                                                                : ELECTOR_OBSERVED_RESIGNED,
+                                  loss->leader_number, fact, NULL);
+  return ELECTOR_OBSERVED_NOTHING;
 }
 
 /* The leader's own lines about its end give a reason. Several lines of one instant may announce that end, and the
@@ -107,14 +112,14 @@ observe_own_end (const ElectorCase *loss, ElectorEvidence *evidence)
   gint64 instant_end = 0;
 
   if (first == NULL)
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   end = elector_member_get_fact (loss->leader, 0) + loss->leader->facts->len;
   instant_end = MIN (first->time, loss->vacancy->horizon) + loss->slack;
   for (const ElectorFact *fact = first; fact < end && fact->time <= instant_end; fact++)
     {
       ElectorObservation observation = read_own_end (loss, fact, evidence);
 
-      if (observation != NOTHING)
+      if (observation != ELECTOR_OBSERVED_NOTHING)
         return observation;
       if (elector_fact_is (fact, ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (START)))
         break;
@@ -123,9 +128,9 @@ observe_own_end (const ElectorCase *loss, ElectorEvidence *evidence)
     return read_own_end (loss, stated, evidence);
 
   /* A leader without a majority may give up only after it has been replaced, and its line still says why. */
-  if (ends_by (loss, ELECTOR_FACT_ALONE))
-    return note (evidence, SEEN (ALONE), 0, first, NULL);
-  return NOTHING;
+  if (elector_case_ends_by (loss, ELECTOR_FACT_ALONE))
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_ALONE, 0, first, NULL);
+  return ELECTOR_OBSERVED_NOTHING;
 }
 
 /* A watchdog ends a process some time after it began to hang, maybe long after it was replaced. That explains the loss
@@ -137,13 +142,13 @@ observe_watchdog (const ElectorCase *loss, ElectorEvidence *evidence)
   gint64 detected = loss->vacancy->detected;
 
   if (end == NULL || !elector_fact_has (end, ELECTOR_FACT_IS_HUNG))
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   evidence->is_certain = end == loss->step_down;
   if (!evidence->is_certain
       && (end->time - elector_fact_get_duration (end) > detected
           || elector_member_find_sign_of_life (loss->leader, detected, end->time - 1) != NULL))
-    return NOTHING;
-  return note (evidence, SEEN (WATCHDOG), loss->leader_number, end, NULL);
+    return ELECTOR_OBSERVED_NOTHING;
+  return elector_evidence_note (evidence, ELECTOR_OBSERVED_WATCHDOG, loss->leader_number, end, NULL);
 }
 
 static ElectorObservation
@@ -154,9 +159,9 @@ observe_service (const ElectorCase *loss, ElectorEvidence *evidence)
       elector_case_find_own (loss, ELECTOR_FACT_BIT (BLOCKED), vacancy->detected, vacancy->horizon);
 
   if (held != NULL && elector_fact_has (held, ELECTOR_FACT_IS_HELD) && vacancy->departure == NULL
-      && (held == loss->step_down || (ends_by (loss, ELECTOR_FACT_START) && vacancy->doubt == NULL)))
-    return note (evidence, SEEN (SERVICE_DOWN), loss->leader_number, held, NULL);
-  return NOTHING;
+      && (held == loss->step_down || (elector_case_ends_by (loss, ELECTOR_FACT_START) && vacancy->doubt == NULL)))
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_SERVICE_DOWN, loss->leader_number, held, NULL);
+  return ELECTOR_OBSERVED_NOTHING;
 }
 
 /* Returns the request for a transfer: in the leader's log, or in that of a monitor. */
@@ -205,15 +210,16 @@ observe_takeover (const ElectorCase *loss, ElectorEvidence *evidence)
   /* A leader that is asked to transfer and then dies, or loses its majority, has not handed over. */
   evidence->is_certain = TRUE;
   if (request != NULL
-      && (order != NULL || !(ends_by (loss, ELECTOR_FACT_START) || ends_by (loss, ELECTOR_FACT_ALONE))
+      && (order != NULL
+          || !(elector_case_ends_by (loss, ELECTOR_FACT_START) || elector_case_ends_by (loss, ELECTOR_FACT_ALONE))
           || request->member != loss->leader_number))
-    return note (evidence, SEEN (HANDED_OVER), loss->leader_number, request, order);
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_HANDED_OVER, loss->leader_number, request, order);
   if (takeover == NULL || takeover->time > loss->vacancy->detected + ELECTOR_SEC + loss->slack)
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   evidence->is_certain = order == NULL;
   if (order != NULL)
-    return note (evidence, SEEN (TOLD_TO_TAKE_OVER), loss->leader_number, order, NULL);
-  return note (evidence, SEEN (PREFERRED), takeover->member, takeover, loss->step_down);
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_TOLD_TO_TAKE_OVER, loss->leader_number, order, NULL);
+  return elector_evidence_note (evidence, ELECTOR_OBSERVED_PREFERRED, takeover->member, takeover, loss->step_down);
 }
 
 /* --- Whether its process went on --- */
@@ -233,17 +239,19 @@ observe_departure (const ElectorCase *loss, ElectorEvidence *evidence)
 {
   const ElectorVacancy *vacancy = loss->vacancy;
   const ElectorFact *sign = vacancy->departure != NULL ? vacancy->departure : vacancy->last_renewal;
-  const ElectorFact *exit = ends_by (loss, ELECTOR_FACT_START) && !loss->leader->is_filtered
+  const ElectorFact *exit = elector_case_ends_by (loss, ELECTOR_FACT_START) && !loss->leader->is_filtered
                                 ? loss->step_down
                                 : elector_case_find_report (loss, loss->leader_number, ELECTOR_FACT_IS_REFUSED,
                                                             vacancy->silent_since - loss->slack, loss->latest);
 
-  if (sign == NULL || !lacks_own_reason (loss)
-      || (exit == NULL && is_elected_by (loss, ELECTOR_ELECTION_LOCK) && !has_fallen_silent (loss, sign->time)))
-    return NOTHING;
-  note (evidence, NOTHING, loss->leader_number, sign, exit);
-  return note (evidence, sign == vacancy->departure ? SEEN (SEEN_STOPPING) : SEEN (RELEASED), 0,
-               vacancy->after != NULL ? vacancy->after->elected : NULL, NULL);
+  if (sign == NULL || !elector_case_lacks_own_reason (loss)
+      || (exit == NULL && elector_case_is_elected_by (loss, ELECTOR_ELECTION_LOCK)
+          && !has_fallen_silent (loss, sign->time)))
+    return ELECTOR_OBSERVED_NOTHING;
+  elector_evidence_note (evidence, ELECTOR_OBSERVED_NOTHING, loss->leader_number, sign, exit);
+  return elector_evidence_note (evidence,
+                                sign == vacancy->departure ? ELECTOR_OBSERVED_SEEN_STOPPING : ELECTOR_OBSERVED_RELEASED,
+                                0, vacancy->after != NULL ? vacancy->after->elected : NULL, NULL);
 }
 
 /* Returns the line which shows that the leader's process had ended when it was missed, or NULL. */
@@ -258,7 +266,7 @@ elector_case_find_end_of_process (const ElectorCase *loss)
     return vacancy->after->claim;
 
   /* A leader that still logged after the others had missed it, or had stepped down itself, did not die first. */
-  if (ends_by (loss, ELECTOR_FACT_START) && has_other_successor (loss)
+  if (elector_case_ends_by (loss, ELECTOR_FACT_START) && elector_case_has_other_successor (loss)
       && vacancy->after->claim->member == loss->leader_number && vacancy->after->claim < loss->step_down)
     return NULL;
   sign_of_life =
@@ -272,13 +280,13 @@ elector_case_find_end_of_process (const ElectorCase *loss)
       != NULL)
     return NULL;
 
-  if (ends_by (loss, ELECTOR_FACT_START)
+  if (elector_case_ends_by (loss, ELECTOR_FACT_START)
       && elector_member_would_show (loss->leader, ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (LOST))
       && elector_member_covers (loss->leader, MIN (vacancy->detected, loss->step_down->time - 1), G_MININT64))
     return elector_case_find_own (loss, ELECTOR_FACT_BIT (SIGNAL), vacancy->silent_since, loss->step_down->time) == NULL
                ? loss->step_down
                : NULL;
-  if (!lacks_own_reason (loss) && loss->step_down->time <= vacancy->horizon + loss->slack)
+  if (!elector_case_lacks_own_reason (loss) && loss->step_down->time <= vacancy->horizon + loss->slack)
     return NULL;
 
   /* A leader that hands over before it exits is also refused. Then no member has timed out, and it was reachable until
@@ -307,15 +315,16 @@ find_own_step_down (const ElectorCase *loss)
   const ElectorFact *end =
       loss->step_down != NULL ? elector_member_get_fact (loss->leader, 0) + loss->leader->facts->len : NULL;
 
-  if (loss->step_down == NULL || ends_by (loss, ELECTOR_FACT_START) || ends_by (loss, ELECTOR_FACT_BLOCKED))
+  if (loss->step_down == NULL || elector_case_ends_by (loss, ELECTOR_FACT_START)
+      || elector_case_ends_by (loss, ELECTOR_FACT_BLOCKED))
     return NULL;
   for (const ElectorFact *fact = loss->step_down; fact < end && fact->time <= loss->step_down->time + loss->slack;
        fact++)
     if (elector_fact_is_direct_step_down (fact) && fact->kind != ELECTOR_FACT_NEWER
         && (fact->kind != ELECTOR_FACT_LOST || fact->peer == 0 || fact->peer == fact->member))
       return fact;
-  return is_elected_by (loss, ELECTOR_ELECTION_VOTE) && !loss->leader->is_filtered
-                 && !(ends_by (loss, ELECTOR_FACT_TIMEOUT) && loss->step_down->peer != 0)
+  return elector_case_is_elected_by (loss, ELECTOR_ELECTION_VOTE) && !loss->leader->is_filtered
+                 && !(elector_case_ends_by (loss, ELECTOR_FACT_TIMEOUT) && loss->step_down->peer != 0)
                  && elector_member_covers (loss->leader, loss->vacancy->silent_since - loss->slack, G_MININT64)
              ? loss->step_down
              : NULL;
@@ -329,19 +338,23 @@ observe_process (const ElectorCase *loss, ElectorEvidence *evidence)
 
   if (line != NULL
       && elector_fact_is (line, ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (ERROR) | ELECTOR_FACT_BIT (DISCONNECTED)))
-    return note (evidence,
-                 line->peer != 0 && elector_fact_has (line, ELECTOR_FACT_IS_REFUSED) ? SEEN (REFUSED)
-                                                                                     : SEEN (DISCONNECTED),
-                 loss->leader_number, line, NULL);
+    return elector_evidence_note (evidence,
+                                  line->peer != 0 && elector_fact_has (line, ELECTOR_FACT_IS_REFUSED)
+                                      ? ELECTOR_OBSERVED_REFUSED
+                                      : ELECTOR_OBSERVED_DISCONNECTED,
+                                  loss->leader_number, line, NULL);
   if (line != NULL)
-    return note (evidence, SEEN (RESTARTED), loss->leader_number, line,
-                 elector_case_find_report (loss, loss->leader_number, ELECTOR_FACT_IS_REFUSED,
-                                           vacancy->silent_since - loss->timeout, line->time));
-  if (ends_by (loss, ELECTOR_FACT_STOP) && loss->step_down->time <= vacancy->detected + loss->slack
-      && !is_elected_by (loss, ELECTOR_ELECTION_LOCK))
-    return note (evidence, SEEN (EXITED), loss->leader_number, loss->step_down, NULL);
-  line = ends_by (loss, ELECTOR_FACT_STOP) || ends_by (loss, ELECTOR_FACT_DIED) ? NULL : find_own_step_down (loss);
-  return line != NULL ? note (evidence, SEEN (STEPPED_DOWN), 0, line, NULL) : NOTHING;
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_RESTARTED, loss->leader_number, line,
+                                  elector_case_find_report (loss, loss->leader_number, ELECTOR_FACT_IS_REFUSED,
+                                                            vacancy->silent_since - loss->timeout, line->time));
+  if (elector_case_ends_by (loss, ELECTOR_FACT_STOP) && loss->step_down->time <= vacancy->detected + loss->slack
+      && !elector_case_is_elected_by (loss, ELECTOR_ELECTION_LOCK))
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_EXITED, loss->leader_number, loss->step_down, NULL);
+  line = elector_case_ends_by (loss, ELECTOR_FACT_STOP) || elector_case_ends_by (loss, ELECTOR_FACT_DIED)
+             ? NULL
+             : find_own_step_down (loss);
+  return line != NULL ? elector_evidence_note (evidence, ELECTOR_OBSERVED_STEPPED_DOWN, 0, line, NULL)
+                      : ELECTOR_OBSERVED_NOTHING;
 }
 
 /* --- Lines that are absent --- */
@@ -390,7 +403,8 @@ static ElectorObservation
 observe_no_stop (const ElectorCase *loss, ElectorEvidence *evidence)
 {
   const ElectorVacancy *vacancy = loss->vacancy;
-  gint64 to = ends_by (loss, ELECTOR_FACT_START) ? MIN (vacancy->detected, loss->step_down->time) : vacancy->detected;
+  gint64 to = elector_case_ends_by (loss, ELECTOR_FACT_START) ? MIN (vacancy->detected, loss->step_down->time)
+                                                              : vacancy->detected;
   gint64 from = MAX (MIN (vacancy->silent_since, to) - 2 * loss->timeout, loss->earliest);
 
   /* The others may still name a leader that is stopping, so its signal can precede the first line about its tenure. */
@@ -402,21 +416,21 @@ observe_no_stop (const ElectorCase *loss, ElectorEvidence *evidence)
   if (vacancy->departure != NULL || vacancy->last_renewal != NULL || (last != NULL && last->kind == ELECTOR_FACT_SIGNAL)
       || vacancy->signal != NULL
       || elector_member_find_other_line (loss->leader, ELECTOR_FACT_IS_STOPPING, from, to) != NULL)
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
 
   if (absence != NULL && absence->exit == ELECTOR_PROCESS_END_CRASH)
-    return SEEN (NO_SIGNAL);
+    return ELECTOR_OBSERVED_NO_SIGNAL;
 
   /* A log need not reach back further than the start of the process that led. */
-  if (last != NULL && ends_by (loss, ELECTOR_FACT_START) && !vacancy->before->is_inherited)
+  if (last != NULL && elector_case_ends_by (loss, ELECTOR_FACT_START) && !vacancy->before->is_inherited)
     begin = MAX (begin, last->time);
   if (would_show_signal (loss)
       && elector_member_covers (loss->leader, begin, elector_case_find_end_of_process (loss) != NULL ? G_MININT64 : to)
-      && (ends_by (loss, ELECTOR_FACT_START)
+      && (elector_case_ends_by (loss, ELECTOR_FACT_START)
           || elector_member_find_sign_of_life (loss->leader, loss->earliest, to) != NULL
           || restarts_without_stop (loss)))
-    return SEEN (NO_SIGNAL);
-  return NOTHING;
+    return ELECTOR_OBSERVED_NO_SIGNAL;
+  return ELECTOR_OBSERVED_NOTHING;
 }
 
 /* The leader's whole log is silent from the loss to its death or next start, which comes after the successor's win. If
@@ -432,18 +446,18 @@ observe_silent_end (const ElectorCase *loss, ElectorEvidence *evidence)
   const ElectorFact *end = vacancy->before->step_down;
   gint64 since = vacancy->detected - loss->timeout + vacancy->timers->heartbeat + loss->slack;
 
-  if (!has_other_successor (loss) || vacancy->after->elected == NULL || !vacancy->is_timed || whole->is_filtered
-      || end == NULL || !elector_fact_is (end, ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (DIED))
+  if (!elector_case_has_other_successor (loss) || vacancy->after->elected == NULL || !vacancy->is_timed
+      || whole->is_filtered || end == NULL || !elector_fact_is (end, ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (DIED))
       || loss->step_down != NULL || !elector_member_covers (whole, since, vacancy->horizon)
       || elector_member_find_sign_of_life (whole, since, vacancy->horizon) != NULL
       || elector_case_find_own (loss, ELECTOR_FACTS_ACTIVITY, since, G_MAXINT64) != NULL
       || elector_case_find_own (loss, trouble, vacancy->detected - 2 * loss->timeout, since) != NULL)
-    return NOTHING;
+    return ELECTOR_OBSERVED_NOTHING;
   if (vacancy->timers->deadline > 0 && vacancy->timers->deadline < loss->timeout)
-    return note (evidence, SEEN (ENDED_OR_HUNG), 0, vacancy->after->elected, NULL);
-  return is_elected_by (loss, ELECTOR_ELECTION_VOTE)
-             ? note (evidence, SEEN (SILENT_END), 0, vacancy->doubt, vacancy->after->elected)
-             : NOTHING;
+    return elector_evidence_note (evidence, ELECTOR_OBSERVED_ENDED_OR_HUNG, 0, vacancy->after->elected, NULL);
+  return elector_case_is_elected_by (loss, ELECTOR_ELECTION_VOTE)
+             ? elector_evidence_note (evidence, ELECTOR_OBSERVED_SILENT_END, 0, vacancy->doubt, vacancy->after->elected)
+             : ELECTOR_OBSERVED_NOTHING;
 }
 
 const ElectorObserver elector_process_observers[] = {

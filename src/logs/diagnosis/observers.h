@@ -8,9 +8,6 @@
 #include "logs/diagnosis/case.h"
 #include "logs/diagnosis/observations.h"
 
-#define SEEN(name) ELECTOR_OBSERVED_##name
-#define NOTHING SEEN (NOTHING)
-
 typedef struct
 {
   ElectorObservation (*observe) (const ElectorCase *loss, ElectorEvidence *evidence);
@@ -34,7 +31,7 @@ const ElectorFact *elector_case_find_delay (const ElectorCase *loss, ElectorFact
 const ElectorFact *elector_case_find_overdue_line (const ElectorCase *loss);
 
 static inline void
-blame (ElectorEvidence *self, guint member, const ElectorFact *line)
+elector_evidence_blame (ElectorEvidence *self, guint member, const ElectorFact *line)
 {
   if (member != 0 && self->n_culprits < G_N_ELEMENTS (self->culprits))
     self->culprits[self->n_culprits++] = (guint16) member;
@@ -45,36 +42,36 @@ blame (ElectorEvidence *self, guint member, const ElectorFact *line)
 
 /* Records whom an observation is about, and its lines. Any of them may be absent. */
 static inline ElectorObservation
-note (ElectorEvidence *self, ElectorObservation observation, guint member, const ElectorFact *line,
-      const ElectorFact *other)
+elector_evidence_note (ElectorEvidence *self, ElectorObservation observation, guint member, const ElectorFact *line,
+                       const ElectorFact *other)
 {
-  blame (self, member, line);
+  elector_evidence_blame (self, member, line);
   elector_evidence_quote (self, other);
   return observation;
 }
 
 static inline gboolean
-ends_by (const ElectorCase *loss, ElectorFactKind kind)
+elector_case_ends_by (const ElectorCase *loss, ElectorFactKind kind)
 {
   return loss->step_down != NULL && loss->step_down->kind == kind;
 }
 
 static inline gboolean
-is_elected_by (const ElectorCase *loss, ElectorElection election)
+elector_case_is_elected_by (const ElectorCase *loss, ElectorElection election)
 {
   return loss->cluster->system->election == election;
 }
 
 /* Whether the old leader's own log gives no reason for the loss. */
 static inline gboolean
-lacks_own_reason (const ElectorCase *loss)
+elector_case_lacks_own_reason (const ElectorCase *loss)
 {
   return loss->step_down == NULL
-         || (ends_by (loss, ELECTOR_FACT_START) && loss->step_down->time > loss->vacancy->detected);
+         || (elector_case_ends_by (loss, ELECTOR_FACT_START) && loss->step_down->time > loss->vacancy->detected);
 }
 
 static inline gboolean
-has_other_successor (const ElectorCase *loss)
+elector_case_has_other_successor (const ElectorCase *loss)
 {
   return loss->vacancy->after != NULL && loss->vacancy->after->leader != loss->leader_number;
 }
