@@ -274,5 +274,6 @@ elector_judge_fold (ElectorState *state, const ElectorRecord *record)
   fold_stability (&self->stability, record);
   self->dirty |= record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_LEADER
                  || record->kind == ELECTOR_RECORD_GROUP || record->kind == ELECTOR_RECORD_START
+                 || record->kind == ELECTOR_RECORD_LOSS || record->kind == ELECTOR_RECORD_PACKET_LOSS
                  || (record->kind == ELECTOR_RECORD_VALUE && state->config->protocol->read_replicas != NULL);
 }

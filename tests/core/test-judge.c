@@ -345,7 +345,7 @@ test_all_up (void)
   elector_fixture_do (stuck, "loss 0%");
   elector_fixture_run (stuck, "60s");
   assert_verdict (stuck, ELECTOR_PROPERTY_AVAILABILITY, ELECTOR_VERDICT_BROKEN,
-                  "No leader for 6.3 s: 5 connected nodes are up, since 0.00 s. The option “try-once” gives up this "
+                  "No leader for 6.2 s: 5 connected nodes are up, since 1.00 s. The option “try-once” gives up this "
                   "guarantee.");
 }
 

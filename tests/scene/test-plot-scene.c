@@ -159,7 +159,7 @@ test_move (void)
   g_assert_cmpuint (elector_plot_scene_get_dot (scene, &pick)->id, ==, 4);
 }
 
-/* Nothing on it, and no room for it: it is still a plot. */
+/* Nothing on it, and no room for it: it is still a plot, without a scale. */
 static void
 test_degenerate (void)
 {
@@ -167,7 +167,8 @@ test_degenerate (void)
   ElectorPlotPick pick;
 
   elector_plot_scene_place (scene, 0, 0, 0, 8, 18);
-  check_axis (&scene->x, 0, 1);
+  g_assert_cmpfloat (scene->x.low, <, scene->x.high);
+  g_assert_cmpuint (scene->x.ticks->len, ==, 0);
   g_assert_cmpfloat (scene->width, >, 0);
   g_assert_false (elector_plot_scene_find (scene, 0, 0, 1e9, &pick));
 }
