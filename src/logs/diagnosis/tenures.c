@@ -596,6 +596,21 @@ recalls_past_tenure (const Finder *self, guint leader, guint32 term)
   return has_left_term || state->own->term_max > term;
 }
 
+/* Whether a monitor that was frozen reports a failover from before the logs. It reads the backlog of its peers'
+ * messages in one go, so it arrives at the current leader within a second, which is too soon for another failover. */
+static gboolean
+is_monitor_backlog (const Finder *self, const ElectorFact *fact)
+{
+  const ElectorMember *writer = elector_cluster_get_member (self->cluster, fact->member);
+  const ElectorFact *last = NULL;
+
+  if (self->cluster->system->election != ELECTOR_ELECTION_MONITOR || self->current == NULL || fact->previous == 0
+      || self->members[fact->previous].own != NULL)
+    return FALSE;
+  last = elector_member_find_last (writer, ELECTOR_FACT_BIT (LEADER), fact->time, fact->time + ELECTOR_SEC);
+  return last != NULL && last > fact && last->peer == self->current->leader;
+}
+
 static void
 read_belief (Finder *self, const ElectorFact *fact)
 {
@@ -603,6 +618,8 @@ read_belief (Finder *self, const ElectorFact *fact)
   guint leader = fact->peer != 0 ? fact->peer : fact->member;
   guint32 term = find_belief_term (self, leader, fact);
 
+  if (is_monitor_backlog (self, fact))
+    return;
   if (fact->previous != 0 && fact->previous != leader)
     read_implied (self, fact->previous, fact);
   if (term != 0 && recalls_past_tenure (self, leader, term))

@@ -56,6 +56,11 @@ class Links(DiagnosisTest):
         incidents = self.diagnose(since(load("vault-link-then-freeze"), "00:39:22"))["incidents"]
         self.assertEqual([incident["new_leader"] for incident in incidents], ["n3", "n3", "n1"])
 
+    def test_a_sentinel_that_wakes_reports_no_new_failover(self):
+        for clock in "11:33:43", "11:33:45":
+            incidents = self.diagnose(since(load("sentinel-former-master-promoted"), clock))["incidents"]
+            self.assertEqual([incident["old_leader"] for incident in incidents], ["n2", "n3"])
+
     def test_a_winner_without_followers_ends_no_outage(self):
         (incident,) = self.diagnose(load("zookeeper-62s-split"))["incidents"]
         self.assertAlmostEqual(incident["write_downtime_ms"], 61900, delta=2000)
