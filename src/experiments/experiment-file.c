@@ -278,8 +278,7 @@ write_scenario (const ElectorExperiment *self, GKeyFile *keys)
     parts.description = g_strdup (self->description);
   scenario = elector_scenario_new (&parts);
   elector_scenario_write (scenario, keys, FALSE);
-  if (elector_scenario_get_product (scenario) != NULL) /* Its limits qualify the results. */
-    elector_scenario_write_product (scenario, keys);
+  elector_scenario_write_product (scenario, keys); /* Its limits qualify the results. */
 }
 
 /* The text of a file that elector_experiment_new_from_data() makes an equal experiment of. Title and description are

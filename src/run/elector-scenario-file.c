@@ -630,15 +630,15 @@ write_system (GKeyFile *keys, const ElectorScenarioParts *parts, gboolean comple
       g_key_file_set_boolean (keys, "rules", protocol->rules[i].id, TRUE);
 }
 
-/* A scenario file names no product, so it must state the product's timeout if its run depends on that. A saved run names
- * its product, but may get packet loss later. Earlier releases refuse the key, so it is left out otherwise. */
+/* The user's own timeout is always written, because a sweep or a later fault may add packet loss. Earlier releases refuse
+ * the key, so the product's timeout is written only where a scenario, which may name no product, depends on it. */
 static void
 write_connection_timeout (ElectorScenario *self, GKeyFile *keys, gboolean is_run)
 {
   ElectorTime timeout = elector_scenario_get_network (self)->connection_timeout;
   const ElectorSystemPreset *preset = elector_scenario_get_preset (self)->preset;
   gboolean is_products = preset != NULL && preset->connection_timeout == timeout;
-  gboolean is_needed = is_run ? !is_products : elector_scenario_has_loss (self, ELECTOR_FAULT_PACKET_LOSS);
+  gboolean is_needed = !is_products || (!is_run && elector_scenario_has_loss (self, ELECTOR_FAULT_PACKET_LOSS));
 
   if (timeout > 0 && is_needed)
     elector_run_file_set (keys, "network", "connection-timeout", elector_format_duration (timeout));

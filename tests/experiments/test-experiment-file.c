@@ -194,6 +194,23 @@ test_write_product (void)
     }
 }
 
+/* A scenario may name its product without taking the preset, and only the sweep may bring the packet loss. */
+static void
+test_write_product_of_scenario (void)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorExperiment) experiment = elector_experiment_new_from_data (
+    "[elector]\nversion=1\n[run]\nalgorithm=raft\nproduct=etcd\nuntil=60s\n[network]\nconnection-timeout=100s\n"
+    "[experiment]\nmeasure=outage\nsweep=packet-loss\nvalues=0%,50%\n", -1, "f", &error);
+  g_autofree char *saved = NULL;
+
+  g_assert_no_error (error);
+  check_round_trip (experiment);
+  saved = elector_experiment_to_data (experiment);
+  g_assert_nonnull (strstr (saved, "\nproduct=etcd\n"));
+  g_assert_nonnull (strstr (saved, "\nconnection-timeout=100s\n"));
+}
+
 static void
 test_write (void)
 {
@@ -297,6 +314,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/experiment-file/scenario", test_scenario);
   g_test_add_func ("/experiment-file/write", test_write);
   g_test_add_func ("/experiment-file/write-product", test_write_product);
+  g_test_add_func ("/experiment-file/write-product-of-scenario", test_write_product_of_scenario);
   g_test_add_func ("/experiment-file/write-others", test_write_others);
   g_test_add_func ("/experiment-file/protocols", test_protocols);
   g_test_add_func ("/experiment-file/kind", test_kind);
