@@ -54,8 +54,15 @@ check_shards (ElectorResults *const *shards, const char *const *names, guint n_s
   for (guint i = 0; i < n_shards; i++)
     {
       const ElectorResults *shard = shards[i];
+      gboolean is_same = is_same_experiment (shards[0]->experiment, shard->experiment);
 
-      if (!is_same_experiment (shards[0]->experiment, shard->experiment) || shard->n_parts != shards[0]->n_parts)
+      /* The same command means another experiment if a release has corrected a product's model. */
+      if (!is_same && shard->producer != shards[0]->producer)
+        return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                               _ ("%s and %s come from different releases, and describe different experiments; "
+                                  "make all shards with one release"),
+                               names[0], names[i]);
+      if (!is_same || shard->n_parts != shards[0]->n_parts)
         return elector_refuse (error, ELECTOR_ERROR_RANGE,
                                _ ("%s: the shard belongs to a different experiment from "
                                   "%s"),

@@ -176,7 +176,7 @@ class Format(ShardCase):
         # The first release measured something else under this name.
         (self.folder / 'new').write_bytes(self.output('experiment', 'raft-timeouts', '--runs=3', '--shard=2/2'))
         self.assert_refused('merge', RELEASES / '47fa99e/shards/raft-timeouts/1', self.folder / 'new',
-                            words=['different experiment'])
+                            words=['different releases', 'different experiments'])
 
 
 if __name__ == '__main__':
