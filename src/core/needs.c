@@ -37,7 +37,7 @@ elector_topology_find_ring_gap (const ElectorTopology *self, ElectorLink *gap)
     {
       gap->from = elector_config_get_ring_node (self->config, i);
       gap->to = elector_config_get_ring_node (self->config, (i + step) % n);
-      if (!elector_network_is_open (self->network, gap->from, gap->to))
+      if (!elector_topology_is_open (self, gap->from, gap->to))
         return TRUE;
     }
   return FALSE;

@@ -46,8 +46,8 @@ elector_topology_ignore_brief_pauses (ElectorTopology *self)
     count_nodes (self);
 }
 
-static gboolean
-is_open (const ElectorTopology *self, guint from, guint to)
+gboolean
+elector_topology_is_open (const ElectorTopology *self, guint from, guint to)
 {
   if (self->cuts_lossy_links && from != to)
     return elector_network_can_deliver (self->network, (ElectorNodeId) from, (ElectorNodeId) to);
@@ -57,8 +57,8 @@ is_open (const ElectorTopology *self, guint from, guint to)
 gboolean
 elector_topology_connects (const ElectorTopology *self, guint one, guint other)
 {
-  return elector_topology_is_up (self, one) && elector_topology_is_up (self, other) && is_open (self, one, other)
-         && is_open (self, other, one);
+  return elector_topology_is_up (self, one) && elector_topology_is_up (self, other)
+         && elector_topology_is_open (self, one, other) && elector_topology_is_open (self, other, one);
 }
 
 static guint
@@ -97,6 +97,6 @@ elector_topology_count_reach (const ElectorTopology *self, guint node)
 gboolean
 elector_topology_delivers (const ElectorTopology *self, guint from, guint to)
 {
-  return elector_topology_is_up (self, to) && is_open (self, from, to)
-         && (self->config->protocol->get_half_open_time == NULL || is_open (self, to, from));
+  return elector_topology_is_up (self, to) && elector_topology_is_open (self, from, to)
+         && (self->config->protocol->get_half_open_time == NULL || elector_topology_is_open (self, to, from));
 }

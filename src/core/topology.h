@@ -66,6 +66,9 @@ elector_topology_is_beside (const ElectorTopology *self, guint node, guint membe
   return member == ELECTOR_NO_NODE || self->network->groups[node - 1] == self->network->groups[member - 1];
 }
 
+/* Whether a link passes messages in one direction, whatever the condition of its nodes. */
+gboolean elector_topology_is_open (const ElectorTopology *self, guint from, guint to);
+
 /* Whether both nodes are up, and messages pass between them in both directions. */
 gboolean elector_topology_connects (const ElectorTopology *self, guint one, guint other);
 

@@ -21,6 +21,16 @@ count_stores_up (const ElectorTopology *topology, const ElectorNodeSet *stores, 
 
 /* --- What is missing --- */
 
+/* Whether the need would be met if no link lost everything. */
+static gboolean
+is_loss_to_blame (const ElectorTopology *topology)
+{
+  ElectorTopology lossless = *topology;
+
+  lossless.cuts_lossy_links = FALSE;
+  return elector_need_is_met (&lossless);
+}
+
 static char *
 format_missing_majority (const ElectorTopology *topology)
 {
@@ -37,7 +47,7 @@ format_missing_majority (const ElectorTopology *topology)
     largest = MAX (largest, topology->n_up_in_group[network->groups[i]]);
   if (largest < quorum)
     return g_strdup_printf (_ ("No side has a majority: a leader needs %u nodes that are up and connected."), quorum);
-  if (topology->cuts_lossy_links)
+  if (is_loss_to_blame (topology))
     return g_strdup_printf (_ ("Links lose every message, so no node reaches the %u nodes that a leader needs."),
                             quorum);
   return g_strdup_printf (_ ("Links are cut, so no node reaches the %u nodes that a leader needs."), quorum);

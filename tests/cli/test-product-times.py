@@ -105,6 +105,13 @@ class TotalLoss(Files):
         # Links that still deliver something count as connected.
         self.assertRegex(ask('run --preset=etcd -n 3 -f "20s loss 99%" -u 60s --no-outlook'), claims)
 
+    def test_loss_is_blamed_only_where_it_matters(self):
+        cuts = '-f "4s crash 4,5" -f "4s loss 4-5 100%" -f "5s cut 1-2" -f "5s cut 1-3" -f "5s cut 2-3"'
+        self.assertIn('Links are cut', ask(f'run raft -n 5 {cuts} -u 30s --beats --no-outlook'))
+
+    def test_total_loss_breaks_a_ring(self):
+        self.assertIn('The ring is broken', ask('run ring -n 3 -f "20s loss leader 100%" -u 80s --no-outlook'))
+
     def test_an_example_keeps_the_timeout(self):
         row = json.loads(ask('forecast etcd --runs=1 --json --until=30s -f "packet-loss 60%"'))[0]['failures'][0]
         self.assertIn('connection-timeout=5s', row['scenario'])
