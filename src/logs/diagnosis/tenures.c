@@ -11,6 +11,9 @@
 /* How many later facts are searched for the term of a line that names none. */
 #define TERM_LOOKAHEAD 20
 
+/* How many later facts are searched for the end of a monitor's backlog. The bound keeps the search linear. */
+#define BACKLOG_LOOKAHEAD 200
+
 /* A leader that is replaced within this time of its restart has not resumed: the failover was already under way. */
 #define RESUMPTION_MIN (3 * ELECTOR_SEC)
 
@@ -286,8 +289,7 @@ is_stale (const Finder *self, guint leader, const ElectorFact *fact)
     return TRUE;
 
   /* Monitors may promote a former leader that never stepped down, which then has no change of role to log. */
-  if (self->cluster->system->election == ELECTOR_ELECTION_MONITOR && fact->previous == self->current->leader
-      && self->members[self->current->leader].is_doubted)
+  if (self->cluster->system->election == ELECTOR_ELECTION_MONITOR && fact->previous == self->current->leader)
     return FALSE;
 
   /* The leader's own log would show a new election. */
@@ -596,19 +598,22 @@ recalls_past_tenure (const Finder *self, guint leader, guint32 term)
   return has_left_term || state->own->term_max > term;
 }
 
-/* Whether a monitor that was frozen reports a failover from before the logs. It reads the backlog of its peers'
- * messages in one go, so it arrives at the current leader within a second, which is too soon for another failover. */
+/* Whether a monitor that was frozen reports a failover from before the current tenure, which it has not heard of yet.
+ * It reads the backlog of its peers' messages in one go, so it names the current leader within a second, which is too
+ * soon for another failover. */
 static gboolean
 is_monitor_backlog (const Finder *self, const ElectorFact *fact)
 {
   const ElectorMember *writer = elector_cluster_get_member (self->cluster, fact->member);
-  const ElectorFact *last = NULL;
+  const ElectorFact *end = elector_member_get_fact (writer, 0) + writer->facts->len;
+  gboolean is_behind = self->current != NULL && self->members[fact->member].view != self->current;
 
-  if (self->cluster->system->election != ELECTOR_ELECTION_MONITOR || self->current == NULL || fact->previous == 0
-      || self->members[fact->previous].own != NULL)
+  if (self->cluster->system->election != ELECTOR_ELECTION_MONITOR || fact->previous == 0 || !is_behind)
     return FALSE;
-  last = elector_member_find_last (writer, ELECTOR_FACT_BIT (LEADER), fact->time, fact->time + ELECTOR_SEC);
-  return last != NULL && last > fact && last->peer == self->current->leader;
+  for (const ElectorFact *later = fact + 1; later < MIN (end, fact + BACKLOG_LOOKAHEAD); later++)
+    if (later->kind == ELECTOR_FACT_LEADER && later->peer == self->current->leader)
+      return later->time - fact->time <= ELECTOR_SEC;
+  return FALSE;
 }
 
 static void
@@ -619,7 +624,14 @@ read_belief (Finder *self, const ElectorFact *fact)
   guint32 term = find_belief_term (self, leader, fact);
 
   if (is_monitor_backlog (self, fact))
-    return;
+    {
+      ElectorTenure *past = self->members[leader].own;
+
+      /* The line still shows that the monitors had adopted that leader. */
+      if (past != NULL && past != self->current)
+        state->view = past;
+      return;
+    }
   if (fact->previous != 0 && fact->previous != leader)
     read_implied (self, fact->previous, fact);
   if (term != 0 && recalls_past_tenure (self, leader, term))

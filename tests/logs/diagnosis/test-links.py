@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Broken links in whole logs of real servers, against what was done to them: test-links.py ELECTOR_CLI"""
 
+import itertools
 import json
 import random
 import re
@@ -60,6 +61,16 @@ class Links(DiagnosisTest):
         for clock in "11:33:43", "11:33:45":
             incidents = self.diagnose(since(load("sentinel-former-master-promoted"), clock))["incidents"]
             self.assertEqual([incident["old_leader"] for incident in incidents], ["n2", "n3"])
+
+    def test_a_backlog_adds_no_failover(self):
+        files = load("sentinel-former-master-promoted")
+        late = re.sub(r"11:33:(45|5[12])\.\d+", "11:33:58.624", files["s1.log"])
+        others = [], ["n1.log"], ["n2.log"], ["n3.log"], ["n1.log", "n2.log", "n3.log"], ["s2.log", "s3.log"]
+        for s1, names in itertools.product((files["s1.log"], late), others):
+            with self.subTest(names=names, is_late=s1 is late):
+                incidents = self.diagnose({**{name: files[name] for name in names}, "s1.log": s1})["incidents"]
+                self.assertEqual(len(incidents), 3)
+                self.assertEqual(incidents[0]["old_leader"], incidents[2]["new_leader"])
 
     def test_a_winner_without_followers_ends_no_outage(self):
         (incident,) = self.diagnose(load("zookeeper-62s-split"))["incidents"]
