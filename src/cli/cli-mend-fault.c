@@ -86,7 +86,7 @@ elector_cli_mend_fault (const char *typed, const ElectorConfig *config, gboolean
   respell (&text, "(?<= )[a-z]+(?= \\d)", (Lookup) { keywords, NULL });
 
   /* A plural, like "followers", is not the one node that a role names. */
-  respell (&text, "(?:^(?:\\d\\S* )?+[a-z]+|\\G(?!^)).*?\\K(?<!for )\\b[a-z]{2,}[a-rt-z]\\b",
+  respell (&text, "(?:^(?:\\d\\S* )?+[a-z]+|\\G(?!^)).*?\\K(?<!for )\\b(?!for\\b)[a-z]{2,}[a-rt-z]\\b",
            (Lookup) { targets, mending });
   rewrite (&text, "(\\bpartition \\d+(?:,\\d+)+)[ /;]+(?=\\d[\\d,]*(?: for|$))", "\\1|");
 

@@ -122,6 +122,9 @@ class Corrections(FolderCase):
                 self.assertNotIn('Try:', errors)
                 self.assertIn(choice, errors)
 
+    def test_a_keyword_is_no_misspelled_role(self):
+        self.assertNotIn(b'follower', call('run', 'raft', '-f', '3s packet-loss 100% for 4s')[2])
+
     def suggest(self, line):
         """Returns the words of the suggestion, or None."""
         errors = call(*shlex.split(line), cwd=self.folder)[2].decode()
