@@ -243,8 +243,11 @@ explain_absence (const ElectorResults *results, guint i, guint shortest_run)
 
   if (elector_results_explain_unknown (results, i) != NULL)
     return g_strdup (_("The time is unknown"));
-  /* Translators: a duration */
-  return g_strdup_printf (_("No leader in %s"), time);
+  /* The old leader may simply have kept its place. */
+  if (elector_setting_awaits_replacement (elector_experiment_get_setting (results->experiment, i)))
+    /* Translators: here and in the next, %s is a duration */
+    return g_strdup_printf (_("No failover completed in %s"), time);
+  return g_strdup_printf (_("At least %s in every run"), time);
 }
 
 /* Puts the runs of a setting into a row: each where its value is, and those with nearly the same, up to a factor or a

@@ -178,6 +178,21 @@ test_findings (void)
   g_assert_cmpfloat (compare (messages, 8, 17, 50), >, 10); /* the lowest node of bully, and the highest */
 }
 
+/* A leader that a short pause does not depose has no failover, which does not mean that there was no leader. */
+static void
+test_row_without_failover (void)
+{
+  g_autoptr (ElectorExperiment) experiment = elector_experiment_new_from_data (
+    "[elector]\nversion=1\n[run]\nalgorithm=raft\n[faults]\n1=5s pause leader for 100ms\n"
+    "[experiment]\nmeasure=downtime\nruns=2\n", -1, "f", NULL);
+  g_autoptr (ElectorResults) results = elector_results_new (experiment, 1, 1, NULL);
+  g_autoptr (ElectorPlotScene) scene = NULL;
+
+  elector_results_run (results, 1, NULL);
+  scene = elector_results_plot_new_rows (results);
+  g_assert_true (g_str_has_prefix (elector_plot_scene_get_curve (scene, 0)->absence, "No failover completed in 20"));
+}
+
 /* Every run that was not given up is a dot, at its value, and in the row of its setting, however many there are. */
 #define N_RUNS 500
 
@@ -501,6 +516,8 @@ test_product_times (void)
       g_assert_cmpuint (elector_plot_scene_get_curve (scene, 0)->dots->len, ==, cases[i].n_dots);
       g_assert_cmpstr (elector_plot_scene_get_curve (scene, 0)->absence, ==, cases[i].absence);
       g_assert_true ((scene->x.ticks->len > 0) == (cases[i].n_dots > 0));
+      if (cases[i].absence != NULL)
+        g_assert_null (strstr (gtk_label_get_label (ui_fixture_get_child (lab.view, "status")), "Each dot"));
       lab_clear (&lab);
     }
 }
@@ -699,6 +716,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/lab-page/all", test_all);
   g_test_add_func ("/lab-page/findings", test_findings);
   g_test_add_func ("/lab-page/rows", test_rows);
+  g_test_add_func ("/lab-page/row-without-failover", test_row_without_failover);
   g_test_add_func ("/lab-page/show-run", test_show_run);
   g_test_add_func ("/lab-page/scrolling", test_scrolling);
   g_test_add_func ("/lab-page/experts", test_experts);

@@ -133,6 +133,15 @@ append_notes (GtkLabel *status, const ElectorResults *results)
   gtk_label_set_label (status, g_strchomp (text->str));
 }
 
+static gboolean
+has_dots (const ElectorPlotScene *scene)
+{
+  for (guint i = 0; i < scene->curves->len; i++)
+    if (elector_plot_scene_get_curve (scene, i)->dots->len > 0)
+      return TRUE;
+  return FALSE;
+}
+
 static void
 show_results (ElectorExperimentView *self)
 {
@@ -147,7 +156,9 @@ show_results (ElectorExperimentView *self)
   elector_plot_set_scene (self->curves, has_rows ? elector_results_plot_new (results) : NULL, describe_cb, self);
   gtk_widget_set_visible (GTK_WIDGET (self->curves), has_rows);
   gtk_widget_set_visible (GTK_WIDGET (self->outcome), results != NULL);
-  if (has_rows)
+  if (has_rows && !has_dots (elector_plot_get_scene (self->plot)))
+    gtk_label_set_label (self->status, "");
+  else if (has_rows)
     gtk_label_set_label (self->status, _("Each dot is a run, which you can open. The line marks the median."));
   else if (results != NULL)
     gtk_label_set_label (self->status, _("Each dot and each number below is a run, which you can open."));
