@@ -57,6 +57,13 @@ class Links(DiagnosisTest):
         incidents = self.diagnose(since(load("vault-link-then-freeze"), "00:39:22"))["incidents"]
         self.assertEqual([incident["new_leader"] for incident in incidents], ["n3", "n3", "n1"])
 
+    def test_canceled_streams_show_no_partition(self):
+        """The filter drops the lines of the leader's shutdown, but keeps those about its streams."""
+        files = {name: "".join(re.findall(r"(?m)^.*became.*\n", text))
+                 for name, text in read_recording("etcd-3.5").items()}
+        (incident,) = [found for found in self.diagnose(files)["incidents"] if "T03:02:40" in (found["end"] or "")]
+        self.assertNotEqual(incident["cause"], "partition")
+
     def test_a_sentinel_that_wakes_reports_no_new_failover(self):
         for clock in "11:33:43", "11:33:45":
             incidents = self.diagnose(since(load("sentinel-former-master-promoted"), clock))["incidents"]
