@@ -597,7 +597,8 @@ replace_algorithms (ElectorExperiment **experiment, const Options *options, GErr
     return TRUE;
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                          _("--shard with --algorithm needs an experiment that a file can describe: one sweep, with at "
-                           "most one Python program and no command"));
+                           "most one Python program and no command; beside a program, the other algorithms must have "
+                           "their default settings"));
 }
 
 /* An experiment that has a name or a file, or the downtime of the algorithms. name may be NULL. */

@@ -8,6 +8,7 @@
 #include "script/script.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 static const ElectorProtocol *
 get_protocol (const ElectorExperiment *experiment, guint i)
@@ -26,13 +27,33 @@ copy_header (const ElectorExperiment *other)
   return self;
 }
 
-/* A file holds one program, which is that of its scenario. */
+/* Whether the original's algorithm gets all of its settings and faults back from a scenario with another algorithm. */
+static gboolean
+can_restore (ElectorScenario *original, ElectorScenario *adopted)
+{
+  const ElectorConfig *config = elector_scenario_get_config (original);
+  g_auto (ElectorScenarioParts) parts = { 0 };
+  guint n_faults = 0;
+
+  if (elector_scenario_get_config (adopted)->protocol == config->protocol)
+    return TRUE;
+  elector_scenario_get_faults (original, &n_faults);
+  elector_scenario_parts_copy (&parts, adopted);
+  elector_scenario_parts_set_protocol (&parts, config->protocol);
+  return elector_scenario_get_preset (original)->preset == NULL && parts.faults->len == n_faults
+         && parts.config.rules == config->rules
+         && memcmp (parts.config.parameters, config->parameters, sizeof config->parameters) == 0;
+}
+
+/* A file holds one program, which is that of its scenario. If the original algorithm would lose settings there, it gets
+ * a sweep of its own, and no file describes the result. */
 static ElectorExperiment *
 sweep_again (const ElectorExperiment *other, const ElectorProtocol *const *protocols, guint n_protocols, GError **error)
 {
   g_autoptr (ElectorExperiment) self = copy_header (other);
   g_autoptr (ElectorScenario) scenario = NULL;
   ElectorSweep sweep = *other->sweep;
+  ElectorSweep original = *other->sweep;
   ElectorScenarioParts parts;
   guint n_own = 0;
 
@@ -51,7 +72,13 @@ sweep_again (const ElectorExperiment *other, const ElectorProtocol *const *proto
                       elector_scenario_get_config (scenario)->protocol->id);
       return NULL;
     }
-  if (!elector_experiment_add_sweep (self, &sweep, error))
+  original.protocols = 0;
+  if (!can_restore (original.scenario, scenario))
+    original.protocols =
+        sweep.protocols & elector_registry_get_bit (elector_scenario_get_config (original.scenario)->protocol);
+  sweep.protocols &= ~original.protocols;
+  if (!elector_experiment_add_sweep (self, &sweep, error)
+      || (original.protocols != 0 && !elector_experiment_add_sweep (self, &original, error)))
     return NULL;
   self->text = n_own <= 1 ? elector_experiment_to_data (self) : NULL;
   return g_steal_pointer (&self);

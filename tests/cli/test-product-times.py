@@ -150,6 +150,23 @@ class TotalLoss(Files):
         self.assertEqual(('time_unknown' in first, 'time_unknown' in second), (True, False))
 
 
+class BesideProgram(Files):
+    PROGRAM = Path(__file__).parents[2] / 'data/assignments/bully-reference.py'
+
+    def test_the_file_keeps_its_settings(self):
+        systems = ('preset=mongodb', 'algorithm=raft\n[raft]\nelection-timeout=2s..3s',
+                   'algorithm=raft\n[rules]\npre-vote=true', 'algorithm=raft')
+        for system in systems:
+            with self.subTest(system=system):
+                self.path.write_text(f'[elector]\nversion=1\n[run]\nuntil=40s\n{system}\n[faults]\n'
+                                     '1=20s crash leader\n[experiment]\nmeasure=outage\n')
+                line = f'experiment --runs=2 {self.path} -a raft'
+                alone, = json.loads(ask(f'{line} --json'))
+                self.assertEqual(json.loads(ask(f'{line},{self.PROGRAM} --json'))[-1], alone)
+                status = call(*shlex.split(f'{line},{self.PROGRAM} --shard=1/2'))[0]
+                self.assertEqual(status, 0 if system == 'algorithm=raft' else 2)
+
+
 class MongoDBOutage(Case):
     LINE = '--preset=mongodb -f "20s crash leader"'
 
