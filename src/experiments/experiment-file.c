@@ -144,15 +144,6 @@ read_sweep (Reader *self, GError **error)
   return check_commas (self, text, error);
 }
 
-/* A declared leader is that of one seed only, so it does not count. */
-static gboolean
-names_leader (const Reader *self)
-{
-  guint index = elector_scenario_find_leader_fault (self->sweep.scenario);
-
-  return index != G_MAXUINT && elector_scenario_get_faults (self->sweep.scenario, &(guint) { 0 })[index].roles != 0;
-}
-
 static gboolean
 read_crash (Reader *self, GError **error)
 {
@@ -165,7 +156,7 @@ read_crash (Reader *self, GError **error)
   if (crash != NULL && self->sweep.crash.low < 1)
     return elector_key_reader_complain (&self->keys, "crash", error,
                                         _("there is no leader at the start, so the crash must come later"));
-  if (crash == NULL && (self->quantity->flags & ELECTOR_QUANTITY_NEEDS_CRASH) != 0 && !names_leader (self))
+  if ((self->quantity->flags & ELECTOR_QUANTITY_NEEDS_CRASH) != 0 && !elector_sweep_strikes_leader (&self->sweep))
     return elector_key_reader_complain (&self->keys, "measure", error,
                                         _("measuring “%s” requires a leader crash, like “crash=5s..6s”"),
                                         self->quantity->id);

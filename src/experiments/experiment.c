@@ -296,6 +296,16 @@ add_protocols (ElectorExperiment *self, const ElectorSweep *sweep, guint32 proto
   return TRUE;
 }
 
+/* Whether a fault strikes the leader in every run. A declared leader is that of one seed only, so it does not count. */
+gboolean
+elector_sweep_strikes_leader (const ElectorSweep *self)
+{
+  guint index = elector_scenario_find_leader_fault (self->scenario);
+  const ElectorFault *faults = elector_scenario_get_faults (self->scenario, &(guint) { 0 });
+
+  return self->crashes || (index != G_MAXUINT && faults[index].roles != 0);
+}
+
 /* Adds a setting for each algorithm, the scenario's own first, and each value. Errors: ELECTOR_ERROR; then settings may
  * have been added. */
 gboolean

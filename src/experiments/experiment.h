@@ -108,6 +108,7 @@ typedef struct _ElectorSweep
 gboolean elector_sweep_check_commas (const char *list, gboolean (*is_possible) (const char *value, gpointer data),
                                      gpointer data, GError **error);
 gboolean elector_sweep_takes_value (const char *value, gpointer sweep);
+gboolean elector_sweep_strikes_leader (const ElectorSweep *self);
 gboolean elector_experiment_add_sweep (ElectorExperiment *self, const ElectorSweep *sweep, GError **error);
 gboolean elector_experiment_set_protocols (ElectorExperiment *self, guint32 protocols, GError **error);
 ElectorExperiment *elector_experiment_new_for_scenario (ElectorScenario *scenario,

@@ -178,21 +178,6 @@ test_findings (void)
   g_assert_cmpfloat (compare (messages, 8, 17, 50), >, 10); /* the lowest node of bully, and the highest */
 }
 
-/* A leader that a short pause does not depose has no failover, which does not mean that there was no leader. */
-static void
-test_row_without_failover (void)
-{
-  g_autoptr (ElectorExperiment) experiment = elector_experiment_new_from_data (
-    "[elector]\nversion=1\n[run]\nalgorithm=raft\n[faults]\n1=5s pause leader for 100ms\n"
-    "[experiment]\nmeasure=downtime\nruns=2\n", -1, "f", NULL);
-  g_autoptr (ElectorResults) results = elector_results_new (experiment, 1, 1, NULL);
-  g_autoptr (ElectorPlotScene) scene = NULL;
-
-  elector_results_run (results, 1, NULL);
-  scene = elector_results_plot_new_rows (results);
-  g_assert_true (g_str_has_prefix (elector_plot_scene_get_curve (scene, 0)->absence, "No failover completed in 20"));
-}
-
 /* Every run that was not given up is a dot, at its value, and in the row of its setting, however many there are. */
 #define N_RUNS 500
 
@@ -520,6 +505,27 @@ test_product_times (void)
         g_assert_null (strstr (gtk_label_get_label (ui_fixture_get_child (lab.view, "status")), "Each dot"));
       lab_clear (&lab);
     }
+}
+
+/* The Lab measures what the file asks for, also where a fault takes the place of "crash". A leader that a short pause
+ * does not depose has no failover, which does not mean that there was no leader. */
+static void
+test_row_without_failover (void)
+{
+  const ElectorPlotScene *scene = NULL;
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  open_text (&lab,
+             "[elector]\nversion=1\n[run]\nalgorithm=raft\n[faults]\n1=5s pause leader for 100ms\n"
+             "[experiment]\nmeasure=downtime\n",
+             "pause.elector");
+  start (&lab, 2);
+  ui_fixture_wait_until (is_done, lab.view);
+  scene = elector_plot_get_scene (get_plot (&lab));
+  g_assert_cmpuint (elector_plot_scene_get_curve (scene, 0)->dots->len, ==, 0);
+  g_assert_true (g_str_has_prefix (elector_plot_scene_get_curve (scene, 0)->absence, "No failover completed in 20"));
+  lab_clear (&lab);
 }
 
 /* What the form says is in the text, and what is in the text the form says, whatever was set in it. */

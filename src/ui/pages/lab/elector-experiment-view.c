@@ -503,7 +503,7 @@ elector_experiment_view_select (ElectorExperimentView *self, guint entry)
   file = get_entry (self)->file;
   show_texts (self);
   gtk_widget_set_visible (GTK_WIDGET (self->measure), get_entry (self)->preset == NULL);
-  elector_measures_offer (self->measure, file == NULL || file->sweep->crashes,
+  elector_measures_offer (self->measure, file == NULL || elector_sweep_strikes_leader (file->sweep),
                           get_results (self) != NULL ? get_results (self)->experiment->quantity
                           : file != NULL             ? file->quantity
                                                      : self->own_quantity);
