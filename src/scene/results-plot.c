@@ -89,11 +89,11 @@ elector_results_plot_describe (const ElectorResults *results, guint64 id)
   return g_string_free (text, FALSE);
 }
 
-/* A limit of the measurement is no result, and neither is a time that the model cannot know. */
-static gboolean
-has_result (const ElectorResults *results, guint setting, guint run)
+/* Returns how many of a setting's runs a plot may show: none if the model cannot know their times. */
+static guint
+count_plottable (const ElectorResults *results, guint setting)
 {
-  return !elector_results_is_late (results, setting, run) && elector_results_explain_unknown (results, setting) == NULL;
+  return elector_results_explain_unknown (results, setting) == NULL ? results->n : 0;
 }
 
 static char *
@@ -125,7 +125,7 @@ add_distribution (ElectorPlotScene *scene, const ElectorResults *results, guint 
   const ElectorSetting *setting = elector_experiment_get_setting (results->experiment, i);
   ElectorPlotCurve *curve = elector_plot_scene_add_curve (scene, setting->series);
   g_autofree guint *runs = elector_results_sort (results, i);
-  guint n = results->n, n_shown = MIN (n, DOTS_MAX);
+  guint n = count_plottable (results, i), n_shown = MIN (n, DOTS_MAX);
 
   curve->is_steps = TRUE;
   for (guint k = 0; k < n_shown; k++)
@@ -134,7 +134,7 @@ add_distribution (ElectorPlotScene *scene, const ElectorResults *results, guint 
       ElectorPlotDot dot = { (double) elector_results_get_value (results, i, runs[rank]), (rank + 1.0) / n,
                              elector_results_plot_make_id (i, runs[rank]) };
 
-      if (!has_result (results, i, runs[rank]))
+      if (elector_results_is_late (results, i, runs[rank]))
         break;
       g_array_append_vals (curve->vertices, &(ElectorPlotVertex) { dot.x, dot.y, 0, 0 }, 1);
       g_array_append_val (curve->dots, dot);
@@ -264,13 +264,13 @@ add_row (ElectorPlotScene *scene, const ElectorResults *results, guint i, double
 
   elector_results_summarize (results, i, &summary);
   curve->shows_dots = TRUE;
-  for (guint k = 0; k < results->n; k++)
+  for (guint k = 0, n_runs = count_plottable (results, i); k < n_runs; k++)
     {
       double value = (double) elector_results_get_value (results, i, runs[k]);
       double last = n > 0 ? g_array_index (curve->dots, ElectorPlotDot, n - n_here).x : 0;
       ElectorPlotDot dot;
 
-      if (!has_result (results, i, runs[k]))
+      if (elector_results_is_late (results, i, runs[k])) /* a limit of the measurement is no result */
         continue;
       n_here = n > 0 && value <= last * factor + distance ? n_here + 1 : 1;
       dot = (ElectorPlotDot) { value, (n_here / 2) * (n_here % 2 == 0 ? 1.0 : -1.0),
@@ -304,8 +304,8 @@ elector_results_plot_new_rows (const ElectorResults *results)
   gboolean is_log;
 
   for (guint i = 0; i < experiment->settings->len; i++)
-    for (guint run = 0; run < results->n; run++)
-      if (has_result (results, i, run))
+    for (guint run = 0, n_runs = count_plottable (results, i); run < n_runs; run++)
+      if (!elector_results_is_late (results, i, run))
         {
           longest = MAX (longest, elector_results_get_value (results, i, run));
           shortest = MIN (shortest, elector_results_get_value (results, i, run));
