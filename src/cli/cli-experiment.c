@@ -224,7 +224,7 @@ get_value_width (const ElectorResults *results)
 
 /* is_cut: it would have been larger. */
 static void
-print_value (const ElectorResults *results, guint setting, double value, gboolean is_cut)
+print_value (const ElectorResults *results, guint setting, int width, double value, gboolean is_cut)
 {
   gboolean is_time = results->experiment->quantity->unit == ELECTOR_UNIT_TIME;
   gboolean is_known = elector_results_explain_unknown (results, setting) == NULL;
@@ -232,7 +232,7 @@ print_value (const ElectorResults *results, guint setting, double value, gboolea
                                     : g_strdup_printf ("%.1f", value);
   g_autofree char *text = g_strconcat (is_cut && is_known ? ">" : "", number, NULL);
 
-  g_print (" %*s", get_value_width (results), text);
+  g_print (" %*s", width, text);
 }
 
 static guint
@@ -246,7 +246,7 @@ get_name_width (const ElectorExperiment *experiment)
 }
 
 static void
-print_row (const ElectorResults *results, guint i, guint width)
+print_row (const ElectorResults *results, guint i, guint width, int value_width)
 {
   const ElectorSetting *setting = elector_experiment_get_setting (results->experiment, i);
   g_autofree char *statement = elector_results_format_statement (setting);
@@ -255,11 +255,11 @@ print_row (const ElectorResults *results, guint i, guint width)
   if (!elector_results_summarize (results, i, &s))
     return;
   g_print ("%-*s", (int) width, setting->name);
-  print_value (results, i, s.mean, s.cut < G_MAXINT64);
-  print_value (results, i, (double) s.p50, s.p50 >= s.cut);
-  print_value (results, i, (double) s.p90, s.p90 >= s.cut);
-  print_value (results, i, (double) s.p99, s.p99 >= s.cut);
-  print_value (results, i, (double) s.max, s.max >= s.cut);
+  print_value (results, i, value_width, s.mean, s.cut < G_MAXINT64);
+  print_value (results, i, value_width, (double) s.p50, s.p50 >= s.cut);
+  print_value (results, i, value_width, (double) s.p90, s.p90 >= s.cut);
+  print_value (results, i, value_width, (double) s.p99, s.p99 >= s.cut);
+  print_value (results, i, value_width, (double) s.max, s.max >= s.cut);
   g_print (" %10u%s%s\n", s.n_late, *statement != '\0' ? "  " : "", statement);
 }
 
@@ -314,7 +314,7 @@ print_shares (const ElectorResults *results, const char *title, const char *meth
       if (n_unstruck < results->n)
         g_print (" %10u %10.1f", n, 100.0 * n / (results->n - n_unstruck));
       for (guint k = 0; n_ended > 0 && k < G_N_ELEMENTS (subset.times); k++)
-        print_value (results, i, (double) subset.times[k], FALSE);
+        print_value (results, i, value_width, (double) subset.times[k], FALSE);
       if (n == 0 && elector_results_is_outage (results))
         g_print ("  %s", _("no outage"));
       n_down = elector_results_is_outage (results) ? summary.n_late : elector_results_count_note (results, i, ELECTOR_NOTE_DOWN);
@@ -359,7 +359,9 @@ print_text (const ElectorResults *results)
   ElectorRange range = elector_setting_get_latency (elector_experiment_get_setting (experiment, 0));
   g_autofree char *latency = elector_format_range (&range);
   g_autofree char *method = elector_results_format_method (results);
+  const char *const columns[] = { _("mean"), _("median"), "p90", "p99", _("worst") };
   guint width = get_name_width (experiment);
+  int value_width = get_value_width (results);
 
   elector_cli_print_line (ELECTOR_CLI_HEADLINE, "", experiment->title);
   elector_cli_print_line (ELECTOR_CLI_PLAIN, "", method);
@@ -369,10 +371,12 @@ print_text (const ElectorResults *results)
              experiment->axis);
   if (g_strcmp0 (experiment->axis, "delay") != 0)
     g_print (_("One-way latency: %s, uniformly distributed.\n"), latency);
-  g_print ("\n%-*s %10s %10s %10s %10s %10s %10s\n", (int) width, "", _("mean"), _("median"), "p90", "p99",
-           _("worst"), _("late"));
+  g_print ("\n%-*s", (int) width, "");
+  for (guint i = 0; i < G_N_ELEMENTS (columns); i++)
+    g_print (" %*s", value_width, columns[i]);
+  g_print (" %10s\n", _("late"));
   for (guint i = 0; i < experiment->settings->len; i++)
-    print_row (results, i, width);
+    print_row (results, i, width, value_width);
   if ((experiment->quantity->flags & ELECTOR_QUANTITY_BY_TYPE) == 0)
     return;
   g_print ("\n%s\n", _("Messages by type, mean:"));

@@ -202,6 +202,11 @@ class Bounds(Case):
                 summary = play(f'{line} -u 22s')[-1]
                 self.assertEqual((summary['failovers_at_least'], summary['leaderless_at_least']), ([True], True))
 
+    def test_the_header_stands_above_the_bounds(self):
+        lines = ask('experiment --runs=3 --preset=zookeeper -f "20s kill leader" --measure=leaderless').splitlines()
+        row = next(i for i, line in enumerate(lines) if line.count('at least') == 5)
+        self.assertEqual(len(lines[row - 1]), len(lines[row]))
+
     def test_each_outage_has_its_own_reason(self):
         line = '--preset=mongodb -f "10s shutdown leader for 1s" -f "30s crash leader" -u 45s'
         summary = play(line)[-1]
