@@ -75,6 +75,7 @@ const ElectorSetting *elector_experiment_get_setting (const ElectorExperiment *s
 ElectorTime elector_experiment_get_limit (const ElectorConfig *config);
 ElectorRange elector_experiment_get_standard_crash (const ElectorConfig *config);
 gboolean elector_setting_awaits_replacement (const ElectorSetting *self);
+gboolean elector_setting_times_product (const ElectorSetting *self);
 ElectorRange elector_setting_get_latency (const ElectorSetting *self);
 
 /* An experiment that is known by name. */

@@ -391,13 +391,13 @@ get_preset (const ElectorResults *self, guint setting)
   return elector_scenario_get_preset (elector_experiment_get_setting (self->experiment, setting)->scenario)->preset;
 }
 
-/* Whether the values are times, and those of some setting are a product's. Only such values are unknown, or bounds. */
+/* Whether some setting's values are the times of a product. */
 gboolean
 elector_results_times_product (const ElectorResults *self)
 {
   for (guint i = 0; i < self->experiment->settings->len; i++)
-    if (get_preset (self, i) != NULL)
-      return self->experiment->quantity->unit == ELECTOR_UNIT_TIME;
+    if (elector_setting_times_product (elector_experiment_get_setting (self->experiment, i)))
+      return TRUE;
   return FALSE;
 }
 
@@ -622,6 +622,7 @@ elector_results_get_caveat (const ElectorResults *results, guint i)
 static char *
 format_notes (const ElectorResults *results, guint i)
 {
+  ElectorValidity validity = qualify (results, i);
   const ElectorConfig *config = elector_scenario_get_config (elector_experiment_get_setting (results->experiment, i)->scenario);
   g_autofree char *causes = format_faults (results, i, ELECTOR_NOTE_REPLACED);
   g_autofree char *missed = format_faults (results, i, ELECTOR_NOTE_MISSED);
@@ -635,10 +636,8 @@ format_notes (const ElectorResults *results, guint i)
     if (elector_results_count_note (results, i, ELECTOR_NOTE (ELECTOR_NOTE_LED, node)) == results->n)
       g_string_append_printf (text, _("Node %u led in every run; with another leader, the result may differ.\n"),
                               elector_config_get_id (config, node));
-  if (elector_results_explain_unknown (results, i) != NULL)
-    g_string_append_printf (text, "%s\n", elector_results_explain_unknown (results, i));
-  if (elector_results_explain_bound (results, i) != NULL)
-    g_string_append_printf (text, "%s\n", elector_results_explain_bound (results, i));
+  if (validity.is_unknown || validity.is_bound)
+    g_string_append_printf (text, "%s\n", validity.note);
   if (elector_results_get_caveat (results, i) != NULL)
     g_string_append_printf (text, "%s\n", elector_results_get_caveat (results, i));
   return g_string_free (text, FALSE);

@@ -488,10 +488,11 @@ run_asked (Trial *self, ElectorTrial *trial)
 
 /* --- Whole runs --- */
 
-static gboolean
-times_product (const ElectorSetting *setting)
+/* Whether its values are the times of a product. Only such values are unknown, or bounds. */
+gboolean
+elector_setting_times_product (const ElectorSetting *self)
 {
-  return setting->quantity->unit == ELECTOR_UNIT_TIME && elector_scenario_get_preset (setting->scenario)->preset != NULL;
+  return self->quantity->unit == ELECTOR_UNIT_TIME && elector_scenario_get_preset (self->scenario)->preset != NULL;
 }
 
 static void
@@ -508,7 +509,7 @@ run_whole (Trial *self, guint64 seed, ElectorTrial *trial)
       set_circumstances (self, 0, 0);
       return;
     }
-  if (is_outage || times_product (self->setting))
+  if (is_outage || elector_setting_times_product (self->setting))
     elector_outage_watch_init (&self->watch, &self->world);
   if (self->setting->crashes)
     crash_leader (self, seed, trial);
@@ -603,7 +604,7 @@ elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *tri
   for (guint i = 0; i < n_faults; i++)
     if (!elector_world_has_struck (&state.world, i))
       add_note (&state, ELECTOR_NOTE_MISSED, i);
-  if (times_product (self))
+  if (elector_setting_times_product (self))
     {
       add_notes (&state, ELECTOR_NOTE_UNCERTAIN, state.circumstances.uncertainties);
       add_notes (&state, ELECTOR_NOTE_CAUSE, state.circumstances.causes);
