@@ -321,7 +321,7 @@ find_own_step_down (const ElectorCase *loss)
   for (const ElectorFact *fact = loss->step_down; fact < end && fact->time <= loss->step_down->time + loss->slack;
        fact++)
     if (elector_fact_is_direct_step_down (fact) && fact->kind != ELECTOR_FACT_NEWER
-        && (fact->kind != ELECTOR_FACT_LOST || fact->peer == 0 || fact->peer == fact->member))
+        && (fact->kind != ELECTOR_FACT_LOST || elector_fact_is_own_loss (fact)))
       return fact;
   return elector_case_is_elected_by (loss, ELECTOR_ELECTION_VOTE) && !loss->leader->is_filtered
                  && !(elector_case_ends_by (loss, ELECTOR_FACT_TIMEOUT) && loss->step_down->peer != 0)

@@ -680,7 +680,7 @@ ends_tenure (const ElectorCluster *cluster, const ElectorFact *fact)
     case ELECTOR_FACT_ROLE:
       return !elector_fact_has (fact, ELECTOR_FACT_IS_LEADER);
     case ELECTOR_FACT_LOST:
-      return fact->peer == 0 || fact->peer == fact->member;
+      return elector_fact_is_own_loss (fact);
     case ELECTOR_FACT_LEADER:
       /* Without a term, a voter may only have heard what a deposed leader still believes. */
       return fact->peer != 0 && fact->peer != fact->member
