@@ -200,7 +200,7 @@ elector_model_can_talk (const ElectorModel *self, const guint16 *words, guint no
   for (guint i = 0; i < self->n_nodes; i++)
     n += elector_model_get_node (self, words, i)->condition == ELECTOR_CONDITION_UP
          && (cut & (elector_model_get_link (node, i) | elector_model_get_link (i, node))) == 0;
-  return n > self->n_nodes / 2;
+  return elector_is_majority (n, self->n_nodes);
 }
 
 /* Copies those messages whose links are not cut. Returns their number. */

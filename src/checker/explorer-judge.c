@@ -109,7 +109,7 @@ find_broken (const ElectorModel *self, const guint16 *words, const Overview *ove
     broken |= 1u << ELECTOR_PROPERTY_AGREEMENT;
   if (overview->held_up != ELECTOR_NO_NODE
       || (at_rest && !overview->timers && overview->n_leaders == 0
-          && (self->is_timed ? overview->could_lead : overview->n_up > self->n_nodes / 2)))
+          && (self->is_timed ? overview->could_lead : elector_is_majority (overview->n_up, self->n_nodes))))
     broken |= 1u << ELECTOR_PROPERTY_AVAILABILITY;
   if (client != NULL && client->commits_early)
     broken |= 1u << ELECTOR_PROPERTY_COMMIT_MAJORITY;

@@ -3,6 +3,7 @@
 #include "cli/cli-candidates.h"
 
 #include "cli/cli.h"
+#include "core/node-set.h"
 #include "textbook/candidates-wording.h"
 #include "textbook/reachability.h"
 
@@ -175,7 +176,7 @@ elector_cli_add_candidates (json_t *object, const ElectorSolution *solution)
                              json_pack ("{s:I, s:o, s:b}", "id", id, "voters", voters, "can_win", candidate->can_win));
       append_rejections (rejections, solution, candidate);
     }
-  json_object_set_new (object, "majority", json_integer (elector_exercise_get_majority (exercise)));
+  json_object_set_new (object, "majority", json_integer (elector_config_get_majority (&exercise->config)));
   json_object_set_new (object, "candidates", candidates);
   json_object_set_new (object, "rejections", rejections);
   json_object_set_new (object, "safe_index", has_bound ? json_integer (bound.committed.length) : json_null ());

@@ -11,7 +11,7 @@
 #include "core/node-text.h"
 #include "outlook/header.h"
 #include "outlook/outlook.h"
-#include "outlook/replicas.h"
+#include "core/replicas.h"
 #include "script/lock.h"
 #include "script/python-attributes.h"
 #include "script/script.h"
@@ -1049,11 +1049,10 @@ print_failovers (const GArray *times, GString *stated)
 static gboolean
 delays_writes (const ElectorWorld *world)
 {
-  ElectorTopology topology;
+  ElectorTopology topology = elector_world_get_topology (world);
 
-  ELECTOR_TOPOLOGY_INIT (&topology, &world->config, world);
   for (guint node = 1; node <= world->config.n_nodes && elector_config_has_controller (&world->config); node++)
-    if (elector_replica_leads (&topology, node) && !elector_replica_refuses (&topology, node)
+    if (elector_topology_leads (&topology, node) && !elector_replica_refuses (&topology, node)
         && !elector_replica_is_outdated (&topology, node) && elector_replicas_list_missing (&topology, node).n > 0)
       return TRUE;
   return FALSE;

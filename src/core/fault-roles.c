@@ -19,45 +19,18 @@
 
 /* --- Who holds a role --- */
 
-static const ElectorStatus *
-get_status (const ElectorStatus *first, gsize stride, guint node)
-{
-  return (gconstpointer) ((const guint8 *) first + (node - 1) * stride);
-}
-
-/* Returns a node that leads, or 0. */
-ElectorNodeId
-elector_status_find_leader (const ElectorStatus *first, gsize stride, guint n_nodes, ElectorLeaderChoice choice)
-{
-  ElectorNodeId leader = ELECTOR_NO_NODE;
-  guint32 term = 0;
-
-  for (guint node = 1; node <= n_nodes; node++)
-    {
-      const ElectorStatus *status = get_status (first, stride, node);
-
-      if (!elector_status_leads (status) || status->term < term)
-        continue;
-      leader = (ElectorNodeId) node;
-      term = status->term;
-      if (choice == ELECTOR_LEADER_LOWEST)
-        break;
-    }
-  return leader;
-}
-
 /* The follower is the lowest node that is up and follows the leader, and is not a server. */
 ElectorRoles
-elector_status_find_roles (const ElectorStatus *first, gsize stride, const ElectorConfig *config)
+elector_topology_find_roles (const ElectorTopology *self)
 {
-  ElectorRoles roles = { .leader = elector_status_find_leader (first, stride, config->n_nodes, ELECTOR_LEADER_NEWEST) };
+  ElectorRoles roles = { .leader = elector_topology_find_fault_leader (self, ELECTOR_NO_NODE) };
 
-  for (guint node = 1; node <= config->n_nodes && roles.leader != ELECTOR_NO_NODE; node++)
+  for (guint node = 1; node <= self->config->n_nodes && roles.leader != ELECTOR_NO_NODE; node++)
     {
-      const ElectorStatus *status = get_status (first, stride, node);
+      const ElectorStatus *status = elector_topology_get_status (self, node);
 
       if (node != roles.leader && elector_status_is_up (status) && status->leader == roles.leader
-          && status->role != ELECTOR_ROLE_LEADER && !elector_config_is_server (config, node))
+          && status->role != ELECTOR_ROLE_LEADER && !elector_config_is_server (self->config, node))
         {
           roles.follower = (ElectorNodeId) node;
           break;

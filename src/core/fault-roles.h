@@ -13,14 +13,7 @@
 #pragma once
 
 #include "core/fault.h"
-#include "core/status.h"
-
-/* Which of several leaders is meant. */
-typedef enum
-{
-  ELECTOR_LEADER_NEWEST, /* that of the newest term, and of those the one with the highest id */
-  ELECTOR_LEADER_LOWEST,
-} ElectorLeaderChoice;
+#include "core/leadership.h"
 
 /* Who holds the roles; 0 for nobody. */
 typedef struct
@@ -29,10 +22,7 @@ typedef struct
   ElectorNodeId follower;
 } ElectorRoles;
 
-/* In both, the status of node i lies (i - 1) * stride bytes after first. */
-ElectorNodeId elector_status_find_leader (const ElectorStatus *first, gsize stride, guint n_nodes,
-                                          ElectorLeaderChoice choice);
-ElectorRoles elector_status_find_roles (const ElectorStatus *first, gsize stride, const ElectorConfig *config);
+ElectorRoles elector_topology_find_roles (const ElectorTopology *self);
 
 gboolean elector_fault_parse_for_roles (ElectorFault *fault, const char *text, const ElectorConfig *config,
                                         ElectorRoles roles, GError **error);

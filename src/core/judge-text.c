@@ -261,10 +261,9 @@ elector_finding_format (const ElectorFinding *self, ElectorProperty property, co
 static gboolean
 has_connected_majority (const ElectorState *state)
 {
-  for (guint node = 1; node <= state->config->n_nodes; node++)
-    if (elector_state_reaches_majority (state, (ElectorNodeId) node))
-      return TRUE;
-  return FALSE;
+  ElectorTopology topology = elector_state_get_topology (state);
+
+  return elector_topology_list_majority (&topology).n > 0;
 }
 
 /* If a property holds only because its premise is false, returns a translated sentence that says so. Otherwise NULL. */

@@ -53,28 +53,29 @@ is_up (const ElectorState *state, guint i)
   return elector_status_is_present (&state->nodes[i].status);
 }
 
+ElectorTopology
+elector_judge_get_topology (const ElectorState *state)
+{
+  ElectorTopology topology = elector_state_get_topology (state);
+
+  topology.ignores_brief_pauses = TRUE;
+  return topology;
+}
+
 static guint
 count_up (const ElectorState *state)
 {
-  guint n = 0;
+  ElectorTopology topology = elector_judge_get_topology (state);
 
-  for (guint i = 0; i < state->config->n_nodes; i++)
-    n += is_up (state, i);
-  return n;
-}
-
-void
-elector_judge_init_topology (const ElectorState *state, ElectorTopology *topology)
-{
-  ELECTOR_TOPOLOGY_INIT (topology, state->config, state);
-  elector_topology_ignore_brief_pauses (topology);
-  elector_topology_heed_total_loss (topology);
+  return elector_topology_count_up (&topology, ELECTOR_NO_NODE);
 }
 
 static gboolean
 all_links_deliver (const ElectorState *state)
 {
-  return elector_network_is_whole (&state->network) && !state->network.has_total_loss;
+  ElectorTopology topology = elector_judge_get_topology (state);
+
+  return elector_topology_is_whole (&topology);
 }
 
 static gboolean
@@ -134,26 +135,6 @@ look_for_disagreement (const ElectorState *state, ElectorFinding *finding)
   return finding->node == ELECTOR_NO_NODE;
 }
 
-/* Whether a node is up and can talk with a majority of all nodes, itself included. */
-gboolean
-elector_state_reaches_majority (const ElectorState *state, ElectorNodeId node)
-{
-  ElectorTopology topology;
-
-  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
-  elector_topology_heed_total_loss (&topology);
-  return elector_topology_reaches_majority (&topology, node);
-}
-
-gboolean
-elector_state_can_commit (const ElectorState *state, ElectorNodeId leader)
-{
-  ElectorTopology topology;
-
-  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
-  return elector_need_can_commit (&topology, leader);
-}
-
 /* The candidates that the stores of a lock serve. */
 typedef struct
 {
@@ -165,9 +146,8 @@ static Candidates
 find_candidates (const ElectorState *state)
 {
   Candidates found = { 0 };
-  ElectorTopology topology;
+  ElectorTopology topology = elector_judge_get_topology (state);
 
-  elector_judge_init_topology (state, &topology);
   for (guint node = 1; node <= state->config->n_nodes; node++)
     if (elector_need_serves (&topology, &state->judge.stores, node))
       {
@@ -181,9 +161,8 @@ static gboolean
 lock_owes_holder (const ElectorState *state)
 {
   ElectorNodeSet former_holders = { 0 };
-  ElectorTopology topology;
+  ElectorTopology topology = elector_judge_get_topology (state);
 
-  elector_judge_init_topology (state, &topology);
   for (guint node = 1; node <= state->config->n_nodes; node++)
     if (state->nodes[node - 1].led_since > 0)
       elector_node_set_add (&former_holders, node);
@@ -195,8 +174,10 @@ lock_owes_holder (const ElectorState *state)
 static gboolean
 look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
 {
-  ElectorTopology topology;
-  guint n = state->config->n_nodes, majority = elector_config_get_majority (state->config), largest = 0;
+  ElectorTopology topology = elector_judge_get_topology (state);
+  guint n = state->config->n_nodes, majority = elector_config_get_majority (state->config);
+  guint16 reaches[ELECTOR_MAX_NODES];
+  ElectorNodeId best;
   Candidates candidates = state->judge.stores.n > 0 ? find_candidates (state) : (Candidates) { 0 };
 
   /* A controller owes a leader only if it can appoint one. The one that it has appointed need not hear it any more. */
@@ -217,34 +198,28 @@ look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
       finding->a = count_up (state);
       return finding->a < majority || state->n_leaders > 0;
     }
-  elector_judge_init_topology (state, &topology);
+  best = elector_topology_count_reaches (&topology, reaches);
   for (guint i = 0; i < n; i++)
-    if (is_up (state, i))
+    if (elector_status_leads (&state->nodes[i].status))
       {
-        guint reach = elector_topology_count_reach (&topology, i + 1);
-
-        if (reach >= majority && elector_status_leads (&state->nodes[i].status))
+        if (reaches[i] >= majority)
           return TRUE;
-        if (finding->node == ELECTOR_NO_NODE && elector_status_leads (&state->nodes[i].status))
+        if (finding->node == ELECTOR_NO_NODE)
           {
             finding->node = (ElectorNodeId) (i + 1);
-            finding->b = reach;
+            finding->b = reaches[i];
           }
-        largest = MAX (largest, reach);
       }
-  finding->a = largest;
-  return largest < majority;
+  finding->a = reaches[best - 1];
+  return finding->a < majority;
 }
 
 /* Whether a leader has the connections of a healthy one: to a majority, or to the stores of its lock. */
 static gboolean
 is_well_connected (const ElectorState *state, ElectorNodeId node)
 {
-  ElectorTopology topology;
+  ElectorTopology topology = elector_judge_get_topology (state);
 
-  if (state->timings == NULL && all_links_deliver (state))
-    return is_up (state, node - 1u) && count_up (state) >= elector_config_get_majority (state->config);
-  elector_judge_init_topology (state, &topology);
   if (state->timings == NULL)
     return elector_topology_reaches_majority (&topology, node);
   return state->judge.stores.n == 0 ? is_up (state, node - 1u) : elector_stores_serve (&state->judge.stores, &topology, node);

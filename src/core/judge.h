@@ -127,7 +127,7 @@ void elector_judge_init (ElectorJudge *self, const ElectorConfig *config);
 void elector_judge_fold (struct ElectorState *state, const ElectorRecord *record);
 void elector_judge_find_long_pauses (struct ElectorState *state);
 /* Makes the monitor's view of the nodes. */
-void elector_judge_init_topology (const struct ElectorState *state, ElectorTopology *topology);
+ElectorTopology elector_judge_get_topology (const struct ElectorState *state);
 /* Whether fewer than a majority of the nodes are up. */
 gboolean elector_judge_sees_minority (const struct ElectorState *state);
 ElectorTime elector_judge_get_next_deadline (const ElectorJudge *self);

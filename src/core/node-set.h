@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* A set of nodes, and how a sentence names it. */
+/* A set of nodes, whether it is a majority, and how a sentence names it. */
 
 #pragma once
 
@@ -45,6 +45,26 @@ static inline gboolean
 elector_node_mask_has (guint32 mask, guint node)
 {
   return node - 1 < 32 && (mask >> (node - 1) & 1) != 0;
+}
+
+/* Returns the smallest majority of n nodes, voters or stores. */
+static inline guint
+elector_get_majority (guint n)
+{
+  return n / 2 + 1;
+}
+
+static inline gboolean
+elector_is_majority (guint count, guint n)
+{
+  return count >= elector_get_majority (n);
+}
+
+/* Returns the smallest majority of all configured nodes. */
+static inline guint
+elector_config_get_majority (const ElectorConfig *self)
+{
+  return elector_get_majority (self->n_nodes);
 }
 
 /* Returns the lowest node, or ELECTOR_NO_NODE. */

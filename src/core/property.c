@@ -2,6 +2,8 @@
 
 #include "core/property.h"
 
+#include "core/node-set.h"
+
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
@@ -104,7 +106,7 @@ commits_with_majority (const ElectorClusterView *view, ElectorWitness *violation
   committed = elector_entries_get_prefix (committer->log, committer->commit);
   for (guint i = 0; i < view->n_nodes; i++)
     if (elector_entries_count_common (view->nodes[i].log, committed) == committed.length
-        && ++n_copies > view->n_nodes / 2)
+        && elector_is_majority (++n_copies, view->n_nodes))
       return TRUE;
 
   /* If logs do not match, each entry can still be on a majority of its own. */
@@ -115,7 +117,7 @@ commits_with_majority (const ElectorClusterView *view, ElectorWitness *violation
       n_copies = 0;
       for (guint i = 0; i < view->n_nodes; i++)
         n_copies += elector_entries_get_term (view->nodes[i].log, index) == term;
-      if (n_copies <= view->n_nodes / 2)
+      if (!elector_is_majority (n_copies, view->n_nodes))
         {
           *violation = (ElectorWitness) { .node = view->committer, .a = index, .b = n_copies };
           return FALSE;

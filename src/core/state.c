@@ -534,65 +534,36 @@ elector_state_find_leaders (const ElectorState *self, ElectorNodeId *leaders, gu
   return found;
 }
 
-/* Finds the leader that all live nodes follow, or 0. The status of node i lies (i - 1) * stride bytes after first. */
-ElectorNodeId
-elector_status_find_agreed (const ElectorStatus *first, gsize stride, guint n_nodes)
+gboolean
+elector_state_reaches_majority (const ElectorState *self, ElectorNodeId node)
 {
-  ElectorNodeId leader = ELECTOR_NO_NODE;
-  const guint8 *bytes = (const guint8 *) first;
+  ElectorTopology topology = elector_state_get_topology (self);
 
-  for (guint i = 0; i < n_nodes; i++)
-    {
-      const ElectorStatus *node = (gconstpointer) (bytes + i * stride);
-
-      if (!elector_status_is_up (node))
-        continue;
-      if (node->leader == ELECTOR_NO_NODE || (leader != ELECTOR_NO_NODE && node->leader != leader))
-        return ELECTOR_NO_NODE;
-      leader = node->leader;
-    }
-  if (leader == ELECTOR_NO_NODE || !elector_status_leads ((gconstpointer) (bytes + (leader - 1u) * stride)))
-    return ELECTOR_NO_NODE;
-  return leader;
+  return elector_topology_reaches_majority (&topology, node);
 }
 
 ElectorNodeId
 elector_state_find_agreed (const ElectorState *self)
 {
-  return elector_status_find_agreed (&self->nodes[0].status, sizeof *self->nodes, self->config->n_nodes);
+  ElectorTopology topology = elector_state_get_topology (self);
+
+  return elector_topology_find_agreed (&topology);
 }
 
 guint
 elector_state_count_up (const ElectorState *self)
 {
-  guint found = 0;
+  ElectorTopology topology = elector_state_get_topology (self);
 
-  for (guint i = 0; i < self->config->n_nodes; i++)
-    found += elector_status_is_up (&self->nodes[i].status);
-  return found;
+  return elector_topology_count_up (&topology, ELECTOR_NO_NODE);
 }
 
-/* Whether a leader of this term can do no harm beside one of the newest term, because a write needs a majority in its own
- * term. A bug may commit without one. Of a real cluster, that is known only if it elects by votes. */
-gboolean
-elector_config_is_old_leader (const ElectorConfig *self, guint32 term, guint32 newest_term)
-{
-  if (self->start != 0)
-    return term != 0 && term < newest_term && (self->protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0;
-  return term < newest_term && self->protocol->has_log
-         && elector_config_find_sacrifice (self, ELECTOR_PROPERTY_WRITES) == NULL;
-}
-
-/* The newest term of a leader; 0: nobody leads, or there are no terms. */
 guint32
 elector_state_get_newest_term (const ElectorState *self)
 {
-  guint32 term = 0;
+  ElectorTopology topology = elector_state_get_topology (self);
 
-  for (guint i = 0; i < self->config->n_nodes; i++)
-    if (elector_status_leads (&self->nodes[i].status))
-      term = MAX (term, self->nodes[i].status.term);
-  return term;
+  return elector_topology_get_newest_term (&topology);
 }
 
 /* Returns the fencing token of a node that believes that it holds a lock, or of a store that has a holder. It is 0 for

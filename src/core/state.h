@@ -5,6 +5,7 @@
 #pragma once
 
 #include "core/judge.h"
+#include "core/leadership.h"
 #include "core/network.h"
 #include "core/protocol.h"
 #include "core/clock.h"
@@ -131,15 +132,21 @@ void elector_state_advance (ElectorState *self, ElectorTime time);
 void elector_state_fold (ElectorState *self, const ElectorRecord *record);
 void elector_state_look (ElectorState *self);
 void elector_state_judge (ElectorState *self);
-gboolean elector_state_reaches_majority (const ElectorState *self, ElectorNodeId node);
-gboolean elector_state_can_commit (const ElectorState *self, ElectorNodeId leader);
 
-const ElectorNodeState *elector_state_get_node (const ElectorState *self, ElectorNodeId node);
+static inline ElectorTopology
+elector_state_get_topology (const ElectorState *self)
+{
+  return ELECTOR_TOPOLOGY (self->config, &self->network, self->nodes);
+}
+
+/* The next five are short forms of questions to the topology. */
+gboolean elector_state_reaches_majority (const ElectorState *self, ElectorNodeId node);
 guint elector_state_find_leaders (const ElectorState *self, ElectorNodeId *leaders, guint capacity);
 ElectorNodeId elector_state_find_agreed (const ElectorState *self);
 guint elector_state_count_up (const ElectorState *self);
-gboolean elector_config_is_old_leader (const ElectorConfig *self, guint32 term, guint32 newest_term);
 guint32 elector_state_get_newest_term (const ElectorState *self);
+
+const ElectorNodeState *elector_state_get_node (const ElectorState *self, ElectorNodeId node);
 guint32 elector_state_get_shown_token (const ElectorState *self, ElectorNodeId node);
 guint elector_state_count_flights (const ElectorState *self);
 ElectorFinding elector_state_get_worst (const ElectorState *self, ElectorProperty property);

@@ -96,5 +96,3 @@ elector_status_fold (ElectorStatus *self, const ElectorRecord *record)
       return FALSE;
     }
 }
-
-ElectorNodeId elector_status_find_agreed (const ElectorStatus *first, gsize stride, guint n_nodes);

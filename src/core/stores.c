@@ -87,7 +87,8 @@ count_contacts (const ElectorNodeSet *set, const ElectorTopology *topology, guin
 gboolean
 elector_stores_serve (const ElectorNodeSet *stores, const ElectorTopology *topology, guint node)
 {
-  return !elector_node_set_has (stores, node) && count_contacts (stores, topology, node).n_connected > stores->n / 2;
+  return !elector_node_set_has (stores, node)
+         && elector_is_majority (count_contacts (stores, topology, node).n_connected, stores->n);
 }
 
 /* Whether each node outside a set is connected with all its members, or reaches none. A candidate that gets no answers
@@ -134,7 +135,7 @@ works_wherever_stored (const ElectorNodeSet *stores, const ElectorNodeSet *candi
     if (elector_node_set_has (&possible, node)
         && count_contacts (&possible, topology, node).n_connected + 1 < possible.n)
       return FALSE;
-  return topology->n_up > 1 && is_all_or_nothing (&possible, topology);
+  return elector_topology_count_up (topology, ELECTOR_NO_NODE) > 1 && is_all_or_nothing (&possible, topology);
 }
 
 gboolean
@@ -143,7 +144,7 @@ elector_stores_owe_holder (const ElectorNodeSet *stores, gboolean are_declared, 
 {
   ElectorNodeSet used = find_stores_in_use (stores, topology);
 
-  if (stores->n > 0 && (used.n <= stores->n / 2 || !is_all_or_nothing (&used, topology)))
+  if (stores->n > 0 && (!elector_is_majority (used.n, stores->n) || !is_all_or_nothing (&used, topology)))
     return FALSE;
   return are_declared || works_wherever_stored (stores, candidates, topology);
 }

@@ -1,48 +1,38 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Which nodes are up, and which of them can exchange messages: a view of a state or of a world. */
+/* The one view of a cluster: what each node is, which nodes can exchange messages, and who has a majority.
+ *
+ * elector_state_get_topology() and elector_world_get_topology() give the same view of their different storage.
+ * core/leadership.h, core/needs.h and core/replicas.h ask it further questions.
+ *
+ * A link that loses every message counts as cut. Any other loss, and any delay, is invisible. */
 
 #pragma once
 
 #include "core/network.h"
-#include "core/protocol.h"
+#include "core/node-set.h"
 #include "core/status.h"
 
-/* It borrows everything, and is valid until a node or a link changes. */
+/* It borrows everything and caches nothing, so it costs nothing to make one. */
 typedef struct
 {
   const ElectorConfig *config;
-  const ElectorNetwork *network;
-  const ElectorStatus *first; /* of node 1 */
-  const guint32 *values;      /* the protocol's own, likewise */
-  gsize stride;               /* bytes from one node to the next */
-  gboolean ignores_stalls;    /* A node that stalls counts as up. */
-  gboolean ignores_brief_pauses;
-  gboolean cuts_lossy_links; /* those that lose everything */
-  guint n_up;
-  guint16 n_up_in_group[ELECTOR_MAX_NODES + 1];
+  const ElectorNetwork *network; /* NULL if the links are unknown; then only questions about roles may be asked */
+  const ElectorStatus *first;    /* of node 1 */
+  const guint32 *values;         /* the protocol's own, likewise */
+  gsize stride;                  /* bytes from one node to the next */
+  const guint8 *states;          /* what step() works on, or NULL if only the records are known */
+  gsize state_size;
+  gboolean ignores_stalls;       /* the view of the long term, in which a node that stalls counts as up */
+  gboolean ignores_brief_pauses; /* the monitor's view; see core/judge.h */
+  gboolean ignores_loss;         /* what would be if no link lost every message */
 } ElectorTopology;
 
-void elector_topology_init (ElectorTopology *self, const ElectorConfig *config, const ElectorNetwork *network,
-                            const ElectorStatus *first, const guint32 *values, gsize stride);
+/* The view of an array of any struct that has the members status and values. */
+#define ELECTOR_TOPOLOGY(config, network, nodes) \
+  ((ElectorTopology) { (config), (network), &(nodes)[0].status, (nodes)[0].values, sizeof (nodes)[0] })
 
-/* Makes it a view of the long term, in which the nodes that stall at present count as up. */
-void elector_topology_ignore_stalls (ElectorTopology *self);
-
-/* Makes it the monitor's view, in which the nodes that are paused briefly count as up. */
-void elector_topology_ignore_brief_pauses (ElectorTopology *self);
-
-/* Makes a link that loses everything count as cut, as it must wherever a verdict calls nodes connected. */
-static inline void
-elector_topology_heed_total_loss (ElectorTopology *self)
-{
-  self->cuts_lossy_links = self->network->has_total_loss;
-}
-
-/* For an ElectorState or an ElectorWorld, whose nodes both have a status and values. */
-#define ELECTOR_TOPOLOGY_INIT(self, config, owner) \
-  elector_topology_init (self, config, &(owner)->network, &(owner)->nodes[0].status, (owner)->nodes[0].values, \
-                         sizeof (owner)->nodes[0])
+/* --- Nodes --- */
 
 static inline const ElectorStatus *
 elector_topology_get_status (const ElectorTopology *self, guint node)
@@ -66,8 +56,20 @@ elector_topology_is_beside (const ElectorTopology *self, guint node, guint membe
   return member == ELECTOR_NO_NODE || self->network->groups[node - 1] == self->network->groups[member - 1];
 }
 
+/* Counts the nodes that are up on the side of member, or on all sides if that is 0. */
+guint elector_topology_count_up (const ElectorTopology *self, guint member);
+
+/* --- Links --- */
+
 /* Whether a link passes messages in one direction, whatever the condition of its nodes. */
 gboolean elector_topology_is_open (const ElectorTopology *self, guint from, guint to);
+
+/* Whether every link does. */
+gboolean elector_topology_is_whole (const ElectorTopology *self);
+
+/* Whether the links that are not open amount to no partition: the nodes do not form groups that are each fully
+ * connected, in both directions, and have no link to another group. */
+gboolean elector_topology_is_partially_connected (const ElectorTopology *self);
 
 /* Whether both nodes are up, and messages pass between them in both directions. */
 gboolean elector_topology_connects (const ElectorTopology *self, guint one, guint other);
@@ -75,5 +77,20 @@ gboolean elector_topology_connects (const ElectorTopology *self, guint one, guin
 /* Whether the messages of one node keep arriving at another that is up. A connection needs both directions for that. */
 gboolean elector_topology_delivers (const ElectorTopology *self, guint from, guint to);
 
-/* Returns with how many nodes a node is connected, itself included; 0 if it is not up. */
+/* Returns a node's reach: with how many nodes it is connected, itself included; 0 if it is not up. */
 guint elector_topology_count_reach (const ElectorTopology *self, guint node);
+
+/* Stores the reach of each node i in reaches[i - 1]. Returns the lowest node of those with the largest reach. */
+ElectorNodeId elector_topology_count_reaches (const ElectorTopology *self, guint16 *reaches);
+
+/* --- Who has a majority --- */
+
+/* Whether a node is up and connected with a majority of all nodes, itself included. */
+gboolean elector_topology_reaches_majority (const ElectorTopology *self, guint node);
+
+/* Returns all nodes that do. */
+ElectorNodeSet elector_topology_list_majority (const ElectorTopology *self);
+
+/* Returns the nodes, up or not, that make a majority together with the running nodes on their side of a partition.
+ * Unlike the last question, this one overlooks cut links that amount to no partition. */
+ElectorNodeSet elector_topology_list_majority_side (const ElectorTopology *self);

@@ -151,7 +151,7 @@ find_majority (const ElectorDistances *self, guint site)
 
       for (guint other = 1; other <= self->sites.n_sites; other++)
         n += find_distance (self, site, other) <= radius ? self->n_servers[other - 1] : 0;
-      if (2 * n > count_servers (self))
+      if (elector_is_majority (n, count_servers (self)))
         shortest = MIN (shortest, radius);
     }
   return shortest;

@@ -5,6 +5,7 @@
 
 #include "base/intern.h"
 #include "core/needs.h"
+#include "core/replicas.h"
 #include "core/stores.h"
 #include "experiments/experiment.h"
 #include "experiments/forecast-run.h"

@@ -5,6 +5,7 @@
 #include "base/units.h"
 #include "core/node-ids.h"
 #include "core/parameter.h"
+#include "core/replicas.h"
 #include "core/stores.h"
 #include "experiments/forecast-run.h"
 

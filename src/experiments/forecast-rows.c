@@ -105,10 +105,8 @@ elector_forecast_table_free (ElectorForecastTable *self)
 static gboolean
 can_elect (const ElectorWorld *world)
 {
-  ElectorTopology topology;
+  ElectorTopology topology = elector_world_get_lasting_topology (world);
 
-  ELECTOR_TOPOLOGY_INIT (&topology, &world->config, world);
-  elector_topology_ignore_stalls (&topology);
   return elector_need_is_met (&topology);
 }
 
@@ -325,27 +323,25 @@ static char *
 explain_down (const ElectorForecast *forecast, const ElectorWorld *world, const ElectorOutlook *outlook)
 {
   const ElectorConfig *config = &world->config;
-  guint largest = 0;
-  ElectorTopology topology;
+  ElectorTopology topology = elector_world_get_lasting_topology (world);
+  guint n_up = elector_topology_count_up (&topology, ELECTOR_NO_NODE);
+  guint16 reaches[ELECTOR_MAX_NODES];
+  ElectorNodeId best = elector_topology_count_reaches (&topology, reaches);
 
-  ELECTOR_TOPOLOGY_INIT (&topology, config, world);
-  elector_topology_ignore_stalls (&topology);
-  for (guint node = 1; node <= config->n_nodes; node++)
-    largest = MAX (largest, elector_topology_count_reach (&topology, node));
   if (forecast->deployment != NULL && elector_deployment_has_servers (forecast->deployment)
       && !elector_topology_is_up (&topology, 1)) /* Translators: %s is "controllers" or "etcd members" */
     return g_strdup_printf (_ ("The %s have no majority."), elector_forecast_name_quorum (forecast));
   if (elector_need_is_met (&topology))
     return g_strdup (*outlook->detail != '\0' ? outlook->detail : outlook->text);
   /* The members that are not simulated may still be up. */
-  if (forecast->deployment != NULL && elector_deployment_has_spare_brokers (forecast->deployment) && topology.n_up == 1
+  if (forecast->deployment != NULL && elector_deployment_has_spare_brokers (forecast->deployment) && n_up == 1
       && elector_topology_is_up (&topology, 1))
     return g_strdup (_ ("All replicas of the partition are lost."));
-  if (forecast->deployment != NULL && elector_config_get_need (config) == ELECTOR_NEED_MAJORITY && topology.n_up == 0)
+  if (forecast->deployment != NULL && elector_config_get_need (config) == ELECTOR_NEED_MAJORITY && n_up == 0)
     return g_strdup (_ ("No voter is up."));
-  if (largest == 0 || elector_config_get_need (config) != ELECTOR_NEED_MAJORITY)
+  if (n_up == 0 || elector_config_get_need (config) != ELECTOR_NEED_MAJORITY)
     return elector_need_format_obstacle (&topology);
-  return elector_forecast_format_minority (largest, config->n_nodes);
+  return elector_forecast_format_minority (reaches[best - 1], config->n_nodes);
 }
 
 /* Returns NULL if there is nothing to warn of. */
@@ -401,7 +397,7 @@ may_be_stale (const ElectorForecastBranch *end)
   return elector_config_get_need (&world->config) == ELECTOR_NEED_UNDECLARED
          && (world->config.protocol->fields >> ELECTOR_FIELD_VOTE & 1) != 0 && end->watch.n_working == 2
          && elector_status_leads (old) && end->watch.leader != ELECTOR_NO_NODE
-         && world->nodes[end->watch.leader - 1].status.term > old->term;
+         && elector_status_is_old_leader (old, world->nodes[end->watch.leader - 1].status.term);
 }
 
 /* Corrects the outcome of the worst run by what follows its end, and returns the reason. */

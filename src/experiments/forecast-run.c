@@ -133,9 +133,9 @@ elector_forecast_branch_advance (ElectorForecastBranch *self, ElectorTime time)
 gboolean
 elector_forecast_branch_agrees (const ElectorForecastBranch *self, ElectorNodeId leader)
 {
-  const ElectorWorld *world = &self->world;
+  ElectorTopology topology = elector_world_get_topology (&self->world);
 
-  return elector_status_find_agreed (&world->nodes[0].status, sizeof *world->nodes, world->config.n_nodes) == leader;
+  return elector_topology_find_agreed (&topology) == leader;
 }
 
 /* --- The first leader --- */

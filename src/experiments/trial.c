@@ -163,7 +163,8 @@ add_count (const Trial *self, gboolean skips_quiet, ElectorTrial *trial)
 static ElectorNodeId
 find_agreed (const Trial *self)
 {
-  ElectorNodeId agreed = elector_status_find_agreed (self->nodes + 1, sizeof *self->nodes, self->world.config.n_nodes);
+  ElectorTopology topology = elector_world_get_topology (&self->world);
+  ElectorNodeId agreed = elector_topology_find_agreed (&topology);
 
   return agreed != self->struck ? agreed : ELECTOR_NO_NODE;
 }
@@ -172,8 +173,9 @@ find_agreed (const Trial *self)
 static ElectorNodeId
 find_leading (const Trial *self)
 {
-  return elector_status_find_leader (self->nodes + 1, sizeof *self->nodes,
-                                     self->n_leaders > 0 ? self->world.config.n_nodes : 0, ELECTOR_LEADER_LOWEST);
+  ElectorTopology topology = elector_world_get_topology (&self->world);
+
+  return self->n_leaders > 0 ? elector_topology_find_first_leader (&topology) : ELECTOR_NO_NODE;
 }
 
 /* A node that has heard of a leader other than itself, or 0. A controller does not count: it knows first. */

@@ -246,7 +246,7 @@ could_win (const ElectorState *state, ElectorNodeId node)
                                                 : own->log_length >= other->log_length);
     }
   return elector_status_is_up (&own->status) && !leads (state, node) && !elector_node_set_has (&stores, node)
-         && 2 * n > (stores.n > 0 ? stores.n : state->config->n_nodes);
+         && elector_is_majority (n, stores.n > 0 ? stores.n : state->config->n_nodes);
 }
 
 /* Votes and locks go to the node that asks first. Returns whether the winner has yet to ask, and another node

@@ -149,38 +149,29 @@ elector_requirement_monitor_get_ranked (gconstpointer check, const ElectorConfig
   return find_winner (check, config, nodes);
 }
 
-/* Whether the cut links amount to no partition: the nodes do not form groups that are each fully connected, in both
- * directions, and have no link to another. Requirements that need a majority make no demand of such a network. */
 static gboolean
-is_partially_connected (const ElectorNetwork *network)
+is_whole (const ElectorWorld *world)
 {
-  guint32 reached[ELECTOR_PLAN_MAX_NODES + 1] = { 0 };
+  ElectorTopology topology = elector_world_get_topology (world);
 
-  if (network->n_cuts == 0)
-    return FALSE;
-  for (guint from = 1; from <= network->n_nodes; from++)
-    for (guint to = 1; to <= network->n_nodes; to++)
-      reached[from] |= (guint32) elector_network_is_open (network, (ElectorNodeId) from, (ElectorNodeId) to) << to;
-  for (guint from = 1; from <= network->n_nodes; from++)
-    for (guint to = 1; to <= network->n_nodes; to++)
-      if ((reached[from] >> to & 1) != 0 && reached[to] != reached[from])
-        return TRUE;
-  return FALSE;
+  return elector_topology_is_whole (&topology);
 }
 
-/* Whether the live nodes on a node's side of a partition are a majority. The node itself always counts. */
+/* Requirements that need a majority make no demand of such a network. */
 static gboolean
-has_majority (const ElectorWorld *world, guint node)
+is_partially_connected (const ElectorWorld *world)
 {
-  const ElectorNetwork *network = &world->network;
-  gboolean ignores_cuts = is_partially_connected (network);
-  guint count = 1;
+  ElectorTopology topology = elector_world_get_topology (world);
 
-  for (guint other = 1; other <= world->config.n_nodes; other++)
-    if (other != node && is_live (world, other))
-      count += ignores_cuts ? network->groups[node - 1] == network->groups[other - 1]
-                            : elector_network_is_open (network, (ElectorNodeId) node, (ElectorNodeId) other);
-  return 2 * count > world->config.n_nodes;
+  return elector_topology_is_partially_connected (&topology);
+}
+
+static ElectorNodeSet
+list_majority_side (const ElectorWorld *world)
+{
+  ElectorTopology topology = elector_world_get_topology (world);
+
+  return elector_topology_list_majority_side (&topology);
 }
 
 /* Whether every node between two nodes, in ring order, is down or was down within the settling time. */
@@ -326,12 +317,12 @@ note_fault (gpointer data, const ElectorExecution *execution, const ElectorFault
 {
   Monitor *self = data;
   const ElectorWorld *world = &execution->world;
-  ElectorNodeSet majority = { 0 };
+  ElectorNodeSet majority = list_majority_side (world);
   gboolean continues = changes_link (fault) && changes_link (&execution->fault) && fault->time == execution->fault.time;
 
   if (!continues)
     self->was_isolated = fault->time >= elector_execution_get_deadline (execution);
-  self->is_isolated = self->was_isolated && !(continues && is_partially_connected (&world->network));
+  self->is_isolated = self->was_isolated && !(continues && is_partially_connected (world));
   self->is_dirty = TRUE;
   self->agreed = ELECTOR_NO_NODE;
   if (fault->kind != ELECTOR_FAULT_RECOVER && fault->kind != ELECTOR_FAULT_CAMPAIGN)
@@ -344,9 +335,10 @@ note_fault (gpointer data, const ElectorExecution *execution, const ElectorFault
         known->minority_before = known->minority_since;
       if (known->minority_before == ELECTOR_NEVER)
         known->minority_paused = 0;
-      known->minority_since = has_majority (world, node) ? ELECTOR_NEVER : MIN (known->minority_before, world->time);
-      if (is_live (world, node) && has_majority (world, node))
-        elector_node_set_add (&majority, node);
+      known->minority_since =
+          elector_node_set_has (&majority, node) ? ELECTOR_NEVER : MIN (known->minority_before, world->time);
+      if (!is_live (world, node))
+        elector_node_set_remove (&majority, node);
     }
   elector_progress_restart (&self->progress, fault->time, &majority);
 }
@@ -452,7 +444,7 @@ inspect_winner (const Monitor *self, ElectorExecution *execution)
   guint winner = find_winner (self->check, &world->config, live);
   guint node = winner;
 
-  if (winner == ELECTOR_NO_NODE || !elector_network_is_whole (&world->network))
+  if (winner == ELECTOR_NO_NODE || !is_whole (world))
     return;
 
   /* The winner's own mistake explains those of the others. */
@@ -474,9 +466,11 @@ inspect_winner (const Monitor *self, ElectorExecution *execution)
 static ElectorHintSymptom
 classify_lack_of_leader (const ElectorWorld *world)
 {
+  ElectorNodeSet majority = list_majority_side (world);
+
   for (guint node = 1; node <= world->config.n_nodes; node++)
     for (guint timer = 0; timer < world->config.protocol->timers.length; timer++)
-      if (is_live (world, node) && has_majority (world, node)
+      if (is_live (world, node) && elector_node_set_has (&majority, node)
           && world->nodes[node - 1].deadlines[timer] != ELECTOR_NEVER)
         return ELECTOR_HINT_NO_LEADER;
   return ELECTOR_HINT_NO_TIMER;
@@ -490,16 +484,13 @@ inspect_majority (Monitor *self, ElectorExecution *execution)
   gboolean wants_agreement = elector_check_requires (self->check, ELECTOR_REQUIRE_AGREED_LEADER);
   gboolean was_agreed = self->agreed != ELECTOR_NO_NODE;
   guint leader = ELECTOR_NO_NODE;
-  guint32 majority = 0;
+  guint32 majority = list_majority_side (world).bits[0] & get_live_nodes (world);
 
-  if (is_partially_connected (&world->network))
+  if (is_partially_connected (world))
     return;
   for (guint node = 1; node <= world->config.n_nodes; node++)
-    if (is_live (world, node) && has_majority (world, node))
-      {
-        majority |= 1u << node;
-        leader = get_status (world, node)->leader == node ? node : leader;
-      }
+    if ((majority >> node & 1) != 0 && elector_status_leads (get_status (world, node)))
+      leader = node;
   if (!was_agreed)
     self->agreed = (ElectorNodeId) leader;
   if (majority != 0 && leader == ELECTOR_NO_NODE && !(wants_agreement && was_agreed))
@@ -535,7 +526,7 @@ inspect_new_leader (const Monitor *self, ElectorExecution *execution, guint node
   const ElectorWorld *world = &execution->world;
 
   if (elector_check_requires (self->check, ELECTOR_REQUIRE_ONLY_WINNER) && execution->n_faults > 0 && self->is_isolated
-      && execution->fault.kind == ELECTOR_FAULT_CRASH && elector_network_is_whole (&world->network))
+      && execution->fault.kind == ELECTOR_FAULT_CRASH && is_whole (world))
     {
       guint winner = find_winner (self->check, &world->config, get_live_nodes (world));
 
@@ -648,7 +639,7 @@ inspect_progress (Monitor *self, ElectorExecution *execution)
   g_autofree char *clause = NULL;
 
   /* The shrinker may take the client away. */
-  if (self->progress.majority.n == 0 || is_partially_connected (&world->network) || world->client.interval == 0)
+  if (self->progress.majority.n == 0 || is_partially_connected (world) || world->client.interval == 0)
     return;
   execution->exercised |= BIT (PROGRESS) << ELECTOR_CRITERION_CUSTOM;
 

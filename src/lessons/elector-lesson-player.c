@@ -405,11 +405,12 @@ static void
 note_start (ElectorLessonPlayer *self, const ElectorLessonStep *step)
 {
   const ElectorState *state = elector_simulation_get_state (self->simulation);
+  ElectorTopology topology = elector_state_get_topology (state);
   gboolean stays = self->step > 0 && !step->has_until && step->scenario == NULL && step->start == 0;
 
   self->arrows_since[self->step] = stays ? self->arrows_since[self->step - 1]
                                          : elector_simulation_get_position (self->simulation);
-  self->roles = elector_status_find_roles (&state->nodes[0].status, sizeof *state->nodes, state->config);
+  self->roles = elector_topology_find_roles (&topology);
   update_figure (self, FALSE);
 }
 

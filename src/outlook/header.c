@@ -22,100 +22,74 @@ count_failed (const ElectorState *state, guint *first)
   return n;
 }
 
-static gboolean
-is_current_leader (const ElectorState *state, guint node)
+/* A leader that the outlook saw accept a write is in charge too, because a bug may commit without a quorum. */
+static ElectorNodeSet
+list_in_charge (const ElectorState *state, const ElectorOutlook *outlook)
 {
-  const ElectorStatus *status = &state->nodes[node - 1].status;
+  ElectorTopology topology = elector_state_get_topology (state);
+  ElectorNodeSet nodes = elector_topology_list_in_charge (&topology);
 
-  for (guint other = 1; other <= state->config->n_nodes && elector_status_leads (status); other++)
-    if (elector_status_leads (&state->nodes[other - 1].status) && state->nodes[other - 1].status.term > status->term
-        && elector_replica_is_superseded (state->config, state->nodes[node - 1].values, other))
-      return FALSE;
-  return elector_status_leads (status)
-         && !elector_config_is_old_leader (state->config, status->term, elector_state_get_newest_term (state));
-}
-
-/* A leader with a log commits nothing without its majority or ISR, or once a later term has a leader. Any other leader
- * accepts writes alone. An outlook that saw a write accepted overrules this, because a bug may commit without a
- * majority; so does a rival that only a bug allows. Logs of a real cluster do not show who reaches whom. */
-static gboolean
-is_in_charge (const ElectorState *state, const ElectorOutlook *outlook, guint node)
-{
-  if (!elector_status_leads (&state->nodes[node - 1].status))
-    return FALSE;
-  if (outlook != NULL && elector_node_set_has (&outlook->writers, node))
-    return TRUE;
-  if (!is_current_leader (state, node))
-    return FALSE;
-  for (guint other = 1; other <= state->config->n_nodes && state->n_leaders > 1; other++)
-    if (other != node && is_current_leader (state, other))
-      return TRUE;
-  return state->config->start != 0 || elector_state_can_commit (state, (ElectorNodeId) node);
-}
-
-static guint
-count_in_charge (const ElectorState *state)
-{
-  guint n = 0;
-
-  for (guint node = 1; node <= state->config->n_nodes; node++)
-    n += is_in_charge (state, NULL, node);
-  return n;
+  for (guint node = 1; node <= state->config->n_nodes && outlook != NULL; node++)
+    if (elector_node_set_has (&outlook->writers, node) && elector_topology_leads (&topology, node))
+      elector_node_set_add (&nodes, node);
+  return nodes;
 }
 
 /* The leader of the later term is named first. */
 static char *
-format_two_leaders (const ElectorState *state, const guint *leaders)
+format_two_leaders (const ElectorState *state, const ElectorNodeSet *leaders)
 {
-  guint32 terms[2] = { state->nodes[leaders[0] - 1].status.term, state->nodes[leaders[1] - 1].status.term };
-  guint first = terms[1] > terms[0];
-  const char *one = elector_config_name_node (state->config, leaders[first]);
-  const char *other = elector_config_name_node (state->config, leaders[1 - first]);
+  const ElectorConfig *config = state->config;
+  ElectorNodeId first = elector_node_set_get_first (leaders);
+  ElectorNodeId second = first + 1;
 
-  if (terms[0] == terms[1] || state->config->start == 0)
-    return g_strdup_printf (_ ("Two leaders: nodes %s and %s"), one, other);
+  while (!elector_node_set_has (leaders, second))
+    second++;
+  if (elector_status_is_old_leader (&state->nodes[first - 1].status, state->nodes[second - 1].status.term))
+    {
+      ElectorNodeId old = first;
+
+      first = second;
+      second = old;
+    }
+  if (config->start == 0
+      || !elector_status_is_old_leader (&state->nodes[second - 1].status, state->nodes[first - 1].status.term))
+    return g_strdup_printf (_ ("Two leaders: nodes %s and %s"), elector_config_name_node (config, first),
+                            elector_config_name_node (config, second));
   /* Translators: a node and its term, twice */
-  return g_strdup_printf (_ ("Two leaders: %s in term %u, %s in term %u"), one, terms[first], other, terms[1 - first]);
+  return g_strdup_printf (_ ("Two leaders: %s in term %u, %s in term %u"), elector_config_name_node (config, first),
+                          state->nodes[first - 1].status.term, elector_config_name_node (config, second),
+                          state->nodes[second - 1].status.term);
 }
 
 static char *
-format_powerless_leader (const ElectorState *state, guint leader)
+format_powerless_leader (const ElectorTopology *topology, guint leader)
 {
-  const char *name = elector_config_name_node (state->config, leader);
-  ElectorTopology topology;
+  const char *name = elector_config_name_node (topology->config, leader);
 
-  if (elector_protocol_get_commit_rule (state->config->protocol) != ELECTOR_COMMIT_IN_SYNC)
+  if (elector_protocol_get_commit_rule (topology->config->protocol) != ELECTOR_COMMIT_IN_SYNC)
     return g_strdup_printf (_ ("Node %s leads without a majority"), name);
-  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
-  return g_strdup_printf (elector_replica_refuses (&topology, leader) ? _ ("Node %s leads, but refuses writes")
-                                                                      : _ ("Node %s leads, but writes wait"),
+  return g_strdup_printf (elector_replica_refuses (topology, leader) ? _ ("Node %s leads, but refuses writes")
+                                                                     : _ ("Node %s leads, but writes wait"),
                           name);
 }
 
 static char *
 format_leaders (const ElectorState *state, const ElectorOutlook *outlook)
 {
-  guint leaders[2] = { 0 };
-  guint newest = 0;
-  guint n = 0;
+  ElectorTopology topology = elector_state_get_topology (state);
+  ElectorNodeSet leaders = list_in_charge (state, outlook);
 
-  for (guint node = 1; node <= state->config->n_nodes; node++)
-    {
-      const ElectorStatus *status = &state->nodes[node - 1].status;
-
-      if (elector_status_leads (status) && (newest == 0 || status->term > state->nodes[newest - 1].status.term))
-        newest = node;
-      if (is_in_charge (state, outlook, node) && n++ < G_N_ELEMENTS (leaders))
-        leaders[n - 1] = node;
-    }
-  if (newest == 0)
+  if (state->n_leaders == 0)
     return g_strdup (_ ("Nobody is in charge"));
-  if (n == 0)
-    return format_powerless_leader (state, newest);
-  if (n == 1)
-    return g_strdup_printf (_ ("Node %s is in charge"), elector_config_name_node (state->config, leaders[0]));
-  return elector_vocabulary_reword (state->config, n == 2 ? format_two_leaders (state, leaders)
-                                                          : g_strdup_printf (_ ("%u leaders at once"), n));
+  if (leaders.n == 0)
+    return format_powerless_leader (&topology, elector_topology_find_newest_leader (&topology));
+  if (leaders.n == 1)
+    return g_strdup_printf (_ ("Node %s is in charge"),
+                            elector_config_name_node (state->config, elector_node_set_get_first (&leaders)));
+  if (leaders.n == 2)
+    return elector_vocabulary_reword (state->config, format_two_leaders (state, &leaders));
+  return elector_vocabulary_reword (state->config, g_strdup_printf (_ ("%u leaders at once"), leaders.n));
 }
 
 char *
@@ -226,7 +200,7 @@ add_present (ElectorHeader *self, GString *status, const ElectorState *state, El
       finding.time = state->time;
       words = elector_finding_format_words (&finding, wrong[i], state->config);
       self->tone = MAX (self->tone, finding.verdict);
-      if (wrong[i] != ELECTOR_PROPERTY_SINGLE_LEADER || count_in_charge (state) < 2)
+      if (wrong[i] != ELECTOR_PROPERTY_SINGLE_LEADER || list_in_charge (state, NULL).n < 2)
         g_string_printf (status, _ ("%s."), words);
     }
 }
@@ -260,7 +234,7 @@ elector_header_init (ElectorHeader *self, const ElectorState *state, const Elect
     self->tone = ELECTOR_VERDICT_WAITING;
   /* After an unclean election, the headline also names an old leader that may commit again. */
   if (self->tone == ELECTOR_VERDICT_HOLDS && elector_config_has_controller (state->config)
-      && count_in_charge (state) > 1)
+      && list_in_charge (state, NULL).n > 1)
     self->tone = ELECTOR_VERDICT_WAITING;
   /* An error in the program matters more than who leads. */
   if (n_failed == 0)
@@ -279,7 +253,7 @@ elector_header_init (ElectorHeader *self, const ElectorState *state, const Elect
     afterword = self->tone == ELECTOR_VERDICT_HOLDS ? outlook->text : outlook->detail;
   else if (outlook != NULL)
     elector_outlook_append_sentence (status, outlook->detail);
-  else if (!is_monitored && count_in_charge (state) > 1)
+  else if (!is_monitored && list_in_charge (state, NULL).n > 1)
     self->tone = ELECTOR_VERDICT_BROKEN;
   else if (is_monitored && !awaits_outlook)
     add_present (self, status, state, incident);

@@ -166,8 +166,8 @@ keep_replicas (ElectorOutlookMeasurement *self, const ElectorOutlookTrial *trial
       nodes[i] = trial->world.nodes[i];
       nodes[i].deadlines = NULL;
     }
-  elector_topology_init (&self->settled, config, &self->links.network, &nodes->status, nodes->values, sizeof *nodes);
-  elector_topology_ignore_stalls (&self->settled);
+  self->settled = ELECTOR_TOPOLOGY (config, self->topology.network, nodes);
+  self->settled.ignores_stalls = TRUE;
   self->replicas_change = trial->replicas_change;
   self->expired = trial->expired;
 }
@@ -222,8 +222,7 @@ has_contender (const ElectorOutlookMeasurement *self, const ElectorOutlookTrial 
       if (elector_topology_is_up (topology, node) && elector_need_is_met_beside (topology, node)
           && (elector_node_set_has (&trial->active, node) || role == ELECTOR_ROLE_PRE_CANDIDATE)
           && (elector_config_get_need (topology->config) != ELECTOR_NEED_UNDECLARED
-              || topology->n_up_in_group[topology->network->groups[node - 1]]
-                     >= elector_config_get_majority (topology->config)))
+              || elector_is_majority (elector_topology_count_up (topology, node), topology->config->n_nodes)))
         return TRUE;
     }
   return FALSE;
@@ -598,9 +597,7 @@ measure (ElectorOutlookMeasurement *self, const ElectorWorld *world, ElectorAllo
 {
   *self = (ElectorOutlookMeasurement) { .destination = ELECTOR_OUTLOOK_UNKNOWN };
   elector_link_survey_init (&self->links, world);
-  elector_topology_init (&self->topology, &world->config, &self->links.network, &world->nodes[0].status,
-                         world->nodes[0].values, sizeof world->nodes[0]);
-  elector_topology_ignore_stalls (&self->topology);
+  self->topology = self->links.topology;
   self->stalls = elector_world_survey_stalls (world, NULL);
   if (seeks_cure && !elector_need_is_met (&self->topology))
     return FALSE;
@@ -614,12 +611,6 @@ elector_outlook_measurement_init (ElectorOutlookMeasurement *self, const Elector
   measure (self, world, allowance, FALSE);
   if (self->destination != ELECTOR_OUTLOOK_WORKING)
     self->overlap = (ElectorOverlap) { 0 };
-}
-
-void
-elector_outlook_measurement_clear (ElectorOutlookMeasurement *self)
-{
-  elector_link_survey_clear (&self->links);
 }
 
 const ElectorTopology *
@@ -639,7 +630,7 @@ elector_outlook_measurement_count_copies (const ElectorOutlookMeasurement *self)
 gboolean
 elector_world_is_cured (const ElectorWorld *world, ElectorCureGoal goal, ElectorAllowance *allowance)
 {
-  g_auto (ElectorOutlookMeasurement) measurement = { 0 };
+  ElectorOutlookMeasurement measurement = { 0 };
 
   return !world->is_held && measure (&measurement, world, allowance, TRUE)
          && measurement.destination == ELECTOR_OUTLOOK_WORKING

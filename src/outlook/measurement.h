@@ -6,8 +6,8 @@
 #pragma once
 
 #include "base/units.h"
-#include "core/topology.h"
-#include "outlook/replicas.h"
+#include "core/leadership.h"
+#include "core/replicas.h"
 #include "outlook/trial.h"
 
 /* Why a cluster that accepts no write never will. */
@@ -36,7 +36,7 @@ typedef struct
   ElectorProof proof;
   ElectorOutlookFailure failure;
   ElectorLinkSurvey links;
-  ElectorTopology topology; /* of the world, with the surveyed links; it ignores stalls */
+  ElectorTopology topology; /* of the world; it ignores stalls */
   ElectorStalls stalls;     /* the longest; see elector_world_survey_stalls() */
   gboolean is_random;       /* Chance is involved, so several futures were played. */
   gboolean is_slow;         /* The first leader that can write comes later than the settle time allows. */
@@ -73,8 +73,6 @@ typedef struct
 /* The measurement borrows the world, and must not be moved. */
 void elector_outlook_measurement_init (ElectorOutlookMeasurement *self, const ElectorWorld *world,
                                        ElectorAllowance *allowance);
-void elector_outlook_measurement_clear (ElectorOutlookMeasurement *self);
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorOutlookMeasurement, elector_outlook_measurement_clear)
 
 /* Returns the view that says whether the algorithm has what it needs in the end. It differs from the present one only
  * with a controller, whose eligible replicas change. */

@@ -4,7 +4,6 @@ outlook_sources = files(
   'needs.c',
   'outlook.c',
   'remedy.c',
-  'replicas.c',
   'settings.c',
   'stall-effect.c',
   'trial.c',

@@ -3,8 +3,8 @@
 #include "outlook/needs.h"
 
 #include "core/node-ids.h"
+#include "core/replicas.h"
 #include "core/stores.h"
-#include "outlook/replicas.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -27,24 +27,24 @@ is_loss_to_blame (const ElectorTopology *topology)
 {
   ElectorTopology lossless = *topology;
 
-  lossless.cuts_lossy_links = FALSE;
+  lossless.ignores_loss = TRUE;
   return elector_need_is_met (&lossless);
 }
 
 static char *
 format_missing_majority (const ElectorTopology *topology)
 {
-  const ElectorNetwork *network = topology->network;
   guint n = topology->config->n_nodes;
+  guint n_up = elector_topology_count_up (topology, ELECTOR_NO_NODE);
   guint quorum = elector_config_get_majority (topology->config);
   guint largest = 0;
 
-  if (topology->n_up < quorum)
+  if (n_up < quorum)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Only %u of %u nodes is up, and a leader needs %u votes.",
-                                         "Only %u of %u nodes are up, and a leader needs %u votes.", topology->n_up),
-                            topology->n_up, n, quorum);
-  for (guint i = 0; i < n; i++)
-    largest = MAX (largest, topology->n_up_in_group[network->groups[i]]);
+                                         "Only %u of %u nodes are up, and a leader needs %u votes.", n_up),
+                            n_up, n, quorum);
+  for (guint node = 1; node <= n && largest < quorum; node++)
+    largest = MAX (largest, elector_topology_count_up (topology, node));
   if (largest < quorum)
     return g_strdup_printf (_ ("No side has a majority: a leader needs %u nodes that are up and connected."), quorum);
   if (is_loss_to_blame (topology))
@@ -87,7 +87,7 @@ format_missing_store (const ElectorTopology *topology, guint store)
     return g_strdup_printf (_ ("The %s (node %u) is paused, so nobody can acquire or renew the lease."), name, id);
   if (!elector_topology_is_up (topology, store))
     return g_strdup_printf (_ ("The %s (node %u) is down, so nobody can acquire or renew the lease."), name, id);
-  if (topology->n_up == 1)
+  if (elector_topology_count_up (topology, ELECTOR_NO_NODE) == 1)
     return g_strdup_printf (_ ("Only the %s is up, and it never holds the lease itself."), name);
   return g_strdup_printf (_ ("No node that is up reaches the %s, so nobody can acquire or renew the lease."), name);
 }
@@ -100,13 +100,14 @@ format_missing_stores (const ElectorTopology *topology)
 
   if (stores.n == 1)
     return format_missing_store (topology, elector_node_set_get_first (&stores));
-  if (n_up <= stores.n / 2)
+  if (!elector_is_majority (n_up, stores.n))
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Only %u of %u stores is up, and the lease needs %u.",
                                          "Only %u of %u stores are up, and the lease needs %u.", n_up),
-                            n_up, stores.n, stores.n / 2 + 1);
-  if (n_up == topology->n_up)
+                            n_up, stores.n, elector_get_majority (stores.n));
+  if (n_up == elector_topology_count_up (topology, ELECTOR_NO_NODE))
     return g_strdup (_ ("Only stores are up, and they never hold the lease themselves."));
-  return g_strdup_printf (_ ("No candidate reaches the %u stores that the lease needs."), stores.n / 2 + 1);
+  return g_strdup_printf (_ ("No candidate reaches the %u stores that the lease needs."),
+                          elector_get_majority (stores.n));
 }
 
 static char *
@@ -122,7 +123,7 @@ format_missing_appointment (const ElectorTopology *topology)
                                 ? _ ("The controller (node %u) is paused, so no leader can be appointed.")
                                 : _ ("The controller (node %u) is down, so no leader can be appointed."),
                             elector_config_get_id (topology->config, ELECTOR_CONTROLLER));
-  if (topology->n_up == 1)
+  if (elector_topology_count_up (topology, ELECTOR_NO_NODE) == 1)
     return g_strdup (_ ("Only the controller is up, and it never leads."));
   if (elector_topology_count_reach (topology, ELECTOR_CONTROLLER) == 1)
     return g_strdup (_ ("No replica is connected with the controller."));
@@ -142,7 +143,7 @@ elector_need_format_obstacle (const ElectorTopology *topology)
 {
   if (elector_need_is_met (topology))
     return NULL;
-  if (topology->n_up == 0)
+  if (elector_topology_count_up (topology, ELECTOR_NO_NODE) == 0)
     return g_strdup (_ ("No node is up."));
   switch (elector_config_get_need (topology->config))
     {
@@ -166,7 +167,7 @@ get_lease_obstacle (const ElectorTopology *topology, ElectorNodeId member)
   ElectorNodeSet stores = elector_config_list_servers (topology->config);
   g_autofree char *text = NULL;
 
-  if (count_stores_up (topology, &stores, member) > stores.n / 2)
+  if (elector_is_majority (count_stores_up (topology, &stores, member), stores.n))
     return _ ("no candidate");
   if (stores.n > 1)
     return _ ("too few stores");
@@ -208,8 +209,8 @@ label_replicas (ElectorSide *side, const ElectorTopology *topology, ElectorNodeI
   gboolean commits = FALSE;
 
   for (guint node = 1; node <= topology->config->n_nodes; node++)
-    commits |= elector_topology_is_beside (topology, node, member) && elector_replica_leads (topology, node)
-               && elector_need_can_commit (topology, node);
+    commits |= elector_topology_is_beside (topology, node, member) && elector_topology_leads (topology, node)
+               && elector_topology_reaches_write_quorum (topology, node);
   side->is_stuck = !commits && !(can_appoint && elector_replicas_suffice_beside (topology, member));
   if (!has_controller)
     side->verdict = commits ? _ ("leader, no controller") : _ ("no controller");
@@ -222,11 +223,10 @@ label_replicas (ElectorSide *side, const ElectorTopology *topology, ElectorNodeI
 ElectorSide
 elector_side_read (const ElectorState *state, ElectorNodeId member)
 {
-  ElectorTopology topology;
+  ElectorTopology topology = elector_state_get_topology (state);
   ElectorSide side;
 
-  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
-  side.n_up = topology.n_up_in_group[state->network.groups[member - 1]];
+  side.n_up = elector_topology_count_up (&topology, member);
   side.is_stuck = !elector_need_is_met_beside (&topology, member);
   side.verdict = get_side_verdict (&topology, &side, member);
   if (elector_config_has_controller (state->config))

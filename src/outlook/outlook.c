@@ -174,12 +174,13 @@ has_had_leader (const ElectorOutlookRequest *request, GCancellable *cancellable)
 {
   ElectorAllowance allowance = elector_allowance_make (request->config, cancellable);
   gboolean found = FALSE;
+  ElectorTopology topology;
   ElectorWorld world;
 
   elector_outlook_request_begin (request, request->config, &world);
+  topology = elector_world_get_topology (&world);
   while (!found && elector_allowance_step (&allowance, &world, request->time))
-    for (guint i = 0; i < world.config.n_nodes; i++)
-      found |= elector_status_leads (&world.nodes[i].status);
+    found = elector_topology_find_first_leader (&topology) != ELECTOR_NO_NODE;
   elector_world_clear (&world);
   return found;
 }
@@ -232,7 +233,7 @@ find_replica_expiry (const ElectorFindings *self)
   if (!elector_config_has_controller (topology->config) || self->outlook->state == ELECTOR_OUTLOOK_UNSTABLE)
     return ELECTOR_NEVER;
   for (guint node = 1; node <= topology->config->n_nodes; node++)
-    if (elector_replica_leads (topology, node) && elector_replica_is_heard (topology, node)
+    if (elector_topology_leads (topology, node) && elector_replica_is_heard (topology, node)
         && elector_replicas_list_missing (topology, node).n > 0)
       return MIN (expiry, self->world->time + elector_config_get_leader_timeout (topology->config) / 2);
   return expiry;
@@ -302,7 +303,7 @@ look_ahead (ElectorFindings *self, const ElectorOutlookRequest *request, Elector
 {
   ElectorOutlook *outlook = self->outlook;
   ElectorAllowance allowance = elector_allowance_make (request->config, cancellable);
-  g_auto (ElectorOutlookMeasurement) measurement = { 0 };
+  ElectorOutlookMeasurement measurement = { 0 };
 
   self->measurement = &measurement;
   elector_outlook_measurement_init (&measurement, self->world, &allowance);

@@ -116,8 +116,7 @@ try_chosen (Search *self, gboolean plays_on)
     if (self->chosen[i])
       elector_world_apply (&fork, &g_array_index (self->undos, ElectorFault, i));
   self->allowance->n_events -= self->undos->len;
-  ELECTOR_TOPOLOGY_INIT (&topology, &fork.config, &fork);
-  elector_topology_ignore_stalls (&topology);
+  topology = elector_world_get_lasting_topology (&fork);
   works = elector_need_is_met (&topology) && (!plays_on || elector_world_is_cured (&fork, self->goal, self->allowance));
   elector_world_clear (&fork);
   return works;

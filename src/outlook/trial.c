@@ -6,9 +6,7 @@
 #include "core/clock.h"
 #include "core/lease.h"
 #include "core/stores.h"
-#include "core/topology.h"
-#include "outlook/replicas.h"
-#include "outlook/replicas.h"
+#include "core/replicas.h"
 #include "script/script.h"
 
 /* The state, the remedies and the settings each get an allowance of so many events. A state that takes more is unknown,
@@ -121,18 +119,15 @@ include_link (ElectorLinkSurvey *self, const ElectorNetworkConfig *link)
 }
 
 static void
-survey_pair (ElectorLinkSurvey *self, const ElectorWorld *world, ElectorNodeId from, ElectorNodeId to)
+survey_pair (ElectorLinkSurvey *self, ElectorNodeId from, ElectorNodeId to)
 {
-  const ElectorNetwork *network = &world->network;
-  const ElectorNetworkConfig *link = elector_network_get_config (network, from, to);
+  const ElectorTopology *topology = &self->topology;
 
-  if (network->groups[from - 1] != network->groups[to - 1] || !elector_status_is_alive (&world->nodes[from - 1].status)
-      || !elector_status_is_alive (&world->nodes[to - 1].status))
+  if (!elector_topology_is_beside (topology, from, to) || !elector_topology_is_up (topology, from)
+      || !elector_topology_is_up (topology, to))
     return;
-  if (elector_network_config_get_any_loss (link) == ELECTOR_PER_MILLION)
-    elector_network_fold (&self->network, &(ElectorRecord) { .kind = ELECTOR_RECORD_CUT, .node = from, .peer = to });
-  if (elector_network_is_open (&self->network, from, to))
-    include_link (self, link);
+  if (elector_topology_is_open (topology, from, to))
+    include_link (self, elector_network_get_config (topology->network, from, to));
   else
     self->has_cut = TRUE;
 }
@@ -142,27 +137,16 @@ elector_link_survey_init (ElectorLinkSurvey *self, const ElectorWorld *world)
 {
   const ElectorNetwork *network = &world->network;
   guint n = world->config.n_nodes;
+  gboolean loses_everything = network->n_links == 0 && network->has_total_loss;
 
-  *self = (ElectorLinkSurvey) { .delay = { ELECTOR_NEVER, 0 } };
-  elector_network_copy (&self->network, network);
-  if (network->n_links == 0 && elector_network_config_get_any_loss (&network->config) == ELECTOR_PER_MILLION)
-    for (guint node = 1; node <= n; node++)
-      elector_network_fold (
-          &self->network,
-          &(ElectorRecord) { .kind = ELECTOR_RECORD_GROUP, .node = (ElectorNodeId) node, .a = node - 1 });
-  else if (network->n_links == 0 && elector_network_is_whole (network))
+  *self = (ElectorLinkSurvey) { .topology = elector_world_get_lasting_topology (world), .delay = { ELECTOR_NEVER, 0 } };
+  if (network->n_links == 0 && elector_topology_is_whole (&self->topology))
     include_link (self, &network->config);
-  else
+  else if (!loses_everything)
     for (guint i = 0; i < n * n; i++)
       if (i / n != i % n)
-        survey_pair (self, world, (ElectorNodeId) (i / n + 1), (ElectorNodeId) (i % n + 1));
+        survey_pair (self, (ElectorNodeId) (i / n + 1), (ElectorNodeId) (i % n + 1));
   self->delay.low = MIN (self->delay.low, self->delay.high);
-}
-
-void
-elector_link_survey_clear (ElectorLinkSurvey *self)
-{
-  elector_network_clear (&self->network);
 }
 
 gboolean
@@ -256,8 +240,8 @@ note_event (ElectorOutlookTrial *self, const ElectorRecord *record)
   self->is_takeover = record->node > leader && (self->stale_timers[record->node] >> record->detail & 1) != 0
                       && elector_config_get_priority_rules (&self->world.config) != 0;
   self->may_suspect = !self->is_takeover && !self->world.nodes[leader - 1].status.is_stalled
-                      && elector_network_is_open (&self->links->network, leader, record->node)
-                      && elector_network_is_open (&self->links->network, record->node, leader);
+                      && elector_topology_is_open (&self->links->topology, leader, record->node)
+                      && elector_topology_is_open (&self->links->topology, record->node, leader);
 }
 
 /* The node of the event in progress has changed its role or its leader, or started an election. */
@@ -309,7 +293,8 @@ elector_trial_count_spare_voters (const ElectorOutlookTrial *self, ElectorNodeId
   const ElectorConfig *config = &self->world.config;
   ElectorNeed need = elector_config_get_need (config);
   ElectorNodeSet stores = elector_config_list_servers (config);
-  guint n_needed = need == ELECTOR_NEED_SERVER ? stores.n / 2 + 1 : elector_config_get_majority (config) - 1;
+  guint n_needed =
+      need == ELECTOR_NEED_SERVER ? elector_get_majority (stores.n) : elector_config_get_majority (config) - 1;
 
   *voters = (ElectorNodeSet) { 0 };
   if (leader == ELECTOR_NO_NODE || (need != ELECTOR_NEED_SERVER && need != ELECTOR_NEED_MAJORITY))
@@ -317,8 +302,8 @@ elector_trial_count_spare_voters (const ElectorOutlookTrial *self, ElectorNodeId
   for (ElectorNodeId node = 1; node <= config->n_nodes; node++)
     if (node != leader && (need == ELECTOR_NEED_MAJORITY || elector_node_set_has (&stores, node))
         && elector_status_is_alive (&self->world.nodes[node - 1].status)
-        && elector_network_is_open (&self->links->network, leader, node)
-        && elector_network_is_open (&self->links->network, node, leader))
+        && elector_topology_is_open (&self->links->topology, leader, node)
+        && elector_topology_is_open (&self->links->topology, node, leader))
       elector_node_set_add (voters, node);
   if (voters->n < n_needed)
     *voters = (ElectorNodeSet) { 0 };
@@ -382,7 +367,7 @@ count_trigger (ElectorOutlookTrial *self, const ElectorLeaderChange *change)
   if (change->challenger > change->leader && elector_node_set_has (&self->usurpers, change->challenger))
     trigger = ELECTOR_TRIGGER_TAKEOVER;
   else if (change->challenger != change->leader)
-    trigger = elector_network_is_open (&self->links->network, change->leader, change->challenger)
+    trigger = elector_topology_is_open (&self->links->topology, change->leader, change->challenger)
                   ? ELECTOR_TRIGGER_TIMEOUT
                   : ELECTOR_TRIGGER_CUT;
   add_to_tally (&self->triggers[trigger], change, change->challenger);
@@ -395,7 +380,7 @@ find_rival (const ElectorOutlookTrial *self, ElectorNodeId winner)
 {
   for (guint node = self->world.config.n_nodes; node > 0 && self->leaders.n > 0; node--)
     if (elector_node_set_has (&self->leaders, node)
-        && self->links->network.groups[node - 1] == self->links->network.groups[winner - 1])
+        && elector_topology_is_beside (&self->links->topology, node, winner))
       return (ElectorNodeId) node;
   return ELECTOR_NO_NODE;
 }
@@ -594,6 +579,8 @@ void
 elector_trial_init (ElectorOutlookTrial *self, const ElectorWorld *world, const ElectorLinkSurvey *links, guint future,
                     ElectorAllowance *allowance)
 {
+  ElectorTopology topology = elector_world_get_lasting_topology (world);
+
   *self = (ElectorOutlookTrial) { .links = links, .allowance = allowance };
   elector_allowance_fork (allowance, &self->world, world);
   if (future > 0)
@@ -602,10 +589,7 @@ elector_trial_init (ElectorOutlookTrial *self, const ElectorWorld *world, const 
   self->appointed = world->nodes[ELECTOR_CONTROLLER - 1].status.leader;
   self->world.sink = watch;
   self->world.sink_data = self;
-  for (guint node = 1; node <= world->config.n_nodes; node++)
-    if (world->nodes[node - 1].status.role == ELECTOR_ROLE_LEADER
-        && elector_status_is_alive (&world->nodes[node - 1].status))
-      elector_node_set_add (&self->leaders, node);
+  self->leaders = elector_topology_list_leaders (&topology);
   note_overlap (self, world->time);
   restart_calm (self, MAX (world->time, find_last_pending (world, FALSE)));
   self->period = MAX (elector_world_stretch (world, elector_config_get_settle_time (&world->config))
@@ -747,10 +731,8 @@ watch_writes (ElectorRecord *record, gpointer user_data)
 static gboolean
 is_outdated (const ElectorWorld *world, ElectorNodeId leader)
 {
-  ElectorTopology topology;
+  ElectorTopology topology = elector_world_get_lasting_topology (world);
 
-  ELECTOR_TOPOLOGY_INIT (&topology, &world->config, world);
-  elector_topology_ignore_stalls (&topology);
   return elector_replica_is_outdated (&topology, leader);
 }
 

@@ -68,18 +68,6 @@ get_term (const ElectorTopology *topology, guint node)
   return elector_topology_get_status (topology, node)->term;
 }
 
-static guint
-find_newest_leader (const ElectorTopology *topology)
-{
-  guint newest = ELECTOR_NO_NODE;
-
-  for (guint node = 1; node <= topology->config->n_nodes; node++)
-    if (elector_replica_leads (topology, node)
-        && (newest == ELECTOR_NO_NODE || get_term (topology, node) > get_term (topology, newest)))
-      newest = node;
-  return newest;
-}
-
 /* --- A change of leader --- */
 
 /* An appointed node that knows its term but does not lead has restarted. */
@@ -94,7 +82,7 @@ say_session (Writer *self)
   if (!elector_replica_is_heard (self->now, node))
     SAY (self, _ ("The controller waits for the session of node %u to expire, after %s without a heartbeat."),
          get_id (self, node), session);
-  else if (!elector_replica_leads (self->now, node)
+  else if (!elector_topology_leads (self->now, node)
            && get_term (self->now, node) == get_term (self->now, ELECTOR_CONTROLLER))
     SAY (self, _ ("Node %u has restarted, and the controller waits for its old session of %s to expire."),
          get_id (self, node), session);
@@ -105,7 +93,7 @@ static gboolean
 say_successor (Writer *self)
 {
   const ElectorLeaderChange *next = &self->measurement->first;
-  guint leader = find_newest_leader (self->now);
+  guint leader = elector_topology_find_newest_leader (self->now);
   g_autofree char *time = elector_config_format_seconds (self->config, next->ended);
 
   if (next->successor == ELECTOR_NO_NODE || !(self->measurement->changes_soon || self->measurement->is_slow))
@@ -120,8 +108,8 @@ say_successor (Writer *self)
   if (self->measurement->stalls.duration > 0)
     return SAY (self, _ ("A replica will become the leader."));
   return SAY (self,
-              elector_replica_leads (self->now, next->successor) ? _ ("Node %u will lead a new term from %s.")
-                                                                 : _ ("Node %u will lead from %s."),
+              elector_topology_leads (self->now, next->successor) ? _ ("Node %u will lead a new term from %s.")
+                                                                  : _ ("Node %u will lead from %s."),
               get_id (self, next->successor), time);
 }
 
@@ -174,7 +162,8 @@ static gboolean
 say_old_leader (Writer *self, guint leader)
 {
   for (guint node = 1; node <= self->config->n_nodes; node++)
-    if (elector_replica_leads (self->now, node) && get_term (self->now, node) < get_term (self->now, leader))
+    if (elector_topology_leads (self->now, node)
+        && elector_status_is_old_leader (elector_topology_get_status (self->now, node), get_term (self->now, leader)))
       return SAY (self, _ ("Node %u still believes that it leads, but gets no write accepted."), get_id (self, node));
   return FALSE;
 }
@@ -233,7 +222,7 @@ say_working (Writer *self)
 static void
 say_recovering (Writer *self)
 {
-  guint leader = find_newest_leader (self->now);
+  guint leader = elector_topology_find_newest_leader (self->now);
 
   if (self->outlook->writers.n > 1)
     SAY (self, _ ("Several nodes lead now, but only one will remain."));
@@ -267,7 +256,7 @@ say_blocked_leader (Writer *self, guint leader)
          get_id (self, leader), list);
   else if (n < replicas.minimum)
     SAY (self,
-         elector_replica_leads (self->now, leader) && elector_replica_refuses (self->now, leader)
+         elector_topology_leads (self->now, leader) && elector_replica_refuses (self->now, leader)
              ? _ ("Node %u refuses writes: it needs %u in-sync replicas, and can have only %u.")
              : _ ("Node %u will refuse writes: it needs %u in-sync replicas, and can have only %u."),
          get_id (self, leader), replicas.minimum, n);
@@ -290,10 +279,10 @@ say_outdated_leader (Writer *self, guint leader)
 static void
 say_obstacles (Writer *self)
 {
-  guint leader = find_newest_leader (self->settled);
+  guint leader = elector_topology_find_newest_leader (self->settled);
 
   if (leader != ELECTOR_NO_NODE && elector_replica_is_outdated (self->settled, leader)
-      && elector_need_can_commit (self->settled, leader))
+      && elector_topology_reaches_write_quorum (self->settled, leader))
     say_outdated_leader (self, leader);
   else if (leader != ELECTOR_NO_NODE)
     say_blocked_leader (self, leader);
@@ -320,7 +309,7 @@ say_stuck (Writer *self)
 {
   if (self->outlook->writers.n > 0)
     SAY (self, _ ("Writes are still accepted, but that will end."));
-  if (!elector_replica_leads (self->now, self->measurement->first.successor))
+  if (!elector_topology_leads (self->now, self->measurement->first.successor))
     say_successor (self);
   say_obstacles (self);
   if (self->text->len == 0)

@@ -21,7 +21,7 @@ typedef struct
   const ElectorOutlook *outlook;
   const ElectorOutlookMeasurement *measurement; /* NULL if the cluster was not measured */
   const ElectorConfig *config;
-  ElectorTopology topology; /* with the links as the user has set them */
+  ElectorTopology topology;
   ElectorNeed need;
   GString *text;
   GString *detail;
@@ -117,13 +117,16 @@ format_estimate (ElectorTime duration)
   return format_interval (round_to_two_digits ((duration + unit / 2) / unit) * unit);
 }
 
+static guint
+count_up (const Writer *self)
+{
+  return elector_topology_count_up (&self->topology, ELECTOR_NO_NODE);
+}
+
 static gboolean
 leads (const Writer *self, guint node)
 {
-  const ElectorStatus *status = elector_topology_get_status (&self->topology, node);
-
-  return status->role == ELECTOR_ROLE_LEADER && elector_status_is_alive (status)
-         && !elector_world_is_stalled_long (self->findings->world, node);
+  return elector_topology_leads (&self->topology, node) && !elector_world_is_stalled_long (self->findings->world, node);
 }
 
 static guint
@@ -144,8 +147,7 @@ count_open (const Writer *self, guint node, gboolean incoming)
 
   for (guint other = 1; other <= self->config->n_nodes; other++)
     n += other != node && elector_topology_is_up (&self->topology, other)
-         && elector_network_is_open (&self->measurement->links.network, (ElectorNodeId) (incoming ? other : node),
-                                     (ElectorNodeId) (incoming ? node : other));
+         && elector_topology_is_open (&self->topology, incoming ? other : node, incoming ? node : other);
   return n;
 }
 
@@ -170,7 +172,7 @@ lacks_majority (const Writer *self, guint node)
 static gboolean
 lacks_nodes (const Writer *self)
 {
-  return self->need == ELECTOR_NEED_MAJORITY && self->topology.n_up < elector_config_get_majority (self->config)
+  return self->need == ELECTOR_NEED_MAJORITY && !elector_is_majority (count_up (self), self->config->n_nodes)
          && (self->measurement->proof == ELECTOR_PROOF_NEED || self->outlook->state == ELECTOR_OUTLOOK_UNKNOWN);
 }
 
@@ -317,7 +319,7 @@ say_stalls (Writer *self)
   for (guint node = 1; node <= self->config->n_nodes; node++)
     if (elector_node_set_has (&nodes, node) && !elector_stalls_equal (elector_world_get_stalls (world, node), stalls))
       return say (self, _ ("Nodes %s stall for up to %s."), list, duration);
-  if (nodes.n > 1 && nodes.n == self->topology.n_up)
+  if (nodes.n > 1 && nodes.n == count_up (self))
     return say (self, _ ("Each node stalls for %s about every %s."), duration, interval);
   return say (self,
               g_dngettext (GETTEXT_PACKAGE, "Node %s stalls for %s about every %s.",
@@ -589,12 +591,8 @@ say_working (Writer *self)
 {
   guint n = self->config->n_nodes;
   guint reach = elector_topology_count_reach (&self->topology, elector_node_set_get_first (&self->outlook->writers));
-  guint n_up = 0;
 
-  for (guint node = 1; node <= n; node++)
-    n_up += elector_topology_is_up (&self->topology, node);
-  if (self->outlook->is_impaired && elector_need_is_met (&self->measurement->topology)
-      && self->measurement->is_restless)
+  if (self->outlook->is_impaired && elector_need_is_met (&self->topology) && self->measurement->is_restless)
     {
       say_either (self, _ ("The leader accepts writes."), "");
       say_timeouts (self, &self->measurement->suspecting);
@@ -602,8 +600,9 @@ say_working (Writer *self)
     }
   if (self->outlook->is_impaired)
     {
-      say (self, reach == 1 && n_up > 1 ? _ ("The leader accepts writes, but no other node reaches it.")
-                                        : _ ("The cluster works, but only as long as it keeps this leader."));
+      say (self, reach == 1 && count_up (self) > 1
+                     ? _ ("The leader accepts writes, but no other node reaches it.")
+                     : _ ("The cluster works, but only as long as it keeps this leader."));
       if (!say_obstacle (self))
         say_cause (self);
       say_leaderless (self);
@@ -690,8 +689,7 @@ say_electing (Writer *self)
       say_cause (self);
       return;
     }
-  if (self->outlook->is_impaired && elector_need_is_met (&self->measurement->topology)
-      && self->measurement->is_restless)
+  if (self->outlook->is_impaired && elector_need_is_met (&self->topology) && self->measurement->is_restless)
     {
       say (self, _ ("One leader will emerge."));
       say_timeouts (self, &self->measurement->suspecting);
@@ -846,7 +844,7 @@ say_cut_challengers (Writer *self, const ElectorTriggerTally *tally)
 
   if (tally->challengers.n == 1 && count_open (self, node, TRUE) == 0)
     say (self, _ ("Node %u sends but hears nothing, and deposes each leader."), get_id (self, node));
-  else if (elector_network_is_open (&self->measurement->links.network, (ElectorNodeId) node, (ElectorNodeId) leader))
+  else if (elector_topology_is_open (&self->topology, node, leader))
     say (self, _ ("No message gets from node %u to node %u, which times out and challenges it."), get_id (self, leader),
          get_id (self, node));
   else
@@ -1059,7 +1057,7 @@ say_fixed_timeout (Writer *self)
   int index = elector_config_find_fixed_timeout (self->config);
 
   if (index >= 0 && self->measurement != NULL && self->outlook->state != ELECTOR_OUTLOOK_WORKING
-      && elector_need_is_met (&self->measurement->topology))
+      && elector_need_is_met (&self->topology))
     say (self, _ ("The %s is no longer random."), self->config->protocol->parameters[index].id);
 }
 
@@ -1077,12 +1075,11 @@ elector_findings_write (const ElectorFindings *self)
                     outlook,
                     self->measurement,
                     config,
+                    .topology = elector_world_get_lasting_topology (self->world),
                     .need = elector_config_get_need (config),
                     .text = g_string_new (NULL),
                     .detail = g_string_new (NULL) };
 
-  ELECTOR_TOPOLOGY_INIT (&writer.topology, config, self->world);
-  elector_topology_ignore_stalls (&writer.topology);
   if (self->measurement == NULL)
     say_halted (&writer);
   else if (writer.need == ELECTOR_NEED_CONTROLLER && outlook->state != ELECTOR_OUTLOOK_UNSTABLE

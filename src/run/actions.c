@@ -44,14 +44,9 @@ advance (Replay *self, ElectorTime time)
 static ElectorNodeId
 find_leader_beside (const ElectorWorld *world, ElectorNodeId node)
 {
-  ElectorNodeId found = ELECTOR_NO_NODE;
+  ElectorTopology topology = elector_world_get_topology (world);
 
-  for (guint i = 0; i < world->config.n_nodes; i++)
-    if (elector_status_leads (&world->nodes[i].status)
-        && (node == ELECTOR_NO_NODE || world->network.groups[i] == world->network.groups[node - 1])
-        && (found == ELECTOR_NO_NODE || world->nodes[i].status.term >= world->nodes[found - 1].status.term))
-      found = (ElectorNodeId) (i + 1);
-  return found;
+  return elector_topology_find_fault_leader (&topology, node);
 }
 
 /* Looks ahead in a copy, so that waiting in vain takes no time of the run. The others get to hear of a new leader

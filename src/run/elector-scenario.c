@@ -239,6 +239,7 @@ elector_scenario_parts_follow_leader (ElectorScenarioParts *self)
                                 .faults = g_array_copy (self->faults) };
   g_autoptr (ElectorScenario) scenario = elector_scenario_new (&copy);
   ElectorTime time = ELECTOR_NEVER;
+  ElectorTopology topology;
   ElectorNodeId leader;
   ElectorWorld world;
 
@@ -249,8 +250,8 @@ elector_scenario_parts_follow_leader (ElectorScenarioParts *self)
     return;
   elector_scenario_begin (scenario, &world, NULL, NULL);
   elector_world_run (&world, time - 1);
-  leader = elector_status_find_leader (&world.nodes[0].status, sizeof *world.nodes, self->config.n_nodes,
-                                       ELECTOR_LEADER_LOWEST);
+  topology = elector_world_get_topology (&world);
+  leader = elector_topology_find_first_leader (&topology);
   if (leader != ELECTOR_NO_NODE && !elector_status_leads (&world.nodes[self->leader - 1].status))
     move_faults (self, &self->config, leader);
   elector_world_clear (&world);

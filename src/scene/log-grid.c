@@ -66,7 +66,7 @@ read_row (ElectorLogGrid *self, const ElectorState *state, ElectorNodeId id, gui
     .node = id,
     .role = (ElectorRole) node->status.role,
     .condition = (ElectorCondition) node->status.condition,
-    .is_old = elector_status_leads (&node->status) && node->status.term < newest_term,
+    .is_old = elector_status_leads (&node->status) && elector_status_is_old_leader (&node->status, newest_term),
     .log = node->log,
   };
 

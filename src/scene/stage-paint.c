@@ -125,7 +125,7 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
   self->condition = node->status.condition;
   self->term = has_field (protocol, ELECTOR_FIELD_TERM) ? node->status.term : 0;
   self->needs_term = self->term > 0 && focus != NULL && focus->names_term && elector_status_is_up (&node->status);
-  self->old = leads && node->status.term < newest_term;
+  self->old = leads && elector_status_is_old_leader (&node->status, newest_term);
   self->role_text = self->old ? elector_vocabulary_get_word (state->config, _("Old leader"))
                               : elector_node_label_get_role (state->config, id, (ElectorRole) node->status.role,
                                                              node->status.leader);
@@ -219,7 +219,7 @@ get_place_size (guint n_voters, double line, double width)
 static void
 paint_places (ElectorPen *pen, const ElectorStageNode *node, double left, double y, double size)
 {
-  guint no = (guint) __builtin_popcountll (node->tally.no), needed = node->n_voters / 2 + 1;
+  guint no = (guint) __builtin_popcountll (node->tally.no), needed = elector_get_majority (node->n_voters);
   const ElectorConfig config = { .n_nodes = node->n_voters, .ids = node->ids };
   double pitch = size + 2;
 

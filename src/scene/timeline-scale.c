@@ -43,9 +43,9 @@ init_periods (ElectorTimeScale *self, ElectorTrace *trace, ElectorTime end, doub
       ElectorBarPeriod period = { .begin = reigns[i].time,
                                   .end = i + 1 < n ? MIN (reigns[i + 1].time, end) : end,
                                   .leader = reigns[i].leader,
-                                  .n_leaders = reigns[i].n_in_charge,
+                                  .n_leaders = reigns[i].n_current,
                                   .gap = reigns[i].gap,
-                                  .has_old_leader = reigns[i].n_in_charge < reigns[i].n_leaders };
+                                  .has_old_leader = reigns[i].n_current < reigns[i].n_leaders };
 
       period.length = get_duration (&period);
       if (period.length > 0)

@@ -694,12 +694,12 @@ add_reigns (ElectorTimelineScene *self, const ElectorHistoryReign *reigns, guint
       if (columns[from] == 0)
         continue;
       seen.width = to - from;
-      seen.n_leaders = reign->n_in_charge;
-      seen.leader = reign->n_in_charge == 1 ? reign->leader : ELECTOR_NO_NODE;
-      seen.has_old_leader = reign->n_in_charge < reign->n_leaders;
+      seen.n_leaders = reign->n_current;
+      seen.leader = reign->n_current == 1 ? reign->leader : ELECTOR_NO_NODE;
+      seen.has_old_leader = reign->n_current < reign->n_leaders;
       seen.term = reign->term;
       seen.gap = reign->gap;
-      if ((reign->n_in_charge != 1 || self->by_event) && reign + 1 < reigns + n_reigns && reign[1].time <= self->horizon)
+      if ((reign->n_current != 1 || self->by_event) && reign + 1 < reigns + n_reigns && reign[1].time <= self->horizon)
         seen.duration = reign[1].time - reign->time;
       g_array_append_val (self->reigns, seen);
     }
@@ -733,7 +733,7 @@ update_reigns (ElectorTimelineScene *self, const ElectorHistory *history)
       if (i + 1 == n || to > from)
         paint_columns (self, from, to,
                        /* the rarest is that nobody leads, then that several do */
-                       (reigns[i].n_in_charge == 0 ? 3 : MIN (reigns[i].n_in_charge, 2u)) << COLUMN_SHIFT | i, columns);
+                       (reigns[i].n_current == 0 ? 3 : MIN (reigns[i].n_current, 2u)) << COLUMN_SHIFT | i, columns);
     }
   add_reigns (self, reigns, n, columns, n_columns);
 }

@@ -111,14 +111,14 @@ format_reign (const ElectorHistory *history, guint i)
   if (reigns[i].gap == ELECTOR_GAP_PAUSED)
     return elector_vocabulary_reword (elector_trace_get_config (elector_history_get_trace (history)),
                                       g_strdup_printf (_("The leader is paused from %s to %s"), from, to));
-  if (reigns[i].n_in_charge == 0)
+  if (reigns[i].n_current == 0)
     return g_strdup_printf (_("Nobody is in charge from %s to %s"), from, to);
-  if (reigns[i].n_in_charge > 1)
+  if (reigns[i].n_current > 1)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u node is in charge at once from %s to %s",
-                                         "%u nodes are in charge at once from %s to %s", reigns[i].n_in_charge),
-                            reigns[i].n_in_charge, from, to);
+                                         "%u nodes are in charge at once from %s to %s", reigns[i].n_current),
+                            reigns[i].n_current, from, to);
   name = elector_config_name_node (elector_trace_get_config (elector_history_get_trace (history)), reigns[i].leader);
-  return g_strdup_printf (_("Node %s is in charge from %s to %s"), name, from, to);
+  return g_strdup_printf (_("Node %s leads from %s to %s"), name, from, to);
 }
 
 /* A span does not end when the node's leader changes, so the leader is read from the trace. */
@@ -268,7 +268,7 @@ elector_timeline_scene_describe (const ElectorTimelineScene *self, const Elector
 
   for (guint i = elector_history_find_reign (history, elector_timeline_scene_get_time (self, self->left));
        i + 1 < n && reigns[i].time < stop && n_described < MAX_DESCRIBED; i++)
-    if (reigns[i].n_in_charge != 1 && reigns[i + 1].time > reigns[i].time && reigns[i + 1].time <= self->horizon)
+    if (reigns[i].n_current != 1 && reigns[i + 1].time > reigns[i].time && reigns[i + 1].time <= self->horizon)
       {
         g_autofree char *period = format_reign (history, i);
         g_autofree char *duration = elector_timeline_format_period (reigns[i + 1].time - reigns[i].time);

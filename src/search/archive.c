@@ -249,7 +249,7 @@ visit_exposed_entries (ElectorArchive *self, const ElectorRandomWalk *walk, guin
           && other->log.length + !has_own_entry < replicated.length)
         threat = MAX (threat, 1U + has_own_entry);
     }
-  if (threat > 0 || n_shorter > view->n_nodes / 2)
+  if (threat > 0 || elector_is_majority (n_shorter, view->n_nodes))
     visit_replication (self, walk, index, replication, threat);
 }
 

@@ -89,24 +89,9 @@ get_pace (const ElectorExecution *execution)
 gboolean
 elector_faults_has_converged (const ElectorExecution *execution)
 {
-  const ElectorWorld *world = &execution->world;
+  ElectorTopology topology = elector_world_get_topology (&execution->world);
 
-  for (guint i = 0; i < world->config.n_nodes; i++)
-    {
-      guint leader = world->nodes[i].status.leader;
-
-      if (!elector_status_is_up (&world->nodes[i].status))
-        continue;
-      if (leader == ELECTOR_NO_NODE || !elector_status_leads (&world->nodes[leader - 1].status))
-        return FALSE;
-      for (guint k = 0; k < i; k++)
-        if (elector_status_is_up (&world->nodes[k].status) && world->network.groups[k] == world->network.groups[i]
-            && world->nodes[k].status.leader != leader)
-          return FALSE;
-      if (world->network.groups[leader - 1] != world->network.groups[i])
-        return FALSE;
-    }
-  return TRUE;
+  return elector_topology_sides_agree (&topology);
 }
 
 void
@@ -225,13 +210,9 @@ find_highest_up (const ElectorExecution *execution)
 static guint
 find_leader (const ElectorExecution *execution, guint otherwise)
 {
-  const ElectorWorldNode *nodes = execution->world.nodes;
-  guint leader = ELECTOR_NO_NODE;
+  ElectorTopology topology = elector_world_get_topology (&execution->world);
+  guint leader = elector_topology_find_newest_leader (&topology);
 
-  for (guint node = 1; node <= execution->setup.config.n_nodes; node++)
-    if (elector_status_leads (&nodes[node - 1].status)
-        && (leader == ELECTOR_NO_NODE || nodes[node - 1].status.term > nodes[leader - 1].status.term))
-      leader = node;
   return leader != ELECTOR_NO_NODE ? leader : otherwise;
 }
 
@@ -497,11 +478,9 @@ elector_faults_isolate (ElectorExecution *execution, guint32 nodes, ElectorTime 
 static guint32
 find_leaders (const ElectorExecution *execution)
 {
-  guint32 leaders = 0;
+  ElectorTopology topology = elector_world_get_topology (&execution->world);
 
-  for (guint node = 1; node <= execution->setup.config.n_nodes; node++)
-    leaders |= (guint32) elector_status_leads (&execution->world.nodes[node - 1].status) << node;
-  return leaders;
+  return elector_topology_list_leaders (&topology).bits[0];
 }
 
 guint32

@@ -285,17 +285,16 @@ static ElectorNodeSet
 find_majority (const ElectorState *state)
 {
   ElectorNodeSet nodes = { 0 };
-  ElectorTopology topology;
+  ElectorTopology topology = elector_judge_get_topology (state);
 
   if (state->network.n_cuts > 0 || state->network.has_total_loss
       || (!state->judge.only_majority && !elector_network_is_whole (&state->network)))
     return nodes;
-  elector_judge_init_topology (state, &topology);
   for (guint node = 1; node <= state->config->n_nodes; node++)
     if (state->nodes[node - 1].status.condition == ELECTOR_CONDITION_PAUSED && !elector_topology_is_up (&topology, node)
         && !state->judge.only_majority)
       return (ElectorNodeSet) { 0 };
-    else if (elector_need_can_commit (&topology, node))
+    else if (elector_topology_reaches_write_quorum (&topology, node))
       elector_node_set_add (&nodes, node);
   return nodes;
 }

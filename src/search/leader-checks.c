@@ -28,35 +28,13 @@ get_status (const ElectorState *state, guint node)
   return &state->nodes[node - 1].status;
 }
 
-/* --- Watching --- */
-
-/* Returns the leader that all nodes which reach a majority follow, if it is one of them; or 0. */
-static ElectorNodeId
-find_agreed_leader (const ElectorState *state)
-{
-  ElectorNodeId leader = ELECTOR_NO_NODE;
-  ElectorTopology topology;
-
-  elector_judge_init_topology (state, &topology);
-  for (guint node = 1; node <= state->config->n_nodes; node++)
-    if (elector_topology_reaches_majority (&topology, node))
-      {
-        if (get_status (state, node)->leader == ELECTOR_NO_NODE
-            || (leader != ELECTOR_NO_NODE && get_status (state, node)->leader != leader))
-          return ELECTOR_NO_NODE;
-        leader = get_status (state, node)->leader;
-      }
-  return leader != ELECTOR_NO_NODE && elector_topology_reaches_majority (&topology, leader) ? leader : ELECTOR_NO_NODE;
-}
-
 static gboolean
-is_whole (const ElectorState *state)
+is_older (const ElectorState *state, guint leader, guint other)
 {
-  for (guint node = 1; node <= state->config->n_nodes; node++)
-    if (!elector_status_is_up (get_status (state, node)))
-      return FALSE;
-  return elector_network_is_whole (&state->network);
+  return elector_status_is_old_leader (get_status (state, leader), get_status (state, other)->term);
 }
+
+/* --- Watching --- */
 
 static void
 note_new_leader (ElectorLeaderChecks *self, const ElectorState *state, guint node)
@@ -80,7 +58,10 @@ static void
 note_leaders (ElectorLeaderChecks *self, const ElectorState *state)
 {
   ElectorTime elapsed = state->time - self->split_at;
-  ElectorNodeId agreed = find_agreed_leader (state);
+  ElectorTopology topology = elector_judge_get_topology (state);
+  ElectorNodeId agreed = elector_topology_find_agreed_by_majority (&topology);
+  gboolean is_whole =
+      elector_state_count_up (state) == state->config->n_nodes && elector_network_is_whole (&state->network);
   ElectorNodeSet leaders = { 0 };
 
   for (guint node = 1; node <= state->config->n_nodes; node++)
@@ -93,7 +74,7 @@ note_leaders (ElectorLeaderChecks *self, const ElectorState *state)
     else if (elapsed <= 2 * state->judge.settle_time)
       elector_node_set_remove (&self->lasting, node);
   self->leaders = leaders;
-  self->agreed = is_whole (state) ? agreed : ELECTOR_NO_NODE;
+  self->agreed = is_whole ? agreed : ELECTOR_NO_NODE;
   if (elapsed <= state->judge.settle_time)
     {
       self->lasting = leaders;
@@ -137,24 +118,6 @@ find_lasting (const ElectorLeaderChecks *self, const ElectorState *state, gboole
   return ELECTOR_NO_NODE;
 }
 
-static gboolean
-has_majority (const ElectorState *state)
-{
-  for (guint node = 1; node <= state->config->n_nodes; node++)
-    if (elector_state_reaches_majority (state, (ElectorNodeId) node))
-      return TRUE;
-  return FALSE;
-}
-
-static guint
-count_side (const ElectorState *state, guint node)
-{
-  ElectorTopology topology;
-
-  elector_judge_init_topology (state, &topology);
-  return elector_topology_count_reach (&topology, node);
-}
-
 static char *
 inspect_partition (const ElectorLeaderChecks *self, const ElectorState *state, guint32 criteria, guint *criterion)
 {
@@ -162,6 +125,8 @@ inspect_partition (const ElectorLeaderChecks *self, const ElectorState *state, g
   g_autofree char *split = elector_execution_format_time (self->split_at);
   g_autofree char *from = elector_execution_format_time (self->split_at + state->judge.settle_time);
   g_autofree char *to = elector_execution_format_time (self->split_at + 2 * state->judge.settle_time);
+  ElectorTopology topology = elector_state_get_topology (state);
+  ElectorTopology monitored = elector_judge_get_topology (state);
   guint elected = find_lasting (self, state, FALSE, self->old_leader);
   guint successor = find_lasting (self, state, TRUE, self->old_leader);
 
@@ -169,17 +134,16 @@ inspect_partition (const ElectorLeaderChecks *self, const ElectorState *state, g
   if (elected != ELECTOR_NO_NODE && (criteria >> *criterion & 1) != 0)
     return g_strdup_printf (_ ("After the partition at %s, node %u reaches only %u of %u nodes, itself included. It "
                                "becomes a leader nevertheless, and still leads at %s."),
-                            split, elector_config_get_id (config, elected), count_side (state, elected),
-                            config->n_nodes, to);
+                            split, elector_config_get_id (config, elected),
+                            elector_topology_count_reach (&monitored, elected), config->n_nodes, to);
   *criterion = ELECTOR_CRITERION_MAJORITY_AGREEMENT;
-  if (!self->has_agreed && has_majority (state) && (criteria >> *criterion & 1) != 0)
+  if (!self->has_agreed && elector_topology_list_majority (&topology).n > 0 && (criteria >> *criterion & 1) != 0)
     return g_strdup_printf (_ ("After the partition at %s, a majority of the nodes is still connected. From %s to %s, "
                                "these nodes never agree on a leader of their own side."),
                             split, from, to);
   *criterion = ELECTOR_CRITERION_OLD_LEADER;
   if (successor == ELECTOR_NO_NODE || !elector_node_set_has (&self->lasting, self->old_leader)
-      || elector_state_reaches_majority (state, self->old_leader)
-      || get_status (state, self->old_leader)->term < get_status (state, successor)->term
+      || elector_state_reaches_majority (state, self->old_leader) || is_older (state, self->old_leader, successor)
       || (criteria >> *criterion & 1) == 0)
     return NULL;
   return g_strdup_printf (_ ("After the partition at %s, node %u keeps leading without a majority, and node %u leads "
@@ -198,8 +162,8 @@ inspect_cut (const ElectorLeaderChecks *self, const ElectorState *state, guint32
   *criterion = ELECTOR_CRITERION_CUT_LINK;
   for (guint one = 1; one <= config->n_nodes && (criteria & BIT (CUT_LINK)) != 0; one++)
     for (guint other = one + 1; other <= config->n_nodes && elector_node_set_has (&self->lasting, one); other++)
-      if (elector_node_set_has (&self->lasting, other)
-          && get_status (state, one)->term == get_status (state, other)->term)
+      if (elector_node_set_has (&self->lasting, other) && !is_older (state, one, other)
+          && !is_older (state, other, one))
         return g_strdup_printf (_ ("After one link is cut at %s, nodes %u and %u both lead. They still do at %s, and "
                                    "neither reports a higher term."),
                                 cut, elector_config_get_id (config, one), elector_config_get_id (config, other), to);

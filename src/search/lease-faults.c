@@ -157,11 +157,9 @@ cut_reverse_link (ElectorExecution *execution, ElectorRng *rng, const ElectorFau
 static guint
 count_holders (const ElectorExecution *execution)
 {
-  guint n = 0;
+  ElectorTopology topology = elector_world_get_topology (&execution->world);
 
-  for (guint i = 0; i < execution->setup.config.n_nodes; i++)
-    n += elector_status_leads (&execution->world.nodes[i].status);
-  return n;
+  return elector_topology_list_leaders (&topology).n;
 }
 
 void

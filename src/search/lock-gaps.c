@@ -41,10 +41,9 @@ inject (ElectorExecution *execution, ElectorFaultKind kind, ElectorNodeId node, 
 static ElectorNodeId
 find_holder (const ElectorExecution *execution)
 {
-  for (guint i = 0; i < execution->setup.config.n_nodes; i++)
-    if (elector_status_leads (&execution->world.nodes[i].status))
-      return (ElectorNodeId) (i + 1);
-  return ELECTOR_NO_NODE;
+  ElectorTopology topology = elector_world_get_topology (&execution->world);
+
+  return elector_topology_find_first_leader (&topology);
 }
 
 /* Returns the next holder, or 0 if one is overdue. */

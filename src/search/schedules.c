@@ -348,10 +348,10 @@ run_passive_nodes (Run *self)
       elector_execution_free (self->execution);
       self->execution = g_steal_pointer (&fork);
       passive = found;
-      if ((guint) __builtin_popcount (passive) > self->n_nodes / 2)
+      if (elector_is_majority ((guint) __builtin_popcount (passive), self->n_nodes))
         break;
     }
-  while ((guint) __builtin_popcount (passive) <= self->n_nodes / 2)
+  while (!elector_is_majority ((guint) __builtin_popcount (passive), self->n_nodes))
     passive |= 2U << draw (self, self->n_nodes);
   elector_faults_isolate (self->execution, passive, self->execution->world.time + 1);
 }

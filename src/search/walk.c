@@ -657,7 +657,7 @@ draw_candidate (Walker *self, guint32 nodes)
 
   for (guint node = 1; node <= self->n_nodes; node++)
     {
-      if ((guint) __builtin_popcount (find_supporters (self, node)) > self->n_nodes / 2)
+      if (elector_is_majority ((guint) __builtin_popcount (find_supporters (self, node)), self->n_nodes))
         eligible |= get_bit (node);
       if (get_node (self, node)->status.role == ELECTOR_ROLE_CANDIDATE)
         experienced |= get_bit (node);
@@ -720,7 +720,7 @@ hold_election (Walker *self)
   guint32 term = get_term (self, draw_member (self, newest));
   guint32 leaders = find_leaders (self) & newest;
   gboolean is_last = bounds != NULL && bounds->max_term > 0 && term == bounds->max_term;
-  gboolean is_doubtful = leaders != 0 && (guint) __builtin_popcount (newest) <= self->n_nodes / 2;
+  gboolean is_doubtful = leaders != 0 && !elector_is_majority ((guint) __builtin_popcount (newest), self->n_nodes);
   guint32 laggards = 0;
 
   /* A rival campaigns in the newest term, in which others have voted already, and perhaps forgotten it. */

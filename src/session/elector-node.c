@@ -2,6 +2,7 @@
 
 #include "session/elector-node.h"
 
+#include "core/replicas.h"
 #include "session/description.h"
 
 #include <string.h>

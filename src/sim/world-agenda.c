@@ -55,7 +55,9 @@ add_entry (ElectorWorld *self, const ElectorFault *fault, guint index, ElectorTi
 ElectorRoles
 elector_world_find_roles (const ElectorWorld *self)
 {
-  return elector_status_find_roles (&self->nodes[0].status, sizeof *self->nodes, &self->config);
+  ElectorTopology topology = elector_world_get_topology (self);
+
+  return elector_topology_find_roles (&topology);
 }
 
 /* --- Faults in force --- */

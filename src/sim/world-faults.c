@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "core/needs.h"
+#include "core/leadership.h"
 #include "sim/world-moves.h"
 #include "sim/world-private.h"
 
@@ -95,10 +95,9 @@ elector_world_list_uncertainties (const ElectorWorld *self, ElectorTime since)
 static gboolean
 is_working_leader (const ElectorWorld *self, ElectorNodeId node)
 {
-  ElectorTopology topology;
+  ElectorTopology topology = elector_world_get_topology (self);
 
-  ELECTOR_TOPOLOGY_INIT (&topology, &self->config, self);
-  return elector_need_works (&topology, node, elector_world_get_state (self, node));
+  return elector_topology_can_commit (&topology, node);
 }
 
 /* A crash is the loss of a host, which its peers notice only by a timeout. The connections of a process that is killed

@@ -214,6 +214,26 @@ elector_world_get_state (const ElectorWorld *self, ElectorNodeId node)
   return self->states + (node - 1) * self->state_size;
 }
 
+static inline ElectorTopology
+elector_world_get_topology (const ElectorWorld *self)
+{
+  ElectorTopology topology = ELECTOR_TOPOLOGY (&self->config, &self->network, self->nodes);
+
+  topology.states = self->states;
+  topology.state_size = self->state_size;
+  return topology;
+}
+
+/* The view of the long term, in which the nodes that stall at present count as up. */
+static inline ElectorTopology
+elector_world_get_lasting_topology (const ElectorWorld *self)
+{
+  ElectorTopology topology = elector_world_get_topology (self);
+
+  topology.ignores_stalls = TRUE;
+  return topology;
+}
+
 static inline ElectorCondition
 elector_world_get_condition (const ElectorWorld *self, ElectorNodeId node)
 {

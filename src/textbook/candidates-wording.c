@@ -2,6 +2,7 @@
 
 #include "textbook/candidates-wording.h"
 
+#include "core/node-set.h"
 #include "textbook/reachability.h"
 #include "textbook/wording.h"
 
@@ -53,7 +54,7 @@ elector_candidates_format_headline (const ElectorSolution *solution)
 {
   const ElectorExercise *exercise = &solution->exercise;
   guint n_live = elector_exercise_count_live (exercise);
-  guint majority = elector_exercise_get_majority (exercise);
+  guint majority = elector_config_get_majority (&exercise->config);
   NodeSet winners = { 0 };
   guint n = 0;
   g_autofree char *nodes = NULL;
@@ -272,7 +273,7 @@ elector_exercise_format_warning (const ElectorExercise *self)
                           ngettext ("It needed %u of %u votes, but at least %u node had a more up-to-date log by then.",
                                     "It needed %u of %u votes, but at least %u nodes had more up-to-date logs by then.",
                                     reason.n_rejections),
-                          elector_exercise_get_majority (self), self->config.n_nodes, reason.n_rejections);
+                          elector_config_get_majority (&self->config), self->config.n_nodes, reason.n_rejections);
   append_rejecters (text, self, &reason);
   return elector_vocabulary_reword (&self->config, g_string_free (text, FALSE));
 }

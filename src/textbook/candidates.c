@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "base/units.h"
+#include "core/node-set.h"
 #include "sim/world.h"
 #include "textbook/solution.h"
 
@@ -155,7 +156,7 @@ count_replicated (const ElectorExercise *exercise, guint node)
 
       for (guint k = 0; k < n; k++)
         n_holders += common[k] >= common[i];
-      if (n_holders >= elector_exercise_get_majority (exercise))
+      if (n_holders >= elector_config_get_majority (&exercise->config))
         best = MAX (best, common[i]);
     }
   return best;

@@ -559,12 +559,6 @@ elector_exercise_is_down (const ElectorExercise *self, guint node, guint round)
   return self->crashed[node] || (self->crash_rounds[node] != 0 && self->crash_rounds[node] <= round);
 }
 
-guint
-elector_exercise_get_majority (const ElectorExercise *self)
-{
-  return self->config.n_nodes / 2 + 1;
-}
-
 gboolean
 elector_exercise_is_ring (const ElectorExercise *self)
 {

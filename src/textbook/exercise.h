@@ -98,7 +98,6 @@ gboolean elector_exercise_skips_late_crashes (const ElectorExercise *self);
 /* Whether a node has crashed before a round, which counts from 1. */
 gboolean elector_exercise_is_down (const ElectorExercise *self, guint node, guint round);
 
-guint elector_exercise_get_majority (const ElectorExercise *self);
 guint elector_exercise_count_live (const ElectorExercise *self);
 guint elector_exercise_count_initiators (const ElectorExercise *self);
 guint elector_exercise_count_detected (const ElectorExercise *self);

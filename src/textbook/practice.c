@@ -3,6 +3,7 @@
 #include "textbook/practice.h"
 
 #include "core/node-ids.h"
+#include "core/node-set.h"
 #include "textbook/algorithms.h"
 
 #include <string.h>
@@ -69,7 +70,7 @@ draw_leader (const Log *logs, guint n, ElectorRng *rng)
         n_votes += voter->terms[voter->length] != log->terms[log->length]
                        ? voter->terms[voter->length] < log->terms[log->length]
                        : voter->length <= log->length;
-      if (n_votes > n / 2)
+      if (elector_is_majority (n_votes, n))
         return leader;
     }
 }

@@ -21,6 +21,8 @@
 
 #include "textbook/reachability.h"
 
+#include "core/node-set.h"
+
 /* The nodes, and as many leaders. Leaving out further leaders only loses rejections. */
 #define N_SLOTS (2 * ELECTOR_EXERCISE_MAX_NODES + 1)
 #define ANY_TERM G_MAXUINT32
@@ -206,7 +208,7 @@ elector_impossible_term_find (ElectorImpossibleTerm *self, const ElectorExercise
   g_autoptr (GArray) terms = NULL;
 
   cluster->n_nodes = 0;
-  cluster->max_rejections = exercise->config.n_nodes - elector_exercise_get_majority (exercise);
+  cluster->max_rejections = exercise->config.n_nodes - elector_config_get_majority (&exercise->config);
   for (guint node = 1; node <= exercise->config.n_nodes; node++)
     add_node (cluster, elector_exercise_get_log (exercise, node), ANY_TERM);
   terms = list_terms (cluster);

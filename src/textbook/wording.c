@@ -3,6 +3,7 @@
 #include "textbook/wording.h"
 
 #include "core/node-ids.h"
+#include "core/node-set.h"
 #include "textbook/algorithms.h"
 #include "textbook/candidates-wording.h"
 
@@ -191,7 +192,7 @@ format_vote_conventions (const ElectorExercise *self)
       g_strdup_printf (
           _ ("Each candidate stands alone, in a new term, and reaches all live nodes. It votes for itself. "
              "A majority is %u of %u; crashed nodes count, but do not vote."),
-          elector_exercise_get_majority (self), self->config.n_nodes));
+          elector_config_get_majority (&self->config), self->config.n_nodes));
 }
 
 char *

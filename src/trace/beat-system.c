@@ -4,6 +4,7 @@
 
 #include "core/client.h"
 #include "core/needs.h"
+#include "core/replicas.h"
 #include "core/topology.h"
 
 /* Two leaders for a shorter time, while an announcement is on its way, are no beat. */
@@ -111,7 +112,7 @@ add_two_leaders (ElectorBeats *self)
   ElectorNodeId leaders[ELECTOR_MAX_NODES];
   guint n = elector_state_find_leaders (state, leaders, ELECTOR_MAX_NODES);
   guint32 terms[] = { state->nodes[leaders[0] - 1].status.term, state->nodes[leaders[1] - 1].status.term };
-  guint old = terms[1] < terms[0];
+  guint old = elector_status_is_old_leader (&state->nodes[leaders[1] - 1].status, terms[0]);
   gboolean is_apart = are_apart (state, leaders, n);
   ElectorCommonBeat kind = is_apart ? ELECTOR_BEAT_TWO_LEADERS_APART : ELECTOR_BEAT_TWO_LEADERS;
   ElectorBeat *beat;
@@ -121,7 +122,7 @@ add_two_leaders (ElectorBeats *self)
       return;
   if (n > 2)
     kind = is_apart ? ELECTOR_BEAT_MANY_LEADERS_APART : ELECTOR_BEAT_MANY_LEADERS;
-  else if (terms[0] != terms[1])
+  else if (elector_status_is_old_leader (&state->nodes[leaders[old] - 1].status, terms[1 - old]))
     kind = is_apart ? ELECTOR_BEAT_OLD_LEADER_APART : ELECTOR_BEAT_OLD_LEADER;
   beat = elector_beats_add (self, &elector_common_beats[kind], self->split_since + TWO_LEADERS_MIN, self->position);
   if (self->crowning != NULL) /* the line by which the last of them began to lead */
@@ -206,7 +207,7 @@ is_commit_on_majority (const ElectorSafety *safety, ElectorNodeId node)
 
   for (guint i = 0; i < safety->n_nodes && term > 0; i++)
     n += elector_entries_get_term (safety->nodes[i].log, index) == term;
-  return n > safety->n_nodes / 2;
+  return elector_is_majority (n, safety->n_nodes);
 }
 
 /* A majority commits only an entry of the leader's own term. The caption calls such an entry a new write. */
@@ -293,13 +294,10 @@ elector_beats_tell_client (ElectorBeats *self, const ElectorRecord *record, guin
 static void
 name_majority (const ElectorState *state, ElectorBeat *beat)
 {
-  ElectorTopology topology;
-  guint center = 1;
+  ElectorTopology topology = elector_state_get_topology (state);
+  guint16 reaches[ELECTOR_MAX_NODES];
+  guint center = elector_topology_count_reaches (&topology, reaches);
 
-  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
-  for (guint node = 2; node <= state->config->n_nodes; node++)
-    if (elector_topology_count_reach (&topology, node) > elector_topology_count_reach (&topology, center))
-      center = node;
   for (guint node = 1; node <= state->config->n_nodes; node++)
     if (node == center || elector_topology_connects (&topology, center, node))
       elector_node_set_add (&beat->nodes, node);

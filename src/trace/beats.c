@@ -212,6 +212,7 @@ note_overwriting (ElectorBeats *self, const ElectorRecord *record)
 static void
 note_log (ElectorBeats *self, const ElectorRecord *record, guint position)
 {
+  ElectorTopology topology = elector_state_get_topology (&self->state);
   ElectorNodeId node = record->node;
 
   note_overwriting (self, record);
@@ -220,7 +221,7 @@ note_log (ElectorBeats *self, const ElectorRecord *record, guint position)
       elector_node_set_remove (&self->unsafe, node);
     }
   else if (!self->event.crowns && (self->event.is_asked || !elector_node_set_has (&self->unsafe, node))
-           && !elector_state_can_commit (&self->state, node))
+           && !elector_topology_reaches_write_quorum (&topology, node))
     {
       elector_beats_tell (self, elector_beats_commit_in_sync (self) ? ELECTOR_BEAT_AWAITS_IN_SYNC : ELECTOR_BEAT_UNSAFE,
                           position, node, ELECTOR_NO_NODE);

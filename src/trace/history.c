@@ -5,7 +5,6 @@
 #include "base/text-template.h"
 #include "base/units.h"
 #include "core/node-text.h"
-#include "outlook/replicas.h"
 #include "trace/story.h"
 
 #include <glib/gi18n-lib.h>
@@ -95,25 +94,11 @@ add_span (Node *node, ElectorTime time)
   g_array_append_val (spans, span);
 }
 
+/* A superseded leader that has accepted a new write counts as current. */
 static gboolean
-is_old_leader (const ElectorHistory *self, const Node *node, guint32 newest_term)
+update_current (ElectorHistory *self, Node *node, gboolean is_current)
 {
-  const ElectorConfig *config = elector_trace_get_config (self->trace);
-
-  for (guint i = 0; i < config->n_nodes && node->status.term < newest_term; i++)
-    if (elector_status_leads (&self->nodes[i].status) && self->nodes[i].status.term > node->status.term
-        && elector_replica_is_superseded (config, node->values, i + 1))
-      return TRUE;
-  return elector_config_is_old_leader (config, node->status.term, newest_term);
-}
-
-/* An old leader is not in charge, unless it has accepted a new write. */
-static gboolean
-update_in_charge (ElectorHistory *self, Node *node, guint32 newest_term)
-{
-  gboolean leads = elector_status_leads (&node->status);
-
-  if (leads && is_old_leader (self, node, newest_term))
+  if (elector_status_leads (&node->status) && !is_current)
     {
       if (node->first_new_write == 0)
         node->first_new_write = self->last_write + 1;
@@ -121,37 +106,33 @@ update_in_charge (ElectorHistory *self, Node *node, guint32 newest_term)
     }
   node->first_new_write = 0;
   node->has_accepted = FALSE;
-  return leads;
+  return is_current;
 }
 
-/* Of several leaders in charge, a reign names the one with the lowest id. */
+/* Of several current leaders, a reign names the one with the lowest id. */
 static void
 add_reign (ElectorHistory *self, const ElectorRecord *record)
 {
   ElectorHistoryReign *last = &g_array_index (self->reigns, ElectorHistoryReign, self->reigns->len - 1);
   ElectorHistoryReign reign = { .time = record->time, .position = self->position };
   const ElectorConfig *config = elector_trace_get_config (self->trace);
-  guint32 newest_term = 0;
+  ElectorTopology topology = ELECTOR_TOPOLOGY (config, NULL, self->nodes);
+  ElectorNodeSet current = elector_topology_list_current_leaders (&topology);
 
-  for (guint i = 0; i < config->n_nodes; i++)
-    if (elector_status_leads (&self->nodes[i].status))
-      {
-        newest_term = MAX (newest_term, self->nodes[i].status.term);
-        reign.n_leaders++;
-      }
+  reign.n_leaders = (guint16) elector_topology_list_leaders (&topology).n;
   for (guint id = config->n_nodes; id > 0; id--)
-    if (update_in_charge (self, &self->nodes[id - 1], newest_term))
+    if (update_current (self, &self->nodes[id - 1], elector_node_set_has (&current, id)))
       {
         reign.leader = (ElectorNodeId) id;
         reign.term = self->nodes[id - 1].status.term;
-        reign.n_in_charge++;
+        reign.n_current++;
       }
   if (reign.n_leaders == 0 && record->kind == ELECTOR_RECORD_PAUSE)
     reign.gap = ELECTOR_GAP_PAUSED;
   if (last->gap == ELECTOR_GAP_PAUSED
       && (record->node == last[-1].leader ? record->kind == ELECTOR_RECORD_CRASH : reign.n_leaders > 0))
     last->gap = ELECTOR_GAP_MIXED;
-  if (last->leader != reign.leader || last->n_leaders != reign.n_leaders || last->n_in_charge != reign.n_in_charge
+  if (last->leader != reign.leader || last->n_leaders != reign.n_leaders || last->n_current != reign.n_current
       || last->term != reign.term)
     g_array_append_val (self->reigns, reign);
 }
@@ -334,9 +315,9 @@ find_two_leaders (const ElectorHistory *self, ElectorTime time, ElectorTime *end
   return found;
 }
 
-/* Finds the first two nodes that lead at time, and their terms. Returns whether there are two. */
+/* Finds the first two nodes that lead at time, and what they are. Returns whether there are two. */
 static gboolean
-find_leader_pair (const ElectorHistory *self, ElectorTime time, ElectorNodeId nodes[2], guint32 terms[2])
+find_leader_pair (const ElectorHistory *self, ElectorTime time, ElectorNodeId nodes[2], ElectorStatus statuses[2])
 {
   guint n_found = 0;
 
@@ -348,19 +329,19 @@ find_leader_pair (const ElectorHistory *self, ElectorTime time, ElectorNodeId no
       if (i < n && spans[i].role == ELECTOR_ROLE_LEADER && spans[i].condition == ELECTOR_CONDITION_UP)
         {
           nodes[n_found] = (ElectorNodeId) node;
-          terms[n_found++] = spans[i].term;
+          statuses[n_found++] = (ElectorStatus) { .term = spans[i].term, .role = ELECTOR_ROLE_LEADER };
         }
     }
   return n_found == 2;
 }
 
-/* Whether it is certain that one of two leaders can commit nothing. What a user's program declares is no proof. */
+/* Whether it is certain that a leader can commit nothing beside another. What a user's program declares is no proof. */
 static gboolean
-is_one_powerless (const ElectorConfig *config, const guint32 *terms)
+is_powerless (const ElectorConfig *config, const ElectorStatus *leader, const ElectorStatus *other)
 {
   return config->protocol->script == NULL
          && elector_config_get_promise (config, ELECTOR_PROPERTY_WRITES)->kind == ELECTOR_PROMISE_ALWAYS
-         && elector_config_is_old_leader (config, MIN (terms[0], terms[1]), MAX (terms[0], terms[1]));
+         && elector_status_is_superseded (leader, config, other->term);
 }
 
 static gboolean
@@ -379,23 +360,23 @@ elector_history_format_two_leaders (const ElectorHistory *self, const ElectorSta
   g_autofree char *from = NULL, *to = NULL, *period = NULL;
   const char *names[2];
   ElectorNodeId nodes[2];
-  guint32 terms[2];
-  guint last;
+  ElectorStatus statuses[2];
+  guint old, last;
 
-  if (reign == NULL || !find_leader_pair (self, reign->time, nodes, terms))
+  if (reign == NULL || !find_leader_pair (self, reign->time, nodes, statuses))
     return NULL;
   for (guint i = 0; i < 2; i++)
     names[i] = elector_config_name_node (state->config, nodes[i]);
   from = elector_format_seconds (reign->time);
   to = elector_format_seconds (MIN (end, state->time));
   period = elector_format_bounds (from, to);
-  if (is_one_powerless (state->config, terms))
+  old = elector_status_is_old_leader (&statuses[1], statuses[0].term);
+  if (is_powerless (state->config, &statuses[old], &statuses[1 - old]))
     return end == ELECTOR_NEVER
-             ? g_strdup_printf (_("Node %s is an old leader, and cannot commit new writes."),
-                                names[terms[1] < terms[0]])
+             ? g_strdup_printf (_("Node %s is an old leader, and cannot commit new writes."), names[old])
              /* Translators: a node, and a period of time */
              : g_strdup_printf (_("Node %s was an old leader (%s), and could not commit new writes."),
-                                names[terms[1] < terms[0]], period);
+                                names[old], period);
   last = end == ELECTOR_NEVER ? elector_trace_find_time (self->trace, state->time) : reign[1].position;
   if (state->client.accepted == 0 || !has_accepted (self, nodes[0], reign->position, last)
       || !has_accepted (self, nodes[1], reign->position, last))

@@ -37,10 +37,10 @@ typedef struct
   ElectorTime time;
   guint32 position;     /* of the record that made it so */
   guint32 term;         /* of leader; 0: the algorithm has none, or nobody leads */
-  ElectorNodeId leader; /* the one that leads, or the first of those in charge; 0: nobody */
+  ElectorNodeId leader; /* the one that leads, or the first of the current leaders; 0: nobody */
   guint16 n_leaders;
-  guint16 n_in_charge; /* the same without old leaders that can commit nothing, as in the header */
-  guint8 gap;          /* ElectorGap, if n_leaders is 0 */
+  guint16 n_current; /* the same without the superseded ones; see core/leadership.h */
+  guint8 gap;        /* ElectorGap, if n_leaders is 0 */
 } ElectorHistoryReign;
 
 /* A message that ended at another time than the network had meant it to. */

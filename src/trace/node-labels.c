@@ -4,6 +4,7 @@
 
 #include "base/text-template.h"
 #include "core/node-text.h"
+#include "core/replicas.h"
 #include "core/stores.h"
 #include "core/vocabulary.h"
 

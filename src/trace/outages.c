@@ -2,13 +2,14 @@
 
 #include "trace/outages.h"
 
-#include "core/needs.h"
+#include "core/leadership.h"
 #include "core/stores.h"
 
 #include <glib/gi18n-lib.h>
 
 #define KIND(name) (G_GUINT64_CONSTANT (1) << ELECTOR_RECORD_##name)
 #define FAULT_KINDS (2 * KIND (HEAL) - KIND (CRASH)) /* from CRASH to HEAL */
+#define LOSS_KINDS (KIND (LOSS) | KIND (PACKET_LOSS))
 
 G_STATIC_ASSERT (ELECTOR_N_RECORDS <= 64);
 
@@ -24,65 +25,17 @@ elector_outage_watch_init (ElectorOutageWatch *self, const ElectorWorld *world)
 void
 elector_outage_watch_note (ElectorOutageWatch *self, const ElectorRecord *record)
 {
+  gboolean sets_loss = (LOSS_KINDS >> record->kind & 1) != 0;
+
+  /* Only the beginning and the end of total loss change the topology. */
+  if (sets_loss && record->a != ELECTOR_PER_MILLION && !self->has_total_loss)
+    return;
   if (record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER)
     self->elected = record->node;
   else if (record->kind == ELECTOR_RECORD_ROLE && (self->kinds & KIND (TERM)) == 0)
     return;
   self->is_disturbed |= elector_record_is_fault (record);
   self->is_dirty = TRUE;
-}
-
-/* Whether an election needs a majority or servers. Otherwise each side of a partition can have a leader. */
-static gboolean
-needs_others (const ElectorConfig *config)
-{
-  ElectorNeed need = elector_config_get_need (config);
-
-  return need == ELECTOR_NEED_MAJORITY || need == ELECTOR_NEED_SERVER || need == ELECTOR_NEED_CONTROLLER;
-}
-
-/* Whether a node has its majority, its servers or its controller. One that needs none of these loses its support when
- * half of the running nodes cannot hear it, and have no other leader. */
-static gboolean
-has_support (const ElectorTopology *topology, guint leader)
-{
-  guint n_lost = 0;
-
-  if (needs_others (topology->config))
-    return elector_need_is_met_for (topology, leader);
-  for (guint node = 1; node <= topology->config->n_nodes; node++)
-    {
-      guint followed = elector_topology_get_status (topology, node)->leader;
-
-      n_lost += elector_topology_is_up (topology, node) && !elector_topology_delivers (topology, leader, node)
-                && (followed == leader || followed == ELECTOR_NO_NODE);
-    }
-  return elector_topology_is_up (topology, leader) && 2 * n_lost < topology->n_up;
-}
-
-/* Whether a node leads the cluster, unlike a stale leader or that of a minority. */
-static gboolean
-is_in_charge (const ElectorTopology *topology, guint node)
-{
-  return node != ELECTOR_NO_NODE && elector_need_works (topology, node, NULL)
-         && (needs_others (topology->config) ? elector_need_is_met_for (topology, node)
-                                             : 2 * elector_topology_count_reach (topology, node) > topology->n_up);
-}
-
-/* Whether a node that is connected with the leader is a candidate, or in a later term. */
-static gboolean
-is_contested (const ElectorTopology *topology, guint leader)
-{
-  for (guint node = 1; node <= topology->config->n_nodes; node++)
-    {
-      const ElectorStatus *status = elector_topology_get_status (topology, node);
-
-      if ((status->role == ELECTOR_ROLE_CANDIDATE || status->role == ELECTOR_ROLE_PRE_CANDIDATE
-           || status->term > elector_topology_get_status (topology, leader)->term)
-          && elector_topology_connects (topology, leader, node))
-        return TRUE;
-    }
-  return FALSE;
 }
 
 /* --- Causes. They follow from the state, so that a fault which leaves the leader working is never blamed. --- */
@@ -117,7 +70,7 @@ list_causes_at (const ElectorWorld *world, const ElectorTopology *topology, Elec
     return 1u << ELECTOR_CAUSE_LEADER_ISOLATED;
   if (elector_topology_connects (topology, leader, node))
     return 0;
-  return has_support (topology, leader) ? lost : 1u << ELECTOR_CAUSE_LEADER_ISOLATED;
+  return elector_topology_supports (topology, leader) ? lost : 1u << ELECTOR_CAUSE_LEADER_ISOLATED;
 }
 
 /* Returns the bits of ElectorCause for a leader that has just failed, or ceased to work. */
@@ -196,15 +149,15 @@ static void
 watch (ElectorOutageWatch *self, const ElectorTopology *topology, ElectorNodeId leader)
 {
   self->leader = leader;
-  self->had_support = leader != ELECTOR_NO_NODE && has_support (topology, leader);
+  self->had_support = leader != ELECTOR_NO_NODE && elector_topology_supports (topology, leader);
   self->failed = self->returned = ELECTOR_NEVER;
 }
 
 static ElectorWatchNews
 follow_leader (ElectorOutageWatch *self, const ElectorTopology *topology, ElectorTime now)
 {
-  gboolean leads = elector_status_leads (elector_topology_get_status (topology, self->leader));
-  gboolean is_supported = has_support (topology, self->leader);
+  gboolean leads = elector_topology_leads (topology, self->leader);
+  gboolean is_supported = elector_topology_supports (topology, self->leader);
   gboolean is_away = !elector_topology_is_up (topology, self->leader) || (self->had_support && !is_supported);
 
   /* A timer may still run out between the leader's return and its next message. So the return cancels the failure only
@@ -216,8 +169,9 @@ follow_leader (ElectorOutageWatch *self, const ElectorTopology *topology, Electo
     self->failed = self->returned = ELECTOR_NEVER;
   self->had_support |= is_supported;
   if (self->failed != ELECTOR_NEVER)
-    self->returned =
-        leads && !is_away && !is_contested (topology, self->leader) ? MIN (self->returned, now) : ELECTOR_NEVER;
+    self->returned = leads && !is_away && !elector_topology_is_contested (topology, self->leader)
+                         ? MIN (self->returned, now)
+                         : ELECTOR_NEVER;
   else if (is_away)
     {
       self->failed = now;
@@ -248,9 +202,8 @@ elector_outage_watch_update (ElectorOutageWatch *self, const ElectorWorld *world
 {
   const ElectorOutageWatch before = *self;
   ElectorWatchNews news = 0;
-  ElectorTopology topology;
+  ElectorTopology topology = elector_world_get_topology (world);
 
-  ELECTOR_TOPOLOGY_INIT (&topology, &world->config, world);
   if (self->leader != ELECTOR_NO_NODE)
     news = follow_leader (self, &topology, world->time);
   if (self->elected != ELECTOR_NO_NODE && self->failed != ELECTOR_NEVER)
@@ -264,16 +217,18 @@ elector_outage_watch_update (ElectorOutageWatch *self, const ElectorWorld *world
     }
 
   /* While no node leads, only a fault or an election can change anything. */
-  self->kinds = FAULT_KINDS | KIND (ROLE);
+  self->kinds = FAULT_KINDS | LOSS_KINDS | KIND (ROLE);
+  self->has_total_loss = world->network.has_total_loss;
   self->n_working = 0;
   for (guint node = world->config.n_nodes; node > 0; node--)
-    if (elector_status_leads (&world->nodes[node - 1].status))
+    if (elector_topology_leads (&topology, node))
       {
         self->kinds |= KIND (TERM) | KIND (LEADER) | KIND (VALUE);
-        self->n_working += elector_need_works (&topology, node, elector_world_get_state (world, (ElectorNodeId) node))
-                           && (!self->assumes_quorum || elector_need_has_quorum (&topology, node));
+        self->n_working += elector_topology_can_commit (&topology, node)
+                           && (!self->assumes_quorum || elector_topology_could_commit_by_majority (&topology, node));
         if (self->leader == ELECTOR_NO_NODE
-            || (node != self->leader && is_in_charge (&topology, node) && !is_in_charge (&topology, self->leader)))
+            || (node != self->leader && elector_topology_leads_primary_partition (&topology, node)
+                && !elector_topology_leads_primary_partition (&topology, self->leader)))
           watch (self, &topology, (ElectorNodeId) node);
       }
   if (self->n_working == 0 && world->config.protocol->list_proposed != NULL)

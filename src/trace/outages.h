@@ -2,11 +2,12 @@
 
 /* Measures outages and failovers as a run goes on, for summaries, experiments, forecasts and lessons.
  *
- * An outage is a time without a working leader (elector_need_works()), after the first election. A failover lasts from
- * the failure of the leader until another node is elected. A leader fails when it crashes, is paused, or loses what it
- * needs in order to stay the leader, even if it keeps its role. A change of leader without a failure is no failover.
+ * An outage is a time in which no leader can commit (core/leadership.h), after the first election. A failover lasts
+ * from the failure of the leader until another node is elected. A leader fails when it crashes, is paused, or loses
+ * what it needs in order to stay the leader, even if it keeps its role. A change of leader without a failure is no
+ * failover.
  *
- * Both follow from roles, terms and links. Loss and delay are invisible until a role changes. */
+ * Both follow from roles, terms and links. Partial loss and delay are invisible until a role changes. */
 
 #pragma once
 
@@ -52,7 +53,7 @@ typedef struct
   ElectorTime failover;    /* the length of the latest */
   guint n_working;         /* leaders */
   gboolean has_worked;     /* some leader has */
-  gboolean assumes_quorum; /* may be set after init: a leader works only with elector_need_has_quorum() */
+  gboolean assumes_quorum; /* may be set after init: see elector_topology_could_commit_by_majority() */
 
   guint outage_causes;      /* of the latest outage: bits of ElectorCause; none if a repair has ended it */
   guint failure_causes;     /* likewise, of the leader's latest failure */
@@ -66,6 +67,7 @@ typedef struct
 
   /* What the records since the last update have shown. */
   ElectorNodeId elected;
+  gboolean has_total_loss; /* at the last update */
   gboolean is_disturbed;
   gboolean is_dirty;
   guint64 kinds; /* bit i: a record of kind i can change something */

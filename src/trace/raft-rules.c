@@ -433,7 +433,7 @@ check_win (Checker *self, const Step *win)
   g_autofree char *shortfall = NULL;
   gboolean has_miscounted = FALSE;
 
-  if (tally.n_votes > self->n_nodes / 2)
+  if (elector_is_majority (tally.n_votes, self->n_nodes))
     return;
   has_miscounted = has_waited_with_votes (self, tally.n_votes) && (tally.stale == NULL || tally.duplicate == NULL);
   shortfall = g_strdup_printf (_ ("Node %u became the leader of term %u with the votes of only %u of %u nodes."), id,
@@ -726,7 +726,7 @@ check_leader_commit (Checker *self, const Step *step)
   guint n_replicas = count_replicas (self, step, step->after.commit, stores);
   guint32 entry_term = elector_entries_get_term (step->after.log, step->after.commit);
 
-  if (n_replicas <= self->n_nodes / 2)
+  if (!elector_is_majority (n_replicas, self->n_nodes))
     blame_replicas (self, step, n_replicas, stores);
   else if (entry_term < step->after.status.term && n_replicas < self->n_nodes)
     mark (self, step, ELECTOR_RAFT_OLD_TERM_COMMIT,

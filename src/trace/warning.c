@@ -691,8 +691,7 @@ format_obstacle (const Violation *self)
   if (self->property != ELECTOR_PROPERTY_AGREEMENT && self->property != ELECTOR_PROPERTY_AVAILABILITY)
     return NULL;
   elector_trace_seek (self->trace, &state, &position, self->position + 1, self->record->time);
-  ELECTOR_TOPOLOGY_INIT (&topology, self->config, &state);
-  elector_topology_heed_total_loss (&topology);
+  topology = elector_state_get_topology (&state);
   obstacle = elector_need_format_obstacle (&topology);
   elector_state_clear (&state);
   return obstacle;

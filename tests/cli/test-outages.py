@@ -143,8 +143,20 @@ class Runs(Case):
         for line, text in (("raft -f '3s crash 1,2,3 for 2s'", r'Outages: 2\.\d\d s from 0:03\.000\n'),
                            ("raft -f '3s crash 1,2,3' --since 9s", r'still down at the end, since 0:03\.000'),
                            ('raft', r'Outages: none\nM'), ('raft --down 1,2,3', 'no leader was ever elected'),
-                           ("raft -f '3s loss 100%'", 'only once a role changes')):
+                           ("raft -f '3s loss 90%'", 'only once a role changes')):
             self.assertRegex(ask(f'run {line}'), text)
+
+    def test_total_loss_is_a_cut(self):
+        for system in ('raft', 'bully', 'lease', 'kraft', 'kafka-partition', 'raft --rule pre-vote'):
+            for loss, cut in (('loss leader 100%', 'isolate leader'), ('loss 100%', 'partition 1|2|3|4|5')):
+                with self.subTest(f'{system}: {loss}'):
+                    found, expected = (play(f"{system} -n 5 -f '8s {fault}' -u 40s")[1] for fault in (loss, cut))
+                    self.assertEqual([outage['start_us'] for outage in found['outages']],
+                                     [outage['start_us'] for outage in expected['outages']])
+                    self.assertEqual(len(found.get('failovers_us', [])), len(expected.get('failovers_us', [])))
+        text = ask("run raft -f '8s loss 100% for 2s' -u 9s")
+        self.assertRegex(text, r'(?s)Node \d leads without a majority.*still down at the end, since 0:08\.000')
+        self.assertIn('Node 5 is alone, so it can commit nothing.', ask("run raft -f '8s loss leader 100%' -u 20s"))
 
     def test_zookeeper_needs_a_quorum_for_a_write(self):
         accepts, summary = play("--preset=zookeeper -f '1s writes 100ms' -f '5s isolate leader' -u 20s")

@@ -18,6 +18,17 @@ foreach name : [
   )
 endforeach
 
+test('leadership',
+  executable('test-leadership', 'test-leadership.c',
+    dependencies: [session_dep, fixture_dep],
+    link_with: run_fixture_lib,
+  ),
+  env: run_env,
+  protocol: 'tap',
+  suite: ['core', 'quick', 'sanitized-ci'],
+  timeout: test_timeout,
+)
+
 test('harmless-faults', python,
   args: [
     files('test-harmless-faults.py'),

@@ -479,6 +479,16 @@ class Marks(Case):
         self.assert_refused("draw", run, "--since=1s", "--format=text", "-o", "-", words=["--since"])
 
 
+class TotalLoss(Case):
+    def test_counts_as_a_cut(self):
+        checks = "".join(f"[check {i}]\nname={name}\nnodes=3\nrequire={name}\n1=6s loss 3 100%\n"
+                         for i, name in enumerate(("agreed-leader", "highest-leader"), 1))
+        self.write({"loss.assignment": SMALL[:SMALL.index("[defaults]")] + checks})
+        good, bad = self.grade_json("loss.assignment", "good.py", "bad.py")
+        self.assertEqual([check["outcome"] for check in good["checks"]], ["pass", "pass"])
+        self.assertRegex(bad["checks"][0]["reason"], "a majority of the nodes is live and connected, but none")
+
+
 class Challenges(Case):
     def test_hand_ins(self):
         lesson = pathlib.Path(command.DATA) / "lessons" / "nobody-leads.lesson"

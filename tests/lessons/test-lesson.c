@@ -679,9 +679,8 @@ choose_victim (const ElectorState *state)
 static gboolean
 can_elect (const ElectorState *state)
 {
-  ElectorTopology topology;
+  ElectorTopology topology = elector_state_get_topology (state);
 
-  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
   return elector_need_is_met (&topology);
 }
 

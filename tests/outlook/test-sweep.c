@@ -928,9 +928,9 @@ judge_time_bar (const ElectorHeader *header, ElectorTrace *trace)
   last += n - 1;
   if (says (header->headline, "stopped$"))
     return NULL;
-  if (says (header->headline, "^(Two|\\d+) (leaders|holders)") != (last->n_in_charge > 1)
-      || says (header->headline, "^Nobody") != (last->n_in_charge == 0)
-      || (last->n_in_charge == 1 && !names_leaders (header->headline, 1U << last->leader)))
+  if (says (header->headline, "^(Two|\\d+) (leaders|holders)") != (last->n_current > 1)
+      || says (header->headline, "^Nobody") != (last->n_current == 0)
+      || (last->n_current == 1 && !names_leaders (header->headline, 1U << last->leader)))
     return "the header and the time bar disagree";
   return header->tone == ELECTOR_VERDICT_HOLDS && has_incident (trace) ? "a tick follows harm" : NULL;
 }

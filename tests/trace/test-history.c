@@ -56,7 +56,7 @@ assert_reign (const ElectorHistory *history, const ElectorState *state)
   for (guint i = state->config->n_nodes; i > 0; i--)
     if (elector_status_leads (&state->nodes[i - 1].status))
       {
-        if (!elector_config_is_old_leader (state->config, state->nodes[i - 1].status.term,
+        if (!elector_status_is_superseded (&state->nodes[i - 1].status, state->config,
                                            elector_state_get_newest_term (state)))
           leader = (ElectorNodeId) i;
         n++;
@@ -409,7 +409,7 @@ count_in_charge (const char *rules)
   elector_run_advance (run, 4 * ELECTOR_SEC);
   reigns = elector_history_get_reigns (elector_trace_get_history (elector_run_get_trace (run)), &n);
   g_assert_cmpuint (reigns[n - 1].n_leaders, ==, 2);
-  return reigns[n - 1].n_in_charge;
+  return reigns[n - 1].n_current;
 }
 
 static void

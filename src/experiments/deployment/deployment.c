@@ -29,7 +29,7 @@ count_all (const ElectorDeployment *self, guint traits)
 guint
 elector_deployment_get_majority (const ElectorDeployment *self)
 {
-  return count_all (self, VOTES) / 2 + 1;
+  return elector_get_majority (count_all (self, VOTES));
 }
 
 ElectorRoleCounts

@@ -9,8 +9,9 @@
 /* The sets of ElectorReplicas have room for so many nodes. */
 #define ELECTOR_MAX_REPLICA_NODES 32
 
-/* Whether a node is up and believes that it leads. */
-gboolean elector_replica_leads (const ElectorTopology *topology, guint node);
+/* These return what a node with these values knows about the replicas; zeros if the algorithm has none. */
+ElectorReplicas elector_config_read_replicas (const ElectorConfig *self, const guint32 *values);
+ElectorReplicas elector_topology_read_replicas (const ElectorTopology *self, guint node);
 
 /* Whether the controller is up, and gets the heartbeats of a node. */
 gboolean elector_replica_is_heard (const ElectorTopology *topology, guint node);
@@ -21,12 +22,11 @@ gboolean elector_replica_is_outdated (const ElectorTopology *topology, guint lea
 /* Whether a leader refuses writes at present, because its ISR is below the minimum. */
 gboolean elector_replica_refuses (const ElectorTopology *topology, guint leader);
 
-/* Whether a leader with these values can commit nothing beside the leader of a later term, because it would need that
- * node. This holds after any clean election, even if an option allows unclean ones. */
-gboolean elector_replica_is_superseded (const ElectorConfig *config, const guint32 *values, guint successor);
-
 /* Returns the members of a leader's ISR that cannot fetch from it. */
 ElectorNodeSet elector_replicas_list_missing (const ElectorTopology *topology, guint leader);
+
+/* Whether a leader gets the acknowledgments that a write needs: those of its ISR, and of the replicas in proposed. */
+gboolean elector_replicas_acknowledge (const ElectorTopology *topology, guint leader, guint32 proposed);
 
 /* Returns how many replicas can stay in sync if a node leads, itself included. */
 guint elector_replicas_count_available (const ElectorTopology *topology, guint leader);

@@ -1,12 +1,23 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "outlook/replicas.h"
+#include "core/replicas.h"
 
-gboolean
-elector_replica_leads (const ElectorTopology *topology, guint node)
+#include "core/leadership.h"
+
+ElectorReplicas
+elector_config_read_replicas (const ElectorConfig *self, const guint32 *values)
 {
-  return node != ELECTOR_NO_NODE && elector_topology_is_up (topology, node)
-         && elector_topology_get_status (topology, node)->role == ELECTOR_ROLE_LEADER;
+  ElectorReplicas replicas = { 0 };
+
+  if (self->protocol->read_replicas != NULL)
+    self->protocol->read_replicas (self, values, &replicas);
+  return replicas;
+}
+
+ElectorReplicas
+elector_topology_read_replicas (const ElectorTopology *self, guint node)
+{
+  return elector_config_read_replicas (self->config, self->values + (node - 1) * self->stride / sizeof *self->values);
 }
 
 gboolean
@@ -35,14 +46,6 @@ elector_replica_refuses (const ElectorTopology *topology, guint leader)
   return !replicas.accepts_alone && elector_node_set_from_mask (replicas.in_sync).n < replicas.minimum;
 }
 
-gboolean
-elector_replica_is_superseded (const ElectorConfig *config, const guint32 *values, guint successor)
-{
-  ElectorReplicas replicas = elector_config_read_replicas (config, values);
-
-  return !replicas.accepts_alone && elector_node_mask_has (replicas.in_sync, successor);
-}
-
 static gboolean
 reaches_controller (const ElectorTopology *topology, guint node)
 {
@@ -59,10 +62,10 @@ fetches (const ElectorTopology *topology, guint node, guint leader)
 }
 
 /* A follower that is about to learn of a new term from the controller is not missing. One that has restarted is. */
-ElectorNodeSet
-elector_replicas_list_missing (const ElectorTopology *topology, guint leader)
+static ElectorNodeSet
+list_missing_among (const ElectorTopology *topology, guint leader, guint32 replicas)
 {
-  ElectorNodeSet missing = elector_node_set_from_mask (elector_topology_read_replicas (topology, leader).in_sync);
+  ElectorNodeSet missing = elector_node_set_from_mask (replicas);
   guint32 term = elector_topology_get_status (topology, leader)->term;
 
   for (guint node = 1; node <= topology->config->n_nodes; node++)
@@ -71,6 +74,23 @@ elector_replicas_list_missing (const ElectorTopology *topology, guint leader)
             && elector_topology_get_status (topology, node)->term < term))
       elector_node_set_remove (&missing, node);
   return missing;
+}
+
+ElectorNodeSet
+elector_replicas_list_missing (const ElectorTopology *topology, guint leader)
+{
+  return list_missing_among (topology, leader, elector_topology_read_replicas (topology, leader).in_sync);
+}
+
+/* A leader goes by its own view of the in-sync replicas. */
+gboolean
+elector_replicas_acknowledge (const ElectorTopology *topology, guint leader, guint32 proposed)
+{
+  ElectorReplicas replicas = elector_topology_read_replicas (topology, leader);
+
+  return replicas.accepts_alone
+         || (!elector_replica_refuses (topology, leader)
+             && list_missing_among (topology, leader, replicas.in_sync | proposed).n == 0);
 }
 
 /* Without the controller, a leader's ISR is frozen. With it, a follower needs a session and a connection with the
@@ -114,8 +134,9 @@ gboolean
 elector_replicas_leader_may_accept (const ElectorTopology *settled)
 {
   for (guint node = 1; node <= settled->config->n_nodes; node++)
-    if (elector_replica_leads (settled, node) && !elector_replica_is_outdated (settled, node)
-        && (reaches_controller (settled, node) ? has_enough (settled, node) : elector_need_can_commit (settled, node)))
+    if (elector_topology_leads (settled, node) && !elector_replica_is_outdated (settled, node)
+        && (reaches_controller (settled, node) ? has_enough (settled, node)
+                                               : elector_topology_reaches_write_quorum (settled, node)))
       return TRUE;
   return FALSE;
 }
