@@ -143,8 +143,6 @@ elector_config_get_promise (const ElectorConfig *self, ElectorProperty property)
 gboolean
 elector_rule_is_bug (const ElectorRule *self)
 {
-  if (self->kind == ELECTOR_RULE_KIND_UNSTATED)
-    return g_str_has_prefix (self->effect, "Breaks");
   return self->kind == ELECTOR_RULE_KIND_BUG;
 }
 

@@ -47,7 +47,6 @@ struct _ElectorConfig
   const struct ElectorNodeIds *ids;    /* what users call the nodes, and the ring order; NULL: 1 .. n. core/node-ids.h */
   ElectorTime time_unit;               /* for scripts in a lockstep search: the length of a round; otherwise 0 */
   const struct ElectorGiven *given;    /* the state that the nodes begin with, or NULL; core/given.h */
-  gboolean is_trial; /* unused */
 };
 
 static inline gboolean
@@ -60,11 +59,9 @@ typedef enum
 {
   ELECTOR_VALUE_NUMBER,
   ELECTOR_VALUE_TERM,
-  ELECTOR_VALUE_NODE, /* 0: nobody */
+  ELECTOR_VALUE_NODE,  /* 0: nobody */
+  ELECTOR_VALUE_NODES, /* a set, with bit i for node i + 1 */
 } ElectorValueKind;
-
-/* A set of nodes, with bit i for node i + 1. Like ELECTOR_INPUT_SHUTDOWN, it leaves existing switches complete. */
-#define ELECTOR_VALUE_NODES ((ElectorValueKind) (ELECTOR_VALUE_NODE + 1))
 
 /* A number that the algorithm gives a meaning, and a name: in a message, or of a node. */
 typedef struct
@@ -100,16 +97,15 @@ typedef enum
   ELECTOR_INPUT_CAMPAIGN, /* somebody asks this node to start an election now */
   ELECTOR_INPUT_WRITE,    /* a client's write has come to this node, which leads; only if it has a log */
   ELECTOR_INPUT_TRANSFER, /* somebody asks this node, which leads, to hand over to target */
+
+  /* The node is shut down gracefully: it may send its last messages, and stops after this step. Only a protocol with
+   * handles_shutdown gets this input. */
+  ELECTOR_INPUT_SHUTDOWN,
+
+  /* Before it boots, the node takes its persistent state from config->given, and reports it. It sends nothing and sets
+   * no timer. Only a protocol with loads_log or loads_zxid gets this input, and only if that is given. */
+  ELECTOR_INPUT_LOAD,
 } ElectorInputKind;
-
-/* The node is shut down gracefully: it may send its last messages, and stops after this step. Only a protocol with
- * handles_shutdown gets this input. It is not a member of the enumeration, so that a switch over all members in any
- * other protocol stays complete. */
-#define ELECTOR_INPUT_SHUTDOWN ((ElectorInputKind) (ELECTOR_INPUT_TRANSFER + 1))
-
-/* Before it boots, the node takes its persistent state from config->given, and reports it. It sends nothing and sets no
- * timer. Only a protocol with loads_log or loads_zxid gets this input, and only if that is given. */
-#define ELECTOR_INPUT_LOAD ((ElectorInputKind) (ELECTOR_INPUT_TRANSFER + 2))
 
 typedef struct
 {
@@ -417,7 +413,6 @@ ElectorTimeout elector_parameter_get_timeout (const ElectorParameter *self);
 
 typedef enum
 {
-  ELECTOR_RULE_KIND_UNSTATED, /* a bug if its effect begins with "Breaks", otherwise a feature */
   ELECTOR_RULE_KIND_FEATURE,
   ELECTOR_RULE_KIND_BUG,
 } ElectorRuleKind;

@@ -982,7 +982,7 @@ elector_raft_step (gpointer state, const ElectorInput *input, ElectorEffects *ef
 {
   RaftState *self = state;
 
-  switch ((int) input->kind)
+  switch (input->kind)
     {
     case ELECTOR_INPUT_BOOT:
       STEP (BOOT, input->node, 0, 0);

@@ -483,7 +483,6 @@ elector_ring_step (gpointer state, const ElectorInput *input, ElectorEffects *ef
     case ELECTOR_INPUT_CAMPAIGN:
       start_election (self, input, effects);
       break;
-    case ELECTOR_INPUT_TRANSFER:
     default:
       g_assert_not_reached ();
     }

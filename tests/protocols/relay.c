@@ -138,7 +138,8 @@ relay_make_protocol (void)
   for (guint i = 0; i < RELAY_N_STEPS; i++)
     steps[i] = (ElectorStep) { .label = make_id ("step-", i), .reason = "runs step {a}" };
   for (guint i = 0; i < RELAY_N_RULES; i++)
-    rules[i] = (ElectorRule) { rule_ids[i], "has a bug", "It is correct.", "Breaks: the relay" };
+    rules[i] = (ElectorRule) { rule_ids[i], "has a bug", "It is correct.", "Breaks: the relay",
+                               .kind = ELECTOR_RULE_KIND_BUG };
   return (ElectorProtocol) {
     .id = "relay",
     .name = "Relay",

@@ -74,7 +74,6 @@ check_tables (const ElectorProtocol *protocol)
       g_assert_cmpint (elector_protocol_find_rule (protocol, protocol->rules[i].id), ==, i);
       g_assert_nonnull (protocol->rules[i].summary);
       g_assert_nonnull (protocol->rules[i].title);
-      g_assert_cmpint (protocol->rules[i].kind, !=, ELECTOR_RULE_KIND_UNSTATED);
       g_assert_true (g_str_has_prefix (protocol->rules[i].effect,
                                        elector_rule_is_bug (&protocol->rules[i]) ? "Breaks: " : "Adds: "));
     }
@@ -164,16 +163,6 @@ test_tables (void)
     }
 }
 
-/* The kind decides. Without one, the first word of the effect does. */
-static void
-test_rule_kind (void)
-{
-  g_assert_true (elector_rule_is_bug (&(ElectorRule) { .effect = "Breaks: it" }));
-  g_assert_false (elector_rule_is_bug (&(ElectorRule) { .effect = "Loses votes" }));
-  g_assert_true (elector_rule_is_bug (&(ElectorRule) { .effect = "Loses votes", .kind = ELECTOR_RULE_KIND_BUG }));
-  g_assert_false (elector_rule_is_bug (&(ElectorRule) { .effect = "Breaks ties", .kind = ELECTOR_RULE_KIND_FEATURE }));
-}
-
 int
 main (int argc, char *argv[])
 {
@@ -181,6 +170,5 @@ main (int argc, char *argv[])
   g_test_add_func ("/registry/find", test_find);
   g_test_add_func ("/registry/tables", test_tables);
   g_test_add_func ("/registry/messages", test_messages);
-  g_test_add_func ("/registry/rule-kind", test_rule_kind);
   return g_test_run ();
 }

@@ -396,7 +396,8 @@ test_options (gpointer unused, gconstpointer data)
 static void
 test_undeclared (gpointer unused, gconstpointer data)
 {
-  static const ElectorRule rule = { "rule", "a <rule>", "None.", "Breaks: a node's vote & more" };
+  static const ElectorRule rule = { "rule", "a <rule>", "None.", "Breaks: a node's vote & more",
+                                    .kind = ELECTOR_RULE_KIND_BUG };
   static ElectorParameter parameters[ELECTOR_MAX_PARAMETERS];
   static ElectorProtocol protocol;
   g_autoptr (ElectorScenario) scenario = NULL;
