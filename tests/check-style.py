@@ -210,6 +210,21 @@ def check_ui_layers(files, report):
             report(path, number, 'closes a cycle: ' + ' -> '.join([own, *way_back]))
 
 
+def check_protocols_know_no_json(files, report):
+    """No file of src/protocols includes Jansson, not even through other headers."""
+    def resolve(file, target):
+        sibling = posixpath.normpath(posixpath.join(posixpath.dirname(file.path), target))
+        return sibling if sibling in sources else posixpath.normpath('src/' + target)
+
+    sources = {file.path: file for file in files if file.top == 'src' and file.is_c}
+    arrows = {path: {resolve(file, target) for _number, _bracket, target in file.includes()}
+              for path, file in sources.items() if file.is_header}
+    for file in sources.values():
+        for number, _bracket, target in file.includes() if file.folder == 'protocols' else ():
+            if find_path(arrows, resolve(file, target), 'src/jansson.h'):
+                report(file.path, number, f'{target} brings JSON into src/protocols: move this to script/converters')
+
+
 def check_portability(file, siblings, report):
     """Only src/platform knows the operating system: its headers, its macros and its calls."""
     def report_at(text, position, message):
@@ -402,6 +417,7 @@ def check(root):
             if file.top == 'src':
                 check_public_names(file, report)
     check_ui_layers(files, report)
+    check_protocols_know_no_json(files, report)
     check_type_names(files, report)
     check_potfiles(root, files, report)
     check_scenario_strings(root, report)

@@ -240,6 +240,14 @@ class CheckStyle(unittest.TestCase):
             for path in ('src/scene/a.c', 'tests/scene/a.c'):
                 self.assert_broken({path: source(f'#include <{name}>\n')}, (path + ':3', 'only src/ui'))
 
+    def test_json_in_protocols(self):
+        headers = {'src/base/json.h': header('#include <jansson.h>\n'), 'src/core/a.h': header('#include "b.h"\n'),
+                   'src/core/b.h': header('#include "base/json.h"\n')}
+        for name in ('<jansson.h>', '"base/json.h"', '"core/a.h"'):
+            text = source(f'#include {name}\n')
+            self.assert_broken({**headers, 'src/protocols/a.c': text}, ('src/protocols/a.c:3', 'JSON'))
+            self.assert_good({**headers, 'src/script/converters/a.c': text})
+
     def test_pragma_once(self):
         self.assert_broken({'src/core/a.h': SPDX}, ('src/core/a.h:1', '#pragma once'))
 

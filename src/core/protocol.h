@@ -734,7 +734,7 @@ struct _ElectorProtocol
   guint shutdown_revision; /* a revision that changed only what a leader does when it is shut down; or 0 */
   guint8 read_flag;        /* A reply with this flag answers a read, so the lack of consent is no refusal. */
 
-  /* With it, This Step shows the values of the listing; see core/listing-converter.h. May be NULL. */
+  /* For This Step; see core/listing-converter.h. NULL: the one in src/script/converters, if there is one. */
   const struct ElectorListingConverter *converter;
 
   ElectorTolerance tolerance; /* Elector sets it for a user's program. */

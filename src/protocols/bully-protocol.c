@@ -264,7 +264,6 @@ const ElectorProtocol elector_bully = {
       BREAKS_ELECTIONS },
   },
   .listing = "bully_algorithm.py",
-  .converter = &elector_bully_converter,
   /* ELECTION n (n - 1) / 2, OK (n - 1) (n - 2) / 2, VICTORY n - 2: the sums that follow from the rules, and that the
    * textbooks state (Tanenbaum and van Steen; Coulouris et al.), the dead node asked, too. */
   .lowest = { "n² − n − 1", 1, -1, -1 },

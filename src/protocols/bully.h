@@ -135,6 +135,5 @@ typedef struct
 } BullyState;
 
 extern const ElectorProtocol elector_bully;
-extern const struct ElectorListingConverter elector_bully_converter;
 
 void elector_bully_step (gpointer state, const ElectorInput *input, ElectorEffects *effects);

@@ -227,7 +227,6 @@ const ElectorProtocol elector_kafka_partition = {
   .summary = N_ ("A controller appoints the leader from the in-sync replicas; there are no votes."),
   .step = elector_kafka_partition_step,
   .listing = "kafka_partition.py",
-  .converter = &elector_kafka_partition_converter,
   .state_size = sizeof (KafkaState),
   .peer_size = sizeof (KafkaPeer),
   .persistent_size = G_STRUCT_OFFSET (KafkaState, role),

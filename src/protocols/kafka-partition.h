@@ -170,7 +170,6 @@ typedef struct
 } KafkaState;
 
 extern const ElectorProtocol elector_kafka_partition;
-extern const struct ElectorListingConverter elector_kafka_partition_converter;
 
 static inline guint32
 elector_kafka_get_brokers (const ElectorConfig *config)

@@ -211,7 +211,6 @@ const ElectorProtocol elector_kraft = {
   .revision = 5,
   .vocabulary = "kafka",
   .listing = "kraft_election.py",
-  .converter = &elector_kraft_converter,
   .step = elector_kraft_step,
   .get_need = get_need,
   .get_persistent_fields = get_persistent_fields,

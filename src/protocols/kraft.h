@@ -154,6 +154,5 @@ typedef struct
 } KraftState;
 
 extern const ElectorProtocol elector_kraft;
-extern const struct ElectorListingConverter elector_kraft_converter;
 
 void elector_kraft_step (gpointer state, const ElectorInput *input, ElectorEffects *effects);

@@ -183,7 +183,6 @@ const ElectorProtocol elector_lease = {
   .n_servers = 1,
   .selection = ELECTOR_SELECTION_LOCK,
   .listing = "lease_lock.py",
-  .converter = &elector_lease_converter,
   .step = elector_lease_step,
   .get_need = get_need,
   .get_promise = get_promise,

@@ -113,6 +113,5 @@ typedef struct
 } LeaseState;
 
 extern const ElectorProtocol elector_lease;
-extern const struct ElectorListingConverter elector_lease_converter;
 
 void elector_lease_step (gpointer state, const ElectorInput *input, ElectorEffects *effects);

@@ -19,6 +19,7 @@ foreach algorithm, listing : algorithms
   if listing != ''
     listing_files += '<file>@0@</file><file>@1@</file>'.format(listing, fs.replace_suffix(listing, '.notes'))
   endif
+  # Release 1.11 documented converters in this folder. Those of the built-in algorithms are in src/script/converters.
   foreach part : ['', '-converter', '-log', '-protocol']
     if fs.exists(algorithm + part + '.c')
       protocols_sources += files(algorithm + part + '.c')

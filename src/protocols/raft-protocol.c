@@ -454,7 +454,6 @@ const ElectorProtocol elector_raft = {
   .revision = 2,
   .shutdown_revision = 2,
   .listing = "raft_election.py",
-  .converter = &elector_raft_converter,
   /* One clean round: a request to each other node, and replies of all but the dead one; the first heartbeat, and as
    * many replies to it until the last survivor has heard of it. */
   .lowest = { "4n − 6", 0, 4, -6 },

@@ -232,7 +232,6 @@ typedef struct
 } RaftState;
 
 extern const ElectorProtocol elector_raft;
-extern const struct ElectorListingConverter elector_raft_converter;
 
 void elector_raft_step (gpointer state, const ElectorInput *input, ElectorEffects *effects);
 void elector_raft_rename (gpointer state, guint n_nodes, const ElectorNodeId *names);

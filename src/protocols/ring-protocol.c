@@ -239,7 +239,6 @@ const ElectorProtocol elector_ring = {
       1u << RING_RULE_FORWARD_EVERYTHING },
   },
   .listing = "ring_election.py",
-  .converter = &elector_ring_converter,
   /* With all nodes up: the id of node 1 and those that take its place go n - 1 steps to node n, whose id goes round
    * once, and its announcement, too. */
   .lowest = { "3n − 1", 0, 3, -1 },

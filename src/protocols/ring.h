@@ -130,6 +130,5 @@ typedef struct
 } RingState;
 
 extern const ElectorProtocol elector_ring;
-extern const struct ElectorListingConverter elector_ring_converter;
 
 void elector_ring_step (gpointer state, const ElectorInput *input, ElectorEffects *effects);

@@ -35,10 +35,20 @@ script_sources = files(
   'wire.c',
 )
 
+converters_list = ''
+foreach algorithm : algorithms.keys()
+  converter = 'converters' / algorithm + '-converter.c'
+  if fs.exists(converter)
+    script_sources += files(converter)
+    converters_list += 'X(@0@)'.format(algorithm.underscorify())
+  endif
+endforeach
+
 script_deps = [protocols_dep, sim_dep, gio_dep, m_dep]
 
 script_lib = static_library('elector-script', script_sources, host_sources, shipped_sources,
   dependencies: [script_deps, pch['library']],
+  c_args: '-DELECTOR_CONVERTERS(X)=' + converters_list,
 )
 
 script_dep = declare_dependency(

@@ -7,10 +7,36 @@
 #include "core/listing-converter.h"
 #include "script/script-private.h"
 
+/* ELECTOR_CONVERTERS (X) is X (bully) X (raft) …, from src/script/meson.build. */
+#define DECLARE(id) \
+  extern const ElectorProtocol elector_##id; \
+  extern const ElectorListingConverter elector_##id##_converter;
+#define PAIR(id) { &elector_##id, &elector_##id##_converter },
+
+ELECTOR_CONVERTERS (DECLARE)
+
+/* A converter belongs to a listing, so a modified copy of an algorithm has the converter of its original. */
+static const ElectorListingConverter *
+find_converter (const ElectorProtocol *protocol)
+{
+  static const struct
+  {
+    const ElectorProtocol *protocol;
+    const ElectorListingConverter *converter;
+  } pairs[] = { ELECTOR_CONVERTERS (PAIR) };
+
+  for (guint i = 0; protocol->converter == NULL && i < G_N_ELEMENTS (pairs); i++)
+    if (g_strcmp0 (pairs[i].protocol->listing, protocol->listing) == 0)
+      return pairs[i].converter;
+  return protocol->converter;
+}
+
 gboolean
 elector_protocol_can_probe (const ElectorProtocol *protocol)
 {
-  return protocol->script != NULL ? protocol->source != NULL : protocol->converter != NULL && protocol->listing != NULL;
+  if (protocol->script != NULL)
+    return protocol->source != NULL;
+  return protocol->listing != NULL && find_converter (protocol) != NULL;
 }
 
 /* A node before or after the step. */
@@ -27,7 +53,7 @@ name_timer (const Moment *moment, guint timer)
   const ElectorProtocol *protocol = moment->conversion.config->protocol;
 
   return protocol->script != NULL ? protocol->timers.ids[timer]
-                                  : protocol->converter->name_timer (&moment->conversion, moment->state, timer);
+                                  : find_converter (protocol)->name_timer (&moment->conversion, moment->state, timer);
 }
 
 static json_t *
@@ -46,7 +72,7 @@ convert_message (const ElectorConversion *sender, const ElectorMessage *message)
 {
   json_t *fields = json_object ();
 
-  sender->config->protocol->converter->convert_message (sender, message, fields);
+  find_converter (sender->config->protocol)->convert_message (sender, message, fields);
   return fields;
 }
 
@@ -54,10 +80,11 @@ convert_message (const ElectorConversion *sender, const ElectorMessage *message)
 static void
 convert_state (const Moment *moment, json_t *object)
 {
+  const ElectorListingConverter *converter = find_converter (moment->conversion.config->protocol);
   json_t *attributes = json_object ();
   json_t *disk = json_object ();
 
-  moment->conversion.config->protocol->converter->convert_state (&moment->conversion, moment->state, attributes, disk);
+  converter->convert_state (&moment->conversion, moment->state, attributes, disk);
   json_object_set_new (object, "state", attributes);
   json_object_set_new (object, "disk", disk);
 }

@@ -13,6 +13,7 @@
 #include "protocols/raft.h"
 #include "run/scenario-preset.h"
 #include "run/step-text.h"
+#include "script/probe.h"
 #include "session/elector-step-probe.h"
 
 #include <locale.h>
@@ -320,7 +321,7 @@ test_random (gconstpointer data)
   Share plain = { 0 };
   Share optional = { 0 };
 
-  g_assert_nonnull (protocol->converter);
+  g_assert_true (elector_protocol_can_probe (protocol));
   for (guint run = 0; run < count_runs (protocol); run++)
     {
       g_autoptr (ElectorScenario) drawn = draw_scenario (protocol, run);
@@ -434,6 +435,19 @@ test_planted (void)
     }
 }
 
+/* An algorithm that was written for release 1.11 names its converter itself. */
+static void
+test_named_converter (void)
+{
+  static const ElectorListingConverter converter = { 0 };
+  ElectorProtocol protocol = elector_bully;
+
+  protocol.listing = "other.py";
+  g_assert_false (elector_protocol_can_probe (&protocol));
+  protocol.converter = &converter;
+  g_assert_true (elector_protocol_can_probe (&protocol));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -447,5 +461,6 @@ main (int argc, char **argv)
   g_test_add_data_func ("/listing-steps/preset/kafka-partition", "kafka-partition", test_preset);
   g_test_add_func ("/listing-steps/fixed-timeout", test_fixed_timeout);
   g_test_add_func ("/listing-steps/planted", test_planted);
+  g_test_add_func ("/listing-steps/named-converter", test_named_converter);
   return g_test_run ();
 }
