@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Shard files: decodes the text, checks that it is complete, and chooses the reader for its format. */
+/* Shard files: decodes the text, and chooses the reader for its format. */
 
 #include "experiments/shards.h"
 
@@ -13,31 +13,18 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-/* Shards nest four levels deep. The limit protects the recursive parsers. */
-#define DEPTH_MAX 16
-
 /* What the parsers allocate for each value, rounded up. */
 #define JSON_VALUE_BYTES 100
 #define VARIANT_VALUE_BYTES 280
 
 #define WHITESPACE " \t\r\n"
+#define BEFORE_VALUE ",[{("
 
 /* Returns the text of a shard file, which ends with a newline. */
 char *
 elector_shard_write (const ElectorResults *results)
 {
   return elector_shard_json_format (results);
-}
-
-static guint
-get_line (const char *text, const char *position)
-{
-  guint line = 1;
-
-  for (const char *c = text; c < position; c++)
-    if (*c == '\n')
-      line++;
-  return line;
 }
 
 /* Returns the file as UTF-8 without a byte order mark. Redirection in PowerShell writes UTF-16. */
@@ -53,48 +40,6 @@ decode (const char *data, gsize length, guint *line, GError **error)
       elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: invalid UTF-8"));
     }
   return text;
-}
-
-/* Finds what batch jobs do to their output: a file that is empty or truncated, or other text around the shard. Returns
- * the problem, or NULL if the text is one bracketed value. position is set to where the problem is. */
-static const char *
-find_framing_problem (const char *start, const char **position)
-{
-  guint depth = 0;
-  char quote = '\0';
-
-  *position = start;
-  if (*start == '\0')
-    return _ ("the file is empty");
-  if (*start != '{' && *start != '(')
-    return _ ("the file begins with other text");
-
-  for (const char *c = start; *c != '\0'; c++)
-    {
-      *position = c;
-      if (quote != '\0')
-        {
-          if (*c == '\\' && c[1] != '\0')
-            c++;
-          else if (*c == quote)
-            quote = '\0';
-          else if (*c == '\n' && c[1] != '\0')
-            return _ ("a string is not closed");
-        }
-      else if (*c == '"' || *c == '\'')
-        quote = *c;
-      else if (*c == '{' || *c == '[' || *c == '(')
-        {
-          if (++depth > DEPTH_MAX)
-            return _ ("brackets are nested too deeply");
-        }
-      else if ((*c == '}' || *c == ']' || *c == ')') && --depth == 0)
-        {
-          *position = c + 1 + strspn (c + 1, WHITESPACE);
-          return **position == '\0' ? NULL : _ ("other text follows the shard");
-        }
-    }
-  return _ ("the file ends too early");
 }
 
 static gboolean
@@ -114,8 +59,8 @@ estimate_memory (const char *text)
 {
   guint64 bytes = (guint64) 4 * strlen (text);
 
-  for (const char *c = strchr (text, ','); c != NULL; c = strchr (c + 1, ','))
-    bytes += *text == '{' ? JSON_VALUE_BYTES : VARIANT_VALUE_BYTES;
+  for (const char *c = strpbrk (text, BEFORE_VALUE); c != NULL; c = strpbrk (c + 1, BEFORE_VALUE))
+    bytes += *text == '(' ? VARIANT_VALUE_BYTES : JSON_VALUE_BYTES;
   return (gsize) MIN (bytes, G_MAXSIZE);
 }
 
@@ -123,20 +68,12 @@ static ElectorShardData *
 parse (const char *text, guint *line, GError **error)
 {
   const char *start = text + strspn (text, WHITESPACE);
-  const char *position = NULL;
-  const char *problem = find_framing_problem (start, &position);
 
-  if (problem != NULL)
-    {
-      *line = get_line (text, position);
-      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: %s"), problem);
-      return NULL;
-    }
   if (!check_memory (estimate_memory (start), error))
     return NULL;
-  if (*start == '{')
-    return elector_shard_json_parse (text, line, error);
-  return elector_shard_variant_parse (text, line, error);
+  if (*start == '(')
+    return elector_shard_variant_parse (text, line, error);
+  return elector_shard_json_parse (text, line, error);
 }
 
 /* Reads a shard in any format that a release has written. An error begins with name, followed by the line or the field

@@ -300,7 +300,7 @@ quote_large_seed (const char *text)
   return g_regex_replace (regex, text, -1, 0, "\\1\"\\2\"", 0, NULL);
 }
 
-/* Parses UTF-8 text that is one JSON object. A syntax error sets line; any other error names the field. */
+/* Parses UTF-8 text. A syntax error sets line; any other error names the field. */
 ElectorShardData *
 elector_shard_json_parse (const char *text, guint *line, GError **error)
 {
@@ -309,10 +309,10 @@ elector_shard_json_parse (const char *text, guint *line, GError **error)
   json_error_t problem;
   g_autoptr (json_t) root = json_loads (quoted, 0, &problem);
 
-  if (!json_is_object (root))
+  if (root == NULL)
     {
       *line = (guint) MAX (problem.line, 0);
-      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: invalid JSON"));
+      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: %s"), problem.text);
       return NULL;
     }
   return read_root (data, root, error) ? g_steal_pointer (&data) : NULL;

@@ -132,14 +132,16 @@ class Format(ShardCase):
 
     def test_damage_is_located_by_line(self):
         n_lines = self.text.count('\n')
-        self.assert_damaged('', 'shard:1: ', 'empty')
-        self.assert_damaged('\nLoading module gcc/12\n' + self.text, 'shard:2: ', 'other text')
-        self.assert_damaged(self.text + 'Job finished\n', f'shard:{n_lines + 1}: ', 'other text')
-        self.assert_damaged(self.text * 2, f'shard:{n_lines + 1}: ', 'other text')
-        self.assert_damaged(self.text[:self.text.index('"runs"')], 'shard:8: ', 'too early')
-        self.assert_damaged(self.text.replace('"runs": 7', '"runs": ?'), 'shard:8: ', 'JSON')
+        self.assert_damaged('', 'shard:1: ', 'near end of file')
+        self.assert_damaged('\nLoading module gcc/12\n' + self.text, 'shard:2: ', 'Loading')
+        self.assert_damaged(self.text + 'Job finished\n', f'shard:{n_lines + 1}: ', 'Job')
+        self.assert_damaged(self.text * 2, f'shard:{n_lines + 1}: ', 'end of file expected')
+        self.assert_damaged(self.text[:self.text.index('"runs"')], 'shard:8: ', 'near end of file')
+        self.assert_damaged(self.text.replace('"runs": 7', '"runs": ?'), 'shard:8: ', "'?'")
         self.assert_damaged(self.text.replace('"runs"', '"\udcff"'), 'shard:8: ', 'UTF-8')
-        self.assert_damaged('{"a":' * 100000, 'shard:1: ', 'nested')
+        self.assert_damaged('{"a":' * 100000, 'shard:1: ', 'depth')
+        self.assert_damaged('(' * 100000, 'shard:1: ', 'column')
+        self.assert_damaged('[]', 'not a shard')
 
     def test_damage_is_located_by_field(self):
         shard = json.loads(self.text)
@@ -161,8 +163,9 @@ class Format(ShardCase):
     def test_damage_in_older_formats(self):
         for release in '47fa99e', '17fcaea5':
             text = (RELEASES / release / 'shards/raft-wan/1').read_text(encoding='utf-8')
-            self.assert_damaged('Welcome\n' + text, 'shard:1: ', 'other text')
-            self.assert_damaged(text[:40], 'too early')
+            self.assert_damaged('Welcome\n' + text, 'shard:1: ', 'Welcome')
+            self.assert_damaged(text + 'Goodbye\n', 'not a whole shard')
+            self.assert_damaged(text[:40], 'not a whole shard')
             self.assert_damaged(text.replace('[0,', '[', 1), 'counts')
         self.assert_damaged(text.replace('nothing', '?'), 'shard:1: ', 'column 23')
 
