@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Finds JSON records that are not one to a line: glued together, in an array, pretty-printed, or inside the response to
- * a query. It holds one record at a time, so a line or document may be of any length. */
+ * a query. It holds one record at a time, so a line or document may be of any length. Jansson would load
+ * the whole document, and would return none of its records if the file is truncated. */
 
 #pragma once
 
