@@ -46,8 +46,8 @@ elector_spelling_trim (char *text)
 }
 
 /* Whether a character is a straight or typographic quotation mark. */
-gboolean
-elector_spelling_is_quote (gunichar c)
+static gboolean
+is_quote (gunichar c)
 {
   return c == '"' || c == '\'' || c == '`' || c == 0xab || c == 0xbb || (c >= 0x2018 && c <= 0x201f);
 }
@@ -59,12 +59,11 @@ elector_spelling_unquote (char *text)
   char *first = text;
   char *last = g_utf8_find_prev_char (text, text + strlen (text));
 
-  if (last == NULL || last == first || !elector_spelling_is_quote (g_utf8_get_char (first))
-      || !elector_spelling_is_quote (g_utf8_get_char (last)))
+  if (last == NULL || last == first || !is_quote (g_utf8_get_char (first)) || !is_quote (g_utf8_get_char (last)))
     return text;
   first = g_utf8_next_char (first);
   for (const char *p = first; p < last; p = g_utf8_next_char (p))
-    if (elector_spelling_is_quote (g_utf8_get_char (p)))
+    if (is_quote (g_utf8_get_char (p)))
       return text;
   *last = '\0';
   memmove (text, first, (gsize) (last - first) + 1);

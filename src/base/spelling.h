@@ -8,7 +8,6 @@
 #include <glib.h>
 
 char *elector_spelling_trim (char *text);
-gboolean elector_spelling_is_quote (gunichar c);
 char *elector_spelling_unquote (char *text);
 char *elector_spelling_normalize (const char *text);
 char *elector_spelling_normalize_name (const char *text);

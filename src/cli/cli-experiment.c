@@ -41,7 +41,8 @@ typedef struct
   char *jobs;
   char *format_text;
   char *shard;
-  char *members;
+  char **member_values; /* of each --members */
+  char *members;        /* all of them in one text */
   char **rtt;
   gboolean verbose;
 
@@ -118,7 +119,7 @@ parse_options (Options *self, gboolean is_forecast, int *argc, char ***argv, GEr
          "together"), N_("FAULT") },
     { "nodes", 'n', 0, G_OPTION_ARG_STRING, &self->scenario.nodes,
       N_("Cluster size: a product’s members (3), or an algorithm’s nodes (5)"), N_("N") },
-    { "members", 0, 0, G_OPTION_ARG_STRING, &self->members,
+    { "members", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->member_values,
       N_("Members by site and role, like “East: 2 data | West: 2 data | Cloud: arbiter”; can be repeated"),
       N_("MEMBERS") },
     { "rtt", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->rtt,
@@ -134,7 +135,8 @@ parse_options (Options *self, gboolean is_forecast, int *argc, char ***argv, GEr
   elector_cli_reset (self, sizeof *self);
   self->scenario.keeps_operand = self->scenario.shows_settings = TRUE;
   self->scenario.prefers_preset = is_forecast;
-  return elector_cli_parse (argc, argv, entries, &self->scenario, is_forecast ? _("PRODUCT|ALGORITHM…") : NULL, summary, error);
+  return elector_cli_parse (argc, argv, entries, &self->scenario, is_forecast ? _("PRODUCT|ALGORITHM…") : NULL, summary, error)
+         && elector_cli_join_sites (self->member_values, TRUE, &self->members, error);
 }
 
 static gboolean
@@ -710,6 +712,8 @@ find_experiment (Options *options, GError **error)
     {
       elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                       _("name one experiment, scenario or algorithm: try “elector-cli experiment --help”"));
+      if (rest != NULL)
+        elector_cli_blame (rest[1], error);
       return NULL;
     }
   if (rest != NULL ? !names_run (rest[0]) : !is_changed)

@@ -410,7 +410,7 @@ elector_cli_list (int argc, char **argv, GError **error)
       || !elector_cli_parse_format (format_text, FALSE, &format, error))
     return ELECTOR_CLI_USAGE;
   if (argc > 2)
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("“list” takes one topic or name"));
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, "%s: %s", argv[2], _ ("“list” takes one topic or name"));
   if (argc == 2 && !print_word (argv[1], format == ELECTOR_CLI_JSON ? object : NULL))
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("there is no topic or name “%s”; the topics are %s"),
                            argv[1], topics->str);

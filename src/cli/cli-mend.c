@@ -128,14 +128,20 @@ read_option (const Mender *self, Item *item, const char *word)
   const char *bare = plain + strspn (plain, "-");
   g_autofree char *letter = g_strdup_printf ("-%c", *bare);
   const GOptionEntry *short_option = elector_cli_words_find_option (self->options, letter);
+  gboolean may_have_value = short_option != NULL && takes_value (short_option) && bare == plain + 1;
 
+  /* Without a digit or a dot, the word could be a long option that lacks a hyphen, like "-output". */
+  if (may_have_value && strpbrk (bare, "0123456789.") != NULL)
+    {
+      g_autofree char *whole = elector_spelling_normalize (word);
+
+      *item = (Item) { short_option, g_strdup (letter), g_strdup (whole + strlen (letter)), FALSE };
+      return;
+    }
   item->value = strchr (word, '=') != NULL ? g_strdup (strchr (word, '=') + 1) : NULL;
   item->option = strlen (bare) == 1 ? short_option : find_option (self, bare);
   item->name = strlen (bare) == 1 ? g_strdup (letter) : g_strconcat ("--", bare, NULL);
   item->is_joined = item->value != NULL && strlen (bare) > 1;
-  if (item->option == NULL && short_option != NULL && takes_value (short_option) && bare == plain + 1
-      && g_ascii_isdigit (bare[1]))
-    set_option (item, short_option, g_strdup (bare + 1));
 }
 
 static void
@@ -304,7 +310,10 @@ add_note (Mender *self, const char *format, const char *name)
 static gboolean
 has_room (const Mender *self, const GOptionEntry *option)
 {
-  return option != NULL && (option->arg == G_OPTION_ARG_STRING_ARRAY || find_item (self, option->long_name) == NULL);
+  gboolean adds_up =
+      option != NULL && option->arg == G_OPTION_ARG_STRING_ARRAY && !g_str_equal (option->long_name, "sites");
+
+  return adds_up || (option != NULL && find_item (self, option->long_name) == NULL);
 }
 
 /* Makes an item the option of one kind, with a name of that kind. A value that has no place there prevents that. */

@@ -41,7 +41,7 @@ list_options (ElectorCliScenario *self)
     { "nodes", 'n', 0, G_OPTION_ARG_STRING, &self->nodes, N_("Cluster size: the number of nodes (5; to check: 3)"), N_("N") },
     { "ids", 0, 0, G_OPTION_ARG_STRING, &self->ids,
       N_("Ids of the nodes in ring order, like “3,32,5” or “0..7” (1..N)"), N_("LIST") },
-    { "sites", 0, 0, G_OPTION_ARG_STRING, &self->sites,
+    { "sites", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->site_values,
       N_("Data centers: their sizes, like “3+2” or “East=3+West=2”, or their nodes, like “East: 1,2 | West: 3”"), N_("SITES") },
     { "logs", 0, 0, G_OPTION_ARG_STRING, &self->given[ELECTOR_GIVEN_LOGS],
       N_("The nodes’ logs at the start, as terms, like “1 1 2 | 1 | -” (empty)"), N_("LOGS") },
@@ -103,6 +103,45 @@ split_settings (GStrv arguments)
   return g_strv_builder_end (settings);
 }
 
+/* Whether a value of --members or --sites begins with the name of a site. */
+static gboolean
+names_site (const char *value)
+{
+  return g_regex_match_simple ("^[^|+]+[:=]", value, G_REGEX_RAW, 0);
+}
+
+/* Joins the values of --members or --sites, which may be NULL, into one text. Sites with names add up. Members without
+ * a site could add up or replace each other, as in --members="2 data" --members="1 arbiter", so they are refused. */
+gboolean
+elector_cli_join_sites (char **values, gboolean are_members, char **text, GError **error)
+{
+  for (char **value = values; value != NULL && *value != NULL; value++)
+    {
+      g_autofree char *earlier = g_steal_pointer (text);
+
+      if (earlier == NULL || (!are_members && g_str_equal (earlier, *value)))
+        *text = g_strdup (*value);
+      else if (names_site (earlier) && names_site (*value))
+        {
+          /* --sites has "+" between sizes, and "|" between lists of nodes. */
+          gboolean has_sizes = !are_members && (strchr (earlier, ':') == NULL || strchr (earlier, '+') != NULL);
+
+          *text = g_strconcat (earlier, has_sizes ? "+" : " | ", *value, NULL);
+        }
+      else if (are_members)
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                               _("--members: “%s” could replace “%s” or add to it; give all members in one option, or "
+                                 "begin each option with the name of a site, like “East:”"),
+                               *value, earlier);
+      else
+        {
+          g_printerr (_("Warning: --%s is given more than once, so “%s” replaces “%s”.\n"), "sites", *value, earlier);
+          *text = g_strdup (*value);
+        }
+    }
+  return TRUE;
+}
+
 /* Reads the options of a command, and those of a scenario unless that is NULL. rest: what the help says of all else. */
 gboolean
 elector_cli_parse (int *argc, char ***argv, const GOptionEntry *entries, ElectorCliScenario *scenario, const char *rest,
@@ -125,7 +164,7 @@ elector_cli_parse (int *argc, char ***argv, const GOptionEntry *entries, Elector
     scenario->settings = split_settings (scenario->settings);
   if (scenario != NULL && scenario->down != NULL)
     scenario->given[ELECTOR_GIVEN_DOWN] = g_strjoinv (",", scenario->down);
-  return TRUE;
+  return scenario == NULL || elector_cli_join_sites (scenario->site_values, FALSE, &scenario->sites, error);
 }
 
 /* Puts the name of the option before what was wrong with it. Returns FALSE. */

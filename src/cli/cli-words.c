@@ -3,7 +3,6 @@
 #include "cli/cli-words.h"
 
 #include "base/error.h"
-#include "base/spelling.h"
 #include "cli/cli-commands.h"
 #include "cli/cli-complete.h"
 #include "cli/cli-output.h"
@@ -37,46 +36,6 @@ void
 elector_cli_words_set_completing (void)
 {
   is_completing = TRUE;
-}
-
-static gboolean
-is_typographic_quote (const char *p)
-{
-  gunichar c = g_utf8_get_char_validated (p, -1);
-
-  return c > G_MAXINT8 && elector_spelling_is_quote (c);
-}
-
-/* Whether a word, or its value after "=", opens a typographic quotation that it does not close. */
-static gboolean
-opens_quotation (const char *word)
-{
-  const char *equals = strchr (word, '=');
-  const char *start = equals != NULL && !is_typographic_quote (word) ? equals + 1 : word;
-  const char *last = g_utf8_find_prev_char (start, start + strlen (start));
-
-  return is_typographic_quote (start) && (last == start || !is_typographic_quote (last));
-}
-
-static gboolean
-check_typography (char **words, GError **error)
-{
-  for (guint i = 1; words[i] != NULL; i++)
-    {
-      const char *word = words[i];
-
-      if (g_file_test (word, G_FILE_TEST_EXISTS))
-        continue;
-      if (opens_quotation (word) && words[i + 1] != NULL)
-        return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                               _ ("stray word “%s”: the shell does not group words in typographic quotes; use straight "
-                                  "quotes, as in --fault='2s crash 5'"),
-                               words[i + 1]);
-      if (g_str_has_prefix (word, "–") || g_str_has_prefix (word, "—") || g_str_has_prefix (word, "−"))
-        return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                               _ ("“%s” begins with a typographic dash: options begin with “--” or “-”"), word);
-    }
-  return TRUE;
 }
 
 /* Returns the option that a word like "-a", "--nodes" or "--nodes=5" names, or NULL. */
@@ -206,138 +165,6 @@ apply_shared (const Shared *shared, const GOptionEntry *options, const ElectorCl
   return shared->output == NULL || elector_cli_redirect (output, error);
 }
 
-/* Whether each letter after the hyphen is a short option. */
-static gboolean
-is_group (const GOptionEntry *options, const char *word)
-{
-  while (*++word != '\0')
-    if (elector_cli_words_find_option (options, (const char[]) { '-', *word, '\0' }) == NULL)
-      return FALSE;
-  return TRUE;
-}
-
-/* Splits words like "-n5" in two, as getopt() does and GOptionContext does not. The new words last as long as the
- * program. */
-static void
-detach_values (const GOptionEntry *options, int *argc, char ***argv)
-{
-  GPtrArray *words = g_ptr_array_new_null_terminated (1, NULL, TRUE);
-  gboolean is_value = FALSE;
-  gboolean has_ended = FALSE;
-
-  for (int i = 0; i < *argc; i++)
-    {
-      char *word = (*argv)[i];
-      gboolean is_attached = word[0] == '-' && g_ascii_isalpha (word[1]) && word[2] != '\0' && word[2] != '=';
-      g_autofree char *name = g_strndup (word, is_attached ? 2 : strlen (word));
-      g_autofree char *long_form = g_strconcat ("-", word, NULL);
-      const GOptionEntry *option = is_value || has_ended ? NULL : elector_cli_words_find_option (options, name);
-      gboolean takes_value = option != NULL && option->arg != G_OPTION_ARG_NONE;
-
-      /* "-output" lacks a hyphen, and does not name the file "utput". A group of options stays whole. */
-      if (is_attached && takes_value && elector_cli_words_find_option (options, long_form) == NULL
-          && !is_group (options, word))
-        {
-          g_ptr_array_add (words, (gpointer) g_intern_string (name));
-          word += 2;
-        }
-      g_ptr_array_add (words, word);
-      has_ended |= !is_value && g_str_equal (name, "--");
-      is_value = takes_value && !is_attached && strchr (word, '=') == NULL;
-    }
-  *argc = (int) words->len;
-  *argv = (char **) g_ptr_array_free (words, FALSE);
-  earlier_values = g_slist_prepend (earlier_values, *argv);
-}
-
-/* Identifies what a value sets, and thus which earlier value it replaces. Synonyms share their variable. Returns NULL
- * for a value that is added to a list. */
-static gconstpointer
-get_target (const GOptionEntry *option, const char *value)
-{
-  g_autofree char *typed = g_strndup (value, strcspn (value, "="));
-  g_autofree char *name = elector_spelling_normalize_name (typed);
-
-  if (g_str_equal (option->long_name, "set"))
-    return g_intern_string (name);
-  return option->arg != G_OPTION_ARG_STRING_ARRAY && option->arg != G_OPTION_ARG_FILENAME_ARRAY ? option->arg_data
-                                                                                                : NULL;
-}
-
-/* Whether the value of --members or --sites begins with the name of a site. */
-static gboolean
-names_site (const char *value)
-{
-  return g_regex_match_simple ("^[^|+]+[:=]", value, G_REGEX_RAW, 0);
-}
-
-/* --sites has "+" between sizes, and "|" between lists of nodes. */
-static char *
-join_sites (const GOptionEntry *option, const char *earlier, const char *value)
-{
-  gboolean has_sizes =
-      g_str_equal (option->long_name, "sites") && (strchr (earlier, ':') == NULL || strchr (earlier, '+') != NULL);
-
-  return g_strconcat (earlier, has_sizes ? "+" : " | ", value, NULL);
-}
-
-/* Returns what counts after an option was given again, or NULL. Sites with names add up, and any other value replaces
- * the earlier one. Members without a site could do either, as in --members="2 data" --members="1 arbiter". */
-static const char *
-apply_repeat (const GOptionEntry *option, const char *earlier, const char *value, GError **error)
-{
-  gboolean is_members = g_str_equal (option->long_name, "members");
-  gboolean lists_sites = is_members || g_str_equal (option->long_name, "sites");
-  g_autofree char *joined = NULL;
-
-  if (lists_sites && names_site (earlier) && names_site (value))
-    value = joined = join_sites (option, earlier, value);
-  else if (is_members)
-    {
-      elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                      _ ("--members: “%s” could replace “%s” or add to it; give all members in one option, or begin "
-                         "each option with the name of a site, like “East:”"),
-                      value, earlier);
-      return NULL;
-    }
-  else
-    g_printerr (_ ("Warning: --%s is given more than once, so “%s” replaces “%s”.\n"), option->long_name, value,
-                earlier);
-  if (lists_sites)
-    {
-      g_free (*(char **) option->arg_data);
-      *(char **) option->arg_data = g_utf8_make_valid (value, -1);
-    }
-  return g_intern_string (value);
-}
-
-static gboolean
-apply_repeats (const GOptionEntry *options, char **words, GError **error)
-{
-  g_autoptr (GHashTable) values = g_hash_table_new (NULL, NULL);
-
-  for (guint i = 1; words[i] != NULL && !g_str_equal (words[i], "--"); i++)
-    {
-      const GOptionEntry *option = elector_cli_words_find_option (options, words[i]);
-      const char *value = strchr (words[i], '=');
-      const char *earlier = NULL;
-      gconstpointer target = NULL;
-
-      if (option == NULL || option->arg == G_OPTION_ARG_NONE || (value == NULL && words[i + 1] == NULL))
-        continue;
-      value = value != NULL ? value + 1 : words[++i];
-      target = get_target (option, value);
-      earlier = g_hash_table_lookup (values, target);
-      if (earlier != NULL && (!g_str_equal (earlier, value) || g_str_equal (option->long_name, "members")))
-        value = apply_repeat (option, earlier, value, error);
-      if (value == NULL)
-        return FALSE;
-      if (target != NULL)
-        g_hash_table_insert (values, (gpointer) target, (gpointer) value);
-    }
-  return TRUE;
-}
-
 /* For words that were refused. GOptionContext also takes "-?" and "--help-all" for --help. */
 static gboolean
 asks_for_help (char **words)
@@ -365,12 +192,9 @@ elector_cli_words_parse (const GOptionEntry *const *tables, const char *operands
       elector_cli_complete_options (options, words);
       return FALSE;
     }
-  detach_values (options, argc, argv);
-  g_strfreev (words);
-  words = g_strdupv (*argv);
   g_option_context_set_help_enabled (context, FALSE);
   g_option_context_add_main_entries (context, options, GETTEXT_PACKAGE);
-  is_valid = check_typography (words, error) && g_option_context_parse (context, argc, argv, error);
+  is_valid = g_option_context_parse (context, argc, argv, error);
   if (shared.wants_help || (!is_valid && asks_for_help (words)))
     {
       if (is_rehearsal)
@@ -378,7 +202,7 @@ elector_cli_words_parse (const GOptionEntry *const *tables, const char *operands
       elector_cli_print_help (command, operands, summary, options);
       exit (EXIT_SUCCESS);
     }
-  return is_valid && apply_repeats (options, words, error) && apply_shared (&shared, options, command, words, error);
+  return is_valid && apply_shared (&shared, options, command, words, error);
 }
 
 /* Zeroes the static options of a command, which a rehearsal may have filled. Their texts last as long as the program.

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Parses the words of a command line, with the options that all commands share, and explains what the shell or a word
- * processor did to them. */
+/* Parses the words of a command line, with the options that all commands share. */
 
 #pragma once
 

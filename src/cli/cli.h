@@ -38,7 +38,8 @@ typedef struct
   char *preset;
   char *nodes;
   char *ids;
-  char *sites;
+  char **site_values; /* of each --sites */
+  char *sites;        /* all of them in one text */
   char *given[ELECTOR_N_GIVEN_PARTS]; /* --logs, --zxids and --down */
   char *seed;
   char *until;
@@ -58,6 +59,7 @@ typedef struct
 } ElectorCliScenario;
 
 GOptionEntry elector_cli_get_trust_option (void);
+gboolean elector_cli_join_sites (char **values, gboolean are_members, char **text, GError **error);
 gboolean elector_cli_parse (int *argc, char ***argv, const GOptionEntry *entries, ElectorCliScenario *scenario,
                             const char *rest, const char *summary, GError **error);
 gboolean elector_cli_is_algorithm (const char *word);

@@ -24,14 +24,10 @@ def start(*arguments, cwd=None, stderr=subprocess.PIPE):
     return subprocess.Popen([CLI, *arguments], stdout=subprocess.PIPE, stderr=stderr, env=environment, cwd=cwd)
 
 
-def call(*arguments, cwd=None, keeps_repeats=False):
-    """Runs the program. Returns its exit status, and what it printed, as bytes.
-
-    Many tests override a helper's option by repeating it, so the warning about that is dropped unless it is wanted."""
+def call(*arguments, cwd=None):
+    """Runs the program. Returns its exit status, and what it printed, as bytes."""
     with start(*arguments, cwd=cwd) as process:
         output, errors = process.communicate()
-    if not keeps_repeats:
-        errors = re.sub(rb'(?m)^Warning: --[a-z-]+ is given more than once, .*\n', b'', errors)
     return process.returncode, output, errors
 
 

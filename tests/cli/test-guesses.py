@@ -26,7 +26,9 @@ GUESSES = [
     ("run raft -f 'kill node 3 at 2s' --seeed 4", "run raft -f '2s kill 3' --seed 4"),
     ("run raft -f 'freeze master fro 1s'", "run raft -f '3s pause leader for 1s'"),
     ('run raft --crash follower --duration 10s', "run raft --fault '3s crash follower' --duration 10s"),
-    ('run rafft -n3', 'run raft --nodes 3'),
+    ('run rafft -n3', 'run raft -n 3'),
+    ('run raft -n5', 'run raft -n 5'),
+    ("run -u2s raft '-f1s crash 1' -of.elector", "run -u 2s raft -f '1s crash 1' -o f.elector"),
     ('run -a etcd-healed', 'run etcd-healed'),
     ('run raft --no-prevote', 'run raft --no-rule pre-vote'),
     ("experiment kubernetes -f 'puase apiserver for 12s' --runs 2",
@@ -61,6 +63,7 @@ NO_GUESSES = [
     ("run raft -f '3s crash followers'", 'followers'), ("run raft -f '3s restart 2'", 'from recover'),
     ('experiment --preset etcd --pause 3s', '--fault'), ("run raft -f 'crash 3 2s'", 'time'), ('run craft', 'kraft'),
     ('run raft --prevote=5', '--rule'), ('run raft -n 3 --size 5', '--nodes'), ('run raft --jsno=no', 'from --json'),
+    ('forecast etcd --runs=1 --sites=2+1 --zones=3', '--sites'),
     ('list parameters raft', 'list'), ('experiment raft --set electionTimeoutMillis=5000', '--preset=mongodb'),
     ('experiment --preset=etcd --set election-timeout=5,000', 'comma'), ('forecast patroni', 'diagnose'),
     ('run --preset=etcd --set election-timeout=5,000', 'comma'), (f"run -f '3s crash{' leader' * 3000}'", 'at most'),
@@ -102,16 +105,14 @@ class Corrections(FolderCase):
                 self.assert_accepted(suggested)
         self.assertTrue((self.folder / ODD_NAME).exists())
 
-    def test_attached_values(self):
-        self.assertEqual(self.output('run', '-araft', '-n3', '-u2s', '-f1s crash 1', '--json'),
-                         self.output('run', '-a', 'raft', '-n', '3', '-u', '2s', '-f', '1s crash 1', '--json'))
+    def test_values_and_options_with_one_hyphen(self):
         self.output('list', '-o', '-n5')
         self.assertTrue((self.folder / '-n5').exists())
         self.assertEqual(call('list', '-output', cwd=self.folder)[0], 2)
 
     def test_extension_in_upper_case(self):
         for extension in 'CSV', 'Json':
-            self.output('experiment', 'raft', '--runs=2', f'-of.{extension}')
+            self.output('experiment', 'raft', '--runs=2', '-o', f'f.{extension}')
             self.assertEqual((self.folder / f'f.{extension}').read_bytes().decode(),
                              self.output('experiment', 'raft', '--runs=2', f'--{extension.lower()}'))
 

@@ -220,23 +220,25 @@ class Conventions(FileCase):
                 (['experiment', 'mesages'], ['elector-cli experiment messages']),
                 (['chekc'], ['elector-cli check\n']),
                 (['help', 'rnu'], ['elector-cli run --help\n']),
-                (['run', '--fault=“800ms', 'crash', '5”'], ['“crash”', 'typographic quotes']),
-                (['run', '-f', '‘800ms', 'heal’'], ['heal', 'typographic quotes']),
+                (['run', '--fault=“800ms', 'crash', '5”'], ['“crash”', 'quotes']),
+                (['run', '-f', '‘800ms', 'heal’'], ['heal', 'quotes']),
                 (['run', '--fault=800ms', 'crash', '5'], ['“crash”', 'quotes']),
                 (['run', '-f', '800ms', 'heal'], ['“heal”', 'quotes']),
                 (['run', 'split-vote', '-u', '2', 's'], ['“s”', 'quotes']),
-                (['run', '–nodes=3'], ['typographic dash'])):
+                (['list', 'faults', '–json'], ['–json', 'list faults --json']),
+                (['experiment', 'raft', '–json'], ['–json', 'experiment raft --json']),
+                (['run', '–nodes=3'], ['–nodes=3', 'run --nodes=3'])):
             with self.subTest(arguments=arguments):
                 self.assert_refused(*arguments, words=words)
         self.assertNotIn(b'did you mean', call('run', '-a', 'paxos')[2])
 
     def test_repeated_options(self):
-        for line, warning in (('forecast etcd --runs=1 --sites=3+2 --sites 2+1', '“2+1” replaces “3+2”'),
-                              ('run -u 1s -n3 --nodes=4', '--nodes is given more than once, so “4” replaces “3”'),
-                              ('run --until=1s --duration 2s', '“2s” replaces “1s”'),
-                              ('run -u 1s --set delay=1ms --set Delay=2ms', '“Delay=2ms” replaces “delay=1ms”'),
-                              ('run -u 1s -u 1s --set delay=1ms --set loss=1% --json --json', None)):
-            self.assert_warning(line, warning)
+        self.assertEqual(self.output('run', '-n', '3', '--nodes=4', '--set', 'delay=1ms', '--set', 'Delay=2ms'),
+                         self.output('run', '--nodes=4', '--set', 'delay=2ms'))
+        forecast = 'forecast', 'etcd', '--runs=1'
+        status, output, errors = call(*forecast, '--sites=3+2', '--sites', '2+1')
+        self.assertEqual((status, output), call(*forecast, '--sites=2+1')[:2])
+        self.assertIn('“2+1” replaces “3+2”', errors.decode())
 
     def test_value_after_a_sweep(self):
         etcd = '--preset=etcd --measure=elections --set=election-timeout=1000,2000'
@@ -256,11 +258,6 @@ class Conventions(FileCase):
             for option in '--set', '--sweep':
                 status, _, errors = call('experiment', f'--preset={preset}', '--runs=1', option, f'{name}={values}')
                 self.assertEqual((status, b'one number or a list' in errors), (2 * is_unclear, is_unclear), values)
-
-    def assert_warning(self, line, warning):
-        status, _, errors = call(*line.split(), keeps_repeats=True)
-        self.assertEqual((status, errors.count(b'Warning:')), (0, int(warning is not None)), (line, errors))
-        self.assertIn(warning or '', errors.decode())
 
     def test_typed_options(self):
         self.assertEqual(

@@ -75,7 +75,7 @@ class Members(Case):
     def test_spellings(self):
         for text in ('PSA', 'p-s-a', '1 Arbiter, 2 DATA', 'primary + secondary + arbiter', '2 data nodes and 1 arbiter',
                      'data 2, arbiter 1'):
-            self.assertEqual(self.answer('mongodb', text, '-n3')['members'], '2 data, 1 arbiter', text)
+            self.assertEqual(self.answer('mongodb', text, '-n', '3')['members'], '2 data, 1 arbiter', text)
         for text in '2+2+priority-0', '2 data + 2 data + hidden', '2 Data + 2 data + hidden':
             self.assertEqual(self.answer('mongodb', text)['members'],
                              'Site A: 2 data | Site B: 2 data | Site C: 1 hidden')
@@ -142,7 +142,7 @@ class Members(Case):
 
     def test_each_hint_can_be_followed(self):
         for product in *ROLES, 'kafka', 'zookeeper':
-            members = re.search(r'--members="(.*?)"', call('forecast', product, '--runs=1', '-n1')[1].decode())[1]
+            members = re.search(r'--members="(.*?)"', call('forecast', product, '--runs=1', '-n', '1')[1].decode())[1]
             status, output, _ = call('forecast', product, '--runs=1', '--members', members)
             self.assertEqual((status, b'--members' in output), (0, False), product)
 

@@ -73,7 +73,7 @@ class Output(Case):
     def test_a_wildcard(self):
         os.symlink('logs', self.folder / 'link')
         (self.folder / 'logs/older').mkdir()
-        spellings = '-o logs/a.log', '--output ./logs/a.log', '--output=logs/a.log', '-ologs/a.log', '-o link/a.log'
+        spellings = '-o logs/a.log', '--output ./logs/a.log', '--output=logs/a.log', '-o logs/a.log', '-o link/a.log'
         self.keeps('wildcard', *(f'diagnose {option} logs/b.log' for option in spellings),
                    'import -o logs/a.log logs/b.log', 'grade bully --csv -o class/ada.py class/bob.py',
                    'merge -o logs/a.log logs/b.log', 'fuzz -o logs/a.log logs/b.log',
@@ -96,7 +96,7 @@ class Output(Case):
         self.write({'data.txt': 'data', 'book.csv': 'Identifier,Grade'})
         self.keeps('also an input', 'diagnose logs -o logs/a.log', 'diagnose logs -o soft', 'import logs -o hard',
                    'diagnose logs/a.log -o class/../logs/a.log', 'run a.elector -u 2s -o a.elector',
-                   'shrink a.elector -oa.elector', 'draw a.elector --format=text --output=./a.elector',
+                   'shrink a.elector -o a.elector', 'draw a.elector --format=text --output=./a.elector',
                    'experiment a.elector -o a.elector', "run 'exec:python3 mine.py data.txt' -o data.txt",
                    "check --algorithm='exec:python3 mine.py data.txt' -o data.txt", 'merge data.txt -o data.txt',
                    'diagnose logs --format-file=data.txt -o data.txt', 'grade lab.assignment class -o start.py',

@@ -105,14 +105,14 @@ class Settings(Presets):
         for preset in nonempty(sorted(Path(command.DATA, 'presets').glob('*.preset'))):
             defaults = re.search(r'(?s)\[only-default]\n(.*?)\n\n', preset.read_text())[1]
             bare = re.sub(r'(?m)(?<=\d)m?s$', '', defaults).upper()
-            status, _, errors = call('run', '-u1ms', '--no-outlook', f'--preset={preset.stem}', '--set', bare)
+            status, _, errors = call('run', '-u', '1ms', '--no-outlook', f'--preset={preset.stem}', '--set', bare)
             self.assertEqual((status, errors), (0, b''))
 
     def test_file_with_a_value_that_is_not_modeled(self):
         path = self.write('preset=mongodb\n[settings]\nheartbeatTimeoutSecs=3\n')
         self.assertEqual(self.recipe(path), self.recipe('--preset=mongodb'))
         saved = str(path.with_name('saved.elector'))
-        self.assertEqual(call('run', str(path), '-u1ms', '--no-outlook', '-o', saved)[0], 0)
+        self.assertEqual(call('run', str(path), '-u', '1ms', '--no-outlook', '-o', saved)[0], 0)
         for name, file in ('forecast', path), ('experiment', path), ('forecast', saved):
             status, output, errors = call(name, str(file))
             self.assertEqual((status, output), (2, b''))
@@ -121,9 +121,9 @@ class Settings(Presets):
     def test_sites_that_may_be_sizes(self):
         path = self.write('preset=etcd\nnodes=5\nsites=East: 3 | West: 2\n')
         self.assert_refused('forecast', str(path), words=['in no site'])
-        self.assertEqual(call('run', str(path), '-u1ms', '--no-outlook')[0], 0)
-        self.assert_refused('experiment', 'etcd', '-n5', '--sites=East: 3 | West: 2', words=['looks like sizes'])
-        self.assertEqual(call('run', 'etcd', '-n5', '--sites=East: 1 | West: 2', '-u1ms', '--no-outlook')[0], 0)
+        self.assertEqual(call('run', str(path), '-u', '1ms', '--no-outlook')[0], 0)
+        self.assert_refused('experiment', 'etcd', '-n', '5', '--sites=East: 3 | West: 2', words=['looks like sizes'])
+        self.assertEqual(call('run', 'etcd', '-n', '5', '--sites=East: 1 | West: 2', '-u', '1ms', '--no-outlook')[0], 0)
 
     def test_size_counts_members(self):
         for start, nodes in (('kubernetes -n 2', 3), (self.write('preset=kubernetes\nnodes=2'), 3), ('lease -n 2', 2),

@@ -47,7 +47,7 @@ class Programs(Case):
     def test_a_saved_run_keeps_the_text(self):
         self.write({"a.py": program("Привет", "# coding: cp1251\n").encode("cp1251")})
         for arguments in ("a.py", "-o", "a.elector"), ("a.elector",):
-            output = command.call("run", "--json", "-n2", "-u1s", *arguments, cwd=self.folder)[1]
+            output = command.call("run", "--json", "-n", "2", "-u", "1s", *arguments, cwd=self.folder)[1]
             self.assertEqual(command.parse(output)[-1]["leaders"], [2])
 
     def test_any_other_file_is_unreadable(self):

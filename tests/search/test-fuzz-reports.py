@@ -225,7 +225,7 @@ class Verdicts(Case):
         self.assertIn(b"Writes lost: 1", command.call("run", saved, "--trust", "--no-outlook")[1])
 
     def test_writes_into_a_misnamed_log_get_no_answer(self):
-        write = "-n", "3", "-f", "3s write leader", "-u4s"
+        write = "-n", "3", "-f", "3s write leader", "-u", "4s"
         count = "experiment", self.path, *write, "--measure=outage", "--runs=1"
         self.path.write_text(RAFT_WITH_LOG.replace("disk.log", "disk.entries"))
         for line in ("fuzz", self.path, "-p", "writes"), ("check", self.path, "--writes=1"), count:
@@ -233,7 +233,7 @@ class Verdicts(Case):
         status, output, _ = command.call("run", self.path, *write, "--no-outlook")
         self.assertEqual(status, 3)
         self.assertNotRegex(output.decode(), "✓.*write")
-        self.assertEqual(command.call("run", self.path, "-u1s", "--no-outlook")[0], 0)
+        self.assertEqual(command.call("run", self.path, "-u", "1s", "--no-outlook")[0], 0)
         self.path.write_text(HIDES_TERMS)
         self.assert_refused(*count, words=["does not show the leader’s term"])
         keeps_record = RAFT.replace("def start(self):\n", "def client_write(self):\n        self.served.append(1)\n\n"
@@ -257,13 +257,13 @@ class Verdicts(Case):
     def test_a_second_wrong_name_earns_no_pass(self):
         source = RAFT_WITH_LOG.replace("disk.log", "disk.ops").replace("self.commit_index", "self.done")
         self.path.write_text(source)
-        self.assertIn(b"self.disk.ops. Name it self.disk.log", command.call("run", self.path, "-u1ms")[1])
+        self.assertIn(b"self.disk.ops. Name it self.disk.log", command.call("run", self.path, "-u", "1ms")[1])
         self.path.write_text(RAFT_WITH_LOG.replace("def client_write", "def clientWrite"))
         self.assert_refused("fuzz", self.path, words=["named client_write"])
 
     def test_entries_of_another_form_are_undecided(self):
         bounds = "-p", "log-matching", "--writes=1", "--max-timeouts=1", "--crashes=0", "--max-terms=1"
-        write = "-n", "3", "-f", "3s write leader", "-u25s", "--no-outlook"
+        write = "-n", "3", "-f", "3s write leader", "-u", "25s", "--no-outlook"
         for form, place, status in ("42, TERM", 1, 3), ("'x', TERM", 1, 3), ("TERM, 42", 0, 0):
             entry = form.replace("TERM", "self.disk.term")
             source = RAFT_WITH_LOG.replace("log[index - 1] if", f"log[index - 1][{place}] if")
@@ -284,7 +284,7 @@ class Verdicts(Case):
     def test_misread_terms_hide_no_failure_and_earn_no_pass(self):
         source = RAFT_WITH_LOG.replace("log[index - 1] if", "log[index - 1][1] if")
         source = source.replace("append(self.disk.term)", "append((42, self.disk.term))")
-        write = "-n", "3", "-f", "3s write leader", "-u25s", "--no-outlook"
+        write = "-n", "3", "-f", "3s write leader", "-u", "25s", "--no-outlook"
         never_commits = re.sub(r"self\.commit_index = .*", "self.commit_index = 0", source)
         for program, status in (never_commits, 1), ('TOLERATES = "partition"\n' + source, 3):
             self.path.write_text(program)
