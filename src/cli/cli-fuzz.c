@@ -14,7 +14,6 @@
 #include "core/stores.h"
 #include "platform/platform.h"
 #include "run/run-file.h"
-#include "script/lock.h"
 #include "script/script.h"
 #include "run/scenario-preset.h"
 #include "search/conditions.h"
@@ -387,7 +386,6 @@ print_heading (const Job *self)
   g_autofree char *criteria = elector_criteria_format ((self->plan.invariants | self->plan.monitored) & ~unchecked);
   g_autofree char *assumptions = elector_config_format_lease_assumptions (&self->plan.config);
   g_autofree char *warning = elector_config_format_lease_warning (&self->plan.config);
-  g_autofree char *notes = elector_script_format_lock_notes (&self->plan.config);
 
   /* Translators: the name of an algorithm, and the names of properties */
   print_line (_ ("%s: checking %s."), _ (self->plan.config.protocol->name), *criteria != '\0' ? criteria : "no-error");
@@ -398,8 +396,6 @@ print_heading (const Job *self)
     print_line ("%s", assumptions);
   if (warning != NULL)
     print_line ("%s %s", _ ("Warning:"), warning);
-  if (notes != NULL)
-    print_line ("%s %s", _ ("Note:"), notes);
   if (self->plan.network.order == ELECTOR_LINKS_ORDERED)
     print_line ("%s", self->only_shrinks ? _ ("Links are ordered: no message arrives twice or overtakes another.")
                                          : _ ("Links are ordered: no message arrives twice or overtakes another. The "

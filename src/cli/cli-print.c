@@ -9,10 +9,9 @@
 #include "cli/cli-terminal.h"
 #include "core/judge-text.h"
 #include "core/node-text.h"
+#include "core/replicas.h"
 #include "outlook/header.h"
 #include "outlook/outlook.h"
-#include "core/replicas.h"
-#include "script/lock.h"
 #include "script/python-attributes.h"
 #include "script/script.h"
 #include "search/guarantees.h"
@@ -633,15 +632,6 @@ add_outlook (json_t *object, const ElectorCliPrinter *self, const ElectorConfig 
                                                        "settings", elector_json_strings (settings)));
 }
 
-static void
-add_lock_notes (json_t *object, const ElectorConfig *config)
-{
-  char *notes = elector_script_format_lock_notes (config);
-
-  if (notes != NULL)
-    json_object_set_new (object, "lock_notes", elector_json_take_string (notes));
-}
-
 static const char *
 get_outage_caveat (ElectorRun *run)
 {
@@ -751,7 +741,6 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
       json_object_set_new (object, "lease_warning",
                            elector_json_take_string (elector_config_format_lease_warning (end->config)));
     }
-  add_lock_notes (object, end->config);
   add_faults (object, "waiting_faults", self->run, FAULT_WAITING);
   add_failovers (object, self->failovers);
   add_validity (object, "leaderless_", qualify_leaderless (self));
@@ -996,12 +985,9 @@ print_margin (const ElectorConfig *config)
 {
   g_autofree char *margin = elector_config_format_lease_margin (config);
   g_autofree char *warning = elector_config_format_lease_warning (config);
-  g_autofree char *notes = elector_script_format_lock_notes (config);
 
   if (margin != NULL)
     g_print ("\n%s\n", margin);
-  if (notes != NULL)
-    print_escaped (_("Note:"), " ", notes);
   if (warning != NULL)
     print_escaped (_("Warning:"), " ", warning);
 }

@@ -3,8 +3,7 @@
 /* What a program that is based on the lease states about itself; docs/testing-a-lock.md. Each statement is a parameter,
  * or else a member of "lock" in the hello reply.
  *
- * A run ignores a value that is no valid declaration, and a search refuses it. A constant that the program reads may
- * mean something else than Elector assumes, so it can loosen a demand, but never tighten one. */
+ * A run ignores a value that is no valid declaration, so that a saved run still plays. A search refuses that value. */
 
 #include "script/lock.h"
 
@@ -16,14 +15,6 @@
 #include "script/wire.h"
 
 #include <glib/gi18n-lib.h>
-
-typedef enum
-{
-  USE_NONE,
-  USE_DECLARED,
-  USE_READ,
-  USE_INVALID,
-} Use;
 
 static const char *const times[] = {
   "lease-duration", "renew-deadline", "retry-period", "failover-time", "handover-time",
@@ -59,50 +50,58 @@ is_store_count (json_int_t n)
 }
 
 static gboolean
+is_limit (const char *id)
+{
+  return g_str_equal (id, "failover-time") || g_str_equal (id, "handover-time");
+}
+
+static gboolean
 is_declaration (const ElectorParameter *parameter)
 {
   ElectorTime value = parameter->standard.low;
 
   if (g_str_equal (parameter->id, "stores"))
     return !parameter->is_range && value % ELECTOR_PER_MILLION == 0 && is_store_count (value / ELECTOR_PER_MILLION);
-  if (g_str_equal (parameter->id, "failover-time") || g_str_equal (parameter->id, "handover-time"))
+  if (is_limit (parameter->id))
     return !parameter->is_range && value >= ELECTOR_MSEC;
   return TRUE;
 }
 
-/* The Python host says which constants are the program's own. A command gets all its parameters, so they are its own
- * unless its hello declares something in "lock". */
-static Use
-find_use (const ElectorScript *self, const char *id)
+/* The Python host checks the constants. It cannot check the parameters of a command. */
+static gboolean
+is_invalid (const ElectorScript *self, const char *id)
 {
-  json_t *lock = elector_wire_get (self->description.root, "lock");
-  const char *own = json_string_value (get_named (elector_wire_get (lock, "own"), id));
   const ElectorParameter *parameter = get_parameter (self, id);
-  gboolean declares = json_object_size (lock) > (elector_wire_get (lock, "observed_stores") != NULL ? 1U : 0U);
 
-  if (g_strcmp0 (own, "invalid") == 0 || (parameter != NULL && !is_declaration (parameter)))
-    return USE_INVALID;
-  if (parameter == NULL && get_named (lock, id) == NULL)
-    return USE_NONE;
-  return own == NULL && declares ? USE_DECLARED : USE_READ;
+  return get_named (get_member (self, "invalid"), id) != NULL || (parameter != NULL && !is_declaration (parameter));
 }
 
-/* The parameters that are the program's own keep their kind and their range. */
+static gboolean
+is_declared (const ElectorScript *self, const char *id)
+{
+  gboolean is_stated = get_parameter (self, id) != NULL || get_member (self, id) != NULL;
+
+  return is_stated && !is_invalid (self, id);
+}
+
+gboolean
+elector_script_is_time_limit (const ElectorScript *self, const char *id)
+{
+  return is_limit (id) && is_declared (self, id);
+}
+
+/* A time limit is a duration even if its value is an integer that no timer uses. */
 static void
 restrict_parameters (ElectorScript *self)
 {
-  static const char *const limits[] = { "failover-time", "handover-time" };
   ElectorParameter *stores = get_parameter (self, "stores");
 
-  for (gsize i = 0; i < G_N_ELEMENTS (limits); i++)
+  for (guint i = 0; i < self->description.parameters->len; i++)
     {
-      ElectorParameter *limit = get_parameter (self, limits[i]);
+      ElectorParameter *parameter = &g_array_index (self->description.parameters, ElectorParameter, i);
 
-      if (limit != NULL && find_use (self, limits[i]) == USE_DECLARED)
-        {
-          limit->is_number = FALSE;
-          limit->minimum = ELECTOR_MSEC;
-        }
+      if (elector_script_is_time_limit (self, parameter->id))
+        parameter->is_number = FALSE;
     }
   if (stores != NULL && self->lock.declares_stores)
     stores->minimum = ELECTOR_PER_MILLION;
@@ -129,7 +128,7 @@ elector_script_read_lock (ElectorScript *self, GError **error)
       if (member != NULL && (!elector_reply_read_duration (member, name, &range, NULL) || range.low < ELECTOR_MSEC))
         return elector_wire_refuse (name, _ ("a number of seconds from 0.001 to 3600"), error);
     }
-  self->lock.declares_stores = find_use (self, "stores") == USE_DECLARED;
+  self->lock.declares_stores = is_declared (self, "stores");
   count = json_integer_value (self->lock.declares_stores ? stores : get_member (self, "observed-stores"));
   self->lock.stores = is_store_count (count) ? (int) count : 0;
   restrict_parameters (self);
@@ -172,57 +171,36 @@ elector_script_find_time (const ElectorConfig *config, const char *id, ElectorRa
   return FALSE;
 }
 
-/* Returns the value of a time limit, or 0. One that the program reads counts only if it is longer than the limit that
- * applies without it. */
+/* Returns the value of a time limit, or 0 if the program declares none. */
 static ElectorTime
-get_limit (const ElectorConfig *config, const char *id, ElectorTime otherwise)
+get_limit (const ElectorConfig *config, const char *id)
 {
-  Use use = find_use (config->protocol->script, id);
   ElectorRange limit = { 0 };
 
-  if (use == USE_DECLARED || use == USE_READ)
+  if (is_declared (config->protocol->script, id))
     elector_script_find_time (config, id, &limit);
-  return use == USE_DECLARED || limit.high > otherwise ? limit.high : 0;
+  return limit.high;
 }
 
-/* Without FAILOVER_TIME, it is that of the built-in lease with the program's times. A time that the program computes
- * and reads counts only where it exceeds the lease's default. */
+/* Without FAILOVER_TIME, it is that of the built-in lease with the program's times. */
 ElectorTime
 elector_script_get_failover_time (const ElectorConfig *config)
 {
-  const ElectorScript *script = config->protocol->script;
   ElectorConfig base = config->protocol->get_base_config (config);
-  ElectorTime standard;
-  ElectorTime stated;
+  ElectorTime stated = get_limit (config, "failover-time");
 
-  for (guint i = 0; i < base.protocol->n_parameters && config->time_unit == 0; i++)
-    {
-      const char *id = base.protocol->parameters[i].id;
-
-      if (get_parameter (script, id) == NULL && find_use (script, id) == USE_READ)
-        base.parameters[i].high = MAX (base.parameters[i].high, script->base.parameters[i].high);
-    }
-  standard = elector_config_get_settle_time (&base);
-  stated = get_limit (config, "failover-time", standard);
-  return stated > 0 ? stated : standard;
+  return stated > 0 ? stated : elector_config_get_settle_time (&base);
 }
 
-/* A parameter that the program reads gives the number of stores if a trial run has shown as many as its default. */
 static int
 count_stores (const ElectorConfig *config)
 {
   const ElectorLease *known = &config->protocol->script->lock;
   int index = elector_protocol_find_parameter (config->protocol, "stores");
-  ElectorTime count;
 
-  if (index < 0)
+  if (index < 0 || !known->declares_stores)
     return known->stores;
-  count = MIN (config->parameters[index].low / ELECTOR_PER_MILLION, ELECTOR_MAX_NODES);
-  if (known->declares_stores)
-    return (int) count;
-  if (config->protocol->parameters[index].standard.low != (ElectorTime) ABS (known->stores) * ELECTOR_PER_MILLION)
-    return known->stores;
-  return known->stores > 0 ? (int) count : known->stores < 0 ? (int) -count : 0;
+  return (int) MIN (config->parameters[index].low / ELECTOR_PER_MILLION, ELECTOR_MAX_NODES);
 }
 
 void
@@ -240,58 +218,37 @@ elector_script_describe_lease (const ElectorConfig *config, ElectorLease *lease)
     elector_lease_set_timing (lease, duration.low, deadline.low, retry.low);
   if (base.protocol->describe_lease != NULL)
     base.protocol->describe_lease (&base, lease);
-  lease->handover_time = find_use (script, "handover-time") != USE_NONE
-                             ? get_limit (config, "handover-time", elector_script_get_failover_time (config))
-                             : 0;
+  lease->handover_time = get_limit (config, "handover-time");
   lease->stores = count_stores (config);
   lease->declares_stores = script->lock.declares_stores;
   lease->needs_timely_answers = script->lock.needs_timely_answers;
 }
 
-/* What is said of a constant that is invalid, and of one that the program reads. */
+/* The constants whose invalid value a search refuses. */
 static const struct
 {
   const char *id;
   const char *constant;
   const char *invalid;
-  const char *read;
 } constants[] = {
-  { "stores", "STORES", N_ ("STORES must be a number of stores, like 3 or -1; rename a constant with another meaning"),
-    N_ ("STORES counts as the program’s own constant, because the program reads it. To declare the stores, let the "
-        "code use another name.") },
+  { "stores", "STORES",
+    N_ ("STORES must be a number of stores, like 3 or -1; rename a constant with another meaning") },
   { "failover-time", "FAILOVER_TIME",
-    N_ ("FAILOVER_TIME must be a number of seconds from 0.001 to 3600; rename a constant with another meaning"),
-    N_ ("The program reads FAILOVER_TIME, so that constant can only extend the time allowed for a failover.") },
+    N_ ("FAILOVER_TIME must be a number of seconds from 0.001 to 3600; rename a constant with another meaning") },
   { "handover-time", "HANDOVER_TIME",
-    N_ ("HANDOVER_TIME must be a number of seconds from 0.001 to 3600; rename a constant with another meaning"),
-    N_ ("The program reads HANDOVER_TIME, so that constant can only extend the time allowed for a handover.") },
+    N_ ("HANDOVER_TIME must be a number of seconds from 0.001 to 3600; rename a constant with another meaning") },
   { "needs-timely-answers", "NEEDS_TIMELY_ANSWERS",
-    N_ ("NEEDS_TIMELY_ANSWERS must be True or False; rename a constant with another meaning"), NULL },
+    N_ ("NEEDS_TIMELY_ANSWERS must be True or False; rename a constant with another meaning") },
 };
 
 const char *
 elector_script_find_invalid_lock_constant (const ElectorScript *self, const char **constant)
 {
   for (gsize i = 0; i < G_N_ELEMENTS (constants) && elector_protocol_is_lease (&self->protocol); i++)
-    if (find_use (self, constants[i].id) == USE_INVALID)
+    if (is_invalid (self, constants[i].id))
       {
         *constant = constants[i].constant;
         return _ (constants[i].invalid);
       }
   return NULL;
-}
-
-char *
-elector_script_format_lock_notes (const ElectorConfig *config)
-{
-  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
-  g_auto (GStrv) sentences = NULL;
-
-  if (config->protocol->script == NULL || !elector_protocol_is_lease (config->protocol))
-    return NULL;
-  for (gsize i = 0; i < G_N_ELEMENTS (constants); i++)
-    if (constants[i].read != NULL && find_use (config->protocol->script, constants[i].id) == USE_READ)
-      g_strv_builder_add (builder, _ (constants[i].read));
-  sentences = g_strv_builder_end (builder);
-  return sentences[0] != NULL ? g_strjoinv (" ", sentences) : NULL;
 }

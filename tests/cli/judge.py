@@ -731,7 +731,7 @@ def compare(judge, summary, status):
                                   summarize(judge, summary.get('messages', ())),
                                   ('idle_faults', 'late_faults', 'not_tested', 'outlook',
                                    'failovers_us', 'outages', 'outage_note',  # See test-outages.py.
-                                   'lease_margin_us', 'lease_warning', 'lock_notes'))
+                                   'lease_margin_us', 'lease_warning'))
     differences += [f'{name} is violated, but not tested' for name in summary.get('not_tested', ())
                     if name in verdicts and verdicts[name] != 'holds']
     for item in items:

@@ -33,7 +33,7 @@ MISTAKE_FILES = {"raft-stale-vote": 4, "raft-heartbeat-clears-vote": 6, "raft-no
 # The files of tests/protocols/locks that need a further line, or options. In the correct ones there is nothing to find.
 LOCK_LINES = {"slow-handover": "HANDOVER_TIME = 3\n"}
 LOCK_OPTIONS = {"abdicates": ["-p", "stability"], "fixed-terms": ["-p", "stability"]}
-CORRECT_LOCKS = {"failover-own", "lockdelay", "redlock", "store-last", "stores-list"}
+CORRECT_LOCKS = {"lockdelay", "redlock", "store-last", "stores-list"}
 
 
 class Input(NamedTuple):

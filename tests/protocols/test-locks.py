@@ -448,20 +448,46 @@ class Assumptions(Case):
             self.assert_refused("run", "-a", self.pipe({name: value}), words=[name])
 
 
-class OwnConstants(Case):
-    """Programs that use the names of declarations for their own purposes, as they could in 1.3.0."""
+class Constants(Case):
+    def save(self, source):
+        """Returns a run that carries its program, whose id is "lock"."""
+        path = pathlib.Path(self.write(source)).with_suffix(".elector")
+        command.call("run", "-a", str(path.with_suffix(".py")), "-n", "3", "-u", "60s", "-f", "5s crash 2",
+                     "-o", str(path))
+        path.with_suffix(".py").unlink()
+        return path
 
-    def notes(self, *arguments, **keywords):
-        return self.play(*arguments, **keywords)[1].get("lock_notes") or ""
+    def test_a_constant_that_the_code_reads_is_a_declaration(self):
+        path = self.plant(("min(self.ring)", "sorted(self.ring)[:STORES][0]"))
+        self.assertIn("Assumptions: 1 store, with the lowest id;", self.heading(path))
+        for name, line, fault in (("store-last.py", "FAILOVER_TIME = 1", "5s crash 1"),
+                                  ("slow-handover.py", "HANDOVER_TIME = 3", "5s shutdown 2"),
+                                  ("store-last.py", "STORES = 1", "5s crash 3")):
+            with self.subTest(line):
+                self.play(self.amend(name), fault)
+                self.play(self.amend(name, line, f"Node.COPY = [{line.split()[0]}]"), fault, status=1)
 
-    def test_programs_of_an_earlier_release(self):
-        note = "Note: The program reads FAILOVER_TIME"
-        status, output, errors = command.call("run", "-n", "3", "-u", "100s", "-f", "20s crash 2", "-a",
-                                              str(LOCKS / "failover-own.py"))
-        self.assertEqual((status, errors), (0, b""))
-        self.assertIn(note, output.decode())
-        self.assertIn(note, self.heading(str(LOCKS / "failover-own.py")))
-        self.assert_refused("fuzz", "-a", str(LOCKS / "stores-list.py"), words=["STORES must be"])
+    def test_a_saved_run_with_an_invalid_constant_plays_but_is_not_searched(self):
+        path = str(self.save((LOCKS / "stores-list.py").read_text()))
+        *_, summary = command.parse(command.call("run", "--trust", "--format=json", path)[1])
+        self.assertEqual((summary["time_us"], summary["leaders"]), (60_000_000, [3]))
+        for search in "fuzz", "check":
+            self.assert_refused(search, "--trust", path, words=["STORES must be"])
+
+    def test_a_saved_limit_without_a_unit(self):
+        """Release 1.11.0 saved the limit like this if the code read it."""
+        path = self.save(f"{EXAMPLE}\nFAILOVER_TIME = 45\nNode.COPY = [FAILOVER_TIME]\n")
+        saved, again = path.read_text(), str(path.with_stem("again"))
+        self.assertIn("\nfailover-time=45s\n", saved)
+        for seconds, duration, status in (45, "45s", 0), (2, "2s", 1), (0, "0us", 0):
+            path.write_text(saved.replace("\nfailover-time=45s\n", f"\nfailover-time={seconds}\n"))
+            self.run_json("--trust", str(path), "-o", again, status=status)
+            self.assertIn(f"\nfailover-time={duration}\n", pathlib.Path(again).read_text())
+            self.run_json("--trust", again, status=status)
+
+    def test_another_program_needs_the_unit(self):
+        path = self.write(f"FAILOVER_TIME = 5.0\n{ANNOUNCES_ONCE}")
+        self.assert_refused("run", "-a", path, "--set=failover-time=5", words=["not a duration"])
 
     def test_a_value_that_is_no_declaration(self):
         for name, *values in (("STORES", "0", "2.5", "1, 2", "[1]", "'3'", "True", "1000", "lambda: 1"),
@@ -476,47 +502,7 @@ class OwnConstants(Case):
     def test_an_attribute_of_the_class_declares_nothing(self):
         members = "STORES = [1]; FAILOVER_TIME = 0.1; HANDOVER_TIME = 0.001; NEEDS_TIMELY_ANSWERS = 'no'"
         path = self.plant(("STORES = 1", "#"), ("class Node:", f"class Node:\n    {members}"))
-        self.assertEqual(self.notes(path, "5s shutdown 2"), "")
-
-    def test_a_constant_that_is_read_tightens_nothing(self):
-        for name, line, *faults in (("store-last.py", "FAILOVER_TIME = 1", "5s crash 1"),
-                                    ("slow-handover.py", "HANDOVER_TIME = 3", "5s shutdown 2"),
-                                    ("store-last.py", "STORES = 1", "5s crash 3")):
-            constant = line.split()[0]
-            self.play(self.amend(name, line), *faults, status=1)
-            bystander = "def get(node): return vars(node), locals(), node.modules"
-            self.play(self.amend(name, line, bystander), *faults, status=1)
-            for reader in (f"Node.COPY = [{constant}]", f"def get(): return globals()['{constant}']",
-                           "ALL = dict(vars())", f"def get(): return eval('2 * {constant}')",
-                           "def get(): return vars(sys.modules[__name__])"):
-                with self.subTest(line, reader=reader):
-                    self.assertIn(constant, self.notes(self.amend(name, line, reader), *faults))
-
-    def test_a_read_that_cannot_reach_the_node_does_not_count(self):
-        self.assertIn("handover within 3 s", self.heading(self.amend("derived-limit.py")))
-        for reader in ("SLACK: float = max(HANDOVER_TIME, 1); FAILOVER_TIME += SLACK",
-                       "assert HANDOVER_TIME < LEASE_DURATION", "print(f'{HANDOVER_TIME} s')",
-                       "if HANDOVER_TIME > LEASE_DURATION: raise ValueError('too long')",
-                       "import math\ndef add(n): return math.ceil(n + HANDOVER_TIME)\nFAILOVER_TIME = add(20)"):
-            with self.subTest(reader):
-                self.assertEqual(self.notes(self.amend("derived-limit.py", reader), "5s shutdown 2", status=1), "")
-
-    def test_an_indirect_read_counts(self):
-        for reader in ("RENEW_DEADLINE = FAILOVER_TIME - 11", "if HANDOVER_TIME > 1: RENEW_DEADLINE = 9",
-                       "def get(): return 3 * HANDOVER_TIME\nRENEW_DEADLINE = get()",
-                       "def tune(n):\n global RENEW_DEADLINE\n RENEW_DEADLINE = 3 * n\nUNUSED = tune(HANDOVER_TIME)",
-                       "RETRY_PERIOD = ALIAS = [2]; ALIAS += [HANDOVER_TIME]",
-                       "RETRY_PERIOD = [2]; RETRY_PERIOD.append(HANDOVER_TIME)"):
-            with self.subTest(reader):
-                self.assertIn("HANDOVER_TIME", self.notes(self.amend("derived-limit.py", reader), "5s shutdown 2"))
-
-    def test_a_constant_that_is_read_loosens(self):
-        self.play(self.amend("lockdelay.py"), "5s crash 2", status=1)
-        path = self.amend("lockdelay.py", "FAILOVER_TIME = 45", "Node.COPY = [FAILOVER_TIME]")
-        self.play(path, "5s crash 2")
-        self.assertIn("failover within 28 s", self.heading(path, "--set=failover-time=20"))
-        path = self.amend("lockdelay.py", "HANDOVER_TIME = 45", "Node.COPY = [HANDOVER_TIME]")
-        self.assertIn("handover within 45 s", self.heading(path))
+        self.assertRegex(self.heading(path), "STORES is not declared.*failover within 39.6 s; a margin.*arrive late")
 
     def test_a_broken_lock_still_fails(self):
         for line in ("STORES = [1]", "FAILOVER_TIME = 1\nclass Own: COPY = FAILOVER_TIME",
@@ -529,17 +515,17 @@ class OwnConstants(Case):
             path = self.plant(("STORES = 1", f"STORES = 1\nFAILOVER_TIME = {value}"))
             self.assertEqual(command.call("run", "-a", path, "-n", "3", "-u", "70s", "-f", "5s crash 2")[0], status)
 
-    def test_computed_times_do_not_shorten_the_failover(self):
+    def test_computed_times(self):
         path = self.plant(("LEASE_DURATION = 15", "TTL = 6\nLEASE_DURATION = 2 * TTL"))
-        self.assertIn("failover within 39.6 s; a margin of 0 s", self.heading(path))
+        self.assertIn("failover within 33.6 s; a margin of 0 s", self.heading(path))
+        self.assertIn("failover within 21 s; handover within 3 s", self.heading(self.amend("derived-limit.py")))
 
     def test_parameters_behind_a_pipe(self):
-        program = self.pipe(None, parameters=[{"name": "failover-time", "value": 1}])
-        self.assertIn("FAILOVER_TIME", self.notes(program, until="8s"))
         for name, value in ("failover-time", 0), ("handover-time", [1, 2]), ("stores", 0.5):
             program = self.pipe(None, parameters=[{"name": name, "value": value}])
             self.assert_refused("fuzz", "-a", program, words=[name.upper().replace("-", "_")])
-        self.play(self.pipe({"stores": 1}, parameters=[{"name": "failover-time", "value": 1}]), until="8s", status=1)
+        for lock in None, {"failover_time": 60}:
+            self.play(self.pipe(lock, parameters=[{"name": "failover-time", "value": 1}]), until="8s", status=1)
 
 
 class Styles(Case):

@@ -69,7 +69,7 @@ def describe(program: Program) -> dict[str, Any]:
                           evaluation.index.line_of_definition('BASED_ON'))
         description['based_on'] = based_on
         if based_on.replace(',', ' ').split()[:1] == ['lease']:
-            description['lock'] = describe_lock(evaluation)
+            description['lock'] = describe_lock(evaluation.namespace)
     if 'TOLERATES' in evaluation.namespace:
         # No value is an error here, because a saved run must still play; see script/declarations.c.
         tolerates = evaluation.namespace['TOLERATES']
