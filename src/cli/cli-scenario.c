@@ -191,24 +191,6 @@ elector_cli_parse_number (const char *option, const char *text, guint64 minimum,
          || elector_cli_blame (option, error);
 }
 
-/* A file may name a shipped algorithm and mean the program of --algorithm, which had that id first. Takes branches, and
- * returns the file as read for the program if that is possible. */
-static ElectorBranches *
-reload_for_namesake (ElectorBranches *branches, GFile *file, const char *algorithm)
-{
-  ElectorRun *run = elector_branch_get_run (elector_branches_get_current (branches));
-  const char *id = elector_scenario_get_config (elector_run_get_scenario (run))->protocol->id;
-  const ElectorProtocol *program = elector_names_was_free (id) ? elector_script_open_argument (algorithm, NULL) : NULL;
-  ElectorBranches *own = NULL;
-
-  if (program != NULL && elector_names_is_former_id (program, id))
-    own = elector_run_file_load_for (file, program, NULL);
-  if (own == NULL)
-    return branches;
-  g_object_unref (branches);
-  return own;
-}
-
 /* A file that names no algorithm means the default one, or else that of --algorithm. */
 static ElectorBranches *
 load_file (GFile *file, const char *algorithm, GError **error)
@@ -216,8 +198,6 @@ load_file (GFile *file, const char *algorithm, GError **error)
   ElectorBranches *branches = elector_run_file_load (file, algorithm == NULL ? error : NULL);
   const ElectorProtocol *protocol;
 
-  if (branches != NULL && algorithm != NULL && elector_script_is_argument (algorithm))
-    return reload_for_namesake (branches, file, algorithm);
   if (branches != NULL || algorithm == NULL)
     return branches;
   protocol = elector_script_is_argument (algorithm) ? elector_script_open_argument (algorithm, error)

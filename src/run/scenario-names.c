@@ -167,23 +167,12 @@ elector_names_find_preset (const char *algorithm)
   return elector_names_find_protocol (algorithm, NULL) == NULL ? elector_preset_find (algorithm, NULL) : NULL;
 }
 
-/* Whether a user's program could have this id of a shipped algorithm in an earlier release. */
-gboolean
-elector_names_was_free (const char *id)
-{
-  static const char *const added[] = { "kafka-partition", NULL };
-
-  return g_strv_contains (added, id);
-}
-
 /* A program with the name of a shipped algorithm gets the prefix "my-". Returns the id that it has in the files of
- * releases without that algorithm, or NULL. */
+ * releases without that algorithm, or NULL. Up to 1.5.0, a program could have the id "kafka-partition". */
 const char *
 elector_names_get_former_id (const ElectorProtocol *protocol)
 {
-  const char *id = g_str_has_prefix (protocol->id, "my-") ? protocol->id + strlen ("my-") : "";
-
-  return protocol->script != NULL && elector_names_was_free (id) ? id : NULL;
+  return protocol->script != NULL && g_str_equal (protocol->id, "my-kafka-partition") ? "kafka-partition" : NULL;
 }
 
 gboolean

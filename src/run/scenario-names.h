@@ -9,7 +9,6 @@
 
 const ElectorProtocol *elector_names_find_protocol (const char *name, GError **error);
 const ElectorSystemPreset *elector_names_find_preset (const char *algorithm);
-gboolean elector_names_was_free (const char *id);
 const char *elector_names_get_former_id (const ElectorProtocol *protocol);
 gboolean elector_names_is_former_id (const ElectorProtocol *protocol, const char *name);
 int elector_names_find_rule (const ElectorProtocol *protocol, const char *name, GError **error);

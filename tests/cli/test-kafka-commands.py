@@ -212,7 +212,15 @@ class Namesake(Case):
     def test_program_beside_the_file(self):
         path = self.folder / 'kafka-partition.py'
         path.write_text(self.SOURCE)
-        self.assert_runs_program(self.write(self.PARAMETERS), '-a', str(path))
+        scenario = self.folder / 'unnamed.elector'
+        scenario.write_text(f'[elector]\nversion=1\n{self.PARAMETERS}')
+        self.assert_runs_program(str(scenario), '-a', str(path))
+
+    def test_a_file_that_only_the_program_can_read(self):
+        path = self.folder / 'kafka-partition.py'
+        path.write_text(self.SOURCE.replace('HEARTBEAT', 'PULSE'))
+        output = self.output('run', self.write('[kafka-partition]\npulse=300ms'), '-a', str(path), '--format=json')
+        self.assertEqual(parse(output.encode())[0]['parameters'], {'pulse': '300ms'})
 
     def test_experiment_and_shard(self):
         experiment = f'{self.PARAMETERS}{self.PROGRAM}[experiment]\nruns=2\nmeasure=first-leader\nalgorithms='
