@@ -121,13 +121,11 @@ read_members (const ElectorCliForecast *self, ElectorScenario *scenario, Elector
          && check_sites (deployment, &given, error);
 }
 
-/* Counts the members on whose links a fault puts loss or delay. A fault that names one link, like "2-3", counts only if
- * it is packet loss, because earlier releases accept the others. */
+/* Counts the members on whose links a fault puts loss or delay. */
 static guint
 count_impaired (const char *text, const ElectorConfig *config)
 {
   g_autoptr (GArray) faults = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
-  gboolean has_link = g_regex_match_simple ("^\\s*\\S+\\s.*\\w\\s*(<?->|[->])\\s*\\w", text, G_REGEX_RAW, 0);
   ElectorNodeSet nodes = { 0 };
   guint n_roles = 0;
 
@@ -136,8 +134,8 @@ count_impaired (const char *text, const ElectorConfig *config)
     {
       const ElectorFault *fault = &g_array_index (faults, ElectorFault, i);
 
-      if (fault->kind != ELECTOR_FAULT_PACKET_LOSS
-          && (has_link || (fault->kind != ELECTOR_FAULT_LOSS && fault->kind != ELECTOR_FAULT_DELAY)))
+      if (fault->kind != ELECTOR_FAULT_PACKET_LOSS && fault->kind != ELECTOR_FAULT_LOSS
+          && fault->kind != ELECTOR_FAULT_DELAY)
         continue;
       n_roles += fault->roles != 0;
       if (fault->node != ELECTOR_NO_NODE && !elector_config_is_server (config, fault->node))

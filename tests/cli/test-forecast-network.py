@@ -193,6 +193,7 @@ class Distance(Case):
                            ('etcd --sites=a=1+a-b=1+b-c=1+c=1 --rtt=a-b-c=9ms', 'several'), ('etcd --rtt=80', '“80”'),
                            ('kafka --members="2 brokers, 1 controller | 2 controllers, 1 broker" -f "crash B"', 'miss'),
                            ('kubernetes --members="3 stacked" -f "packet-loss 2 9%" -f "delay 3 1s"', 'majority'),
+                           ('kubernetes --members="3 stacked" -f "loss 2-1 9%" -f "delay 3-1 1s"', 'majority'),
                            ('kubernetes --members="2 stacked | 1 stacked" -f "packet-loss A 9%"', 'majority'),
                            ('etcd --members="3 voters | 2 learners" -f "packet-loss A 50%"', 'no link'),
                            ('etcd --members="3 voters | 2 learners" -f "delay B 50ms"', 'no member of Site B'),
