@@ -1,6 +1,6 @@
 # Users copy these into their own projects; docs/pipe-protocol.md shows how.
 install_data('go/bully.go', 'go/elector.go', install_dir: pkgdatadir / 'adapters' / 'go')
-install_data('etcd/etcd-raft.go', 'etcd/v3.4.go', 'etcd/v3.7.go', 'etcd/go.mod', 'etcd/go.sum',
+install_data('etcd/etcd-raft.go', 'etcd/v3.7.go', 'etcd/go.mod', 'etcd/go.sum',
   install_dir: pkgdatadir / 'adapters' / 'etcd',
 )
 install_data('etcd/adapter/adapter.go', install_dir: pkgdatadir / 'adapters' / 'etcd' / 'adapter')

@@ -14,12 +14,11 @@ GOPATH = '/usr/share/gocode'
 DEBIAN_LIBRARY = pathlib.Path(GOPATH, 'src/go.etcd.io/etcd/raft')  # version 3.4, as in Debian 12
 MODULE = 'go.etcd.io/raft/v3'
 
-# The build commands in the manual of 1.1.0, for a copy of the folder, and that of 1.0.0, for any working directory.
+# The build commands in the manual, for a copy of the adapter's folder.
 COMMANDS = {
-    '3.4': 'GO111MODULE=off GOPATH=/usr/share/gocode go build etcd-raft.go v3.4.go',
+    '3.4': 'GO111MODULE=off GOPATH=/usr/share/gocode go build etcd-raft.go',
     '3.7': 'go build -o etcd-raft .',
 }
-FIRST_COMMAND = 'GO111MODULE=off GOPATH=/usr/share/gocode go build /usr/share/elector/adapters/etcd/etcd-raft.go'
 
 # The text in raft.go that each bug replaces, and its replacement, by version.
 BUGS = {

@@ -7,7 +7,6 @@ import functools
 import itertools
 import os
 import pathlib
-import shlex
 import shutil
 import statistics
 import sys
@@ -77,15 +76,6 @@ class Etcd(Case):
         _, summary = self.run_json(f'--algorithm=exec:{program}', '--nodes=3', '--until=12s', '--fault=0s campaign 1',
                                    '--fault=1s crash 1')
         self.assertIn(summary['leaders'], ([2], [3]))
-
-    @unittest.skipUnless(VERSION == '3.4', 'Elector 1.0.0 had no adapter for this version')
-    def test_the_build_command_of_1_0_0(self):
-        """build() uses those of 1.1.0. Only the installation prefix differs from the manual."""
-        installed, work = make_folder(), make_folder()
-        etcd_library.install(installed)
-        command = etcd_library.FIRST_COMMAND.replace('/usr/share/elector', shlex.quote(str(installed)))
-        etcd_library.run_shell(command, work)
-        self.assert_fails_over(work / 'etcd-raft')
 
     def test_the_adapters_of_earlier_releases_still_run(self):
         releases = fixtures.list_versions('adapters/etcd')

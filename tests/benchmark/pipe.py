@@ -29,7 +29,7 @@ def list_programs(folder):
     subprocess.run(['go', 'build', '-o', f'{folder}/bully', 'bully.go', 'elector.go'], cwd=adapters / 'go', check=True)
     yield 'Go adapter, bully', f'exec:{folder}/bully'
     if os.path.exists(f'{GOPATH}/src/go.etcd.io/etcd/raft/rawnode.go'):
-        subprocess.run(['go', 'build', '-o', f'{folder}/etcd-raft', 'etcd-raft.go', 'v3.4.go'], cwd=adapters / 'etcd',
+        subprocess.run(['go', 'build', '-o', f'{folder}/etcd-raft', 'etcd-raft.go'], cwd=adapters / 'etcd',
                        env=environment, check=True)
         yield 'Go, stateful, etcd', f'exec:{folder}/etcd-raft -pre-vote -check-quorum'
 
