@@ -72,16 +72,12 @@ class Adapter:
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         self.assertTrue(json.loads(result.stdout)[0]['passed'])
 
-    def test_the_examples_of_earlier_releases_still_run(self):
-        part = f'adapters/{type(self).__name__.lower()}'
-        releases = fixtures.list_versions(part)
-        self.assertTrue(releases)
-        for release in releases:
-            with self.subTest(release), tempfile.TemporaryDirectory() as folder:
-                fixtures.unpack(release, folder, part)
-                self.compile(self.old_build, folder)
-                *_, summary = self.play(self.old_example, '-u', '5s', '-f', '2s crash 5', cwd=folder)
-                self.assertEqual(summary['leaders'], [4])
+    def test_the_example_of_the_last_release_still_runs(self):
+        with tempfile.TemporaryDirectory() as folder:
+            fixtures.unpack(fixtures.list_releases()[-1], folder, f'adapters/{type(self).__name__.lower()}')
+            self.compile(self.old_build, folder)
+            *_, summary = self.play(self.old_example, '-u', '5s', '-f', '2s crash 5', cwd=folder)
+            self.assertEqual(summary['leaders'], [4])
 
     def test_a_stateful_node_keeps_any_field(self):
         self.compile(self.kept_build, self.folder)

@@ -77,14 +77,10 @@ class Etcd(Case):
                                    '--fault=1s crash 1')
         self.assertIn(summary['leaders'], ([2], [3]))
 
-    def test_the_adapters_of_earlier_releases_still_run(self):
-        releases = fixtures.list_versions('adapters/etcd')
-        self.assertTrue(releases)
-        for release in releases:
-            with self.subTest(release):
-                work = fixtures.unpack(release, make_folder() / 'etcd', 'adapters/etcd')
-                etcd_library.run_shell(etcd_library.COMMANDS[VERSION], work)
-                self.assert_fails_over(work / 'etcd-raft')
+    def test_the_adapter_of_the_last_release_still_runs(self):
+        work = fixtures.unpack(fixtures.list_releases()[-1], make_folder() / 'etcd', 'adapters/etcd')
+        etcd_library.run_shell(etcd_library.COMMANDS[VERSION], work)
+        self.assert_fails_over(work / 'etcd-raft')
 
     def test_each_switch_has_a_test_of_its_effect(self):
         switches = etcd_library.list_switches()

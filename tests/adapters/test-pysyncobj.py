@@ -57,14 +57,11 @@ class PySyncObj(Case):
             self.assertEqual(select(records, 'log', 'log_terms', node)[-1], [[1, 2], [2, 2]])
             self.assertEqual(select(records, 'commit', 'safe_entries', node)[-1], 4)
 
-    def test_the_adapters_of_earlier_releases_still_run(self):
-        paths = sorted(HERE.parent.glob('compat/releases/*/adapters/pysyncobj/pysyncobj-raft.py'))
-        self.assertTrue(paths)
-        for path in paths:
-            with self.subTest(path):
-                _, summary = self.run_json(pysyncobj(adapter=path), '--nodes=3', '--until=2s', *BY_HAND,
-                                           *inject('500ms write 1', '1s crash 1', '1.1s campaign 2'))
-                self.assertEqual(summary['leaders'], [2])
+    def test_the_adapter_of_the_last_release_still_runs(self):
+        path, = HERE.parent.glob('compat/releases/*/adapters/pysyncobj/pysyncobj-raft.py')
+        _, summary = self.run_json(pysyncobj(adapter=path), '--nodes=3', '--until=2s', *BY_HAND,
+                                   *inject('500ms write 1', '1s crash 1', '1.1s campaign 2'))
+        self.assertEqual(summary['leaders'], [2])
 
     def test_a_restart_lets_two_nodes_lead_one_term(self):
         options = '--nodes=3', '--until=1s', '--fail-on=term-leader', *BY_HAND, *inject(*RESTART)

@@ -6,11 +6,15 @@ A release's folder holds only the files whose content is new. Its shared.txt lis
 STORED is an identical file, relative to releases/."""
 
 import pathlib
+import re
 import shutil
 import sys
 
 RELEASES = pathlib.Path(__file__).resolve().parent / 'releases'
 SHARED = 'shared.txt'
+
+# The files and folders that record what a release offers to programs. Only the last release has them.
+INTERFACE = 'interface.json', 'adapters', 'example.c'
 
 
 def list_releases():
@@ -40,29 +44,63 @@ def unpack(release, folder, part=''):
     return folder
 
 
-def list_versions(part):
-    """Returns one release for each distinct content that a folder has had."""
-    versions = {}
-    for release in list_releases():
-        files = frozenset(item for item in list_files(release).items() if item[0].startswith(f'{part}/'))
-        if files:
-            versions.setdefault(files, release)
-    return list(versions.values())
+def read_files(release):
+    return {name: path.read_bytes() for name, path in list_files(release).items()}
 
 
-def share(release):
-    """Replaces each file of a new release that is already stored with a line in its shared.txt."""
+def store(release, files):
+    """Writes the folder of the last release anew. No other release can refer to the files in that folder."""
     releases = list_releases()
     stored = {path.read_bytes(): path for name in releases[:releases.index(release)]
               for path in list_files(name).values()}
+    shutil.rmtree(RELEASES / release, ignore_errors=True)
     lines = []
-    for name, path in list_files(release).items():
-        first = stored.setdefault(path.read_bytes(), path)
-        if first != path:
+    for name, content in sorted(files.items()):
+        path = RELEASES / release / name
+        first = stored.setdefault(content, path)
+        if first == path:
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_bytes(content)
+        else:
             lines.append(f'{name} = {first.relative_to(RELEASES).as_posix()}\n')
-            path.unlink()
     if lines:
         (RELEASES / release / SHARED).write_text(''.join(lines), encoding='utf-8')
+
+
+def is_interface(name):
+    return name.split('/')[0] in INTERFACE
+
+
+def is_shipped_format(name):
+    return name.startswith('formats/') or name == 'systems/etcd.format'
+
+
+def list_format_words(files):
+    """Returns the keys, events and capture groups that the .format files among some fixtures use."""
+    return {word for name, content in files if name.endswith('.format')
+            for word in re.findall(rb'(?m)^Event=.*|^\w+=|\(\?<\w+>', content)}
+
+
+def retire(release, successor):
+    """Removes from the last release what the files of its successor replace: its interface, and each shipped .format
+    file that is neither the oldest copy nor the only one with some word."""
+    earlier = [item for name in list_releases()[:-1] for item in read_files(name).items()]
+    replaced = {name for name, _ in earlier if is_shipped_format(name)} & successor.keys()
+    words = list_format_words([*earlier, *successor.items()])
+
+    def is_replaced(name, content):
+        return is_interface(name) or (name in replaced and list_format_words([(name, content)]) <= words)
+
+    store(release, {name: content for name, content in read_files(release).items() if not is_replaced(name, content)})
+
+
+def add(release, files):
+    """Adds a release, whose files are given by their paths."""
+    for last in list_releases()[-1:]:
+        retire(last, files)
+    with open(RELEASES / 'order.txt', 'a', encoding='utf-8') as stream:
+        print(release, file=stream)
+    store(release, files)
 
 
 if __name__ == '__main__':

@@ -43,7 +43,7 @@ run_target('lost-findings',
 
 compat_deps = [lessons_dep, experiments_dep, export_dep, grading_dep, fixture_dep]
 
-# Fixtures never change, so only a new release outdates the copy.
+# Fixtures change only when a release is added.
 unpacked_releases = custom_target('unpacked-releases',
   output: 'unpacked',
   build_by_default: true,
@@ -59,19 +59,17 @@ test('compat-files', executable('test-files', 'test-files.c', 'lesson-walk.c', d
   timeout: test_timeout,
 )
 
-# A release that has no example of its own shares that of an earlier one.
-foreach release : import('fs').read('releases/order.txt').split()
-  example = 'releases' / release / 'example.c'
-  if import('fs').exists(example)
-    test('compat-algorithm-' + release,
-      executable('test-algorithm-' + release, 'test-algorithm.c', example, dependencies: [run_dep, fixture_dep]),
-      env: run_env,
-      protocol: 'tap',
-      suite: ['compat', 'quick', 'sanitized-ci'],
-      timeout: test_timeout,
-    )
-  endif
-endforeach
+last_release = import('fs').read('releases/order.txt').split()[-1]
+
+test('compat-algorithm',
+  executable('test-algorithm', 'test-algorithm.c', 'releases' / last_release / 'example.c',
+    dependencies: [run_dep, fixture_dep],
+  ),
+  env: run_env,
+  protocol: 'tap',
+  suite: ['compat', 'quick', 'sanitized-ci'],
+  timeout: test_timeout,
+)
 
 # record.py runs this program when a release is added.
 executable('write-files', 'write-files.c', 'lesson-walk.c', dependencies: compat_deps)

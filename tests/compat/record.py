@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Records the fixtures of a release from its build, into releases/NAME. See README.md."""
+"""Records the fixtures of a release from its build, into releases/NAME. They replace the interface of the previous
+release. See README.md."""
 
 import argparse
 import json
@@ -236,9 +237,8 @@ def main():
     parser.add_argument('cli', type=pathlib.Path, help="the release's elector-cli")
     parser.add_argument('writer', type=pathlib.Path, help="write-files.c, built with the release's libraries")
     arguments = parser.parse_args()
-    destination = fixtures.RELEASES / arguments.name
-    if destination.exists():
-        sys.exit(f'{destination} exists, and recorded fixtures never change')
+    if (fixtures.RELEASES / arguments.name).exists():
+        sys.exit(f'{arguments.name} is already recorded, and its stored data never changes')
 
     with tempfile.TemporaryDirectory() as scratch:
         folder = pathlib.Path(scratch) / 'release'
@@ -246,15 +246,17 @@ def main():
         program = contract.Program(arguments.cli, arguments.source / 'data', folder)
         commands = re.findall(r'^  ([a-z]+) ', program.output('--help'), re.MULTILINE)
         write_files(program, arguments.source, arguments.writer, commands)
-        shutil.copytree(folder, destination)
+        files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in folder.rglob('*') if path.is_file()}
         shutil.copytree(HERE / 'inputs/logs', folder / 'logs')
         options = {command: program.list_options(command) for command in commands}
-        recorded = {
+        interface = {
             'options': options,
             **record_names(program, arguments.source),
             **record_cases(program, options),
-            'runs': record_runs(program),
             'programs': record_programs(program),
+        }
+        results = {
+            'runs': record_runs(program),
             'grades': record_grades(program),
             'points': record_points(program),
             'hints': {HINTS: program.list_hints(*HINTS.split())},
@@ -262,10 +264,9 @@ def main():
             'decks': {name: program.list_slides(f'decks/{name}.lesson') for name in DECKS},
             'shards': {name: program.merge(sorted(folder.glob(f'shards/{name}/*'))) for name, _, _ in SHARDS},
         }
-    (destination / 'contract.json').write_text(format_json(recorded) + '\n', encoding='utf-8')
-    with open(fixtures.RELEASES / 'order.txt', 'a', encoding='utf-8') as stream:
-        print(arguments.name, file=stream)
-    fixtures.share(arguments.name)
+    for name, recorded in ('interface.json', interface), ('contract.json', results):
+        files[name] = f'{format_json(recorded)}\n'.encode()
+    fixtures.add(arguments.name, files)
 
 
 if __name__ == '__main__':

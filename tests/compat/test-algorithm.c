@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Runs the example algorithm of a recorded release, compiled unchanged against today's core/protocol.h. */
+/* Runs the example algorithm of the last release, compiled unchanged against today's core/protocol.h. */
 
 #include "run/elector-run.h"
 #include "trace/quantity.h"

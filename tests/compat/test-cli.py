@@ -1,9 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks that elector-cli offers all that the recorded releases did: test-cli.py ELECTOR_CLI [TEST...]
-
-Where releases contradict each other about an exit status or the order of columns, the later one stands.
-"""
+"""Checks that elector-cli offers all that the last release did, and opens the files of every release:
+test-cli.py ELECTOR_CLI [TEST...]"""
 
 import atexit
 import functools
@@ -25,22 +23,18 @@ import size
 HERE = pathlib.Path(__file__).resolve().parent
 RELEASES = {name: json.loads(fixtures.list_files(name)['contract.json'].read_text(encoding='utf-8'))
             for name in fixtures.list_releases()}
-QUICK_RELEASES = [list(RELEASES)[0], list(RELEASES)[-1]]
+LAST = list(RELEASES)[-1]
+QUICK_RELEASES = [list(RELEASES)[0], LAST]
+INTERFACE = json.loads(fixtures.list_files(LAST)['interface.json'].read_text(encoding='utf-8'))
 
 # The commands whose recorded command lines take longest. The class Sample runs those of all others.
 SLOW_COMMANDS = {'check', 'draw', 'experiment', 'fuzz', 'grade', 'lesson', 'shrink', 'solve'}
 
-# Recorded statuses that were wrong. This hand-in cuts its link before any node leads, so no leader is lost.
-CORRECTED_STATUSES = {'grade --format=json nobody-leads runs/hand-in.elector': 1}
-
-# Recorded command lines whose corrected result no longer has some JSON fields, and a line whose result has them. In the
-# first log, b has no leader from its timeout on, so the warning "failing-elections" was wrong. No row of etcd has
-# a limit any more.
-TOY_DIAGNOSIS = 'import --why --format=json --format-file=systems/toy.format'
+# Recorded command lines whose corrected result no longer has some JSON fields, and a line whose result has them. No row
+# of etcd has a limit any more.
 ETCD_PAUSE = ("experiment --json --preset=etcd --set=election-timeout=2000 --set=snapshot-count=5 --runs=3 "
               "-f 'pause leader for 2s'")
-CORRECTED_FIELDS = {f'{TOY_DIAGNOSIS} logs/blocked-b.log': f'{TOY_DIAGNOSIS} logs/impatient-b.log',
-                    ETCD_PAUSE: 'experiment --json --preset=mongodb --runs=1'}
+CORRECTED_FIELDS = {ETCD_PAUSE: 'experiment --json --preset=mongodb --runs=1'}
 
 # Recorded command lines that an upgrade step of NEWS changes: their beginning, and what replaces it.
 UPGRADE_STEPS = {'run --format=json zookeeper': 'run --format=json scenarios/zookeeper',
@@ -57,13 +51,7 @@ def upgrade(line):
     return line
 
 
-def get_latest(section, key):
-    return [recorded[section][key] for recorded in RELEASES.values() if key in recorded[section]][-1]
-
-
-@functools.cache
-def read_fixtures(release):
-    return {name: path.read_bytes() for name, path in fixtures.list_files(release).items()}
+read_fixtures = functools.cache(fixtures.read_files)
 
 
 @functools.cache
@@ -116,6 +104,7 @@ class Case(unittest.TestCase):
 
     def setUp(self):
         self.releases = [open_release(name) for name in (QUICK_RELEASES if size.NAME == 'quick' else RELEASES)]
+        self.program = open_release(LAST)[2]
 
     def list_recorded(self, section):
         """Returns the command lines and results of a section that older releases lack."""
@@ -126,24 +115,20 @@ class Case(unittest.TestCase):
 
     def check_cases(self, is_chosen):
         """Checks the statuses, JSON fields and CSV columns of the commands that a function chooses."""
-        for name, recorded, program in self.releases:
-            seen = {word: set() for word in recorded['fields'] if is_chosen(word)}
-            for line in (line for line in recorded['statuses'] if is_chosen(line.split()[0])):
-                with self.subTest(release=name, line=line):
-                    arguments = shlex.split(upgrade(line))
-                    result, fields, columns = contract.observe(program, arguments)
-                    seen.get(arguments[0], set()).update(fields)
-                    if line in CORRECTED_FIELDS:
-                        seen[arguments[0]].update(contract.observe(program, shlex.split(CORRECTED_FIELDS[line]))[1])
-                    status = CORRECTED_STATUSES.get(line, get_latest('statuses', line))
-                    self.assertEqual(result.returncode, status, result.stderr)
-                    if line in recorded['columns']:
-                        order = get_latest('columns', line)
-                        self.assertEqual(columns[:len(order)], order)
-                        self.assertEqual(set(recorded['columns'][line]) - set(columns), set())
-            for word in seen:
-                with self.subTest(release=name, command=word):
-                    self.assertEqual(set(recorded['fields'][word]) - seen[word], set(), 'JSON fields are missing')
+        seen = {word: set() for word in INTERFACE['fields'] if is_chosen(word)}
+        for line in (line for line in INTERFACE['statuses'] if is_chosen(line.split()[0])):
+            with self.subTest(line=line):
+                arguments = shlex.split(upgrade(line))
+                result, fields, columns = contract.observe(self.program, arguments)
+                seen.get(arguments[0], set()).update(fields)
+                if line in CORRECTED_FIELDS:
+                    seen[arguments[0]].update(contract.observe(self.program, shlex.split(CORRECTED_FIELDS[line]))[1])
+                self.assertEqual(result.returncode, INTERFACE['statuses'][line], result.stderr)
+                order = INTERFACE['columns'].get(line, [])
+                self.assertEqual(columns[:len(order)], order)
+        for word in seen:
+            with self.subTest(command=word):
+                self.assertEqual(set(INTERFACE['fields'][word]) - seen[word], set(), 'JSON fields are missing')
 
 
 class Sample(Case):
@@ -156,11 +141,13 @@ class Sample(Case):
         stored = {path for name in RELEASES for path in fixtures.list_files(name).values()}
         self.assertEqual(len({path.read_bytes() for path in stored}), len(stored))
 
+    def test_only_the_last_release_has_an_interface(self):
+        self.assertEqual([name for name in RELEASES if any(map(fixtures.is_interface, read_fixtures(name)))], [LAST])
+
     def test_options(self):
-        for name, recorded, program in self.releases:
-            for word, options in recorded['options'].items():
-                with self.subTest(release=name, command=word):
-                    self.assertEqual(set(options) - set(program.list_options(word)), set())
+        for word, options in INTERFACE['options'].items():
+            with self.subTest(command=word):
+                self.assertEqual(set(options) - set(self.program.list_options(word)), set())
 
     def test_bad_usage_has_status_2(self):
         program = self.releases[0][2]
@@ -215,9 +202,9 @@ class Sample(Case):
 
     def test_programs(self):
         """The programs use the whole Python API and pipe protocol, and their runs have no randomness."""
-        for name, program, line, expected in self.list_recorded('programs'):
-            with self.subTest(release=name, line=line):
-                self.assertEqual(program.follow(*shlex.split(line)), expected)
+        for line, expected in command.nonempty(INTERFACE['programs'].items()):
+            with self.subTest(line=line):
+                self.assertEqual(self.program.follow(*shlex.split(line)), expected)
 
     def test_points(self):
         """A teacher's own assignment and its handout give each student of a download the points that they did."""
@@ -250,6 +237,16 @@ class Sample(Case):
         for name, program, path in self.list_files('keys/fail-on.elector'):
             with self.subTest(release=name):
                 self.assertEqual(program.call('run', path).returncode, 1)
+
+    def test_files_with_later_keys_open(self):
+        for name, program, path in self.list_files('keys/*.elector') + self.list_files('keys/*.lesson'):
+            with self.subTest(release=name, file=path.name):
+                if path.suffix == '.lesson':
+                    self.assertTrue(program.list_slides(path))
+                elif contract.read_keys(path).has_section('experiment'):
+                    self.assertTrue(program.output('experiment', path, '--runs=1'))
+                else:
+                    self.assertTrue(program.output('run', path))
 
     def test_hints(self):
         for name, program, line, expected in self.list_recorded('hints'):
@@ -296,21 +293,19 @@ class Rest(Case):
 
     def test_names(self):
         """Uses each algorithm, parameter, rule, scenario and experiment by its name."""
-        lines = set()
-        for recorded in RELEASES.values():
-            for algorithm, offered in recorded['algorithms'].items():
-                settings = ' '.join(f'--set={name}={value}' for name, value in offered['parameters'].items())
-                lines.add(f'run -u 1ms -a {algorithm} {settings}')
-                lines.update(f'run -u 1ms -a {algorithm} --rule={rule}' for rule in offered['rules'])
-            lines.update(f'run -u 1ms scenarios/{scenario}' for scenario in recorded['scenarios'])
-            lines.update(f'experiment {experiment} --runs=1 --shard=1/2' for experiment in recorded['experiments'])
+        lines = {f'run -u 1ms scenarios/{scenario}' for scenario in INTERFACE['scenarios']}
+        lines.update(f'experiment {experiment} --runs=1 --shard=1/2' for experiment in INTERFACE['experiments'])
+        for algorithm, offered in INTERFACE['algorithms'].items():
+            settings = ' '.join(f'--set={name}={value}' for name, value in offered['parameters'].items())
+            lines.add(f'run -u 1ms -a {algorithm} {settings}')
+            lines.update(f'run -u 1ms -a {algorithm} --rule={rule}' for rule in offered['rules'])
         for line in sorted(lines):
             with self.subTest(line=line):
                 self.assertTrue(self.releases[0][2].output(*line.split()))
 
     def test_measures(self):
         program = contract.Program(command.CLI, command.DATA, self.releases[0][2].folder)
-        for measure in sorted({measure for recorded in RELEASES.values() for measure in recorded['measures']}):
+        for measure in INTERFACE['measures']:
             with self.subTest(measure=measure):
                 text = f'[elector]\nversion=1\n[run]\nuntil=2s\n[experiment]\nmeasure={measure}\ncrash=1s\nruns=1\n'
                 (program.folder / 'measure.elector').write_text(text, encoding='utf-8')

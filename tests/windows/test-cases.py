@@ -32,7 +32,7 @@ class Cases(unittest.TestCase):
                 self.assertEqual(sorted(str(path) for path, _ in missing), [])
 
     def test_no_other_case_is_refused(self):
-        recorded = json.loads((self.release / 'contract.json').read_text(encoding='utf-8'))['statuses']
+        recorded = json.loads((self.release / 'interface.json').read_text(encoding='utf-8'))['statuses']
         texts = transcript.record(command.CLI, [case for case in transcript.list_cases() if case not in recorded])
         self.assertRegex(texts.pop(transcript.REFUSED), '^status 2')
         for case, text in command.nonempty(texts.items()):
