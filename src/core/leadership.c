@@ -38,9 +38,9 @@ elector_topology_list_leaders (const ElectorTopology *self)
 ElectorNodeId
 elector_topology_find_first_leader (const ElectorTopology *self)
 {
-  for (ElectorNodeId node = 1; node <= self->config->n_nodes; node++)
+  for (guint node = 1; node <= self->config->n_nodes; node++)
     if (elector_topology_leads (self, node))
-      return node;
+      return (ElectorNodeId) node;
   return ELECTOR_NO_NODE;
 }
 
@@ -49,11 +49,11 @@ find_newest (const ElectorTopology *self, guint member, gboolean prefers_highest
 {
   ElectorNodeId found = ELECTOR_NO_NODE;
 
-  for (ElectorNodeId node = 1; node <= self->config->n_nodes; node++)
+  for (guint node = 1; node <= self->config->n_nodes; node++)
     if (elector_topology_leads (self, node) && elector_topology_is_beside (self, node, member)
         && (found == ELECTOR_NO_NODE || get_term (self, node) > get_term (self, found)
             || (prefers_highest && get_term (self, node) == get_term (self, found))))
-      found = node;
+      found = (ElectorNodeId) node;
   return found;
 }
 

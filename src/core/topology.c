@@ -2,6 +2,8 @@
 
 #include "core/topology.h"
 
+#include "base/units.h"
+
 guint
 elector_topology_count_up (const ElectorTopology *self, guint member)
 {
@@ -91,6 +93,7 @@ count_reaches_by_side (const ElectorTopology *self, guint16 *reaches)
   guint n = self->config->n_nodes;
   guint16 n_up[ELECTOR_MAX_NODES + 1];
 
+  g_assert (n > 0 && n <= ELECTOR_MAX_NODES);
   for (guint i = 0; i < n; i++)
     n_up[network->groups[i]] = 0;
   for (guint i = 0; i < n; i++)
@@ -112,21 +115,41 @@ count_reaches_by_side (const ElectorTopology *self, guint16 *reaches)
     }
 }
 
+/* Only the links with settings of their own can differ from what all others do. */
+static void
+correct_reaches_for_loss (const ElectorTopology *self, guint16 *reaches)
+{
+  const ElectorNetwork *network = self->network;
+  gboolean others_deliver = elector_network_config_get_any_loss (&network->config) < ELECTOR_PER_MILLION;
+  ElectorTopology lossless = *self;
+
+  lossless.ignores_loss = TRUE;
+  for (guint i = 0; i < self->config->n_nodes && !others_deliver; i++)
+    reaches[i] = elector_topology_is_up (self, i + 1);
+  for (guint i = 0; i < network->n_links; i++)
+    {
+      ElectorLink link = network->links[i].link;
+      gboolean is_done = link.from > link.to && elector_network_find_link (network, link.to, link.from) != NULL;
+      gboolean was_counted = others_deliver && elector_topology_connects (&lossless, link.from, link.to);
+      int change = is_done ? 0 : elector_topology_connects (self, link.from, link.to) - was_counted;
+
+      reaches[link.from - 1] += change;
+      reaches[link.to - 1] += change;
+    }
+}
+
 ElectorNodeId
 elector_topology_count_reaches (const ElectorTopology *self, guint16 *reaches)
 {
-  ElectorNodeId best = 1;
+  guint best = 1;
 
-  if (!has_total_loss (self))
-    count_reaches_by_side (self, reaches);
-  for (ElectorNodeId node = 1; node <= self->config->n_nodes; node++)
-    {
-      if (has_total_loss (self))
-        reaches[node - 1] = (guint16) elector_topology_count_reach (self, node);
-      if (reaches[node - 1] > reaches[best - 1])
-        best = node;
-    }
-  return best;
+  count_reaches_by_side (self, reaches);
+  if (has_total_loss (self))
+    correct_reaches_for_loss (self, reaches);
+  for (guint node = 2; node <= self->config->n_nodes; node++)
+    if (reaches[node - 1] > reaches[best - 1])
+      best = node;
+  return (ElectorNodeId) best;
 }
 
 /* --- Who has a majority --- */

@@ -328,7 +328,8 @@ inject_one (ElectorExecution *execution, ElectorRng *rng, const Sequence *sequen
   ElectorTime time = draw_time (execution, rng, sequence->is_short);
   guint any = 1 + (guint) elector_rng_below (rng, n_nodes);
   guint chosen = choose_victim (execution, (guint) elector_rng_below (rng, 5), any);
-  guint victim = chosen == sequence->absent ? chosen % n_nodes + 1 : chosen;
+  guint next = chosen < n_nodes ? chosen + 1 : 1;
+  guint victim = chosen == sequence->absent ? next : chosen;
   ElectorFaultClass class = draw_class (rng, sequence->classes);
   ElectorFault fault = elector_faults_make_toggle (execution, victim, time);
   guint64 n_copies = 1;

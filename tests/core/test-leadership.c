@@ -45,12 +45,13 @@ cluster_init (Cluster *self, ElectorRng *rng)
   guint n = 1 + (guint) elector_rng_below (rng, MAX_NODES);
   gboolean is_clean = elector_rng_below (rng, 2) == 0;
   gboolean has_loss = elector_rng_below (rng, 2) == 0;
+  gboolean begins_lossy = has_loss && elector_rng_below (rng, 2) == 0;
   guint64 n_groups = 1 + elector_rng_below (rng, 2);
   guint64 sides = elector_rng_below (rng, 2 << n);
 
   *self = (Cluster) { .config = { .protocol = &protocol, .n_nodes = n } };
-  elector_network_init (&self->network, &(ElectorNetworkConfig) { 0 }, n);
-  for (ElectorNodeId node = 1; node <= n; node++)
+  elector_network_init (&self->network, &(ElectorNetworkConfig) { .loss = begins_lossy ? ELECTOR_PER_MILLION : 0 }, n);
+  for (guint node = 1; node <= n; node++)
     {
       elector_network_fold (&self->network, &(ElectorRecord) { .kind = ELECTOR_RECORD_GROUP,
                                                                .node = node,
@@ -62,6 +63,14 @@ cluster_init (Cluster *self, ElectorRng *rng)
     for (guint to = 1; to <= n; to++)
       {
         self->passes[from][to] = self->network.groups[from - 1] == self->network.groups[to - 1];
+        if (from != to && begins_lossy && elector_rng_below (rng, 8) == 0 && !is_clean)
+          {
+            self->passes[from][to] = FALSE;
+            continue;
+          }
+        if (from != to && begins_lossy)
+          elector_network_fold (&self->network,
+                                &(ElectorRecord) { .kind = ELECTOR_RECORD_LOSS, .node = from, .peer = to, .a = 0 });
         if (from != to && (is_clean ? ((sides >> from ^ sides >> to) & 1) != 0 : elector_rng_below (rng, 6) == 0))
           break_link (self, from, to, has_loss && elector_rng_below (rng, 2) == 0);
       }
@@ -190,7 +199,7 @@ check_leaders (ElectorRun *run, Tally *tally)
   g_autofree char *headline = elector_state_format_headline (state);
   gboolean has_committer = FALSE;
 
-  for (ElectorNodeId node = 1; node <= world->config.n_nodes; node++)
+  for (guint node = 1; node <= world->config.n_nodes; node++)
     if (elector_topology_leads (&topology, node))
       {
         Probe result = probe (world, node);
