@@ -38,7 +38,10 @@ CORRECTED_FIELDS = {ETCD_PAUSE: 'experiment --json --preset=mongodb --runs=1'}
 
 # Recorded command lines that an upgrade step of NEWS changes: their beginning, and what replaces it.
 UPGRADE_STEPS = {'run --format=json zookeeper': 'run --format=json scenarios/zookeeper',
-                 'experiment zookeeper ': 'experiment scenarios/zookeeper '}
+                 'experiment zookeeper ': 'experiment scenarios/zookeeper ',
+                 "forecast --csv kubernetes --members='3 stacked' -n3":
+                     "forecast --csv kubernetes --members='3 stacked' -n 3",
+                 'check raft -n2': 'check raft -n 2'}
 
 # The decks that a corrected model has changed. Raft now transfers leadership to the follower that answered last.
 CORRECTED_DECKS = {('b3c08633', 'etcd')}
