@@ -6,7 +6,6 @@
 #include "base/intern.h"
 #include "base/spelling.h"
 #include "base/units.h"
-#include "core/lease.h"
 #include "core/node-ids.h"
 #include "core/parameter.h"
 #include "core/sites.h"
@@ -16,7 +15,6 @@
 #include "run/scenario-names.h"
 #include "run/scenario-preset.h"
 #include "script/description.h"
-#include "script/lock.h"
 #include "script/script.h"
 
 #include <glib/gi18n-lib.h>
@@ -414,24 +412,12 @@ elector_scenario_parts_set_protocol (ElectorScenarioParts *self, const ElectorPr
       g_array_remove_index (self->faults, i - 1);
 }
 
-/* Releases up to 1.11.0 stored the time limits of some locks without a unit, in seconds. */
-static gboolean
-is_limit_in_seconds (const ElectorProtocol *protocol, const char *id, const char *value)
-{
-  gboolean is_lock_program = protocol->script != NULL && elector_protocol_is_lease (protocol);
-
-  return is_lock_program && elector_script_is_time_limit (protocol->script, id)
-         && value[strspn (value, "0123456789.e-")] == '\0';
-}
-
 static gboolean
 set_parameter (ElectorScenarioParts *self, guint i, const char *value, GError **error)
 {
-  ElectorParameter parameter = self->config.protocol->parameters[i];
   ElectorRange range;
 
-  parameter.is_number |= is_limit_in_seconds (self->config.protocol, parameter.id, value);
-  if (!elector_parameter_parse (&parameter, value, &range, error))
+  if (!elector_parameter_parse (&self->config.protocol->parameters[i], value, &range, error))
     return FALSE;
   self->config.parameters[i] = range;
   return TRUE;

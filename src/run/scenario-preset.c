@@ -6,8 +6,10 @@
 #include "base/spelling.h"
 #include "base/units.h"
 #include "core/given.h"
+#include "core/lease.h"
 #include "core/parameter.h"
 #include "run/scenario-names.h"
+#include "script/lock.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -53,6 +55,27 @@ elector_scenario_parts_knows_setting (const ElectorScenarioParts *self, const ch
          && (elector_preset_find_setting (preset, name) >= 0 || elector_preset_find_ignored (preset, name) >= 0);
 }
 
+/* Releases up to 1.11.0 stored the time limits of some locks as any number of seconds, without a unit. Returns FALSE
+ * for any other parameter or text. */
+static gboolean
+read_stored_limit (ElectorConfig *config, int index, const char *text)
+{
+  const ElectorProtocol *protocol = config->protocol;
+  ElectorParameter limit;
+  ElectorRange value;
+
+  if (index < 0 || protocol->script == NULL || !elector_protocol_is_lease (protocol)
+      || !elector_script_is_time_limit (protocol->script, protocol->parameters[index].id))
+    return FALSE;
+  limit = protocol->parameters[index];
+  limit.is_number = text[strspn (text, "0123456789.e-")] == '\0';
+  limit.minimum = 0;
+  if (!elector_parameter_parse (&limit, text, &value, NULL))
+    return FALSE;
+  config->parameters[index] = value;
+  return TRUE;
+}
+
 /* Sets one of the model's own parameters. The setting that stands for it follows, for the sake of other formulas. */
 static gboolean
 set_directly (Batch *self, const char *name, const char *text, GError **error)
@@ -62,7 +85,8 @@ set_directly (Batch *self, const char *name, const char *text, GError **error)
   int parameter = elector_names_find_parameter (config->protocol, name, NULL);
   int setting = use->preset != NULL && parameter >= 0 ? elector_preset_find_setting (use->preset, name) : -1;
 
-  if (!elector_scenario_parts_set_parameter (&self->parts, name, text, error))
+  if (!(self->is_stored && read_stored_limit (&self->parts.config, parameter, text))
+      && !elector_scenario_parts_set_parameter (&self->parts, name, text, error))
     return FALSE;
   if (parameter >= 0)
     self->kept |= 1U << parameter;

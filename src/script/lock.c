@@ -101,7 +101,10 @@ restrict_parameters (ElectorScript *self)
       ElectorParameter *parameter = &g_array_index (self->description.parameters, ElectorParameter, i);
 
       if (elector_script_is_time_limit (self, parameter->id))
-        parameter->is_number = FALSE;
+        {
+          parameter->is_number = FALSE;
+          parameter->minimum = ELECTOR_MSEC;
+        }
     }
   if (stores != NULL && self->lock.declares_stores)
     stores->minimum = ELECTOR_PER_MILLION;

@@ -485,6 +485,11 @@ class Constants(Case):
             self.assertIn(f"\nfailover-time={duration}\n", pathlib.Path(again).read_text())
             self.run_json("--trust", again, status=status)
 
+    def test_a_typed_limit_needs_a_unit_and_a_length(self):
+        for value, words in ("500", "not a duration"), ("0s", "at least 1ms"):
+            self.assert_refused("fuzz", "-a", str(LOCKS / "derived-limit.py"), f"--set=handover-time={value}",
+                                words=[words])
+
     def test_another_program_needs_the_unit(self):
         path = self.write(f"FAILOVER_TIME = 5.0\n{ANNOUNCES_ONCE}")
         self.assert_refused("run", "-a", path, "--set=failover-time=5", words=["not a duration"])
