@@ -391,6 +391,12 @@ elector_cli_lesson (int argc, char **argv, GError **error)
   if (options.all)
     return write_course (&options, format, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;
   lesson = load_lesson (options.rest != NULL && options.rest[1] == NULL ? options.rest[0] : NULL, error);
+  if (lesson == NULL && options.rest != NULL && options.rest[1] != NULL)
+    {
+      g_autofree char *words = g_strjoinv (" ", options.rest);
+
+      elector_cli_blame (words, error);
+    }
   if (lesson == NULL)
     return ELECTOR_CLI_USAGE;
   if (elector_cli_is_rehearsal ())

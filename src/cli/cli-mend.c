@@ -119,6 +119,18 @@ takes_value (const GOptionEntry *option)
   return option->arg != G_OPTION_ARG_NONE;
 }
 
+/* Tells "-araft" from a long option that lacks a hyphen, like "-algorithm". Any word would do as a file for -o. */
+static gboolean
+has_attached_value (const Mender *self, const char *bare)
+{
+  if (strpbrk (bare, "0123456789.") != NULL)
+    return TRUE;
+  for (const GOptionEntry *option = self->options; option->long_name != NULL; option++)
+    if (strncmp (option->long_name, bare, MIN (strlen (bare), 3)) == 0)
+      return FALSE;
+  return strlen (bare) > 1 && *bare != 'o';
+}
+
 /* Reads an option, also with a typographic dash, with one dash for two, and as "-n5". */
 static void
 read_option (const Mender *self, Item *item, const char *word)
@@ -130,8 +142,7 @@ read_option (const Mender *self, Item *item, const char *word)
   const GOptionEntry *short_option = elector_cli_words_find_option (self->options, letter);
   gboolean may_have_value = short_option != NULL && takes_value (short_option) && bare == plain + 1;
 
-  /* Without a digit or a dot, the word could be a long option that lacks a hyphen, like "-output". */
-  if (may_have_value && strpbrk (bare, "0123456789.") != NULL)
+  if (may_have_value && has_attached_value (self, bare))
     {
       g_autofree char *whole = elector_spelling_normalize (word);
 

@@ -28,6 +28,7 @@ GUESSES = [
     ('run raft --crash follower --duration 10s', "run raft --fault '3s crash follower' --duration 10s"),
     ('run rafft -n3', 'run raft -n 3'),
     ('run raft -n5', 'run raft -n 5'),
+    ('run -araft', 'run -a raft'),
     ("run -u2s raft '-f1s crash 1' -of.elector", "run -u 2s raft -f '1s crash 1' -o f.elector"),
     ('run -a etcd-healed', 'run etcd-healed'),
     ('run raft --no-prevote', 'run raft --no-rule pre-vote'),
