@@ -284,7 +284,7 @@ visit_node (ElectorArchive *self, const ElectorRandomWalk *walk, guint index, co
 {
   const ElectorNodeView *node = &walk->execution->safety.nodes[index];
   const ElectorNodePast *past = &walk->past[index];
-  guint half = walk->execution->safety.n_nodes / 2;
+  guint half = elector_get_majority (walk->execution->safety.n_nodes) - 1;
   guint role = node->status.role;
   gboolean is_newest = standing->n_higher_terms == 0;
   gboolean leads = role == ELECTOR_ROLE_LEADER;

@@ -363,7 +363,7 @@ caption_new_vote (const ElectorShippedEvent *event, json_t *received, const Vote
 static ElectorShippedCaption
 caption_notification (const ElectorShippedEvent *event, json_t *received, const Vote *old, const Vote *vote)
 {
-  guint half = event->state->n_nodes / 2;
+  guint quorum = elector_config_get_majority (event->state->config);
   ElectorShippedCaption caption = NO_CAPTION;
 
   if (!old->is_looking && event->sent != NULL)
@@ -379,7 +379,7 @@ caption_notification (const ElectorShippedEvent *event, json_t *received, const 
                    _ ("{Nodes} tell {peers} that round %u has begun."), vote->round);
   if (event->sent != NULL)
     caption = caption_new_vote (event, received, old, vote);
-  else if (old->n_supporters <= half && vote->n_supporters > half)
+  else if (old->n_supporters < quorum && vote->n_supporters >= quorum)
     caption = FORMAT (_ ("{Nodes} counts %u of {n} votes for node %u: a quorum."),
                       _ ("{Nodes} count %u of {n} votes for node %u: a quorum."), vote->n_supporters, vote->id);
   caption.keeps_order = TRUE;
