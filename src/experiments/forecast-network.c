@@ -46,6 +46,9 @@ append_stability (const ElectorForecast *self, GString *text)
   gboolean is_asked = first->kind == ELECTOR_LOSS_ASKED;
   gboolean is_unstable = first->stability.is_unstable;
 
+  /* The figures of stability leave out the election that a cut forces. */
+  gboolean cuts_off_leader = self->has_total_loss && self->asked.n_deposed > 0;
+
   if (is_asked && is_unstable)
     g_string_append (text, _ ("It is unstable with the given faults."));
   else if (first->kind == ELECTOR_LOSS_NONE && is_unstable)
@@ -54,6 +57,8 @@ append_stability (const ElectorForecast *self, GString *text)
     g_string_append (text, _ ("With this packet loss, it is unknown whether it keeps a leader."));
   else if (first->is_time_unknown)
     return;
+  else if (cuts_off_leader && first->outcome <= ELECTOR_FORECAST_RECOVERS)
+    g_string_append (text, _ ("The given faults can depose the leader, and the cluster then recovers."));
   else if (self->has_packet_loss && first->outcome <= ELECTOR_FORECAST_RECOVERS)
     g_string_append (text, first->stability.changes_per_hour + first->stability.leaderless_share > 0
                                ? _ ("This packet loss deposes the leader now and then.")

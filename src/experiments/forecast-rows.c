@@ -339,7 +339,7 @@ explain_down (const ElectorForecast *forecast, const ElectorWorld *world, const 
     return g_strdup (_ ("All replicas of the partition are lost."));
   if (forecast->deployment != NULL && elector_config_get_need (config) == ELECTOR_NEED_MAJORITY && n_up == 0)
     return g_strdup (_ ("No voter is up."));
-  if (n_up == 0 || elector_config_get_need (config) != ELECTOR_NEED_MAJORITY)
+  if (n_up == 0 || elector_config_get_need (config) != ELECTOR_NEED_MAJORITY || world->network.has_total_loss)
     return elector_need_format_obstacle (&topology);
   return elector_forecast_format_minority (reaches[best - 1], config->n_nodes);
 }

@@ -309,6 +309,9 @@ prepare (const ElectorForecastPlan *plan)
   self->caveat = elector_outage_get_caveat (elector_scenario_get_network (plan->scenario), plan->fault, n_faults);
   self->distances = g_memdup2 (plan->distances, sizeof *plan->distances);
   self->has_packet_loss = elector_forecast_plan_has_loss (plan, ELECTOR_FAULT_PACKET_LOSS);
+  for (guint i = 0; i < n_faults; i++)
+    self->has_total_loss |=
+        plan->fault[i].kind == ELECTOR_FAULT_PACKET_LOSS && plan->fault[i].per_million == ELECTOR_PER_MILLION;
   self->has_message_loss = elector_forecast_plan_has_loss (plan, ELECTOR_FAULT_LOSS);
   for (guint node = 1; node <= config->n_nodes; node++)
     if (!elector_config_is_server (config, node) && (config->given == NULL || !config->given->nodes[node - 1].is_down))

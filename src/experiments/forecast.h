@@ -158,6 +158,7 @@ typedef struct
   gboolean names_nodes;       /* An asked fault has a node's id, so the user must know which node is the server. */
 
   ElectorDistances *distances; /* or NULL */
+  gboolean has_total_loss;     /* One of the plan's faults makes a link lose all packets, which cuts it. */
   gboolean has_packet_loss;    /* as a setting, or among the plan's faults */
   gboolean has_message_loss;   /* likewise */
 } ElectorForecast;

@@ -254,6 +254,7 @@ elector_outage_get_caveat (const ElectorNetworkConfig *network, const ElectorFau
     is_injected |= faults[i].kind == ELECTOR_FAULT_LOSS || faults[i].kind == ELECTOR_FAULT_DELAY
                    || faults[i].kind == ELECTOR_FAULT_MESSAGE_DROP || faults[i].kind == ELECTOR_FAULT_MESSAGE_DELAY
                    || faults[i].kind == ELECTOR_FAULT_HOLD || faults[i].kind == ELECTOR_FAULT_PACKET_LOSS;
-  return is_injected ? _ ("Loss and delay count as an outage only once a role changes; writes may stall before that.")
-                     : NULL;
+  return is_injected
+             ? _ ("Partial loss and delay count as an outage only once a role changes; writes may stall before that.")
+             : NULL;
 }

@@ -63,6 +63,14 @@ class PacketLoss(Case):
             self.assertEqual((row['outcome'], row['unstable']), (outcome, is_unstable))
             self.assertGreater(row['leaderless_share'], 0.9)
 
+    def test_total_loss(self):
+        def get_headline(fault):
+            return forecast(f'etcd --runs=2 -f "packet-loss {fault} 100%"')['headline']
+
+        self.assertRegex(get_headline('leader'), r'\AThe given faults can depose the leader, and the cluster then rec')
+        self.assertRegex(get_headline('follower'), r'\AThis packet loss deposed no leader')
+        self.assertIn('Links lose every message', ask('forecast etcd --runs=2 -f "packet-loss 100%"'))
+
     def test_forced_failover_is_no_change(self):
         for faults in ('-f "crash leader" --until=2s', '-f "shutdown leader"',
                        '-f "pause leader for 300s" -f "pause follower for 300s"'):

@@ -154,7 +154,7 @@ class Runs(Case):
                     self.assertEqual([outage['start_us'] for outage in found['outages']],
                                      [outage['start_us'] for outage in expected['outages']])
                     self.assertEqual(len(found.get('failovers_us', [])), len(expected.get('failovers_us', [])))
-        text = ask("run raft -f '8s loss 100% for 2s' -u 9s")
+        text = ask("run raft -f '8s loss 100%' -u 8.5s")
         self.assertRegex(text, r'(?s)Node \d leads without a majority.*still down at the end, since 0:08\.000')
         self.assertIn('Node 5 is alone, so it can commit nothing.', ask("run raft -f '8s loss leader 100%' -u 20s"))
 

@@ -73,9 +73,15 @@ is_up (const ElectorSituation *self, guint node)
 }
 
 static gboolean
+loses_everything (const ElectorSituation *self)
+{
+  return self->loss == 100 || self->packet_loss == 100;
+}
+
+static gboolean
 passes (const ElectorSituation *self, guint from, guint to)
 {
-  return self->groups[from] == self->groups[to] && !self->is_cut[from][to];
+  return self->groups[from] == self->groups[to] && !self->is_cut[from][to] && (from == to || !loses_everything (self));
 }
 
 static guint
@@ -98,19 +104,13 @@ list_up (const ElectorSituation *self, guint beside)
   return nodes;
 }
 
-static gboolean
-loses_everything (const ElectorSituation *self)
-{
-  return self->loss == 100 || self->packet_loss == 100;
-}
-
 static guint
 list_senders (const ElectorSituation *self, guint node)
 {
   guint nodes = 0;
 
   for (guint i = 1; i <= self->config.n_nodes; i++)
-    nodes |= (guint) (i != node && is_up (self, i) && passes (self, i, node) && !loses_everything (self)) << i;
+    nodes |= (guint) (i != node && is_up (self, i) && passes (self, i, node)) << i;
   return nodes;
 }
 
@@ -654,8 +654,9 @@ is_true (const char *sentence, const Future *future)
     return NUMBER (1) == count (up) && NUMBER (2) == n && NUMBER (3) == n / 2 + 1 && NUMBER (1) < NUMBER (3);
   if (SAYS ("^No side has a majority: a leader needs (\\d+) nodes"))
     return NUMBER (1) == n / 2 + 1 && find_most (self, list_up) < NUMBER (1);
-  if (SAYS ("^Links are cut, so no node reaches the (\\d+) nodes"))
-    return NUMBER (1) == n / 2 + 1 && find_most (self, list_peers) < NUMBER (1);
+  if (SAYS ("^Links (are cut|lose every message), so no node reaches the (\\d+) nodes"))
+    return NUMBER (2) == n / 2 + 1 && find_most (self, list_peers) < NUMBER (2)
+           && (parts[1][0] == 'a' || loses_everything (self));
   if (SAYS ("^Node (\\d+) is connected with only (\\d+) of (\\d+) nodes, so it (can|will)"))
     return elector_status_leads (&future->world->nodes[NUMBER (1) - 1].status) && NUMBER (3) == n
            && NUMBER (2) == count (list_peers (self, NUMBER (1)))
