@@ -232,9 +232,8 @@ elector_header_init (ElectorHeader *self, const ElectorState *state, const Elect
   /* The cluster works despite a short stall of its leader, but the headline names nobody meanwhile. */
   if (self->tone == ELECTOR_VERDICT_HOLDS && state->n_leaders == 0)
     self->tone = ELECTOR_VERDICT_WAITING;
-  /* After an unclean election, the headline also names an old leader that may commit again. */
-  if (self->tone == ELECTOR_VERDICT_HOLDS && elector_config_has_controller (state->config)
-      && list_in_charge (state, NULL).n > 1)
+  /* After an unclean election, or with a bug, the headline also names an old leader that may commit again. */
+  if (self->tone == ELECTOR_VERDICT_HOLDS && list_in_charge (state, NULL).n > 1)
     self->tone = ELECTOR_VERDICT_WAITING;
   /* An error in the program matters more than who leads. */
   if (n_failed == 0)

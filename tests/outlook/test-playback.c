@@ -293,6 +293,21 @@ test_progress_and_cancellation (void)
   g_assert_cmpuint (cancelled->remedy->len, ==, 0);
 }
 
+/* With a bug, the old leader counts as a leader, although only the new one gets writes accepted. */
+static void
+test_no_tick_beside_two_leaders (void)
+{
+  g_autoptr (ElectorSimulation) simulation =
+      simulate ("[run]\nalgorithm=raft\n[rules]\nignores-log=true\n[faults]\n1=2s isolate leader\n", 6 * ELECTOR_SEC);
+  const ElectorOutlook *outlook = wait_for_outlook (simulation);
+  g_auto (ElectorHeader) header = { 0 };
+
+  elector_header_init (&header, elector_simulation_get_state (simulation), outlook, FALSE);
+  g_assert_cmpint (outlook->state, ==, ELECTOR_OUTLOOK_WORKING);
+  g_assert_true (g_str_has_prefix (header.headline, "Two leaders"));
+  g_assert_cmpint (header.tone, !=, ELECTOR_VERDICT_HOLDS);
+}
+
 /* The headline, and the labels of the sides of the controller and of node 2. */
 static void
 test_replica_labels (void)
@@ -386,6 +401,7 @@ main (int argc, char **argv)
   g_test_add_func ("/playback/lease-expires", test_lease_expires);
   g_test_add_func ("/playback/forecast", test_forecast);
   g_test_add_func ("/playback/progress-and-cancellation", test_progress_and_cancellation);
+  g_test_add_func ("/playback/no-tick-beside-two-leaders", test_no_tick_beside_two_leaders);
   g_test_add_func ("/playback/replica-labels", test_replica_labels);
   g_test_add_func ("/playback/isr-shrinks", test_isr_shrinks);
   g_test_add_func ("/playback/doze", test_doze);
