@@ -14,8 +14,8 @@ elector_network_config_init (ElectorNetworkConfig *self)
   *self = (ElectorNetworkConfig) { .delay = { 40 * ELECTOR_MSEC, 70 * ELECTOR_MSEC } };
 }
 
-static gboolean
-loses_everything (const ElectorNetworkConfig *config)
+gboolean
+elector_network_config_loses_everything (const ElectorNetworkConfig *config)
 {
   return elector_network_config_get_any_loss (config) >= ELECTOR_PER_MILLION;
 }
@@ -28,7 +28,7 @@ elector_network_init (ElectorNetwork *self, const ElectorNetworkConfig *config, 
   if (config->packet_loss > 0)
     self->config.order = ELECTOR_LINKS_ORDERED;
   self->n_nodes = n_nodes;
-  self->has_total_loss = loses_everything (config);
+  self->has_total_loss = elector_network_config_loses_everything (config);
   self->groups = g_new0 (guint16, n_nodes);
 }
 
@@ -193,9 +193,10 @@ set_loss (ElectorNetwork *self, const ElectorRecord *record)
 {
   if (!set_quality (self, record))
     return FALSE;
-  self->has_total_loss = self->n_links < self->n_nodes * (self->n_nodes - 1) && loses_everything (&self->config);
+  self->has_total_loss = self->n_links < self->n_nodes * (self->n_nodes - 1)
+                         && elector_network_config_loses_everything (&self->config);
   for (guint i = 0; i < self->n_links && !self->has_total_loss; i++)
-    self->has_total_loss = loses_everything (&self->links[i].config);
+    self->has_total_loss = elector_network_config_loses_everything (&self->links[i].config);
   return TRUE;
 }
 
@@ -260,5 +261,5 @@ gboolean
 elector_network_can_deliver (const ElectorNetwork *self, ElectorNodeId from, ElectorNodeId to)
 {
   return elector_network_is_open (self, from, to)
-         && !(self->has_total_loss && loses_everything (elector_network_get_config (self, from, to)));
+         && !(self->has_total_loss && elector_network_config_loses_everything (elector_network_get_config (self, from, to)));
 }

@@ -57,6 +57,7 @@ typedef struct
 } ElectorNetwork;
 
 void elector_network_config_init (ElectorNetworkConfig *self);
+gboolean elector_network_config_loses_everything (const ElectorNetworkConfig *config);
 void elector_network_init (ElectorNetwork *self, const ElectorNetworkConfig *config, guint n_nodes);
 void elector_network_copy (ElectorNetwork *self, const ElectorNetwork *other);
 void elector_network_clear (ElectorNetwork *self);

@@ -139,14 +139,21 @@ elector_state_get_topology (const ElectorState *self)
   return ELECTOR_TOPOLOGY (self->config, &self->network, self->nodes);
 }
 
-/* The next five are short forms of questions to the topology. */
+/* Whether a node is an old leader beside another leader. */
+static inline gboolean
+elector_state_is_old_leader (const ElectorState *self, guint node, guint other)
+{
+  return elector_status_is_old_leader (&self->nodes[node - 1].status, self->nodes[other - 1].status.term);
+}
+
+/* The next four are short forms of questions to the topology. */
 gboolean elector_state_reaches_majority (const ElectorState *self, ElectorNodeId node);
-guint elector_state_find_leaders (const ElectorState *self, ElectorNodeId *leaders, guint capacity);
 ElectorNodeId elector_state_find_agreed (const ElectorState *self);
 guint elector_state_count_up (const ElectorState *self);
 guint32 elector_state_get_newest_term (const ElectorState *self);
 
 const ElectorNodeState *elector_state_get_node (const ElectorState *self, ElectorNodeId node);
+guint elector_state_find_leaders (const ElectorState *self, ElectorNodeId *leaders, guint capacity);
 guint32 elector_state_get_shown_token (const ElectorState *self, ElectorNodeId node);
 guint elector_state_count_flights (const ElectorState *self);
 ElectorFinding elector_state_get_worst (const ElectorState *self, ElectorProperty property);

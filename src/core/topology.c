@@ -2,8 +2,6 @@
 
 #include "core/topology.h"
 
-#include "base/units.h"
-
 guint
 elector_topology_count_up (const ElectorTopology *self, guint member)
 {
@@ -120,7 +118,7 @@ static void
 correct_reaches_for_loss (const ElectorTopology *self, guint16 *reaches)
 {
   const ElectorNetwork *network = self->network;
-  gboolean others_deliver = elector_network_config_get_any_loss (&network->config) < ELECTOR_PER_MILLION;
+  gboolean others_deliver = !elector_network_config_loses_everything (&network->config);
   ElectorTopology lossless = *self;
 
   lossless.ignores_loss = TRUE;

@@ -484,10 +484,11 @@ inspect_majority (Monitor *self, ElectorExecution *execution)
   gboolean wants_agreement = elector_check_requires (self->check, ELECTOR_REQUIRE_AGREED_LEADER);
   gboolean was_agreed = self->agreed != ELECTOR_NO_NODE;
   guint leader = ELECTOR_NO_NODE;
-  guint32 majority = list_majority_side (world).bits[0] & get_live_nodes (world);
+  guint32 majority = 0;
 
   if (is_partially_connected (world))
     return;
+  majority = list_majority_side (world).bits[0] & get_live_nodes (world);
   for (guint node = 1; node <= world->config.n_nodes; node++)
     if ((majority >> node & 1) != 0 && elector_status_leads (get_status (world, node)))
       leader = node;

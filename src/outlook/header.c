@@ -35,31 +35,31 @@ list_in_charge (const ElectorState *state, const ElectorOutlook *outlook)
   return nodes;
 }
 
+static char *
+format_pair (const ElectorState *state, ElectorNodeId first, ElectorNodeId second)
+{
+  const char *one = elector_config_name_node (state->config, first);
+  const char *other = elector_config_name_node (state->config, second);
+
+  if (state->config->start == 0 || !elector_state_is_old_leader (state, second, first))
+    return g_strdup_printf (_ ("Two leaders: nodes %s and %s"), one, other);
+  /* Translators: a node and its term, twice */
+  return g_strdup_printf (_ ("Two leaders: %s in term %u, %s in term %u"), one, state->nodes[first - 1].status.term,
+                          other, state->nodes[second - 1].status.term);
+}
+
 /* The leader of the later term is named first. */
 static char *
-format_two_leaders (const ElectorState *state, const ElectorNodeSet *leaders)
+format_two_leaders (const ElectorState *state, ElectorNodeSet leaders)
 {
-  const ElectorConfig *config = state->config;
-  ElectorNodeId first = elector_node_set_get_first (leaders);
-  ElectorNodeId second = first + 1;
+  ElectorNodeId lower = elector_node_set_get_first (&leaders);
+  ElectorNodeId higher = ELECTOR_NO_NODE;
 
-  while (!elector_node_set_has (leaders, second))
-    second++;
-  if (elector_status_is_old_leader (&state->nodes[first - 1].status, state->nodes[second - 1].status.term))
-    {
-      ElectorNodeId old = first;
-
-      first = second;
-      second = old;
-    }
-  if (config->start == 0
-      || !elector_status_is_old_leader (&state->nodes[second - 1].status, state->nodes[first - 1].status.term))
-    return g_strdup_printf (_ ("Two leaders: nodes %s and %s"), elector_config_name_node (config, first),
-                            elector_config_name_node (config, second));
-  /* Translators: a node and its term, twice */
-  return g_strdup_printf (_ ("Two leaders: %s in term %u, %s in term %u"), elector_config_name_node (config, first),
-                          state->nodes[first - 1].status.term, elector_config_name_node (config, second),
-                          state->nodes[second - 1].status.term);
+  elector_node_set_remove (&leaders, lower);
+  higher = elector_node_set_get_first (&leaders);
+  if (elector_state_is_old_leader (state, lower, higher))
+    return format_pair (state, higher, lower);
+  return format_pair (state, lower, higher);
 }
 
 static char *
@@ -88,7 +88,7 @@ format_leaders (const ElectorState *state, const ElectorOutlook *outlook)
     return g_strdup_printf (_ ("Node %s is in charge"),
                             elector_config_name_node (state->config, elector_node_set_get_first (&leaders)));
   if (leaders.n == 2)
-    return elector_vocabulary_reword (state->config, format_two_leaders (state, &leaders));
+    return elector_vocabulary_reword (state->config, format_two_leaders (state, leaders));
   return elector_vocabulary_reword (state->config, g_strdup_printf (_ ("%u leaders at once"), leaders.n));
 }
 

@@ -596,8 +596,8 @@ static gboolean
 measure (ElectorOutlookMeasurement *self, const ElectorWorld *world, ElectorAllowance *allowance, gboolean seeks_cure)
 {
   *self = (ElectorOutlookMeasurement) { .destination = ELECTOR_OUTLOOK_UNKNOWN };
-  elector_link_survey_init (&self->links, world);
-  self->topology = self->links.topology;
+  self->topology = elector_world_get_lasting_topology (world);
+  elector_link_survey_init (&self->links, &self->topology);
   self->stalls = elector_world_survey_stalls (world, NULL);
   if (seeks_cure && !elector_need_is_met (&self->topology))
     return FALSE;

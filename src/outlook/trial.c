@@ -5,8 +5,8 @@
 #include "base/units.h"
 #include "core/clock.h"
 #include "core/lease.h"
-#include "core/stores.h"
 #include "core/replicas.h"
+#include "core/stores.h"
 #include "script/script.h"
 
 /* The state, the remedies and the settings each get an allowance of so many events. A state that takes more is unknown,
@@ -121,7 +121,7 @@ include_link (ElectorLinkSurvey *self, const ElectorNetworkConfig *link)
 static void
 survey_pair (ElectorLinkSurvey *self, ElectorNodeId from, ElectorNodeId to)
 {
-  const ElectorTopology *topology = &self->topology;
+  const ElectorTopology *topology = self->topology;
 
   if (!elector_topology_is_beside (topology, from, to) || !elector_topology_is_up (topology, from)
       || !elector_topology_is_up (topology, to))
@@ -133,14 +133,14 @@ survey_pair (ElectorLinkSurvey *self, ElectorNodeId from, ElectorNodeId to)
 }
 
 void
-elector_link_survey_init (ElectorLinkSurvey *self, const ElectorWorld *world)
+elector_link_survey_init (ElectorLinkSurvey *self, const ElectorTopology *topology)
 {
-  const ElectorNetwork *network = &world->network;
-  guint n = world->config.n_nodes;
+  const ElectorNetwork *network = topology->network;
+  guint n = topology->config->n_nodes;
   gboolean loses_everything = network->n_links == 0 && network->has_total_loss;
 
-  *self = (ElectorLinkSurvey) { .topology = elector_world_get_lasting_topology (world), .delay = { ELECTOR_NEVER, 0 } };
-  if (network->n_links == 0 && elector_topology_is_whole (&self->topology))
+  *self = (ElectorLinkSurvey) { .topology = topology, .delay = { ELECTOR_NEVER, 0 } };
+  if (network->n_links == 0 && elector_topology_is_whole (topology))
     include_link (self, &network->config);
   else if (!loses_everything)
     for (guint i = 0; i < n * n; i++)
@@ -240,8 +240,8 @@ note_event (ElectorOutlookTrial *self, const ElectorRecord *record)
   self->is_takeover = record->node > leader && (self->stale_timers[record->node] >> record->detail & 1) != 0
                       && elector_config_get_priority_rules (&self->world.config) != 0;
   self->may_suspect = !self->is_takeover && !self->world.nodes[leader - 1].status.is_stalled
-                      && elector_topology_is_open (&self->links->topology, leader, record->node)
-                      && elector_topology_is_open (&self->links->topology, record->node, leader);
+                      && elector_topology_is_open (self->links->topology, leader, record->node)
+                      && elector_topology_is_open (self->links->topology, record->node, leader);
 }
 
 /* The node of the event in progress has changed its role or its leader, or started an election. */
@@ -302,8 +302,8 @@ elector_trial_count_spare_voters (const ElectorOutlookTrial *self, ElectorNodeId
   for (ElectorNodeId node = 1; node <= config->n_nodes; node++)
     if (node != leader && (need == ELECTOR_NEED_MAJORITY || elector_node_set_has (&stores, node))
         && elector_status_is_alive (&self->world.nodes[node - 1].status)
-        && elector_topology_is_open (&self->links->topology, leader, node)
-        && elector_topology_is_open (&self->links->topology, node, leader))
+        && elector_topology_is_open (self->links->topology, leader, node)
+        && elector_topology_is_open (self->links->topology, node, leader))
       elector_node_set_add (voters, node);
   if (voters->n < n_needed)
     *voters = (ElectorNodeSet) { 0 };
@@ -367,7 +367,7 @@ count_trigger (ElectorOutlookTrial *self, const ElectorLeaderChange *change)
   if (change->challenger > change->leader && elector_node_set_has (&self->usurpers, change->challenger))
     trigger = ELECTOR_TRIGGER_TAKEOVER;
   else if (change->challenger != change->leader)
-    trigger = elector_topology_is_open (&self->links->topology, change->leader, change->challenger)
+    trigger = elector_topology_is_open (self->links->topology, change->leader, change->challenger)
                   ? ELECTOR_TRIGGER_TIMEOUT
                   : ELECTOR_TRIGGER_CUT;
   add_to_tally (&self->triggers[trigger], change, change->challenger);
@@ -379,8 +379,7 @@ static ElectorNodeId
 find_rival (const ElectorOutlookTrial *self, ElectorNodeId winner)
 {
   for (guint node = self->world.config.n_nodes; node > 0 && self->leaders.n > 0; node--)
-    if (elector_node_set_has (&self->leaders, node)
-        && elector_topology_is_beside (&self->links->topology, node, winner))
+    if (elector_node_set_has (&self->leaders, node) && elector_topology_is_beside (self->links->topology, node, winner))
       return (ElectorNodeId) node;
   return ELECTOR_NO_NODE;
 }

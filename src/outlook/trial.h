@@ -23,10 +23,10 @@ typedef struct
 /* The links as the nodes that are up experience them. */
 typedef struct
 {
-  ElectorTopology topology; /* of the world, which is borrowed; it ignores stalls */
-  ElectorRange delay;       /* over the open links between nodes that are up */
-  guint loss;               /* the highest loss or packet loss of those, per million */
-  guint packet_loss;        /* the highest packet loss alone */
+  const ElectorTopology *topology; /* borrowed */
+  ElectorRange delay;              /* over the open links between nodes that are up */
+  guint loss;                      /* the highest loss or packet loss of those, per million */
+  guint packet_loss;               /* the highest packet loss alone */
   guint duplicate;
   gboolean has_cut; /* between two nodes that are up and on one side */
 } ElectorLinkSurvey;
@@ -132,7 +132,7 @@ gboolean elector_allowance_step (ElectorAllowance *self, ElectorWorld *world, El
 /* Makes fork a copy of a world, without the faults that are scheduled for it. */
 void elector_allowance_fork (ElectorAllowance *self, ElectorWorld *fork, const ElectorWorld *world);
 
-void elector_link_survey_init (ElectorLinkSurvey *self, const ElectorWorld *world);
+void elector_link_survey_init (ElectorLinkSurvey *self, const ElectorTopology *topology);
 
 /* Whether a node's clock is so far off that the outlook reckons with it, and may name it as a cause. */
 gboolean elector_world_clock_is_skewed (const ElectorWorld *world, guint node);

@@ -28,12 +28,6 @@ get_status (const ElectorState *state, guint node)
   return &state->nodes[node - 1].status;
 }
 
-static gboolean
-is_older (const ElectorState *state, guint leader, guint other)
-{
-  return elector_status_is_old_leader (get_status (state, leader), get_status (state, other)->term);
-}
-
 /* --- Watching --- */
 
 static void
@@ -143,8 +137,8 @@ inspect_partition (const ElectorLeaderChecks *self, const ElectorState *state, g
                             split, from, to);
   *criterion = ELECTOR_CRITERION_OLD_LEADER;
   if (successor == ELECTOR_NO_NODE || !elector_node_set_has (&self->lasting, self->old_leader)
-      || elector_state_reaches_majority (state, self->old_leader) || is_older (state, self->old_leader, successor)
-      || (criteria >> *criterion & 1) == 0)
+      || elector_state_reaches_majority (state, self->old_leader)
+      || elector_state_is_old_leader (state, self->old_leader, successor) || (criteria >> *criterion & 1) == 0)
     return NULL;
   return g_strdup_printf (_ ("After the partition at %s, node %u keeps leading without a majority, and node %u leads "
                              "too. Both still lead at %s, and the new leader reports no higher term."),
@@ -162,8 +156,8 @@ inspect_cut (const ElectorLeaderChecks *self, const ElectorState *state, guint32
   *criterion = ELECTOR_CRITERION_CUT_LINK;
   for (guint one = 1; one <= config->n_nodes && (criteria & BIT (CUT_LINK)) != 0; one++)
     for (guint other = one + 1; other <= config->n_nodes && elector_node_set_has (&self->lasting, one); other++)
-      if (elector_node_set_has (&self->lasting, other) && !is_older (state, one, other)
-          && !is_older (state, other, one))
+      if (elector_node_set_has (&self->lasting, other) && !elector_state_is_old_leader (state, one, other)
+          && !elector_state_is_old_leader (state, other, one))
         return g_strdup_printf (_ ("After one link is cut at %s, nodes %u and %u both lead. They still do at %s, and "
                                    "neither reports a higher term."),
                                 cut, elector_config_get_id (config, one), elector_config_get_id (config, other), to);

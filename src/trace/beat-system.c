@@ -112,7 +112,7 @@ add_two_leaders (ElectorBeats *self)
   ElectorNodeId leaders[ELECTOR_MAX_NODES];
   guint n = elector_state_find_leaders (state, leaders, ELECTOR_MAX_NODES);
   guint32 terms[] = { state->nodes[leaders[0] - 1].status.term, state->nodes[leaders[1] - 1].status.term };
-  guint old = elector_status_is_old_leader (&state->nodes[leaders[1] - 1].status, terms[0]);
+  guint old = elector_state_is_old_leader (state, leaders[1], leaders[0]);
   gboolean is_apart = are_apart (state, leaders, n);
   ElectorCommonBeat kind = is_apart ? ELECTOR_BEAT_TWO_LEADERS_APART : ELECTOR_BEAT_TWO_LEADERS;
   ElectorBeat *beat;
@@ -122,7 +122,7 @@ add_two_leaders (ElectorBeats *self)
       return;
   if (n > 2)
     kind = is_apart ? ELECTOR_BEAT_MANY_LEADERS_APART : ELECTOR_BEAT_MANY_LEADERS;
-  else if (elector_status_is_old_leader (&state->nodes[leaders[old] - 1].status, terms[1 - old]))
+  else if (elector_state_is_old_leader (state, leaders[old], leaders[1 - old]))
     kind = is_apart ? ELECTOR_BEAT_OLD_LEADER_APART : ELECTOR_BEAT_OLD_LEADER;
   beat = elector_beats_add (self, &elector_common_beats[kind], self->split_since + TWO_LEADERS_MIN, self->position);
   if (self->crowning != NULL) /* the line by which the last of them began to lead */
