@@ -77,6 +77,8 @@ class Node:                                           #: class
     def become_leader(self):                          #: def-become-leader
         self.leader, self.candidate = self.id, False  #: become-leader
         self.cancel(self.election_timeout)            #: leader-stops-timer
+        #+forgets-vote|counts-stale-votes|majority-of-live-nodes|ignores-log|counts-rejections self.commit_index = min(  #: limit-commit -log-repair
+            #+forgets-vote|counts-stale-votes|majority-of-live-nodes|ignores-log|counts-rejections self.commit_index, len(self.disk.log))  #: limit-commit -log-repair
         self.disk.log.append(self.disk.term)          #: append-noop
         self.votes = set()                            #: votes-done
         #+transfer-on-shutdown self.best = None  #: first-best
@@ -105,8 +107,11 @@ class Node:                                           #: class
             self.reset_election_timer()               #: deposed-waits
         self.leader, self.candidate = leader, False   #: follower-state
         self.votes, self.successor = set(), None      #: follower-forgets
-        self.match_index, self.commit_index = {}, 0   #: follower-commit -log-repair
+        self.match_index = {}                         #: follower-match -log-repair
+        if not self.gets_reads:                       #: if-no-reads -log-repair
+            self.commit_index = 0                     #: follower-commit -log-repair
         #+log-repair self.match_index, self.next_index = {}, {}  #: follower-indexes
+        self.refuse_reads()                           #: call-refuse-reads
         self.cancel(self.heartbeat)                   #: stop-heartbeats
         self.cancel(self.abort_transfer)              #: stop-transfer
         #+check-quorum self.cancel(self.check_quorum)  #: stop-quorum
@@ -179,11 +184,15 @@ class Node:                                           #: class
     def heartbeat(self):                              #: def-heartbeat
         #+quorum-timeout if self.is_majority(len(self.active)):  #: if-count-done
             #+quorum-timeout self.active = {self.id}  #: next-count
+        commit = self.shared_commit()                 #: own-commit -log-repair
         self.broadcast("AppendEntries",               #: heartbeat -log-repair
                        log=self.disk.log,             #: heartbeat -log-repair
-                       term=self.disk.term)           #: heartbeat -log-repair
+                       term=self.disk.term,           #: heartbeat -log-repair
+                       leader_commit=commit)          #: heartbeat -log-repair
         #+log-repair for peer in self.peers:          #: heartbeat
             #+log-repair self.replicate(peer)         #: call-replicate
+        if self.reads:                                #: if-reads-wait
+            self.ask_read_index()                     #: ask-again
         self.after(HEARTBEAT, self.heartbeat,         #: next-heartbeat
                    routine=True)                      #: next-heartbeat
 
@@ -200,7 +209,8 @@ class Node:                                           #: class
                   #+log-repair entries=entries,       #: send-entries
                   #+log-repair leader_commit=self.commit_index)  #: send-entries
 
-    def on_append_entries(self, sender, term, log):   #: def-on-append -log-repair
+    def on_append_entries(self, sender, term, log,    #: def-on-append -log-repair
+                          leader_commit):             #: def-on-append -log-repair
     #+log-repair def on_append_entries(self, sender, term,  #: def-on-append
                           #+log-repair prev_log_index,  #: def-on-append
                           #+log-repair prev_log_term,  #: def-on-append
@@ -222,6 +232,8 @@ class Node:                                           #: class
                    #+pre-vote|leader-stickiness self.end_lease)  #: lease-timer
         if tail_of(log) > tail_of(self.disk.log):     #: if-newer-log -log-repair
             self.disk.log = log                       #: copy-log -log-repair
+        if leader_commit > self.commit_index:         #: if-leader-commit -log-repair
+            self.commit_index = leader_commit         #: learn-commit -log-repair
         self.acknowledge(sender, success=True)        #: acknowledge-log -log-repair
         #+log-repair log, prev = self.disk.log, prev_log_index  #: log-and-previous
         #+log-repair if prev > len(log):              #: if-missing-entry
@@ -313,6 +325,7 @@ class Node:                                           #: class
             return  # It is not from my term.         #: old-entry -commits-old-terms
             #+commits-old-terms pass  # Bug: any term will do.  #: commit-old
         self.commit_index = index                     #: commit
+        self.answer_reads()                           #: commit-answers
 
     #+check-quorum def watch_quorum(self):            #: def-watch-quorum
         #+check-quorum self.active = {self.id}        #: first-active
@@ -324,6 +337,76 @@ class Node:                                           #: class
             #+check-quorum self.watch_quorum()        #: quorum
         #+check-quorum else:                          #: else-no-quorum
             #+check-quorum self.become_follower(None)  #: no-quorum
+
+    # Reads                                           #: section-reads
+
+    def client_read(self, read):                      #: def-client-read
+        leads = self.leader == self.id                #: reader-leads
+        #+primary-reads if not leads:                 #: if-secondary
+            #+primary-reads self.refuse_read(read)    #: refuse-read
+            #+primary-reads return                    #: return-refused
+        #+uncommitted-reads if leads:                 #: if-primary
+            #+uncommitted-reads self.answer_read(     #: read-uncommitted
+                #+uncommitted-reads read, index=len(self.disk.log))  #: read-uncommitted
+            #+uncommitted-reads return                #: return-uncommitted
+        #+local-reads self.answer_read(               #: read-locally
+            #+local-reads read, index=self.commit_index)  #: read-locally
+        if not leads:                                 #: if-follower-reads -local-reads
+            return False  # Ask my leader.            #: forward-read -local-reads
+        self.request += 1                             #: next-request -local-reads
+        self.reads.append((self.request, read))       #: hold-read -local-reads
+        self.ask_read_index()                         #: call-ask-read-index -local-reads
+        self.answer_reads()                           #: answer-alone -local-reads
+
+    def ask_read_index(self):                         #: def-ask-read-index
+        self.broadcast("ReadIndex",                   #: ask-read-index
+                       term=self.disk.term,           #: ask-read-index
+                       request=self.request)          #: ask-read-index
+
+    def on_read_index(self, sender, term, request):   #: def-on-read-index
+        self.observe(term)                            #: read-index-observes
+        if term < self.disk.term:                     #: if-old-read-index
+            return  # That term is over.              #: old-read-index
+        self.send(sender, "ReadIndexReply",           #: confirm-leader
+                  term=term, request=request)         #: confirm-leader
+
+    def on_read_index_reply(self, sender, term,       #: def-on-read-index-reply
+                            request):                 #: def-on-read-index-reply
+        stale = term < self.disk.term                 #: stale-confirmation
+        if stale or self.leader != self.id:           #: if-late-confirmation
+            return  # I no longer lead that term.     #: late-confirmation
+        self.confirmed[sender] = max(                 #: count-confirmation
+            request, self.confirmed.get(sender, 0))   #: count-confirmation
+        self.answer_reads()                           #: confirmation-answers
+
+    def answer_reads(self):                           #: def-answer-reads
+        if not self.reads:                            #: if-no-read-waits
+            return                                    #: return-no-read
+        index = self.commit_index                     #: read-index
+        old = self.disk.log.index(self.disk.term)     #: old-entries -reads-before-commit
+        if index <= old:                              #: if-not-committed -reads-before-commit
+            return  # My commit index may be behind.  #: await-commit -reads-before-commit
+        #+reads-before-commit # Bug: my commit index may be behind.  #: skips-commit
+        while self.reads and self.is_confirmed():     #: while-confirmed
+            request, read = self.reads.pop(0)         #: oldest-read
+            self.answer_read(read, index=index)       #: answer-reads
+
+    def is_confirmed(self):                           #: def-is-confirmed
+        request, read = self.reads[0]                 #: oldest-request
+        replies = self.confirmed.values()             #: confirmed-requests
+        count = sum(n >= request for n in replies)    #: count-confirmed
+        return self.is_majority(count + 1)            #: confirmed-by-majority
+
+    def refuse_reads(self):                           #: def-refuse-reads
+        for request, read in self.reads:              #: for-waiting-reads
+            self.refuse_read(read)                    #: fail-read
+        self.reads, self.confirmed = [], {}           #: forget-reads
+        self.request = 0                              #: forget-request
+
+    def shared_commit(self):                          #: def-shared-commit -log-repair
+        if self.gets_reads:                           #: if-gets-reads -log-repair
+            return self.commit_index                  #: share-commit -log-repair
+        return 0  # This saves states in a check.     #: hide-commit -log-repair
 
     # Leadership transfer                             #: section-transfer
 
@@ -337,9 +420,11 @@ class Node:                                           #: class
         self.successor = target                       #: transfer
         self.after(min(ELECTION_TIMEOUT),             #: transfer-timer
                    self.abort_transfer)               #: transfer-timer
+        commit = self.shared_commit()                 #: own-commit -log-repair
         self.send(target, "AppendEntries",            #: send-successor -log-repair
                   term=self.disk.term,                #: send-successor -log-repair
-                  log=self.disk.log)                  #: send-successor -log-repair
+                  log=self.disk.log,                  #: send-successor -log-repair
+                  leader_commit=commit)               #: send-successor -log-repair
         #+log-repair self.replicate(target)           #: send-successor
 
     def abort_transfer(self):                         #: def-abort-transfer
@@ -385,6 +470,8 @@ class Node:                                           #: class
         self.candidate, self.votes = False, set()     #: first-state
         self.commit_index, self.successor = 0, None   #: first-leader-state
         self.match_index = {}                         #: no-match
+        self.reads, self.confirmed = [], {}           #: no-reads
+        self.request = 0                              #: no-request
         #+transfer-on-shutdown self.best = None  #: no-best
         #+log-repair self.next_index = {}             #: no-next
         #+pre-vote|leader-stickiness self.lease = False  #: first-lease
@@ -435,6 +522,10 @@ BASED_ON = "raft"                                     #: based-on
 #+keeps-timeout BASED_ON += " keeps-timeout"          #: based-on-option
 #+transfer-on-shutdown BASED_ON += " transfer-on-shutdown"  #: based-on-option
 #+quorum-timeout BASED_ON += " quorum-timeout"        #: based-on-option
+#+local-reads BASED_ON += " local-reads"              #: based-on-option
+#+uncommitted-reads BASED_ON += " uncommitted-reads"  #: based-on-option
+#+primary-reads BASED_ON += " primary-reads"          #: based-on-option
+#+reads-before-commit BASED_ON += " reads-before-commit"  #: based-on-option
 HEARTBEAT = 0.1  # time between heartbeats            #: heartbeat-interval
 ELECTION_TIMEOUT = 0.6, 1.2  # wait for a leader      #: election-timeout
 
@@ -446,4 +537,6 @@ MESSAGE_IDS = {  # the names in files and JSON        #: message-ids
     "AppendEntries": "APPEND",                        #: message-ids
     "AppendEntriesReply": "APPEND-REPLY",             #: message-ids
     "TimeoutNow": "TIMEOUT-NOW",                      #: message-ids
+    "ReadIndex": "READ-INDEX",                        #: message-ids
+    "ReadIndexReply": "READ-INDEX-REPLY",             #: message-ids
 }                                                     #: message-ids

@@ -141,6 +141,7 @@ run_start (ElectorModel *self, ElectorScenario *start)
   self->past = g_new0 (ElectorModelNode, self->n_nodes);
   elector_safety_init (&self->start_safety, elector_scenario_get_config (start));
   elector_scenario_begin (start, &self->start, note_record, self);
+  self->start.config.omits_reads = self->config.omits_reads; /* The run has the same events either way. */
   elector_world_run (&self->start, elector_scenario_get_until (start));
   elector_safety_check (&self->start_safety);
   self->committed = self->start_safety.logs.commits->len > 0;
@@ -568,9 +569,9 @@ begin (ElectorModelView *self, guint node, const ElectorModelStep *step)
   for (guint i = 0; i < world->n_flights; i++)
     {
       const ElectorMessage *message = &world->flights[i].message;
-      gboolean is_write = message->type != 0 && message->type == model->config.protocol->write_message;
+      gboolean is_request = elector_protocol_is_client_message (model->config.protocol, message->type);
 
-      if (world->flights[i].order != 0 && !world->flights[i].doomed && message->from == node + 1 && !is_write
+      if (world->flights[i].order != 0 && !world->flights[i].doomed && message->from == node + 1 && !is_request
           && !is_sent (self, step, message))
         send (self, step, message);
     }

@@ -67,7 +67,7 @@ elector_search_init (ElectorSearch *self, const ElectorConfig *config)
                             .reductions = ELECTOR_REDUCTION_ALL,
                             .max_memory = STANDARD_MEMORY };
   elector_search_set_assumption (self, ELECTOR_ASSUMPTION_ASYNCHRONOUS);
-  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+  for (guint i = 0; i < ELECTOR_N_MODEL_PROPERTIES; i++)
     if (elector_config_get_promise (config, (ElectorProperty) i)->kind == ELECTOR_PROMISE_ALWAYS
         && i != ELECTOR_PROPERTY_WRITES && (ELECTOR_LOG_PROPERTIES >> i & 1) == 0)
       self->properties |= get_bit ((ElectorProperty) i);
@@ -362,6 +362,7 @@ elector_search_get_node_config (const ElectorSearch *self, ElectorConfig *config
   ElectorTime unit = elector_config_get_delay_bound (&self->config);
 
   *config = self->config;
+  config->omits_reads = config->protocol->has_reads;
   for (guint i = 0; i < config->protocol->n_rules; i++)
     if (config->protocol->rules[i].is_for_shutdown)
       config->rules &= ~(1u << i);
@@ -435,6 +436,10 @@ elector_search_check (const ElectorSearch *self, GError **error)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _("“%s” keeps its deadlines by a clock, and the model checker has none; search for failures "
                              "with “elector-cli fuzz” instead"), self->config.protocol->id);
+  if ((self->properties & get_bit (ELECTOR_PROPERTY_LINEARIZABLE)) != 0)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("the model checker sends no reads, so it cannot check “linearizable”; add a fault like "
+                             "“0s reads 100ms” to “elector-cli run” instead"));
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if ((self->properties & get_bit ((ElectorProperty) i)) != 0
         && !elector_protocol_knows (self->config.protocol, (ElectorProperty) i))

@@ -60,6 +60,7 @@ static const struct
                                              N_("a leader lacks an entry committed in an earlier term") },
   [ELECTOR_PROPERTY_LOG_MATCHING] = { N_("logs that share an entry are identical up to it"),
                                       N_("two logs share an entry but differ before it") },
+  [ELECTOR_PROPERTY_LINEARIZABLE] = { NULL, N_("a read is not linearizable") },
 };
 
 /* Returns the untranslated end of the title of a counterexample. */

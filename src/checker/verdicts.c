@@ -255,7 +255,7 @@ elector_verdicts_make_key (const ElectorSearch *self)
   if (revision > 0)
     g_string_append_printf (key, "@%u", revision);
   for (guint i = 0; i < protocol->n_rules; i++)
-    if (elector_config_has_rule (&self->config, i))
+    if (elector_config_has_rule (&self->config, i) && !protocol->rules[i].is_for_reads)
       g_string_append_printf (key, "+%s", protocol->rules[i].id);
   g_string_append_printf (key, " %s", elector_assumptions[self->assumption].id);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)

@@ -353,8 +353,7 @@ print_size (const ElectorFailure *failure, const ElectorAccount *account)
 
   for (guint i = 0; i < n_all; i++)
     n_scheduled += faults[i].kind == ELECTOR_FAULT_HOLD || faults[i].kind == ELECTOR_FAULT_FIRE
-                   || faults[i].kind == ELECTOR_FAULT_MESSAGE_DELIVER || faults[i].kind == ELECTOR_FAULT_WRITE
-                   || faults[i].kind == ELECTOR_FAULT_WRITES;
+                   || faults[i].kind == ELECTOR_FAULT_MESSAGE_DELIVER || elector_fault_kind_is_request (faults[i].kind);
   g_print ("  ");
   print_line (_ ("Nodes: %u. Faults: %u. Other scheduled events: %u. Ticks: %u. All of these before shrinking: %u."),
               elector_scenario_get_config (failure->scenario)->n_nodes, n_all - n_scheduled, n_scheduled - n_ticks,

@@ -126,6 +126,8 @@ static const char *const fault_examples[][2] = {
   { "3s fire follower election", N_ ("let a timer of a node expire now") },
   { "3s write leader", N_ ("send one client write") },
   { "3s writes 200ms", N_ ("send a client write at this interval, or stop with “off”") },
+  { "3s read leader", N_ ("send one client read, if the algorithm has reads") },
+  { "3s reads 200ms", N_ ("send a client read at this interval, or stop with “off”") },
   { "0s fencing on", N_ ("make the shared resource reject writes from old leaders") },
   { "3s hold on", N_ ("let nothing happen except by a fault") },
   { "3s packet-loss 20%", N_ ("lose packets, which TCP sends again; also of one link, node or site") },

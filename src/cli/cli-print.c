@@ -200,6 +200,7 @@ list_untested (const ElectorCliPrinter *self, const ElectorState *end)
         && elector_state_get_worst (end, property).verdict == ELECTOR_VERDICT_HOLDS
         && (!elector_state_judges (end, property) || (checks->exercised >> property & 1) == 0))
       criteria |= 1u << property;
+  criteria &= ~ELECTOR_PROPERTY_BIT (LINEARIZABLE); /* Without an answered read, a run does not list it at all. */
 
   /* An earlier commit says nothing of a write that is still waiting at the end. */
   if (checks->deadlines.progress.first_write != 0 && checks->deadlines.progress.write != 0)
@@ -288,6 +289,19 @@ add_write (json_t *object, const ElectorRecord *record, const ElectorConfig *con
 }
 
 static void
+add_read (json_t *object, const ElectorRecord *record)
+{
+  json_object_set_new (object, "read", json_integer (record->a));
+  if (record->kind == ELECTOR_RECORD_REFUSE_READ)
+    json_object_set_new (object, "why", elector_json_string (elector_refusal_ids[(guint8) record->code]));
+  if (record->kind != ELECTOR_RECORD_ANSWER)
+    return;
+  json_object_set_new (object, "value", json_integer (record->b));
+  if ((record->code & ELECTOR_ANSWER_FROM_LOG) != 0)
+    json_object_set_new (object, "index", json_integer (record->c));
+}
+
+static void
 add_verdict (json_t *object, const ElectorRecord *record, const ElectorConfig *config)
 {
   g_autofree char *why = elector_record_format (record, config);
@@ -321,6 +335,7 @@ static const struct
   [ELECTOR_RECORD_NEXT_INDEX] = { .peer = "peer", .a = "next_index" },
   [ELECTOR_RECORD_COMMIT] = { .a = "safe_entries" },
   [ELECTOR_RECORD_WRITES] = { .a = "interval_us" },
+  [ELECTOR_RECORD_READS] = { .a = "interval_us" },
   [ELECTOR_RECORD_CLOCK] = { .a = "per_million" },
   [ELECTOR_RECORD_STALL] = { .a = "duration_us" },
 };
@@ -399,6 +414,11 @@ add_details (json_t *object, const ElectorRecord *record, const ElectorConfig *c
     case ELECTOR_RECORD_ACCEPT:
     case ELECTOR_RECORD_REFUSE:
       add_write (object, record, config);
+      break;
+    case ELECTOR_RECORD_READ:
+    case ELECTOR_RECORD_ANSWER:
+    case ELECTOR_RECORD_REFUSE_READ:
+      add_read (object, record);
       break;
     case ELECTOR_RECORD_VERDICT:
       add_verdict (object, record, config);
@@ -729,6 +749,11 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   add_leaders (object, end);
   if (end->client.asked > 0)
     json_object_set_new (object, "writes", writes_to_json (counts));
+  if (end->safety.history.n_reads > 0)
+    json_object_set_new (object, "reads",
+                         json_pack ("{s:I, s:I, s:I}", "asked", (json_int_t) end->safety.history.n_reads, "answered",
+                                    (json_int_t) end->safety.history.n_answers, "refused",
+                                    (json_int_t) end->client.refused_reads));
   json_object_set_new (object, "properties", properties_to_json (self));
   add_faults (object, "idle_faults", self->run, FAULT_IDLE);
   add_faults (object, "late_faults", self->run, FAULT_LATE);
@@ -1093,6 +1118,9 @@ print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, 
     if ((quantities[i].flags & (ELECTOR_QUANTITY_COMPARED | ELECTOR_QUANTITY_WRITES)) != 0
         && (quantities[i].flags & ELECTOR_QUANTITY_BY_PROPERTY) == 0 && elector_counts_uses (counts, &quantities[i]))
       print_quantity (self, &quantities[i], counts, end, stated);
+  if (end->safety.history.n_reads > 0)
+    g_print (_("Reads: %u\nReads answered: %u\nReads failed: %u\n"), end->safety.history.n_reads,
+             end->safety.history.n_answers, end->client.refused_reads);
   print_verdicts (self, end);
   print_margin (end->config);
   print_useless_faults (self->run, g_print);

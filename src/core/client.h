@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* A client that writes, and the resource that it writes to: what a leader is good for.
+/* A client that writes and reads, and the resource that it writes to: what a leader is good for.
  *
  * Every write has a number, and goes to one node, to each in its turn. A node that does not lead passes it on, through
  * the network, to the one in whom it believes; a node that leads accepts it. The resource can be reached by every node,
@@ -12,7 +12,11 @@
  *
  * Each leader shows its term, when it begins to lead and with every write. A resource that fences turns away who shows
  * an older term than it has seen (Kleppmann, "How to do distributed locking", 2016). The holder of a lease shows
- * the number of its grant instead, which the server counts. Any other leader without terms shows 0. */
+ * the number of its grant instead, which the server counts. Any other leader without terms shows 0.
+ *
+ * An algorithm with reads stores one variable, x, and write n sets x = n. Reads have numbers of their own, and take their
+ * own turns. A read reaches a node in any role, and the algorithm decides what becomes of it; see ElectorReadAction.
+ * core/client-history.h judges the answers. */
 
 #pragma once
 
@@ -34,6 +38,31 @@ typedef struct
   gboolean by_hand;
 } ElectorPendingWrite;
 
+/* The client gives up its oldest read when it sends one more than so many that wait. */
+#define ELECTOR_MAX_WAITING_READS 1000
+
+/* A read that has been neither answered nor refused. */
+typedef struct
+{
+  guint32 number;
+  guint32 ticket;     /* with which its node has deferred it, or 0 */
+  ElectorNodeId node; /* the last that it has reached */
+  guint8 by_hand;
+  guint8 was_forwarded;
+  guint8 is_in_flight;       /* It was forwarded and has not arrived. It may have been lost. */
+  guint8 has_reached_leader; /* Its node led when the read arrived. */
+} ElectorWaitingRead;
+
+/* The first four members are like those for writes in ElectorClient. */
+typedef struct
+{
+  ElectorTime interval;
+  guint64 order;
+  guint32 n_sent;
+  ElectorNodeId turn;
+  GArray *waiting; /* of ElectorWaitingRead, in the order in which they reached their nodes; NULL before the first read */
+} ElectorClientReads;
+
 typedef struct
 {
   ElectorTime interval; /* how often it writes by itself; 0: never */
@@ -46,9 +75,11 @@ typedef struct
   guint32 term; /* the newest that the resource has seen */
   GArray *written; /* of ElectorWritten: position p at [p - 1] */
   GArray *pending; /* of ElectorPendingWrite */
+
+  ElectorClientReads reads;
 } ElectorClient;
 
-/* Why a write is refused. */
+/* Why a write or a read is refused. */
 typedef enum
 {
   ELECTOR_REFUSAL_DOWN,      /* the node that was asked does not answer */
@@ -57,6 +88,7 @@ typedef enum
   ELECTOR_REFUSAL_BUSY,      /* the leader takes none now */
   ELECTOR_REFUSAL_DEPOSED,   /* the leader has ceased to lead before it was safe */
   ELECTOR_REFUSAL_FENCED,    /* the resource has seen a newer term */
+  ELECTOR_REFUSAL_GIVEN_UP,  /* a read only: too many later ones wait */
   ELECTOR_N_REFUSALS
 } ElectorRefusal;
 

@@ -165,7 +165,7 @@ elector_fault_parse_open (ElectorFault *fault, const char *text, const ElectorCo
 gboolean
 elector_fault_harms_leader (const ElectorFault *self)
 {
-  return (self->roles & ELECTOR_FAULT_ON_LEADER) != 0 && self->kind != ELECTOR_FAULT_WRITE;
+  return (self->roles & ELECTOR_FAULT_ON_LEADER) != 0 && !elector_fault_kind_is_request (self->kind);
 }
 
 gboolean

@@ -258,6 +258,9 @@ parse_period (ElectorFault *self, const char *text, GError **error)
   self->delay.high = self->delay.low;
   if (self->delay.low >= ELECTOR_MSEC)
     return TRUE;
+  if (self->kind == ELECTOR_FAULT_READS)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("the interval between reads must be at least one millisecond, or “off”"));
   return elector_refuse (error, ELECTOR_ERROR_RANGE, _("the interval between writes must be at least one millisecond, "
                                                        "or “off”"));
 }
@@ -378,6 +381,17 @@ find_kind (const char *word, const char *rest)
   return found;
 }
 
+static gboolean
+refuse_read (const ElectorProtocol *protocol, GError **error)
+{
+  if (protocol->source != NULL && protocol->listing == NULL)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("“%s” answers no reads, because it has no method client_read(self, read)"), protocol->id);
+  return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                         _("“%s” answers no reads, because its nodes hold no value here; use raft, etcd or mongodb"),
+                         protocol->id);
+}
+
 /* Reads "crash 5"; config says which nodes, messages and timers there are. fault->time stays as it is.
  * Errors: ELECTOR_ERROR. */
 gboolean
@@ -398,6 +412,8 @@ elector_fault_parse (ElectorFault *fault, const char *text, const ElectorConfig 
   if (fault->kind == ELECTOR_N_FAULTS)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a known fault; “elector-cli list faults” names them"),
                            word);
+  if (elector_fault_kind_is_read (fault->kind) && !config->protocol->has_reads)
+    return refuse_read (config->protocol, error);
   return parse_operand (fault, rest, config, error) || elector_config_blame_site (config, operand, error);
 }
 
@@ -560,7 +576,8 @@ elector_fault_settle_isolation (ElectorFault *self, const ElectorNetwork *networ
   self->isolates = FALSE;
 }
 
-/* Whether it means anything to the protocol: it may not know the message or the timer, or how to hand over. */
+/* Whether it means anything to the protocol: it may not know the message or the timer, how to hand over,
+ * or how to answer a read. */
 gboolean
 elector_fault_is_known_to (const ElectorFault *self, const ElectorProtocol *protocol)
 {
@@ -568,5 +585,7 @@ elector_fault_is_known_to (const ElectorFault *self, const ElectorProtocol *prot
     return elector_fault_find_timer (protocol, self->word) >= 0;
   if (elector_fault_kind_names_message (self->kind))
     return elector_words_find (&protocol->messages, self->word) >= 0;
+  if (elector_fault_kind_is_read (self->kind))
+    return protocol->has_reads;
   return self->kind != ELECTOR_FAULT_TRANSFER || protocol->can_transfer;
 }

@@ -17,6 +17,7 @@
  *   drop 1>3 OK · deliver 1>3 OK · duplicate 1>3 OK · delay 1>3 OK 200ms (later by so much): the message of this
  *   type on its way from node 1 to node 3 that would be the first to arrive; with “#2”, “drop 1>3 OK #2”, the second
  *   write (by the next node in turn) · write 3 (by node 3) · writes 200ms (one so often) · writes off
+ *   read · read 3 · reads 200ms · reads off (likewise, if the algorithm has reads)
  *   fencing on · fencing off (see core/client.h)
  *   hold on (nothing happens by itself any more: all waits until a fault lets it happen) · hold off
  *
@@ -59,6 +60,8 @@
   FAULT (MESSAGE_DELAY,     "delay",     LATER,   POSTPONE,    NONE,      IF_LATE, FALSE, "delay M 1ms") \
   FAULT (WRITE,             "write",     TURN,    WRITE,       NONE,      NEVER,   TRUE,  NULL) \
   FAULT (WRITES,            "writes",    PERIOD,  WRITES,      WRITES,    NEVER,   FALSE, NULL) \
+  FAULT (READ,              "read",      TURN,    READ,        NONE,      NEVER,   FALSE, NULL) \
+  FAULT (READS,             "reads",     PERIOD,  READS,       READS,     NEVER,   FALSE, NULL) \
   FAULT (FENCING,           "fencing",   SWITCH,  FENCING,     FENCING,   NEVER,   FALSE, "fencing on") \
   FAULT (HOLD,              "hold",      SWITCH,  HOLD,        HOLD,      ALWAYS,  FALSE, NULL) \
   FAULT (SHUTDOWN,          "shutdown",  NODE,    SHUTDOWN,    RECOVER,   ALWAYS,  FALSE, NULL) \
@@ -93,11 +96,11 @@ typedef struct
   ElectorTime time;
   guint64 n_events;     /* it waits until so many events have happened, if more come at its time; 0: it comes first */
   ElectorFaultKind kind;
-  ElectorNodeId node;   /* loss, delay, duplicate: 0 means all links; write: 0 means the next; stall: all nodes */
+  ElectorNodeId node;   /* loss, delay, duplicate: 0 means all links; write, read: 0 means the next; stall: all nodes */
   ElectorNodeId peer;   /* where the link from node leads; loss, delay, duplicate: 0 means all links of node */
   gboolean one_way;     /* cut, restore, loss, delay, duplicate: only from node to peer */
   guint per_million;    /* loss, duplicate; clock: its rate */
-  ElectorRange delay;   /* delay; writes: how often, 0 for never */
+  ElectorRange delay;   /* delay; writes, reads: how often, 0 for never */
   gboolean on;          /* fencing, hold */
   const char *word;     /* the message's type, or the timer; static, from the protocol */
   guint ordinal;        /* which of several such messages, by arrival; 0 and 1: the first */
@@ -123,6 +126,19 @@ ElectorFaultKind elector_fault_kind_for_kill (const ElectorProtocol *protocol);
 const char *elector_fault_kind_get_word (ElectorFaultKind kind);
 gboolean elector_fault_kind_is_listable (ElectorFaultKind kind);
 gboolean elector_fault_kind_names_message (ElectorFaultKind kind);
+
+static inline gboolean
+elector_fault_kind_is_read (ElectorFaultKind kind)
+{
+  return kind == ELECTOR_FAULT_READ || kind == ELECTOR_FAULT_READS;
+}
+
+/* Whether it only makes the client write or read, and so does no harm. */
+static inline gboolean
+elector_fault_kind_is_request (ElectorFaultKind kind)
+{
+  return kind == ELECTOR_FAULT_WRITE || kind == ELECTOR_FAULT_WRITES || elector_fault_kind_is_read (kind);
+}
 
 /* For a record for which elector_record_is_fault() holds. */
 ElectorDisturbance elector_record_get_disturbance (const ElectorRecord *self);

@@ -23,6 +23,22 @@ elector_verdict_get_mark (ElectorVerdict self)
   return marks[self];
 }
 
+static ElectorConflict
+get_conflict (const ElectorFinding *self)
+{
+  return elector_witness_get_conflict ((ElectorWitness) { self->node, self->peer, self->a, self->b });
+}
+
+static const char *
+name_conflict (ElectorConflictKind kind)
+{
+  if (kind == ELECTOR_CONFLICT_STALE)
+    return _("A stale read");
+  if (kind == ELECTOR_CONFLICT_DISCARDED)
+    return _("A read of a discarded write");
+  return kind == ELECTOR_CONFLICT_UNWRITTEN ? _("A read of an unwritten value") : _("Two reads conflict");
+}
+
 static char *
 format_words (const ElectorFinding *self, ElectorProperty property, const ElectorConfig *config)
 {
@@ -58,6 +74,8 @@ format_words (const ElectorFinding *self, ElectorProperty property, const Electo
       return g_strdup_printf (_("A leader lacks committed entry %u"), self->a);
     case ELECTOR_PROPERTY_LOG_MATCHING:
       return g_strdup (_("Two logs do not match"));
+    case ELECTOR_PROPERTY_LINEARIZABLE:
+      return g_strdup (name_conflict (get_conflict (self).kind));
     case ELECTOR_N_PROPERTIES:
     default:
       g_return_val_if_reached (NULL);
@@ -143,6 +161,32 @@ format_pair (const ElectorFinding *self, const ElectorConfig *config)
                           elector_config_get_id (config, self->peer));
 }
 
+/* Names the operations that cannot be ordered. */
+static char *
+format_conflict (ElectorConflict conflict, const ElectorConfig *config)
+{
+  guint32 node = elector_config_get_id (config, conflict.read.node), value = conflict.value;
+  guint32 peer = elector_config_get_id (config, conflict.other_read.node), other = conflict.other_value;
+
+  switch ((int) conflict.kind)
+    {
+    case ELECTOR_CONFLICT_UNWRITTEN:
+      return g_strdup_printf (_("node %u returned x = %u, although no write of that value had been sent"), node, value);
+    case ELECTOR_CONFLICT_STALE:
+      return g_strdup_printf (_("node %u returned x = %u, although x = %u had been accepted before the read was sent"),
+                              node, value, other);
+    case ELECTOR_CONFLICT_REGRESSED:
+      return g_strdup_printf (_("node %u returned x = %u, although node %u had returned the newer x = %u before the "
+                                "read was sent"), node, value, peer, other);
+    case ELECTOR_CONFLICT_DISCARDED:
+      return g_strdup_printf (_("node %u returned x = %u, but the cluster discarded that write, and node %u then "
+                                "returned x = %u"), peer, other, node, value);
+    default:
+      return g_strdup_printf (_("node %u returned x = %u after x = %u had been accepted or read, and node %u returned "
+                                "x = %u after x = %u had been accepted or read"), peer, other, value, node, value, other);
+    }
+}
+
 /* Which nodes, writes or numbers the verdict rests on. */
 static char *
 format_evidence (const ElectorFinding *self, ElectorProperty property, const ElectorConfig *config)
@@ -185,6 +229,8 @@ format_evidence (const ElectorFinding *self, ElectorProperty property, const Ele
     case ELECTOR_PROPERTY_LOG_MATCHING:
       return g_strdup_printf (_("nodes %u and %u had the same term at index %u, but not at index %u"), node, peer,
                               self->a, self->b);
+    case ELECTOR_PROPERTY_LINEARIZABLE:
+      return format_conflict (get_conflict (self), config);
     default:
       return format_deposal (self, config);
     }
@@ -247,6 +293,9 @@ format (const ElectorFinding *self, ElectorProperty property, const ElectorConfi
      * no leader, since 0.80 s." */
     return g_strdup_printf (_("%s: %s, since %s."), words, evidence, since);
   promise = format_promise (self, property, config);
+  if (property == ELECTOR_PROPERTY_LINEARIZABLE)
+    /* Translators: "A stale read", its time, the evidence, and what the algorithm guarantees */
+    return g_strdup_printf (_("%s at %s: %s. %s"), words, since, evidence, promise);
   /* Translators: what is wrong, the evidence, since when, and what the algorithm promises about it */
   return g_strdup_printf (_("%s: %s, since %s. %s"), words, evidence, since, promise);
 }

@@ -12,6 +12,7 @@
 #pragma once
 
 #include "base/json.h"
+#include "core/client.h"
 #include "core/entries.h"
 #include "core/protocol.h"
 
@@ -22,6 +23,10 @@ typedef struct
   ElectorNodeId node;
   ElectorEntries log;        /* its whole log, from the trace; for a message, as of the end of the step that sent it */
   const ElectorInput *input; /* of the step that is shown */
+
+  /* Of ElectorWaitingRead, or NULL: the client's waiting reads before the step, by arrival. For the state after the step,
+   * it also has the one that the step defers, and still has those that the step answers. */
+  const GArray *reads;
 } ElectorConversion;
 
 /* The values are encoded as in src/script/host/plain_data.py; the functions below help with that. */

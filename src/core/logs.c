@@ -10,6 +10,7 @@ elector_logs_init (ElectorLogs *self, guint n_nodes)
     .n_nodes = n_nodes,
     .commits = g_array_new (FALSE, FALSE, sizeof (ElectorCommit)),
     .writes = g_array_new (FALSE, FALSE, sizeof (ElectorLoggedWrite)),
+    .appended = g_byte_array_new (),
   };
 }
 
@@ -23,6 +24,7 @@ elector_logs_copy (ElectorLogs *self, const ElectorLogs *other)
   self->n_nodes = other->n_nodes;
   self->commits = g_array_copy (other->commits);
   self->writes = g_array_copy (other->writes);
+  self->appended = g_byte_array_append (g_byte_array_new (), other->appended->data, other->appended->len);
   self->is_unknown = other->is_unknown;
 }
 
@@ -33,6 +35,7 @@ elector_logs_clear (ElectorLogs *self)
   g_clear_pointer (&self->nodes, g_free);
   g_clear_pointer (&self->commits, g_array_unref);
   g_clear_pointer (&self->writes, g_array_unref);
+  g_clear_pointer (&self->appended, g_byte_array_unref);
 }
 
 /* The runs are shared, and do not count. */
@@ -124,6 +127,78 @@ elector_logs_count_committed (const ElectorLogs *self, ElectorEntries log)
         count = MAX (count, elector_entries_count_common (log, entries));
     }
   return count;
+}
+
+static gboolean
+holds_write (ElectorEntries entries, const ElectorLoggedWrite *write)
+{
+  return write->index <= entries.length && elector_entries_get_term (entries, write->index) == write->term;
+}
+
+/* Marks a write as appended, and returns whether it already was. */
+static gboolean
+mark_appended (ElectorLogs *self, guint32 number)
+{
+  guint8 bit = (guint8) (1U << number % 8);
+  gboolean was_appended = FALSE;
+
+  while (self->appended->len <= number / 8)
+    g_byte_array_append (self->appended, &(guint8) { 0 }, 1);
+  was_appended = (self->appended->data[number / 8] & bit) != 0;
+  self->appended->data[number / 8] |= bit;
+  return was_appended;
+}
+
+void
+elector_logs_note_write (ElectorLogs *self, ElectorLoggedWrite write, ElectorEntries log)
+{
+  /* The marks spare all other writes a search of the whole history. */
+  gboolean is_duplicate = mark_appended (self, write.number);
+
+  for (guint i = self->writes->len; is_duplicate && !write.is_repeated && i-- > 0;)
+    {
+      const ElectorLoggedWrite *earlier = &g_array_index (self->writes, ElectorLoggedWrite, i);
+
+      write.is_repeated = earlier->number == write.number && earlier->index < write.index && holds_write (log, earlier);
+    }
+  g_array_append_val (self->writes, write);
+}
+
+/* The entries of one log were appended in the order of their indices, so the newest write that it holds is its last. */
+guint32
+elector_logs_find_value (const ElectorLogs *self, ElectorEntries entries, const ElectorTermLeader *owner)
+{
+  for (guint i = self->writes->len; i-- > 0;)
+    {
+      const ElectorLoggedWrite *write = &g_array_index (self->writes, ElectorLoggedWrite, i);
+      gboolean is_of_rival = owner != NULL && write->term == owner->term && write->node != owner->node;
+
+      if (!write->is_repeated && !is_of_rival && holds_write (entries, write))
+        return write->number;
+    }
+  return 0;
+}
+
+/* Terms never decrease along a log. So an entry that the committed ones lack cannot follow one of a later term. */
+gboolean
+elector_logs_exclude_write (const ElectorLogs *self, guint32 number)
+{
+  ElectorEntries committed = { 0 };
+  gboolean was_appended = FALSE;
+
+  if (self->commits->len > 0)
+    committed = g_array_index (self->commits, ElectorCommit, self->commits->len - 1).entries;
+  for (guint i = 0; i < self->writes->len; i++)
+    {
+      const ElectorLoggedWrite *copy = &g_array_index (self->writes, ElectorLoggedWrite, i);
+
+      if (copy->number != number)
+        continue;
+      if (holds_write (committed, copy) || elector_entries_get_term (committed, committed.length) <= copy->term)
+        return FALSE;
+      was_appended = TRUE;
+    }
+  return was_appended && !self->is_unknown;
 }
 
 const ElectorLoggedWrite *

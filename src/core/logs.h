@@ -20,6 +20,9 @@ typedef struct
   guint32 next_index;        /* the nextIndex that a leader keeps for this node, or 0 */
   ElectorNodeId next_leader; /* that leader; it may have stepped down since */
   guint32 next_term;         /* its term then */
+  ElectorNodeId author;      /* the node itself if it appended its last entry, or else the sender of that entry */
+  ElectorEntries last_read;  /* the entries from which it last answered a read */
+  guint32 last_value;        /* the x that they give */
 } ElectorNodeLog;
 
 typedef struct
@@ -29,6 +32,7 @@ typedef struct
   guint n_nodes;
   GArray *commits; /* of ElectorCommit, sorted by term; each adds entries to the one before it */
   GArray *writes;  /* of ElectorLoggedWrite, in the order in which they were appended */
+  GByteArray *appended; /* bit n: some leader has appended write n */
   gboolean is_unknown;
 } ElectorLogs;
 
@@ -50,6 +54,17 @@ const ElectorCommit *elector_logs_note_commit (ElectorLogs *self, const ElectorC
 
 /* Returns how many entries of a log some node has committed at some time. */
 guint32 elector_logs_count_committed (const ElectorLogs *self, ElectorEntries log);
+
+/* Adds a write that a leader has just appended as the last entry of log. */
+void elector_logs_note_write (ElectorLogs *self, ElectorLoggedWrite write, ElectorEntries log);
+
+/* Returns the x that some entries give: the number of the last write among them that is no repeated copy, or else 0.
+ * Two leaders of one term can append different writes at the same index. If owner is not NULL, the entries of its term
+ * are taken to be those of its node. */
+guint32 elector_logs_find_value (const ElectorLogs *self, ElectorEntries entries, const ElectorTermLeader *owner);
+
+/* Whether a write was appended, and the committed entries rule out that it is ever committed. */
+gboolean elector_logs_exclude_write (const ElectorLogs *self, guint32 number);
 
 /* These return NULL if there is no such write. Borrowed. */
 const ElectorLoggedWrite *elector_logs_find_write (const ElectorLogs *self, guint32 index, guint32 term);

@@ -1,4 +1,5 @@
 core_sources = files(
+  'client-history.c',
   'clock.c',
   'effects.c',
   'entries.c',

@@ -182,6 +182,19 @@ has_matching_logs (const ElectorClusterView *view, ElectorWitness *violation)
   return TRUE;
 }
 
+/* core/client-history.h has the definition, because it needs the order of past events. */
+static gboolean
+is_linearizable (const ElectorClusterView *view, ElectorWitness *violation)
+{
+  const ElectorConflict *conflict = view->conflict;
+
+  if (conflict == NULL || conflict->kind == ELECTOR_CONFLICT_NONE)
+    return TRUE;
+  *violation = (ElectorWitness) { conflict->read.node, conflict->other_read.node, conflict->value,
+                                  conflict->other_value | (guint32) conflict->kind << ELECTOR_CONFLICT_KIND_SHIFT };
+  return FALSE;
+}
+
 static const struct
 {
   const char *id;
@@ -202,6 +215,7 @@ static const struct
                                              has_complete_leaders },
   [ELECTOR_PROPERTY_LOG_MATCHING] = { "log-matching", N_ ("Logs that share an entry are identical up to it"),
                                       has_matching_logs },
+  [ELECTOR_PROPERTY_LINEARIZABLE] = { "linearizable", N_ ("Reads and writes are linearizable"), is_linearizable },
 };
 
 gboolean

@@ -8,6 +8,7 @@
 
 #pragma once
 
+#include "core/client-history.h"
 #include "core/entries.h"
 #include "core/protocol.h"
 #include "core/status.h"
@@ -22,7 +23,10 @@
 /* The properties that have a predicate here. */
 #define ELECTOR_SAFETY_PROPERTIES \
   (ELECTOR_PROPERTY_BIT (SINGLE_LEADER) | ELECTOR_PROPERTY_BIT (TERM_LEADER) | ELECTOR_PROPERTY_BIT (TERM_VOTE) \
-   | ELECTOR_PROPERTY_BIT (WRITES) | ELECTOR_LOG_PROPERTIES)
+   | ELECTOR_PROPERTY_BIT (WRITES) | ELECTOR_PROPERTY_BIT (LINEARIZABLE) | ELECTOR_LOG_PROPERTIES)
+
+/* The model checker sends no reads, so it knows only the properties before this one. */
+#define ELECTOR_N_MODEL_PROPERTIES ELECTOR_PROPERTY_LINEARIZABLE
 
 /* The last term in which a node has voted. It is history, so it survives a crash. */
 typedef struct
@@ -66,6 +70,7 @@ typedef struct
   guint8 is_lost : 1;        /* The newest leader lacks it, or it is overwritten. */
   guint8 was_lost : 1;       /* It has violated the property, even if a later leader has it. */
   guint8 is_overwritten : 1; /* in the resource, and so for good */
+  guint8 is_repeated : 1;    /* An earlier entry of its log is a copy of the same write, so it does not set x. */
   guint32 loss;              /* ElectorSafety.n_losses when it was last lost */
 } ElectorLoggedWrite;
 
@@ -76,7 +81,8 @@ typedef struct
  *   writes: node overwrote write a, or led without it; peer had accepted it; b: how many were lost
  *   commit-majority: node commits entry a, which only b nodes store
  *   leader-completeness: node leads without entry a, which peer committed in term b
- *   log-matching: the logs of node and peer have the same term at index a, and differ at index b */
+ *   log-matching: the logs of node and peer have the same term at index a, and differ at index b
+ *   linearizable: node returned x = a; peer is the other node that answered a read, or 0; b: see below */
 typedef struct
 {
   ElectorNodeId node;
@@ -84,6 +90,20 @@ typedef struct
   guint32 a;
   guint32 b;
 } ElectorWitness;
+
+/* For linearizable, b has the other value of an ElectorConflict, and above that its kind. */
+#define ELECTOR_CONFLICT_KIND_SHIFT 29
+
+/* Returns the conflict that such a witness stands for, without the numbers of the reads. */
+static inline ElectorConflict
+elector_witness_get_conflict (ElectorWitness self)
+{
+  return (ElectorConflict) { .kind = (ElectorConflictKind) (self.b >> ELECTOR_CONFLICT_KIND_SHIFT),
+                             .read.node = self.node,
+                             .value = self.a,
+                             .other_read.node = self.peer,
+                             .other_value = self.b & ((1U << ELECTOR_CONFLICT_KIND_SHIFT) - 1) };
+}
 
 /* A caller may leave out what the property does not read, and the history that it has already checked. */
 typedef struct
@@ -100,6 +120,7 @@ typedef struct
   const ElectorLoggedWrite *writes;
   guint n_writes;
   ElectorWitness overwritten; /* the resource's own report of a lost write (core/client.h); b is 0 if it has none */
+  const ElectorConflict *conflict; /* what the client's history has reported, or NULL */
 } ElectorClusterView;
 
 /* Whether a safety property holds. If not, violation gets the evidence. */

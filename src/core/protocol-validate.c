@@ -160,7 +160,8 @@ check_messages (const ElectorProtocol *self, GError **error)
         return FALSE;
     }
   return check_mask ("quiet_messages", self->quiet_messages, self->messages.length, error)
-         && check_value ("write_message", self->write_message < self->messages.length, error);
+         && check_value ("write_message", self->write_message < self->messages.length, error)
+         && check_value ("read_message", self->read_message < self->messages.length, error);
 }
 
 static gboolean

@@ -321,7 +321,8 @@ elector_protocol_get_meaning (const ElectorProtocol *self, guint type, guint fla
   ElectorMeaning meaning = self->meanings != NULL ? (ElectorMeaning) self->meanings[type] : ELECTOR_MEANING_OTHER;
   /* A script's message lacks the flag only if one of its fields says no. */
   gboolean can_refuse = meaning == ELECTOR_MEANING_YES || meaning == ELECTOR_MEANING_HEARD
-                        || (meaning == ELECTOR_MEANING_OTHER && self->script != NULL);
+                        || (meaning == ELECTOR_MEANING_OTHER && self->script != NULL
+                            && !elector_protocol_is_client_message (self, type));
 
   if (can_refuse && self->consent != 0 && (flags & self->consent) == 0)
     return (flags & self->read_flag) != 0 ? ELECTOR_MEANING_OTHER : ELECTOR_MEANING_NO;

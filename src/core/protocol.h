@@ -47,6 +47,7 @@ struct _ElectorConfig
   const struct ElectorNodeIds *ids;    /* what users call the nodes, and the ring order; NULL: 1 .. n. core/node-ids.h */
   ElectorTime time_unit;               /* for scripts in a lockstep search: the length of a round; otherwise 0 */
   const struct ElectorGiven *given;    /* the state that the nodes begin with, or NULL; core/given.h */
+  gboolean omits_reads; /* No read will come, so a node can leave out the state that only reads need. */
 };
 
 static inline gboolean
@@ -105,6 +106,9 @@ typedef enum
   /* Before it boots, the node takes its persistent state from config->given, and reports it. It sends nothing and sets
    * no timer. Only a protocol with loads_log or loads_zxid gets this input, and only if that is given. */
   ELECTOR_INPUT_LOAD,
+
+  /* A client's read has come to this node, in any role. Only a protocol with has_reads gets this input. */
+  ELECTOR_INPUT_READ,
 } ElectorInputKind;
 
 typedef struct
@@ -112,7 +116,11 @@ typedef struct
   ElectorInputKind kind;
   ElectorNodeId node;           /* to whom it happens */
   const ElectorConfig *config;  /* borrowed for the call */
-  guint timer;                  /* ELECTOR_INPUT_TIMER: which */
+  union
+  {
+    guint timer;                /* ELECTOR_INPUT_TIMER: which */
+    guint32 read;               /* ELECTOR_INPUT_READ: its number */
+  };
   ElectorNodeId target;         /* ELECTOR_INPUT_TRANSFER: to whom */
   ElectorMessage message;       /* ELECTOR_INPUT_MESSAGE */
   ElectorTime clock;            /* the node's clock in a simulation; 0 in the model checker. See reads_clock. */
@@ -333,6 +341,47 @@ elector_effects_commit (ElectorEffects *self, guint32 position)
 #define ELECTOR_COMMIT_DEFERS 1       /* The write that it has just got waits. */
 #define ELECTOR_COMMIT_TAKES_OLDEST 2 /* It accepts the oldest write that waits. */
 
+/* A follower takes over its leader's commit index; see ELECTOR_COMMIT_LEARNED. */
+static inline void
+elector_effects_learn_commit (ElectorEffects *self, guint32 position)
+{
+  ElectorRecord *effect = elector_effects_add (self, ELECTOR_RECORD_COMMIT, 0);
+
+  effect->code = ELECTOR_COMMIT_LEARNED;
+  effect->a = position;
+}
+
+/* What a node does with a read. Without any of these, the read waits until a later step of any node responds to it. */
+typedef enum
+{
+  ELECTOR_READ_ANSWER_VALUE,    /* It returns the argument. */
+  ELECTOR_READ_ANSWER_INDEX,    /* It returns the last write in its log up to the index that the argument gives. */
+  ELECTOR_READ_REFUSE,
+  ELECTOR_READ_FORWARD,         /* It passes the read of this step to its leader, or refuses it if it cannot. */
+  ELECTOR_READ_DEFER,           /* The world keeps the read of this step under a ticket, which is the argument. */
+  ELECTOR_READ_ANSWER_DEFERRED, /* see elector_effects_answer_deferred() */
+} ElectorReadAction;
+
+static inline void
+elector_effects_read (ElectorEffects *self, ElectorReadAction action, guint32 read, guint32 argument)
+{
+  ElectorRecord *effect = elector_effects_add (self, ELECTOR_RECORD_ANSWER, action);
+
+  effect->a = read;
+  *(action == ELECTOR_READ_ANSWER_INDEX ? &effect->c : &effect->b) = argument;
+}
+
+/* Answers the node's deferred reads with tickets from 1 to last_ticket, from its log up to index. A state of fixed size
+ * then needs no list of reads. The deferred reads fail if the node steps down first. */
+static inline void
+elector_effects_answer_deferred (ElectorEffects *self, guint32 last_ticket, guint32 index)
+{
+  ElectorRecord *effect = elector_effects_add (self, ELECTOR_RECORD_ANSWER, ELECTOR_READ_ANSWER_DEFERRED);
+
+  effect->b = last_ticket;
+  effect->c = index;
+}
+
 /* What the monitor can watch; core/property.h has the definitions. */
 typedef enum
 {
@@ -346,6 +395,7 @@ typedef enum
   ELECTOR_PROPERTY_COMMIT_MAJORITY,     /* no node commits an entry that no majority stores */
   ELECTOR_PROPERTY_LEADER_COMPLETENESS, /* a leader has every entry that was committed in an earlier term */
   ELECTOR_PROPERTY_LOG_MATCHING,        /* logs with an entry of the same index and term are equal before it */
+  ELECTOR_PROPERTY_LINEARIZABLE,        /* each write and read seems to take effect at one moment while it lasts */
   ELECTOR_N_PROPERTIES
 } ElectorProperty;
 
@@ -430,6 +480,7 @@ typedef struct
   const char *title;      /* its textbook name, like "Pre-vote"; marked for translation. NULL: the summary is shown */
   ElectorRuleKind kind;
   gboolean is_for_shutdown; /* It changes no run without a shutdown, so the model checker saves the states it adds. */
+  gboolean is_for_reads;    /* It changes no run without a read, and so no model check and no forecast. */
 } ElectorRule;
 
 /* Whether an option takes something away from the algorithm, rather than adding to it. */
@@ -461,6 +512,7 @@ typedef enum
   ELECTOR_BEAT_IF_SELF_VOTED,  /* like IF_RUN, and the node has voted for itself in its term */
   ELECTOR_BEAT_IF_ANSWER_LOST, /* like IF_RUN, and a "yes" to the node was dropped since it last started an election */
   ELECTOR_BEAT_IF_ANSWER_SENT, /* like IF_RUN, and a "yes" was sent to the node since then */
+  ELECTOR_BEAT_IF_SINGLE_READ, /* like IF_RUN, and the node handles a read of the user, and has peers */
   ELECTOR_N_BEAT_CONDITIONS
 } ElectorBeatCondition;
 
@@ -738,7 +790,20 @@ struct _ElectorProtocol
   const struct ElectorListingConverter *converter;
 
   ElectorTolerance tolerance; /* Elector sets it for a user's program. */
+
+  gboolean has_reads; /* whether step() gets ELECTOR_INPUT_READ */
+  guint read_message; /* like write_message, for a read that a node forwards */
+
+  /* The types of quiet messages, as bits, whose extra values a trace leaves out to save memory. May be NULL. */
+  guint64 (*get_terse_messages) (const ElectorConfig *config);
 };
+
+/* Whether messages of this type carry a client's write or read. The world handles those, and no step() gets them. */
+static inline gboolean
+elector_protocol_is_client_message (const ElectorProtocol *self, guint type)
+{
+  return type != 0 && (type == self->write_message || type == self->read_message);
+}
 
 static inline gboolean
 elector_config_handles_shutdown (const ElectorConfig *self)

@@ -56,6 +56,8 @@ static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS + 1] = {
                                N_("The resource rejects writes with old tokens."),
                                N_("Fencing has no effect: this algorithm has no terms.") },
   [ELECTOR_RECORD_WRITE] = { N_("The client sends write {a} to node {node}.") },
+  [ELECTOR_RECORD_READS] = { N_("The client stops reading."), N_("The client reads every {a:time}.") },
+  [ELECTOR_RECORD_READ] = { N_("The client sends read {a} to node {node}.") },
   [ELECTOR_RECORD_DELIVER] = { N_("Node {node} receives {message} from node {peer}."),
                                N_("The {message} from node {peer} is delivered to node {node} immediately.") },
   [ELECTOR_RECORD_TIMER] = { N_("Node {node}: the {timer} timer expires."),
@@ -105,7 +107,18 @@ static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS + 1] = {
     [ELECTOR_REFUSAL_FENCED] = N_("Write {a} from node {node} is fenced off: its term {c} is older than term {b}."),
     [ELECTOR_N_REFUSALS] = N_("Write {a} from node {node} is fenced off: its token {c} is older than token {b}."),
   },
+  [ELECTOR_RECORD_ANSWER] = { N_("Node {node} answers read {a} with x = {b}.") },
+  [ELECTOR_RECORD_REFUSE_READ] = {
+    [ELECTOR_REFUSAL_DOWN] = N_("Read {a} fails: node {node} does not answer."),
+    [ELECTOR_REFUSAL_NO_LEADER] = N_("Read {a} fails: node {node} knows no leader."),
+    [ELECTOR_REFUSAL_NOT_ME] = N_("Read {a} fails: node {node} is not the leader."),
+    [ELECTOR_REFUSAL_BUSY] = N_("Read {a} fails: node {node} refuses it."),
+    [ELECTOR_REFUSAL_DEPOSED] = N_("Read {a} fails: node {node} lost leadership before answering it."),
+    [ELECTOR_REFUSAL_GIVEN_UP] = N_("The client gives up read {a}, because it waits for at most 1,000 reads."),
+  },
 };
+
+G_STATIC_ASSERT (ELECTOR_MAX_WAITING_READS == 1000); /* as the text above says */
 
 static guint
 get_case (const ElectorRecord *self, const ElectorConfig *config)
@@ -136,6 +149,7 @@ get_case (const ElectorRecord *self, const ElectorConfig *config)
       return (config->protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0 ? 1 : 3;
     case ELECTOR_RECORD_HOLD:
     case ELECTOR_RECORD_WRITES:
+    case ELECTOR_RECORD_READS:
       return self->a != 0;
     case ELECTOR_RECORD_DELIVER:
     case ELECTOR_RECORD_DUPLICATE:
@@ -156,6 +170,7 @@ get_case (const ElectorRecord *self, const ElectorConfig *config)
     case ELECTOR_RECORD_TIMER:
       return config->start != 0 && g_str_equal (config->protocol->timers.ids[self->detail], "log");
     case ELECTOR_RECORD_DROP:
+    case ELECTOR_RECORD_REFUSE_READ:
       return (guint8) self->code;
     case ELECTOR_RECORD_REFUSE:
       if ((guint8) self->code == ELECTOR_REFUSAL_FENCED && elector_protocol_has_tokens (config->protocol))

@@ -10,7 +10,7 @@
 const char *const elector_record_ids[ELECTOR_N_RECORDS] = { ELECTOR_RECORDS (ID) };
 const char *const elector_drop_reason_ids[ELECTOR_N_DROPS] = { "crashed", "cut", "lost", "taken" };
 const char *const elector_refusal_ids[ELECTOR_N_REFUSALS] = { "down", "no-leader", "not-me", "busy", "deposed",
-                                                              "fenced" };
+                                                              "fenced", "given-up" };
 
 static gboolean
 is_by_hand (const ElectorRecord *self)
@@ -44,6 +44,7 @@ elector_record_is_notable (const ElectorRecord *self, const ElectorProtocol *pro
     case ELECTOR_RECORD_ERROR:
     case ELECTOR_RECORD_START:
     case ELECTOR_RECORD_WRITES:
+    case ELECTOR_RECORD_READS:
     case ELECTOR_RECORD_FENCING:
     case ELECTOR_RECORD_VERDICT:
       return TRUE;
@@ -52,6 +53,9 @@ elector_record_is_notable (const ElectorRecord *self, const ElectorProtocol *pro
     case ELECTOR_RECORD_REFUSE:
       return (guint8) self->code == ELECTOR_REFUSAL_FENCED || is_by_hand (self);
     case ELECTOR_RECORD_WRITE:
+    case ELECTOR_RECORD_READ:
+    case ELECTOR_RECORD_ANSWER:
+    case ELECTOR_RECORD_REFUSE_READ:
       return is_by_hand (self);
     case ELECTOR_RECORD_CRASH:
       return (self->code & ELECTOR_RECORD_FAILED) == 0;

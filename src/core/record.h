@@ -36,6 +36,8 @@
   RECORD (WRITES, "writes")        /* the client writes every a microseconds; 0: no more */ \
   RECORD (FENCING, "fencing")      /* the resource turns older terms away: a */ \
   RECORD (WRITE, "write")          /* the client gives its write a to node; code: BY_HAND */ \
+  RECORD (READS, "reads")          /* the client reads every a microseconds; 0: no more */ \
+  RECORD (READ, "read")            /* the client sends its read a to node; code: BY_HAND */ \
   RECORD (DELIVER, "deliver")      /* to node, from peer; detail: type, a: slot, c: its first value, cause: the */ \
                                    /* SEND */ \
   RECORD (TIMER, "timer")          /* node's timer detail ran out */ \
@@ -55,12 +57,15 @@
   RECORD (VOTE, "vote")            /* node votes for peer in its term c */ \
   RECORD (LOG, "log")              /* node's log has a entries, the last one of term c. code: EXACT if the */ \
                                    /* first b entries are as before, and all others are of term c */ \
-  RECORD (COMMIT, "commit")        /* node knows that the first a entries of its log are committed */ \
+  RECORD (COMMIT, "commit")        /* node knows that the first a entries of its log are committed; code: LEARNED */ \
   RECORD (VALUE, "value")          /* node's own value detail (see ElectorValue) is a */ \
   RECORD (ACCEPT, "accept")        /* node, in term c, accepts write a, which takes the place of peer's write b, if */ \
                                    /* any; code: BY_HAND */ \
   RECORD (REFUSE, "refuse")        /* node, in term c, does not accept write a; code: ElectorRefusal, BY_HAND; b: */ \
                                    /* the newest term that the resource has seen */ \
+  RECORD (ANSWER, "answer")        /* node answers read a with x = b; code: BY_HAND, and FROM_LOG if b is the last */ \
+                                   /* write in its log up to index c */ \
+  RECORD (REFUSE_READ, "refuse-read") /* read a ends at node without a value; code: ElectorRefusal, BY_HAND */ \
   RECORD (VERDICT, "verdict")      /* property detail: the judge's verdict is code; node, peer, a, b: its evidence, */ \
                                    /* c: for how many microseconds it has been so */ \
   RECORD (SHUTDOWN, "shutdown")    /* node is shut down gracefully; its last step and a GRACEFUL CRASH follow */ \
@@ -92,7 +97,7 @@ typedef enum
 } ElectorDropReason;
 
 /* Set in the code of a DELIVER or a DUPLICATE that somebody brought about: it is a fault, and a head. Also set in that
- * of a write that somebody asked for. */
+ * of a write or a read that somebody asked for. */
 #define ELECTOR_RECORD_BY_HAND (1 << 8)
 
 /* Set in the code of the CRASH that completes a SHUTDOWN, which is its cause. */
@@ -115,6 +120,14 @@ typedef enum
 
 /* Set in the code of a SHUTDOWN that is not graceful: the process is killed, and its connections close. */
 #define ELECTOR_RECORD_KILLED (1 << 15)
+
+/* Set in the code of an ANSWER whose value comes from the node's log. The world keeps no logs, so it leaves the value
+ * open. A trace fills it in; any other sink asks elector_safety_find_answer(). */
+#define ELECTOR_ANSWER_FROM_LOG 1
+
+/* Set in the code of a COMMIT that only repeats the commit of a leader whose whole log the node has copied. The monitor
+ * has judged the leader's commit, and does not judge this one. */
+#define ELECTOR_COMMIT_LEARNED 1
 
 typedef struct
 {

@@ -14,6 +14,8 @@ elector_safety_init (ElectorSafety *self, const ElectorConfig *config)
     .leaders = g_array_new (FALSE, FALSE, sizeof (ElectorTermLeader)),
   };
   elector_logs_init (&self->logs, config->n_nodes);
+  if (config->protocol->has_reads)
+    elector_client_history_init (&self->history);
 }
 
 /* Makes self, which is initialized or zero, equal to other. */
@@ -26,6 +28,8 @@ elector_safety_copy (ElectorSafety *self, const ElectorSafety *other)
   self->leaders = g_array_copy (other->leaders);
   self->logs = (ElectorLogs) { 0 };
   elector_logs_copy (&self->logs, &other->logs);
+  self->history = (ElectorClientHistory) { 0 };
+  elector_client_history_copy (&self->history, &other->history);
 }
 
 void
@@ -34,13 +38,14 @@ elector_safety_clear (ElectorSafety *self)
   g_clear_pointer (&self->nodes, g_free);
   g_clear_pointer (&self->leaders, g_array_unref);
   elector_logs_clear (&self->logs);
+  elector_client_history_clear (&self->history);
 }
 
 gsize
 elector_safety_get_memory (const ElectorSafety *self)
 {
   return self->n_nodes * sizeof *self->nodes + self->leaders->len * sizeof (ElectorTermLeader)
-         + elector_logs_get_memory (&self->logs);
+         + elector_logs_get_memory (&self->logs) + elector_client_history_get_memory (&self->history);
 }
 
 /* --- Folding --- */
@@ -87,6 +92,7 @@ set_log (ElectorSafety *self, const ElectorRecord *record, ElectorEntries before
   guint32 n_kept = elector_logs_note_change (&self->logs, record->node, before, after, record->time);
 
   node->log = after;
+  self->logs.nodes[record->node - 1].author = node->status.role == ELECTOR_ROLE_LEADER ? record->node : self->sender;
   if (n_kept < before.length)
     {
       node->commit = MIN (node->commit, n_kept);
@@ -114,7 +120,7 @@ fold_log (ElectorSafety *self, const ElectorRecord *record)
     {
       ElectorLoggedWrite write = { self->write, node->log.length, record->c, record->node };
 
-      g_array_append_val (self->logs.writes, write);
+      elector_logs_note_write (&self->logs, write, node->log);
       self->write = 0;
     }
 }
@@ -140,6 +146,8 @@ fold_commit (ElectorSafety *self, const ElectorRecord *record)
   if (commit.entries.length == 0)
     return;
   node->commit = commit.entries.length;
+  if (record->code == ELECTOR_COMMIT_LEARNED)
+    return;
   if (self->protocol->commit_rule != ELECTOR_COMMIT_IN_SYNC
       && elector_entries_count_common (commit.entries, self->on_majority) < node->commit)
     {
@@ -221,6 +229,8 @@ fold_accept (ElectorSafety *self, const ElectorRecord *record)
   ElectorLoggedWrite *replaced = record->b != 0 ? elector_logs_find_number (&self->logs, record->b) : NULL;
 
   self->write = self->write == record->a ? 0 : self->write;
+  if (self->protocol->has_reads)
+    elector_client_history_accept_write (&self->history, record->a);
   if (accepted != NULL)
     accepted->is_accepted = TRUE;
   if (accepted != NULL && accepted->index > self->nodes[record->node - 1].commit)
@@ -238,6 +248,53 @@ fold_accept (ElectorSafety *self, const ElectorRecord *record)
       set_lost (self, replaced, TRUE);
     }
   self->unchecked |= BIT (WRITES);
+}
+
+/* Whether a node has led a term. */
+static gboolean
+has_led (const ElectorSafety *self, ElectorTermLeader leader)
+{
+  for (guint i = self->leaders->len; i-- > 0;)
+    if (g_array_index (self->leaders, ElectorTermLeader, i).term == leader.term
+        && g_array_index (self->leaders, ElectorTermLeader, i).node == leader.node)
+      return TRUE;
+  return FALSE;
+}
+
+/* A node that lags behind answers from the same entries again and again, so the last value is kept. */
+guint32
+elector_safety_find_answer (ElectorSafety *self, const ElectorRecord *answer)
+{
+  ElectorNodeLog *known = &self->logs.nodes[answer->node - 1];
+  ElectorEntries log = self->nodes[answer->node - 1].log;
+  ElectorEntries entries = elector_entries_get_prefix (log, answer->c);
+  ElectorTermLeader owner = { elector_entries_get_term (log, log.length), known->author };
+  gboolean may_have_rival = (self->violated & BIT (TERM_LEADER)) != 0 && has_led (self, owner);
+
+  if ((answer->code & ELECTOR_ANSWER_FROM_LOG) == 0)
+    return answer->b;
+  if (entries.last != known->last_read.last || entries.length != known->last_read.length)
+    {
+      known->last_read = entries;
+      known->last_value = elector_logs_find_value (&self->logs, entries, may_have_rival ? &owner : NULL);
+    }
+  return known->last_value;
+}
+
+static void
+fold_answer (ElectorSafety *self, const ElectorRecord *record)
+{
+  ElectorAnsweredRead read = { record->a, record->node };
+  ElectorConflict *conflict = &self->last_answer;
+
+  *conflict = elector_client_history_answer_read (&self->history, read, elector_safety_find_answer (self, record));
+  if (conflict->kind == ELECTOR_CONFLICT_NONE || self->first_conflict.kind != ELECTOR_CONFLICT_NONE)
+    return;
+  /* This searches all writes, so only the conflict that becomes the evidence gets it. */
+  if (conflict->other_read.number != 0 && elector_logs_exclude_write (&self->logs, conflict->other_value))
+    conflict->kind = ELECTOR_CONFLICT_DISCARDED;
+  self->first_conflict = *conflict;
+  self->unchecked |= BIT (LINEARIZABLE);
 }
 
 static void
@@ -274,6 +331,14 @@ elector_safety_fold_change (ElectorSafety *self, const ElectorRecord *record)
       break;
     case ELECTOR_RECORD_WRITE:
       self->write = elector_status_leads (&node->status) ? record->a : 0;
+      if (self->protocol->has_reads)
+        elector_client_history_send_write (&self->history);
+      break;
+    case ELECTOR_RECORD_READ:
+      elector_client_history_send_read (&self->history);
+      break;
+    case ELECTOR_RECORD_ANSWER:
+      fold_answer (self, record);
       break;
     case ELECTOR_RECORD_REFUSE:
       self->write = self->write == record->a ? 0 : self->write;
@@ -319,6 +384,7 @@ get_view (const ElectorSafety *self)
     .n_leaders = self->leaders->len - first_leader,
     .commits = needs_all ? (gconstpointer) self->logs.commits->data : &self->new_commit,
     .n_commits = needs_all ? self->logs.commits->len : 1,
+    .conflict = &self->first_conflict,
   };
 }
 
@@ -399,6 +465,7 @@ elector_safety_check (ElectorSafety *self)
   check (self, ELECTOR_PROPERTY_TERM_LEADER, &view);
   check (self, ELECTOR_PROPERTY_TERM_VOTE, &view);
   check (self, ELECTOR_PROPERTY_LOG_MATCHING, &view);
+  check (self, ELECTOR_PROPERTY_LINEARIZABLE, &view);
   if (check (self, ELECTOR_PROPERTY_COMMIT_MAJORITY, &view) && self->committer != ELECTOR_NO_NODE)
     self->on_majority =
         elector_entries_get_prefix (self->nodes[self->committer - 1].log, self->nodes[self->committer - 1].commit);
@@ -426,6 +493,8 @@ elector_safety_has_evidence (const ElectorSafety *self, ElectorProperty property
 {
   if ((self->violated >> property & 1) != 0)
     return TRUE;
+  if (property == ELECTOR_PROPERTY_LINEARIZABLE)
+    return self->history.n_answers > 0;
   if (self->logs.is_unknown)
     return ((ELECTOR_LOG_PROPERTIES | BIT (WRITES)) >> property & 1) == 0;
   if (property == ELECTOR_PROPERTY_LOG_MATCHING)

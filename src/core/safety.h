@@ -18,6 +18,9 @@ typedef struct
   gboolean counts_term_zero; /* Otherwise a leader of term 0 is taken to have no term. */
   ElectorLogs logs;
   gboolean has_early_writes; /* A leader has accepted a write in its log before it had committed it. */
+  ElectorClientHistory history; /* kept only if the protocol has reads */
+  ElectorConflict first_conflict;
+  ElectorConflict last_answer; /* the verdict on the read that was answered last */
 
   guint32 violated; /* bit i: property i */
   ElectorWitness violations[ELECTOR_N_PROPERTIES];
@@ -55,7 +58,8 @@ elector_safety_fold (ElectorSafety *self, const ElectorRecord *record)
                           | ELECTOR_KIND (ROLE) | ELECTOR_KIND (LEADER) | ELECTOR_KIND (TERM) | ELECTOR_KIND (VOTE)
                           | ELECTOR_KIND (ENTRIES) | ELECTOR_KIND (LOG) | ELECTOR_KIND (COMMIT)
                           | ELECTOR_KIND (NEXT_INDEX) | ELECTOR_KIND (WRITE) | ELECTOR_KIND (ACCEPT)
-                          | ELECTOR_KIND (REFUSE) | ELECTOR_KIND (DELIVER);
+                          | ELECTOR_KIND (REFUSE) | ELECTOR_KIND (DELIVER) | ELECTOR_KIND (READ)
+                          | ELECTOR_KIND (ANSWER);
 #undef ELECTOR_KIND
 
   if ((changes >> record->kind & 1) == 0)
@@ -74,6 +78,9 @@ gboolean elector_safety_check (ElectorSafety *self);
  * in: it has all the entries that the leader had from earlier terms. */
 guint32 elector_safety_find_newest_log (const ElectorSafety *self, ElectorEntries *log);
 
+/* Returns the value of an ANSWER that is about to be folded. */
+guint32 elector_safety_find_answer (ElectorSafety *self, const ElectorRecord *answer);
+
 /* Returns how many accepted writes are lost now. */
 static inline guint32
 elector_safety_count_lost (const ElectorSafety *self)
@@ -81,5 +88,5 @@ elector_safety_count_lost (const ElectorSafety *self)
   return self->violations[ELECTOR_PROPERTY_WRITES].b - self->n_restored;
 }
 
-/* Whether the run has shown anything that could violate a log property, and all entries are known. */
+/* Whether the run has shown anything that could violate a property of logs or reads, and all entries are known. */
 gboolean elector_safety_has_evidence (const ElectorSafety *self, ElectorProperty property);

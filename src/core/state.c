@@ -466,6 +466,12 @@ fold_client (ElectorStateClient *self, const ElectorRecord *record)
     case ELECTOR_RECORD_REFUSE:
       self->refused++;
       return TRUE;
+    case ELECTOR_RECORD_READS:
+      self->read_interval = record->a;
+      return TRUE;
+    case ELECTOR_RECORD_REFUSE_READ:
+      self->refused_reads++;
+      return TRUE;
     default:
       return FALSE;
     }
@@ -622,5 +628,7 @@ elector_state_uses_message (const ElectorState *self, guint type)
 
   if (type != 0 && type == protocol->write_message)
     return self->client.asked > 0;
+  if (type != 0 && type == protocol->read_message)
+    return self->sent[type] > 0;
   return self->sent[type] > 0 || (spare >> type & 1) == 0;
 }

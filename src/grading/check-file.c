@@ -406,7 +406,7 @@ read_requirements (ElectorCheck *self, const ElectorKeyReader *reader, GError **
       invariants[n] = requirement_words[n].invariants;
     }
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
-    if ((ELECTOR_SAFETY_PROPERTIES >> i & 1) != 0)
+    if ((ELECTOR_SAFETY_PROPERTIES >> i & 1) != 0 && i != ELECTOR_PROPERTY_LINEARIZABLE) /* A check sends no reads. */
       {
         names[n] = elector_property_to_id ((ElectorProperty) i);
         invariants[n++] = 1u << i;
@@ -477,7 +477,7 @@ read_query (ElectorCheck *self, const ElectorKeyReader *reader, GError **error)
   ElectorQuery *query = &self->query;
   guint32 assumed = 0;
 
-  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+  for (guint i = 0; i < ELECTOR_N_MODEL_PROPERTIES; i++)
     properties[i] = elector_property_to_id ((ElectorProperty) i);
   for (guint i = 0; i < ELECTOR_N_ASSUMPTIONS; i++)
     assumptions[i] = elector_assumptions[i].id;

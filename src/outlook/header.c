@@ -131,9 +131,9 @@ describes_present (ElectorProperty property)
          || property == ELECTOR_PROPERTY_AVAILABILITY;
 }
 
-/* Whether the worst violation of a property stays in the status for the rest of the run. A lost write and a broken
- * guarantee do, also one that a bug has given up. So do two holders of a lock, once that is over, unless the resource
- * checks tokens. What else the algorithm allows, such as a takeover, does not. */
+/* Whether the worst violation of a property stays in the status for the rest of the run. A lost write, a wrong read and
+ * a broken guarantee do, also one that a bug has given up. So do two holders of a lock, once that is over, unless the
+ * resource checks tokens. What else the algorithm allows, such as a takeover, does not. */
 static gboolean
 is_lasting (const ElectorState *state, ElectorProperty property)
 {
@@ -141,7 +141,8 @@ is_lasting (const ElectorState *state, ElectorProperty property)
 
   if (verdict < ELECTOR_VERDICT_BROKEN || !elector_state_judges (state, property))
     return FALSE;
-  if (verdict == ELECTOR_VERDICT_BROKEN_PROMISE || property == ELECTOR_PROPERTY_WRITES)
+  if (verdict == ELECTOR_VERDICT_BROKEN_PROMISE || property == ELECTOR_PROPERTY_WRITES
+      || property == ELECTOR_PROPERTY_LINEARIZABLE)
     return TRUE;
   if (property == ELECTOR_PROPERTY_SINGLE_LEADER)
     return elector_protocol_get_selection (state->config->protocol) == ELECTOR_SELECTION_LOCK && !state->client.fencing

@@ -139,7 +139,7 @@ is_impaired (const ElectorOutlookMeasurement *measurement)
 }
 
 /* Whether the run has already shown what the measurement predicts: since the last fault, the leader has changed twice,
- * or followers have timed out twice. The run is repeated to find out. Clients' writes do not count as faults. */
+ * or followers have timed out twice. The run is repeated to find out. Writes and reads do not count as faults. */
 static gboolean
 has_happened (const ElectorFindings *self, const ElectorOutlookRequest *request, GCancellable *cancellable)
 {
@@ -151,7 +151,7 @@ has_happened (const ElectorFindings *self, const ElectorOutlookRequest *request,
   guint enough = 0;
 
   for (guint i = 0; i < request->n_faults && request->faults[i].time <= request->time; i++)
-    if (request->faults[i].kind != ELECTOR_FAULT_WRITE && request->faults[i].kind != ELECTOR_FAULT_WRITES)
+    if (!elector_fault_kind_is_request (request->faults[i].kind))
       n_faults = i + 1;
   elector_outlook_request_begin (request, request->config, &world);
   while (elector_world_expects_faults (&world, n_faults, request->time)

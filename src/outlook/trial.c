@@ -688,6 +688,7 @@ elector_trial_repeats (ElectorOutlookTrial *self, ElectorTime duration)
   ElectorTime last_new = start;
 
   elector_world_apply (world, &(ElectorFault) { .kind = ELECTOR_FAULT_WRITES });
+  elector_world_apply (world, &(ElectorFault) { .kind = ELECTOR_FAULT_READS });
   while (elector_allowance_step (self->allowance, world, start + duration))
     if (self->head.node != ELECTOR_NO_NODE
         && g_hash_table_add (seen, GSIZE_TO_POINTER (hash_state (world, self->head.node))))

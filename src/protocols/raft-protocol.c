@@ -11,7 +11,8 @@
 static const char *const messages[RAFT_N_MESSAGES] = {
   [RAFT_PRE_VOTE] = "PRE-VOTE",     [RAFT_PRE_VOTE_REPLY] = "PRE-VOTE-REPLY", [RAFT_VOTE] = "VOTE",
   [RAFT_VOTE_REPLY] = "VOTE-REPLY", [RAFT_APPEND] = "APPEND",                 [RAFT_APPEND_REPLY] = "APPEND-REPLY",
-  [RAFT_TIMEOUT_NOW] = "TIMEOUT-NOW", [RAFT_WRITE] = "WRITE",
+  [RAFT_TIMEOUT_NOW] = "TIMEOUT-NOW", [RAFT_WRITE] = "WRITE",               [RAFT_READ] = "READ",
+  [RAFT_READ_INDEX] = "READ-INDEX", [RAFT_READ_INDEX_REPLY] = "READ-INDEX-REPLY",
 };
 
 /* The calls have the names of the paper and the dissertation. */
@@ -20,6 +21,8 @@ static const char *const message_names[RAFT_N_MESSAGES] = {
   [RAFT_VOTE] = "RequestVote",       [RAFT_VOTE_REPLY] = "Vote",
   [RAFT_APPEND] = "AppendEntries",   [RAFT_APPEND_REPLY] = "AppendEntriesReply",
   [RAFT_TIMEOUT_NOW] = "TimeoutNow", [RAFT_WRITE] = "ClientRequest",
+  [RAFT_READ] = "ClientQuery",       [RAFT_READ_INDEX] = "ReadIndex",
+  [RAFT_READ_INDEX_REPLY] = "ReadIndexReply",
 };
 
 static const guint8 meanings[RAFT_N_MESSAGES] = {
@@ -32,6 +35,7 @@ static const guint8 meanings[RAFT_N_MESSAGES] = {
 #define TERM { "term", N_("term"), ELECTOR_VALUE_TERM }
 #define LOG_LENGTH { "log_length", N_("log entries"), ELECTOR_VALUE_NUMBER }
 #define LOG_TERM { "log_term", N_("last entry’s term"), ELECTOR_VALUE_TERM }
+#define REQUEST { "request", N_("request"), ELECTOR_VALUE_NUMBER }
 
 static const ElectorValue contents[RAFT_N_MESSAGES][ELECTOR_MAX_VALUES] = {
   [RAFT_PRE_VOTE] = { TERM, LOG_LENGTH, LOG_TERM },
@@ -41,6 +45,9 @@ static const ElectorValue contents[RAFT_N_MESSAGES][ELECTOR_MAX_VALUES] = {
   [RAFT_APPEND] = { TERM, LOG_LENGTH, LOG_TERM },
   [RAFT_APPEND_REPLY] = { TERM, LOG_LENGTH },
   [RAFT_TIMEOUT_NOW] = { TERM },
+  [RAFT_READ] = { { "read", N_("read"), ELECTOR_VALUE_NUMBER } },
+  [RAFT_READ_INDEX] = { TERM, REQUEST },
+  [RAFT_READ_INDEX_REPLY] = { TERM, REQUEST },
 };
 
 static const ElectorValue extra_contents[RAFT_N_MESSAGES][ELECTOR_MAX_EXTRA_VALUES] = {
@@ -125,7 +132,7 @@ static const ElectorRule rules[RAFT_N_RULES] = {
   [RAFT_RULE_LOG_REPAIR] = { "log-repair",
     N_("a leader finds where a follower’s log diverges and sends only the entries from there on"),
     N_("Each AppendEntries carries the leader’s whole log."),
-    N_("Adds: the paper’s consistency check, nextIndex and leaderCommit"),
+    N_("Adds: the paper’s consistency check and nextIndex"),
     .title = N_("Log repair"), .kind = ELECTOR_RULE_KIND_FEATURE },
   [RAFT_RULE_IGNORES_LOG] = { "ignores-log",
     N_("a node also votes for a candidate whose log is out of date"),
@@ -158,6 +165,26 @@ static const ElectorRule rules[RAFT_N_RULES] = {
     N_("With check-quorum, a leader counts its followers only once per election timeout."),
     N_("Adds: an isolated leader steps down after one timeout instead of up to two"),
     .implies = 1u << RAFT_RULE_CHECK_QUORUM, .title = N_("Quorum timeout"), .kind = ELECTOR_RULE_KIND_FEATURE },
+  [RAFT_RULE_LOCAL_READS] = { "local-reads",
+    N_("any node answers a read at once, from its commit index"),
+    N_("The leader answers a read only after a majority has confirmed its leadership."),
+    N_("Adds: reads without a majority, which can be stale"),
+    .title = N_("Local reads"), .kind = ELECTOR_RULE_KIND_FEATURE, .is_for_reads = TRUE },
+  [RAFT_RULE_UNCOMMITTED_READS] = { "uncommitted-reads",
+    N_("a leader answers a read at once, from the end of its log"),
+    N_("A read returns only a committed write."),
+    N_("Adds: reads without a majority, which can be stale or return a write that is later discarded"),
+    .title = N_("Uncommitted reads"), .kind = ELECTOR_RULE_KIND_FEATURE, .is_for_reads = TRUE },
+  [RAFT_RULE_PRIMARY_READS] = { "primary-reads",
+    N_("a node that does not lead refuses reads, as in MongoDB"),
+    N_("A follower forwards a read to its leader."),
+    N_("Adds: a client learns that it has asked the wrong node"),
+    .title = N_("Reads at the leader only"), .kind = ELECTOR_RULE_KIND_FEATURE, .is_for_reads = TRUE },
+  [RAFT_RULE_READS_BEFORE_COMMIT] = { "reads-before-commit",
+    N_("a new leader answers reads before it has committed an entry of its own term"),
+    N_("A new leader answers reads only after it has committed an entry of its own term."),
+    N_("Breaks: reads are linearizable"),
+    .title = N_("Reads before the first commit"), .kind = ELECTOR_RULE_KIND_BUG, .is_for_reads = TRUE },
 };
 
 /* A heartbeat has to come before the shortest timeout runs out, and a question and its answer have to fit into what
@@ -190,11 +217,18 @@ get_persistent_fields (const ElectorConfig *config)
 static guint32
 get_spare_messages (const ElectorConfig *config)
 {
-  guint32 types = 1u << RAFT_TIMEOUT_NOW;
+  guint32 types = 1u << RAFT_TIMEOUT_NOW | 1u << RAFT_READ_INDEX | 1u << RAFT_READ_INDEX_REPLY;
 
   return elector_config_has_rule (config, RAFT_RULE_PRE_VOTE)
            ? types
            : types | 1u << RAFT_PRE_VOTE | 1u << RAFT_PRE_VOTE_REPLY;
+}
+
+/* Without log-repair, leaderCommit is the only extra value of a heartbeat, and would add two records to each. */
+static guint64
+get_terse_messages (const ElectorConfig *config)
+{
+  return (config->rules & RAFT_REPAIR_RULES) == 0 ? 1u << RAFT_APPEND : 0;
 }
 
 /* The rule switches with which a term can have two leaders. */
@@ -208,6 +242,11 @@ get_spare_messages (const ElectorConfig *config)
 
 /* A leader accepts only writes of its own term, and those are safe even if it also commits older entries. */
 #define BREAKS_WRITES ((BREAKS_COMMITS & ~(1u << RAFT_RULE_COMMITS_OLD_TERMS)) | 1u << RAFT_RULE_WRITES_ALONE)
+
+/* A lost write makes later reads stale. So can a commit index that points at entries that were overwritten. */
+#define BREAKS_READS \
+  (BREAKS_WRITES | BREAKS_COMMITS | 1u << RAFT_RULE_LOCAL_READS | 1u << RAFT_RULE_UNCOMMITTED_READS \
+   | 1u << RAFT_RULE_READS_BEFORE_COMMIT)
 
 static const ElectorPromise leaders_of_one_term = {
   ELECTOR_PROMISE_NEVER, N_("Raft does not rule out two leaders. With this bug, they can even have the same term.")
@@ -344,6 +383,8 @@ static const ElectorBeatText beats[] = {
         .asserts = "was-rejected=APPEND-REPLY commits={a}"),
   BEAT (COMMIT_OLD, COMMIT_OLD, N_("{Nodes} commits entry {a} from old term {b} by counting replicas."),
         .asserts = "role=leader commits={a} committed-term={b} term-after={b}"),
+  BEAT_IF (SINGLE_READ, HOLD_READ, HOLD_READ, N_("{Nodes} holds the read until a majority confirms its leadership."),
+           .asserts = "role=leader holds-read sends=READ-INDEX"),
   { .one = NULL },
 };
 
@@ -391,13 +432,16 @@ const ElectorProtocol elector_raft = {
   .fields = (1u << ELECTOR_FIELD_VALUES) - 1,
   .values = { [RAFT_VALUE_SUCCESSOR] = { "successor", N_("Successor"), ELECTOR_VALUE_NODE } },
   .write_message = RAFT_WRITE,
+  .has_reads = TRUE,
+  .read_message = RAFT_READ,
   .messages = { messages, RAFT_N_MESSAGES },
   .message_names = message_names,
   .meanings = meanings,
   .consent = RAFT_FLAG_GRANTED,
   .contents = contents,
   .extra_contents = extra_contents,
-  .quiet_messages = 1u << RAFT_APPEND | 1u << RAFT_APPEND_REPLY | 1u << RAFT_WRITE,
+  .quiet_messages = 1u << RAFT_APPEND | 1u << RAFT_APPEND_REPLY | 1u << RAFT_WRITE | 1u << RAFT_READ
+                    | 1u << RAFT_READ_INDEX | 1u << RAFT_READ_INDEX_REPLY,
   .timers = { timers, RAFT_N_TIMERS },
   .quiet_timers = 1u << RAFT_TIMER_HEARTBEAT | 1u << RAFT_TIMER_LEASE | 1u << RAFT_TIMER_QUORUM
                   | 1u << RAFT_TIMER_PRIORITY,
@@ -450,6 +494,11 @@ const ElectorProtocol elector_raft = {
       ELECTOR_PROMISE_ALWAYS,
       N_("Raft always guarantees that two logs with the same term at an index are equal up to that index."),
       BREAKS_TERMS },
+    [ELECTOR_PROPERTY_LINEARIZABLE] = {
+      ELECTOR_PROMISE_ALWAYS,
+      N_("Raft with ReadIndex always guarantees linearizable reads: the leader answers only after a majority has "
+         "confirmed its leadership."),
+      BREAKS_READS },
   },
   .revision = 2,
   .shutdown_revision = 2,
@@ -464,6 +513,7 @@ const ElectorProtocol elector_raft = {
   .get_promise = get_promise,
   .get_persistent_fields = get_persistent_fields,
   .get_spare_messages = get_spare_messages,
+  .get_terse_messages = get_terse_messages,
   .rename = elector_raft_rename,
   .get_delay_bound = get_delay_bound,
   .get_settle_time = get_settle_time,

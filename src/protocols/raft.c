@@ -30,6 +30,14 @@ checks_quorum (const ElectorInput *input)
   return (input->config->rules & RAFT_QUORUM_RULES) != 0;
 }
 
+/* A follower needs the commit index only for reads, unless it repairs its log. The model checker has no reads, and the
+ * index would multiply its states. */
+static gboolean
+followers_know_commit (const ElectorInput *input)
+{
+  return !input->config->omits_reads || repairs_log (input);
+}
+
 /* With keeps-timeout, the timeout is the generator's next number, which stays there until the term or role changes.
  * etcd draws in raft.reset(), which runs when a node becomes follower, candidate or leader, but not
  * pre-candidate. */
@@ -110,7 +118,7 @@ static void
 send (const RaftState *self, const ElectorInput *input, ElectorEffects *effects, RaftMessage type, guint32 term,
       guint flags, ElectorNodeId to)
 {
-  gboolean has_log = type == RAFT_PRE_VOTE || type == RAFT_VOTE || type == RAFT_APPEND;
+  gboolean has_log = type == RAFT_PRE_VOTE || type == RAFT_VOTE;
   gboolean has_length = has_log || type == RAFT_APPEND_REPLY;
 
   elector_effects_send (effects, &(ElectorMessage) { .type = type,
@@ -152,6 +160,7 @@ forget_answers (RaftState *self, const ElectorInput *input)
 {
   memset (self->peers, 0, input->config->n_nodes * sizeof *self->peers);
   self->best = ELECTOR_NO_NODE;
+  self->request = self->answered = 0;
 }
 
 /* A matchIndex never decreases, so only the follower that has just answered can displace the best one. */
@@ -176,6 +185,22 @@ count (const RaftState *self, const ElectorInput *input, gsize offset)
   return n;
 }
 
+/* Counts the leader and the followers whose number at offset in RaftPeer has reached a value. *lower becomes the highest
+ * number of the others. */
+static guint
+count_reached (const RaftState *self, const ElectorInput *input, gsize offset, guint32 value, guint32 *lower)
+{
+  guint n = 1;
+
+  *lower = 0;
+  for (guint i = 0; i < input->config->n_nodes; i++)
+    if (G_STRUCT_MEMBER (guint32, &self->peers[i], offset) >= value)
+      n++;
+    else
+      *lower = MAX (*lower, G_STRUCT_MEMBER (guint32, &self->peers[i], offset));
+  return n;
+}
+
 static void
 become_follower (RaftState *self, const ElectorInput *input, ElectorEffects *effects, ElectorNodeId leader)
 {
@@ -189,7 +214,7 @@ become_follower (RaftState *self, const ElectorInput *input, ElectorEffects *eff
       self->has_drawn = FALSE;
     }
   self->first = 0; /* what only a leader needs does not tell followers apart */
-  if (!repairs_log (input))
+  if (!followers_know_commit (input))
     self->commit = 0;
   if (self->role == ELECTOR_ROLE_LEADER)
     start_timer (self, input, effects, RAFT_TIMER_ELECTION);
@@ -209,6 +234,125 @@ adopt_term (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
   become_follower (self, input, effects, ELECTOR_NO_NODE);
   if (self->lease)
     end_lease (self, effects);
+}
+
+/* --- Reads (section 6.4) --- */
+
+static gboolean
+has_waiting_reads (const RaftState *self)
+{
+  return self->answered < self->request;
+}
+
+static void
+send_request (const ElectorInput *input, ElectorEffects *effects, RaftMessage type, guint32 term, guint32 request,
+              guint to)
+{
+  elector_effects_send (effects, &(ElectorMessage) { .type = type,
+                                                     .from = input->node,
+                                                     .to = (ElectorNodeId) to,
+                                                     .values = { [RAFT_TERM] = term, [RAFT_REQUEST] = request } });
+}
+
+static void
+ask_read_index (const RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  STEP (ASK_READ_INDEX, self->term, self->request, 0);
+  for (guint id = 1; id <= input->config->n_nodes; id++)
+    if (id != input->node)
+      send_request (input, effects, RAFT_READ_INDEX, self->term, self->request, id);
+}
+
+/* A majority that was in the leader's term after a read had arrived had elected no newer leader by then. A confirmation
+ * of a later request proves the same, but one of an earlier request may have been sent before the read arrived. */
+static void
+answer_reads (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  guint32 request = self->request, lower = 0;
+
+  if (!has_waiting_reads (self))
+    return;
+  /* A new leader has all committed entries, but it learns which those are only when it commits one of its own. */
+  if (self->commit < self->first && !elector_input_has_rule (input, RAFT_RULE_READS_BEFORE_COMMIT))
+    {
+      STEP (AWAIT_COMMIT, self->term, 0, 0);
+      return;
+    }
+  while (request > self->answered
+         && !is_majority (input, count_reached (self, input, G_STRUCT_OFFSET (RaftPeer, confirmed), request, &lower)))
+    request = lower;
+  if (request <= self->answered)
+    return;
+  STEP (ANSWER_READS, request, self->commit, 0);
+  self->answered = request;
+  elector_effects_answer_deferred (effects, request, self->commit);
+}
+
+static void
+client_read (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  gboolean leads = self->role == ELECTOR_ROLE_LEADER;
+
+  if (!leads && elector_input_has_rule (input, RAFT_RULE_PRIMARY_READS))
+    {
+      STEP (REFUSE_READ, input->read, 0, 0);
+      elector_effects_read (effects, ELECTOR_READ_REFUSE, input->read, 0);
+    }
+  else if (leads && elector_input_has_rule (input, RAFT_RULE_UNCOMMITTED_READS))
+    {
+      STEP (READ_UNCOMMITTED, input->read, self->log_length, 0);
+      elector_effects_read (effects, ELECTOR_READ_ANSWER_INDEX, input->read, self->log_length);
+    }
+  else if (elector_input_has_rule (input, RAFT_RULE_LOCAL_READS))
+    {
+      STEP (READ_LOCALLY, input->read, self->commit, 0);
+      elector_effects_read (effects, ELECTOR_READ_ANSWER_INDEX, input->read, self->commit);
+    }
+  else if (!leads)
+    {
+      STEP (FORWARD_READ, input->read, 0, 0);
+      elector_effects_read (effects, ELECTOR_READ_FORWARD, input->read, 0);
+    }
+  else
+    {
+      self->request++;
+      STEP (HOLD_READ, input->read, self->request, 0);
+      elector_effects_read (effects, ELECTOR_READ_DEFER, input->read, self->request);
+      ask_read_index (self, input, effects);
+      answer_reads (self, input, effects);
+    }
+}
+
+/* A node in a later term stays silent. The replies to the old leader's heartbeats already tell it of that term. */
+static void
+receive_read_index (const RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  const ElectorMessage *message = &input->message;
+
+  if (message->values[RAFT_TERM] < self->term)
+    {
+      STEP (OLD_READ_INDEX, message->from, message->values[RAFT_TERM], 0);
+      return;
+    }
+  STEP (CONFIRM_LEADER, message->from, self->term, message->values[RAFT_REQUEST]);
+  send_request (input, effects, RAFT_READ_INDEX_REPLY, self->term, message->values[RAFT_REQUEST], message->from);
+}
+
+/* Each term numbers its requests from 1, so a reply from an earlier term must not count. */
+static void
+receive_read_index_reply (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  const ElectorMessage *message = &input->message;
+  RaftPeer *peer = &self->peers[message->from - 1];
+
+  if (self->role != ELECTOR_ROLE_LEADER || message->values[RAFT_TERM] != self->term)
+    {
+      STEP (LATE_CONFIRMATION, message->from, message->values[RAFT_TERM], 0);
+      return;
+    }
+  STEP (COUNT_CONFIRMATION, message->from, message->values[RAFT_REQUEST], 0);
+  peer->confirmed = MAX (peer->confirmed, message->values[RAFT_REQUEST]);
+  answer_reads (self, input, effects);
 }
 
 /* --- The leader --- */
@@ -242,12 +386,24 @@ send_entries (const RaftState *self, const ElectorInput *input, ElectorEffects *
 }
 
 static void
+send_log (const RaftState *self, const ElectorInput *input, ElectorEffects *effects, ElectorNodeId to)
+{
+  guint32 commit = followers_know_commit (input) ? self->commit : 0;
+
+  elector_effects_send (effects, &(ElectorMessage) { .type = RAFT_APPEND,
+                                                     .from = input->node,
+                                                     .to = to,
+                                                     .values = { self->term, self->log_length, self->log_term },
+                                                     .extra = { [RAFT_LEADER_COMMIT] = commit } });
+}
+
+static void
 replicate (const RaftState *self, const ElectorInput *input, ElectorEffects *effects, ElectorNodeId to)
 {
   if (repairs_log (input))
     send_entries (self, input, effects, to, FALSE);
   else
-    send (self, input, effects, RAFT_APPEND, self->term, 0, to);
+    send_log (self, input, effects, to);
 }
 
 /* The leader and the followers that have answered it since the last count. */
@@ -282,6 +438,8 @@ send_heartbeats (RaftState *self, const ElectorInput *input, ElectorEffects *eff
   for (guint id = 1; id <= input->config->n_nodes; id++)
     if (id != input->node)
       replicate (self, input, effects, (ElectorNodeId) id);
+  if (has_waiting_reads (self)) /* The request or its replies may have been lost. */
+    ask_read_index (self, input, effects);
   start_timer (self, input, effects, RAFT_TIMER_HEARTBEAT);
 }
 
@@ -293,13 +451,8 @@ commit (RaftState *self, const ElectorInput *input, ElectorEffects *effects, gui
   while (index > self->commit && (index >= self->first || elector_input_has_rule (input, RAFT_RULE_COMMITS_OLD_TERMS)))
     {
       guint32 lower = 0;
-      guint n = 1; /* itself */
+      guint n = count_reached (self, input, G_STRUCT_OFFSET (RaftPeer, match), index, &lower);
 
-      for (guint i = 0; i < input->config->n_nodes; i++)
-        if (self->peers[i].match >= index)
-          n++;
-        else
-          lower = MAX (lower, self->peers[i].match);
       if (is_majority (input, n))
         {
           if (index < self->first)
@@ -307,6 +460,7 @@ commit (RaftState *self, const ElectorInput *input, ElectorEffects *effects, gui
           STEP (COMMIT, index, n, input->config->n_nodes);
           self->commit = index;
           elector_effects_commit (effects, index);
+          answer_reads (self, input, effects);
           return;
         }
       index = lower;
@@ -320,6 +474,8 @@ become_leader (RaftState *self, const ElectorInput *input, ElectorEffects *effec
   elector_effects_stop_timer (effects, RAFT_TIMER_ELECTION);
   elector_effects_role (effects, &self->role, ELECTOR_ROLE_LEADER);
   elector_effects_leader (effects, &self->leader, input->node);
+  if (!repairs_log (input)) /* Only a bug can have replaced committed entries by a shorter log. */
+    self->commit = MIN (self->commit, self->log_length);
   STEP (APPEND_NOOP, self->log_length + 1, self->term, 0);
   append_own_entry (self, input, effects);
   forget_answers (self, input);
@@ -552,6 +708,18 @@ copy_log (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 }
 
 static void
+copy_commit (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  guint32 committed = input->message.extra[RAFT_LEADER_COMMIT];
+
+  if (committed <= self->commit)
+    return;
+  STEP (LEARN_COMMIT, input->message.from, committed, 0);
+  self->commit = committed;
+  elector_effects_learn_commit (effects, committed);
+}
+
+static void
 reply_to_entries (const RaftState *self, const ElectorInput *input, ElectorEffects *effects, guint flags, guint32 index)
 {
   elector_effects_send (effects, &(ElectorMessage) { .type = RAFT_APPEND_REPLY,
@@ -686,6 +854,7 @@ receive_append (RaftState *self, const ElectorInput *input, ElectorEffects *effe
       return;
     }
   copy_log (self, input, effects);
+  copy_commit (self, input, effects);
   reply (self, input, effects, RAFT_APPEND_REPLY, TRUE);
 }
 
@@ -944,7 +1113,14 @@ receive_message (RaftState *self, const ElectorInput *input, ElectorEffects *eff
     case RAFT_TIMEOUT_NOW:
       receive_timeout_now (self, input, effects);
       break;
+    case RAFT_READ_INDEX:
+      receive_read_index (self, input, effects);
+      break;
+    case RAFT_READ_INDEX_REPLY:
+      receive_read_index_reply (self, input, effects);
+      break;
     case RAFT_WRITE:
+    case RAFT_READ:
     case RAFT_N_MESSAGES:
     default:
       g_assert_not_reached ();
@@ -1002,6 +1178,9 @@ elector_raft_step (gpointer state, const ElectorInput *input, ElectorEffects *ef
       break;
     case ELECTOR_INPUT_WRITE:
       write_entry (self, input, effects);
+      break;
+    case ELECTOR_INPUT_READ:
+      client_read (self, input, effects);
       break;
     case ELECTOR_INPUT_TRANSFER:
       transfer (self, input, effects);

@@ -13,7 +13,10 @@
  *     and any other receiver takes the leader's.
  *   - With log-repair, it is that of Figure 2 of the paper. One AppendEntries carries entries of one term, and a
  *     rejection skips a whole conflicting term (section 5.3). If leader or follower has compacted the entry that is to
- *     be compared (see raft-log.h), the leader sends a snapshot. */
+ *     be compared (see raft-log.h), the leader sends a snapshot.
+ *
+ * Reads use ReadIndex (dissertation, section 6.4). The leader numbers its requests for confirmation within its term, and
+ * sends a new one for each read. The world keeps the read under that number, so the state has only counters. */
 
 #pragma once
 
@@ -30,6 +33,9 @@ typedef enum
   RAFT_APPEND_REPLY,   /* "I have it", "your term is over", or "my log does not match" */
   RAFT_TIMEOUT_NOW,    /* "start an election at once" */
   RAFT_WRITE,          /* a client's write on its way to the leader; the world's */
+  RAFT_READ,           /* likewise, a client's read */
+  RAFT_READ_INDEX,       /* "are you still in my term?" */
+  RAFT_READ_INDEX_REPLY, /* "I was when this request arrived" */
   RAFT_N_MESSAGES
 } RaftMessage;
 
@@ -40,9 +46,10 @@ typedef enum
   RAFT_TERM,
   RAFT_LOG_LENGTH,
   RAFT_LOG_TERM, /* of the last entry */
+  RAFT_REQUEST = RAFT_LOG_LENGTH, /* of a ReadIndex and its reply: the number of the request */
 } RaftContent;
 
-/* ElectorMessage.extra, of an AppendEntries with log-repair */
+/* ElectorMessage.extra, of an AppendEntries. The first two need log-repair. */
 typedef enum
 {
   RAFT_PREV_LOG_INDEX,
@@ -101,6 +108,10 @@ typedef enum
   RAFT_RULE_KEEPS_TIMEOUT,
   RAFT_RULE_TRANSFER_ON_SHUTDOWN,
   RAFT_RULE_QUORUM_TIMEOUT,
+  RAFT_RULE_LOCAL_READS,
+  RAFT_RULE_UNCOMMITTED_READS,
+  RAFT_RULE_PRIMARY_READS,
+  RAFT_RULE_READS_BEFORE_COMMIT,
   RAFT_N_RULES
 } RaftRule;
 
@@ -190,7 +201,23 @@ enum
   STEP (COUNT_REJECTION, "count-rejection", N_("mistakes the rejection from node {a} for a success")) \
   STEP (COMMIT_OLD, "commit-old", N_("counts the replicas of entry {a}, although it is from the earlier term {b}")) \
   STEP (SHUT_DOWN, "shut-down", N_("tells node {a} to take over before it stops")) \
-  STEP (CATCH_UP, "catch-up", N_("catches up with the log of node {a} (length {b})"))
+  STEP (CATCH_UP, "catch-up", N_("catches up with the log of node {a} (length {b})")) \
+  STEP (FORWARD_READ, "forward-read", N_("leaves read {a} to the leader"), .quiet = TRUE) \
+  STEP (REFUSE_READ, "refuse-read", N_("refuses read {a}, because only a leader answers reads"), .quiet = TRUE) \
+  STEP (READ_LOCALLY, "read-locally", N_("answers read {a} at once, from its commit index {b}"), .quiet = TRUE) \
+  STEP (READ_UNCOMMITTED, "read-uncommitted", \
+        N_("answers read {a} at once, from the end of its log (length {b})"), .quiet = TRUE) \
+  STEP (HOLD_READ, "hold-read", N_("holds read {a} until a majority confirms request {b}"), .quiet = TRUE) \
+  STEP (ASK_READ_INDEX, "ask-read-index", \
+        N_("asks all nodes to confirm term {a} (request {b})"), .quiet = TRUE) \
+  STEP (OLD_READ_INDEX, "old-read-index", N_("does not confirm node {a}: term {b} is over"), .quiet = TRUE) \
+  STEP (CONFIRM_LEADER, "confirm-leader", N_("confirms term {b} to node {a} (request {c})"), .quiet = TRUE) \
+  STEP (LATE_CONFIRMATION, "late-confirmation", \
+        N_("ignores the confirmation from node {a}, because it no longer leads term {b}"), .quiet = TRUE) \
+  STEP (COUNT_CONFIRMATION, "count-confirmation", N_("learns that node {a} has confirmed request {b}"), .quiet = TRUE) \
+  STEP (AWAIT_COMMIT, "await-commit", N_("answers no read until it has committed an entry of term {a}"), .quiet = TRUE) \
+  STEP (ANSWER_READS, "answer-reads", \
+        N_("has a majority for request {a}, and answers from its commit index {b}"), .quiet = TRUE)
 
 typedef enum
 {
@@ -208,6 +235,7 @@ typedef struct
   guint8 padding;
   guint32 match;   /* leader: matchIndex, the number of entries that it is known to share with the leader */
   guint32 next;    /* log-repair, leader: nextIndex, the first entry to send to it */
+  guint32 confirmed; /* leader: the last request of this term that it has confirmed */
 } RaftPeer;
 
 typedef struct
@@ -224,7 +252,9 @@ typedef struct
   ElectorNodeId leader; /* whom it believes to lead this term, or 0 */
   ElectorNodeId successor; /* leader: to whom it is handing over, or 0 */
   guint32 first;  /* leader: where its own entries begin */
-  guint32 commit; /* commitIndex; without log-repair, only a leader has one */
+  guint32 commit; /* commitIndex; in the model checker, only a leader has one without log-repair */
+  guint32 request;  /* leader: the number of its last ReadIndex */
+  guint32 answered; /* leader: it has answered the reads up to this request */
   /* transfer-on-shutdown, leader: of the followers with the highest matchIndex, the one that answered last; or 0 */
   ElectorNodeId best;
   guint16 padding;

@@ -7,6 +7,7 @@
 #include "base/spelling.h"
 #include "base/units.h"
 #include "elector-presets.h"
+#include "protocols/registry.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -431,6 +432,26 @@ elector_preset_find_owner (const char *setting)
         return self;
     }
   return NULL;
+}
+
+/* Whether an option of the algorithm is on with the product's default settings. */
+gboolean
+elector_preset_has_rule (const ElectorSystemPreset *self, const char *id)
+{
+  for (const ElectorPresetSetting *setting = self->settings; setting < self->settings + self->n_settings; setting++)
+    if (g_strcmp0 (setting->rule, id) == 0)
+      return g_strv_contains ((const char *const *) setting->words[TRUE], setting->default_value);
+  return g_strv_contains ((const char *const *) self->rules, id);
+}
+
+/* Whether a setting concerns only reads, and so has no bearing on outages. */
+gboolean
+elector_preset_is_for_reads (const ElectorSystemPreset *self, guint setting)
+{
+  const char *id = self->settings[setting].rule;
+  const ElectorProtocol *protocol = id != NULL ? elector_registry_find_protocol (self->algorithm) : NULL;
+
+  return protocol != NULL && protocol->rules[elector_protocol_find_rule (protocol, id)].is_for_reads;
 }
 
 /* --- Values --- */

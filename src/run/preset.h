@@ -131,6 +131,9 @@ int elector_preset_find_role (const ElectorSystemPreset *self, const char *name)
 gboolean elector_preset_counts_members (const ElectorSystemPreset *self, const char *name);
 gboolean elector_preset_weighs_members (const ElectorSystemPreset *self, const char *name);
 
+gboolean elector_preset_has_rule (const ElectorSystemPreset *self, const char *id);
+gboolean elector_preset_is_for_reads (const ElectorSystemPreset *self, guint setting);
+
 int elector_preset_find_setting (const ElectorSystemPreset *self, const char *name);
 int elector_preset_find_logged (const ElectorSystemPreset *self, const char *logged_as);
 int elector_preset_find_ignored (const ElectorSystemPreset *self, const char *name);

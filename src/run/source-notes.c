@@ -20,6 +20,7 @@ static const struct
   { "^def\\s+recover\\(", N_ ("A node’s recover runs when it restarts after a crash. Only self.disk has survived.") },
   { "^def\\s+start_election\\(", N_ ("A node’s start_election runs when you ask that node to start an election.") },
   { "^def\\s+client_write\\(", N_ ("A node’s client_write runs when a client’s write reaches it while it leads.") },
+  { "^def\\s+client_read\\(", N_ ("A node’s client_read runs when a client’s read reaches it, in any role.") },
   { "^def\\s+transfer_leadership\\(",
     N_ ("A node’s transfer_leadership runs when it is asked to pass its leadership to another node.") },
   { "^def\\s+shutdown\\(", N_ ("A node’s shutdown runs when it is shut down gracefully. The node stops afterwards.") },

@@ -18,6 +18,7 @@ elector_record_may_run_code (const ElectorRecord *head)
     case ELECTOR_RECORD_TRANSFER:
     case ELECTOR_RECORD_FIRE:
     case ELECTOR_RECORD_WRITE:
+    case ELECTOR_RECORD_READ:
     case ELECTOR_RECORD_DELIVER:
     case ELECTOR_RECORD_TIMER:
     case ELECTOR_RECORD_SHUTDOWN:
@@ -82,10 +83,13 @@ elector_step_text_explain_no_code (ElectorTrace *trace, guint event)
                             elector_config_get_id (elector_trace_get_config (trace), head->node));
   if (head->kind == ELECTOR_RECORD_DROP)
     return g_strdup (_ ("The message is lost on its way. No code runs."));
-  if (refusal != NULL && (head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_DELIVER))
+  if (head->kind == ELECTOR_RECORD_READ)
+    refusal = find_record (trace, event, ELECTOR_RECORD_REFUSE_READ);
+  if (refusal != NULL
+      && (head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_READ || head->kind == ELECTOR_RECORD_DELIVER))
     {
       rejection = elector_record_format (refusal, elector_trace_get_config (trace));
-      /* Translators: %s is a sentence that says why a write is rejected. */
+      /* Translators: %s is a sentence that says why a write or a read has failed. */
       return g_strdup_printf (_ ("%s No code runs."), rejection);
     }
   if (head->kind == ELECTOR_RECORD_WRITE && find_record (trace, event, ELECTOR_RECORD_SEND) != NULL)

@@ -23,6 +23,7 @@ typedef struct
 static const Flag event_flags[] = {
   { "election", BIT (ELECTOR_INPUT_CAMPAIGN) },
   { "write", BIT (ELECTOR_INPUT_WRITE) },
+  { "read", BIT (ELECTOR_INPUT_READ) },
   { "transfer", BIT (ELECTOR_INPUT_TRANSFER) },
   { "shutdown", BIT (ELECTOR_INPUT_SHUTDOWN) },
   { NULL },
@@ -333,7 +334,7 @@ elector_description_format (const ElectorDescription *self, const ElectorProtoco
   json_t *shows = json_array ();
 
   for (guint i = 0; i < protocol->messages.length; i++)
-    if (i == 0 || i != protocol->write_message)
+    if (!elector_protocol_is_client_message (protocol, i))
       json_array_append_new (messages, json_string (protocol->messages.ids[i]));
   for (guint i = 0; i < n_timers; i++)
     json_array_append_new (timers, json_string (protocol->timers.ids[i]));

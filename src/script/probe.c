@@ -147,6 +147,8 @@ convert_event (const ElectorProbedStep *step, const Moment *before)
                                               "fields", convert_message (&sender, &input->message)));
   else if (input->kind == ELECTOR_INPUT_TIMER)
     json_object_set_new (event, "name", json_string (name_timer (before, input->timer)));
+  else if (input->kind == ELECTOR_INPUT_READ)
+    json_object_set_new (event, "read", json_integer (input->read));
   else if (input->kind == ELECTOR_INPUT_TRANSFER)
     json_object_set_new (event, "to", elector_conversion_node (&sender, input->target));
   return event;
@@ -172,21 +174,39 @@ format_converted_step (const ElectorProbedStep *step, const Moment *before)
   return g_string_free (g_string_append_c (request, '}'), FALSE);
 }
 
+/* Returns the reads that waited before the step, with the ticket that the step has given to its read. */
+static GArray *
+list_later_reads (const ElectorProbedStep *step, const ElectorEffects *effects)
+{
+  GArray *reads = g_array_new (FALSE, FALSE, sizeof (ElectorWaitingRead));
+
+  if (step->reads != NULL)
+    g_array_append_vals (reads, step->reads->data, step->reads->len);
+  for (const ElectorRecord *effect = effects->items; effect < effects->items + effects->length; effect++)
+    if (effect->kind == ELECTOR_RECORD_ANSWER && effect->detail == ELECTOR_READ_DEFER)
+      g_array_append_val (reads,
+                          ((ElectorWaitingRead) { .number = effect->a, .ticket = effect->b, .node = step->input.node }));
+  return reads;
+}
+
 char *
 elector_probe_format_request (const ElectorProbedStep *step)
 {
   const ElectorConfig *config = step->input.config;
   const ElectorProtocol *protocol = config->protocol;
   g_autofree void *state = g_memdup2 (step->state, elector_protocol_get_state_size (protocol, config->n_nodes));
-  const Moment before = { { config, step->input.node, step->log_before, &step->input }, step->state, step->timers };
+  const ElectorConversion earlier = { config, step->input.node, step->log_before, &step->input, step->reads };
+  const Moment before = { earlier, step->state, step->timers };
   Moment after = { { config, step->input.node, step->log_after, &step->input }, state, step->timers };
   g_autoptr (json_t) members = NULL;
+  g_autoptr (GArray) later_reads = NULL;
   g_autofree char *inner = NULL;
   GString *request = NULL;
   ElectorEffects effects;
 
   elector_effects_init_for (&effects, config);
   protocol->step (state, &step->input, &effects);
+  after.conversion.reads = later_reads = list_later_reads (step, &effects);
   if (effects.failure == NULL || effects.node_error.kind == ELECTOR_RECORD_ERROR)
     members = json_pack ("{s:s, s:o, s:o}", "type", "probe", "running", list_running (&before), "expected",
                          describe_effects (&after, &effects));

@@ -19,6 +19,7 @@ typedef struct
   ElectorEntries log_before;
   ElectorEntries log_after;
   ElectorEntries log_of_sender;
+  const GArray *reads; /* likewise: the ElectorWaitingRead items before the step, or NULL */
 } ElectorProbedStep;
 
 /* Whether the steps of an algorithm can be repeated: it is a Python program, or its listing has a converter. */

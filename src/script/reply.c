@@ -173,6 +173,28 @@ read_timer (ElectorReply *self, json_t *object, GError **error)
   return TRUE;
 }
 
+/* An entry of "responses" has the number of a read, and a value, an index, "forward", or nothing for a refusal. */
+static gboolean
+read_response (ElectorReply *self, json_t *object, GError **error)
+{
+  ElectorReplyRead response = { .action = ELECTOR_READ_REFUSE };
+
+  if (elector_wire_get (object, "value") != NULL)
+    response.action = ELECTOR_READ_ANSWER_VALUE;
+  else if (elector_wire_get (object, "index") != NULL)
+    response.action = ELECTOR_READ_ANSWER_INDEX;
+  else if (json_is_true (elector_wire_get (object, "forward")))
+    response.action = ELECTOR_READ_FORWARD;
+  if (!require (object, "read", error) || !elector_wire_get_count (object, "read", G_MAXINT32, &response.read, error)
+      || !elector_wire_get_count (object, response.action == ELECTOR_READ_ANSWER_VALUE ? "value" : "index",
+                                  ELECTOR_REPLY_TERM_MAX, &response.argument, error))
+    return FALSE;
+  if (self->reads == NULL)
+    self->reads = g_array_new (FALSE, FALSE, sizeof response);
+  g_array_append_val (self->reads, response);
+  return TRUE;
+}
+
 static gboolean
 check_length (json_t *array, const char *name, guint maximum, GError **error)
 {
@@ -409,6 +431,7 @@ read_reply (ElectorReply *self, const char *line, json_t *root, gboolean is_stat
          || (read_status (self, is_stateful, error)
              && elector_wire_get_boolean (self->root, "accept", &self->accepts, error)
              && read_objects (self, "send", ELECTOR_REPLY_SENDS_MAX, read_send, error)
+             && read_objects (self, "responses", ELECTOR_REPLY_READS_MAX, read_response, error)
              && read_objects (self, "timers", ELECTOR_REPLY_TIMERS_MAX, read_timer, error));
 }
 
@@ -440,6 +463,7 @@ clear_reply (gpointer data)
   g_clear_pointer (&self->runs, g_array_unref);
   g_clear_pointer (&self->next_indexes, g_array_unref);
   g_clear_pointer (&self->sends, g_array_unref);
+  g_clear_pointer (&self->reads, g_array_unref);
   g_clear_pointer (&self->timers, g_array_unref);
 }
 

@@ -6,6 +6,7 @@
 
 #include "base/json.h"
 #include "core/entries.h"
+#include "core/protocol.h"
 
 #define ELECTOR_REPLY_NO_ID G_MAXUINT32
 
@@ -16,6 +17,7 @@
 #define ELECTOR_REPLY_SENDS_MAX 3000
 #define ELECTOR_REPLY_TIMERS_MAX 500
 #define ELECTOR_REPLY_RUNS_MAX 500
+#define ELECTOR_REPLY_READS_MAX 3000
 
 /* The largest number of values of a timer's duration. */
 #define ELECTOR_REPLY_VALUES_MAX 65535
@@ -60,6 +62,13 @@ typedef struct
 
 typedef struct
 {
+  guint32 read;
+  ElectorReadAction action;
+  guint32 argument;
+} ElectorReplyRead;
+
+typedef struct
+{
   const char *text; /* NULL: there is no error */
   const char *values;
   guint32 line;
@@ -97,6 +106,7 @@ typedef struct
   GArray *next_indexes; /* of ElectorReplyNextIndex, by ascending id */
   gboolean accepts;     /* The write of this step is accepted at once, without a log. */
   GArray *sends;        /* of ElectorReplySend */
+  GArray *reads;        /* of ElectorReplyRead; NULL: there is none */
   GArray *timers;       /* of ElectorReplyTimer */
 } ElectorReply;
 

@@ -97,6 +97,7 @@ elector_script_name_event (ElectorInputKind kind)
     [ELECTOR_INPUT_BOOT] = "start",        [ELECTOR_INPUT_RECOVER] = "recover",   [ELECTOR_INPUT_MESSAGE] = "message",
     [ELECTOR_INPUT_TIMER] = "timer",       [ELECTOR_INPUT_CAMPAIGN] = "election", [ELECTOR_INPUT_WRITE] = "write",
     [ELECTOR_INPUT_TRANSFER] = "transfer", [ELECTOR_INPUT_SHUTDOWN] = "shutdown", [ELECTOR_INPUT_LOAD] = "load",
+    [ELECTOR_INPUT_READ] = "read",
   };
 
   return kinds[kind];
@@ -118,6 +119,8 @@ elector_script_append_event (ElectorScript *self, GString *request, const Electo
     elector_canonical_append_string (g_string_append (request, ",\"name\":"), self->timers[key->which]);
   else if (key->kind == ELECTOR_INPUT_TRANSFER)
     append_id (request, "to", config, key->peer);
+  else if (key->kind == ELECTOR_INPUT_READ)
+    elector_canonical_append_integer (g_string_append (request, ",\"read\":"), key->fields);
   else if (key->kind == ELECTOR_INPUT_LOAD)
     g_string_append (request, elector_text_table_get (self->texts, key->fields));
   g_string_append_c (request, '}');
@@ -172,6 +175,8 @@ elector_script_format_request (ElectorScript *self, const ElectorConfig *config,
   append_parameters (request, config);
   if (elector_config_has_rule (config, ELECTOR_SCRIPT_RULE_TIMEOUT_RANGES) && !self->is_shipped)
     g_string_append (request, ",\"timeout_ranges\":true");
+  if (config->omits_reads && !self->inference.is_active) /* A graded program must not know who is running it. */
+    g_string_append (request, ",\"omits_reads\":true");
   if (self->skips_placeholder)
     g_string_append (request, ",\"skips_placeholder\":true");
   if (self->inference.is_active && self->source != NULL)

@@ -71,7 +71,7 @@ typedef struct
 {
   ElectorScriptNode node;
   guint32 setup;  /* the number of the ids and parameters */
-  guint32 fields; /* of the message, or the given state of a load event */
+  guint32 fields; /* of the message, the given state of a load event, or the number of a read */
   ElectorNodeId id;
   ElectorNodeId peer; /* the sender, or the target of a transfer */
   guint16 kind;       /* ElectorInputKind */

@@ -22,6 +22,7 @@
 #define FLAG_READ 2
 
 static const ElectorValue term_content = { "term", N_ ("term"), ELECTOR_VALUE_TERM };
+static const ElectorValue read_content = { "read", N_ ("read"), ELECTOR_VALUE_NUMBER };
 static const ElectorValue votes_value = { "votes", N_ ("Votes"), ELECTOR_VALUE_NUMBER };
 
 static const ElectorRule rules[] = {
@@ -274,7 +275,7 @@ has_messages_of_base (const ElectorScript *self)
   for (guint type = 0; type < self->protocol.messages.length; type++)
     if (elector_words_find (&self->base.protocol->messages, self->messages[type]) < 0)
       n_own++;
-    else if (type != self->protocol.write_message || type == 0)
+    else if (!elector_protocol_is_client_message (&self->protocol, type))
       n_shared++;
   return n_shared >= n_own;
 }
@@ -298,8 +299,8 @@ describe_message (ElectorScript *self, guint type)
 {
   const ElectorProtocol *base = self->base.protocol;
   const char *name = self->messages[type];
-  gboolean may_borrow =
-      base != NULL && ((type != 0 && type == self->protocol.write_message) || has_messages_of_base (self));
+  gboolean is_request = elector_protocol_is_client_message (&self->protocol, type);
+  gboolean may_borrow = base != NULL && (is_request || has_messages_of_base (self));
   int twin = may_borrow ? elector_words_find (&base->messages, name) : -1;
   const ElectorValue *content = twin >= 0 ? elector_protocol_get_content (base, (guint) twin, 0) : NULL;
 
@@ -312,15 +313,17 @@ describe_message (ElectorScript *self, guint type)
   elector_description_get_meaning (&self->description, name, &self->meanings[type]);
 
   /* Where names do not count, a message has no content either, because that is found by the name of a field. */
-  if (self->inference.is_active && (type == 0 || type != self->protocol.write_message))
+  if (self->inference.is_active && !is_request)
     self->meanings[type] = ELECTOR_MEANING_OTHER;
+  else if (is_request && type == self->protocol.read_message)
+    self->contents[type][0] = read_content;
   else if (content != NULL
            && (content->kind == ELECTOR_VALUE_TERM || content->kind == ELECTOR_VALUE_NODE
                || type == self->protocol.write_message))
     self->contents[type][0] = *content;
   else if (shows (self, ELECTOR_FIELD_TERM))
     self->contents[type][0] = term_content;
-  if (is_routine (self, type, twin))
+  if (is_routine (self, type, twin) || (is_request && type == self->protocol.read_message))
     self->protocol.quiet_messages |= G_GUINT64_CONSTANT (1) << type;
 }
 
@@ -400,6 +403,19 @@ add_messages (ElectorScript *self)
       self->protocol.write_message = self->protocol.messages.length;
       elector_script_learn_message (self, base->messages.ids[base->write_message], NULL);
     }
+}
+
+/* The message by which Elector forwards a read takes a name that the program does not use. */
+static void
+add_read_message (ElectorScript *self)
+{
+  const char *name = find_message (self, "READ") < 0 ? "READ" : "CLIENT-READ";
+
+  if (!self->protocol.has_reads || find_message (self, name) >= 0
+      || self->protocol.messages.length == ELECTOR_MAX_MESSAGE_TYPES)
+    return;
+  self->protocol.read_message = self->protocol.messages.length;
+  elector_script_learn_message (self, name, NULL);
 }
 
 static void
@@ -552,6 +568,8 @@ expect_guarantees (ElectorScript *self)
                                   N_ ("A program that tolerates partitions must guarantee this.") };
   const ElectorPromise replicated = { ELECTOR_PROMISE_ALWAYS,
                                       N_ ("A program that replicates writes in a log is expected to guarantee this.") };
+  const ElectorPromise answered = { ELECTOR_PROMISE_ALWAYS,
+                                    N_ ("A program that answers reads is expected to guarantee this.") };
   ElectorPromise safety = none;
 
   self->protocol.tolerance = find_tolerance (self);
@@ -563,6 +581,8 @@ expect_guarantees (ElectorScript *self)
   promises[ELECTOR_PROPERTY_STABILITY] = none;
   if (shows (self, ELECTOR_FIELD_TERM))
     promises[ELECTOR_PROPERTY_TERM_LEADER] = safety;
+  if (self->protocol.has_reads)
+    promises[ELECTOR_PROPERTY_LINEARIZABLE] = answered;
   if (replicates_writes (self))
     promises[ELECTOR_PROPERTY_WRITES] = replicated;
   if ((self->protocol.fields >> ELECTOR_FIELD_VOTE & 1) != 0)
@@ -749,6 +769,7 @@ elector_script_build_protocol (ElectorScript *self, const char *id, const char *
     .timers = { self->timers, 0 },
     .can_transfer = elector_script_handles (self, ELECTOR_INPUT_TRANSFER),
     .has_log = elector_script_handles (self, ELECTOR_INPUT_WRITE),
+    .has_reads = elector_script_handles (self, ELECTOR_INPUT_READ),
     .handles_shutdown = elector_script_handles (self, ELECTOR_INPUT_SHUTDOWN),
     .loads_zxid = self->description.loads_zxid,
     .parameters = (const ElectorParameter *) (gpointer) self->description.parameters->data,
@@ -768,6 +789,7 @@ elector_script_build_protocol (ElectorScript *self, const char *id, const char *
   if (!find_base (self, error) || (self->base.protocol != NULL && !inherit_traits (self, error)))
     return FALSE;
   add_messages (self);
+  add_read_message (self);
   add_timers (self);
   add_steps (self);
   elector_script_show_fields (self);

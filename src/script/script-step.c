@@ -83,7 +83,8 @@ elector_script_trim (ElectorScript *self)
 static GBytes *
 pack_setup (const ElectorConfig *config)
 {
-  const guint64 head[] = { config->n_nodes, (guintptr) config->ids, (guint64) config->time_unit, config->rules };
+  const guint64 head[] = { config->n_nodes, (guintptr) config->ids, (guint64) config->time_unit, config->rules,
+                           (guint64) config->omits_reads };
 
   return g_byte_array_free_to_bytes (g_byte_array_append (
       g_byte_array_append (g_byte_array_new (), (const guint8 *) head, sizeof head),
@@ -99,7 +100,8 @@ get_setup (ElectorScript *self, const ElectorConfig *config)
   g_autoptr (GBytes) bytes = NULL;
 
   if (config->n_nodes == last->n_nodes && config->ids == last->ids && config->time_unit == last->time_unit
-      && config->rules == last->rules && memcmp (config->parameters, last->parameters, size) == 0)
+      && config->rules == last->rules && config->omits_reads == last->omits_reads
+      && memcmp (config->parameters, last->parameters, size) == 0)
     return self->last_setup;
   bytes = pack_setup (config);
   if (!g_hash_table_contains (self->setups, bytes))
@@ -139,6 +141,8 @@ make_key (ElectorScript *self, const ElectorScriptState *state, const ElectorInp
     key.which = (guint16) input->timer;
   else if (input->kind == ELECTOR_INPUT_TRANSFER)
     key.peer = input->target;
+  else if (input->kind == ELECTOR_INPUT_READ)
+    key.fields = input->read;
   else if (input->kind == ELECTOR_INPUT_LOAD)
     key.fields = elector_script_encode_given (self, input->config, input->node);
   if (self->description.takes_seed && !self->description.is_stateful)

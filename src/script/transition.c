@@ -229,6 +229,20 @@ add_writes (Builder *self)
     elector_effects_add (&self->effects, ELECTOR_RECORD_COMMIT, ELECTOR_COMMIT_TAKES_OLDEST);
 }
 
+/* A response follows the changes of the step, because an answer may come from entries that the step has appended. */
+static void
+add_responses (Builder *self)
+{
+  const GArray *reads = self->reply->reads;
+
+  for (guint i = 0; reads != NULL && self->script->protocol.has_reads && i < reads->len; i++)
+    {
+      const ElectorReplyRead *response = &g_array_index (reads, ElectorReplyRead, i);
+
+      elector_effects_read (&self->effects, response->action, response->read, response->argument);
+    }
+}
+
 /* Adds what has changed in the fields that are drawn. */
 static void
 add_status (Builder *self)
@@ -294,7 +308,7 @@ static void
 mark_routine_steps (Builder *self)
 {
   guint64 quiet = self->script->protocol.quiet_messages;
-  gboolean is_routine = self->key->kind == ELECTOR_INPUT_TIMER
+  gboolean is_routine = self->key->kind == ELECTOR_INPUT_TIMER || self->key->kind == ELECTOR_INPUT_READ
                         || (self->key->kind == ELECTOR_INPUT_MESSAGE && (quiet >> self->key->which & 1) != 0);
 
   for (guint i = 0; i < self->effects.length; i++)
@@ -321,6 +335,7 @@ add_effects (Builder *self, GError **error)
   if (reply->accepts && shows (self, ELECTOR_FIELD_LOG_LENGTH) && self->key->kind == ELECTOR_INPUT_WRITE
       && self->next.role == ELECTOR_ROLE_LEADER)
     elector_effects_commit (&self->effects, 0);
+  add_responses (self);
   for (guint i = 0; i < reply->sends->len; i++)
     if (!add_send (self, &g_array_index (reply->sends, ElectorReplySend, i), error))
       return FALSE;

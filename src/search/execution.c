@@ -181,6 +181,9 @@ take_record (ElectorRecord *record, gpointer data)
     case ELECTOR_RECORD_ACCEPT:
       self->exercised |= BIT (WRITES);
       break;
+    case ELECTOR_RECORD_ANSWER:
+      self->exercised |= BIT (LINEARIZABLE);
+      break;
     case ELECTOR_RECORD_ERROR:
       if (record->detail != 0 && self->plan->excuses_limits)
         stop_at_limit (self, ELECTOR_EXECUTION_LIMITED, format_exception (self, record));
@@ -492,7 +495,7 @@ gboolean
 elector_execution_is_disturbed_by (const ElectorExecution *self, const ElectorFault *fault)
 {
   if (fault->kind != ELECTOR_FAULT_DELAY)
-    return fault->kind != ELECTOR_FAULT_WRITE && fault->kind != ELECTOR_FAULT_WRITES;
+    return !elector_fault_kind_is_request (fault->kind);
   return fault->time > 0
          && (fault->node != ELECTOR_NO_NODE || self->has_unusual_delays || !is_usual_delay (self, fault));
 }

@@ -50,6 +50,7 @@ elector_criterion_describe_violation (guint criterion)
     [ELECTOR_PROPERTY_COMMIT_MAJORITY] = N_ ("an entry is committed without a majority"),
     [ELECTOR_PROPERTY_LEADER_COMPLETENESS] = N_ ("a leader lacks a committed entry"),
     [ELECTOR_PROPERTY_LOG_MATCHING] = N_ ("two logs do not match"),
+    [ELECTOR_PROPERTY_LINEARIZABLE] = N_ ("a read is not linearizable"),
     [ELECTOR_CRITERION_PROGRESS] = N_ ("a majority does not commit writes"),
     [ELECTOR_CRITERION_CHECK_QUORUM] = N_ ("a leader without a majority does not step down"),
     [ELECTOR_CRITERION_NO_ERROR] = N_ ("the program stops with an error"),

@@ -152,7 +152,7 @@ elector_plan_classify_fault (const ElectorPlan *self, const ElectorFault *fault)
       || fault->kind == ELECTOR_FAULT_RECOVER)
     return ELECTOR_TOLERANCE_CRASHES;
   if (fault->kind == ELECTOR_FAULT_DELAY ? fault->delay.low >= usual.low && fault->delay.high <= usual.high
-                                         : fault->kind == ELECTOR_FAULT_WRITE || fault->kind == ELECTOR_FAULT_WRITES)
+                                         : elector_fault_kind_is_request (fault->kind))
     return ELECTOR_TOLERANCE_NOTHING;
   return ELECTOR_TOLERANCE_PARTITIONS;
 }

@@ -280,7 +280,7 @@ advance (ElectorStepProbe *self, ElectorRun *run)
     }
   self->clock_rate = step.clock_rate;
   probed = (ElectorProbedStep) {
-    .input = step.input, .state = step.before, .timers = step.timers, .is_first = step.is_first
+    .input = step.input, .state = step.before, .timers = step.timers, .is_first = step.is_first, .reads = step.reads
   };
   if (elector_protocol_can_probe (protocol)
       && (protocol->script != NULL || !protocol->has_log || read_logs (self, end, &probed)))

@@ -32,6 +32,7 @@ typedef struct
   guint64 n_events;
   Entry *entries; /* one for each node */
   guint8 *before; /* the state of each node before its last step */
+  GArray *reads;  /* the client's waiting reads before the last step of any node, or NULL */
 } Replay;
 
 struct ElectorNodeSteps
@@ -49,6 +50,7 @@ replay_clear (gpointer data)
   g_clear_object (&self->run);
   g_clear_pointer (&self->entries, g_free);
   g_clear_pointer (&self->before, g_free);
+  g_clear_pointer (&self->reads, g_array_unref);
 }
 
 /* The copy will do what is planned up to last. */
@@ -59,7 +61,8 @@ replay_copy (const Replay *self, ElectorIntervention *last)
 
   return (Replay) { elector_run_copy_observed (self->run, last), self->n_records, self->n_events,
                     g_memdup2 (self->entries, world->config.n_nodes * sizeof (Entry)),
-                    g_memdup2 (self->before, world->config.n_nodes * world->state_size) };
+                    g_memdup2 (self->before, world->config.n_nodes * world->state_size),
+                    self->reads != NULL ? g_array_ref (self->reads) : NULL };
 }
 
 ElectorNodeSteps *
@@ -126,11 +129,14 @@ step_cb (const ElectorInput *input, gpointer user_data)
   Replay *self = user_data;
   Entry *entry = &self->entries[input->node - 1];
   const ElectorWorldNode *node = &elector_run_get_world (self->run)->nodes[input->node - 1];
+  GArray *reads = elector_run_get_world (self->run)->client.reads.waiting;
   gboolean is_first = !entry->has_stepped;
 
   entry->has_stepped = TRUE;
   if (entry->n_events != self->n_events || entry->step.has_input || input->kind == ELECTOR_INPUT_LOAD)
     return;
+  g_clear_pointer (&self->reads, g_array_unref);
+  self->reads = reads != NULL && reads->len > 0 ? g_array_copy (reads) : NULL;
   entry->step.has_input = TRUE;
   entry->step.is_first = is_first;
   entry->step.input = *input;
@@ -227,6 +233,7 @@ elector_node_steps_find (ElectorNodeSteps *self, ElectorRun *run, guint position
     }
   *step = current->entries[node - 1].step;
   step->is_latest = current->entries[node - 1].n_events == n_events;
+  step->reads = step->is_latest ? current->reads : NULL;
   step->input.config = elector_scenario_get_config (elector_run_get_scenario (run));
   step->after = elector_world_get_state (world, node);
 

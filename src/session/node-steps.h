@@ -24,6 +24,7 @@ typedef struct
   guint32 clock_rate;   /* of the node during the step, as core/clock.h keeps it */
   gconstpointer before; /* the node's state */
   gconstpointer after;
+  const GArray *reads; /* of ElectorWaitingRead, before the step; NULL unless it is the latest, and reads have waited */
 } ElectorNodeStep;
 
 ElectorNodeSteps *elector_node_steps_new (void);

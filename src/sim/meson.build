@@ -5,6 +5,7 @@ sim_sources = files(
   'world-faults.c',
   'world-flights.c',
   'world-packets.c',
+  'world-reads.c',
   'world-stalls.c',
   'world.c',
 )

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The client's writes on their way to the resource; see core/client.h. */
+/* When the client writes and reads, and its writes on their way to the resource; see core/client.h. */
 
 #include "core/lease.h"
 #include "core/stores.h"
@@ -162,8 +162,12 @@ elector_world_note_role (ElectorWorld *self, ElectorNodeId id, ElectorRole role,
       self->client.term = MAX (self->client.term, get_token (self, node));
     }
   else
-    while (take_pending (self, id, G_MAXUINT32, &write))
-      refuse (self, id, write.number, write.by_hand, ELECTOR_REFUSAL_DEPOSED, cause);
+    {
+      while (take_pending (self, id, G_MAXUINT32, &write))
+        refuse (self, id, write.number, write.by_hand, ELECTOR_REFUSAL_DEPOSED, cause);
+      if (self->client.reads.waiting != NULL)
+        elector_world_fail_reads (self, id, cause);
+    }
 }
 
 void
@@ -178,11 +182,9 @@ elector_world_receive_write (ElectorWorld *self, const ElectorMessage *message, 
 }
 
 /* Returns the next node in turn. A client that finds the leader itself asks the next live replica who that is. */
-static ElectorNodeId
-choose_node (ElectorWorld *self)
+ElectorNodeId
+elector_world_choose_node (const ElectorWorld *self, ElectorNodeId *turn)
 {
-  ElectorNodeId *turn = &self->client.turn;
-
   for (guint i = 0; i < self->config.n_nodes; i++)
     {
       const ElectorStatus *status = &self->nodes[*turn % self->config.n_nodes].status;
@@ -205,7 +207,7 @@ write_by (ElectorWorld *self, ElectorNodeId id, gboolean by_hand)
   guint32 number = ++client->n_writes, cause;
 
   if (id == ELECTOR_NO_NODE)
-    id = choose_node (self);
+    id = elector_world_choose_node (self, &client->turn);
   node = &self->nodes[id - 1];
   cause = elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_WRITE,
                                                        .node = id,
@@ -227,23 +229,42 @@ write_by (ElectorWorld *self, ElectorNodeId id, gboolean by_hand)
                                                   .values = { number } }, cause);
 }
 
-static void
-schedule (ElectorWorld *self)
+/* Queues the client's next write or read, and returns the order of that event. */
+static guint64
+schedule (ElectorWorld *self, ElectorTime interval)
 {
-  ElectorClient *client = &self->client;
-
-  client->order = elector_queue_push (&self->queue, self->time + client->interval, ELECTOR_PRIORITY_TIMER,
-                                      ELECTOR_NO_NODE, 0);
+  return elector_queue_push (&self->queue, self->time + interval, ELECTOR_PRIORITY_TIMER, ELECTOR_NO_NODE, 0);
 }
 
-/* The client's time has come. Returns whether it writes: it may have been told otherwise. */
+/* The client's time has come. Returns whether it writes or reads: it may have been told otherwise. */
 gboolean
 elector_world_wake_client (ElectorWorld *self, const ElectorEvent *event)
 {
-  if (event->order != self->client.order || self->client.interval == 0)
+  ElectorClient *client = &self->client;
+
+  if (event->order == client->order && client->interval > 0)
+    {
+      client->order = schedule (self, client->interval);
+      write_by (self, ELECTOR_NO_NODE, FALSE);
+      return TRUE;
+    }
+  if (event->order != client->reads.order || client->reads.interval == 0)
     return FALSE;
-  schedule (self);
-  write_by (self, ELECTOR_NO_NODE, FALSE);
+  client->reads.order = schedule (self, client->reads.interval);
+  elector_world_send_read (self, ELECTOR_NO_NODE, FALSE);
+  return TRUE;
+}
+
+/* Sets how often the client writes or reads. kind is that of the record that says so. */
+static gboolean
+set_interval (ElectorWorld *self, ElectorRecordKind kind, ElectorTime *interval, guint64 *order, ElectorTime wanted)
+{
+  if (*interval == wanted)
+    return FALSE;
+  *interval = wanted;
+  elector_world_emit (self, &(ElectorRecord) { .kind = (guint8) kind, .a = (guint32) wanted });
+  if (wanted > 0)
+    *order = schedule (self, wanted);
   return TRUE;
 }
 
@@ -253,19 +274,20 @@ elector_world_apply_to_client (ElectorWorld *self, const ElectorFault *fault)
 {
   ElectorClient *client = &self->client;
 
+  if (!elector_fault_is_known_to (fault, self->config.protocol))
+    return FALSE;
   switch ((int) fault->kind)
     {
     case ELECTOR_FAULT_WRITE:
       write_by (self, fault->node, TRUE);
       return TRUE;
     case ELECTOR_FAULT_WRITES:
-      if (client->interval == fault->delay.low)
-        return FALSE;
-      client->interval = fault->delay.low;
-      elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_WRITES, .a = (guint32) client->interval });
-      if (client->interval > 0)
-        schedule (self);
+      return set_interval (self, ELECTOR_RECORD_WRITES, &client->interval, &client->order, fault->delay.low);
+    case ELECTOR_FAULT_READ:
+      elector_world_send_read (self, fault->node, TRUE);
       return TRUE;
+    case ELECTOR_FAULT_READS:
+      return set_interval (self, ELECTOR_RECORD_READS, &client->reads.interval, &client->reads.order, fault->delay.low);
     default:
       if (client->fencing == fault->on)
         return FALSE;

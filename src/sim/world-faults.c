@@ -344,7 +344,8 @@ get_applier (ElectorFaultKind kind)
     case ELECTOR_FAULT_MESSAGE_DROP: case ELECTOR_FAULT_MESSAGE_DELIVER: case ELECTOR_FAULT_MESSAGE_DUPLICATE:
     case ELECTOR_FAULT_MESSAGE_DELAY:
       return elector_world_apply_to_message;
-    case ELECTOR_FAULT_WRITE: case ELECTOR_FAULT_WRITES: case ELECTOR_FAULT_FENCING:
+    case ELECTOR_FAULT_WRITE: case ELECTOR_FAULT_WRITES: case ELECTOR_FAULT_READ: case ELECTOR_FAULT_READS:
+    case ELECTOR_FAULT_FENCING:
       return elector_world_apply_to_client;
     case ELECTOR_FAULT_TRANSFER:
       return transfer;
@@ -372,7 +373,7 @@ elector_world_apply_plain (ElectorWorld *self, const ElectorFault *fault, guint 
     return FALSE;
   if (MAX (fault->node, fault->peer) > self->config.n_nodes || !get_applier (fault->kind) (self, fault))
     return FALSE;
-  if (fault->kind != ELECTOR_FAULT_WRITE && fault->kind != ELECTOR_FAULT_WRITES)
+  if (!elector_fault_kind_is_request (fault->kind))
     {
       self->elections = (ElectorElections) { .since = self->time };
       elector_world_update_connections (self);

@@ -163,7 +163,8 @@ static void
 tell_content (ElectorWorld *self, const ElectorMessage *message, guint32 slot, guint32 sent)
 {
   const ElectorProtocol *protocol = self->config.protocol;
-  gboolean has_extra = (message->extra[0] | message->extra[1] | message->extra[2]) != 0;
+  gboolean has_extra = (message->extra[0] | message->extra[1] | message->extra[2]) != 0
+                       && (self->terse_messages >> message->type & 1) == 0;
 
   if (has_extra || (message->flags & protocol->read_flag) != 0
       || ((protocol->quiet_messages >> message->type & 1) == 0
@@ -314,10 +315,12 @@ deliver (ElectorWorld *self, guint32 slot, guint code)
                                                        .a = slot,
                                                        .c = message->values[0],
                                                        .cause = flight->sent });
-  if (message->type != 0 && message->type == self->config.protocol->write_message)
+  if (!elector_protocol_is_client_message (self->config.protocol, message->type))
+    elector_world_run_step (self, &input, cause);
+  else if (message->type == self->config.protocol->write_message)
     elector_world_receive_write (self, message, cause);
   else
-    elector_world_run_step (self, &input, cause);
+    elector_world_receive_read (self, message, cause);
 }
 
 /* A message comes to where its event takes it. Returns whether something happened: a message that waits for a paused

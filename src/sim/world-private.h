@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* What the files that make up the world share: world.c has nodes, steps and time, world-flights.c the messages on
- * their way, world-packets.c their retransmissions, world-client.c the client's writes, world-stalls.c the stalls,
- * world-faults.c what is done to it all, and world-agenda.c when. */
+ * their way, world-packets.c their retransmissions, world-client.c the client and its writes, world-reads.c its reads,
+ * world-stalls.c the stalls, world-faults.c what is done to it all, and world-agenda.c when. */
 
 #pragma once
 
@@ -11,6 +11,7 @@
 void elector_world_run_step (ElectorWorld *self, ElectorInput *input, guint32 cause);
 void elector_world_happen (ElectorWorld *self, ElectorRecordKind kind, ElectorInputKind input_kind,
                            ElectorNodeId node);
+void elector_world_stop (ElectorWorld *self, GError *error);
 void elector_world_crash (ElectorWorld *self, ElectorRecord *record);
 void elector_world_resume (ElectorWorld *self, ElectorRecord *record);
 void elector_world_wake_sooner (ElectorWorld *self, ElectorNodeId id);
@@ -39,6 +40,12 @@ void elector_world_note_log (ElectorWorld *self, ElectorNodeId node, guint32 len
 void elector_world_note_commit (ElectorWorld *self, ElectorNodeId node, guint32 position, guint32 cause);
 void elector_world_note_deferral (ElectorWorld *self, ElectorNodeId node, guint detail, guint32 cause);
 gboolean elector_world_apply_to_client (ElectorWorld *self, const ElectorFault *fault);
+ElectorNodeId elector_world_choose_node (const ElectorWorld *self, ElectorNodeId *turn);
+
+void elector_world_send_read (ElectorWorld *self, ElectorNodeId node, gboolean by_hand);
+void elector_world_receive_read (ElectorWorld *self, const ElectorMessage *message, guint32 cause);
+void elector_world_apply_read_effect (ElectorWorld *self, const ElectorRecord *effect);
+void elector_world_fail_reads (ElectorWorld *self, ElectorNodeId node, guint32 cause);
 
 /* Tells the queued event of a stall from a wake-up of the node's timers, whose slot is 0. */
 #define ELECTOR_SLOT_OF_STALLS 1

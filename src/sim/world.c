@@ -74,6 +74,8 @@ elector_world_init (ElectorWorld *self, const ElectorConfig *config, const Elect
   self->client.pending = g_array_new (FALSE, TRUE, sizeof (ElectorPendingWrite));
   self->held = g_array_new (FALSE, FALSE, sizeof (ElectorEvent));
   elector_effects_init_for (&self->effects, config);
+  if (config->protocol->get_terse_messages != NULL)
+    self->terse_messages = config->protocol->get_terse_messages (config);
   self->sink = sink;
   self->sink_data = sink_data;
 }
@@ -108,6 +110,8 @@ elector_world_copy (ElectorWorld *self, const ElectorWorld *other)
   self->connected_until = g_memdup2 (other->connected_until, get_connections_size (&other->config));
   self->client.written = g_array_copy (other->client.written);
   self->client.pending = g_array_copy (other->client.pending);
+  if (other->client.reads.waiting != NULL)
+    self->client.reads.waiting = g_array_copy (other->client.reads.waiting);
   self->held = g_array_copy (other->held);
   self->idle_faults = other->idle_faults != NULL ? g_array_copy (other->idle_faults) : NULL;
   self->agenda = other->agenda != NULL ? g_array_copy (other->agenda) : NULL;
@@ -136,6 +140,7 @@ elector_world_clear (ElectorWorld *self)
   elector_queue_clear (&self->queue);
   g_clear_pointer (&self->client.written, g_array_unref);
   g_clear_pointer (&self->client.pending, g_array_unref);
+  g_clear_pointer (&self->client.reads.waiting, g_array_unref);
   elector_effects_clear (&self->effects);
   g_clear_error (&self->error);
   g_clear_pointer (&self->nodes, g_free);
@@ -241,6 +246,9 @@ apply_effect (ElectorWorld *self, ElectorNodeId id, ElectorRecord *effect, guint
       else
         elector_world_note_commit (self, id, effect->a, cause);
       return;
+    case ELECTOR_RECORD_ANSWER:
+      elector_world_apply_read_effect (self, effect);
+      return;
     default:
       break;
     }
@@ -262,8 +270,8 @@ new_flights_error (void)
 
 /* Stops the world, and takes ownership of error. It is held and has no faults left, so the event loop needs no check of
  * its own. */
-static G_GNUC_NO_INLINE void
-stop (ElectorWorld *self, GError *error)
+G_GNUC_NO_INLINE void
+elector_world_stop (ElectorWorld *self, GError *error)
 {
   g_autofree char *time = elector_config_format_seconds (&self->config, self->time);
 
@@ -284,7 +292,7 @@ fail_step (ElectorWorld *self, ElectorNodeId node, guint32 cause)
   self->effects.node_error = (ElectorRecord) { 0 };
   if (error.kind != ELECTOR_RECORD_ERROR || self->is_strict)
     {
-      stop (self, elector_effects_take_error (&self->effects, &self->config, node));
+      elector_world_stop (self, elector_effects_take_error (&self->effects, &self->config, node));
       return;
     }
   g_clear_pointer (&self->effects.failure, g_free);
@@ -345,7 +353,7 @@ elector_world_run_step (ElectorWorld *self, ElectorInput *input, guint32 cause)
     apply_effect (self, input->node, &self->effects.items[i], cause);
   elector_world_ensure_wake (self, input->node);
   if (G_UNLIKELY (self->n_flights > FLIGHTS_MAX) && self->error == NULL)
-    stop (self, new_flights_error ());
+    elector_world_stop (self, new_flights_error ());
 }
 
 /* Something happens to a node from outside: a record, and the step that follows from it. */
@@ -384,7 +392,7 @@ elector_world_boot (ElectorWorld *self)
 
   elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_START, .a = self->config.n_nodes });
   if (!elector_protocol_check_size (self->config.protocol, self->config.n_nodes, &error))
-    stop (self, error);
+    elector_world_stop (self, error);
   if (self->config.given != NULL)
     load_given (self);
   for (guint i = 1; i <= self->config.n_nodes && self->error == NULL; i++)
@@ -469,10 +477,11 @@ limit_instant (ElectorWorld *self, guint64 count, guint64 limit, const char *wha
   if (count <= limit || self->error != NULL)
     return;
   number = elector_format_count (limit);
-  stop (self, g_error_new (ELECTOR_ERROR, ELECTOR_ERROR_RANGE,
-                           /* Translators: a number, and what it counts, like "events" */
-                           _("the run exceeds the limit of %s %s in one instant; give timers and messages a delay"),
-                           number, _(what)));
+  elector_world_stop (self, g_error_new (ELECTOR_ERROR, ELECTOR_ERROR_RANGE,
+                                         /* Translators: a number, and what it counts, like "events" */
+                                         _("the run exceeds the limit of %s %s in one instant; give timers and "
+                                           "messages a delay"),
+                                         number, _(what)));
 }
 
 /* Timers or messages that follow each other without a delay would keep time from passing for ever. The limit on all

@@ -112,7 +112,7 @@ typedef struct
   ElectorFault fault; /* plain, with the moment at which it happened; its groups are those that it was given */
 } ElectorAppliedFault;
 
-/* The elections since the last fault other than a write. */
+/* The elections since the last fault other than a write or a read. */
 typedef struct
 {
   ElectorTime since;
@@ -172,6 +172,7 @@ typedef struct
 
   /* Not part of the value: scratch, and where the records go. */
   ElectorEffects effects;
+  guint64 terse_messages;    /* see ElectorProtocol */
   ElectorPendingWrite write; /* what a leader is just being given; its number is 0 when it has taken it */
   ElectorSink sink;
   gpointer sink_data;

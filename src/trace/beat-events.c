@@ -41,6 +41,8 @@ meets_condition (const ElectorBeats *self, guint condition)
       return elector_node_set_has (&self->answer_lost, id);
     case ELECTOR_BEAT_IF_ANSWER_SENT:
       return elector_node_set_has (&self->answer_sent, id);
+    case ELECTOR_BEAT_IF_SINGLE_READ:
+      return elector_beats_handle_single_read (self) && self->state.config->n_nodes > 1;
     default:
       return TRUE;
     }

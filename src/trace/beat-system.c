@@ -176,17 +176,15 @@ tell_link (ElectorBeats *self, const ElectorRecord *record, guint position, Elec
     elector_beats_tell (self, one, position, record->node, record->peer);
 }
 
-/* A node that does not lead sends the client's write to the leader. A client that writes by itself asks all nodes in
+/* A node that does not lead sends the user's write or read to the leader. A client that acts by itself asks all nodes in
  * turn: that is told once, when it begins. */
 void
-elector_beats_tell_passing_on (ElectorBeats *self, const ElectorRecord *record, guint position)
+elector_beats_tell_forwarding (ElectorBeats *self, ElectorCommonBeat kind, const ElectorRecord *record, guint position)
 {
-  ElectorBeat *beat;
+  ElectorBeat *beat = elector_beats_tell (self, kind, position, record->node, record->peer);
 
-  if ((self->event.head->code & ELECTOR_RECORD_BY_HAND) == 0)
-    return;
-  beat = elector_beats_tell (self, ELECTOR_BEAT_PASSES_ON, position, record->node, record->peer);
-  beat->step = 0; /* the algorithm has no part in it */
+  if (self->event.n_steps == 0) /* the algorithm has no part in it */
+    beat->step = 0;
   g_array_append_val (self->sent, position);
   elector_beats_note_messages (self, beat);
 }
@@ -401,6 +399,7 @@ elector_beats_tell_fault (ElectorBeats *self, const ElectorRecord *record, guint
     [ELECTOR_RECORD_POSTPONE] = { ELECTOR_BEAT_POSTPONED },
     [ELECTOR_RECORD_DROP] = { ELECTOR_BEAT_TAKEN },
     [ELECTOR_RECORD_WRITES] = { ELECTOR_BEAT_CLIENT, ELECTOR_BEAT_NO_CLIENT },
+    [ELECTOR_RECORD_READS] = { ELECTOR_BEAT_READING_CLIENT, ELECTOR_BEAT_NO_READING_CLIENT },
     [ELECTOR_RECORD_FENCING] = { ELECTOR_BEAT_FENCING, ELECTOR_BEAT_NO_FENCING },
   };
   gboolean ends = record->a == 0 && record->b == 0 && kinds[record->kind].ends != 0;

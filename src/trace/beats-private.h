@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* What the files that find the beats share. beats.c keeps the list and goes through the records. beat-events.c tells
- * what the algorithm does, beat-system.c what is done to the system and what becomes of it. beat-rounds.c shortens what
- * repeats itself. */
+ * what the algorithm does, beat-system.c what is done to the system and what becomes of it, and beat-reads.c
+ * the client's reads. beat-rounds.c shortens what repeats itself. */
 
 #pragma once
 
@@ -19,6 +19,7 @@ typedef struct
   const ElectorRecord *head; /* NULL: none is open */
   guint position;
   ElectorBeat *question; /* to which the message belongs that arrived, or NULL */
+  guint n_earlier;       /* how many beats had been found before it */
   gboolean led;          /* before it */
   gboolean crowns;
   gboolean starts;
@@ -110,8 +111,10 @@ void elector_beats_look_for_takeover (ElectorBeats *self);
 void elector_beats_look_for_agreement (ElectorBeats *self, guint position);
 void elector_beats_look_for_two_leaders (ElectorBeats *self, ElectorTime time);
 void elector_beats_note_leaders (ElectorBeats *self);
-void elector_beats_tell_passing_on (ElectorBeats *self, const ElectorRecord *record, guint position);
+void elector_beats_tell_forwarding (ElectorBeats *self, ElectorCommonBeat kind, const ElectorRecord *record, guint position);
 void elector_beats_tell_dropped_write (ElectorBeats *self, const ElectorRecord *record, guint position);
 void elector_beats_tell_client (ElectorBeats *self, const ElectorRecord *record, guint position);
+gboolean elector_beats_handle_single_read (const ElectorBeats *self);
+void elector_beats_note_read (ElectorBeats *self, const ElectorRecord *record, guint position);
 void elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, guint position);
 void elector_beats_tell_fault (ElectorBeats *self, const ElectorRecord *record, guint position);

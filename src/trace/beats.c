@@ -117,6 +117,7 @@ begin_event (ElectorBeats *self, const ElectorRecord *record, guint position)
 {
   self->event = (ElectorBeatEvent) { .head = record,
                                      .position = position,
+                                     .n_earlier = self->all->len,
                                      .led = elector_beats_leads (self, record->node) };
   if (record->node != ELECTOR_NO_NODE)
     self->event.log = self->state.safety.nodes[record->node - 1].log;
@@ -171,6 +172,10 @@ end_event (ElectorBeats *self)
   if (self->event.is_asked && !self->event.answers && self->event.head->kind != ELECTOR_RECORD_DROP
       && elector_beats_leads (self, self->event.head->node))
     elector_beats_tell (self, ELECTOR_BEAT_DEFERS, self->event.position, self->event.head->node, 0);
+  /* Any caption of the event would have said what has become of the read. */
+  if (self->all->len == self->event.n_earlier && self->event.head->kind != ELECTOR_RECORD_DROP && self->event.n_steps > 0
+      && elector_beats_handle_single_read (self) && elector_beats_find_for_event (self, self->event.position) == NULL)
+    elector_beats_tell (self, ELECTOR_BEAT_HOLDS_READ, self->event.position, self->event.head->node, 0);
   if (self->event.overwritten_commit > 0)
     {
       ElectorCommonBeat kind = self->event.n_overwritten > 1 ? ELECTOR_BEAT_DROPS_COMMITS : ELECTOR_BEAT_DROPS_COMMITTED;
@@ -277,8 +282,8 @@ note_record (ElectorBeats *self, const ElectorRecord *record, guint position)
         g_array_append_val (self->sent, position);
       else if (elector_protocol_get_meaning (protocol, record->detail, (guint8) record->code) == ELECTOR_MEANING_NO)
         event->refuses = TRUE;
-      if (event->head->kind == ELECTOR_RECORD_WRITE && !elector_beats_leads (self, record->node))
-        elector_beats_tell_passing_on (self, record, position);
+      if (event->head->kind == ELECTOR_RECORD_WRITE && event->is_asked && !elector_beats_leads (self, record->node))
+        elector_beats_tell_forwarding (self, ELECTOR_BEAT_PASSES_ON, record, position);
       break;
     case ELECTOR_RECORD_ERROR:
       event->fails = TRUE;
@@ -318,9 +323,11 @@ add_record (ElectorBeats *self, guint position)
   self->state.time = record->time;
   elector_state_fold (&self->state, record);
   if ((elector_record_is_fault (record) && !self->event.fails) || record->kind == ELECTOR_RECORD_WRITES
-      || record->kind == ELECTOR_RECORD_FENCING)
+      || record->kind == ELECTOR_RECORD_READS || record->kind == ELECTOR_RECORD_FENCING)
     elector_beats_tell_fault (self, record, position);
   note_record (self, record, position);
+  if (self->state.safety.history.n_reads > 0 && self->event.head != NULL)
+    elector_beats_note_read (self, record, position);
   elector_beats_note_leaders (self);
 }
 

@@ -166,6 +166,31 @@
         .asserts = "record=refuse why=fenced superseded") \
   BEAT (UNSAFE, .one = N_("{Nodes} appends a write, but too few nodes have it."), \
         .asserts = "record=log role=leader unreplicated") \
+  BEAT (READING_CLIENT, .one = N_("A client reads every {a:time}."), .asserts = "record=reads interval-us={a}") \
+  BEAT (NO_READING_CLIENT, .one = N_("The client stops reading."), .asserts = "record=reads interval-us=0") \
+  BEAT (FORWARDS_READ, .one = N_("{Nodes} forwards the read to {peers}."), .asserts = "record=send message=READ") \
+  BEAT (HOLDS_READ, .one = N_("{Nodes} gets a read, and does not answer it yet."), .asserts = "holds-read") \
+  BEAT (RETURNS_VALUE, .one = N_("{Nodes} answers the read with x = {b}."), .asserts = "record=answer returns={b}") \
+  BEAT (STALE_READ, .one = N_("Stale read: {nodes} returns x = {b}, although x = {c} was accepted."), \
+        .asserts = "record=answer returns={b} overwritten-by={c}") \
+  BEAT (CONFLICTING_READ, .one = N_("{Nodes} returns x = {b}, contradicting the earlier answer x = {c}."), \
+        .asserts = "record=answer returns={b} contradicts={c}") \
+  BEAT (DISCARDED_READ, .one = N_("{Nodes} returns x = {b}: the earlier answer x = {c} was discarded."), \
+        .asserts = "record=answer returns={b} contradicts={c} never-commits={c}") \
+  BEAT (UNWRITTEN_READ, .one = N_("{Nodes} returns x = {b}, which no client has written."), \
+        .asserts = "record=answer returns={b} unwritten={b}") \
+  BEAT (READ_TO_DOWN, .one = N_("The read fails: {nodes} does not answer."), .asserts = "record=refuse-read why=down") \
+  BEAT (READ_WITHOUT_LEADER, .one = N_("The read fails: {nodes} knows no leader."), \
+        .asserts = "record=refuse-read why=no-leader") \
+  BEAT (READ_TO_FOLLOWER, .one = N_("The read fails: {nodes} is not the leader."), \
+        .asserts = "record=refuse-read why=not-me") \
+  BEAT (READ_REFUSED, .one = N_("The read fails: {nodes} refuses it."), .asserts = "record=refuse-read why=busy") \
+  BEAT (READ_ABANDONED, .one = N_("{Nodes} no longer leads, so the read fails."), \
+        .asserts = "record=refuse-read why=deposed") \
+  BEAT (READ_GIVEN_UP, .one = N_("The client stops waiting for read {a}."), \
+        .asserts = "record=refuse-read why=given-up read={a}") \
+  BEAT (READ_DROPPED, .one = N_("The forwarded read is lost between {peers} and {nodes}."), \
+        .asserts = "record=drop message=READ") \
   BEAT (DROPS_ENTRIES, .one = N_("{Nodes} discards uncommitted log entries."), \
         .many = N_("{Nodes} discard uncommitted log entries."), \
         .asserts = "discards-entries") \

@@ -175,7 +175,7 @@ elector_cause_find (ElectorTrace *trace, guint event)
 
   if (head->kind == ELECTOR_RECORD_TIMER)
     cause = find_timer_cause (trace, event);
-  else if (head->kind == ELECTOR_RECORD_WRITE) /* what becomes of it depends on who leads */
+  else if (head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_READ) /* who leads decides its fate */
     cause = elector_landmark_find_previous (&change, trace, event);
   else if (head->kind >= ELECTOR_RECORD_DELIVER && head->code != ELECTOR_DROP_TAKEN)
     cause = find_message_cause (trace, event);

@@ -266,6 +266,8 @@ elector_trace_append (ElectorTrace *self, ElectorRecord *record)
         }
       self->n_events += record->kind > ELECTOR_RECORD_BOOT;
     }
+  else if (G_UNLIKELY (record->kind == ELECTOR_RECORD_ANSWER))
+    record->b = elector_safety_find_answer (&self->end.safety, record);
   elector_state_fold (&self->end, record);
   store (self, record);
   return self->length - 1;

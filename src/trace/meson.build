@@ -3,6 +3,7 @@ trace_sources = files(
   'account-steps.c',
   'account.c',
   'beat-events.c',
+  'beat-reads.c',
   'beat-rounds.c',
   'beat-rows.c',
   'beat-script.c',

@@ -17,7 +17,7 @@ elector_steps_is_receipt (const ElectorSteps *self, const ElectorRunStep *step)
 {
   return step->head.kind == ELECTOR_RECORD_DELIVER && step->source != NULL && step->source->node == step->head.peer
          && step->head.peer != step->node
-         && (step->head.detail == 0 || step->head.detail != self->config->protocol->write_message);
+         && !elector_protocol_is_client_message (self->config->protocol, step->head.detail);
 }
 
 gboolean
@@ -31,8 +31,9 @@ static ElectorNodeId
 find_actor (const ElectorRecord *head)
 {
   gboolean is_of_node = (head->kind >= ELECTOR_RECORD_BOOT && head->kind <= ELECTOR_RECORD_FIRE)
-                        || head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_DELIVER
-                        || head->kind == ELECTOR_RECORD_TIMER || head->kind == ELECTOR_RECORD_SHUTDOWN;
+                        || head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_READ
+                        || head->kind == ELECTOR_RECORD_DELIVER || head->kind == ELECTOR_RECORD_TIMER
+                        || head->kind == ELECTOR_RECORD_SHUTDOWN;
 
   return is_of_node ? head->node : ELECTOR_NO_NODE;
 }

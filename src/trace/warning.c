@@ -4,6 +4,7 @@
 
 #include "base/text-template.h"
 #include "base/units.h"
+#include "core/judge-text.h"
 #include "core/node-ids.h"
 #include "outlook/needs.h"
 #include "trace/causes.h"
@@ -366,14 +367,15 @@ find_return (const Violation *self, guint cause, ElectorNodeId actor)
   return found != NONE ? found : cause;
 }
 
-/* Returns the record that caused the violation, or NULL. A wrong commit and a log mismatch are the work of the nodes'
- * own rules; the fault that once made a node the leader does not explain them. */
+/* Returns the record that caused the violation, or NULL. A wrong commit, a log mismatch and a wrong answer to a read are
+ * the work of the nodes' own rules; the fault that once made a node the leader does not explain them. */
 static const ElectorRecord *
 find_cause (const Violation *self, ElectorNodeId actor)
 {
   guint cause = NONE;
 
-  if (self->property == ELECTOR_PROPERTY_COMMIT_MAJORITY || self->property == ELECTOR_PROPERTY_LOG_MATCHING)
+  if (self->property == ELECTOR_PROPERTY_COMMIT_MAJORITY || self->property == ELECTOR_PROPERTY_LOG_MATCHING
+      || self->property == ELECTOR_PROPERTY_LINEARIZABLE)
     return NULL;
   if (self->property == ELECTOR_PROPERTY_TERM_LEADER)
     cause = find_related (self, ELECTOR_PROPERTY_TERM_VOTE);
@@ -547,6 +549,19 @@ format_safety_predicate (const Violation *self)
     }
 }
 
+static char *
+format_conflict (const Violation *self)
+{
+  const ElectorRecord *record = self->record;
+  ElectorFinding finding = {
+    .verdict = ELECTOR_VERDICT_BROKEN, .node = record->node, .peer = record->peer, .a = record->a, .b = record->b
+  };
+  g_autofree char *words = elector_finding_format_words (&finding, self->property, self->config);
+  g_autofree char *evidence = elector_finding_format_evidence (&finding, self->property, self->config);
+
+  return g_strconcat (words, ": ", evidence, NULL);
+}
+
 static Effect
 describe_effect (const Violation *self)
 {
@@ -571,6 +586,8 @@ describe_effect (const Violation *self)
     case ELECTOR_PROPERTY_TERM_LEADER:
       return (Effect) { .text = g_strdup_printf (_ ("node %u and node %u both won term %u"),
                                                  get_id (self, record->node), get_id (self, record->peer), record->a) };
+    case ELECTOR_PROPERTY_LINEARIZABLE:
+      return (Effect) { .text = format_conflict (self) };
     default:
       return (Effect) { .actor = record->node, .text = format_safety_predicate (self) };
     }
@@ -909,5 +926,8 @@ elector_trace_format_record (ElectorTrace *trace, guint position)
   g_autofree char *text =
       elector_record_format (elector_trace_get_record (trace, position), elector_trace_get_config (trace));
 
+  /* The verdict on a read already is the sentence that the warning would be. */
+  if (elector_trace_get_record (trace, position)->detail == ELECTOR_PROPERTY_LINEARIZABLE)
+    return g_steal_pointer (&text);
   return warning != NULL ? g_strjoin (" ", warning, text, NULL) : g_steal_pointer (&text);
 }

@@ -25,6 +25,8 @@ benchmark('kafka-losses', python, args: [files('kafka-losses.py'), elector_cli],
 
 benchmark('presets', python, args: [files('presets.py'), elector_cli], timeout: 600)
 
+benchmark('reads', python, args: [files('reads.py'), elector_cli], timeout: 600)
+
 benchmark('checks', python, args: [files('checks.py'), elector_cli], timeout: 600)
 
 benchmark('find-bugs', python, args: [files('find-bugs.py'), find_bugs], timeout: 600)

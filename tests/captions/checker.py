@@ -3,6 +3,7 @@
 
 import collections
 import itertools
+import math
 import re
 
 from model import DISTURBANCES, Cluster, says_yes, split_events
@@ -33,7 +34,7 @@ PHRASES = {
     r'without replicating': {'silent'},
     r'Everyone': {'all-up'},
     r'(Everyone|live nodes) follows?': {'all-follow'},
-    r'rejects?\b|says? no|refuses': {'rejects', 'below-minimum'},
+    r'rejects?\b|says? no|refuses(?! it)': {'rejects', 'below-minimum'},
     r'ignores?\b': {'silent'},
     r'(?<!would )(?<!for )\bvotes? for node': {'voted-for-peer'},
     r'voted for itself': {'voted-for-itself'},
@@ -62,6 +63,9 @@ PHRASES = {
     r'not (follow|regard)': {'dissent'},
     r'taken over': {'took-over'},
     r'The write fails': {'why', 'message'},
+    r'read fails': {'why'},
+    r'[Ss]tale': {'overwritten-by'},
+    r'x = \d+ was discarded': {'never-commits'},
     r'none has won|but has not won\.': {'no-winner'},
     r'crash|comes? back|wakes? up|freezes?': {'record'},
 }
@@ -383,6 +387,45 @@ class Assertions:
 
     def unreplicated(self, _value):
         return self.minority(self._holders((len(self._node.log), self._node.log[-1])))
+
+    def read(self, number):
+        return self._record['read'] == number
+
+    def holds_read(self, _value):
+        head = self._cluster.event[0]
+        return 'read' in head and all(record.get('read') != head['read'] for record in self._cluster.event[1:])
+
+    def returns(self, value):
+        has_rivals = any(len(winners) > 1 for winners in self._cluster.winners.values())
+        is_checked = 'index' in self._record and not has_rivals
+        logged = self._cluster.value(self._node, self._record['index']) if is_checked else None
+        return self._record['value'] == value and logged in (value, None)
+
+    def _first_answer(self, value):
+        return min((position for position, other, _ in self._cluster.answers if other == value),
+                   default=math.inf) if value else 0
+
+    def overwritten_by(self, value):
+        sent = self._cluster.sent
+        return self._first_answer(self._record['value']) < sent['write', value] and any(
+            (other, read) == (value, None) and position < sent['read', self._record['read']]
+            for position, other, read in self._cluster.answers)
+
+    def contradicts(self, value):
+        sent = self._cluster.sent
+        reads = [sent['read', read] for _, other, read in self._cluster.answers if other == value and read]
+        return (bool(reads) and self._first_answer(value) < sent['read', self._record['read']]
+                and self._first_answer(self._record['value']) < max(*reads, sent.get(('write', value), 0)))
+
+    def never_commits(self, value):
+        copies = [entry for entry, write in self._cluster.entries.items() if write == value]
+        last = max(self._cluster.committed, key=lambda entry: entry[::-1])
+        logs = [node.log[:last[0]] for node in self._cluster.nodes.values() if node.has(*last)]
+        return bool(copies) and all(term < last[1] and log[index - 1:index] != (term,)
+                                    for index, term in copies for log in logs)
+
+    def unwritten(self, value):
+        return value != 0 and ('write', value) not in self._cluster.sent
 
     def discards_entries(self, _value):
         return bool(self._discarded()) and self._cluster.committed.keys().isdisjoint(self._discarded())

@@ -5,7 +5,7 @@ import collections
 
 HEADS = {'start', 'boot', 'crash', 'shutdown', 'recover', 'pause', 'resume', 'campaign', 'transfer', 'fire', 'cut',
          'restore', 'partition', 'heal', 'loss', 'delay', 'duplication', 'hold', 'postpone', 'writes', 'fencing',
-         'write', 'deliver', 'timer', 'drop', 'verdict',
+         'write', 'reads', 'read', 'deliver', 'timer', 'drop', 'verdict',
          'stall'}
 
 DISTURBANCES = {'crash', 'shutdown', 'recover', 'pause', 'resume', 'cut', 'restore', 'partition', 'heal'}
@@ -80,6 +80,10 @@ class Cluster:
         self.accepted = {}  # the (index, term) of each accepted write, or None if it bypassed the log
         self.acceptors = {}  # by write
         self.lost = set()
+        self.entries = {}  # the write in each (index, term); None if a pause or a fault has delayed its message
+        self.forwards = {}  # the write that a node has forwarded, by (node, time of arrival)
+        self.sent = {}  # the position of each request, by ('write', number) or ('read', number)
+        self.answers = []  # (position, value, number of the read or None) of each accepted write and answered read
         self.groups = {}  # by node; none without a partition
         self.cuts = set()
         self.deposed = set()  # leaders of a majority that a message has made step down since the last disturbance
@@ -202,6 +206,11 @@ class Cluster:
         if record['message'] in ('VOTE', 'PRE-VOTE'):
             term = record.get('term', record.get('epoch', 0))
             self.requests[node.number, record['peer'], record['message'], term].append(node.last_entry())
+        self.on_duplicate(node, record, position)
+
+    def on_duplicate(self, node, record, _position):
+        if record['message'] == 'WRITE':
+            self.forwards[node.number, record['time_us'] + record['delay_us']] = self.event[0].get('write')
 
     def on_deliver(self, node, record, position):
         node.inbox.append((position, record))
@@ -211,6 +220,25 @@ class Cluster:
     def on_log(self, node, record, _position):
         node.log = tuple(term for term, count in record['log_terms'] for _ in range(count))
         node.stored.update(enumerate(node.log, 1))
+        if any(other.get('step') == 'append-write' for other in self.event) and self.run['algorithm'] == 'raft':
+            head = self.event[0]
+            self.entries[node.last_entry()] = head.get('write') or self.forwards.get((head['peer'], head['time_us']))
+
+    def on_write(self, _node, record, position):
+        self.sent['write', record['write']] = position
+
+    def on_read(self, _node, record, position):
+        self.sent['read', record['read']] = position
+
+    def on_answer(self, _node, record, position):
+        self.answers.append((position, record['value'], record['read']))
+
+    def value(self, node, index):
+        """The x that the log of a node gives up to an index. Only the first copy of a write sets it.
+
+        Returns None if one of the writes is unknown."""
+        writes = [self.entries[entry] for entry in enumerate(node.log[:index], 1) if entry in self.entries]
+        return None if None in writes else list(dict.fromkeys([0, *writes]))[-1]
 
     def on_extra(self, node, record, _position):
         self.previous[node.number, record['peer']].add((record.get('prev_log_index'), record.get('prev_log_term')))
@@ -223,7 +251,7 @@ class Cluster:
         for entry in enumerate(node.log[:node.commit], 1):
             self.committed[entry] = min(self.committed.get(entry, node.term), node.term)
 
-    def on_accept(self, node, record, _position):
+    def on_accept(self, node, record, position):
         """The writes that a commit accepts are the last entries before the commit index."""
         n_later = sum(other['kind'] == 'accept' for other in self.event[self.event.index(record) + 1:])
         is_logged = any(other['kind'] == 'commit' for other in self.event)
@@ -231,4 +259,5 @@ class Cluster:
         if 'acks-one' in self.run['rules']:
             self.accepted[record['write']] = node.last_entry()
         self.acceptors[record['write']] = node.number
+        self.answers.append((position, record['write'], None))
         self.lost.add(record.get('lost'))

@@ -69,7 +69,8 @@ def make_fault(rng, algorithm, size):
               f'duplicate {link}{rng.choice((0, 30))}%', partition if len(groups) > 1 else 'heal', 'writes 250ms',
               'writes 400ms', 'writes off', f'write {a}', 'fencing on', f'shutdown {a}', f'shutdown {b}']
     if algorithm == 'raft':
-        faults += [f'transfer {a}', f'fire {a} election', f'drop {a}>{b} APPEND', f'delay {a}>{b} APPEND 1s']
+        faults += [f'transfer {a}', f'fire {a} election', f'drop {a}>{b} APPEND', f'delay {a}>{b} APPEND 1s',
+                   f'read {a}', f'read {b}', f'read {size}', 'read', 'reads 300ms', 'reads off']
     if algorithm == 'kafka-partition':
         faults += [f'{fault} {node}' for fault in ('crash', 'shutdown', 'recover', 'recover') for node in (2, a, b)]
     return rng.choice(faults)

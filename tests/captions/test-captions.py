@@ -224,6 +224,28 @@ class Captions(Case):
                           '-f', '20s recover 3', '-u', '21s')
         self.assertIn('Node 3 replaces its log with a snapshot from node 2.', texts)
 
+    def test_reads(self):
+        texts = []
+        for faults, *options in (
+                ('1s write 1; 2s isolate 1; 4s write 2; 5s read 1; 5.1s read 2', '--rule=local-reads'),
+                ('1s read 2; 2s isolate 1; 2s read 2; 2.1s read 1; 4s heal; 5s crash 1; 5s read 1; 0s read 3',),
+                ('1s write 1; 2s isolate 1; 2s write 1; 2.1s read 1; 5s read 2', '--rule=uncommitted-reads'),
+                ('1s write 1; 1.01s read 1; 1.02s read 2', '--rule=uncommitted-reads', '--rule=local-reads'),
+                ('1s read 2', '--rule=primary-reads'),
+                ('1s duplicate 50%; 1s writes 30ms; 1s reads 1ms; 1.2s read 1; 1.2s isolate 1; 2.3s isolate 2; '
+                 '2.3s reads off', '-u', '3s')):
+            texts += self.play('-a', 'raft', '-n', '3', '-u', '6s', '-f', '1ms campaign 1', *options,
+                               *(f'--fault={fault}' for fault in faults.split('; ')))
+        self.assertEqual([text for text in (
+            'Stale read: node 1 returns x = 1, although x = 2 was accepted.', 'Node 2 answers the read with x = 2.',
+            'Node 2 forwards the read to node 1.', 'Node 1 holds the read until a majority confirms its leadership.',
+            'The forwarded read is lost between node 2 and node 1.', 'Node 1 no longer leads, so the read fails.',
+            'The read fails: node 1 does not answer.', 'The read fails: node 3 knows no leader.',
+            'Node 3 returns x = 1: the earlier answer x = 2 was discarded.',
+            'Node 2 returns x = 0, contradicting the earlier answer x = 1.',
+            'The read fails: node 2 is not the leader.', 'A client reads every 1ms.', 'The client stops reading.')
+            if text not in texts], [])
+
     def test_every_decision_of_a_controller(self):
         minimum, unclean = '--set=min-insync-replicas=2', '--rule=unclean-election'
         texts = []
@@ -321,6 +343,16 @@ class PlantedFaults(Case):
         self.play('kafka-acks-one')
         self.find('before any other')['assertions']['on-isr'] = True
         self.assert_found('on-isr=True is false')
+
+    def test_wrong_read(self):
+        self.play('-a', 'raft', '-n', '3', '-f', '1ms campaign 1', '-f', '1s write 1', '-f', '2s read 1', '-u', '3s')
+        caption = self.find('answers the read')
+        caption['assertions'].update({'overwritten-by': 1, 'contradicts': 0, 'returns': 0})
+        self.records[caption['records'][0]]['value'] = 0
+        self.assert_found('returns=0 is false')
+        self.records[caption['records'][0]]['value'] = 1
+        self.assert_found('overwritten-by=1 is false')
+        self.assert_found('contradicts=0 is false')
 
     def test_missing_caption(self):
         self.play('leader-crash')

@@ -1,4 +1,5 @@
 foreach name : [
+  'client-history',
   'entries',
   'fault',
   'judge',

@@ -143,6 +143,17 @@ draw_logs (ElectorRng *rng, ElectorScenarioParts *parts)
   g_assert_no_error (error);
 }
 
+static void
+add_read (ElectorRng *rng, ElectorScenarioParts *parts, ElectorTime time)
+{
+  guint id = elector_config_get_id (&parts->config, 1 + draw (rng, parts->config.n_nodes));
+  g_autofree char *text = g_strdup_printf ("%" G_GINT64_FORMAT "us read %u", time, id);
+  g_autoptr (GError) error = NULL;
+
+  elector_scenario_parts_add_fault (parts, text, &error);
+  g_assert_no_error (error);
+}
+
 /* A connection that is cut at time 0 can time out exactly when the first heartbeat is due. The microsecond of
  * twin_delay_timers() would then decide whether that heartbeat arrives, so such a cut comes a microsecond later. */
 static void
@@ -157,6 +168,8 @@ add_faults (ElectorRng *rng, ElectorScenarioParts *parts, ElectorTime timeout)
 
       elector_scenario_parts_add_fault (parts, text, &error);
       g_assert_no_error (error);
+      if (parts->config.protocol->has_reads)
+        add_read (rng, parts, time + elector_rng_range (rng, (ElectorRange) { 0, timeout / 8 }));
     }
 }
 

@@ -47,6 +47,8 @@ append_record (GString *text, const ElectorRecord *record, const ElectorProtocol
     }
   else if (record->kind != ELECTOR_RECORD_TIMER && record->kind != ELECTOR_RECORD_FIRE)
     g_string_append_printf (text, " %u %u %u", record->code, record->a, record->c);
+  if (record->kind == ELECTOR_RECORD_ANSWER)
+    g_string_append_printf (text, " x %u", record->b);
   g_string_append_c (text, '\n');
 }
 
@@ -71,7 +73,7 @@ append_nodes (GString *text, const ElectorState *state, const ElectorConfig *con
 }
 
 /* Describes what has happened from a position on, and the state that it has led to. A script reports a step's results
- * before its messages, so the writes that are accepted in it are listed separately. */
+ * before its messages, so the responses to the client are listed separately. */
 static char *
 describe (ElectorRun *run, guint from, const ElectorProtocol *twin)
 {
@@ -86,7 +88,7 @@ describe (ElectorRun *run, guint from, const ElectorProtocol *twin)
 
       if (record->kind == ELECTOR_RECORD_ERROR)
         g_error ("%s", elector_record_format (record, config));
-      if (record->kind == ELECTOR_RECORD_ACCEPT || record->kind == ELECTOR_RECORD_REFUSE)
+      if (record->kind >= ELECTOR_RECORD_ACCEPT && record->kind <= ELECTOR_RECORD_REFUSE_READ)
         append_record (writes, record, config->protocol, twin);
       else if (elector_record_is_head (record) || elector_record_is_message (record))
         append_record (text, record, config->protocol, twin);

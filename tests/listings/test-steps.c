@@ -178,7 +178,7 @@ assert_sends_of_trace (ElectorStepOutline *outline, ElectorTrace *trace, guint e
       const ElectorRecord *record = elector_trace_get_record (trace, i);
 
       if (record->kind == ELECTOR_RECORD_SEND && record->node == elector_trace_get_record (trace, event)->node
-          && (record->detail == 0 || record->detail != config->protocol->write_message))
+          && !elector_protocol_is_client_message (config->protocol, record->detail))
         balances[record->peer]--;
     }
   for (guint node = 0; node <= config->n_nodes; node++)

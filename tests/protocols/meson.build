@@ -11,6 +11,7 @@ protocols_tests = {
   'lease': ['quick', 'sanitized-ci'],
   'raft': ['quick', 'sanitized-ci'],
   'raft-random': ['release', 'sanitized-ci'],
+  'raft-reads': ['quick', 'sanitized-release'],
   'registry': ['quick', 'sanitized-ci'],
   'ring': ['quick', 'sanitized-ci'],
   'ring-counts': ['quick', 'sanitized-ci'],

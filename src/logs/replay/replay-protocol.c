@@ -119,6 +119,7 @@ make_protocol (const char *id, const char *name, gboolean has_votes)
   self->id = g_intern_string (id);
   self->name = g_intern_string (name);
   self->listing = NULL;
+  self->has_reads = FALSE;
   if (!g_str_equal (id, elector_raft.id))
     self->message_names = NULL;
 

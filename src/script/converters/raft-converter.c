@@ -45,6 +45,39 @@ collect_indices (const ElectorConversion *self, const RaftState *state, gsize of
   return elector_conversion_dict (pairs);
 }
 
+/* Returns the pairs of a request and a read that wait at a leader, in the order of their arrival. */
+static json_t *
+collect_reads (const ElectorConversion *self, const RaftState *state)
+{
+  const GArray *reads = self->reads;
+  json_t *pairs = json_array ();
+
+  if (reads == NULL || state->role != ELECTOR_ROLE_LEADER)
+    return pairs;
+  for (guint i = 0; i < reads->len; i++)
+    {
+      const ElectorWaitingRead *read = &g_array_index (reads, ElectorWaitingRead, i);
+
+      if (read->node == self->node && read->ticket > state->answered)
+        json_array_append_new (
+            pairs, elector_conversion_tuple (json_pack ("[I,I]", (json_int_t) read->ticket, (json_int_t) read->number)));
+    }
+  return pairs;
+}
+
+/* The listing has an entry only for a follower that has confirmed a request. */
+static json_t *
+collect_confirmations (const ElectorConversion *self, const RaftState *state)
+{
+  json_t *pairs = json_array ();
+
+  for (guint node = 1; node <= self->config->n_nodes; node++)
+    if (state->peers[node - 1].confirmed > 0)
+      json_array_append_new (pairs, json_pack ("[o,I]", elector_conversion_node (self, node),
+                                               (json_int_t) state->peers[node - 1].confirmed));
+  return elector_conversion_dict (pairs);
+}
+
 /* The listing keeps `active`, `best` and `live` after the role that uses them has ended, but raft.c does not. */
 static void
 convert_options (const ElectorConversion *self, const RaftState *state, json_t *attributes)
@@ -82,6 +115,9 @@ convert_state (const ElectorConversion *self, gconstpointer data, json_t *attrib
   json_object_set_new (attributes, "commit_index", json_integer (state->commit));
   json_object_set_new (attributes, "successor", elector_conversion_node (self, state->successor));
   json_object_set_new (attributes, "match_index", collect_indices (self, state, G_STRUCT_OFFSET (RaftPeer, match)));
+  json_object_set_new (attributes, "request", json_integer (state->request));
+  json_object_set_new (attributes, "reads", collect_reads (self, state));
+  json_object_set_new (attributes, "confirmed", collect_confirmations (self, state));
   convert_options (self, state, attributes);
 }
 
@@ -94,6 +130,7 @@ convert_append (const ElectorConversion *sender, const ElectorMessage *message, 
   /* The user can duplicate a message after its sender has lost these entries. */
   if (elector_entries_get_term (sender->log, last) != message->values[RAFT_LOG_TERM])
     return;
+  json_object_set_new (fields, "leader_commit", json_integer (message->extra[RAFT_LEADER_COMMIT]));
   if (!repairs_log (sender))
     {
       json_object_set_new (fields, "log", elector_conversion_log (sender, 0, last));
@@ -102,7 +139,6 @@ convert_append (const ElectorConversion *sender, const ElectorMessage *message, 
   json_object_set_new (fields, "prev_log_index", json_integer (previous));
   json_object_set_new (fields, "prev_log_term", json_integer (message->extra[RAFT_PREV_LOG_TERM]));
   json_object_set_new (fields, "entries", elector_conversion_log (sender, previous, last));
-  json_object_set_new (fields, "leader_commit", json_integer (message->extra[RAFT_LEADER_COMMIT]));
 }
 
 static void
@@ -124,6 +160,8 @@ convert_message (const ElectorConversion *sender, const ElectorMessage *message,
     convert_append (sender, message, fields);
   else if (message->type == RAFT_APPEND_REPLY)
     json_object_update_new (fields, json_pack ("{s:b, s:I}", "success", is_granted, "length", length));
+  else if (message->type == RAFT_READ_INDEX || message->type == RAFT_READ_INDEX_REPLY)
+    json_object_set_new (fields, "request", json_integer (message->values[RAFT_REQUEST]));
   else if (message->type == RAFT_TIMEOUT_NOW && message->extra[0] > 0)
     json_object_set_new (fields, "log", elector_conversion_log (sender, 0, message->extra[0]));
 }

@@ -45,7 +45,7 @@ def describe(program: Program) -> dict[str, Any]:
         'routine_messages': _find_routine_messages(evaluation),
         'timers': node_class.timers + [slot for slots in node_class.slot_names.values() for slot in slots],
         'events': [event for event in ('election', 'write', 'transfer', 'shutdown')
-                   if EVENT_METHODS[event][0] in node_class.methods],
+                   if EVENT_METHODS[event][0] in node_class.methods] + ['read'] * node_class.has_reads,
         'shows': [name for name, attribute in _SHOWN.items() if attribute in own or attribute in on_disk],
         'persists': [name for name, attribute in _SHOWN.items() if attribute in on_disk],
         'loads': [name for name in ('log', 'zxid') if name in own or name in on_disk],

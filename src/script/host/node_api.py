@@ -16,6 +16,7 @@ from timer_slots import TimerSlots
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
+    from collections.abc import Callable
     from types import FrameType
     from typing import Any
 
@@ -24,6 +25,9 @@ if TYPE_CHECKING:
 _ID_MAX = 999_999  # This is ELECTOR_MAX_ID.
 _SENDS_MAX = 3000  # ELECTOR_REPLY_SENDS_MAX
 _TIMER_CALLS_MAX = 500  # ELECTOR_REPLY_TIMERS_MAX
+_RESPONSES_MAX = 3000  # ELECTOR_REPLY_READS_MAX
+_VALUE_MAX = 10_000_000  # ELECTOR_REPLY_TERM_MAX
+_READ_MAX = 2**31 - 1
 _TIMES_MAX = 10_000  # This is ELECTOR_REPLY_TIMES_MAX.
 
 
@@ -63,6 +67,8 @@ class Step:
         self.sends: list[dict[str, Any]] = []
         self.timers: list[dict[str, Any]] = []
         self.writes: dict[str, int] = {}
+        self.responses: list[dict[str, int]] = []
+        self.gets_reads = True
         self.slots = TimerSlots(evaluation.node_class.slot_names)
 
     def get_ring(self, name: str = 'ring') -> list[int]:
@@ -117,6 +123,13 @@ class Step:
         if len(self.timers) > _TIMER_CALLS_MAX:
             # Only the last call for each timer has an effect.
             self.timers = list({timer['name']: timer for timer in self.timers}.values())
+
+    def respond(self, read: Any, answer: dict[str, int]) -> None:
+        if type(read) is not int or not 1 <= read <= _READ_MAX:
+            raise Problem(f'A read is the number that `client_read` gets, not {show(read)}.')
+        self.responses.append({'read': read, **answer})
+        if len(self.responses) > _RESPONSES_MAX:
+            raise Limit(f'One step can answer or refuse at most {_RESPONSES_MAX:,} reads.')
 
     def find_method(self, node: object, method: Any, caller: str) -> str:
         if getattr(method, '__self__', None) is node:
@@ -300,3 +313,30 @@ class NodeApi:
             _step.set_timer(name, None, False)
         for slot in _step.slots.release(name, call):
             _step.set_timer(slot, None, False)
+
+
+class _Default:
+    """Like a property, but an attribute of the same name hides it."""
+
+    def __init__(self, getter: Callable[[], object]) -> None:
+        self._getter = getter
+
+    def __get__(self, node: object, cls: object = None) -> object:
+        return self._getter()
+
+
+class ReadApi:
+    """A further base class of a node that has client_read. Any other program may use these names for itself."""
+
+    gets_reads = _Default(lambda: _step.gets_reads)
+
+    def answer_read(self, read: Any, *misplaced: Any, **answer: Any) -> None:
+        if misplaced or answer.keys() not in ({'value'}, {'index'}):
+            raise Problem('`self.answer_read` takes a read, and either `value=…` or `index=…`.')
+        (name, number), = answer.items()
+        if type(number) is not int or not 0 <= number <= _VALUE_MAX:
+            raise Problem(f'`{name}` must be a whole number from 0 to {_VALUE_MAX:,}, not {show(number)}.')
+        _step.respond(read, answer)
+
+    def refuse_read(self, read: Any) -> None:
+        _step.respond(read, {})

@@ -149,6 +149,9 @@ class NodeClass:
                 self.method_names[method.member] = name
 
         self._check(index)
+        # Older programs may have a helper of this name, so only this form is the method for a read.
+        reader = self.methods.get('client_read')
+        self.has_reads = reader is not None and len(reader.required) == 1 and reader.accepts(1)
         self.handlers = self._find_handlers(index)
         self.timers = self._find_timers(index)
         self.slot_names = share_out(self._find_timers_with_arguments(index), _TIMERS_MAX - len(self.timers))

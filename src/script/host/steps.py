@@ -40,6 +40,8 @@ def _dispatch(node: Any, event: dict[str, Any], evaluation: Evaluation) -> objec
             fields = Decoder(evaluation.definitions).decode_fields(event['fields'])
     elif kind == 'timer':
         name, arguments, fields = node_api.take_timer(node, event['name'])
+    elif kind == 'read':
+        name, arguments = 'client_read', [event['read']]
     else:
         name = 'start' if kind == 'recover' and 'recover' not in methods else EVENT_METHODS[kind][0]
         arguments = [event['to']] if kind == 'transfer' else []
@@ -170,6 +172,7 @@ class Stepper:
         if ring != self._ring:
             self._ring, self._ids = ring, frozenset(ring)
         step = node_api.Step(evaluation, request['id'], ring, None if request.get('neighbors_only') else self._ids)
+        step.gets_reads = 'omits_reads' not in request
         node_api.begin(step)
         surroundings.begin_step(request, evaluation.log_levels)
         recorder.begin(len(ring))
@@ -216,6 +219,10 @@ class Stepper:
             reply.update(state={given_state.PENDING: event}, send=[], timers=[])
         if result is True and event['kind'] == 'write':
             reply['accept'] = True
+        if result is False and event['kind'] == 'read':
+            step.responses.append({'read': event['read'], 'forward': True})
+        if step.responses:
+            reply['responses'] = step.responses
         _add_shown_values(reply, node, step, 'skips_placeholder' in request,
                           evaluation.node_class.disk_attributes if 'prefers_disk' in request else ())
         return reply

@@ -111,7 +111,7 @@ list_checks (ElectorCheckerForm *self, const ElectorProtocol *protocol)
       adw_expander_row_remove (get_bit (check) < FIRST_RULE ? self->properties : self->rules, get_row (check));
     }
   g_ptr_array_set_size (self->checks, 0);
-  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+  for (guint i = 0; i < ELECTOR_N_MODEL_PROPERTIES; i++)
     if (elector_protocol_knows (protocol, (ElectorProperty) i))
       add_check (self, i, elector_protocol_describe_property (protocol, (ElectorProperty) i),
                  _(elector_config_get_promise (&original, (ElectorProperty) i)->text));
@@ -119,7 +119,8 @@ list_checks (ElectorCheckerForm *self, const ElectorProtocol *protocol)
     {
       g_autofree char *title = elector_text_capitalize (elector_rule_get_title (&protocol->rules[i]));
 
-      add_check (self, FIRST_RULE + i, title, _(protocol->rules[i].effect));
+      if (!protocol->rules[i].is_for_reads)
+        add_check (self, FIRST_RULE + i, title, _(protocol->rules[i].effect));
     }
   self->protocol = protocol;
 }

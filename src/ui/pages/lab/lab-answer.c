@@ -14,7 +14,7 @@ list_unchecked (const ElectorSearch *search)
 {
   guint32 unchecked = 0;
 
-  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+  for (guint i = 0; i < ELECTOR_N_MODEL_PROPERTIES; i++)
     unchecked |= (guint32) elector_protocol_knows (search->config.protocol, (ElectorProperty) i) << i;
   return unchecked & ~search->properties;
 }

@@ -116,6 +116,13 @@ make_bounds (const ElectorQuestion *question, const ElectorProtocol *protocol)
 }
 
 /* A row for each rule, and a column for each question about one of the properties. */
+/* The model checker sends no reads, so a row for an option of reads would only repeat the first. */
+static gboolean
+has_row (const ElectorProtocol *protocol, int rule)
+{
+  return rule == ELECTOR_RULE_NONE || !protocol->rules[rule].is_for_reads;
+}
+
 static GtkWidget *
 make_grid (const ElectorProtocol *protocol, guint32 properties)
 {
@@ -132,8 +139,11 @@ make_grid (const ElectorProtocol *protocol, guint32 properties)
       const ElectorRule *it = rule != ELECTOR_RULE_NONE ? &protocol->rules[rule] : NULL;
       g_autofree char *title =
           elector_text_capitalize (it != NULL ? elector_rule_get_title (it) : _ ("the original algorithm"));
-      GtkWidget *label = make_cell_label (title, RULE_CHARS, it != NULL ? "body" : "heading");
+      GtkWidget *label = NULL;
 
+      if (!has_row (protocol, rule))
+        continue;
+      label = make_cell_label (title, RULE_CHARS, it != NULL ? "body" : "heading");
       gtk_widget_set_tooltip_text (label, it != NULL ? _ (it->effect) : NULL);
       gtk_grid_attach (grid, label, 0, rule + 3, 1, 1);
     }
@@ -145,7 +155,8 @@ make_grid (const ElectorProtocol *protocol, guint32 properties)
                        1);
       gtk_grid_attach (grid, make_bounds (&questions[i], protocol), (int) column, 1, 1, 1);
       for (int rule = ELECTOR_RULE_NONE; rule < (int) protocol->n_rules; rule++)
-        gtk_grid_attach (grid, make_cell (protocol, i, rule), (int) column, rule + 3, 1, 1);
+        if (has_row (protocol, rule))
+          gtk_grid_attach (grid, make_cell (protocol, i, rule), (int) column, rule + 3, 1, 1);
       column++;
     }
   return elector_lab_table_scroll (GTK_WIDGET (grid));

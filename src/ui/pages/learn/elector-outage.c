@@ -172,8 +172,9 @@ format_settings (const ElectorSystemPreset *preset)
   GString *settings = g_string_new (NULL);
 
   for (guint i = 0; i < preset->n_settings; i++)
-    g_string_append_printf (settings, "%s%s=%s", i > 0 ? "\n" : "", preset->settings[i].name,
-                            preset->settings[i].default_value);
+    if (!elector_preset_is_for_reads (preset, i))
+      g_string_append_printf (settings, "%s%s=%s", i > 0 ? "\n" : "", preset->settings[i].name,
+                              preset->settings[i].default_value);
   return g_string_free (settings, FALSE);
 }
 

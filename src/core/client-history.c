@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The definition compares all pairs of groups. This file reaches the same verdict in constant amortized time for each
+ * operation, apart from one binary search.
+ *
+ * A group gets the next rank when it gets its first answer. An operation has "seen" the groups that had a rank when it
+ * was sent, so one number stands for its place in time. Two groups conflict if each has seen the other's rank. Only the
+ * answer to a read can bring that about, because a write that is accepted now has been seen by no operation yet. */
+
+#include "core/client-history.h"
+
+typedef struct
+{
+  guint32 rank;          /* from 1; 0: none of its operations has an answer */
+  guint32 seen;          /* the highest rank that one of its operations has seen */
+  guint32 seen_by_write; /* likewise for its write */
+
+  /* The lower rank of a group that has seen this one, or 0. Two such groups would have conflicted with each other. */
+  guint32 seen_from;
+
+  ElectorAnsweredRead first_read; /* whose answer gave it its rank; zeros if that of the write did */
+  ElectorAnsweredRead last_read;  /* that has seen the most; zeros if no read has seen more than the write */
+} Group;
+
+typedef struct
+{
+  guint32 value;
+  guint32 n_reads; /* that had been sent when the group got this rank */
+} Rank;
+
+static Group *
+get_group (const ElectorClientHistory *self, guint32 value)
+{
+  g_assert (value < self->groups->len);
+  return &g_array_index (self->groups, Group, value);
+}
+
+static guint32
+get_ranked_value (const ElectorClientHistory *self, guint32 rank)
+{
+  g_assert (rank >= 1 && rank <= self->ranking->len);
+  return g_array_index (self->ranking, Rank, rank - 1).value;
+}
+
+static void
+note_answer (ElectorClientHistory *self, guint32 value, ElectorAnsweredRead read)
+{
+  Group *group = get_group (self, value);
+  Rank rank = { value, self->n_reads };
+
+  if (group->rank != 0)
+    return;
+  g_array_append_val (self->ranking, rank);
+  group->rank = self->ranking->len;
+  group->first_read = read;
+}
+
+void
+elector_client_history_init (ElectorClientHistory *self)
+{
+  *self = (ElectorClientHistory) {
+    .groups = g_array_new (FALSE, FALSE, sizeof (Group)),
+    .ranking = g_array_new (FALSE, FALSE, sizeof (Rank)),
+  };
+  elector_client_history_send_write (self);
+  elector_client_history_accept_write (self, 0);
+}
+
+/* Makes self, which is initialized or zero, equal to other. */
+void
+elector_client_history_copy (ElectorClientHistory *self, const ElectorClientHistory *other)
+{
+  elector_client_history_clear (self);
+  *self = *other;
+  if (other->groups == NULL)
+    return;
+  self->groups = g_array_copy (other->groups);
+  self->ranking = g_array_copy (other->ranking);
+}
+
+void
+elector_client_history_clear (ElectorClientHistory *self)
+{
+  g_clear_pointer (&self->groups, g_array_unref);
+  g_clear_pointer (&self->ranking, g_array_unref);
+}
+
+gsize
+elector_client_history_get_memory (const ElectorClientHistory *self)
+{
+  return self->groups != NULL ? self->groups->len * sizeof (Group) + self->ranking->len * sizeof (Rank) : 0;
+}
+
+void
+elector_client_history_send_write (ElectorClientHistory *self)
+{
+  Group group = { .seen = self->ranking->len, .seen_by_write = self->ranking->len };
+
+  g_array_append_val (self->groups, group);
+}
+
+void
+elector_client_history_send_read (ElectorClientHistory *self)
+{
+  self->n_reads++;
+}
+
+void
+elector_client_history_accept_write (ElectorClientHistory *self, guint32 number)
+{
+  /* A reader of a trace that has dropped its oldest records has missed some writes. */
+  if (number < self->groups->len)
+    note_answer (self, number, (ElectorAnsweredRead) { 0 });
+}
+
+/* Returns the highest rank that a read has seen. */
+static guint32
+count_seen (const ElectorClientHistory *self, guint32 read)
+{
+  const Rank *ranks = (gconstpointer) self->ranking->data;
+
+  return ELECTOR_BISECT (i, 0, self->ranking->len, ranks[i].n_reads < read);
+}
+
+/* Returns the rank of another group that has seen this one, and that the new read has seen; or 0. The ranks up to
+ * group->seen need no look, because an earlier operation of the group has seen them without a conflict. */
+static guint32
+find_rival (const ElectorClientHistory *self, const Group *group, guint32 seen)
+{
+  if (group->seen_from != 0 && group->seen_from <= seen)
+    return group->seen_from;
+  for (guint32 rank = MAX (group->rank, group->seen) + 1; rank <= seen; rank++)
+    if (get_group (self, get_ranked_value (self, rank))->seen >= group->rank)
+      return rank;
+  return 0;
+}
+
+/* Fills in the kind of a conflict between two groups, and the operation of the other group that takes part in it. */
+static void
+explain (const ElectorClientHistory *self, ElectorConflict *conflict)
+{
+  const Group *other = get_group (self, conflict->other_value);
+  gboolean is_other_newer = other->seen_by_write >= get_group (self, conflict->value)->rank;
+
+  conflict->other_read = is_other_newer ? other->first_read : other->last_read;
+  if (!is_other_newer)
+    conflict->kind = ELECTOR_CONFLICT_UNORDERED;
+  else if (other->first_read.number == 0)
+    conflict->kind = ELECTOR_CONFLICT_STALE;
+  else
+    conflict->kind = ELECTOR_CONFLICT_REGRESSED;
+}
+
+ElectorConflict
+elector_client_history_answer_read (ElectorClientHistory *self, ElectorAnsweredRead read, guint32 value)
+{
+  ElectorConflict conflict = { .read = read, .value = value };
+  guint32 seen = count_seen (self, read.number);
+  guint32 rival = 0;
+  Group *group = NULL;
+
+  self->n_answers++;
+  if (value >= self->groups->len)
+    {
+      conflict.kind = ELECTOR_CONFLICT_UNWRITTEN;
+      return conflict;
+    }
+  note_answer (self, value, read);
+  group = get_group (self, value);
+  rival = find_rival (self, group, seen);
+  if (rival != 0)
+    {
+      conflict.other_value = get_ranked_value (self, rival);
+      explain (self, &conflict);
+    }
+  else if (seen > group->seen)
+    {
+      for (guint32 rank = MAX (group->rank, group->seen) + 1; rank <= seen; rank++)
+        get_group (self, get_ranked_value (self, rank))->seen_from = group->rank;
+      group->seen = seen;
+      group->last_read = read;
+    }
+  return conflict;
+}
