@@ -2159,6 +2159,8 @@ N_("how long a follower waits for its leader: at random, from one heartbeat less
 N_("the time between two heartbeats")
 /* Translators: summary of [setting pre-vote] in the preset etcd */
 N_("a node checks whether it could win before it starts a new term")
+/* Translators: summary of [setting consistency] in the preset etcd */
+N_("whether a read waits for a majority, or the member answers it from its own state")
 /* Translators: because of [refusal 1] in the preset etcd */
 N_("election-timeout must be at least 5 times heartbeat-interval")
 /* Translators: because of [refusal 2] in the preset etcd */
@@ -2318,6 +2320,8 @@ N_("non-voter")
 N_("non-voters")
 /* Translators: summary of [setting electionTimeoutMillis] in the preset mongodb */
 N_("how long a secondary waits for its primary")
+/* Translators: summary of [setting readConcern] in the preset mongodb */
+N_("whether the primary answers a read at once from its own data, or first has its role confirmed")
 /* Translators: because of [limit 1] in the preset mongodb */
 N_("An outage ends here with the election. After a silent loss of the primary, majority writes resume "
    "later: the winner waits for heartbeatTimeoutSecs, and the other secondaries wait for their oplog "
@@ -4243,6 +4247,9 @@ N_("Records this node as the leader, and ends its candidacy. Any two majorities 
    "node votes only once per term. No other node can therefore win this term by a majority.")
 /* Translators: leader-stops-timer of the listing raft_election */
 N_("Stops the election timer, because a leader does not wait for heartbeats.")
+/* Translators: limit-commit of the listing raft_election */
+N_("Limits the commit index to the log. That is needed only because a bug is on: a faulty leader may "
+   "have replaced committed entries by a shorter log.")
 /* Translators: append-noop of the listing raft_election */
 N_("A new leader first appends a no-op entry of its own term. Committing that entry also commits all "
    "earlier ones.")
@@ -4287,9 +4294,16 @@ N_("Any leadership or candidacy of this node is over.")
 /* Translators: follower-forgets of the listing raft_election */
 N_("Clears the collected votes and the chosen successor. A follower has no votes, and no leadership to "
    "transfer.")
+/* Translators: follower-match of the listing raft_election */
+N_("Clears matchIndex, because only a leader tracks the other nodes’ logs.")
+/* Translators: if-no-reads of the listing raft_election */
+N_("Is this program running in the model checker, which sends no reads? In any other run, the commit "
+   "index stays: a committed entry remains committed.")
 /* Translators: follower-commit of the listing raft_election */
-N_("Resets matchIndex and the commit index. Unless the option log-repair is on, only the leader tracks "
-   "which entries are replicated and committed.")
+N_("Forgets the commit index. Only reads need it on a follower, and it would multiply the states that "
+   "the model checker has to visit.")
+/* Translators: call-refuse-reads of the listing raft_election */
+N_("A node that no longer leads cannot answer the reads that wait for it.")
 /* Translators: follower-indexes of the listing raft_election */
 N_("Clears matchIndex and nextIndex, because only a leader tracks the other nodes’ logs. The commit "
    "index stays: a committed entry remains committed.")
@@ -4402,10 +4416,16 @@ N_("The leader may have failed by now, so the node listens to candidates again."
 N_("Each log entry is just its term. Indexes count from 1, as in the paper, so entry i is log[i - 1].")
 /* Translators: def-heartbeat of the listing raft_election */
 N_("Runs at regular intervals for as long as this node leads, and after each write.")
+/* Translators: own-commit of the listing raft_election */
+N_("Reads the commit index, which each AppendEntries carries.")
 /* Translators: heartbeat of the listing raft_election */
 N_("Sends AppendEntries, which doubles as the heartbeat, to all other nodes. While heartbeats arrive in "
-   "time, no follower times out. Each carries the whole log or, with the option log-repair, what the "
-   "follower may lack.")
+   "time, no follower times out. Each carries the leader’s commit index, and the whole log or, with the "
+   "option log-repair, what the follower may lack.")
+/* Translators: if-reads-wait of the listing raft_election */
+N_("Does a read still wait for its answer?")
+/* Translators: ask-again of the listing raft_election */
+N_("Repeats the last request for confirmation, because that request or its replies may have been lost.")
 /* Translators: call-replicate of the listing raft_election */
 N_("Each follower gets its own part of the log. For one that is up to date, that part is empty.")
 /* Translators: next-heartbeat of the listing raft_election */
@@ -4623,6 +4643,8 @@ N_("Goes on to commit an entry from an earlier term. This is a deliberate bug, s
 /* Translators: commit of the listing raft_election */
 N_("The entry is committed, and the client learns that its write is accepted. Every later leader needs a"
    " vote from a node that has this entry, and so must have it too.")
+/* Translators: commit-answers of the listing raft_election */
+N_("Reads may have waited for this leader’s first commit.")
 /* Translators: def-watch-quorum of the listing raft_election */
 N_("Starts a period in which the leader must hear from a majority.")
 /* Translators: first-active of the listing raft_election */
@@ -4640,6 +4662,124 @@ N_("Too few followers have replied.")
 /* Translators: no-quorum of the listing raft_election */
 N_("Steps down, because the leader has not heard from a majority. A leader without a majority can commit"
    " nothing, and may already have been replaced.")
+/* Translators: section-reads of the listing raft_election */
+N_("The cluster stores one variable, x, and write n sets x = n. A read is linearizable if it returns the"
+   " newest write that was accepted before the read was sent, or a later one. Raft achieves that with "
+   "ReadIndex (Ongaro’s dissertation, section 6.4).")
+/* Translators: def-client-read of the listing raft_election */
+N_("Runs when a client’s read reaches this node, in any role.")
+/* Translators: reader-leads of the listing raft_election */
+N_("Checks whether this node believes that it leads. That belief may be out of date.")
+/* Translators: if-secondary of the listing raft_election */
+N_("Has the read reached a node that does not lead?")
+/* Translators: refuse-read of the listing raft_election */
+N_("The client has to find the leader itself, as it does with MongoDB.")
+/* Translators: return-refused of the listing raft_election */
+N_("The read has failed, so nothing remains to do.")
+/* Translators: if-primary of the listing raft_election */
+N_("Does this node believe that it leads?")
+/* Translators: read-uncommitted of the listing raft_election */
+N_("The last write in the log may not be committed yet, and a later leader can discard it. An old leader"
+   " also lacks the writes of its successor. This is MongoDB’s read concern “local”.")
+/* Translators: return-uncommitted of the listing raft_election */
+N_("The read has its answer, and no other node was asked.")
+/* Translators: read-locally of the listing raft_election */
+N_("This needs no message, and works without a majority. But the answer is stale if a write was "
+   "committed that this node has not heard of. This is etcd’s serializable read.")
+/* Translators: forward-read of the listing raft_election */
+N_("Returns False, so that Elector forwards the read to the leader that this node knows. A follower’s "
+   "own copy may be out of date.")
+/* Translators: next-request of the listing raft_election */
+N_("Gives this read a new request number. Replies to earlier requests may have been sent before the read"
+   " arrived, so they prove nothing about it.")
+/* Translators: hold-read of the listing raft_election */
+N_("The leader does not answer yet, because it may have been replaced without knowing it.")
+/* Translators: call-ask-read-index of the listing raft_election */
+N_("Finds out whether this node still leads.")
+/* Translators: answer-alone of the listing raft_election */
+N_("Tries to answer the read. That succeeds at once only in a cluster of one node.")
+/* Translators: def-ask-read-index of the listing raft_election */
+N_("Asks the other nodes to confirm this node’s leadership.")
+/* Translators: ask-read-index of the listing raft_election */
+N_("This is ReadIndex. It carries the leader’s term and the number of the request, which the replies "
+   "repeat.")
+/* Translators: def-on-read-index of the listing raft_election */
+N_("Handles ReadIndex: a leader wants to know whether its term is still the newest.")
+/* Translators: read-index-observes of the listing raft_election */
+N_("A request from a later term first moves this node to that term.")
+/* Translators: old-read-index of the listing raft_election */
+N_("The node sends no reply, because a newer leader may have accepted newer writes. The old leader "
+   "therefore never gets a majority for its read.")
+/* Translators: confirm-leader of the listing raft_election */
+N_("This node is in the leader’s term, so it has not helped to elect a newer leader. The reply repeats "
+   "the term and the number of the request.")
+/* Translators: def-on-read-index-reply of the listing raft_election */
+N_("Handles the reply to a ReadIndex.")
+/* Translators: stale-confirmation of the listing raft_election */
+N_("Checks whether the reply is from an earlier term. Each term numbers its requests from 1, so such a "
+   "reply could be mistaken for a new one.")
+/* Translators: late-confirmation of the listing raft_election */
+N_("The reads of that term have already failed.")
+/* Translators: count-confirmation of the listing raft_election */
+N_("Stores the highest request that the follower has confirmed. Replies can be reordered, so the number "
+   "never decreases.")
+/* Translators: confirmation-answers of the listing raft_election */
+N_("The reply may have completed a majority.")
+/* Translators: def-answer-reads of the listing raft_election */
+N_("Answers the waiting reads for which that is safe.")
+/* Translators: if-no-read-waits of the listing raft_election */
+N_("Are all reads answered already?")
+/* Translators: return-no-read of the listing raft_election */
+N_("There is nothing to answer.")
+/* Translators: read-index of the listing raft_election */
+N_("The leader answers from its commit index, which is called the read index here.")
+/* Translators: old-entries of the listing raft_election */
+N_("Counts the entries from earlier terms. They come before the entry with which this leader began its "
+   "term.")
+/* Translators: if-not-committed of the listing raft_election */
+N_("Does the commit index end before the first entry of this leader’s own term?")
+/* Translators: await-commit of the listing raft_election */
+N_("A new leader has all committed entries, but it does not know yet which of them are committed. It "
+   "learns that when it commits the entry with which it began its term.")
+/* Translators: skips-commit of the listing raft_election */
+N_("This is a deliberate bug, which etcd once had (its issue 7331): the leader does not wait for its "
+   "first commit. Its commit index may then lack a write that its predecessor has accepted.")
+/* Translators: while-confirmed of the listing raft_election */
+N_("Has a majority confirmed the request of the oldest read that waits?")
+/* Translators: oldest-read of the listing raft_election */
+N_("Takes the oldest read from the list.")
+/* Translators: answer-reads of the listing raft_election */
+N_("Returns the last write in the log up to the commit index. A majority was still in this term after "
+   "the read had arrived, so no newer leader had accepted a write by then.")
+/* Translators: def-is-confirmed of the listing raft_election */
+N_("Checks whether the oldest waiting read has its majority.")
+/* Translators: oldest-request of the listing raft_election */
+N_("Reads the number of the request that was sent for the oldest read.")
+/* Translators: confirmed-requests of the listing raft_election */
+N_("Reads the highest request that each follower has confirmed.")
+/* Translators: count-confirmed of the listing raft_election */
+N_("Counts the followers that have confirmed this request or a later one.")
+/* Translators: confirmed-by-majority of the listing raft_election */
+N_("The leader also counts itself.")
+/* Translators: def-refuse-reads of the listing raft_election */
+N_("Runs when this node becomes a follower.")
+/* Translators: for-waiting-reads of the listing raft_election */
+N_("Goes through the reads that still wait. Only a leader has any.")
+/* Translators: fail-read of the listing raft_election */
+N_("Tells the client that its read has failed. The client could try the new leader.")
+/* Translators: forget-reads of the listing raft_election */
+N_("Clears the waiting reads and their confirmations.")
+/* Translators: forget-request of the listing raft_election */
+N_("The next term numbers its requests from 1 again.")
+/* Translators: def-shared-commit of the listing raft_election */
+N_("Returns the commit index that the followers are told.")
+/* Translators: if-gets-reads of the listing raft_election */
+N_("Can a client read in this run? That is false only in the model checker.")
+/* Translators: share-commit of the listing raft_election */
+N_("From this index, the followers learn which entries are committed, and so which value they hold.")
+/* Translators: hide-commit of the listing raft_election */
+N_("Keeps the commit index from the followers. Only reads need it there, and it would multiply the "
+   "states that the model checker has to visit.")
 /* Translators: section-transfer of the listing raft_election */
 N_("A leader can pass its role to another node, for example before maintenance, without waiting for a "
    "timeout.")
@@ -4734,6 +4874,10 @@ N_("Every node starts as a follower.")
 N_("The node knows of no committed entry, and has no successor.")
 /* Translators: no-match of the listing raft_election */
 N_("Starts with an empty matchIndex. Only a leader tracks how much of the log each follower has.")
+/* Translators: no-reads of the listing raft_election */
+N_("Starts without waiting reads, and without confirmations for them.")
+/* Translators: no-request of the listing raft_election */
+N_("Starts the count of the requests for confirmation.")
 /* Translators: no-next of the listing raft_election */
 N_("Starts with an empty nextIndex. Only a leader tracks which entry each follower needs next.")
 /* Translators: first-lease of the listing raft_election */

@@ -37,16 +37,20 @@ diverge (Replay *self)
   self->has_diverged = TRUE;
 }
 
-/* Goes to where the search begins. */
+/* Goes to where the search begins. The messages must be those of the model, so the world omits what only reads need. The
+ * scenario has the same events with it. */
 static void
 set_up (Replay *self)
 {
+  gboolean omits_reads = self->search->config.protocol->has_reads;
+
   self->time = elector_search_get_begin (self->search);
   if (self->search->start != NULL)
     {
       elector_scenario_parts_copy (self->parts, self->search->start);
       elector_scenario_parts_end (self->parts, self->time);
       elector_scenario_begin (self->search->start, &self->world, NULL, NULL);
+      self->world.config.omits_reads = omits_reads;
       elector_world_run (&self->world, self->time++); /* a fault comes before everything else at its time */
       return;
     }
@@ -57,6 +61,7 @@ set_up (Replay *self)
     self->parts->config.rules |= 1u << ELECTOR_SCRIPT_RULE_SAME_SEED;
   elector_world_init (&self->world, &self->parts->config, &self->parts->network, self->parts->seed, NULL, NULL);
   elector_world_boot (&self->world);
+  self->world.config.omits_reads = omits_reads;
 }
 
 /* Applies a fault to the world, and adds it to the scenario. */

@@ -78,13 +78,13 @@ typedef struct
   int given[G_N_ELEMENTS (traits)];
 } Options;
 
-/* Returns "single-leader, agreement, …". */
+/* Returns "single-leader, agreement, …" for the first n properties. */
 char *
-elector_cli_list_properties (void)
+elector_cli_list_properties (guint n)
 {
   GString *text = g_string_new (NULL);
 
-  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+  for (guint i = 0; i < n; i++)
     g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", elector_property_to_id ((ElectorProperty) i));
   return g_string_free (text, FALSE);
 }
@@ -92,7 +92,7 @@ elector_cli_list_properties (void)
 static gboolean
 parse_options (Options *self, int *argc, char ***argv, GError **error)
 {
-  g_autofree char *names = elector_cli_list_properties ();
+  g_autofree char *names = elector_cli_list_properties (ELECTOR_N_MODEL_PROPERTIES);
   /* Translators: a list of words for the command line */
   g_autofree char *properties = g_strdup_printf (_("Property to check: %s; can be repeated"), names);
   const GOptionEntry others[] = {
@@ -170,7 +170,7 @@ elector_cli_parse_properties (char **ids, guint32 *properties, GError **error)
 
       if (!elector_property_from_id (ids[i], &property))
         {
-          g_autofree char *names = elector_cli_list_properties ();
+          g_autofree char *names = elector_cli_list_properties (ELECTOR_N_PROPERTIES);
 
           return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--property: “%s” is not one of %s"), ids[i], names);
         }

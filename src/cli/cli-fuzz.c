@@ -97,7 +97,7 @@ add_setting (ElectorCliScenario *options, const char *setting)
 static gboolean
 parse_options (Options *self, gboolean only_shrinks, int argc, char **argv, GError **error)
 {
-  g_autofree char *names = elector_cli_list_properties ();
+  g_autofree char *names = elector_cli_list_properties (ELECTOR_N_PROPERTIES);
   /* Translators: a list of words for the command line */
   g_autofree char *properties = g_strdup_printf (_ ("Property to check: %s; can be repeated"), names);
   GOptionEntry entries[] = {

@@ -415,6 +415,10 @@ add_details (json_t *object, const ElectorRecord *record, const ElectorConfig *c
     case ELECTOR_RECORD_REFUSE:
       add_write (object, record, config);
       break;
+    case ELECTOR_RECORD_COMMIT:
+      if (record->code == ELECTOR_COMMIT_LEARNED)
+        json_object_set_new (object, "learned", json_true ());
+      break;
     case ELECTOR_RECORD_READ:
     case ELECTOR_RECORD_ANSWER:
     case ELECTOR_RECORD_REFUSE_READ:

@@ -708,15 +708,16 @@ copy_log (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 }
 
 static void
-copy_commit (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+learn_commit (RaftState *self, const ElectorInput *input, ElectorEffects *effects, guint32 committed)
 {
-  guint32 committed = input->message.extra[RAFT_LEADER_COMMIT];
-
   if (committed <= self->commit)
     return;
   STEP (LEARN_COMMIT, input->message.from, committed, 0);
   self->commit = committed;
-  elector_effects_learn_commit (effects, committed);
+  if (repairs_log (input))
+    elector_effects_commit (effects, committed);
+  else
+    elector_effects_learn_commit (effects, committed);
 }
 
 static void
@@ -811,12 +812,7 @@ receive_entries (RaftState *self, const ElectorInput *input, ElectorEffects *eff
       reject_entries (self, input, effects);
       return;
     }
-  if (committed > self->commit)
-    {
-      STEP (LEARN_COMMIT, message->from, committed, 0);
-      self->commit = committed;
-      elector_effects_commit (effects, committed);
-    }
+  learn_commit (self, input, effects, committed);
   reply_to_entries (self, input, effects, RAFT_FLAG_GRANTED, last);
 }
 
@@ -854,7 +850,7 @@ receive_append (RaftState *self, const ElectorInput *input, ElectorEffects *effe
       return;
     }
   copy_log (self, input, effects);
-  copy_commit (self, input, effects);
+  learn_commit (self, input, effects, message->extra[RAFT_LEADER_COMMIT]);
   reply (self, input, effects, RAFT_APPEND_REPLY, TRUE);
 }
 

@@ -76,7 +76,7 @@ test_stored (void)
           seen |= check_search (&search);
         }
     }
-  g_assert_cmphex (seen, ==, (1U << ELECTOR_N_PROPERTIES) - 1);
+  g_assert_cmphex (seen, ==, (1U << ELECTOR_N_MODEL_PROPERTIES) - 1);
 }
 
 /* The partition of the first step loses both announcements of bully's first leader. */

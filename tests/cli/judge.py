@@ -511,7 +511,7 @@ class Judge:
 
     def on_commit(self, line, node):
         entries = node.log[:line['safe_entries']]
-        if entries:
+        if entries and not line.get('learned'):
             self.committed = Commit(node.term, line['node'], entries)
             self.commits.append(self.committed)
 

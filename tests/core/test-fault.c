@@ -252,7 +252,7 @@ make_random (ElectorFault *fault, guint16 *groups, ElectorRng *rng, guint n)
   else
     fault->word = protocol->timers.ids[elector_rng_below (rng, protocol->timers.length)];
   fault->on = elector_rng_chance (rng, 500000);
-  if (fault->kind == ELECTOR_FAULT_WRITES && fault->on)
+  if ((fault->kind == ELECTOR_FAULT_WRITES || fault->kind == ELECTOR_FAULT_READS) && fault->on)
     fault->delay.low = elector_rng_range (rng, (ElectorRange) { ELECTOR_MSEC, ELECTOR_SEC });
   if (fault->kind == ELECTOR_FAULT_STALL && fault->on)
     fault->stalls = (ElectorStalls) { 1000 + fault->per_million, 2000 + 3000 * fault->per_million };
@@ -268,8 +268,10 @@ make_random (ElectorFault *fault, guint16 *groups, ElectorRng *rng, guint n)
 static void
 test_round_trip (void)
 {
+  ElectorProtocol protocol = elector_fixture_probe;
   ElectorRng rng;
 
+  protocol.has_reads = TRUE;
   elector_rng_seed (&rng, 1, 0);
   for (guint i = 0; i < 5000; i++)
     {
@@ -280,7 +282,7 @@ test_round_trip (void)
       ElectorFault fault, read = { 0 };
       ElectorConfig config;
 
-      elector_config_init (&config, &elector_fixture_probe, n);
+      elector_config_init (&config, &protocol, n);
       make_random (&fault, groups, &rng, n);
       text = elector_fault_format (&fault, &config);
       elector_fault_parse (&read, text, &config, &error);

@@ -419,6 +419,17 @@ inject_writes (ElectorSituation *self, ElectorFaultKind kind, const ElectorWorld
   return TRUE;
 }
 
+static gboolean
+inject_reads (ElectorSituation *self, ElectorFaultKind kind, const ElectorWorld *world, ElectorRng *rng)
+{
+  if (!self->config.protocol->has_reads)
+    return FALSE;
+  if (kind == ELECTOR_FAULT_READ)
+    return inject_at_node (self, kind, world, rng);
+  act (self, "reads %" G_GINT64_FORMAT "us", elector_config_get_leader_timeout (&self->config));
+  return TRUE;
+}
+
 /* Fencing matters when an old leader comes back. */
 static gboolean
 inject_fencing (ElectorSituation *self, ElectorFaultKind kind, const ElectorWorld *world, ElectorRng *rng)
@@ -493,6 +504,8 @@ static const struct
   [ELECTOR_FAULT_MESSAGE_DELAY] = { inject_at_message },
   [ELECTOR_FAULT_WRITE] = { inject_at_node },
   [ELECTOR_FAULT_WRITES] = { inject_writes },
+  [ELECTOR_FAULT_READ] = { inject_reads },
+  [ELECTOR_FAULT_READS] = { inject_reads },
   [ELECTOR_FAULT_FENCING] = { inject_fencing },
   [ELECTOR_FAULT_HOLD] = { inject_hold },
   [ELECTOR_FAULT_SHUTDOWN] = { inject_at_node },

@@ -4,7 +4,7 @@
 
 #include "core/record.h"
 
-#define MAX_STEPS 64
+#define MAX_STEPS 96
 
 /* By any subject of the program. */
 static gboolean seen_steps[MAX_STEPS];

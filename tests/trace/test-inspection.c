@@ -95,10 +95,7 @@ fold_plainly (Fixture *self, guint position, ElectorNodeId node, ElectorNodeValu
       if (record->kind == ELECTOR_RECORD_RECOVER || record->kind == ELECTOR_RECORD_RESUME)
         values->condition = ELECTOR_CONDITION_UP;
       if (record->kind == ELECTOR_RECORD_ROLE)
-        {
-          values->fields[ELECTOR_FIELD_ROLE] = record->detail;
-          values->fields[ELECTOR_FIELD_COMMIT] = 0;
-        }
+        values->fields[ELECTOR_FIELD_ROLE] = record->detail;
       if (record->kind == ELECTOR_RECORD_COMMIT)
         values->fields[ELECTOR_FIELD_COMMIT] = record->a;
       if (record->kind == ELECTOR_RECORD_LEADER)
