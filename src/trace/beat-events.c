@@ -64,6 +64,8 @@ fits (const ElectorBeats *self, const ElectorBeatText *text, guint *step)
 
   if (text->condition == ELECTOR_BEAT_IF_LOST)
     return head->kind == ELECTOR_RECORD_DROP && head->code == ELECTOR_DROP_CRASHED && head->detail == text->step;
+  if ((self->event.step_filter >> text->step % 64 & 1) == 0)
+    return FALSE;
   return meets_condition (self, text->condition) && find_step (self, text->with, &other)
          && find_step (self, text->step, step);
 }

@@ -39,6 +39,7 @@ typedef struct
   guint32 overwritten_commit; /* the first committed entry that the node has lost, or 0 */
   guint32 n_overwritten;      /* how many such entries it has lost */
   guint leader_step;  /* position of the step in which the node came to know a leader, or 0 */
+  guint64 step_filter; /* bit i % 64: step i may have run. It spares most sentences a search of steps. */
   guint n_steps;
   guint steps[ELECTOR_BEAT_MAX_STEPS]; /* positions */
 } ElectorBeatEvent;

@@ -255,6 +255,7 @@ note_record (ElectorBeats *self, const ElectorRecord *record, guint position)
           elector_node_set_remove (&self->answer_sent, record->node);
           elector_node_set_remove (&self->answer_lost, record->node);
         }
+      event->step_filter |= G_GUINT64_CONSTANT (1) << record->code % 64;
       if (event->n_steps < ELECTOR_BEAT_MAX_STEPS)
         event->steps[event->n_steps++] = position;
       break;

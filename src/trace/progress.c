@@ -100,6 +100,8 @@ elector_progress_fold (ElectorProgress *self, const ElectorSafety *safety, const
       self->followers_commit = TRUE;
       break;
     case ELECTOR_RECORD_COMMIT:
+      if (record->code == ELECTOR_COMMIT_LEARNED) /* A write does not wait for it. */
+        break;
       self->followers_commit |= safety->nodes[record->node - 1].status.role != ELECTOR_ROLE_LEADER
                                 && elector_entries_get_term (safety->nodes[record->node - 1].log, record->a) != 0;
       G_GNUC_FALLTHROUGH;

@@ -287,7 +287,7 @@ test_kinds (void)
   g_assert_cmpuint (n_heads, ==, G_N_ELEMENTS (heads));
   /* And a partition's groups; but dropping, delivering and doubling a message is told by records that are faults only
    * when it was done by hand. */
-  g_assert_cmpuint (n_faults, ==, ELECTOR_N_FAULTS + 1 - 3 - 3); /* and what a client does disturbs nobody */
+  g_assert_cmpuint (n_faults, ==, ELECTOR_N_FAULTS + 1 - 3 - 5); /* and what a client does disturbs nobody */
   g_assert_cmpuint (n_messages, ==, 5);
   g_assert_cmpstr (elector_drop_reason_ids[ELECTOR_DROP_CRASHED], ==, "crashed");
   g_assert_cmpstr (elector_drop_reason_ids[ELECTOR_DROP_CUT], ==, "cut");

@@ -13,6 +13,8 @@
 #define N 5
 #define ME 3
 
+static const char *const read_actions[] = { "value", "index", "refuse", "forward", "defer", "answer-deferred" };
+
 /* "Sentence." for a step, "VOTE-REPLY+>2 4" for a message with its term, and so on, in lines. */
 static void
 append_effect (const Subject *self, GString *text, const ElectorRecord *effect)
@@ -40,6 +42,10 @@ append_effect (const Subject *self, GString *text, const ElectorRecord *effect)
         g_string_append_printf (text, " length %u", message.values[RAFT_LOG_LENGTH]);
       else if (message.type == RAFT_TIMEOUT_NOW && message.extra[0] != 0)
         g_string_append_printf (text, " length %u", message.extra[0]);
+      else if (message.type == RAFT_READ_INDEX || message.type == RAFT_READ_INDEX_REPLY)
+        g_string_append_printf (text, " request %u", message.values[RAFT_REQUEST]);
+      else if (message.type == RAFT_APPEND)
+        g_assert_cmpuint (message.extra[RAFT_LEADER_COMMIT], <=, ((const RaftState *) self->state)->commit);
       else
         g_assert_cmpuint (message.extra[0] | message.extra[1] | message.extra[2], ==, 0);
       g_string_append_c (text, '\n');
@@ -68,6 +74,9 @@ append_effect (const Subject *self, GString *text, const ElectorRecord *effect)
       break;
     case ELECTOR_RECORD_COMMIT:
       g_string_append_printf (text, "commit %u\n", effect->a);
+      break;
+    case ELECTOR_RECORD_ANSWER:
+      g_string_append_printf (text, "%s %u %u %u\n", read_actions[effect->detail], effect->a, effect->b, effect->c);
       break;
     case ELECTOR_RECORD_VALUE:
       g_string_append_printf (text, "%s %u\n", elector_raft.values[effect->detail].id, effect->a);
@@ -1061,6 +1070,67 @@ test_messages (void)
     }
 }
 
+static ElectorInput
+client_read (guint32 number)
+{
+  return (ElectorInput) { .kind = ELECTOR_INPUT_READ, .read = number };
+}
+
+static ElectorInput
+confirmation (ElectorNodeId from, guint32 term, guint32 request)
+{
+  return message (RAFT_READ_INDEX_REPLY, from, term, request, 0, 0);
+}
+
+#define ASKS(n) \
+  "Node 3 asks all nodes to confirm term 5 (request " #n ").\nREAD-INDEX>1 5 request " #n "\nREAD-INDEX>2 5 request " #n \
+  "\nREAD-INDEX>4 5 request " #n "\nREAD-INDEX>5 5 request " #n "\n"
+#define CONFIRMED(node, n) "Node 3 learns that node " #node " has confirmed request " #n ".\n"
+#define AWAITS "Node 3 answers no read until it has committed an entry of term 5.\n"
+
+static void
+test_read_index (void)
+{
+  g_autoptr (Subject) self = subject_new (0);
+
+  tell (self, client_read (7), "Node 3 leaves read 7 to the leader.\nforward 7 0 0\n");
+  tell (self, message (RAFT_READ_INDEX, 2, 4, 9, 0, 0),
+        "Node 3 confirms term 4 to node 2 (request 9).\nREAD-INDEX-REPLY>2 4 request 9\n");
+  tell (self, message (RAFT_READ_INDEX, 1, 3, 9, 0, 0), "Node 3 does not confirm node 1: term 3 is over.\n");
+  become_leader (self);
+  tell (self, client_read (8), "Node 3 holds read 8 until a majority confirms request 1.\ndefer 8 1 0\n" ASKS (1) AWAITS);
+  tell (self, confirmation (1, 5, 1), CONFIRMED (1, 1) AWAITS);
+  tell (self, confirmation (2, 5, 1), CONFIRMED (2, 1) AWAITS);
+  tell (self, client_read (9), "Node 3 holds read 9 until a majority confirms request 2.\ndefer 9 2 0\n" ASKS (2) AWAITS);
+  tell (self, success (1, 5, 7), "Node 3 learns that node 1 has 7 of 7 entries.\n");
+  tell (self, success (2, 5, 7),
+        "Node 3 learns that node 2 has 7 of 7 entries.\nNode 3 commits entry 7, which 3 of 5 nodes have confirmed.\n"
+        "commit 7\nNode 3 has a majority for request 1, and answers from its commit index 7.\nanswer-deferred 0 1 7\n");
+
+  /* Neither a reply to an earlier request counts for the second read, nor one from an earlier term, nor a copy. */
+  tell (self, confirmation (4, 5, 1), CONFIRMED (4, 1));
+  tell (self, confirmation (5, 3, 2), "Node 3 ignores the confirmation from node 5, because it no longer leads term 3.\n");
+  tell (self, confirmation (1, 5, 2), CONFIRMED (1, 2));
+  tell (self, confirmation (1, 5, 2), CONFIRMED (1, 2));
+  tell (self, confirmation (1, 5, 1), CONFIRMED (1, 1));
+  tell (self, confirmation (4, 5, 2),
+        CONFIRMED (4, 2) "Node 3 has a majority for request 2, and answers from its commit index 7.\n"
+                         "answer-deferred 0 2 7\n");
+}
+
+static void
+test_read_options (void)
+{
+  g_autoptr (Subject) local = subject_new (1u << RAFT_RULE_LOCAL_READS);
+  g_autoptr (Subject) primary = subject_new (1u << RAFT_RULE_PRIMARY_READS | 1u << RAFT_RULE_UNCOMMITTED_READS);
+
+  get_state (local)->commit = 4;
+  tell (local, client_read (1), "Node 3 answers read 1 at once, from its commit index 4.\nindex 1 0 4\n");
+  tell (primary, client_read (1), "Node 3 refuses read 1, because only a leader answers reads.\nrefuse 1 0 0\n");
+  become_leader (primary);
+  tell (primary, client_read (2), "Node 3 answers read 2 at once, from the end of its log (length 7).\nindex 2 0 7\n");
+}
+
 /* Runs last: every step has been seen. */
 static void
 test_all_steps (void)
@@ -1109,6 +1179,8 @@ main (int argc, char *argv[])
   g_test_add_func ("/raft/commits-old-terms", test_commits_old_terms);
   g_test_add_func ("/raft/snapshot-follower", test_snapshot_follower);
   g_test_add_func ("/raft/snapshot-leader", test_snapshot_leader);
+  g_test_add_func ("/raft/read-index", test_read_index);
+  g_test_add_func ("/raft/read-options", test_read_options);
   g_test_add_func ("/raft/messages", test_messages);
   g_test_add_func ("/raft/all-steps", test_all_steps);
   return g_test_run ();
