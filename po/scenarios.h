@@ -4694,6 +4694,8 @@ N_("Gives this read a new request number. Replies to earlier requests may have b
    " arrived, so they prove nothing about it.")
 /* Translators: hold-read of the listing raft_election */
 N_("The leader does not answer yet, because it may have been replaced without knowing it.")
+/* Translators: limit-reads of the listing raft_election */
+N_("Keeps at most 1000 reads. The client has given up on any older ones.")
 /* Translators: call-ask-read-index of the listing raft_election */
 N_("Finds out whether this node still leads.")
 /* Translators: answer-alone of the listing raft_election */

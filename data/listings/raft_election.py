@@ -355,6 +355,7 @@ class Node:                                           #: class
             return False  # Ask my leader.            #: forward-read -local-reads
         self.request += 1                             #: next-request -local-reads
         self.reads.append((self.request, read))       #: hold-read -local-reads
+        del self.reads[:-1000]                        #: limit-reads -local-reads
         self.ask_read_index()                         #: call-ask-read-index -local-reads
         self.answer_reads()                           #: answer-alone -local-reads
 

@@ -618,7 +618,7 @@ elector_search_format_bounds (const ElectorSearch *self)
     add_given (words, &self->config);
   add (words, "%s", _(elector_assumptions[self->assumption].text));
   for (guint i = 0; i < self->config.protocol->n_rules; i++)
-    if (elector_config_has_rule (&self->config, i))
+    if (elector_config_has_rule (&self->config, i) && !self->config.protocol->rules[i].is_for_reads)
       add (words, _("option %s"), self->config.protocol->rules[i].id);
   if (self->max_term > 0 || elector_search_has_terms (self))
     add (words, _("terms up to %u"), elector_search_get_last_term (self));

@@ -755,9 +755,8 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
     json_object_set_new (object, "writes", writes_to_json (counts));
   if (end->safety.history.n_reads > 0)
     json_object_set_new (object, "reads",
-                         json_pack ("{s:I, s:I, s:I}", "asked", (json_int_t) end->safety.history.n_reads, "answered",
-                                    (json_int_t) end->safety.history.n_answers, "refused",
-                                    (json_int_t) end->client.refused_reads));
+                         json_pack ("{s:I, s:I, s:I}", "asked", (json_int_t) counts->reads_asked, "answered",
+                                    (json_int_t) counts->reads_answered, "refused", (json_int_t) counts->reads_refused));
   json_object_set_new (object, "properties", properties_to_json (self));
   add_faults (object, "idle_faults", self->run, FAULT_IDLE);
   add_faults (object, "late_faults", self->run, FAULT_LATE);
@@ -1123,8 +1122,8 @@ print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, 
         && (quantities[i].flags & ELECTOR_QUANTITY_BY_PROPERTY) == 0 && elector_counts_uses (counts, &quantities[i]))
       print_quantity (self, &quantities[i], counts, end, stated);
   if (end->safety.history.n_reads > 0)
-    g_print (_("Reads: %u\nReads answered: %u\nReads failed: %u\n"), end->safety.history.n_reads,
-             end->safety.history.n_answers, end->client.refused_reads);
+    g_print (_("Reads: %u\nReads answered: %u\nReads failed: %u\n"), (guint) counts->reads_asked,
+             (guint) counts->reads_answered, (guint) counts->reads_refused);
   print_verdicts (self, end);
   print_margin (end->config);
   print_useless_faults (self->run, g_print);

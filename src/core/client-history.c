@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* The definition compares all pairs of groups. This file reaches the same verdict in constant amortized time for each
- * operation, apart from one binary search.
+ * operation, apart from binary searches.
  *
  * A group gets the next rank when it gets its first answer. An operation has "seen" the groups that had a rank when it
  * was sent, so one number stands for its place in time. Two groups conflict if each has seen the other's rank. Only the
@@ -25,8 +25,8 @@ typedef struct
 typedef struct
 {
   guint32 value;
-  guint32 n_reads; /* that had been sent when the group got this rank */
-} Rank;
+  guint32 n_reads; /* that had been sent before this answer */
+} Answer;
 
 static Group *
 get_group (const ElectorClientHistory *self, guint32 value)
@@ -39,18 +39,18 @@ static guint32
 get_ranked_value (const ElectorClientHistory *self, guint32 rank)
 {
   g_assert (rank >= 1 && rank <= self->ranking->len);
-  return g_array_index (self->ranking, Rank, rank - 1).value;
+  return g_array_index (self->ranking, Answer, rank - 1).value;
 }
 
 static void
 note_answer (ElectorClientHistory *self, guint32 value, ElectorAnsweredRead read)
 {
   Group *group = get_group (self, value);
-  Rank rank = { value, self->n_reads };
+  Answer answer = { value, self->n_reads };
 
   if (group->rank != 0)
     return;
-  g_array_append_val (self->ranking, rank);
+  g_array_append_val (self->ranking, answer);
   group->rank = self->ranking->len;
   group->first_read = read;
 }
@@ -60,7 +60,8 @@ elector_client_history_init (ElectorClientHistory *self)
 {
   *self = (ElectorClientHistory) {
     .groups = g_array_new (FALSE, FALSE, sizeof (Group)),
-    .ranking = g_array_new (FALSE, FALSE, sizeof (Rank)),
+    .ranking = g_array_new (FALSE, FALSE, sizeof (Answer)),
+    .newest = g_array_new (FALSE, FALSE, sizeof (Answer)),
   };
   elector_client_history_send_write (self);
   elector_client_history_accept_write (self, 0);
@@ -76,6 +77,7 @@ elector_client_history_copy (ElectorClientHistory *self, const ElectorClientHist
     return;
   self->groups = g_array_copy (other->groups);
   self->ranking = g_array_copy (other->ranking);
+  self->newest = g_array_copy (other->newest);
 }
 
 void
@@ -83,12 +85,15 @@ elector_client_history_clear (ElectorClientHistory *self)
 {
   g_clear_pointer (&self->groups, g_array_unref);
   g_clear_pointer (&self->ranking, g_array_unref);
+  g_clear_pointer (&self->newest, g_array_unref);
 }
 
 gsize
 elector_client_history_get_memory (const ElectorClientHistory *self)
 {
-  return self->groups != NULL ? self->groups->len * sizeof (Group) + self->ranking->len * sizeof (Rank) : 0;
+  if (self->groups == NULL)
+    return 0;
+  return self->groups->len * sizeof (Group) + (self->ranking->len + self->newest->len) * sizeof (Answer);
 }
 
 void
@@ -108,18 +113,21 @@ elector_client_history_send_read (ElectorClientHistory *self)
 void
 elector_client_history_accept_write (ElectorClientHistory *self, guint32 number)
 {
+  Answer answer = { number, self->n_reads };
+
   /* A reader of a trace that has dropped its oldest records has missed some writes. */
-  if (number < self->groups->len)
-    note_answer (self, number, (ElectorAnsweredRead) { 0 });
+  if (number >= self->groups->len)
+    return;
+  note_answer (self, number, (ElectorAnsweredRead) { 0 });
+  if (self->newest->len == 0 || g_array_index (self->newest, Answer, self->newest->len - 1).value < number)
+    g_array_append_val (self->newest, answer);
 }
 
-/* Returns the highest rank that a read has seen. */
+/* Returns how many of the answers came before a read was sent. */
 static guint32
-count_seen (const ElectorClientHistory *self, guint32 read)
+count_seen (const GArray *answers, guint32 read)
 {
-  const Rank *ranks = (gconstpointer) self->ranking->data;
-
-  return ELECTOR_BISECT (i, 0, self->ranking->len, ranks[i].n_reads < read);
+  return ELECTOR_BISECT (i, 0, answers->len, g_array_index (answers, Answer, i).n_reads < read);
 }
 
 /* Returns the rank of another group that has seen this one, and that the new read has seen; or 0. The ranks up to
@@ -135,27 +143,32 @@ find_rival (const ElectorClientHistory *self, const Group *group, guint32 seen)
   return 0;
 }
 
-/* Fills in the kind of a conflict between two groups, and the operation of the other group that takes part in it. */
+/* Fills in the kind of a conflict, the other group, and its operation that takes part. A read can conflict with several
+ * groups; the newest write that was accepted before it was sent is the clearest evidence. */
 static void
-explain (const ElectorClientHistory *self, ElectorConflict *conflict)
+explain (const ElectorClientHistory *self, guint32 rival, ElectorConflict *conflict)
 {
-  const Group *other = get_group (self, conflict->other_value);
-  gboolean is_other_newer = other->seen_by_write >= get_group (self, conflict->value)->rank;
+  guint32 newest = g_array_index (self->newest, Answer, count_seen (self->newest, conflict->read.number) - 1).value;
+  guint32 rank = get_group (self, conflict->value)->rank;
+  gboolean is_stale = get_group (self, newest)->seen_by_write >= rank;
+  const Group *other = NULL;
 
-  conflict->other_read = is_other_newer ? other->first_read : other->last_read;
-  if (!is_other_newer)
-    conflict->kind = ELECTOR_CONFLICT_UNORDERED;
-  else if (other->first_read.number == 0)
-    conflict->kind = ELECTOR_CONFLICT_STALE;
-  else
-    conflict->kind = ELECTOR_CONFLICT_REGRESSED;
+  conflict->other_value = is_stale ? newest : get_ranked_value (self, rival);
+  other = get_group (self, conflict->other_value);
+  if (is_stale)
+    {
+      conflict->kind = ELECTOR_CONFLICT_STALE;
+      return;
+    }
+  conflict->kind = other->seen_by_write >= rank ? ELECTOR_CONFLICT_REGRESSED : ELECTOR_CONFLICT_UNORDERED;
+  conflict->other_read = other->seen_by_write >= rank ? other->first_read : other->last_read;
 }
 
 ElectorConflict
 elector_client_history_answer_read (ElectorClientHistory *self, ElectorAnsweredRead read, guint32 value)
 {
   ElectorConflict conflict = { .read = read, .value = value };
-  guint32 seen = count_seen (self, read.number);
+  guint32 seen = count_seen (self->ranking, read.number);
   guint32 rival = 0;
   Group *group = NULL;
 
@@ -170,8 +183,7 @@ elector_client_history_answer_read (ElectorClientHistory *self, ElectorAnsweredR
   rival = find_rival (self, group, seen);
   if (rival != 0)
     {
-      conflict.other_value = get_ranked_value (self, rival);
-      explain (self, &conflict);
+      explain (self, rival, &conflict);
     }
   else if (seen > group->seen)
     {

@@ -49,6 +49,7 @@ typedef struct
 {
   GArray *groups;    /* the group of value v at [v] */
   GArray *ranking;   /* the groups that have an answer, in the order of their first answers */
+  GArray *newest;    /* each write that was the newest accepted one, in order */
   guint32 n_reads;   /* that were sent */
   guint32 n_answers; /* to reads */
 } ElectorClientHistory;

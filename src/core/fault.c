@@ -381,17 +381,6 @@ find_kind (const char *word, const char *rest)
   return found;
 }
 
-static gboolean
-refuse_read (const ElectorProtocol *protocol, GError **error)
-{
-  if (protocol->source != NULL && protocol->listing == NULL)
-    return elector_refuse (error, ELECTOR_ERROR_RANGE,
-                           _("“%s” answers no reads, because it has no method client_read(self, read)"), protocol->id);
-  return elector_refuse (error, ELECTOR_ERROR_RANGE,
-                         _("“%s” answers no reads, because its nodes hold no value here; use raft, etcd or mongodb"),
-                         protocol->id);
-}
-
 /* Reads "crash 5"; config says which nodes, messages and timers there are. fault->time stays as it is.
  * Errors: ELECTOR_ERROR. */
 gboolean
@@ -413,7 +402,10 @@ elector_fault_parse (ElectorFault *fault, const char *text, const ElectorConfig 
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a known fault; “elector-cli list faults” names them"),
                            word);
   if (elector_fault_kind_is_read (fault->kind) && !config->protocol->has_reads)
-    return refuse_read (config->protocol, error);
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("“%s” answers no reads, because it holds no value here. Use raft, etcd, mongodb, or a "
+                             "program with a method client_read(self, read)"),
+                           config->protocol->id);
   return parse_operand (fault, rest, config, error) || elector_config_blame_site (config, operand, error);
 }
 

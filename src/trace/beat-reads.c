@@ -76,7 +76,9 @@ elector_beats_note_read (ElectorBeats *self, const ElectorRecord *record, guint 
   ElectorBeatEvent *event = &self->event;
   guint forwarding = self->state.config->protocol->read_message;
   gboolean forwards = record->kind == ELECTOR_RECORD_SEND && forwarding != 0 && record->detail == forwarding;
+  gboolean responds = record->kind == ELECTOR_RECORD_ANSWER || record->kind == ELECTOR_RECORD_REFUSE_READ;
 
+  event->settles_read |= forwards || (responds && is_single (record));
   if (record->kind == ELECTOR_RECORD_ANSWER)
     tell_answer (self, record, position);
   else if (record->kind == ELECTOR_RECORD_REFUSE_READ)

@@ -19,7 +19,7 @@ typedef struct
   const ElectorRecord *head; /* NULL: none is open */
   guint position;
   ElectorBeat *question; /* to which the message belongs that arrived, or NULL */
-  guint n_earlier;       /* how many beats had been found before it */
+  gboolean settles_read; /* It answers, refuses or forwards a read of the user. */
   gboolean led;          /* before it */
   gboolean crowns;
   gboolean starts;

@@ -117,7 +117,6 @@ begin_event (ElectorBeats *self, const ElectorRecord *record, guint position)
 {
   self->event = (ElectorBeatEvent) { .head = record,
                                      .position = position,
-                                     .n_earlier = self->all->len,
                                      .led = elector_beats_leads (self, record->node) };
   if (record->node != ELECTOR_NO_NODE)
     self->event.log = self->state.safety.nodes[record->node - 1].log;
@@ -172,8 +171,7 @@ end_event (ElectorBeats *self)
   if (self->event.is_asked && !self->event.answers && self->event.head->kind != ELECTOR_RECORD_DROP
       && elector_beats_leads (self, self->event.head->node))
     elector_beats_tell (self, ELECTOR_BEAT_DEFERS, self->event.position, self->event.head->node, 0);
-  /* Any caption of the event would have said what has become of the read. */
-  if (self->all->len == self->event.n_earlier && self->event.head->kind != ELECTOR_RECORD_DROP && self->event.n_steps > 0
+  if (!self->event.settles_read && self->event.head->kind != ELECTOR_RECORD_DROP && self->event.n_steps > 0
       && elector_beats_handle_single_read (self) && elector_beats_find_for_event (self, self->event.position) == NULL)
     elector_beats_tell (self, ELECTOR_BEAT_HOLDS_READ, self->event.position, self->event.head->node, 0);
   if (self->event.overwritten_commit > 0)

@@ -106,6 +106,9 @@ elector_counts_read (ElectorCounts *self, const ElectorState *state)
                            .writes_accepted = state->client.accepted,
                            .writes_refused = state->client.refused,
                            .writes_lost = state->client.lost,
+                           .reads_asked = state->safety.history.n_reads,
+                           .reads_answered = state->safety.history.n_answers,
+                           .reads_refused = state->client.refused_reads,
                            .n_losses = state->safety.n_losses,
                            .n_lost_entries = state->safety.n_lost_entries };
   for (guint i = 0; i < protocol->messages.length; i++)

@@ -22,6 +22,9 @@ typedef struct
   gint64 writes_accepted;
   gint64 writes_refused;
   gint64 writes_lost;
+  gint64 reads_asked;
+  gint64 reads_answered;
+  gint64 reads_refused;
   gint64 outage; /* microseconds; a state does not know it */
 
   /* As it is at that time. */

@@ -134,6 +134,15 @@ class Raft(ReadCase):
         self.assert_verdict('broken', 'node 2 returned x = 0, although node 1 had returned the newer x = 1 before')
         self.assertNotIn('stale', self.finding['why'])
 
+    def test_since(self):
+        self.play('raft -n 3 -u 3s --since=1.5s', '1ms campaign 1; 1s read 1; 2s read 1; 2.5s crash 2; 2.5s read 2')
+        self.assertEqual(self.summary['reads'], {'asked': 2, 'answered': 1, 'refused': 1})
+
+    def test_a_follower_is_not_said_to_hold_a_read(self):
+        _, output, _ = call(*to_arguments('run raft -n 3 -u 2s --beats', '1ms campaign 1; 1s read 2; 1s read 2'))
+        self.assertEqual([line[10:] for line in output.decode().splitlines() if line.startswith('0:01.000')],
+                         ['Node 2 forwards the read to node 1.'])
+
     def test_rare_bugs(self):
         for bug, (options, faults) in RARE_BUGS.items():
             with self.subTest(bug):
@@ -276,7 +285,7 @@ class Python(ReadCase):
     def test_a_helper_of_that_name_gets_no_reads(self):
         path = self.folder / 'helper.py'
         path.write_text(PROGRAM.replace('(self, read)', '(self, read=0)'), encoding='utf-8')
-        self.assert_refused('run', str(path), '-f', '1s read 1', words=['no method client_read(self, read)'])
+        self.assert_refused('run', str(path), '-f', '1s read 1', words=['a method client_read(self, read)'])
 
 
 if __name__ == '__main__':

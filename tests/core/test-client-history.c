@@ -76,6 +76,17 @@ find_first_answer (const History *self, guint32 value)
   return first;
 }
 
+/* Whether a write was sent after the read's value had an answer, and was accepted before the read was sent. */
+static gboolean
+is_stale (const History *self, const Operation *read)
+{
+  for (guint i = 0; i < self->length; i++)
+    if (self->operations[i].is_write && self->operations[i].sent > find_first_answer (self, read->value)
+        && self->operations[i].answered < read->sent)
+      return TRUE;
+  return FALSE;
+}
+
 /* Checks what the sentence for this kind of conflict claims. */
 static void
 check_evidence (const History *self, const Operation *read, const ElectorConflict *conflict)
@@ -88,6 +99,7 @@ check_evidence (const History *self, const Operation *read, const ElectorConflic
   g_assert_true ((conflict->kind == ELECTOR_CONFLICT_UNWRITTEN) == (read->value > self->n_writes));
   if (conflict->kind == ELECTOR_CONFLICT_UNWRITTEN)
     return;
+  g_assert_true ((conflict->kind == ELECTOR_CONFLICT_STALE) == is_stale (self, read));
   other = find (self, TRUE, conflict->other_value);
   is_other_newer = find_first_answer (self, read->value) < other.sent;
   g_assert_cmpuint (conflict->other_value, !=, read->value);
