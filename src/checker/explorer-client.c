@@ -88,12 +88,13 @@ take_over (ElectorModel *self, ElectorModelClient *client)
       if (write->is_accepted && !write->is_lost && write->index > self->first_position)
         client->terms[write->index - self->first_position - 1] = (guint8) write->term;
     }
-  for (guint i = 0; i < past->pending->len; i++)
+  for (guint node = 0; node < self->n_nodes; node++)
     {
-      const ElectorPendingWrite *write = &g_array_index (past->pending, ElectorPendingWrite, i);
+      const GArray *pending = self->start.nodes[node].pending;
 
-      *(has_entries ? &self->past[write->node - 1].pending : &client->deferred[write->node - 1])
-        |= elector_model_get_position (self, write->position);
+      for (guint i = 0; pending != NULL && i < pending->len; i++)
+        *(has_entries ? &self->past[node].pending : &client->deferred[node])
+          |= elector_model_get_position (self, g_array_index (pending, ElectorPendingWrite, i).position);
     }
   if (!has_entries && self->config.protocol->has_log)
     client->n_reserved = (guint8) (past->written->len - self->first_position);

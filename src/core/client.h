@@ -74,7 +74,6 @@ typedef struct
   gboolean fencing;
   guint32 term; /* the newest that the resource has seen */
   GArray *written; /* of ElectorWritten: position p at [p - 1] */
-  GArray *pending; /* of ElectorPendingWrite */
 
   ElectorClientReads reads;
 } ElectorClient;

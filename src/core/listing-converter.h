@@ -24,8 +24,8 @@ typedef struct
   ElectorEntries log;        /* its whole log, from the trace; for a message, as of the end of the step that sent it */
   const ElectorInput *input; /* of the step that is shown */
 
-  /* Of ElectorWaitingRead, or NULL: the client's waiting reads before the step, by arrival. For the state after the step,
-   * it also has the one that the step defers, and still has those that the step answers. */
+  /* Of ElectorWaitingRead, or NULL: the client's waiting reads before the step, by arrival. For the state after the
+   * step, it also has the one that the step defers, and still has those that the step answers. */
   const GArray *reads;
 } ElectorConversion;
 

@@ -30,8 +30,8 @@ typedef struct
   ElectorEntryStore store;
   ElectorNodeLog *nodes; /* node i at [i - 1] */
   guint n_nodes;
-  GArray *commits; /* of ElectorCommit, sorted by term; each adds entries to the one before it */
-  GArray *writes;  /* of ElectorLoggedWrite, in the order in which they were appended */
+  GArray *commits;      /* of ElectorCommit, sorted by term; each adds entries to the one before it */
+  GArray *writes;       /* of ElectorLoggedWrite, in the order in which they were appended */
   GByteArray *appended; /* bit n: some leader has appended write n */
   gboolean is_unknown;
 } ElectorLogs;

@@ -17,7 +17,7 @@ typedef struct
   GArray *leaders;           /* of ElectorTermLeader, sorted by term */
   gboolean counts_term_zero; /* Otherwise a leader of term 0 is taken to have no term. */
   ElectorLogs logs;
-  gboolean has_early_writes; /* A leader has accepted a write in its log before it had committed it. */
+  gboolean has_early_writes;    /* A leader has accepted a write in its log before it had committed it. */
   ElectorClientHistory history; /* kept only if the protocol has reads */
   ElectorConflict first_conflict;
   ElectorConflict last_answer; /* the verdict on the read that was answered last */
@@ -54,12 +54,11 @@ static inline void
 elector_safety_fold (ElectorSafety *self, const ElectorRecord *record)
 {
 #define ELECTOR_KIND(name) (G_GUINT64_CONSTANT (1) << ELECTOR_RECORD_##name)
-  const guint64 changes = ELECTOR_KIND (CRASH) | ELECTOR_KIND (RECOVER) | ELECTOR_KIND (PAUSE) | ELECTOR_KIND (RESUME)
-                          | ELECTOR_KIND (ROLE) | ELECTOR_KIND (LEADER) | ELECTOR_KIND (TERM) | ELECTOR_KIND (VOTE)
-                          | ELECTOR_KIND (ENTRIES) | ELECTOR_KIND (LOG) | ELECTOR_KIND (COMMIT)
-                          | ELECTOR_KIND (NEXT_INDEX) | ELECTOR_KIND (WRITE) | ELECTOR_KIND (ACCEPT)
-                          | ELECTOR_KIND (REFUSE) | ELECTOR_KIND (DELIVER) | ELECTOR_KIND (READ)
-                          | ELECTOR_KIND (ANSWER);
+  const guint64 changes =
+      ELECTOR_KIND (CRASH) | ELECTOR_KIND (RECOVER) | ELECTOR_KIND (PAUSE) | ELECTOR_KIND (RESUME) | ELECTOR_KIND (ROLE)
+      | ELECTOR_KIND (LEADER) | ELECTOR_KIND (TERM) | ELECTOR_KIND (VOTE) | ELECTOR_KIND (ENTRIES) | ELECTOR_KIND (LOG)
+      | ELECTOR_KIND (COMMIT) | ELECTOR_KIND (NEXT_INDEX) | ELECTOR_KIND (WRITE) | ELECTOR_KIND (ACCEPT)
+      | ELECTOR_KIND (REFUSE) | ELECTOR_KIND (DELIVER) | ELECTOR_KIND (READ) | ELECTOR_KIND (ANSWER);
 #undef ELECTOR_KIND
 
   if ((changes >> record->kind & 1) == 0)

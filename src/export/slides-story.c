@@ -22,8 +22,8 @@ elector_slides_is_action (const ElectorRecord *head)
   if (head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_READ)
     return (head->code & ELECTOR_RECORD_BY_HAND) != 0;
   return elector_record_is_head (head)
-         && (elector_record_is_fault (head) || head->kind == ELECTOR_RECORD_WRITES
-             || head->kind == ELECTOR_RECORD_READS || head->kind == ELECTOR_RECORD_FENCING);
+         && (elector_record_is_fault (head) || head->kind == ELECTOR_RECORD_WRITES || head->kind == ELECTOR_RECORD_READS
+             || head->kind == ELECTOR_RECORD_FENCING);
 }
 
 /* Whether the event that begins at a position has a record of these kinds for one of the nodes; NULL stands for all. */

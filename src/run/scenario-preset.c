@@ -506,7 +506,8 @@ elector_scenario_describe_settings (ElectorScenario *self)
   for (guint i = 0; i < config->protocol->n_rules; i++)
     if (elector_config_has_rule (config, i)
         && !g_strv_contains ((const char *const *) use->preset->rules, config->protocol->rules[i].id)
-        && !(config->protocol->rules[i].is_for_reads && elector_preset_has_rule (use->preset, config->protocol->rules[i].id)))
+        && !(config->protocol->rules[i].is_for_reads
+             && elector_preset_has_rule (use->preset, config->protocol->rules[i].id)))
       g_string_append_printf (list, ", %s", config->protocol->rules[i].id);
   /* Translators: the id of an algorithm, and a list of its parameters and options */
   return g_strdup_printf (_ ("In the model, that is %s with %s."), config->protocol->id, list->str);

@@ -86,7 +86,8 @@ elector_step_text_explain_no_code (ElectorTrace *trace, guint event)
   if (head->kind == ELECTOR_RECORD_READ)
     refusal = find_record (trace, event, ELECTOR_RECORD_REFUSE_READ);
   if (refusal != NULL
-      && (head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_READ || head->kind == ELECTOR_RECORD_DELIVER))
+      && (head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_READ
+          || head->kind == ELECTOR_RECORD_DELIVER))
     {
       rejection = elector_record_format (refusal, elector_trace_get_config (trace));
       /* Translators: %s is a sentence that says why a write or a read has failed. */

@@ -21,12 +21,9 @@ typedef struct
 } Flag;
 
 static const Flag event_flags[] = {
-  { "election", BIT (ELECTOR_INPUT_CAMPAIGN) },
-  { "write", BIT (ELECTOR_INPUT_WRITE) },
-  { "read", BIT (ELECTOR_INPUT_READ) },
-  { "transfer", BIT (ELECTOR_INPUT_TRANSFER) },
-  { "shutdown", BIT (ELECTOR_INPUT_SHUTDOWN) },
-  { NULL },
+  { "election", BIT (ELECTOR_INPUT_CAMPAIGN) }, { "write", BIT (ELECTOR_INPUT_WRITE) },
+  { "read", BIT (ELECTOR_INPUT_READ) },         { "transfer", BIT (ELECTOR_INPUT_TRANSFER) },
+  { "shutdown", BIT (ELECTOR_INPUT_SHUTDOWN) }, { NULL },
 };
 
 static const Flag field_flags[] = {

@@ -184,8 +184,8 @@ list_later_reads (const ElectorProbedStep *step, const ElectorEffects *effects)
     g_array_append_vals (reads, step->reads->data, step->reads->len);
   for (const ElectorRecord *effect = effects->items; effect < effects->items + effects->length; effect++)
     if (effect->kind == ELECTOR_RECORD_ANSWER && effect->detail == ELECTOR_READ_DEFER)
-      g_array_append_val (reads,
-                          ((ElectorWaitingRead) { .number = effect->a, .ticket = effect->b, .node = step->input.node }));
+      g_array_append_val (
+          reads, ((ElectorWaitingRead) { .number = effect->a, .ticket = effect->b, .node = step->input.node }));
   return reads;
 }
 

@@ -59,7 +59,9 @@ replay_copy (const Replay *self, ElectorIntervention *last)
 {
   const ElectorWorld *world = elector_run_get_world (self->run);
 
-  return (Replay) { elector_run_copy_observed (self->run, last), self->n_records, self->n_events,
+  return (Replay) { elector_run_copy_observed (self->run, last),
+                    self->n_records,
+                    self->n_events,
                     g_memdup2 (self->entries, world->config.n_nodes * sizeof (Entry)),
                     g_memdup2 (self->before, world->config.n_nodes * world->state_size),
                     self->reads != NULL ? g_array_ref (self->reads) : NULL };

@@ -40,12 +40,12 @@ refuse (ElectorWorld *self, ElectorNodeId node, guint32 number, gboolean by_hand
 static gboolean
 take_pending (ElectorWorld *self, ElectorNodeId node, guint32 position, ElectorPendingWrite *write)
 {
-  GArray *pending = self->client.pending;
+  GArray *pending = self->nodes[node - 1].pending;
 
-  for (guint i = 0; i < pending->len; i++)
+  for (guint i = 0; pending != NULL && i < pending->len; i++)
     {
       *write = g_array_index (pending, ElectorPendingWrite, i);
-      if (write->node == node && write->position <= position)
+      if (write->position <= position)
         {
           g_array_remove_index (pending, i);
           return TRUE;
@@ -110,7 +110,9 @@ elector_world_note_log (ElectorWorld *self, ElectorNodeId node, guint32 length)
   if (self->write.number == 0 || self->write.node != node)
     return;
   self->write.position = length;
-  g_array_append_val (self->client.pending, self->write);
+  if (self->nodes[node - 1].pending == NULL)
+    self->nodes[node - 1].pending = g_array_new (FALSE, FALSE, sizeof (ElectorPendingWrite));
+  g_array_append_val (self->nodes[node - 1].pending, self->write);
   self->write.number = 0;
 }
 

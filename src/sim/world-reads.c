@@ -78,7 +78,8 @@ explain_refusal (const ElectorWorld *self, const ElectorWaitingRead *read, Elect
   return read->node == node && read->has_reached_leader ? ELECTOR_REFUSAL_DEPOSED : ELECTOR_REFUSAL_NOT_ME;
 }
 
-/* A read is forwarded only once, so that two nodes that each take the other for the leader cannot pass it on for ever. */
+/* A read is forwarded only once, so that two nodes that each take the other for the leader cannot pass it on for ever.
+ */
 static void
 forward (ElectorWorld *self, ElectorWaitingRead *read, guint32 cause)
 {

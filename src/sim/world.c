@@ -71,7 +71,6 @@ elector_world_init (ElectorWorld *self, const ElectorConfig *config, const Elect
   self->connected_until = g_malloc0 (get_connections_size (config));
   elector_world_update_connections (self);
   self->client.written = g_array_new (FALSE, TRUE, sizeof (ElectorWritten));
-  self->client.pending = g_array_new (FALSE, TRUE, sizeof (ElectorPendingWrite));
   self->held = g_array_new (FALSE, FALSE, sizeof (ElectorEvent));
   elector_effects_init_for (&self->effects, config);
   if (config->protocol->get_terse_messages != NULL)
@@ -109,7 +108,9 @@ elector_world_copy (ElectorWorld *self, const ElectorWorld *other)
   self->tails = g_memdup2 (other->tails, get_tails_size (other));
   self->connected_until = g_memdup2 (other->connected_until, get_connections_size (&other->config));
   self->client.written = g_array_copy (other->client.written);
-  self->client.pending = g_array_copy (other->client.pending);
+  for (guint i = 0; i < n; i++)
+    if (other->nodes[i].pending != NULL)
+      self->nodes[i].pending = other->nodes[i].pending->len > 0 ? g_array_copy (other->nodes[i].pending) : NULL;
   if (other->client.reads.waiting != NULL)
     self->client.reads.waiting = g_array_copy (other->client.reads.waiting);
   self->held = g_array_copy (other->held);
@@ -139,7 +140,8 @@ elector_world_clear (ElectorWorld *self)
   elector_network_clear (&self->network);
   elector_queue_clear (&self->queue);
   g_clear_pointer (&self->client.written, g_array_unref);
-  g_clear_pointer (&self->client.pending, g_array_unref);
+  for (guint i = 0; self->nodes != NULL && i < self->config.n_nodes; i++)
+    g_clear_pointer (&self->nodes[i].pending, g_array_unref);
   g_clear_pointer (&self->client.reads.waiting, g_array_unref);
   elector_effects_clear (&self->effects);
   g_clear_error (&self->error);

@@ -48,6 +48,7 @@ typedef struct
   guint32 grant;                             /* the number of the last lease that the server has given it, or 0 */
   guint32 token;                             /* what grant was when it began to lead */
   ElectorStatus status; /* as its records say */
+  GArray *pending;      /* leader: of ElectorPendingWrite, not yet safe, oldest first; or NULL */
   guint32 n_seen;       /* leader: how many positions of the resource it knows of */
   guint32 values[ELECTOR_MAX_VALUES]; /* the protocol's own, as it last reported them */
 } ElectorWorldNode;

@@ -367,8 +367,8 @@ find_return (const Violation *self, guint cause, ElectorNodeId actor)
   return found != NONE ? found : cause;
 }
 
-/* Returns the record that caused the violation, or NULL. A wrong commit, a log mismatch and a wrong answer to a read are
- * the work of the nodes' own rules; the fault that once made a node the leader does not explain them. */
+/* Returns the record that caused the violation, or NULL. A wrong commit, a log mismatch and a wrong answer to a read
+ * are the work of the nodes' own rules; the fault that once made a node the leader does not explain them. */
 static const ElectorRecord *
 find_cause (const Violation *self, ElectorNodeId actor)
 {

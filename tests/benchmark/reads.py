@@ -17,8 +17,8 @@ RUNS = {
     '100,000 operations, ReadIndex': (('-u', '51s'), STEADY),
     '100,000 operations, duplicates': (('-u', '51s', '--set=duplicate=5%'), STEADY),
     '100,000 operations, stale reads': (('-u', '51s', '--rule=local-reads'), (*STEADY, '20s isolate 3')),
+    'an isolated leader, 30 min': (('-u', '1800s'), ISOLATED),
     'an isolated leader, 1 h': (('-u', '3600s'), ISOLATED),
-    'an isolated leader, 2 h': (('-u', '7200s'), ISOLATED),
 }
 
 

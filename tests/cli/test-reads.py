@@ -122,8 +122,8 @@ class Raft(ReadCase):
                                    '0s partition 1|2; 3s write 1; 3s write 2; 3.1s read 1; 3.1s read 2'), [1, 2])
 
     def test_discarded_write(self):
-        self.assertEqual(self.play('raft -n 3 -u 6s --rule=uncommitted-reads',
-                                   '1ms campaign 1; 1s write 1; 2s isolate 1; 2s write 1; 3s read 1; 5s read 2'), [2, 1])
+        faults = '1ms campaign 1; 1s write 1; 2s isolate 1; 2s write 1; 3s read 1; 5s read 2'
+        self.assertEqual(self.play('raft -n 3 -u 6s --rule=uncommitted-reads', faults), [2, 1])
         self.assert_verdict('broken', 'node 1 returned x = 2, but the cluster discarded that write, and node 3 then '
                             'returned x = 1.')
         self.assertNotIn('stale', self.finding['why'])

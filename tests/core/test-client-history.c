@@ -145,7 +145,8 @@ answer (History *self, ElectorClientHistory *tested, Operation *operation, Elect
     return ELECTOR_CONFLICT_NONE;
   operation->answered = place;
   operation->value = n_values - 1 - (guint32) elector_rng_below (rng, elector_rng_below (rng, n_values) + 1);
-  conflict = elector_client_history_answer_read (tested, (ElectorAnsweredRead) { operation->number, 1 }, operation->value);
+  conflict =
+      elector_client_history_answer_read (tested, (ElectorAnsweredRead) { operation->number, 1 }, operation->value);
   g_assert_cmpint (conflict.kind == ELECTOR_CONFLICT_NONE, ==, can_order (self, (1U << self->length) - 1, 0));
   if (conflict.kind != ELECTOR_CONFLICT_NONE)
     {

@@ -12,8 +12,10 @@
 #define N_RUNS_TO_CATCH 2000
 #define N_FAULTS 25
 
-/* These bugs need a longer sequence of faults than random runs find quickly. tests/cli/test-reads.py has a run for each. */
-#define RARE_BUGS (RULE (FORGETS_VOTE) | RULE (COUNTS_STALE_VOTES) | RULE (COUNTS_REJECTIONS) | RULE (COMMITS_OLD_TERMS))
+/* These bugs need a longer sequence of faults than random runs find quickly. tests/cli/test-reads.py has a run for
+ * each. */
+#define RARE_BUGS \
+  (RULE (FORGETS_VOTE) | RULE (COUNTS_STALE_VOTES) | RULE (COUNTS_REJECTIONS) | RULE (COMMITS_OLD_TERMS))
 
 static guint64 n_runs;
 static guint64 the_seed; /* or 0 */
@@ -44,9 +46,8 @@ draw_node (ElectorRng *rng, const ElectorFixture *fixture)
 static char *
 draw_fault (ElectorRng *rng, const ElectorFixture *fixture)
 {
-  static const char *const verbs[] = { "crash",   "shutdown", "recover",  "recover",  "recover", "pause",
-                                       "resume",  "resume",   "campaign", "campaign", "isolate", "isolate",
-                                       "transfer" };
+  static const char *const verbs[] = { "crash",  "shutdown", "recover",  "recover", "recover", "pause",   "resume",
+                                       "resume", "campaign", "campaign", "isolate", "isolate", "transfer" };
   guint n = fixture->config.n_nodes;
   guint node = draw_node (rng, fixture);
   guint peer = 1 + (node + draw (rng, n - 1)) % n;
@@ -153,20 +154,23 @@ is_linearizable (ElectorFixture *fixture, Totals *totals)
         zones[record->a].first_answer = MIN (zones[record->a].first_answer, i);
       if (record->kind == ELECTOR_RECORD_ANSWER || record->kind == ELECTOR_RECORD_REFUSE_READ)
         g_assert_cmpuint (++n_responses[record->a], ==, 1);
-      totals->n_deposed += record->kind == ELECTOR_RECORD_REFUSE_READ && (guint8) record->code == ELECTOR_REFUSAL_DEPOSED;
+      totals->n_deposed +=
+          record->kind == ELECTOR_RECORD_REFUSE_READ && (guint8) record->code == ELECTOR_REFUSAL_DEPOSED;
       if (record->kind == ELECTOR_RECORD_ANSWER)
         {
           totals->n_answers++;
           totals->n_values += value != elector_safety_find_answer (&logs, record);
           value = elector_safety_find_answer (&logs, record);
-          zones[value] = (Zone) { MIN (zones[value].first_answer, i), MAX (zones[value].last_request, requests[record->a]) };
+          zones[value] =
+              (Zone) { MIN (zones[value].first_answer, i), MAX (zones[value].last_request, requests[record->a]) };
         }
       elector_safety_fold (&logs, record);
     }
   elector_safety_clear (&logs);
   for (guint32 one = 0; one <= fixture->world.client.n_writes; one++)
     for (guint32 other = 0; other < one; other++)
-      holds &= zones[one].first_answer > zones[other].last_request || zones[other].first_answer > zones[one].last_request;
+      holds &=
+          zones[one].first_answer > zones[other].last_request || zones[other].first_answer > zones[one].last_request;
   g_assert_cmpint (holds, ==,
                    elector_state_get_worst (&fixture->state, ELECTOR_PROPERTY_LINEARIZABLE).verdict
                        == ELECTOR_VERDICT_HOLDS);
@@ -192,8 +196,9 @@ test_guarantee (void)
       ElectorRng rng;
 
       elector_rng_seed (&rng, seed, 98);
-      fixture = play (&elector_raft,
-                      keeping & (seed % 2 == 0 ? 1U << seed / 2 % RAFT_N_RULES : (guint32) elector_rng_next (&rng)), seed);
+      fixture =
+          play (&elector_raft,
+                keeping & (seed % 2 == 0 ? 1U << seed / 2 % RAFT_N_RULES : (guint32) elector_rng_next (&rng)), seed);
       if (the_seed != 0)
         g_print ("%s", elector_fixture_print (fixture, 0));
       if (!is_linearizable (fixture, &totals))

@@ -126,7 +126,7 @@ test_majority (void)
   elector_fixture_do (fixture, "write 2");
   elector_fixture_run (fixture, "2s");
   assert_list (fixture, "1:1");
-  g_assert_cmpuint (fixture->world.client.pending->len, ==, 2);
+  g_assert_cmpuint (fixture->world.nodes[0].pending->len, ==, 2);
   elector_fixture_do (fixture, "write 3");
   elector_fixture_run (fixture, "2100ms");
   elector_fixture_do (fixture, "heal");
@@ -134,7 +134,7 @@ test_majority (void)
   g_assert_cmpuint (fixture->state.client.accepted, ==, 2);
   g_assert_cmpuint (fixture->state.client.refused, ==, 2);
   g_assert_cmpuint (fixture->state.client.lost, ==, 0);
-  g_assert_cmpuint (fixture->world.client.pending->len, ==, 0);
+  g_assert_cmpuint (fixture->world.nodes[0].pending->len, ==, 0);
 }
 
 /* A leader sleeps, another is elected and writes, the first one wakes up and does, too: that is what terms are for. */

@@ -59,8 +59,8 @@ collect_reads (const ElectorConversion *self, const RaftState *state)
       const ElectorWaitingRead *read = &g_array_index (reads, ElectorWaitingRead, i);
 
       if (read->node == self->node && read->ticket > state->answered)
-        json_array_append_new (
-            pairs, elector_conversion_tuple (json_pack ("[I,I]", (json_int_t) read->ticket, (json_int_t) read->number)));
+        json_array_append_new (pairs, elector_conversion_tuple (
+                                          json_pack ("[I,I]", (json_int_t) read->ticket, (json_int_t) read->number)));
     }
   return pairs;
 }
