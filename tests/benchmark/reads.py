@@ -3,8 +3,8 @@
 """Usage: reads.py ELECTOR-CLI
 
 Prints the CPU time and peak memory of runs with many reads; medians of three rounds. The first three simulate and judge
-100,000 operations each. Their target is 1 s for judging, which these figures include. The memory of the last two must
-be the same, although one lasts twice as long."""
+100,000 operations each. Their target is 1 s for judging, which these figures include. The last is the longest
+possible run; its memory must stay near the limit of 1 GiB for recorded events."""
 
 import os
 import statistics
@@ -17,7 +17,6 @@ RUNS = {
     '100,000 operations, ReadIndex': (('-u', '51s'), STEADY),
     '100,000 operations, duplicates': (('-u', '51s', '--set=duplicate=5%'), STEADY),
     '100,000 operations, stale reads': (('-u', '51s', '--rule=local-reads'), (*STEADY, '20s isolate 3')),
-    'an isolated leader, 30 min': (('-u', '1800s'), ISOLATED),
     'an isolated leader, 1 h': (('-u', '3600s'), ISOLATED),
 }
 
