@@ -18,6 +18,8 @@ typedef struct
   /* The lower rank of a group that has seen this one, or 0. Two such groups would have conflicted with each other. */
   guint32 seen_from;
 
+  guint32 n_reads; /* that had been sent when its write or a later one was first accepted */
+
   ElectorAnsweredRead first_read; /* whose answer gave it its rank; zeros if that of the write did */
   ElectorAnsweredRead last_read;  /* that has seen the most; zeros if no read has seen more than the write */
 } Group;
@@ -55,19 +57,21 @@ note_answer (ElectorClientHistory *self, guint32 value, ElectorAnsweredRead read
   group->first_read = read;
 }
 
-void
-elector_client_history_init (ElectorClientHistory *self)
+/* Adds the initial value before the first operation. Many runs have none, and a search copies their state often. */
+static void
+begin (ElectorClientHistory *self)
 {
-  *self = (ElectorClientHistory) {
-    .groups = g_array_new (FALSE, FALSE, sizeof (Group)),
-    .ranking = g_array_new (FALSE, FALSE, sizeof (Answer)),
-    .newest = g_array_new (FALSE, FALSE, sizeof (Answer)),
-  };
-  elector_client_history_send_write (self);
-  elector_client_history_accept_write (self, 0);
+  Group initial = { 0 };
+
+  if (self->groups != NULL)
+    return;
+  self->groups = g_array_new (FALSE, FALSE, sizeof (Group));
+  self->ranking = g_array_new (FALSE, FALSE, sizeof (Answer));
+  g_array_append_val (self->groups, initial);
+  note_answer (self, 0, (ElectorAnsweredRead) { 0 });
 }
 
-/* Makes self, which is initialized or zero, equal to other. */
+/* Makes self equal to other. */
 void
 elector_client_history_copy (ElectorClientHistory *self, const ElectorClientHistory *other)
 {
@@ -77,7 +81,6 @@ elector_client_history_copy (ElectorClientHistory *self, const ElectorClientHist
     return;
   self->groups = g_array_copy (other->groups);
   self->ranking = g_array_copy (other->ranking);
-  self->newest = g_array_copy (other->newest);
 }
 
 void
@@ -85,7 +88,6 @@ elector_client_history_clear (ElectorClientHistory *self)
 {
   g_clear_pointer (&self->groups, g_array_unref);
   g_clear_pointer (&self->ranking, g_array_unref);
-  g_clear_pointer (&self->newest, g_array_unref);
 }
 
 gsize
@@ -93,41 +95,42 @@ elector_client_history_get_memory (const ElectorClientHistory *self)
 {
   if (self->groups == NULL)
     return 0;
-  return self->groups->len * sizeof (Group) + (self->ranking->len + self->newest->len) * sizeof (Answer);
+  return self->groups->len * sizeof (Group) + self->ranking->len * sizeof (Answer);
 }
 
 void
 elector_client_history_send_write (ElectorClientHistory *self)
 {
-  Group group = { .seen = self->ranking->len, .seen_by_write = self->ranking->len };
+  Group group = { 0 };
 
+  begin (self);
+  group.seen = group.seen_by_write = self->ranking->len;
   g_array_append_val (self->groups, group);
 }
 
 void
 elector_client_history_send_read (ElectorClientHistory *self)
 {
+  begin (self);
   self->n_reads++;
 }
 
 void
 elector_client_history_accept_write (ElectorClientHistory *self, guint32 number)
 {
-  Answer answer = { number, self->n_reads };
-
   /* A reader of a trace that has dropped its oldest records has missed some writes. */
-  if (number >= self->groups->len)
+  if (self->groups == NULL || number >= self->groups->len)
     return;
   note_answer (self, number, (ElectorAnsweredRead) { 0 });
-  if (self->newest->len == 0 || g_array_index (self->newest, Answer, self->newest->len - 1).value < number)
-    g_array_append_val (self->newest, answer);
+  while (self->newest < number)
+    get_group (self, ++self->newest)->n_reads = self->n_reads;
 }
 
-/* Returns how many of the answers came before a read was sent. */
+/* Returns the highest rank that a read has seen. */
 static guint32
-count_seen (const GArray *answers, guint32 read)
+count_seen (const ElectorClientHistory *self, guint32 read)
 {
-  return ELECTOR_BISECT (i, 0, answers->len, g_array_index (answers, Answer, i).n_reads < read);
+  return ELECTOR_BISECT (i, 0, self->ranking->len, g_array_index (self->ranking, Answer, i).n_reads < read);
 }
 
 /* Returns the rank of another group that has seen this one, and that the new read has seen; or 0. The ranks up to
@@ -148,7 +151,8 @@ find_rival (const ElectorClientHistory *self, const Group *group, guint32 seen)
 static void
 explain (const ElectorClientHistory *self, guint32 rival, ElectorConflict *conflict)
 {
-  guint32 newest = g_array_index (self->newest, Answer, count_seen (self->newest, conflict->read.number) - 1).value;
+  guint32 newest =
+      ELECTOR_BISECT (i, 0, self->newest, get_group (self, (guint32) i + 1)->n_reads < conflict->read.number);
   guint32 rank = get_group (self, conflict->value)->rank;
   gboolean is_stale = get_group (self, newest)->seen_by_write >= rank;
   const Group *other = NULL;
@@ -168,10 +172,12 @@ ElectorConflict
 elector_client_history_answer_read (ElectorClientHistory *self, ElectorAnsweredRead read, guint32 value)
 {
   ElectorConflict conflict = { .read = read, .value = value };
-  guint32 seen = count_seen (self->ranking, read.number);
+  guint32 seen = 0;
   guint32 rival = 0;
   Group *group = NULL;
 
+  begin (self);
+  seen = count_seen (self, read.number);
   self->n_answers++;
   if (value >= self->groups->len)
     {

@@ -44,17 +44,16 @@ typedef struct
   guint32 other_value;
 } ElectorConflict;
 
-/* All zeros is a history that is not kept. */
+/* All zeros is an empty history. */
 typedef struct
 {
   GArray *groups;    /* the group of value v at [v] */
   GArray *ranking;   /* the groups that have an answer, in the order of their first answers */
-  GArray *newest;    /* each write that was the newest accepted one, in order */
+  guint32 newest;    /* the highest value whose write was accepted */
   guint32 n_reads;   /* that were sent */
   guint32 n_answers; /* to reads */
 } ElectorClientHistory;
 
-void elector_client_history_init (ElectorClientHistory *self);
 void elector_client_history_copy (ElectorClientHistory *self, const ElectorClientHistory *other);
 void elector_client_history_clear (ElectorClientHistory *self);
 gsize elector_client_history_get_memory (const ElectorClientHistory *self);

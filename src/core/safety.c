@@ -14,8 +14,6 @@ elector_safety_init (ElectorSafety *self, const ElectorConfig *config)
     .leaders = g_array_new (FALSE, FALSE, sizeof (ElectorTermLeader)),
   };
   elector_logs_init (&self->logs, config->n_nodes);
-  if (config->protocol->has_reads)
-    elector_client_history_init (&self->history);
 }
 
 /* Makes self, which is initialized or zero, equal to other. */

@@ -165,14 +165,13 @@ test_brute_force (void)
   for (guint seed = 1; seed <= N_HISTORIES; seed++)
     {
       History history = { 0 };
-      ElectorClientHistory tested;
+      ElectorClientHistory tested = { 0 };
       gboolean is_linearizable = TRUE;
       guint sending = 0;
       ElectorRng rng;
 
       elector_rng_seed (&rng, seed, 0);
       sending = 150000 + (guint) elector_rng_below (&rng, 500000);
-      elector_client_history_init (&tested);
       for (guint place = 1; place <= 4 * MAX_OPERATIONS; place++)
         if (history.length == 0 || (history.length < MAX_OPERATIONS && elector_rng_chance (&rng, sending)))
           {
@@ -201,11 +200,10 @@ test_brute_force (void)
 static void
 test_copy (void)
 {
-  ElectorClientHistory one;
+  ElectorClientHistory one = { 0 };
   ElectorClientHistory other = { 0 };
   ElectorAnsweredRead read = { 1, 1 };
 
-  elector_client_history_init (&one);
   elector_client_history_send_write (&one);
   elector_client_history_copy (&other, &one);
   elector_client_history_accept_write (&one, 1);
