@@ -239,6 +239,11 @@ add_responses (Builder *self)
     {
       const ElectorReplyRead *response = &g_array_index (reads, ElectorReplyRead, i);
 
+      if (response->action == ELECTOR_READ_ANSWER_INDEX && response->argument > 0 && self->reply->runs == NULL)
+        elector_effects_fail (&self->effects,
+                              _ ("it answers read %u from its log, but the terms of that log are unknown; answer with "
+                                 "a value instead"),
+                              response->read);
       elector_effects_read (&self->effects, response->action, response->read, response->argument);
     }
 }

@@ -277,6 +277,8 @@ class Python(ReadCase):
         for response, words in (('self.answer_read(read, 1)', 'either `value=…` or `index=…`'),
                                 ('self.answer_read(read, value=None)', '`value` must be a whole number'),
                                 ('self.answer_read(None, value=0)', 'the number that `client_read` gets'),
+                                ('self.answer_read(read, index=1)', 'the terms of that log are unknown'),
+                                ('self.log = [(1, "a"), "b"]; self.answer_read(read, index=1)', 'log are unknown'),
                                 ('self.answer_read(5, value=0)', 'read 5, which the client has not sent')):
             status, output, errors = call('run', *to_arguments(self.write(response), '1s read 1'))
             self.assertNotEqual(status, 0)
