@@ -154,18 +154,18 @@ explain (const ElectorClientHistory *self, guint32 rival, ElectorConflict *confl
   guint32 newest =
       ELECTOR_BISECT (i, 0, self->newest, get_group (self, (guint32) i + 1)->n_reads < conflict->read.number);
   guint32 rank = get_group (self, conflict->value)->rank;
-  gboolean is_stale = get_group (self, newest)->seen_by_write >= rank;
-  const Group *other = NULL;
+  const Group *other = get_group (self, get_ranked_value (self, rival));
+  gboolean is_other_newer = other->seen_by_write >= rank;
 
-  conflict->other_value = is_stale ? newest : get_ranked_value (self, rival);
-  other = get_group (self, conflict->other_value);
-  if (is_stale)
+  if (get_group (self, newest)->seen_by_write >= rank)
     {
       conflict->kind = ELECTOR_CONFLICT_STALE;
+      conflict->other_value = newest;
       return;
     }
-  conflict->kind = other->seen_by_write >= rank ? ELECTOR_CONFLICT_REGRESSED : ELECTOR_CONFLICT_UNORDERED;
-  conflict->other_read = other->seen_by_write >= rank ? other->first_read : other->last_read;
+  conflict->kind = is_other_newer ? ELECTOR_CONFLICT_REGRESSED : ELECTOR_CONFLICT_UNORDERED;
+  conflict->other_value = get_ranked_value (self, rival);
+  conflict->other_read = is_other_newer ? other->first_read : other->last_read;
 }
 
 ElectorConflict

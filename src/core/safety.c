@@ -267,12 +267,13 @@ elector_safety_find_answer (ElectorSafety *self, const ElectorRecord *answer)
   ElectorEntries log = self->nodes[answer->node - 1].log;
   ElectorEntries entries = elector_entries_get_prefix (log, answer->c);
   ElectorTermLeader owner = { elector_entries_get_term (log, log.length), known->author };
-  gboolean may_have_rival = (self->violated & BIT (TERM_LEADER)) != 0 && has_led (self, owner);
 
   if ((answer->code & ELECTOR_ANSWER_FROM_LOG) == 0)
     return answer->b;
   if (entries.last != known->last_read.last || entries.length != known->last_read.length)
     {
+      gboolean may_have_rival = (self->violated & BIT (TERM_LEADER)) != 0 && has_led (self, owner);
+
       known->last_read = entries;
       known->last_value = elector_logs_find_value (&self->logs, entries, may_have_rival ? &owner : NULL);
     }

@@ -466,9 +466,6 @@ fold_client (ElectorStateClient *self, const ElectorRecord *record)
     case ELECTOR_RECORD_REFUSE:
       self->refused++;
       return TRUE;
-    case ELECTOR_RECORD_READS:
-      self->read_interval = record->a;
-      return TRUE;
     case ELECTOR_RECORD_REFUSE_READ:
       self->refused_reads++;
       return TRUE;

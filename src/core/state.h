@@ -95,8 +95,7 @@ typedef struct
   guint32 lost;
   ElectorStateWrite recent[ELECTOR_STATE_N_WRITES]; /* the newest that were accepted, the newest first */
   guint n_recent;
-  ElectorTime read_interval; /* like interval; ElectorSafety.history counts the reads and their answers */
-  guint32 refused_reads;
+  guint32 refused_reads; /* ElectorSafety.history counts the reads and their answers. */
 } ElectorStateClient;
 
 typedef struct ElectorState

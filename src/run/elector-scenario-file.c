@@ -181,19 +181,6 @@ read_fail_on (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **erro
   return TRUE;
 }
 
-/* Returns the options of reads that a product has by default, as bits. A file that names the product has them unless it
- * turns them off. Files from before there were reads do not list them, and have the same events with them. */
-static guint32
-list_default_read_rules (const ElectorSystemPreset *product, const ElectorProtocol *protocol)
-{
-  guint32 rules = 0;
-
-  for (guint i = 0; product != NULL && i < protocol->n_rules; i++)
-    if (protocol->rules[i].is_for_reads && elector_preset_has_rule (product, protocol->rules[i].id))
-      rules |= 1u << i;
-  return rules;
-}
-
 /* Reads the key "preset" or "product". stated is the algorithm that the preset must have, or NULL. */
 static gboolean
 read_preset (ElectorKeyReader *self, const char *key, const ElectorProtocol *stated, const ElectorSystemPreset **preset,
@@ -233,7 +220,9 @@ begin_parts (ElectorKeyReader *self, const ElectorProtocol *program, ElectorScen
   elector_scenario_parts_init (parts, protocol, elector_protocol_get_default_size (protocol, ELECTOR_STANDARD_NODES));
   if (product != NULL)
     elector_scenario_parts_use_names (parts, product);
-  parts->config.rules |= list_default_read_rules (product, parts->config.protocol);
+  /* A file that names a product has its default options of reads unless it turns them off. Files from before there were
+   * reads do not list them, and have the same events with them. */
+  parts->config.rules |= elector_preset_list_read_rules (product, parts->config.protocol);
   return TRUE;
 }
 
@@ -722,7 +711,7 @@ elector_scenario_write_product (ElectorScenario *self, GKeyFile *keys)
 {
   const ElectorSystemPreset *preset = elector_scenario_get_preset (self)->preset;
   const ElectorConfig *config = elector_scenario_get_config (self);
-  guint32 turned_off = list_default_read_rules (preset, config->protocol) & ~config->rules;
+  guint32 turned_off = elector_preset_list_read_rules (preset, config->protocol) & ~config->rules;
 
   if (preset != NULL)
     g_key_file_set_string (keys, "run", "product", preset->id);

@@ -435,13 +435,25 @@ elector_preset_find_owner (const char *setting)
 }
 
 /* Whether an option of the algorithm is on with the product's default settings. */
-gboolean
-elector_preset_has_rule (const ElectorSystemPreset *self, const char *id)
+static gboolean
+has_rule (const ElectorSystemPreset *self, const char *id)
 {
   for (const ElectorPresetSetting *setting = self->settings; setting < self->settings + self->n_settings; setting++)
     if (g_strcmp0 (setting->rule, id) == 0)
       return g_strv_contains ((const char *const *) setting->words[TRUE], setting->default_value);
   return g_strv_contains ((const char *const *) self->rules, id);
+}
+
+/* Returns the options of reads that a product has by default, as bits; none if self is NULL. */
+guint32
+elector_preset_list_read_rules (const ElectorSystemPreset *self, const ElectorProtocol *protocol)
+{
+  guint32 rules = 0;
+
+  for (guint i = 0; self != NULL && i < protocol->n_rules; i++)
+    if (protocol->rules[i].is_for_reads && has_rule (self, protocol->rules[i].id))
+      rules |= 1U << i;
+  return rules;
 }
 
 /* Whether a setting concerns only reads, and so has no bearing on outages. */

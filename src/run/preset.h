@@ -131,7 +131,7 @@ int elector_preset_find_role (const ElectorSystemPreset *self, const char *name)
 gboolean elector_preset_counts_members (const ElectorSystemPreset *self, const char *name);
 gboolean elector_preset_weighs_members (const ElectorSystemPreset *self, const char *name);
 
-gboolean elector_preset_has_rule (const ElectorSystemPreset *self, const char *id);
+guint32 elector_preset_list_read_rules (const ElectorSystemPreset *self, const ElectorProtocol *protocol);
 gboolean elector_preset_is_for_reads (const ElectorSystemPreset *self, guint setting);
 
 int elector_preset_find_setting (const ElectorSystemPreset *self, const char *name);

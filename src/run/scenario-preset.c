@@ -490,6 +490,7 @@ elector_scenario_describe_settings (ElectorScenario *self)
 {
   const ElectorPresetUse *use = elector_scenario_get_preset (self);
   const ElectorConfig *config = elector_scenario_get_config (self);
+  guint32 usual = elector_preset_list_read_rules (use->preset, config->protocol);
   g_autoptr (GString) list = g_string_new (NULL);
 
   if (use->preset == NULL)
@@ -504,10 +505,8 @@ elector_scenario_describe_settings (ElectorScenario *self)
         g_string_append_printf (list, "%s%s=%s", list->len > 0 ? ", " : "", parameter->id, value);
     }
   for (guint i = 0; i < config->protocol->n_rules; i++)
-    if (elector_config_has_rule (config, i)
-        && !g_strv_contains ((const char *const *) use->preset->rules, config->protocol->rules[i].id)
-        && !(config->protocol->rules[i].is_for_reads
-             && elector_preset_has_rule (use->preset, config->protocol->rules[i].id)))
+    if (elector_config_has_rule (config, i) && (usual >> i & 1) == 0
+        && !g_strv_contains ((const char *const *) use->preset->rules, config->protocol->rules[i].id))
       g_string_append_printf (list, ", %s", config->protocol->rules[i].id);
   /* Translators: the id of an algorithm, and a list of its parameters and options */
   return g_strdup_printf (_ ("In the model, that is %s with %s."), config->protocol->id, list->str);

@@ -115,7 +115,6 @@ make_bounds (const ElectorQuestion *question, const ElectorProtocol *protocol)
   return label;
 }
 
-/* A row for each rule, and a column for each question about one of the properties. */
 /* The model checker sends no reads, so a row for an option of reads would only repeat the first. */
 static gboolean
 has_row (const ElectorProtocol *protocol, int rule)
@@ -123,6 +122,7 @@ has_row (const ElectorProtocol *protocol, int rule)
   return rule == ELECTOR_RULE_NONE || !protocol->rules[rule].is_for_reads;
 }
 
+/* A row for each rule, and a column for each question about one of the properties. */
 static GtkWidget *
 make_grid (const ElectorProtocol *protocol, guint32 properties)
 {
