@@ -269,10 +269,19 @@ is_foreign (GtkShortcut *shortcut, GtkWidget *widget)
                           || g_signal_lookup (name, G_OBJECT_TYPE (widget)) == 0);
 }
 
+/* A window or a popover also lists the shortcuts of the widgets in it, whose actions expect those widgets. */
+static gboolean
+has_own_shortcuts (GtkEventController *controller)
+{
+  const char *name = gtk_event_controller_get_name (controller);
+
+  return GTK_IS_SHORTCUT_CONTROLLER (controller) && (name == NULL || !g_str_has_prefix (name, "gtk-shortcut-manager"));
+}
+
 static void
 press_key_on (GtkWidget *widget, GtkEventController *controller)
 {
-  guint n = GTK_IS_SHORTCUT_CONTROLLER (controller) ? g_list_model_get_n_items (G_LIST_MODEL (controller)) : 0;
+  guint n = has_own_shortcuts (controller) ? g_list_model_get_n_items (G_LIST_MODEL (controller)) : 0;
   g_autoptr (GtkShortcut) shortcut = n > 0 ? g_list_model_get_item (G_LIST_MODEL (controller), choose (n)) : NULL;
 
   if (shortcut != NULL && !is_foreign (shortcut, widget))
