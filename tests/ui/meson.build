@@ -38,6 +38,7 @@ foreach name, tiers : {
   'log-view': ['ci'],
   'logs': ['ci'],
   'main-menu': ['ci'],
+  'moved-focus': ['ci'],
   'moves': ['ci'],
   'preset-settings': ['quick', 'sanitized-release'],
   'question-view': ['release', 'sanitized-ci'],

@@ -17,6 +17,81 @@ elector_children_remove (gpointer parent)
     gtk_widget_unparent (child);
 }
 
+static void
+remove_from_parent (GtkWidget *child)
+{
+  GtkWidget *parent = gtk_widget_get_parent (child);
+
+  if (ADW_IS_BIN (parent))
+    adw_bin_set_child (ADW_BIN (parent), NULL);
+  else if (GTK_IS_STACK (parent))
+    gtk_stack_remove (GTK_STACK (parent), child);
+  else if (parent != NULL)
+    gtk_box_remove (GTK_BOX (parent), child);
+}
+
+static void
+add_to_parent (GtkWidget *child, GtkWidget *parent, GtkWidget *next)
+{
+  g_assert (next == NULL || GTK_IS_BOX (parent));
+  if (ADW_IS_BIN (parent))
+    adw_bin_set_child (ADW_BIN (parent), child);
+  else if (GTK_IS_STACK (parent))
+    gtk_stack_add_child (GTK_STACK (parent), child);
+  else
+    gtk_widget_insert_before (child, parent, next);
+}
+
+/* Takes the focus from the window if it is in a widget. Returns what had the focus, or NULL. */
+static GtkWidget *
+release_focus (GtkRoot *root, GtkWidget *widget)
+{
+  GtkWidget *focus = root != NULL ? gtk_root_get_focus (root) : NULL;
+
+  if (focus == NULL || (focus != widget && !gtk_widget_is_ancestor (focus, widget)))
+    return NULL;
+  g_object_ref (focus);
+  gtk_root_set_focus (root, NULL);
+  return focus;
+}
+
+/* Gives the focus back, without selecting an entry's text as grabbing it would. If the widget is now hidden, the nearest
+ * ancestor that accepts the focus gets it, as is GTK's own rule. */
+static void
+restore_focus (GtkRoot *root, GtkWidget *widget)
+{
+  gboolean is_hidden = gtk_widget_get_mapped (GTK_WIDGET (root)) && !gtk_widget_get_mapped (widget);
+
+  if (!is_hidden && gtk_widget_is_sensitive (widget))
+    {
+      gtk_root_set_focus (root, widget);
+      return;
+    }
+  for (; widget != NULL; widget = gtk_widget_get_parent (widget))
+    if (gtk_widget_get_mapped (widget) && gtk_widget_grab_focus (widget))
+      return;
+}
+
+/* Moves a widget into a bin, a stack or a box, and keeps the keyboard focus in it. In a box, it stands before next, or
+ * last if next is NULL. A widget that already has this parent stays where it is. */
+void
+elector_widget_move (gpointer child, gpointer parent, GtkWidget *next)
+{
+  g_autoptr (GtkWidget) moved = g_object_ref (child);
+  g_autoptr (GtkWidget) focus = NULL;
+  GtkRoot *root = gtk_widget_get_root (parent);
+
+  if (gtk_widget_get_parent (moved) == parent)
+    return;
+  /* A button is insensitive until it has found its action again, and so would lose the focus in the middle of the
+   * move. That fails an assertion in GTK 4.8's accessibility. */
+  focus = release_focus (root, moved);
+  remove_from_parent (moved);
+  add_to_parent (moved, parent, next);
+  if (focus != NULL)
+    restore_focus (root, focus);
+}
+
 /* --- Settings --- */
 
 #define SCHEMA_ID "org.elector.Elector"

@@ -7,6 +7,7 @@
 #include <adwaita.h>
 
 void elector_children_remove (gpointer parent);
+void elector_widget_move (gpointer child, gpointer parent, GtkWidget *next);
 
 GSettings *elector_settings_get (void);
 gboolean elector_has_motion (GtkWidget *widget);

@@ -65,7 +65,6 @@ find_time (int step)
 static void
 selected_cb (ElectorBrief *self, GtkListBoxRow *row)
 {
-  GtkWidget *parent;
   g_autofree char *text = NULL;
   ElectorTime time = ELECTOR_NEVER;
   guint index;
@@ -87,11 +86,7 @@ selected_cb (ElectorBrief *self, GtkListBoxRow *row)
   gtk_widget_set_visible (GTK_WIDGET (self->watch), time != ELECTOR_NEVER);
   gtk_actionable_set_action_target (self->watch, "(sxb)", RUN, time, FALSE);
   gtk_actionable_set_action_name (self->watch, "win.show-moment");
-
-  parent = gtk_widget_get_parent (self->note);
-  if (parent != NULL)
-    gtk_box_remove (GTK_BOX (parent), self->note);
-  gtk_box_append (GTK_BOX (gtk_list_box_row_get_child (row)), self->note);
+  elector_widget_move (self->note, gtk_list_box_row_get_child (row), NULL);
 }
 
 /* Keywords are bold. A margin replaces the indentation, so that a line that wraps continues at the same depth. */

@@ -86,29 +86,6 @@ offer_tab (ElectorSidePanel *self, gpointer tab, gboolean offered)
   gtk_stack_page_set_visible (gtk_stack_get_page (GTK_STACK (gtk_widget_get_parent (tab)), tab), offered);
 }
 
-static void
-move (gpointer child, gpointer parent)
-{
-  GtkWidget *old = gtk_widget_get_parent (child);
-
-  if (old == parent)
-    return;
-  g_object_ref (child);
-  if (ADW_IS_BIN (old))
-    adw_bin_set_child (ADW_BIN (old), NULL);
-  else if (GTK_IS_STACK (old))
-    gtk_stack_remove (GTK_STACK (old), child);
-  else if (old != NULL)
-    gtk_box_remove (GTK_BOX (old), child);
-  if (ADW_IS_BIN (parent))
-    adw_bin_set_child (parent, child);
-  else if (GTK_IS_STACK (parent))
-    gtk_stack_add_child (parent, child);
-  else
-    gtk_box_append (parent, child);
-  g_object_unref (child);
-}
-
 /* The inspector must not hide code that is being debugged, so it then has a tab. Otherwise it takes turns
  * with the code. */
 static gpointer
@@ -177,7 +154,7 @@ update_search (ElectorSidePanel *self)
 {
   gboolean shows_log = gtk_stack_get_visible_child (self->lists) == GTK_WIDGET (self->log);
 
-  move (self->search, self->narrow ? self->bar : self->tab_row);
+  elector_widget_move (self->search, self->narrow ? self->bar : self->tab_row, NULL);
   gtk_widget_set_visible (self->search, !self->simple
                                           && (!self->narrow || (shows_log && gtk_widget_get_visible (self->lower))));
   gtk_widget_set_sensitive (self->search, shows_log);
@@ -296,7 +273,7 @@ show_inspector_cb (ElectorSidePanel *self)
   gpointer place = find_inspector_place (self);
   gboolean is_tab = place == self->details;
 
-  move (self->inspector, place);
+  elector_widget_move (self->inspector, place, NULL);
   elector_inspector_set_layout (self->inspector,
                                 self->task_slot != NULL ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL,
                                 place == self->side);
@@ -470,7 +447,7 @@ elector_side_panel_init (ElectorSidePanel *self)
   /* The pane takes its actions along when it is lent. */
   g_action_map_add_action_entries (G_ACTION_MAP (actions), &(GActionEntry) { "show-table", show_table_cb }, 1, self);
   gtk_widget_insert_action_group (self->lower, "panel", G_ACTION_GROUP (actions));
-  move (elector_lesson_bar_get_buttons (self->lesson_bar), self->buttons_slot);
+  elector_widget_move (elector_lesson_bar_get_buttons (self->lesson_bar), self->buttons_slot, NULL);
   g_signal_connect_object (elector_settings_get (), "changed::show-inspector", G_CALLBACK (show_inspector_cb), self,
                            G_CONNECT_SWAPPED);
   g_signal_connect_object (elector_settings_get (), "changed::show-inspector", G_CALLBACK (inspector_asked_cb), self,
@@ -560,7 +537,7 @@ move_tasks (ElectorSidePanel *self, AdwBin *task_slot)
     {
       g_autofree char *title = g_strdup (gtk_stack_page_get_title (gtk_stack_get_page (old, tab->data)));
 
-      move (tab->data, get_task_stack (self));
+      elector_widget_move (tab->data, get_task_stack (self), NULL);
       gtk_stack_page_set_title (gtk_stack_get_page (get_task_stack (self), tab->data), title);
       offer_tab (self, tab->data, gtk_widget_get_visible (tab->data));
       if (tab->data == open)
@@ -583,7 +560,7 @@ elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin
     move_tasks (self, task_slot);
   gtk_stack_page_set_title (gtk_stack_get_page (self->lists, GTK_WIDGET (self->log)),
                             tabs_slot != NULL ? _("Event log") : _("Events"));
-  move (self->lower, tabs_slot != NULL ? (gpointer) tabs_slot : self->column);
+  elector_widget_move (self->lower, tabs_slot != NULL ? (gpointer) tabs_slot : self->column, NULL);
   if (tabs_slot == NULL)
     gtk_box_reorder_child_after (self->column, self->lower, self->upper);
   elector_css_class_set (self->lower, "lent", tabs_slot != NULL);
@@ -610,12 +587,8 @@ elector_side_panel_show_log (ElectorSidePanel *self)
 void
 elector_side_panel_set_narrow (ElectorSidePanel *self, gboolean narrow, AdwBin *buttons_slot)
 {
-  GtkWidget *buttons = elector_lesson_bar_get_buttons (self->lesson_bar), *focus = gtk_widget_get_focus_child (buttons);
-
   self->narrow = narrow;
-  move (buttons, narrow ? buttons_slot : self->buttons_slot);
-  if (focus != NULL)
-    gtk_widget_grab_focus (focus);
+  elector_widget_move (elector_lesson_bar_get_buttons (self->lesson_bar), narrow ? buttons_slot : self->buttons_slot, NULL);
   update_clamp (self);
   elector_lesson_bar_set_narrow (self->lesson_bar, narrow);
   update_turns (self);

@@ -954,7 +954,6 @@ present (ElectorPresentable *page, ElectorPresentation presentation)
 {
   ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (page);
   gboolean hall = presentation != ELECTOR_PRESENTATION_OFF, changes = hall != self->hall;
-  g_autoptr (GtkWidget) controls = g_object_ref (GTK_WIDGET (self->controls));
 
   self->hall = hall;
   /* A resting pointer would emphasize a link. */
@@ -963,8 +962,7 @@ present (ElectorPresentable *page, ElectorPresentation presentation)
   if (changes)
     {
       self->pause_at = 0;
-      adw_bin_set_child (hall ? self->controls_slot : self->bar_slot, NULL);
-      adw_bin_set_child (hall ? self->bar_slot : self->controls_slot, controls);
+      elector_widget_move (self->controls, hall ? self->bar_slot : self->controls_slot, NULL);
       present_code (self, FALSE);
       elector_side_panel_show_setup (self->panel, FALSE);
       level_cb (self);

@@ -475,8 +475,6 @@ elector_code_view_undo (ElectorCodeView *self, gboolean redo)
 void
 elector_code_view_set_compact (ElectorCodeView *self, gboolean compact)
 {
-  GtkWidget *hint = GTK_WIDGET (self->hint);
-
   if (self->is_compact == compact)
     return;
   self->is_compact = compact;
@@ -484,10 +482,7 @@ elector_code_view_set_compact (ElectorCodeView *self, gboolean compact)
   elector_css_class_set (self, "compact", compact);
   gtk_label_set_ellipsize (self->status, compact ? PANGO_ELLIPSIZE_END : PANGO_ELLIPSIZE_NONE);
   gtk_label_set_xalign (self->hint, compact ? 1 : 0);
-  g_object_ref (hint);
-  gtk_box_remove (GTK_BOX (gtk_widget_get_parent (hint)), hint);
-  gtk_box_append (compact ? self->status_row : GTK_BOX (self->status_box), hint);
-  g_object_unref (hint);
+  elector_widget_move (self->hint, compact ? self->status_row : GTK_BOX (self->status_box), NULL);
   elector_view_queue_update (self);
 }
 

@@ -165,15 +165,6 @@ update_simple (ElectorControls *self)
   gtk_widget_set_can_focus (GTK_WIDGET (self->go), !is_only_clock);
 }
 
-static void
-move (GtkWidget *child, GtkWidget *parent, GtkWidget *next)
-{
-  g_object_ref (child);
-  gtk_widget_unparent (child);
-  gtk_widget_insert_before (child, parent, next);
-  g_object_unref (child);
-}
-
 /* What the row has no room for is behind its last button. */
 static void
 level_cb (ElectorControls *self)
@@ -186,12 +177,12 @@ level_cb (ElectorControls *self)
   /* A button that moves toggles when it finds its action again. GTK aborts if it is mapped before it has a root. */
   g_signal_handlers_block_by_func (self->diagram, update_simple, self);
   while ((child = gtk_widget_get_first_child (self->rest)) != NULL)
-    move (child, self->row, self->more);
+    elector_widget_move (child, self->row, self->more);
   child = level == WIDE ? self->more : level == ROOMY ? first_extra : GTK_WIDGET (self->go);
   for (; child != self->more; child = next)
     {
       next = gtk_widget_get_next_sibling (child);
-      move (child, self->rest, NULL);
+      elector_widget_move (child, self->rest, NULL);
     }
   g_signal_handlers_unblock_by_func (self->diagram, update_simple, self);
   gtk_widget_set_visible (self->reset_label, level > TINY);
@@ -277,7 +268,7 @@ elector_controls_set_are_several (ElectorControls *self, GtkWidget *button, GtkW
 {
   gtk_widget_insert_before (button, self->row, self->more);
   gtk_box_prepend (self->setup, setting);
-  move (GTK_WIDGET (self->speed), GTK_WIDGET (self->setup), GTK_WIDGET (self->seed));
+  elector_widget_move (self->speed, self->setup, GTK_WIDGET (self->seed));
   gtk_widget_set_visible (GTK_WIDGET (self->setup), TRUE);
   gtk_widget_set_tooltip_text (self->more, _("Third algorithm, nodes, network and speed"));
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->more), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Setup"), -1);

@@ -301,7 +301,7 @@ elector_headline_set_caption_shown (ElectorHeadline *self, gboolean is_shown)
 void
 elector_headline_set_title (ElectorHeadline *self, const char *title)
 {
-  g_autoptr (GtkWidget) icon = g_object_ref (GTK_WIDGET (self->icon));
+  GtkWidget *icon = GTK_WIDGET (self->icon);
   gboolean has_title = title != NULL;
   GtkWidget *row = gtk_widget_get_parent (has_title ? self->sentence_slot : self->answer_slot);
 
@@ -311,8 +311,8 @@ elector_headline_set_title (ElectorHeadline *self, const char *title)
   self->title = g_strdup (title);
   if (row != gtk_widget_get_parent (icon))
     {
-      gtk_box_remove (GTK_BOX (gtk_widget_get_parent (icon)), icon);
-      gtk_box_insert_child_after (GTK_BOX (row), icon, has_title ? NULL : self->answer_slot);
+      elector_widget_move (icon, row, has_title ? gtk_widget_get_first_child (row)
+                                                : gtk_widget_get_next_sibling (self->answer_slot));
       g_object_set (icon, "hexpand", !has_title, "valign", has_title ? GTK_ALIGN_START : GTK_ALIGN_FILL, NULL);
       gtk_widget_set_hexpand (self->answer_slot, has_title);
       elector_text_slot_reserve (self->answer_slot, self->answer, NULL); /* A long title has shrunk the font. */

@@ -493,13 +493,7 @@ point_cb (ElectorEffectView *self, guint64 id)
 void
 elector_effect_view_lend_plot (ElectorEffectView *self, GtkBox *box)
 {
-  GtkBox *old = GTK_BOX (gtk_widget_get_parent (self->plot));
-
-  box = box != NULL ? box : GTK_BOX (self);
-  if (box == old)
-    return;
-  gtk_box_remove (old, self->plot);
-  gtk_box_append (box, self->plot);
+  elector_widget_move (self->plot, box != NULL ? box : GTK_BOX (self), NULL);
 }
 
 static void
