@@ -4,6 +4,7 @@
 
 #include "ui-fixture.h"
 #include "ui/pages/simulate/elector-simulate-page.h"
+#include "ui/views/lesson/elector-lesson-bar.h"
 #include "ui/widgets/helpers.h"
 
 #define WIDE 1280
@@ -128,6 +129,28 @@ test_every_button (gconstpointer data)
   g_settings_reset (elector_settings_get (), "show-inspector");
 }
 
+/* A narrow page has a lesson's buttons at its lower edge. */
+static void
+test_lesson_buttons (void)
+{
+  ElectorWindow *window = open_window ();
+  GtkWidget *bar = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_LESSON_BAR);
+  GtkWidget *buttons = elector_lesson_bar_get_buttons (ELECTOR_LESSON_BAR (bar));
+  GtkWidget *wide_slot = gtk_widget_get_parent (buttons);
+  GtkWidget *focus = NULL;
+
+  g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.start-lesson", "s", "why-a-leader"));
+  wait_layout (window);
+  gtk_root_set_focus (GTK_ROOT (window), NULL);
+  g_assert_true (gtk_widget_child_focus (buttons, GTK_DIR_TAB_BACKWARD));
+  focus = gtk_root_get_focus (GTK_ROOT (window));
+  set_narrow (window, TRUE);
+  wait_layout (window);
+  g_assert_true (gtk_widget_get_parent (buttons) != wide_slot);
+  g_assert_true (gtk_root_get_focus (GTK_ROOT (window)) == focus);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -137,5 +160,6 @@ main (int argc, char **argv)
   g_test_add_data_func ("/moved-focus/narrow", &changes[0], test_every_button);
   g_test_add_data_func ("/moved-focus/own-program", &changes[1], test_every_button);
   g_test_add_data_func ("/moved-focus/presentation", &changes[2], test_every_button);
+  g_test_add_func ("/moved-focus/lesson-buttons", test_lesson_buttons);
   return g_test_run ();
 }
