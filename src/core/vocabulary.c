@@ -7,6 +7,7 @@
 #include "core/stores.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 /* Pairs of a word and its replacement. A plural stands before its singular. */
 struct ElectorVocabulary
@@ -108,16 +109,38 @@ name_nodes (const ElectorConfig *config, GString *words)
       }
 }
 
-/* Replaces a word, but not in the name of a node: "terminal-1" stays. No UTF-8 text has the mark, 0xff. */
+/* Puts a mark in the place of a word, and returns how often. One further letter is an inflection, as in "holders". A
+ * longer word, like "leadership" or "watermark", stays. No UTF-8 text has the mark, 0xff. */
+static guint
+mark_word (GString *text, const char *word)
+{
+  gsize length = strlen (word);
+  guint n_marks = 0;
+
+  for (const char *found = strstr (text->str, word); found != NULL; found = strstr (found + 1, word))
+    {
+      gboolean begins_word = found == text->str || !g_ascii_isalpha (found[-1]);
+      gboolean ends_word = !g_ascii_isalpha (found[length]) || !g_ascii_isalpha (found[length + 1]);
+
+      if (!begins_word || !ends_word)
+        continue;
+      text->str[found - text->str] = '\xff';
+      g_string_erase (text, found + 1 - text->str, (gssize) length - 1);
+      n_marks++;
+    }
+  return n_marks;
+}
+
+/* Replaces a word, but not in the name of a node: "leader-1" stays. */
 static void
 replace_word (const ElectorConfig *config, GString *words, const char *word, const char *instead)
 {
-  g_string_replace (words, word, "\xff", 0);
+  mark_word (words, word);
   for (guint i = 0; config->names != NULL && i < config->n_nodes; i++)
     {
       g_autoptr (GString) marked = g_string_new (config->names[i]);
 
-      if (g_string_replace (marked, word, "\xff", 0) > 0)
+      if (mark_word (marked, word) > 0)
         g_string_replace (words, marked->str, config->names[i], 0);
     }
   g_string_replace (words, "\xff", instead, 0);

@@ -71,11 +71,31 @@ test_unknown (void)
                    "zookeeper");
 }
 
+/* A word is replaced with its ending, but not inside another word. */
+static void
+test_whole_words (void)
+{
+  static const char *const texts[][3] = {
+    { "mongodb", "The leader confirms its leadership to leaders", "The primary confirms its leadership to primaries" },
+    { "kubernetes", "Leadership: two leaders, one leader", "Leadership: two holders, one holder" },
+    { "kafka", "term 2 determines the watermark of all terms", "epoch 2 determines the watermark of all epochs" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    {
+      ElectorConfig config = { .vocabulary = elector_vocabulary_find (texts[i][0]) };
+      g_autofree char *text = elector_vocabulary_reword (&config, g_strdup (texts[i][1]));
+
+      g_assert_cmpstr (text, ==, texts[i][2]);
+    }
+}
+
 int
 main (int argc, char *argv[])
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/vocabulary/files", test_files);
   g_test_add_func ("/vocabulary/unknown", test_unknown);
+  g_test_add_func ("/vocabulary/whole-words", test_whole_words);
   return g_test_run ();
 }
