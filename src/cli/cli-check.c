@@ -160,9 +160,9 @@ parse_start (Options *options, ElectorSearch *search, GError **error)
   return TRUE;
 }
 
-/* Adds the values of --property, which may be NULL, as bits. */
+/* Adds the values of --property, which may be NULL, as bits. An error offers the first n_offered properties. */
 gboolean
-elector_cli_parse_properties (char **ids, guint32 *properties, GError **error)
+elector_cli_parse_properties (char **ids, guint n_offered, guint32 *properties, GError **error)
 {
   for (guint i = 0; ids != NULL && ids[i] != NULL; i++)
     {
@@ -170,7 +170,7 @@ elector_cli_parse_properties (char **ids, guint32 *properties, GError **error)
 
       if (!elector_property_from_id (ids[i], &property))
         {
-          g_autofree char *names = elector_cli_list_properties (ELECTOR_N_PROPERTIES);
+          g_autofree char *names = elector_cli_list_properties (n_offered);
 
           return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--property: “%s” is not one of %s"), ids[i], names);
         }
@@ -184,7 +184,7 @@ parse_properties (const Options *options, ElectorSearch *search, GError **error)
 {
   guint32 properties = 0;
 
-  if (!elector_cli_parse_properties (options->properties, &properties, error))
+  if (!elector_cli_parse_properties (options->properties, ELECTOR_N_MODEL_PROPERTIES, &properties, error))
     return FALSE;
   if (properties != 0)
     elector_search_set_properties (search, properties);

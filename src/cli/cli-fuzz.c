@@ -192,7 +192,7 @@ make_plan (Job *self, Options *options, GError **error)
   if (self->only_shrinks && !elector_cli_scenario_has_run (&options->scenario))
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("“shrink” needs a scenario or a saved run"));
   if (!elector_cli_parse_format (options->format, FALSE, &self->format, error)
-      || !elector_cli_parse_properties (options->properties, &properties, error)
+      || !elector_cli_parse_properties (options->properties, ELECTOR_N_PROPERTIES, &properties, error)
       || !elector_cli_parse_number ("--runs", options->runs, 1, MAX_RUNS, &n_runs, error)
       || !elector_cli_parse_number ("--threads", options->threads, 0, MAX_THREADS, &n_threads, error)
       || (!self->only_shrinks && !parse_node_range (&options->scenario, &min_nodes, error)))

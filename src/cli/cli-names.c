@@ -247,7 +247,7 @@ const ElectorCliTopic elector_cli_topics[] = {
   { "lessons", N_ ("Lessons"), "elector-cli lesson NAME", add_lessons },
   { "assignments", N_ ("Assignments"), "elector-cli grade NAME FILE", add_assignments },
   { "faults", N_ ("Faults"), "--fault FAULT", add_faults },
-  { "properties", N_ ("Properties"), "elector-cli check --property NAME", add_properties },
+  { "properties", N_ ("Properties"), "--property NAME", add_properties },
   { "experiments", N_ ("Experiments"), "elector-cli experiment NAME", add_experiments },
   { "measures", N_ ("Measures"), "elector-cli experiment --measure NAME", add_measures },
   { NULL },

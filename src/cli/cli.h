@@ -74,7 +74,7 @@ ElectorRun *elector_cli_scenario_make_run (const ElectorCliScenario *self, GErro
 char *elector_cli_describe_settings (ElectorScenario *scenario);
 ElectorTime elector_cli_find_point (ElectorScenario *scenario, const char *option, GError **error);
 const ElectorProtocol *elector_cli_find_algorithm (const char *argument, GError **error);
-gboolean elector_cli_parse_properties (char **ids, guint32 *properties, GError **error);
+gboolean elector_cli_parse_properties (char **ids, guint n_offered, guint32 *properties, GError **error);
 char *elector_cli_list_properties (guint n);
 gboolean elector_cli_scenario_has_run (const ElectorCliScenario *self);
 gboolean elector_cli_blame (const char *option, GError **error);

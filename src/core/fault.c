@@ -403,8 +403,8 @@ elector_fault_parse (ElectorFault *fault, const char *text, const ElectorConfig 
                            word);
   if (elector_fault_kind_is_read (fault->kind) && !config->protocol->has_reads)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
-                           _("“%s” answers no reads, because it holds no value here. Use raft, etcd, mongodb, or a "
-                             "program with a method client_read(self, read)"),
+                           _("“%s” answers no reads, because its nodes store no value in Elector. Use raft, etcd, "
+                             "mongodb, or a program with a method client_read(self, read)"),
                            config->protocol->id);
   return parse_operand (fault, rest, config, error) || elector_config_blame_site (config, operand, error);
 }

@@ -72,8 +72,8 @@ restore_focus (GtkRoot *root, GtkWidget *widget)
       return;
 }
 
-/* Moves a widget into a bin, a stack or a box, and keeps the keyboard focus in it. In a box, it stands before next, or
- * last if next is NULL. A widget that already has this parent stays where it is. */
+/* Moves a widget into a bin, a stack or a box. In a box, it stands before next, or last if next is NULL. A widget that
+ * already has this parent stays where it is. The widget keeps the keyboard focus if its new place is shown. */
 void
 elector_widget_move (gpointer child, gpointer parent, GtkWidget *next)
 {
