@@ -251,17 +251,36 @@ lacks_check_quorum (const ElectorConfig *config)
   return rule >= 0 && !elector_config_has_rule (config, (guint) rule);
 }
 
+/* Names the options that are on and give up a guarantee, if there are several; otherwise returns NULL. Which of them
+ * caused a violation is unknown, so none is blamed alone. Free with g_free(). */
+char *
+elector_config_format_sacrifices (const ElectorConfig *self, ElectorProperty property)
+{
+  guint32 rules = elector_config_get_promise (self, property)->given_up & self->rules;
+  int last = g_bit_nth_msf (rules, -1);
+  g_autoptr (GString) others = g_string_new (NULL);
+
+  for (int i = g_bit_nth_lsf (rules, -1); i != last; i = g_bit_nth_lsf (rules, i))
+    {
+      g_string_append (others, others->len > 0 ? ", " : "");
+      g_string_append_printf (others, _("“%s”"), self->protocol->rules[i].id);
+    }
+  if (others->len == 0)
+    return NULL;
+  /* Translators: the first %s is one option in quotation marks, or several */
+  return g_strdup_printf (_("The options %s and “%s” each give up this guarantee."), others->str,
+                          self->protocol->rules[last].id);
+}
+
 static char *
 format_promise (const ElectorFinding *self, ElectorProperty property, const ElectorConfig *config)
 {
   const char *promise = _(elector_config_get_promise (config, property)->text);
   const ElectorRule *sacrifice = elector_config_find_sacrifice (config, property);
-  guint32 rules = elector_config_get_promise (config, property)->given_up & config->rules;
-  const ElectorRule *last = rules != 0 ? &config->protocol->rules[g_bit_nth_msf (rules, -1)] : NULL;
+  g_autofree char *several = elector_config_format_sacrifices (config, property);
 
-  /* A finding does not tell which of two features is to blame; trace/warning.c does. */
-  if (last != NULL && last != sacrifice && property == ELECTOR_PROPERTY_WRITES && !elector_rule_is_bug (last))
-    return g_strdup_printf (_("The options “%s” and “%s” each give up this guarantee."), sacrifice->id, last->id);
+  if (several != NULL && !self->is_unassumed)
+    return g_steal_pointer (&several);
   if (sacrifice != NULL && !self->is_unassumed)
     return g_strdup_printf (_("The option “%s” gives up this guarantee."), sacrifice->id);
   if (property == ELECTOR_PROPERTY_SINGLE_LEADER && self->b != 0)

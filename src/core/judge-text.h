@@ -7,6 +7,7 @@
 #include "core/judge.h"
 
 /* Returns what a violation rests on, translated: "nodes 3 and 5". */
+char *elector_config_format_sacrifices (const ElectorConfig *self, ElectorProperty property);
 char *elector_finding_format_evidence (const ElectorFinding *self, ElectorProperty property,
                                        const ElectorConfig *config);
 

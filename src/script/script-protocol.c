@@ -615,9 +615,21 @@ get_lock_guarantee (const ElectorScript *self, ElectorProperty property, Elector
   return promise;
 }
 
+/* Whether any of some options is not a bug. */
+static gboolean
+has_feature (const ElectorProtocol *protocol, guint32 options)
+{
+  for (guint i = 0; i < protocol->n_rules; i++)
+    if ((options >> i & 1) != 0 && !elector_rule_is_bug (&protocol->rules[i]))
+      return TRUE;
+  return FALSE;
+}
+
 static void
 inherit_guarantees (ElectorScript *self)
 {
+  static const ElectorPromise traded = { ELECTOR_PROMISE_NEVER,
+                                         N_ ("An option in the program’s BASED_ON gives up this guarantee.") };
   ElectorConfig cluster = self->base;
 
   /* A single node is a special case. */
@@ -625,7 +637,6 @@ inherit_guarantees (ElectorScript *self)
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     {
       ElectorPromise promise = *elector_config_get_promise (&cluster, (ElectorProperty) i);
-      const ElectorRule *sacrifice = elector_config_find_sacrifice (&cluster, (ElectorProperty) i);
 
       if (elector_protocol_get_selection (cluster.protocol) == ELECTOR_SELECTION_LOCK)
         promise = get_lock_guarantee (self, (ElectorProperty) i, promise);
@@ -641,8 +652,8 @@ inherit_guarantees (ElectorScript *self)
         continue;
 
       /* A copy with a bug still owes the guarantee. One with a setting that trades it away does not. */
-      if (sacrifice != NULL && !elector_rule_is_bug (sacrifice) && promise.kind == ELECTOR_PROMISE_ALWAYS)
-        promise.kind = ELECTOR_PROMISE_NEVER;
+      if (promise.kind == ELECTOR_PROMISE_ALWAYS && has_feature (cluster.protocol, cluster.rules & promise.given_up))
+        promise = traded;
       promise.given_up = 0;
       self->protocol.promises[i] = promise;
     }

@@ -654,34 +654,40 @@ is_unassumed (ElectorTrace *trace, guint position)
   return result;
 }
 
-/* Returns the option that allows the violation, or NULL. A write that the whole ISR had can only be lost by an option
- * that gives up leader completeness. Any other lost write was acknowledged too early, which is another option's doing.
- */
-static const ElectorRule *
-find_sacrifice (const Violation *self)
+/* Says which option allows the violation, or returns NULL if none does. A write that the whole ISR had can only be lost
+ * by an option that gives up leader completeness. Any other lost write was acknowledged too early, which is another
+ * option's doing. */
+static char *
+format_sacrifice (const Violation *self)
 {
   ElectorConfig suspects = *self->config;
   guint32 incomplete = elector_config_get_promise (self->config, ELECTOR_PROPERTY_LEADER_COMPLETENESS)->given_up;
-  const ElectorRule *found = NULL;
+  char *several = NULL;
 
-  if (is_unassumed (self->trace, self->position))
+  if (elector_config_find_sacrifice (self->config, self->property) == NULL
+      || is_unassumed (self->trace, self->position))
     return NULL;
   if (self->property == ELECTOR_PROPERTY_WRITES
       && elector_protocol_get_commit_rule (self->config->protocol) == ELECTOR_COMMIT_IN_SYNC)
     suspects.rules &=
         was_committed (&elector_trace_get_end (self->trace)->safety.logs, self->record->a) ? incomplete : ~incomplete;
-  found = elector_config_find_sacrifice (&suspects, self->property);
-  return found != NULL ? found : elector_config_find_sacrifice (self->config, self->property);
+  if (elector_config_find_sacrifice (&suspects, self->property) == NULL)
+    suspects.rules = self->config->rules;
+  several = elector_config_format_sacrifices (&suspects, self->property);
+  if (several != NULL)
+    return several;
+  return g_strdup_printf (_ ("The option “%s” allows this."),
+                          elector_config_find_sacrifice (&suspects, self->property)->id);
 }
 
 /* Says in a sentence whether the violation is to be expected. Returns NULL if that depends on the conditions. */
 static char *
 format_remark (const Violation *self, ElectorVerdict verdict, const ElectorRecord *cause, const Effect *effect)
 {
-  const ElectorRule *sacrifice = find_sacrifice (self);
+  char *sacrifice = format_sacrifice (self);
 
   if (sacrifice != NULL)
-    return g_strdup_printf (_ ("The option “%s” allows this."), sacrifice->id);
+    return sacrifice;
   if (verdict == ELECTOR_VERDICT_BROKEN_PROMISE)
     return g_strdup (_ ("This violates a guarantee."));
   if (self->property == ELECTOR_PROPERTY_SINGLE_LEADER && self->record->b != 0)
@@ -859,10 +865,10 @@ elector_warning_format_overlap (ElectorTrace *trace, guint position)
 static char *
 format_permission (const Violation *self, const ElectorFinding *finding)
 {
-  const ElectorRule *sacrifice = find_sacrifice (self);
+  char *sacrifice = format_sacrifice (self);
 
   if (sacrifice != NULL)
-    return g_strdup_printf (_ ("The option “%s” allows this."), sacrifice->id);
+    return sacrifice;
   if (self->property == ELECTOR_PROPERTY_SINGLE_LEADER && self->record->b != 0)
     return elector_excuse_format ((ElectorExcuse) { self->record->b }, self->config);
   if (finding->clock.number != 0)

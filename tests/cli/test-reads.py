@@ -84,6 +84,16 @@ class Raft(ReadCase):
         self.assertIn(f'\n! A stale read: {STALE} The option “local-reads” allows this.\n', output.decode())
         self.assertEqual(call(*arguments, '--fail-on=linearizable')[0], 1)
 
+    def test_no_option_is_blamed_for_another(self):
+        for rules, names in (('forgets-vote local-reads', '“forgets-vote” and “local-reads”'),
+                             ('forgets-vote local-reads uncommitted-reads',
+                              '“forgets-vote”, “local-reads” and “uncommitted-reads”')):
+            options = 'raft -n 3 -u 6s --rule=' + ' --rule='.join(rules.split())
+            sentence = f'The options {names} each give up this guarantee.'
+            self.play(options, OLD_LEADER)
+            self.assert_verdict('broken', f'{STALE} {sentence}')
+            self.assertIn(f'{STALE} {sentence}\n', call('run', *to_arguments(options, OLD_LEADER))[1].decode())
+
     def test_old_leader_never_answers(self):
         self.assertEqual(self.play('raft -n 3 -u 60s', OLD_LEADER), [None])
         self.assertIsNone(self.finding)
@@ -167,6 +177,7 @@ class Raft(ReadCase):
         self.assert_refused('run', 'kafka', '-f', '1s reads 1s', words=['answers no reads'])
         self.assert_refused('run', 'raft', '-f', '1s reads 10us', words=['between reads must be at least'])
         self.assert_refused('check', 'raft', '-p', 'linearizable', words=['the model checker sends no reads'])
+        self.assertNotIn(b'linearizable', call('check', 'raft', '-p', 'unknown')[2])
 
 
 class Checker(ReadCase):
@@ -268,6 +279,18 @@ class Python(ReadCase):
         self.assert_verdict('broken-promise', 'A stale read')
         self.assertEqual(self.play(self.write('self.answer_read(read, value=7)'), faults, status=1), [7, 7])
         self.assert_verdict('broken-promise', 'node 2 returned x = 7, although no write of that value had been sent.')
+
+    def test_a_variant_owes_no_guarantee_that_its_option_gives_up(self):
+        arguments = self.write('self.answer_read(read, value=7)')
+        path = self.folder / 'reader.py'
+        source = path.read_text(encoding='utf-8')
+        for options, status, verdict, words in (
+                ('forgets-vote', 1, 'broken-promise', 'Raft with ReadIndex always guarantees'),
+                ('local-reads', 0, 'broken', 'BASED_ON gives up this guarantee.'),
+                ('forgets-vote local-reads', 0, 'broken', 'BASED_ON gives up this guarantee.')):
+            path.write_text(f'BASED_ON = "raft {options}"\n{source}', encoding='utf-8')
+            self.play(arguments, '1s read 1', status)
+            self.assert_verdict(verdict, words)
 
     def test_only_the_first_response_counts(self):
         self.assertEqual(self.play(self.write('self.refuse_read(read); self.answer_read(read, value=7)'),

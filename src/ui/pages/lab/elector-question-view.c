@@ -5,6 +5,7 @@
 #include "base/text-template.h"
 #include "base/units.h"
 #include "core/given-text.h"
+#include "core/judge-text.h"
 #include "script/script.h"
 #include "ui/widgets/save.h"
 #include "ui/widgets/elector-wrap.h"
@@ -168,9 +169,12 @@ show_promise (ElectorQuestionView *self)
   guint property = found ? self->verdict.broken : (guint) g_bit_nth_lsf (self->search.properties, -1);
   const ElectorRule *changed = elector_config_find_sacrifice (&self->search.config, property);
   const ElectorPromise *promise = elector_config_get_promise (&self->search.config, property);
+  g_autofree char *several = elector_config_format_sacrifices (&self->search.config, property);
   g_autofree char *text = NULL;
 
-  if (changed != NULL)
+  if (several != NULL)
+    text = g_steal_pointer (&several);
+  else if (changed != NULL)
     text = g_strdup_printf (found ? _("Not in the original algorithm. An option made it worse: %s.")
                                   : _("Nothing, because an option is on: %s."), _(changed->summary));
   else if (!found)
