@@ -116,14 +116,11 @@ typedef struct
   ElectorInputKind kind;
   ElectorNodeId node;           /* to whom it happens */
   const ElectorConfig *config;  /* borrowed for the call */
-  union
-  {
-    guint timer;                /* ELECTOR_INPUT_TIMER: which */
-    guint32 read;               /* ELECTOR_INPUT_READ: its number */
-  };
+  guint timer;                  /* ELECTOR_INPUT_TIMER: which */
   ElectorNodeId target;         /* ELECTOR_INPUT_TRANSFER: to whom */
   ElectorMessage message;       /* ELECTOR_INPUT_MESSAGE */
   ElectorTime clock;            /* the node's clock in a simulation; 0 in the model checker. See reads_clock. */
+  guint32 read;                 /* ELECTOR_INPUT_READ: its number */
 } ElectorInput;
 
 static inline gboolean
