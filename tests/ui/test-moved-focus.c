@@ -8,6 +8,7 @@
 #include "ui/widgets/helpers.h"
 
 #define WIDE 1280
+#define MEDIUM 1000
 #define NARROW 400
 #define HEIGHT 800
 
@@ -151,6 +152,39 @@ test_lesson_buttons (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+static gboolean
+is_medium (gpointer window)
+{
+  return gdk_surface_get_width (gtk_native_get_surface (window)) == MEDIUM;
+}
+
+/* A wide page has a column for an assignment's tabs. The open tab is shown only after all tabs have moved. */
+static void
+test_assignment_tab (void)
+{
+  ElectorWindow *window = open_window ();
+  GtkWidget *tab = NULL, *wide_stack = NULL, *focus = NULL;
+
+  g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.start-assignment", "s", "bully"));
+  ui_fixture_wait_until (runs_program, window);
+  wait_layout (window);
+  tab = g_object_get_data (g_object_get_data (G_OBJECT (window), "coursework"), "task");
+  wide_stack = gtk_widget_get_parent (tab);
+  g_assert_true (gtk_widget_child_focus (tab, GTK_DIR_TAB_BACKWARD));
+  focus = gtk_root_get_focus (GTK_ROOT (window));
+  gtk_window_set_default_size (GTK_WINDOW (window), MEDIUM, HEIGHT);
+  ui_fixture_wait_until (is_medium, window);
+  wait_layout (window);
+  g_assert_true (gtk_widget_get_parent (tab) != wide_stack);
+  g_assert_true (gtk_widget_get_mapped (focus));
+  g_assert_true (gtk_root_get_focus (GTK_ROOT (window)) == focus);
+  set_narrow (window, FALSE);
+  wait_layout (window);
+  g_assert_true (gtk_widget_get_parent (tab) == wide_stack);
+  g_assert_true (gtk_root_get_focus (GTK_ROOT (window)) == focus);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -161,5 +195,6 @@ main (int argc, char **argv)
   g_test_add_data_func ("/moved-focus/own-program", &changes[1], test_every_button);
   g_test_add_data_func ("/moved-focus/presentation", &changes[2], test_every_button);
   g_test_add_func ("/moved-focus/lesson-buttons", test_lesson_buttons);
+  g_test_add_func ("/moved-focus/assignment-tab", test_assignment_tab);
   return g_test_run ();
 }

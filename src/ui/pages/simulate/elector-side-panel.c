@@ -551,9 +551,13 @@ void
 elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin *task_slot)
 {
   gboolean begins = self->tabs_slot == NULL;
+  GtkRoot *root = gtk_widget_get_root (GTK_WIDGET (self));
+  g_autoptr (GtkWidget) focus = NULL;
 
   if (self->tabs_slot == tabs_slot && self->task_slot == task_slot)
     return;
+  if (root != NULL)
+    g_set_object (&focus, gtk_root_get_focus (root));
   gtk_widget_set_visible (GTK_WIDGET (tabs_slot != NULL ? tabs_slot : self->tabs_slot), tabs_slot != NULL);
   self->tabs_slot = tabs_slot;
   if (self->task_slot != task_slot)
@@ -568,6 +572,10 @@ elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin
   show_inspector_cb (self);
   if (begins && can_fold (self))
     gtk_stack_set_visible_child (self->lists, self->variables_tab);
+
+  /* A tab is hidden at the moment of its move, and so has lost the focus. */
+  if (focus != NULL && gtk_widget_get_mapped (focus) && gtk_widget_is_sensitive (focus))
+    gtk_root_set_focus (root, focus);
 }
 
 /* Shows the log if it takes turns. Borrowed. */
