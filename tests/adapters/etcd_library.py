@@ -46,6 +46,8 @@ OLD_BUGS = {
                                         ('if m.Term == 0 {\n\t\t\t// All', 'if false {\n\t\t\t// All'), NO_REJECTION]),
     'keeps-answers': ('-pre-vote', [('\tr.prs.ResetVotes()\n\tr.tick = r.tickElection', '\tr.tick = r.tickElection')]),
     'no-rejection': ('-pre-vote', [NO_REJECTION]),
+    'reads-before-commit': ('', [('\t\tif !r.committedEntryInCurrentTerm() {\n\t\t\tr.pendingReadIndexMessages',
+                                  '\t\tif false {\n\t\t\tr.pendingReadIndexMessages')]),  # etcd's issue 7331
 }
 
 

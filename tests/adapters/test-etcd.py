@@ -5,10 +5,12 @@
 import atexit
 import functools
 import itertools
+import json
 import os
 import pathlib
 import shutil
 import statistics
+import subprocess
 import sys
 import tempfile
 import unittest
@@ -45,6 +47,34 @@ def select(records, kind, name, node):
     return [record[name] for record in records if record['kind'] == kind and record['node'] == node]
 
 
+class Cluster:
+    """Five nodes of one process of the adapter, whose messages the test delivers."""
+
+    def __init__(self, process):
+        self.process, self.in_flight, self.fingerprints = process, [], {}
+        ring = [1, 2, 3, 4, 5]
+        for node in ring:
+            print(json.dumps({'type': 'open', 'instance': node, 'id': node, 'ring': ring}), file=process.stdin)
+            self.step(node, kind='start')
+
+    def step(self, node, **event):
+        """Returns whether the node's fingerprint has changed."""
+        print(json.dumps({'type': 'step', 'instance': node, 'event': event}), file=self.process.stdin, flush=True)
+        reply = json.loads(self.process.stdout.readline())
+        self.in_flight += reply.get('send', [])
+        before, self.fingerprints[node] = self.fingerprints.get(node), reply['fingerprint']
+        return before != reply['fingerprint']
+
+    def deliver(self, name, *receivers):
+        """Delivers the newest message of that name to each receiver. Returns whether all fingerprints have changed."""
+        changes = []
+        for node in receivers:
+            message = [sent for sent in self.in_flight if (sent['name'], sent['to']) == (name, node)][-1]
+            self.in_flight.remove(message)
+            changes.append(self.step(node, kind='message', payload=message['payload']))
+        return all(changes)
+
+
 @unittest.skipUnless(shutil.which('go'), 'Go is not installed')
 @unittest.skipUnless(VERSION != '3.4' or (etcd_library.DEBIAN_LIBRARY / 'rawnode.go').exists(),
                      'golang-etcd-server-dev 3.4 is not installed')
@@ -59,6 +89,35 @@ class Etcd(Case):
         for node in 1, 2, 3:
             self.assertEqual(select(records, 'log', 'log_terms', node)[-1], [[1, 2], [2, 2]])
             self.assertEqual(select(records, 'commit', 'safe_entries', node)[-1], 4)
+
+    def read(self, *faults):
+        records, _ = self.play('', *faults, options=['--set=delay=10ms', '--fail-on=linearizable', '--no-outlook'])
+        return [(record['node'], record['value']) for record in records if record['kind'] == 'answer']
+
+    def test_reads_are_answered_unless_the_leader_is_cut_off(self):
+        self.assertEqual(self.read('1s read 1', '2s write 1', '3s read 2', '4s partition 1|2,3', '4s campaign 2',
+                                   '5s write 2', '6s read 1', '7s read 3'), [(1, 0), (2, 1), (3, 2)])
+
+    def test_a_follower_answers_only_when_it_has_caught_up(self):
+        self.assertEqual(self.read('1s partition 1,2|3', '1.1s write 1', '1.3s heal', '1.3s read 3'), [(3, 1)])
+
+    def test_the_fingerprint_includes_reads(self):
+        with subprocess.Popen([build()], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
+            cluster = Cluster(process)
+            cluster.step(1, kind='election')
+            cluster.deliver('VOTE', 2, 3)
+            cluster.deliver('VOTE-REPLY', 1, 1)
+            self.assertTrue(cluster.step(1, kind='read', read=1), 'a read before the first commit')
+            cluster.deliver('APPEND', 2, 3)
+            cluster.deliver('APPEND-REPLY', 1, 1)
+            cluster.deliver('HEARTBEAT', 4)
+            cluster.step(4, kind='read', read=2)
+            self.assertTrue(cluster.deliver('GET-READ-INDEX', 1), 'a read that awaits a quorum')
+            cluster.deliver('HEARTBEAT', 2)
+            self.assertTrue(cluster.deliver('HEARTBEAT-REPLY', 1), 'an acknowledgment')
+            cluster.deliver('HEARTBEAT', 3)
+            cluster.deliver('HEARTBEAT-REPLY', 1)
+            self.assertTrue(cluster.deliver('GET-READ-INDEX-REPLY', 4), 'a read whose index is not committed')
 
     def test_the_log_survives_a_crash_of_all_nodes(self):
         faults = [f'{time} {node}' for time in ('2s crash', '3s recover') for node in (1, 2, 3)]

@@ -12,6 +12,7 @@
 package main
 
 import (
+	"fmt"
 	"math/rand"
 	"sync"
 	"unsafe"
@@ -113,14 +114,30 @@ func (n node) TakeReady() (next adapter.Update) {
 			Commit: m.Commit, NEntries: len(m.Entries), Reject: m.Reject, Payload: payload,
 		})
 	}
+	for _, state := range ready.ReadStates {
+		next.Reads = append(next.Reads, adapter.ReadState{Index: state.Index, Context: state.RequestCtx})
+	}
 	n.Advance(ready)
 	return next
+}
+
+// This is the layout of the reads for which a leader awaits a quorum.
+type readOnly struct {
+	option           raft.ReadOnlyOption
+	pendingReadIndex map[string]*struct {
+		req   pb.Message
+		index uint64
+		acks  map[uint64]bool
+	}
+	readIndexQueue []string
 }
 
 var (
 	nodeTracker  = adapter.PrivateField[raft.RawNode, tracker.ProgressTracker]("prs")
 	elapsedTicks = adapter.PrivateField[raft.RawNode, int]("electionElapsed")
 	drawnTimeout = adapter.PrivateField[raft.RawNode, int]("randomizedElectionTimeout")
+	heldReads    = adapter.PrivateField[raft.RawNode, *readOnly]("readOnly")
+	earlyReads   = adapter.PrivateField[raft.RawNode, []pb.Message]("pendingReadIndexMessages")
 )
 
 func (n node) Inspect() adapter.Status {
@@ -129,8 +146,21 @@ func (n node) Inspect() adapter.Status {
 		HardState: convertState(status.HardState), Role: status.RaftState.String(),
 		Lead: status.Lead, LeadTransferee: status.LeadTransferee,
 		ElapsedTicks: *elapsedTicks(n.RawNode), DrawnTimeout: *drawnTimeout(n.RawNode),
-		Votes: nodeTracker(n.RawNode).Votes, Progress: n.progress,
+		Votes: nodeTracker(n.RawNode).Votes, Progress: n.progress, Reads: n.describeReads(),
 	}
+}
+
+// describeReads includes the reads that came before a leader's first commit, which the library keeps after a step-down.
+func (n node) describeReads() (text string) {
+	for _, m := range *earlyReads(n.RawNode) {
+		text += fmt.Sprintf("early %s %d ", m.Entries[0].Data, m.From)
+	}
+	held := *heldReads(n.RawNode)
+	for _, context := range held.readIndexQueue {
+		read := held.pendingReadIndex[context]
+		text += fmt.Sprintf("held %s %d %d %v ", context, read.req.From, read.index, read.acks)
+	}
+	return text
 }
 
 func (n node) progress(id uint64) adapter.Progress {

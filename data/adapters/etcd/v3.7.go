@@ -8,6 +8,7 @@ package main
 
 import (
 	"crypto/rand"
+	"fmt"
 	"math"
 	"math/big"
 	"reflect"
@@ -102,14 +103,30 @@ func (n node) TakeReady() (next adapter.Update) {
 			Commit: m.GetCommit(), NEntries: len(m.GetEntries()), Reject: m.GetReject(), Payload: payload,
 		})
 	}
+	for _, state := range ready.ReadStates {
+		next.Reads = append(next.Reads, adapter.ReadState{Index: state.Index, Context: state.RequestCtx})
+	}
 	n.Advance(ready)
 	return next
+}
+
+// This is the layout of the reads for which a leader awaits a quorum.
+type readOnly struct {
+	option           raft.ReadOnlyOption
+	acks             map[uint64]uint64
+	unconfirmedReads []*struct {
+		req   *pb.Message
+		index uint64
+	}
+	confirmedReads uint64
 }
 
 var (
 	nodeTracker  = adapter.PrivateField[raft.RawNode, tracker.ProgressTracker]("trk")
 	elapsedTicks = adapter.PrivateField[raft.RawNode, int]("electionElapsed")
 	drawnTimeout = adapter.PrivateField[raft.RawNode, int]("randomizedElectionTimeout")
+	heldReads    = adapter.PrivateField[raft.RawNode, *readOnly]("readOnly")
+	earlyReads   = adapter.PrivateField[raft.RawNode, []*pb.Message]("pendingReadIndexMessages")
 )
 
 func (n node) Inspect() adapter.Status {
@@ -118,8 +135,23 @@ func (n node) Inspect() adapter.Status {
 		HardState: convertState(status.HardState), Role: status.RaftState.String(),
 		Lead: status.Lead, LeadTransferee: status.LeadTransferee,
 		ElapsedTicks: *elapsedTicks(n.RawNode), DrawnTimeout: *drawnTimeout(n.RawNode),
-		Votes: nodeTracker(n.RawNode).Votes, Progress: n.progress,
+		Votes: nodeTracker(n.RawNode).Votes, Progress: n.progress, Reads: n.describeReads(),
 	}
+}
+
+// describeReads includes the reads that came before a leader's first commit, which the library keeps after a step-down.
+func (n node) describeReads() (text string) {
+	for _, m := range *earlyReads(n.RawNode) {
+		text += fmt.Sprintf("early %s %d ", m.GetEntries()[0].GetData(), m.GetFrom())
+	}
+	held := *heldReads(n.RawNode)
+	for _, read := range held.unconfirmedReads {
+		text += fmt.Sprintf("held %s %d %d ", read.req.GetEntries()[0].GetData(), read.req.GetFrom(), read.index)
+	}
+	if len(held.acks) > 0 || held.confirmedReads > 0 {
+		text += fmt.Sprintf("confirmed %d %v ", held.confirmedReads, held.acks)
+	}
+	return text
 }
 
 func (n node) progress(id uint64) adapter.Progress {

@@ -25,11 +25,13 @@ var (
 	oneEntry    = flag.Bool("one-entry", false, "send one entry per message, as if each filled the limit on its size")
 )
 
-// The names are those of Elector's own Raft, which lacks separate heartbeats.
+// The names are those of Elector's own Raft, which lacks separate heartbeats. Its READ-INDEX asks followers to confirm the
+// leader, whereas the library's MsgReadIndex asks the leader for an index, and so gets another name.
 var messageNames = map[string]string{
 	"MsgPreVote": "PRE-VOTE", "MsgPreVoteResp": "PRE-VOTE-REPLY", "MsgVote": "VOTE", "MsgVoteResp": "VOTE-REPLY",
 	"MsgApp": "APPEND", "MsgAppResp": "APPEND-REPLY", "MsgTimeoutNow": "TIMEOUT-NOW",
 	"MsgHeartbeat": "HEARTBEAT", "MsgHeartbeatResp": "HEARTBEAT-REPLY",
+	"MsgReadIndex": "GET-READ-INDEX", "MsgReadIndexResp": "GET-READ-INDEX-REPLY",
 }
 
 type object = map[string]any
@@ -48,11 +50,11 @@ func describe() any {
 	return object{
 		"type": "hello", "version": 1, "stateful": true, "name": "etcd-raft", "based_on": basedOn,
 		"messages": []string{"PRE-VOTE", "PRE-VOTE-REPLY", "VOTE", "VOTE-REPLY", "APPEND", "APPEND-REPLY",
-			"TIMEOUT-NOW", "HEARTBEAT", "HEARTBEAT-REPLY"},
+			"TIMEOUT-NOW", "HEARTBEAT", "HEARTBEAT-REPLY", "GET-READ-INDEX", "GET-READ-INDEX-REPLY"},
 		"meanings":         object{"HEARTBEAT-REPLY": "acknowledgment"},
-		"routine_messages": []string{"HEARTBEAT-REPLY"},
+		"routine_messages": []string{"HEARTBEAT-REPLY", "GET-READ-INDEX", "GET-READ-INDEX-REPLY"},
 		"timers":           []string{"tick"},
-		"events":           []string{"election", "write", "transfer"},
+		"events":           []string{"election", "write", "read", "transfer"},
 		"shows":            []string{"term", "vote", "log"},
 		"persists":         []string{"term", "vote", "log"},
 		"loads":            []string{"log"},
@@ -91,6 +93,7 @@ type request struct {
 	Event      struct {
 		Kind     string
 		To       uint64
+		Read     uint64
 		Payload  []byte
 		Term     uint64
 		LogTerms [][2]uint64 `json:"log_terms"`
@@ -109,6 +112,11 @@ type timer struct {
 	Seconds [2]float64 `json:"seconds"`
 }
 
+type response struct {
+	Read  uint64 `json:"read"`
+	Index uint64 `json:"index"`
+}
+
 type reply struct {
 	Leader      *uint64           `json:"leader"`
 	Candidate   any               `json:"candidate,omitempty"`
@@ -120,6 +128,7 @@ type reply struct {
 	Disk        *disk             `json:"disk,omitempty"`
 	Send        []send            `json:"send,omitempty"`
 	Timers      []timer           `json:"timers,omitempty"`
+	Responses   []response        `json:"responses,omitempty"`
 	SeedUsed    bool              `json:"seed_used"`
 	Fingerprint string            `json:"fingerprint,omitempty"`
 }
@@ -167,6 +176,7 @@ type RawNode interface {
 	Tick()
 	Campaign() error
 	Propose(data []byte) error
+	ReadIndex(context []byte)
 	TransferLeader(to uint64)
 	HasReady() bool
 
@@ -199,11 +209,18 @@ type Message struct {
 	Payload                          []byte
 }
 
+// A ReadState allows the read with that context to be answered from the first Index entries.
+type ReadState struct {
+	Index   uint64
+	Context []byte
+}
+
 // An Update is what a Ready asks for: to persist the state, if it is not nil, and the entries, and then to send.
 type Update struct {
 	State    *HardState
 	Entries  []Entry
 	Messages []Message
+	Reads    []ReadState
 }
 
 // A Progress is what a leader knows about a follower.
@@ -221,6 +238,7 @@ type Status struct {
 	ElapsedTicks, DrawnTimeout int
 	Votes                      map[uint64]bool
 	Progress                   func(id uint64) Progress
+	Reads                      string // all that the library keeps about reads; empty if there has been none
 }
 
 // --- Randomness ---
@@ -276,7 +294,8 @@ type node struct {
 	disk       disk
 	parameters parameters
 	newRawNode func(Config) RawNode
-	raw        RawNode // nil before the node has started
+	raw        RawNode    // nil before the node has started
+	waiting    []response // the reads whose index this node has not committed yet
 }
 
 func (n *node) electionTicks() int {
@@ -327,6 +346,7 @@ func (n *node) answer(r *request) (result any) {
 	answer := &reply{}
 	n.handle(r, answer)
 	messages := n.advance(answer)
+	n.answerReads(answer)
 	if r.Replay {
 		return struct{}{}
 	}
@@ -334,7 +354,8 @@ func (n *node) answer(r *request) (result any) {
 	return answer
 }
 
-// handle ignores the errors with which the library drops a proposal or a message.
+// handle ignores the errors with which the library drops a proposal or a message. A read that the library drops stays
+// unanswered, as it does in an etcd server until the client's timeout.
 func (n *node) handle(r *request, answer *reply) {
 	tick := n.parameters.Heartbeat
 	if n.raw == nil {
@@ -351,6 +372,8 @@ func (n *node) handle(r *request, answer *reply) {
 		_ = n.raw.Campaign()
 	case "write":
 		_ = n.raw.Propose(nil)
+	case "read":
+		n.raw.ReadIndex(strconv.AppendUint(nil, r.Event.Read, 10))
 	case "transfer":
 		n.raw.TransferLeader(toLibrary(r.Event.To))
 	}
@@ -369,8 +392,27 @@ func (n *node) advance(answer *reply) (messages []Message) {
 			answer.Disk = &n.disk
 		}
 		messages = append(messages, next.Messages...)
+		for _, state := range next.Reads {
+			read, err := strconv.ParseUint(string(state.Context), 10, 64)
+			Check(err)
+			n.waiting = append(n.waiting, response{read, state.Index})
+		}
 	}
 	return messages
+}
+
+// answerReads answers the reads whose index is committed here. A follower can learn a read's index before it has the
+// entries up to that index. The answer comes from exactly that index, which is the oldest state that the library allows.
+func (n *node) answerReads(answer *reply) {
+	var waiting []response
+	for _, read := range n.waiting {
+		if read.Index <= n.disk.Commit {
+			answer.Responses = append(answer.Responses, read)
+		} else {
+			waiting = append(waiting, read)
+		}
+	}
+	n.waiting = waiting
 }
 
 // appendRuns cuts a log off before the first of the entries, and appends them.
@@ -408,6 +450,10 @@ func (m *Message) fields() object {
 		}
 	case "MsgHeartbeat":
 		fields["commit"] = m.Commit
+	case "MsgReadIndex":
+		delete(fields, "term") // The library sends this message without a term.
+	case "MsgReadIndexResp":
+		fields["index"] = m.Index
 	}
 	return fields
 }
@@ -436,11 +482,35 @@ func (n *node) report(messages []Message, answer *reply) {
 
 // --- The fingerprint ---
 
-// PrivateField returns a function that finds a field of the state machine behind Raw, the library's RawNode.
+// hasLayout returns whether a type is wanted itself, or has the same structure, down to the names of the fields.
+func hasLayout(actual, wanted reflect.Type) bool {
+	if actual == wanted {
+		return true
+	}
+	if actual.Kind() != wanted.Kind() {
+		return false
+	}
+	switch wanted.Kind() {
+	case reflect.Pointer, reflect.Slice:
+		return hasLayout(actual.Elem(), wanted.Elem())
+	case reflect.Map:
+		return actual.Key() == wanted.Key() && hasLayout(actual.Elem(), wanted.Elem())
+	case reflect.Struct:
+		isSame := actual.NumField() == wanted.NumField()
+		for i := 0; isSame && i < wanted.NumField(); i++ {
+			isSame = actual.Field(i).Name == wanted.Field(i).Name && hasLayout(actual.Field(i).Type, wanted.Field(i).Type)
+		}
+		return isSame
+	}
+	return false
+}
+
+// PrivateField returns a function that finds a field of the state machine behind Raw, the library's RawNode. If the
+// field's type is private too, T is a copy of that type's declaration.
 func PrivateField[Raw, T any](name string) func(*Raw) *T {
 	machine, _ := reflect.TypeOf(new(Raw)).Elem().FieldByName("raft")
-	field, _ := machine.Type.Elem().FieldByName(name)
-	if field.Type != reflect.TypeOf(new(T)).Elem() {
+	field, exists := machine.Type.Elem().FieldByName(name)
+	if !exists || !hasLayout(field.Type, reflect.TypeOf(new(T)).Elem()) {
 		panic("this version of the library has no field " + name)
 	}
 	return func(raw *Raw) *T {
@@ -483,5 +553,9 @@ func (n *node) fingerprint(status Status) string {
 			add(Bit(hasAnswered), Bit(granted))
 		}
 	}
-	return string(text)
+	for _, read := range n.waiting {
+		text = append(text, "waiting "...)
+		add(read.Read, read.Index)
+	}
+	return string(text) + status.Reads
 }
