@@ -31,6 +31,7 @@ public class Probe extends Node {
     static Range TIMEOUT = new Range(0.5, 0.7);
     static int RETRIES = 3;
     static int calls;
+    static final boolean LEADERLESS = true;
 
     static {
         System.out.println("This must not reach the pipe.");
@@ -48,6 +49,8 @@ public class Probe extends Node {
     private String text;
     private Object anything;
     private Map<Integer, Integer> nextIndex;
+    private int value;
+    private String getsReads;
 
     public static void main(String[] arguments) {
         run(Probe.class);
@@ -90,7 +93,23 @@ public class Probe extends Node {
     boolean clientWrite() {
         leader = id;
         nextIndex = Map.of(1, 2, 7, 1, 99, 1);
+        return clientWrite(1);
+    }
+
+    // These names, and value, getsReads and LEADERLESS, mean nothing in a program without the methods for operations.
+    boolean clientWrite(int count) {
+        answerRead(count, count);
+        return acceptWrite(count);
+    }
+
+    private boolean acceptWrite(int count) {
         return true;
+    }
+
+    void answerRead(long first, long second) { }
+
+    int clientRead(int key) {
+        return value;
     }
 
     void loadLog(int term, List<Integer> terms) {
@@ -107,7 +126,9 @@ public class Probe extends Node {
             case 5 -> peers.get(9);  // mistake 5
             case 6 -> leader = 2;
             case 7 -> anything = new Random();
-            default -> calls++;
+            case 8 -> calls++;
+            case 9 -> refuseRead(1);  // mistake 9
+            default -> super.acceptWrite(1);  // mistake 10
         }
     }
 }

@@ -18,7 +18,7 @@ type ballot struct {
 type counters struct{ boots int }
 
 type Probe struct {
-	Node
+	Node `elector:"leaderless"`
 	counters
 	disk struct {
 		term, votedFor int
@@ -36,6 +36,8 @@ type Probe struct {
 	anything []any
 
 	nextIndex map[int]int
+	value     int
+	responses []int
 }
 
 var (
@@ -84,8 +86,12 @@ func (p *Probe) OnPing(sender int) {}
 func (p *Probe) ClientWrite() bool {
 	p.Leader = p.ID
 	p.nextIndex = map[int]int{1: 2, 7: 1, 99: 1}
-	return true
+	return p.AcceptWrite(1)
 }
+
+// These names, and value and the tag, mean nothing in a program without the methods for operations.
+func (p *Probe) AcceptWrite(count int) bool { return true }
+func (p *Probe) ClientRead(key int) int     { return p.value }
 
 func (p *Probe) LoadLog(term int, terms []int) {
 	p.disk.term = term
@@ -110,8 +116,12 @@ func (p *Probe) TransferLeadership(mistake int) {
 		p.Leader = 2
 	case 7:
 		p.anything = []any{p.Dump}
-	default:
+	case 8:
 		p.After(1, p.unexported)
+	case 9:
+		p.RefuseRead(1) // mistake 9
+	default:
+		p.Node.AcceptWrite(1) // mistake 10
 	}
 }
 

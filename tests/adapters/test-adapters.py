@@ -39,7 +39,8 @@ class Adapter:
         cls.folder = tempfile.mkdtemp()
         cls.addClassCleanup(shutil.rmtree, cls.folder)
         shipped = glob.glob(os.path.join(HERE, '..', '..', 'data', 'adapters', cls.__name__.lower(), '*'))
-        for path in shipped + [os.path.join(HERE, name) for name in (cls.probe_source, cls.kept_source)]:
+        sources = cls.probe_source, cls.kept_source, cls.register_source
+        for path in shipped + [os.path.join(HERE, name) for name in sources]:
             shutil.copy(path, cls.folder)
         cls.compile(cls.build, cls.folder)
         cls.is_isolated = can_isolate()
@@ -51,10 +52,10 @@ class Adapter:
         environment = go_cache.get_environment() if command.startswith('go ') else None
         subprocess.run(command.split(), cwd=folder, env=environment, check=True)
 
-    def play(self, command, *arguments, cwd):
+    def play(self, command, *arguments, cwd, status=0):
         result = subprocess.run([os.path.abspath(os.environ['ELECTOR_CLI']), 'run', '-a', f'exec:{command}',
                                  '--format=json', *arguments], cwd=cwd, capture_output=True, text=True)
-        self.assertEqual(result.returncode, 0, result.stderr)
+        self.assertEqual(result.returncode, status, result.stderr)
         return [json.loads(line) for line in result.stdout.splitlines()]
 
     def setUp(self):
@@ -95,11 +96,58 @@ class Adapter:
         found = json.loads(result.stdout)
         self.assertEqual((found['property'], len(found['steps']), 'pending' in found), ('term-leader', 2, False))
 
+    def test_operations_are_forwarded_and_answered(self):
+        faults = ['--fault=1s write 2', '--fault=2s write 1', '--fault=2.001s read 3']
+        for variant, expected in (('right', (1, 2, 'holds')), ('stateful', (1, 2, 'holds')),
+                                  ('stale', (3, 1, 'broken-promise'))):
+            with self.subTest(variant):
+                *records, summary = self.play(f'{self.register} {variant}', '-n', '3', '-u', '3s', '--no-outlook',
+                                              *faults, cwd=self.folder, status=int(variant == 'stale'))
+                self.assertEqual([(record['node'], record['write']) for record in records
+                                  if record['kind'] == 'accept'], [(1, 1), (1, 2)])
+                (answer,) = (record for record in records if record['kind'] == 'answer')
+                verdicts = {entry['name']: entry['verdict'] for entry in summary['properties']}
+                self.assertEqual((answer['node'], answer['value'], verdicts['linearizable']), expected)
+
+    def test_the_search_finds_a_stale_read(self):
+        for variant, violated in ('stale', ['linearizable']), ('right', []):
+            with self.subTest(variant):
+                result = subprocess.run([os.path.abspath(os.environ['ELECTOR_CLI']), 'fuzz', '-p', 'linearizable',
+                                         f'exec:{self.register} {variant}', '-n', '3', '--runs=20', '--first',
+                                         '--threads=1', '--format=json'], cwd=self.folder, capture_output=True)
+                found = json.loads(result.stdout)
+                self.assertEqual([failure['property'] for failure in found['failures']], violated)
+                self.assertEqual(result.returncode, len(violated))
+                self.assertNotIn('linearizable', json.dumps(found['not_tested']))
+
+    def test_the_rest_of_the_api_for_operations(self):
+        with Child('plain', *self.register.split(), 'rest', cwd=self.folder) as child:
+            description = child.hello()
+            self.assertEqual([description[key] for key in ('answers_writes', 'leaderless', 'shows', 'persists')],
+                             [True, True, ['value'], []])
+            self.assertCountEqual(description['events'], ['read', 'write', 'transfer'])
+            self.assertEqual(child.step()['value'], 0)
+            reply = child.step('write', value=3)
+            self.assertEqual((reply['value'], reply.get('responses'), reply.get('accept')), (3, None, None))
+            self.assertEqual(child.step('read', read=7)['responses'], [{'read': 7}])
+            self.assertEqual(child.step('transfer', to=7)['responses'], [{'read': 7, 'index': 5}])
+            self.assertIn('A read is the number that', child.step('transfer', to=0)['error']['text'])
+            reply = child.ask(json.dumps({'type': 'step', 'id': 1, 'ring': [1], 'omits_reads': True,
+                                          'event': {'kind': 'transfer', 'to': 3}}))
+            self.assertEqual(json.loads(reply)['responses'], [{'write': 3, 'accept': True}])
+        with Child('plain', *self.register.split(), 'right', cwd=self.folder) as child:
+            description = child.hello()
+            self.assertEqual((description['persists'], bool(description.get('leaderless'))), (['value'], False))
+            child.step(id=1)
+            self.assertEqual(child.step('write', value=3, id=1)['value'], 3)
+
     def test_description(self):
         self.assertEqual({key: self.description[key] for key in ('name', 'based_on', 'messages', 'routine_messages')},
                          {'name': 'Probe', 'based_on': 'raft', 'messages': ['PING', 'REQUEST_VOTE'],
                           'routine_messages': ['PING']})
         self.assertCountEqual(self.description['events'], ['write', 'transfer'])
+        self.assertFalse(self.description.get('answers_writes') or self.description.get('leaderless'))
+        self.assertNotIn('value', self.first)
         self.assertEqual(self.description['shows'], ['term', 'vote', 'votes', 'log'])
         self.assertEqual(self.description['persists'], ['term', 'vote', 'log'])
         self.assertEqual([(item['name'], item['value'], item['range'], item['duration'])
@@ -154,7 +202,7 @@ class Adapter:
         with open(os.path.join(HERE, self.probe_source), encoding='utf-8') as stream:
             lines = {int(line.split()[-1]): number for number, line in enumerate(stream, 1) if '// mistake' in line}
         texts = ('No handler for "PONG"', 'There is no node 2.', 'takes a ', 'must be a method', 'ndex',
-                 'must be the id of a node', *self.last_mistakes)
+                 'must be the id of a node', *self.last_mistakes, 'lientRead(', 'lientWrite(')
         for mistake, text in enumerate(texts, 1):
             with self.subTest(text):
                 error = self.probe.step('transfer', to=mistake)['error']
@@ -165,12 +213,14 @@ class Adapter:
 
 @unittest.skipUnless(shutil.which('javac') and shutil.which('java'), 'no JDK is installed')
 class Java(Adapter, unittest.TestCase):
-    build = 'javac -J-XX:TieredStopAtLevel=1 -Xlint:all -Werror Probe.java Bully.java'
+    build = 'javac -J-XX:TieredStopAtLevel=1 -Xlint:all -Werror Probe.java Bully.java Register.java'
     probe_source = 'Probe.java'
     probe_command = 'java Probe'
     kept_source = 'Kept.java'
     kept_build = 'javac -J-XX:TieredStopAtLevel=1 -Xlint:all -Werror Kept.java'
     kept_command = 'java Kept'
+    register_source = 'Register.java'
+    register = 'java -XX:TieredStopAtLevel=1 Register'
     example = 'java Bully.java'
     old_build = 'javac -J-XX:TieredStopAtLevel=1 Bully.java'
     old_example = 'java Bully'
@@ -185,6 +235,8 @@ class Go(Adapter, unittest.TestCase):
     kept_source = 'kept.go'
     kept_build = 'go build -o kept kept.go elector.go'
     kept_command = './kept'
+    register_source = 'register.go'
+    register = './register'
     example = './bully'
     old_build = 'go build -o bully bully.go elector.go'
     old_example = './bully'
@@ -194,6 +246,7 @@ class Go(Adapter, unittest.TestCase):
     def setUpClass(cls):
         super().setUpClass()
         cls.compile(cls.old_build, cls.folder)
+        cls.compile('go build -o register register.go elector.go', cls.folder)
 
     def test_go_run_works_in_the_sandbox(self):
         if not self.is_isolated:

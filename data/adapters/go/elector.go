@@ -11,6 +11,10 @@
 // on the fields and the event: use no clock, random numbers, goroutines or global variables, and do not let the order
 // of a loop over a map decide the result.
 //
+// The method ClientRead(read int) gets the reads of clients, and ClientWrite(value int) gets their writes, at any node.
+// Either may return a bool, where false forwards the operation to the leader. In a program with one of these methods,
+// an integer field named value is the node's x, and the tag `elector:"leaderless"` on Node says that nobody is elected.
+//
 // With the setting Stateful, the nodes stay in this process, and their fields may hold anything.
 //
 // The unexported names in this file begin with "elector", so that they do not collide with yours.
@@ -103,6 +107,42 @@ func (n *Node) Cancel(method func()) {
 	n.timers = append(n.timers, electorObject{"name": n.program.timerName(method), "seconds": nil})
 }
 
+// AnswerRead answers a read with a value. Any node may call it, in any step. Only the first response to a read counts.
+func (n *Node) AnswerRead(read, value int) {
+	if value < 0 {
+		electorFail("A read returns 0 or the value of a write, not %d.", value)
+	}
+	n.program.respondToRead("AnswerRead", read, electorObject{"value": value})
+}
+
+// AnswerReadFromLog answers a read with the last write among the first index entries of this node's log.
+func (n *Node) AnswerReadFromLog(read, index int) {
+	if index < 0 {
+		electorFail("An index is a number of entries, not %d.", index)
+	}
+	n.program.respondToRead("AnswerReadFromLog", read, electorObject{"index": index})
+}
+
+// RefuseRead tells the client that a read has failed.
+func (n *Node) RefuseRead(read int) {
+	n.program.respondToRead("RefuseRead", read, electorObject{})
+}
+
+// AcceptWrite tells the client that the write of a value has succeeded. Any node may call it, in any step.
+func (n *Node) AcceptWrite(value int) {
+	if !n.program.answersWrites {
+		electorFail("AcceptWrite needs a method ClientWrite(value int), which returns a bool or nothing.")
+	}
+	if value < 1 {
+		electorFail("A write is the value that ClientWrite gets, not %d.", value)
+	}
+	n.program.responses = append(n.program.responses, electorObject{"write": value, "accept": true})
+}
+
+// GetsReads returns false in the model checker, which sends no reads. A node can then leave out the state that only
+// reads need. In a stateful program, it always returns true.
+func (n *Node) GetsReads() bool { return !n.program.omitsReads }
+
 // Setting is an option of Run.
 type Setting func(*electorProgram)
 
@@ -184,12 +224,15 @@ type electorRequest struct {
 	ID         int
 	Ring       []int
 	Partial    bool `json:"neighbors_only"`
+	OmitsReads bool `json:"omits_reads"`
 	State      electorObject
 	Disk       any
 	Parameters electorObject
 	Event      struct {
 		Kind, Name string
 		From, To   int
+		Read       int
+		Value      int
 		Fields     electorObject
 		Term       int
 		LogTerms   [][2]int `json:"log_terms"`
@@ -325,13 +368,21 @@ type electorProgram struct {
 	routine    []string
 	basedOn    any
 	isStateful bool
-	seed       int64 // of the current step
+
+	hasReads, answersWrites, isLeaderless bool
+	showsValue, persistsValue             bool
+
+	// These belong to the current step.
+	seed       int64
 	usesSeed   bool
+	omitsReads bool
+	responses  []electorObject
 }
 
 var electorEventMethods = map[string]string{
 	"start": "Start", "recover": "Recover", "election": "StartElection",
 	"write": "ClientWrite", "transfer": "TransferLeadership", "shutdown": "Shutdown", "load": "LoadLog",
+	"read": "ClientRead",
 }
 
 var electorWordBoundary = regexp.MustCompile(`([\p{Ll}\d])(\p{Lu})`)
@@ -362,7 +413,9 @@ func electorInspect(initial reflect.Value, settings []Setting) *electorProgram {
 			p.handlers[electorMessageKey(method.Name[2:])] = method
 		}
 	}
-	if !p.handles("start") && !p.handles("election") {
+	p.hasReads, p.answersWrites = p.takesOperation("read"), p.takesOperation("write")
+	p.isLeaderless = electorIsLeaderless(p.pointer.Elem())
+	if !p.handles("start") && !p.handles("election") && !p.servesClients() {
 		electorFail("%s has no method Start(), which runs at boot. Its name begins with a capital.", p.pointer.Elem().Name())
 	}
 	for _, setting := range settings {
@@ -375,6 +428,7 @@ func electorInspect(initial reflect.Value, settings []Setting) *electorProgram {
 		}
 	}
 	p.initial = electorReparse(state)
+	_, p.showsValue, p.persistsValue = p.findValue(state, state["disk"])
 	return p
 }
 
@@ -397,6 +451,51 @@ func (p *electorProgram) encodeNode(node reflect.Value) (state electorObject, ot
 func (p *electorProgram) handles(event string) bool {
 	_, exists := p.pointer.MethodByName(electorEventMethods[event])
 	return exists
+}
+
+// takesOperation returns whether the method for a read or a write takes an int, and returns a bool or nothing.
+func (p *electorProgram) takesOperation(event string) bool {
+	method := reflect.Zero(p.pointer).MethodByName(electorEventMethods[event])
+	if !method.IsValid() {
+		return false
+	}
+	return method.Type() == reflect.TypeOf(func(int) {}) || method.Type() == reflect.TypeOf(func(int) bool { return true })
+}
+
+func (p *electorProgram) servesClients() bool { return p.hasReads || p.answersWrites }
+
+// electorIsLeaderless reads the tag on Node. A Setting would need an exported name, which a program may already use.
+func electorIsLeaderless(program reflect.Type) bool {
+	node, _ := program.FieldByName("Node")
+	tag := node.Tag.Get("elector")
+	if tag != "" && tag != "leaderless" {
+		electorFail("The only tag for Node is `elector:\"leaderless\"`, not `elector:%q`.", tag)
+	}
+	return tag != ""
+}
+
+func (p *electorProgram) respondToRead(caller string, read int, response electorObject) {
+	if !p.hasReads {
+		electorFail("%s needs a method ClientRead(read int), which returns a bool or nothing.", caller)
+	}
+	if read < 1 {
+		electorFail("A read is the number that ClientRead gets, not %d.", read)
+	}
+	response["read"] = read
+	p.responses = append(p.responses, response)
+}
+
+// findValue returns the node's x from its encoded fields, and whether x is on the disk.
+func (p *electorProgram) findValue(state electorObject, disk any) (value int64, exists, isOnDisk bool) {
+	if !p.servesClients() {
+		return 0, false, false
+	}
+	if value, exists = state["value"].(int64); exists {
+		return value, true, false
+	}
+	stored, _ := disk.(electorObject)
+	value, exists = stored["value"].(int64)
+	return value, exists, exists
 }
 
 func (p *electorProgram) findHandler(name string) reflect.Method {
@@ -444,6 +543,9 @@ func (p *electorProgram) describe() electorObject {
 			events = append(events, event)
 		}
 	}
+	if p.hasReads {
+		events = append(events, "read")
+	}
 
 	state := p.initial.(electorObject)
 	disk, _ := state["disk"].(electorObject)
@@ -456,6 +558,12 @@ func (p *electorProgram) describe() electorObject {
 		if isInState || isOnDisk && pair[0] != "votes" {
 			shows = append(shows, pair[0])
 		}
+	}
+	if p.showsValue {
+		shows = append(shows, "value")
+	}
+	if p.persistsValue {
+		persists = append(persists, "value")
 	}
 
 	parameters := []electorObject{}
@@ -471,6 +579,12 @@ func (p *electorProgram) describe() electorObject {
 		"parameters": parameters}
 	if p.isStateful {
 		description["stateful"] = true
+	}
+	if p.answersWrites {
+		description["answers_writes"] = true
+	}
+	if p.isLeaderless && p.servesClients() {
+		description["leaderless"] = true
 	}
 	if p.handles("load") {
 		description["loads"] = []string{"log"}
@@ -505,11 +619,25 @@ func (p *electorProgram) restore(request *electorRequest) (reflect.Value, *Node)
 	return instance, n
 }
 
-// dispatch returns whether the event is a write that ClientWrite accepts at once.
+// dispatchOperation passes a read or a write to its method, which returns false to forward the operation.
+func (p *electorProgram) dispatchOperation(instance reflect.Value, kind string, number int) {
+	results := instance.MethodByName(electorEventMethods[kind]).Call([]reflect.Value{reflect.ValueOf(number)})
+	if len(results) == 1 && !results[0].Bool() {
+		p.responses = append(p.responses, electorObject{kind: number, "forward": true})
+	}
+}
+
+// dispatch returns whether the event is a write that ClientWrite() accepts at once.
 func (p *electorProgram) dispatch(instance reflect.Value, request *electorRequest) bool {
 	event := request.Event
 	name, arguments := electorEventMethods[event.Kind], []reflect.Value{}
 	switch {
+	case event.Kind == "read":
+		p.dispatchOperation(instance, "read", event.Read)
+		return false
+	case event.Kind == "write" && p.answersWrites:
+		p.dispatchOperation(instance, "write", event.Value)
+		return false
 	case event.Kind == "message":
 		handler := p.findHandler(event.Name)
 		name, arguments = handler.Name, append(arguments, reflect.ValueOf(event.From))
@@ -550,6 +678,7 @@ func (p *electorProgram) step(instance *electorInstance, request *electorRequest
 	n := instance.node
 	n.sends, n.timers = []electorObject{}, []electorObject{}
 	p.seed, p.usesSeed = request.Seed, false
+	p.omitsReads, p.responses = request.OmitsReads, nil
 	accepts := p.dispatch(instance.value, request)
 	if request.Replay && request.Event.Kind != "load" {
 		return electorObject{}
@@ -573,6 +702,12 @@ func (p *electorProgram) step(instance *electorInstance, request *electorRequest
 	}
 	if n.PreCandidate {
 		reply["candidate"] = "pre"
+	}
+	if len(p.responses) > 0 {
+		reply["responses"] = p.responses
+	}
+	if value, exists, _ := p.findValue(state, reply["disk"]); exists && value >= 0 {
+		reply["value"] = value
 	}
 	n.electorAddShownValues(reply, state)
 	if request.Event.Kind == "load" {

@@ -55,6 +55,11 @@ import java.util.TreeMap;
  * capitals that is a double, an int or a {@link Range}, and is not final, is a parameter. System.out goes to the event
  * log. A step must depend only on the fields and the event: use no clock, random numbers or threads.
  *
+ * <p>The method {@code clientRead(int read)} gets the reads of clients, and {@code clientWrite(int value)} gets their
+ * writes, at any node. Either may return a boolean, where false forwards the operation to the leader. In a program with
+ * one of these methods, an integer field named {@code value} is the node's x, and
+ * {@code static final boolean LEADERLESS = true} says that nobody is elected.
+ *
  * <p>With {@link #runStateful}, the nodes stay in this process, and their fields may hold anything.
  */
 public abstract class Node {
@@ -95,6 +100,12 @@ public abstract class Node {
 
     /** The predecessor of this node in the ring. */
     public final int previous = ring.get((ring.indexOf(id) + ring.size() - 1) % ring.size());
+
+    /**
+     * False in the model checker, which sends no reads. A node can then leave out the state that only reads need. In a
+     * stateful program, it is always true.
+     */
+    public final boolean getsReads = step.getsReads;
 
     /** Whom this node follows. Its own id means that it leads. */
     public int leader = NONE;
@@ -142,6 +153,42 @@ public abstract class Node {
     /** Stops a method's timer, if it runs. */
     public final void cancel(Timer method) {
         step.timers.add(object("name", step.program.timerName(this, method), "seconds", null));
+    }
+
+    // Pass nothing for the parameter "none" of the next four methods. With that parameter, a method of yours that has
+    // the same name neither overrides one of them nor loses a call to it.
+
+    /** Answers a read with a value. Any node may call this, in any step. Only the first response to a read counts. */
+    public final void answerRead(int read, int value, Void... none) {
+        if (value < 0) {
+            throw new Mistake("A read returns 0 or the value of a write, not " + value + ".");
+        }
+        step.respondToRead("answerRead", read, object("value", value));
+    }
+
+    /** Answers a read with the last write among the first {@code index} entries of this node's log. */
+    public final void answerReadFromLog(int read, int index, Void... none) {
+        if (index < 0) {
+            throw new Mistake("An index is a number of entries, not " + index + ".");
+        }
+        step.respondToRead("answerReadFromLog", read, object("index", index));
+    }
+
+    /** Tells the client that a read has failed. */
+    public final void refuseRead(int read, Void... none) {
+        step.respondToRead("refuseRead", read, object());
+    }
+
+    /** Tells the client that the write of a value has succeeded. Any node may call this, in any step. */
+    public final void acceptWrite(int value, Void... none) {
+        if (!step.program.answersWrites()) {
+            throw new Mistake("`acceptWrite` needs a method `clientWrite(int value)`, which returns a boolean or "
+                    + "nothing, and no method `clientWrite()`.");
+        }
+        if (value < 1) {
+            throw new Mistake("A write is the value that `clientWrite` gets, not " + value + ".");
+        }
+        step.responses.add(object("write", value, "accept", true));
     }
 
     /**
@@ -252,6 +299,8 @@ public abstract class Node {
                 "start", "start", "recover", "recover", "election", "startElection",
                 "write", "clientWrite", "transfer", "transferLeadership", "shutdown", "shutdown", "load", "loadLog");
         private static final Map<String, Integer> EVENT_ARGUMENTS = Map.of("transfer", 1, "load", 2);
+        private static final Map<String, String> OPERATIONS = Map.of("clientRead", "read", "clientWrite", "write");
+        private static final List<Class<?>> INTEGERS = List.of(int.class, long.class, Integer.class, Long.class);
 
         final boolean isStateful;
         final Constructor<? extends Node> constructor;
@@ -260,6 +309,7 @@ public abstract class Node {
         final Map<String, Method> handlers = new TreeMap<>();
         final Map<String, Method> timers = new TreeMap<>();
         final Map<String, Method> events = new TreeMap<>();
+        final Map<String, Method> operations = new TreeMap<>();  // clientRead(int) and clientWrite(int), by event
         final Map<Field, Object> parameters = new LinkedHashMap<>();
         private final Map<Class<?>, String> timerNames = new HashMap<>();
         boolean hasTransientFields;
@@ -282,7 +332,10 @@ public abstract class Node {
                     hasTransientFields |= Modifier.isTransient(field.getModifiers());
                 }
             }
-            if (!events.containsKey("start") && !events.containsKey("election")) {
+            if (events.containsKey("write")) {
+                operations.remove("write");  // Beside clientWrite(), an overload is only a helper.
+            }
+            if (!events.containsKey("start") && !events.containsKey("election") && operations.isEmpty()) {
                 throw new Mistake(type.getName() + " has no method start(). Add `void start()`, which runs at boot.");
             }
         }
@@ -305,6 +358,25 @@ public abstract class Node {
                     events.putIfAbsent(event, method);
                 }
             });
+            boolean returnsBooleanOrNothing = List.of(boolean.class, void.class).contains(method.getReturnType());
+            if (OPERATIONS.containsKey(name) && Arrays.asList(types).equals(List.of(int.class))
+                    && returnsBooleanOrNothing) {
+                operations.putIfAbsent(OPERATIONS.get(name), method);
+            }
+        }
+
+        boolean answersWrites() {
+            return operations.containsKey("write");
+        }
+
+        /** Returns whether some fields, those of the node or of its disk, include the node's x. */
+        boolean hasValue(Map<String, Field> candidates) {
+            Field value = candidates.get("value");
+            return !operations.isEmpty() && value != null && INTEGERS.contains(value.getType());
+        }
+
+        Map<String, Field> diskFields() {
+            return fields.containsKey("disk") ? fieldsOf(fields.get("disk").getType()) : Map.of();
         }
 
         private void addStatic(Field field) throws IllegalAccessException {
@@ -382,8 +454,7 @@ public abstract class Node {
             parameters.forEach((field, value) -> described.add(object("name", parameterName(field),
                     "value", List.of(toRange(value).low(), toRange(value).high()),
                     "range", value instanceof Range, "duration", !(value instanceof Integer))));
-            Set<String> onDisk = fields.containsKey("disk")
-                    ? fieldsOf(fields.get("disk").getType()).keySet() : Set.of();
+            Set<String> onDisk = diskFields().keySet();
             List<String> shows = new ArrayList<>();
             List<String> persists = new ArrayList<>();
             for (String name : List.of("term", "vote", "votes", "log")) {
@@ -395,12 +466,22 @@ public abstract class Node {
                     shows.add(name);
                 }
             }
+            if (hasValue(fields)) {
+                shows.add("value");
+            } else if (hasValue(diskFields())) {
+                shows.add("value");
+                persists.add("value");
+            }
+            List<String> optionalEvents = new ArrayList<>(events.keySet());
+            optionalEvents.removeAll(List.of("start", "recover", "load"));
+            optionalEvents.addAll(operations.keySet());
             return object("type", "hello", "version", 1, "name", constructor.getDeclaringClass().getSimpleName(),
                     "based_on", constant("BASED_ON"), "stateful", isStateful,
                     "messages", handlers.values().stream().map(Program::messageName).toList(),
                     "routine_messages", routine,
                     "timers", timers.size() <= TIMERS_MAX ? timers.keySet() : null,
-                    "events", events.keySet().stream().filter(name -> !name.matches("start|recover|load")).toList(),
+                    "events", optionalEvents, "answers_writes", answersWrites(),
+                    "leaderless", !operations.isEmpty() && Boolean.TRUE.equals(constant("LEADERLESS")),
                     "loads", events.containsKey("load") ? List.of("log") : List.of(),
                     "shows", shows, "persists", persists, "parameters", described);
         }
@@ -458,6 +539,8 @@ public abstract class Node {
         final int id;
         final List<Integer> ring;
         final boolean knowsOnlyNeighbors;
+        final boolean getsReads;
+        final List<Object> responses = new ArrayList<>();
         final List<Object> sends = new ArrayList<>();
         final List<Object> timers = new ArrayList<>();
         Node node;
@@ -469,6 +552,7 @@ public abstract class Node {
             id = ((Number) request.get("id")).intValue();
             ring = ((List<?>) request.get("ring")).stream().map(other -> ((Number) other).intValue()).toList();
             knowsOnlyNeighbors = Boolean.TRUE.equals(request.get("neighbors_only"));
+            getsReads = !Boolean.TRUE.equals(request.get("omits_reads"));
         }
 
         boolean isId(int number) {
@@ -498,12 +582,25 @@ public abstract class Node {
             }
         }
 
+        void respondToRead(String caller, int read, Map<String, Object> response) {
+            if (!program.operations.containsKey("read")) {
+                throw new Mistake("`" + caller + "` needs a method `clientRead(int read)`, which returns a boolean or "
+                        + "nothing.");
+            }
+            if (read < 1) {
+                throw new Mistake("A read is the number that `clientRead` gets, not " + read + ".");
+            }
+            response.put("read", read);
+            responses.add(response);
+        }
+
         private void restore(Map<String, Object> opening) throws ReflectiveOperationException {
             node = program.constructor.newInstance();
             if (opening.get("state") != null) {
                 // The constructor runs for every step, but counts only before the first event.
                 sends.clear();
                 timers.clear();
+                responses.clear();
                 OUTPUT.reset();
                 Codec.decodeFields(node, asObject(opening.get("state")));
             }
@@ -562,6 +659,9 @@ public abstract class Node {
             if (accepts) {
                 reply.put("accept", true);
             }
+            if (!responses.isEmpty()) {
+                reply.put("responses", responses);
+            }
             addShownValues(reply, state, disk instanceof Map ? asObject(disk) : Map.of());
             if (isLoad) {
                 reply.put("state", null);  // The node has not booted, so it keeps only its disk.
@@ -578,7 +678,12 @@ public abstract class Node {
         /** Returns whether the event is a write that clientWrite() accepts at once. */
         private boolean dispatch(Map<String, Object> event) throws ReflectiveOperationException {
             String kind = (String) event.get("kind");
-            if (kind.equals("message")) {
+            if (program.operations.containsKey(kind)) {
+                int number = ((Number) event.get(kind.equals("read") ? "read" : "value")).intValue();
+                if (Boolean.FALSE.equals(program.operations.get(kind).invoke(node, number))) {
+                    responses.add(object(kind, number, "forward", true));
+                }
+            } else if (kind.equals("message")) {
                 Method handler = program.findHandler((String) event.get("name"));
                 int sender = ((Number) event.get("from")).intValue();
                 if (handler.getParameterCount() == 1) {
@@ -655,6 +760,10 @@ public abstract class Node {
                     }
                 }
                 reply.put("next_index", indexes);
+            }
+            Object value = program.hasValue(program.fields) ? state.get("value") : disk.get("value");
+            if (!program.operations.isEmpty() && isCount(value)) {
+                reply.put("value", value);
             }
             if (isCount(state.get("commitIndex"))) {
                 reply.put("commit", state.get("commitIndex"));
