@@ -79,9 +79,9 @@ class Cluster:
 @unittest.skipUnless(VERSION != '3.4' or (etcd_library.DEBIAN_LIBRARY / 'rawnode.go').exists(),
                      'golang-etcd-server-dev 3.4 is not installed')
 class Etcd(Case):
-    def play(self, switches, *faults, options=()):
+    def play(self, switches, *faults, options=(), status=0):
         return self.run_json(etcd(switches), '--nodes=3', '--until=12s', '--fail-on=term-vote', '--fault=0s campaign 1',
-                             *(f'--fault={fault}' for fault in faults), *options)
+                             *(f'--fault={fault}' for fault in faults), *options, status=status)
 
     def test_writes_and_transfers(self):
         records, summary = self.play('', '1s write 1', '2s transfer 3', '3s write 3')
@@ -90,8 +90,8 @@ class Etcd(Case):
             self.assertEqual(select(records, 'log', 'log_terms', node)[-1], [[1, 2], [2, 2]])
             self.assertEqual(select(records, 'commit', 'safe_entries', node)[-1], 4)
 
-    def read(self, *faults):
-        records, _ = self.play('', *faults, options=['--set=delay=10ms', '--fail-on=linearizable', '--no-outlook'])
+    def read(self, *faults, status=0):
+        records, _ = self.play('', *faults, options=['--set=delay=10ms', '--no-outlook'], status=status)
         return [(record['node'], record['value']) for record in records if record['kind'] == 'answer']
 
     def test_reads_are_answered_unless_the_leader_is_cut_off(self):
@@ -100,6 +100,13 @@ class Etcd(Case):
 
     def test_a_follower_answers_only_when_it_has_caught_up(self):
         self.assertEqual(self.read('1s partition 1,2|3', '1.1s write 1', '1.3s heal', '1.3s read 3'), [(3, 1)])
+
+    def test_a_duplicated_request_causes_a_stale_read_in_the_old_library(self):
+        """The copy of read 1 queues behind read 2, so a late acknowledgment of read 1 confirms both."""
+        answers = self.read('1s read 2', '1.001s duplicate 2>1 GET-READ-INDEX', '1.002s delay 2>1 GET-READ-INDEX 1s',
+                            '1.015s delay 3>1 1.1s', '1.05s delay 2>1 5s', '1.2s campaign 2', '1.5s write 2',
+                            '1.8s read 1', status=int(VERSION == '3.4'))
+        self.assertEqual(answers, [(2, 0), (1, 0)] if VERSION == '3.4' else [(2, 0)])
 
     def test_the_fingerprint_includes_reads(self):
         with subprocess.Popen([build()], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
