@@ -93,8 +93,12 @@ take_over (ElectorModel *self, ElectorModelClient *client)
       const GArray *pending = self->start.nodes[node].pending;
 
       for (guint i = 0; pending != NULL && i < pending->len; i++)
-        *(has_entries ? &self->past[node].pending : &client->deferred[node])
-          |= elector_model_get_position (self, g_array_index (pending, ElectorPendingWrite, i).position);
+        {
+          const ElectorPendingWrite *write = &g_array_index (pending, ElectorPendingWrite, i);
+
+          *(write->is_deferred ? &client->deferred[node] : &self->past[node].pending)
+            |= elector_model_get_position (self, write->position);
+        }
     }
   if (!has_entries && self->config.protocol->has_log)
     client->n_reserved = (guint8) (past->written->len - self->first_position);
@@ -140,9 +144,11 @@ accept (ElectorModelClient *self, const ElectorModel *model, guint node, guint32
 
 /* Likewise. */
 static void
-note_deferral (ElectorModelClient *self, ElectorModel *model, guint node, guint32 term, guint detail)
+note_deferral (ElectorModelClient *self, ElectorModel *model, guint node, guint32 term, guint event)
 {
-  if (detail == ELECTOR_COMMIT_DEFERS)
+  if (event > ELECTOR_MODEL_EVENT_DEFERS)
+    self->deferred[node] |= G_GUINT64_CONSTANT (1) << (event - ELECTOR_MODEL_EVENT_DEFERS - 1);
+  else if (event == ELECTOR_MODEL_EVENT_DEFERS)
     {
       self->deferred[node] |= elector_model_get_position (model, model->first_position + ++self->seen[node]);
       self->n_reserved = MAX (self->n_reserved, self->seen[node]);
@@ -176,8 +182,8 @@ elector_model_tell_client (ElectorModelView *self, guint16 client, guint node, c
         break;
       if (event == ELECTOR_MODEL_EVENT_CEASES)
         changed.deferred[node] = 0;
-      if (event >= ELECTOR_MODEL_EVENT_DEFERRAL)
-        note_deferral (&changed, model, node, contents->term, event - ELECTOR_MODEL_EVENT_DEFERRAL);
+      if (event >= ELECTOR_MODEL_EVENT_ACCEPTS_DEFERRED)
+        note_deferral (&changed, model, node, contents->term, event);
       else if (event >= ELECTOR_MODEL_EVENT_ACCEPTS)
         accept (&changed, model, node, contents->term, event - ELECTOR_MODEL_EVENT_ACCEPTS);
       else

@@ -383,6 +383,23 @@ note_commit (ElectorModelView *self, ElectorModelNode *node, guint32 position)
     }
 }
 
+/* The client keeps the deferred writes, so a search without a client gives up on them. */
+static void
+note_deferral (ElectorModelView *self, ElectorModelNode *node)
+{
+  guint position = 0;
+
+  if (self->appended != 0)
+    {
+      guint64 bit = elector_model_get_position (self->model, self->appended);
+
+      position = (guint) __builtin_ctzll (bit) + 1;
+      node->pending &= ~bit;
+      elector_model_logs_accept (self->model, node, 0);
+    }
+  note_event (self, ELECTOR_MODEL_EVENT_DEFERS + position);
+}
+
 static void
 note_log (ElectorModelView *self, ElectorModelNode *node, guint input, const ElectorRecord *effect)
 {
@@ -472,8 +489,10 @@ apply_effect (ElectorModelView *self, const ElectorModelStep *step, guint input,
     note_vote (self->model->search, node, effect->peer);
   else if (effect->kind == ELECTOR_RECORD_LOG || effect->kind == ELECTOR_RECORD_ENTRIES)
     note_log (self, node, input, effect);
-  else if (effect->kind == ELECTOR_RECORD_COMMIT && effect->detail != 0)
-    note_event (self, ELECTOR_MODEL_EVENT_DEFERRAL + effect->detail);
+  else if (effect->kind == ELECTOR_RECORD_ACCEPT && effect->detail == ELECTOR_WRITE_DEFER)
+    note_deferral (self, node);
+  else if (effect->kind == ELECTOR_RECORD_ACCEPT && effect->detail == ELECTOR_WRITE_ACCEPT_DEFERRED)
+    note_event (self, ELECTOR_MODEL_EVENT_ACCEPTS_DEFERRED);
   else if (effect->kind == ELECTOR_RECORD_COMMIT)
     note_commit (self, node, effect->a);
 }

@@ -47,7 +47,8 @@
 #define ELECTOR_MODEL_EVENT_LEADS 0u   /* the node begins to lead */
 #define ELECTOR_MODEL_EVENT_CEASES 1u  /* the node ceases to lead */
 #define ELECTOR_MODEL_EVENT_ACCEPTS 2u /* + the position of the write; 0: the node counts by itself */
-#define ELECTOR_MODEL_EVENT_DEFERRAL 0x100u /* + the detail of the COMMIT effect */
+#define ELECTOR_MODEL_EVENT_ACCEPTS_DEFERRED 0x100u
+#define ELECTOR_MODEL_EVENT_DEFERS 0x101u /* + the position of the write's entry; 0: the node counts by itself */
 #define ELECTOR_MODEL_EVENT_COMMITS 0x8000u /* + the index; only for commit-majority, and always the last event */
 
 /* A node as world and judge see it. Its extra timers follow, if any, and then the protocol's state, without its

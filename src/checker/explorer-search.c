@@ -128,7 +128,7 @@ static gboolean
 needs_write_for_logs (const ElectorSearch *self)
 {
   return (self->properties & ELECTOR_LOG_PROPERTIES) != 0 && self->config.protocol->has_log && self->first_term == 0
-         && !elector_search_repairs_logs (self);
+         && !elector_search_repairs_logs (self) && !self->config.protocol->answers_writes;
 }
 
 /* Sets the properties that must hold: bit i for property i. Adds a client if they are about its writes, and a cut link
@@ -438,8 +438,16 @@ elector_search_check (const ElectorSearch *self, GError **error)
                              "with “elector-cli fuzz” instead"), self->config.protocol->id);
   if ((self->properties & get_bit (ELECTOR_PROPERTY_LINEARIZABLE)) != 0)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
-                           _("the model checker sends no reads, so it cannot check “linearizable”; add a fault like "
-                             "“0s reads 100ms” to “elector-cli run” instead"));
+                           _("the model checker sends no reads, so it cannot check “linearizable”; search for "
+                             "failures with “elector-cli fuzz” instead"));
+  if (self->config.protocol->is_leaderless)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("%s elects no leader, and the model checker sends no reads; search for failures with "
+                             "“elector-cli fuzz” instead"), self->config.protocol->name);
+  if (self->config.protocol->answers_writes && self->max_writes > 0)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("the model checker sends no writes to a program that answers them itself; search for "
+                             "failures with “elector-cli fuzz” instead"));
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if ((self->properties & get_bit ((ElectorProperty) i)) != 0
         && !elector_protocol_knows (self->config.protocol, (ElectorProperty) i))

@@ -358,7 +358,9 @@ elector_explorer_format_doubt (ElectorExplorer *self)
     g_string_append_printf (text, " %s", _("From here on, messages arrive in time, even if those of the run did not."));
   if (elector_explorer_get_finding (self)->elected && elector_search_is_vacuous (search, elector_explorer_get_finding (self)))
     g_string_append_printf (text, " %s", _("No entry was ever committed in this search."));
-  if (search->config.protocol->has_log && search->max_writes == 0)
+  if (search->config.protocol->answers_writes)
+    g_string_append_printf (text, " %s", _("The model checker sends no writes to a program that answers them itself."));
+  else if (search->config.protocol->has_log && search->max_writes == 0)
     g_string_append_printf (text, " %s", _("There are no client writes in this search."));
   if (has_duplicate (self))
     g_string_append_printf (text, " %s", _("This counterexample needs a duplicated message."));

@@ -38,6 +38,8 @@ elector_cli_add_value (json_t *object, const ElectorValue *value, const ElectorC
     json_object_set_new (object, value->id, elector_cli_json_node (config, number));
   else if (value->kind == ELECTOR_VALUE_NODES)
     json_object_set_new (object, value->id, mask_to_json (config, number));
+  else if (value->kind == ELECTOR_VALUE_NUMBER && number == ELECTOR_VALUE_UNKNOWN)
+    json_object_set_new (object, value->id, json_null ());
   else
     json_object_set_new (object, value->id, json_integer (number));
 }

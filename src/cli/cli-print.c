@@ -575,8 +575,16 @@ add_counts (json_t *object, const ElectorCounts *counts, const ElectorState *end
     }
 }
 
+/* Only a log shows whether a program that answers writes has lost one. */
+static gboolean
+is_known (const ElectorQuantity *quantity, const ElectorState *end)
+{
+  return !g_str_equal (quantity->id, "writes-lost") || !end->config->protocol->answers_writes
+         || elector_state_judges (end, ELECTOR_PROPERTY_WRITES);
+}
+
 static json_t *
-writes_to_json (const ElectorCounts *counts)
+writes_to_json (const ElectorCounts *counts, const ElectorState *end)
 {
   guint n;
   const ElectorQuantity *quantities = elector_quantities_get (&n);
@@ -585,7 +593,8 @@ writes_to_json (const ElectorCounts *counts)
   for (guint i = 0; i < n; i++)
     if ((quantities[i].flags & ELECTOR_QUANTITY_WRITES) != 0)
       json_object_set_new (writes, quantities[i].id + strlen ("writes-"),
-                           json_integer (elector_counts_get (counts, &quantities[i])));
+                           is_known (&quantities[i], end) ? json_integer (elector_counts_get (counts, &quantities[i]))
+                                                          : json_null ());
   return writes;
 }
 
@@ -633,7 +642,8 @@ make_outlook (const ElectorCliPrinter *self)
   ElectorOutlookRequest request;
   ElectorPlace end;
 
-  if (self->skips_outlook || elector_run_is_recorded (self->run) || elector_run_get_error (self->run) != NULL)
+  if (self->skips_outlook || elector_run_is_recorded (self->run) || elector_run_get_error (self->run) != NULL
+      || elector_run_get_world (self->run)->config.protocol->is_leaderless)
     return NULL;
   end = elector_run_get_place (self->run);
   inputs = elector_run_copy_inputs (self->run, &end);
@@ -752,7 +762,7 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   add_counts (object, counts, end);
   add_leaders (object, end);
   if (end->client.asked > 0)
-    json_object_set_new (object, "writes", writes_to_json (counts));
+    json_object_set_new (object, "writes", writes_to_json (counts, end));
   if (end->safety.history.n_reads > 0)
     json_object_set_new (object, "reads",
                          json_pack ("{s:I, s:I, s:I}", "asked", (json_int_t) counts->reads_asked, "answered",
@@ -772,7 +782,7 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   add_faults (object, "waiting_faults", self->run, FAULT_WAITING);
   add_failovers (object, self->failovers);
   add_validity (object, "leaderless_", qualify_leaderless (self));
-  if (self->checks != NULL)
+  if (self->checks != NULL && !end->config->protocol->is_leaderless)
     add_outages (object, self);
   elector_cli_print_json (object, FALSE);
 }
@@ -865,6 +875,8 @@ print_quantity (const ElectorCliPrinter *self, const ElectorQuantity *quantity, 
 
   /* A program that reports no candidates may still hold elections. */
   if (value == 0 && end->config->protocol->script != NULL && g_str_equal (quantity->id, "elections"))
+    return;
+  if (!is_known (quantity, end) || (end->config->protocol->is_leaderless && g_str_has_prefix (quantity->id, "leader")))
     return;
   g_print ("%s:", get_quantity_name (self, quantity));
   if ((quantity->flags & ELECTOR_QUANTITY_BY_TYPE) == 0 && quantity->unit == ELECTOR_UNIT_TIME)
@@ -1114,7 +1126,7 @@ print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   g_print ("\n");
   print_timed (ELECTOR_CLI_HEADLINE, end->time, headline);
   g_print ("\n");
-  if (self->checks != NULL)
+  if (self->checks != NULL && !end->config->protocol->is_leaderless)
     print_outages (self, stated);
   print_failovers (self->failovers, stated);
   for (guint i = 0; i < n; i++)

@@ -16,7 +16,8 @@
  *
  * An algorithm with reads stores one variable, x, and write n sets x = n. Reads have numbers of their own, and take their
  * own turns. A read reaches a node in any role, and the algorithm decides what becomes of it; see ElectorReadAction.
- * core/client-history.h judges the answers. */
+ * core/client-history.h judges the answers. With answers_writes, a write too reaches a node in any role, and any node
+ * can accept it at any time. Such a write takes no position in the resource. */
 
 #pragma once
 
@@ -35,8 +36,19 @@ typedef struct
   guint32 number;
   guint32 position;
   ElectorNodeId node;
-  gboolean by_hand;
+  guint8 by_hand;
+  guint8 is_deferred; /* A commit does not accept it. */
+  guint8 lacks_entry; /* It was deferred without being appended to a log. */
 } ElectorPendingWrite;
+
+/* What has become of a write so far. */
+typedef enum
+{
+  ELECTOR_WRITE_IS_BY_HAND = 1 << 0,
+  ELECTOR_WRITE_HAS_ARRIVED = 1 << 1,  /* at the node to which it was forwarded */
+  ELECTOR_WRITE_WAS_APPENDED = 1 << 2, /* by a leader, in the step in which it got the write */
+  ELECTOR_WRITE_HAS_RESPONSE = 1 << 3,
+} ElectorWriteFlags;
 
 /* The client gives up its oldest read when it sends one more than so many that wait. */
 #define ELECTOR_MAX_WAITING_READS 1000
@@ -74,6 +86,9 @@ typedef struct
   gboolean fencing;
   guint32 term; /* the newest that the resource has seen */
   GArray *written; /* of ElectorWritten: position p at [p - 1] */
+
+  GByteArray *flags; /* the ElectorWriteFlags of write n at [n - 1]; NULL unless the algorithm answers writes */
+  guint32 unlogged;  /* an accepted write that some log entry may hold without Elector knowing which; or 0 */
 
   ElectorClientReads reads;
 } ElectorClient;

@@ -358,6 +358,9 @@ meets_assumptions (const ElectorState *state, ElectorProperty property)
 {
   if (is_liveness (property) && !is_claimed (state))
     return FALSE;
+  if (property == ELECTOR_PROPERTY_LINEARIZABLE
+      && !elector_tolerance_covers (state->config->protocol->read_tolerance, state->judge.needed))
+    return FALSE;
   switch (elector_config_get_promise (state->config, property)->kind)
     {
     case ELECTOR_PROMISE_ALWAYS:
@@ -524,6 +527,11 @@ elector_state_judge (ElectorState *self)
   self->judge.looked = self->time;
   if (self->time >= self->judge.pause_due)
     elector_judge_find_long_pauses (self);
+  if (self->config->protocol->is_leaderless)
+    {
+      judge (&self->judge, self, ELECTOR_PROPERTY_LINEARIZABLE);
+      return;
+    }
   if (!elector_config_has_controller (self->config)) /* A controller may move a healthy leader. */
     watch_leader (&self->judge.stability, self);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)

@@ -135,6 +135,15 @@ holds_write (ElectorEntries entries, const ElectorLoggedWrite *write)
   return write->index <= entries.length && elector_entries_get_term (entries, write->index) == write->term;
 }
 
+gboolean
+elector_logs_has_committed (const ElectorLogs *self, const ElectorLoggedWrite *write)
+{
+  for (guint i = self->commits->len; i-- > 0;)
+    if (holds_write (g_array_index (self->commits, ElectorCommit, i).entries, write))
+      return TRUE;
+  return FALSE;
+}
+
 /* Marks a write as appended, and returns whether it already was. */
 static gboolean
 mark_appended (ElectorLogs *self, guint32 number)

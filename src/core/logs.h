@@ -63,6 +63,9 @@ void elector_logs_note_write (ElectorLogs *self, ElectorLoggedWrite write, Elect
  * are taken to be those of its node. */
 guint32 elector_logs_find_value (const ElectorLogs *self, ElectorEntries entries, const ElectorTermLeader *owner);
 
+/* Whether some node has committed the entry of a write at some time. */
+gboolean elector_logs_has_committed (const ElectorLogs *self, const ElectorLoggedWrite *write);
+
 /* Whether a write was appended, and the committed entries rule out that it is ever committed. */
 gboolean elector_logs_exclude_write (const ElectorLogs *self, guint32 number);
 

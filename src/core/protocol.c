@@ -122,7 +122,7 @@ is_implied (const ElectorProtocol *self, ElectorProperty property)
   if (property == ELECTOR_PROPERTY_COMMIT_MAJORITY && self->commit_rule == ELECTOR_COMMIT_IN_SYNC)
     return FALSE;
   return (ELECTOR_LOG_PROPERTIES >> property & 1) != 0 && self->promises[property].kind == ELECTOR_PROMISE_NONE
-         && (self->fields & fields) == fields;
+         && (self->fields & fields) == fields && !self->is_leaderless;
 }
 
 /* What the algorithm says about a property, with the rule switches that are on. Borrowed. */
@@ -301,6 +301,8 @@ elector_config_format_value (const ElectorConfig *self, const ElectorValue *valu
 {
   if (value->kind == ELECTOR_VALUE_NODES)
     return format_mask (self, number);
+  if (value->kind == ELECTOR_VALUE_NUMBER && number == ELECTOR_VALUE_UNKNOWN)
+    return g_strdup (_("unknown"));
   if (value->kind != ELECTOR_VALUE_NODE)
     return g_strdup_printf ("%u", number);
   return number == ELECTOR_NO_NODE ? g_strdup (_("nobody"))

@@ -64,6 +64,9 @@ typedef enum
   ELECTOR_VALUE_NODES, /* a set, with bit i for node i + 1 */
 } ElectorValueKind;
 
+/* A number that a program has not reported in a form that Elector can read. */
+#define ELECTOR_VALUE_UNKNOWN G_MAXUINT32
+
 /* A number that the algorithm gives a meaning, and a name: in a message, or of a node. */
 typedef struct
 {
@@ -96,7 +99,7 @@ typedef enum
   ELECTOR_INPUT_MESSAGE,  /* a message arrived */
   ELECTOR_INPUT_TIMER,    /* a timer ran out */
   ELECTOR_INPUT_CAMPAIGN, /* somebody asks this node to start an election now */
-  ELECTOR_INPUT_WRITE,    /* a client's write has come to this node, which leads; only if it has a log */
+  ELECTOR_INPUT_WRITE,    /* a client's write has come to this node; see has_log and answers_writes */
   ELECTOR_INPUT_TRANSFER, /* somebody asks this node, which leads, to hand over to target */
 
   /* The node is shut down gracefully: it may send its last messages, and stops after this step. Only a protocol with
@@ -120,7 +123,7 @@ typedef struct
   ElectorNodeId target;         /* ELECTOR_INPUT_TRANSFER: to whom */
   ElectorMessage message;       /* ELECTOR_INPUT_MESSAGE */
   ElectorTime clock;            /* the node's clock in a simulation; 0 in the model checker. See reads_clock. */
-  guint32 read;                 /* ELECTOR_INPUT_READ: its number */
+  guint32 operation;            /* ELECTOR_INPUT_READ, and ELECTOR_INPUT_WRITE with answers_writes: its number */
 } ElectorInput;
 
 static inline gboolean
@@ -334,9 +337,24 @@ elector_effects_commit (ElectorEffects *self, guint32 position)
   elector_effects_add (self, ELECTOR_RECORD_COMMIT, 0)->a = position;
 }
 
-/* The detail of a COMMIT effect at position 0, for a leader that has no log, but waits for its followers. */
-#define ELECTOR_COMMIT_DEFERS 1       /* The write that it has just got waits. */
-#define ELECTOR_COMMIT_TAKES_OLDEST 2 /* It accepts the oldest write that waits. */
+/* What a node does with a write, other than to commit it. The last two are for a protocol without answers_writes. */
+typedef enum
+{
+  ELECTOR_WRITE_ACCEPT,
+  ELECTOR_WRITE_FORWARD,         /* It passes the write of this step to its leader, or refuses it if it cannot. */
+  ELECTOR_WRITE_DEFER,           /* The write of this step waits, even if its entry is committed. */
+  ELECTOR_WRITE_ACCEPT_DEFERRED, /* It accepts its oldest deferred write. */
+} ElectorWriteAction;
+
+/* write is a number, or 0 for the last two actions. Returns the effect, whose peer may be set to a program's line. */
+static inline ElectorRecord *
+elector_effects_write (ElectorEffects *self, ElectorWriteAction action, guint32 write)
+{
+  ElectorRecord *effect = elector_effects_add (self, ELECTOR_RECORD_ACCEPT, action);
+
+  effect->a = write;
+  return effect;
+}
 
 /* A follower takes over its leader's commit index; see ELECTOR_COMMIT_LEARNED. */
 static inline void
@@ -359,13 +377,15 @@ typedef enum
   ELECTOR_READ_ANSWER_DEFERRED, /* see elector_effects_answer_deferred() */
 } ElectorReadAction;
 
-static inline void
+/* Returns the effect, like elector_effects_write(). */
+static inline ElectorRecord *
 elector_effects_read (ElectorEffects *self, ElectorReadAction action, guint32 read, guint32 argument)
 {
   ElectorRecord *effect = elector_effects_add (self, ELECTOR_RECORD_ANSWER, action);
 
   effect->a = read;
   *(action == ELECTOR_READ_ANSWER_INDEX ? &effect->c : &effect->b) = argument;
+  return effect;
 }
 
 /* Answers the node's deferred reads with tickets from 1 to last_ticket, from its log up to index. A state of fixed size
@@ -793,7 +813,24 @@ struct _ElectorProtocol
 
   /* The types of quiet messages, as bits, whose extra values a trace leaves out to save memory. May be NULL. */
   guint64 (*get_terse_messages) (const ElectorConfig *config);
+
+  /* With has_log: a write reaches a node in any role, and at most once. Only ELECTOR_WRITE_ACCEPT accepts it. */
+  gboolean answers_writes;
+
+  gboolean is_leaderless; /* It elects nobody, so it has no property of leaders, and no outlook. */
+
+  /* The faults under which its reads must be linearizable. Elector sets it for a user's program. */
+  ElectorTolerance read_tolerance;
 };
+
+/* A program that answers reads or writes can report its x as this one of its values. */
+#define ELECTOR_PROGRAM_VALUE_X 1
+
+static inline gboolean
+elector_protocol_reports_x (const ElectorProtocol *self)
+{
+  return self->script != NULL && self->read_replicas == NULL && self->values[ELECTOR_PROGRAM_VALUE_X].id != NULL;
+}
 
 /* Whether messages of this type carry a client's write or read. The world handles those, and no step() gets them. */
 static inline gboolean

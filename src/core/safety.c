@@ -201,7 +201,8 @@ set_lost (ElectorSafety *self, ElectorLoggedWrite *write, gboolean is_lost)
 }
 
 /* A duplicated request is appended twice. A leader accepts the writes of its term in order, so this is its oldest copy
- * after the last one that it has accepted. */
+ * after the last one that it has accepted. An algorithm that answers writes gets one copy, which any node may accept.
+ */
 static ElectorLoggedWrite *
 find_accepted (ElectorSafety *self, const ElectorRecord *record)
 {
@@ -211,12 +212,21 @@ find_accepted (ElectorSafety *self, const ElectorRecord *record)
     {
       ElectorLoggedWrite *write = &g_array_index (self->logs.writes, ElectorLoggedWrite, i);
 
+      if (self->protocol->answers_writes && write->number == record->a)
+        return write;
       if (write->node == record->node && found != NULL && (write->is_accepted || write->term != found->term))
         break;
       if (write->node == record->node && write->number == record->a)
         found = write;
     }
   return found;
+}
+
+/* A node may have committed another entry at the index of the write. */
+static gboolean
+has_committed (const ElectorNodeView *node, const ElectorLoggedWrite *write)
+{
+  return write->index <= node->commit && elector_entries_get_term (node->log, write->index) == write->term;
 }
 
 /* A write that is accepted while the leader is still being given it bypasses the log. */
@@ -230,10 +240,13 @@ fold_accept (ElectorSafety *self, const ElectorRecord *record)
   if (self->protocol->has_reads)
     elector_client_history_accept_write (&self->history, record->a);
   if (accepted != NULL)
-    accepted->is_accepted = TRUE;
-  if (accepted != NULL && accepted->index > self->nodes[record->node - 1].commit)
+    accepted->is_accepted = self->has_accepted_entry = TRUE;
+  if (accepted != NULL && !has_committed (&self->nodes[record->node - 1], accepted))
     {
-      self->has_early_writes = self->accepts_early = TRUE;
+      const GArray *writes = self->logs.writes;
+
+      self->has_early_writes = TRUE;
+      self->n_early = MAX (self->n_early, writes->len - (guint) (accepted - (ElectorLoggedWrite *) writes->data));
       self->unchecked |= BIT (WRITES);
     }
   if (record->b == 0)
@@ -477,9 +490,9 @@ elector_safety_check (ElectorSafety *self)
       check_writes (self, view, 0);
       has_news = TRUE;
     }
-  else if (self->accepts_early && !self->logs.is_unknown)
-    check_writes (self, view, self->logs.writes->len - 1);
-  self->accepts_early = FALSE;
+  else if (self->n_early > 0 && !self->logs.is_unknown)
+    check_writes (self, view, self->logs.writes->len - self->n_early);
+  self->n_early = 0;
   self->unchecked = 0;
   self->actor = self->committer = self->new_commit.node = ELECTOR_NO_NODE;
   self->has_actor = FALSE;
@@ -496,6 +509,8 @@ elector_safety_has_evidence (const ElectorSafety *self, ElectorProperty property
     return self->history.n_answers > 0;
   if (self->logs.is_unknown)
     return ((ELECTOR_LOG_PROPERTIES | BIT (WRITES)) >> property & 1) == 0;
+  if (property == ELECTOR_PROPERTY_WRITES && self->protocol->answers_writes)
+    return self->has_accepted_entry;
   if (property == ELECTOR_PROPERTY_LOG_MATCHING)
     return self->logs.store.newest != NULL;
   return (ELECTOR_LOG_PROPERTIES >> property & 1) == 0 || self->logs.commits->len > 0;

@@ -18,6 +18,7 @@ typedef struct
   gboolean counts_term_zero; /* Otherwise a leader of term 0 is taken to have no term. */
   ElectorLogs logs;
   gboolean has_early_writes;    /* A leader has accepted a write in its log before it had committed it. */
+  gboolean has_accepted_entry;  /* A write in some log was accepted. */
   ElectorClientHistory history; /* kept only if the protocol has reads */
   ElectorConflict first_conflict;
   ElectorConflict last_answer; /* the verdict on the read that was answered last */
@@ -35,7 +36,7 @@ typedef struct
   gboolean has_actor;
   ElectorNodeId committer;
   guint32 write;              /* the write that a leader is being given, or 0 */
-  gboolean accepts_early;     /* The newest write was accepted without a commit. */
+  guint n_early;              /* A write among so many of the newest was accepted without a commit. */
   gboolean is_partial;        /* ENTRIES records have begun to change a log */
   ElectorEntries old_log;     /* that log before them */
   guint first_new_leader;     /* in leaders */
@@ -61,6 +62,9 @@ elector_safety_fold (ElectorSafety *self, const ElectorRecord *record)
       | ELECTOR_KIND (REFUSE) | ELECTOR_KIND (DELIVER) | ELECTOR_KIND (READ) | ELECTOR_KIND (ANSWER);
 #undef ELECTOR_KIND
 
+  /* A program may keep a write without a log entry, and an entry of a later event is not that write. */
+  if (G_UNLIKELY (self->write != 0) && elector_record_is_head (record))
+    self->write = 0;
   if ((changes >> record->kind & 1) == 0)
     return;
   if (record->kind == ELECTOR_RECORD_DELIVER && record->detail != self->protocol->write_message)

@@ -80,6 +80,8 @@ format_leaders (const ElectorState *state, const ElectorOutlook *outlook)
   ElectorTopology topology = elector_state_get_topology (state);
   ElectorNodeSet leaders = list_in_charge (state, outlook);
 
+  if (state->n_leaders == 0 && state->config->protocol->is_leaderless)
+    return g_strdup (_ ("This program has no leader"));
   if (state->n_leaders == 0)
     return g_strdup (_ ("Nobody is in charge"));
   if (leaders.n == 0)

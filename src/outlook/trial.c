@@ -708,6 +708,8 @@ typedef struct
   guint32 n_earlier;      /* Writes up to this number were sent before the probe. */
   ElectorNodeSet waiting; /* the leaders that have not accepted a write yet, and still lead */
   ElectorNodeSet *writers;
+  gboolean answers_writes; /* Any node may then accept the write that a leader got. */
+  GArray *receivers;       /* of ElectorNodeId: the node to which each write of the probe was sent */
 } Probe;
 
 static guint32
@@ -715,11 +717,17 @@ watch_writes (ElectorRecord *record, gpointer user_data)
 {
   Probe *self = user_data;
 
-  if (record->kind == ELECTOR_RECORD_ACCEPT && record->a > self->n_earlier
-      && elector_node_set_has (&self->waiting, record->node))
+  if (record->kind == ELECTOR_RECORD_WRITE)
+    g_array_append_vals (self->receivers, &record->node, 1);
+  else if (record->kind == ELECTOR_RECORD_ACCEPT && record->a > self->n_earlier)
     {
-      elector_node_set_add (self->writers, record->node);
-      elector_node_set_remove (&self->waiting, record->node);
+      ElectorNodeId writer = record->node;
+
+      if (self->answers_writes)
+        writer = g_array_index (self->receivers, ElectorNodeId, record->a - self->n_earlier - 1);
+      if (elector_node_set_has (&self->waiting, writer))
+        elector_node_set_add (self->writers, writer);
+      elector_node_set_remove (&self->waiting, writer);
     }
   else if (record->kind == ELECTOR_RECORD_CRASH
            || (record->kind == ELECTOR_RECORD_ROLE && record->detail != ELECTOR_ROLE_LEADER))
@@ -739,7 +747,9 @@ is_outdated (const ElectorWorld *world, ElectorNodeId leader)
 gboolean
 elector_trial_find_writers (const ElectorOutlookTrial *self, ElectorNodeSet *writers)
 {
-  Probe probe = { self->world.client.n_writes, self->leaders, writers };
+  g_autoptr (GArray) receivers = g_array_new (FALSE, FALSE, sizeof (ElectorNodeId));
+  Probe probe = { self->world.client.n_writes, self->leaders, writers, self->world.config.protocol->answers_writes,
+                  receivers };
   ElectorWorld fork;
   gboolean is_decided;
 

@@ -295,29 +295,29 @@ client_read (RaftState *self, const ElectorInput *input, ElectorEffects *effects
 
   if (!leads && elector_input_has_rule (input, RAFT_RULE_PRIMARY_READS))
     {
-      STEP (REFUSE_READ, input->read, 0, 0);
-      elector_effects_read (effects, ELECTOR_READ_REFUSE, input->read, 0);
+      STEP (REFUSE_READ, input->operation, 0, 0);
+      elector_effects_read (effects, ELECTOR_READ_REFUSE, input->operation, 0);
     }
   else if (leads && elector_input_has_rule (input, RAFT_RULE_UNCOMMITTED_READS))
     {
-      STEP (READ_UNCOMMITTED, input->read, self->log_length, 0);
-      elector_effects_read (effects, ELECTOR_READ_ANSWER_INDEX, input->read, self->log_length);
+      STEP (READ_UNCOMMITTED, input->operation, self->log_length, 0);
+      elector_effects_read (effects, ELECTOR_READ_ANSWER_INDEX, input->operation, self->log_length);
     }
   else if (elector_input_has_rule (input, RAFT_RULE_LOCAL_READS))
     {
-      STEP (READ_LOCALLY, input->read, self->commit, 0);
-      elector_effects_read (effects, ELECTOR_READ_ANSWER_INDEX, input->read, self->commit);
+      STEP (READ_LOCALLY, input->operation, self->commit, 0);
+      elector_effects_read (effects, ELECTOR_READ_ANSWER_INDEX, input->operation, self->commit);
     }
   else if (!leads)
     {
-      STEP (FORWARD_READ, input->read, 0, 0);
-      elector_effects_read (effects, ELECTOR_READ_FORWARD, input->read, 0);
+      STEP (FORWARD_READ, input->operation, 0, 0);
+      elector_effects_read (effects, ELECTOR_READ_FORWARD, input->operation, 0);
     }
   else
     {
       self->request++;
-      STEP (HOLD_READ, input->read, self->request, 0);
-      elector_effects_read (effects, ELECTOR_READ_DEFER, input->read, self->request);
+      STEP (HOLD_READ, input->operation, self->request, 0);
+      elector_effects_read (effects, ELECTOR_READ_DEFER, input->operation, self->request);
       ask_read_index (self, input, effects);
       answer_reads (self, input, effects);
     }

@@ -99,23 +99,6 @@ check_base (const ElectorScript *self, GError **error)
   return refuse (self, "BASED_ON", text, error);
 }
 
-/* Returns the tolerance that says the same as the guarantees of the base. A base that depends on a server has none. */
-static ElectorTolerance
-find_base_tolerance (const ElectorScript *self)
-{
-  switch ((int) self->protocol.promises[ELECTOR_PROPERTY_AVAILABILITY].kind)
-    {
-    case ELECTOR_PROMISE_ALL_UP:
-      return ELECTOR_TOLERANCE_NOTHING;
-    case ELECTOR_PROMISE_ASSUMING:
-      return ELECTOR_TOLERANCE_CRASHES;
-    case ELECTOR_PROMISE_MAJORITY:
-      return ELECTOR_TOLERANCE_PARTITIONS;
-    default:
-      return ELECTOR_TOLERANCE_UNDECLARED;
-    }
-}
-
 static gboolean
 check_tolerance (const ElectorScript *self, GError **error)
 {
@@ -128,7 +111,7 @@ check_tolerance (const ElectorScript *self, GError **error)
     text = g_strdup_printf (_ ("%s must be \"nothing\", \"crashes\" or \"partitions\""), name);
   else if (stated == ELECTOR_TOLERANCE_UNDECLARED)
     return check_lookalike (self, "TOLERATES", LIKE_TOLERATES, error);
-  else if (self->base.protocol != NULL && stated != find_base_tolerance (self))
+  else if (self->base.protocol != NULL && stated != elector_script_find_base_tolerance (self))
     /* Translators: TOLERATES, a word that stays in English, an algorithm like “raft”, and BASED_ON */
     text = g_strdup_printf (_ ("%s is \"%s\", but %s in %s has other guarantees; remove one of the two declarations"),
                             name, elector_tolerance_to_word (stated), self->base.protocol->id,
@@ -143,6 +126,21 @@ check_lock (const ElectorScript *self, GError **error)
   const char *problem = elector_script_find_invalid_lock_constant (self, &constant);
 
   return problem == NULL || refuse (self, constant, problem, error);
+}
+
+/* Every built-in algorithm has a leader. */
+static gboolean
+check_leaderless (const ElectorScript *self, GError **error)
+{
+  g_autofree char *text = NULL;
+
+  if (!self->protocol.is_leaderless || self->base.protocol == NULL)
+    return TRUE;
+  /* Translators: LEADERLESS, an algorithm like “raft”, and BASED_ON */
+  text = g_strdup_printf (_ ("%s is set, but %s in %s has a leader; remove one of the two declarations"),
+                          get_name (self, "LEADERLESS", "“leaderless”"), self->base.protocol->id,
+                          get_name (self, "BASED_ON", "“based_on”"));
+  return refuse (self, "LEADERLESS", text, error);
 }
 
 /* Without client_write, no write reaches the program's log, so no search could lose one. */
@@ -164,7 +162,7 @@ elector_protocol_check_declarations (const ElectorProtocol *protocol, GError **e
   if (!elector_protocol_is_users (protocol) || self->inference.is_active)
     return TRUE;
   return check_base (self, error) && check_lock (self, error) && check_client_write (self, error)
-         && (self->ignores_tolerance || check_tolerance (self, error));
+         && check_leaderless (self, error) && (self->ignores_tolerance || check_tolerance (self, error));
 }
 
 /* A program without a log accepts each write at once, so one with a misnamed log would seem to do that too. */
@@ -178,7 +176,8 @@ elector_protocol_check_log_name (const ElectorProtocol *protocol, GError **error
   guint line = 0;
 
   /* The summary of a run asks for each property, so the source is scanned only if a log can be missing. */
-  if (!elector_protocol_is_users (protocol) || self->inference.is_active || !protocol->has_log || reports_log)
+  if (!elector_protocol_is_users (protocol) || self->inference.is_active || !protocol->has_log || reports_log
+      || protocol->answers_writes)
     return TRUE;
   name = elector_python_attributes_find_misnamed_log (self->source, &line);
   if (name == NULL)

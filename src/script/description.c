@@ -30,6 +30,7 @@ static const Flag field_flags[] = {
   { "term", BIT (ELECTOR_FIELD_TERM) },
   { "vote", BIT (ELECTOR_FIELD_VOTE) },
   { "votes", BIT (ELECTOR_FIELD_VALUES) },
+  { "value", BIT (ELECTOR_FIELD_X) },
   { "log", BIT (ELECTOR_FIELD_LOG_LENGTH) | BIT (ELECTOR_FIELD_LOG_TERM) | BIT (ELECTOR_FIELD_COMMIT) },
   { NULL },
 };
@@ -243,6 +244,21 @@ read_tolerance (ElectorDescription *self)
   self->has_unknown_tolerance = node != NULL && self->tolerance == ELECTOR_TOLERANCE_UNDECLARED;
 }
 
+/* Call this after the events and the fields have been read. A program that answers neither reads nor writes may use the
+ * other names for itself. */
+static gboolean
+read_client (ElectorDescription *self, GError **error)
+{
+  if (!elector_wire_get_boolean (self->root, "answers_writes", &self->answers_writes, error))
+    return FALSE;
+  if (self->answers_writes)
+    self->events |= BIT (ELECTOR_INPUT_WRITE);
+  if (self->answers_writes || (self->events & BIT (ELECTOR_INPUT_READ)) != 0)
+    return elector_wire_get_boolean (self->root, "leaderless", &self->is_leaderless, error);
+  self->shows &= ~BIT (ELECTOR_FIELD_X);
+  return TRUE;
+}
+
 static gboolean
 read_header (ElectorDescription *self, GError **error)
 {
@@ -292,7 +308,8 @@ elector_description_read (ElectorDescription *self, json_t *root, GError **error
          && read_flags (root, "events", event_flags, &self->events, error)
          && read_flags (root, "shows", field_flags, &self->shows, error)
          && read_flags (root, "persists", field_flags, &self->persists, error) && read_loads (self, error)
-         && read_durations (self, error) && elector_wire_get_array (root, "statements", &self->statements, error);
+         && read_client (self, error) && read_durations (self, error)
+         && elector_wire_get_array (root, "statements", &self->statements, error);
 }
 
 void

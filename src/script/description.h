@@ -7,6 +7,9 @@
 #include "base/json.h"
 #include "core/protocol.h"
 
+/* Among the fields that a program shows or persists: its x. */
+#define ELECTOR_FIELD_X (ELECTOR_FIELD_VALUES + ELECTOR_PROGRAM_VALUE_X)
+
 /* Strings belong to root. */
 typedef struct
 {
@@ -21,6 +24,8 @@ typedef struct
   gboolean reads_clock;
   gboolean omits_clock; /* from its fingerprints */
   gboolean has_ordered_links;
+  gboolean answers_writes;
+  gboolean is_leaderless;
   json_t *meanings;    /* valid words by message name, or NULL */
   GPtrArray *messages; /* of const char *, like the next two */
   GPtrArray *routine_messages;

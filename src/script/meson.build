@@ -20,6 +20,7 @@ script_sources = files(
   'reply-cache.c',
   'reply.c',
   'request.c',
+  'responses.c',
   'script-error.c',
   'script-open.c',
   'script-protocol.c',

@@ -148,7 +148,7 @@ convert_event (const ElectorProbedStep *step, const Moment *before)
   else if (input->kind == ELECTOR_INPUT_TIMER)
     json_object_set_new (event, "name", json_string (name_timer (before, input->timer)));
   else if (input->kind == ELECTOR_INPUT_READ)
-    json_object_set_new (event, "read", json_integer (input->read));
+    json_object_set_new (event, "read", json_integer (input->operation));
   else if (input->kind == ELECTOR_INPUT_TRANSFER)
     json_object_set_new (event, "to", elector_conversion_node (&sender, input->target));
   return event;

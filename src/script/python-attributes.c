@@ -19,6 +19,7 @@ const ElectorPythonMember elector_python_members[] = {
   { "send", "(to, \"NAME\", **fields)", N_ ("Sends to one node"), TRUE, FALSE },
   { "defer_write", "()", N_ ("Makes the client’s write wait"), TRUE, FALSE },
   { "accept_deferred_write", "()", N_ ("Accepts the oldest write that waits"), TRUE, FALSE },
+  { "accept_write", "(value)", N_ ("Tells the client that its write has succeeded"), TRUE, FALSE },
   { "answer_read", "(read, value=x)", N_ ("Answers a client’s read"), TRUE, FALSE },
   { "refuse_read", "(read)", N_ ("Makes a client’s read fail"), TRUE, FALSE },
   { "gets_reads", NULL, N_ ("False in the model checker, which sends no reads"), TRUE, FALSE },

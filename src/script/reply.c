@@ -173,25 +173,46 @@ read_timer (ElectorReply *self, json_t *object, GError **error)
   return TRUE;
 }
 
-/* An entry of "responses" has the number of a read, and a value, an index, "forward", or nothing for a refusal. */
+/* The response to a read has a value, an index, "forward", or nothing for a refusal. */
+static gboolean
+read_answer (json_t *object, ElectorReplyResponse *response, GError **error)
+{
+  response->action = ELECTOR_READ_REFUSE;
+  if (elector_wire_get (object, "value") != NULL)
+    response->action = ELECTOR_READ_ANSWER_VALUE;
+  else if (elector_wire_get (object, "index") != NULL)
+    response->action = ELECTOR_READ_ANSWER_INDEX;
+  else if (json_is_true (elector_wire_get (object, "forward")))
+    response->action = ELECTOR_READ_FORWARD;
+  return require (object, "read", error)
+         && elector_wire_get_count (object, "read", G_MAXINT32, &response->operation, error)
+         && elector_wire_get_count (object, response->action == ELECTOR_READ_ANSWER_VALUE ? "value" : "index",
+                                    ELECTOR_REPLY_TERM_MAX, &response->argument, error);
+}
+
+/* The response to a write has either "accept" or "forward". */
+static gboolean
+read_acceptance (json_t *object, ElectorReplyResponse *response, GError **error)
+{
+  gboolean accepts = json_is_true (elector_wire_get (object, "accept"));
+
+  if (accepts == json_is_true (elector_wire_get (object, "forward")))
+    return elector_wire_refuse ("write", _ ("accompanied by either “accept” or “forward”, set to true"), error);
+  response->action = accepts ? ELECTOR_WRITE_ACCEPT : ELECTOR_WRITE_FORWARD;
+  return elector_wire_get_count (object, "write", G_MAXINT32, &response->operation, error);
+}
+
 static gboolean
 read_response (ElectorReply *self, json_t *object, GError **error)
 {
-  ElectorReplyRead response = { .action = ELECTOR_READ_REFUSE };
+  ElectorReplyResponse response = { .is_write = elector_wire_get (object, "write") != NULL };
 
-  if (elector_wire_get (object, "value") != NULL)
-    response.action = ELECTOR_READ_ANSWER_VALUE;
-  else if (elector_wire_get (object, "index") != NULL)
-    response.action = ELECTOR_READ_ANSWER_INDEX;
-  else if (json_is_true (elector_wire_get (object, "forward")))
-    response.action = ELECTOR_READ_FORWARD;
-  if (!require (object, "read", error) || !elector_wire_get_count (object, "read", G_MAXINT32, &response.read, error)
-      || !elector_wire_get_count (object, response.action == ELECTOR_READ_ANSWER_VALUE ? "value" : "index",
-                                  ELECTOR_REPLY_TERM_MAX, &response.argument, error))
+  if (!(response.is_write ? read_acceptance : read_answer) (object, &response, error)
+      || !read_line (object, &response.line, error))
     return FALSE;
-  if (self->reads == NULL)
-    self->reads = g_array_new (FALSE, FALSE, sizeof response);
-  g_array_append_val (self->reads, response);
+  if (self->responses == NULL)
+    self->responses = g_array_new (FALSE, FALSE, sizeof response);
+  g_array_append_val (self->responses, response);
   return TRUE;
 }
 
@@ -364,6 +385,17 @@ read_votes (ElectorReply *self, GError **error)
          || elector_wire_get_count (self->root, "votes", ELECTOR_REPLY_TERM_MAX, &self->votes, error);
 }
 
+/* The value is only shown, so anything but the number of a write is merely unknown. */
+static guint32
+read_value (json_t *root)
+{
+  json_t *node = elector_wire_get (root, "value");
+
+  if (!is_count (node) || json_integer_value (node) > ELECTOR_REPLY_TERM_MAX)
+    return ELECTOR_VALUE_UNKNOWN;
+  return (guint32) json_integer_value (node);
+}
+
 static void
 note_fields (ElectorReply *self, json_t *root)
 {
@@ -418,6 +450,7 @@ read_reply (ElectorReply *self, const char *line, json_t *root, gboolean is_stat
     .remarks = g_ptr_array_new (),
     .leader = ELECTOR_REPLY_NO_ID,
     .vote = ELECTOR_REPLY_NO_ID,
+    .value = read_value (root),
     .uses_seed = is_stateful,
     .next_indexes = g_array_new (FALSE, FALSE, sizeof (ElectorReplyNextIndex)),
     .sends = g_array_new (FALSE, FALSE, sizeof (ElectorReplySend)),
@@ -431,7 +464,7 @@ read_reply (ElectorReply *self, const char *line, json_t *root, gboolean is_stat
          || (read_status (self, is_stateful, error)
              && elector_wire_get_boolean (self->root, "accept", &self->accepts, error)
              && read_objects (self, "send", ELECTOR_REPLY_SENDS_MAX, read_send, error)
-             && read_objects (self, "responses", ELECTOR_REPLY_READS_MAX, read_response, error)
+             && read_objects (self, "responses", ELECTOR_REPLY_RESPONSES_MAX, read_response, error)
              && read_objects (self, "timers", ELECTOR_REPLY_TIMERS_MAX, read_timer, error));
 }
 
@@ -463,7 +496,7 @@ clear_reply (gpointer data)
   g_clear_pointer (&self->runs, g_array_unref);
   g_clear_pointer (&self->next_indexes, g_array_unref);
   g_clear_pointer (&self->sends, g_array_unref);
-  g_clear_pointer (&self->reads, g_array_unref);
+  g_clear_pointer (&self->responses, g_array_unref);
   g_clear_pointer (&self->timers, g_array_unref);
 }
 
@@ -478,7 +511,7 @@ elector_reply_hash_essence (ElectorReply *self)
 {
   static const char *const members[] = {
     "state",  "disk", "leader", "candidate", "term",      "vote",       "votes",       "log_length", "log_term",
-    "commit", "send", "timers", "accept",    "log_terms", "next_index", "fingerprint", "seed_used",
+    "commit", "send", "timers", "accept",    "log_terms", "next_index", "fingerprint", "seed_used",  "responses",
   };
 
   if (self->essence != 0)

@@ -17,7 +17,7 @@
 #define ELECTOR_REPLY_SENDS_MAX 3000
 #define ELECTOR_REPLY_TIMERS_MAX 500
 #define ELECTOR_REPLY_RUNS_MAX 500
-#define ELECTOR_REPLY_READS_MAX 3000
+#define ELECTOR_REPLY_RESPONSES_MAX 3000
 
 /* The largest number of values of a timer's duration. */
 #define ELECTOR_REPLY_VALUES_MAX 65535
@@ -62,10 +62,12 @@ typedef struct
 
 typedef struct
 {
-  guint32 read;
-  ElectorReadAction action;
+  gboolean is_write;
+  guint32 operation; /* the number of the read or the write */
+  guint action;      /* an ElectorReadAction or an ElectorWriteAction */
   guint32 argument;
-} ElectorReplyRead;
+  guint32 line;
+} ElectorReplyResponse;
 
 typedef struct
 {
@@ -99,6 +101,7 @@ typedef struct
   ElectorRole candidacy; /* follower, pre-candidate or candidate */
   guint32 term;
   guint32 votes;
+  guint32 value; /* the node's x, or ELECTOR_VALUE_UNKNOWN */
   guint32 log_length;
   guint32 log_term;
   GArray *runs; /* of ElectorTermRun, whose neighbors differ in term; NULL: only length and last term are known */
@@ -106,7 +109,7 @@ typedef struct
   GArray *next_indexes; /* of ElectorReplyNextIndex, by ascending id */
   gboolean accepts;     /* The write of this step is accepted at once, without a log. */
   GArray *sends;        /* of ElectorReplySend */
-  GArray *reads;        /* of ElectorReplyRead; NULL: there is none */
+  GArray *responses;    /* of ElectorReplyResponse; NULL: there is none */
   GArray *timers;       /* of ElectorReplyTimer */
 } ElectorReply;
 

@@ -121,6 +121,8 @@ elector_script_append_event (ElectorScript *self, GString *request, const Electo
     append_id (request, "to", config, key->peer);
   else if (key->kind == ELECTOR_INPUT_READ)
     elector_canonical_append_integer (g_string_append (request, ",\"read\":"), key->fields);
+  else if (key->kind == ELECTOR_INPUT_WRITE && self->protocol.answers_writes)
+    elector_canonical_append_integer (g_string_append (request, ",\"value\":"), key->fields);
   else if (key->kind == ELECTOR_INPUT_LOAD)
     g_string_append (request, elector_text_table_get (self->texts, key->fields));
   g_string_append_c (request, '}');

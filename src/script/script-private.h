@@ -34,6 +34,7 @@ typedef struct
   guint32 term;
   guint32 log_length;
   guint32 log_term;
+  guint32 value;    /* its x */
   guint32 log_runs; /* a text; 0 if the log is empty, or only its length and last term were reported */
   ElectorNodeId vote;
   ElectorNodeId disk_vote; /* disk.voted_for; 0 unless ElectorInference.reads_disk_vote */
@@ -43,6 +44,7 @@ typedef struct
   guint32 commit;
   guint32 next_indexes; /* a text; 0 unless it leads */
   guint32 votes;
+  guint32 n_deferred; /* the writes that it has deferred as the leader, and not accepted yet */
   ElectorNodeId leader;
   guint16 role;
 } ElectorScriptNode;
@@ -71,7 +73,7 @@ typedef struct
 {
   ElectorScriptNode node;
   guint32 setup;  /* the number of the ids and parameters */
-  guint32 fields; /* of the message, the given state of a load event, or the number of a read */
+  guint32 fields; /* of the message, the given state of a load event, or the number of a read or a write */
   ElectorNodeId id;
   ElectorNodeId peer; /* the sender, or the target of a transfer */
   guint16 kind;       /* ElectorInputKind */
@@ -213,6 +215,7 @@ gboolean elector_script_has_names_of_origin (ElectorScript *stand_in);
 /* script-protocol.c */
 gboolean elector_script_build_protocol (ElectorScript *self, const char *id, const char *name, GError **error);
 void elector_script_show_fields (ElectorScript *self);
+ElectorTolerance elector_script_find_base_tolerance (const ElectorScript *self);
 int elector_script_learn_message (ElectorScript *self, const char *name, GError **error);
 int elector_script_learn_timer (ElectorScript *self, const char *name, GError **error);
 

@@ -23,6 +23,8 @@
 
 static const ElectorValue term_content = { "term", N_ ("term"), ELECTOR_VALUE_TERM };
 static const ElectorValue read_content = { "read", N_ ("read"), ELECTOR_VALUE_NUMBER };
+static const ElectorValue write_content = { "write", N_ ("write"), ELECTOR_VALUE_NUMBER };
+static const ElectorValue x_value = { "value", "x", ELECTOR_VALUE_NUMBER };
 static const ElectorValue votes_value = { "votes", N_ ("Votes"), ELECTOR_VALUE_NUMBER };
 
 static const ElectorRule rules[] = {
@@ -308,6 +310,8 @@ describe_message (ElectorScript *self, guint type)
   self->message_names[type] = twin >= 0 && base->message_names != NULL ? base->message_names[twin] : NULL;
   if (twin >= 0 && base->meanings != NULL)
     self->meanings[type] = base->meanings[twin];
+  if (is_request && type == self->protocol.write_message)
+    self->meanings[type] = ELECTOR_MEANING_WRITE;
   if (twin >= 0 && base->read_flag != 0)
     self->protocol.read_flag = FLAG_READ;
   elector_description_get_meaning (&self->description, name, &self->meanings[type]);
@@ -321,6 +325,8 @@ describe_message (ElectorScript *self, guint type)
            && (content->kind == ELECTOR_VALUE_TERM || content->kind == ELECTOR_VALUE_NODE
                || type == self->protocol.write_message))
     self->contents[type][0] = *content;
+  else if (is_request)
+    self->contents[type][0] = write_content;
   else if (shows (self, ELECTOR_FIELD_TERM))
     self->contents[type][0] = term_content;
   if (is_routine (self, type, twin) || (is_request && type == self->protocol.read_message))
@@ -405,17 +411,21 @@ add_messages (ElectorScript *self)
     }
 }
 
-/* The message by which Elector forwards a read takes a name that the program does not use. */
+/* Adds the message by which Elector forwards a read or a write, under a name that the program does not use. */
 static void
-add_read_message (ElectorScript *self)
+add_client_message (ElectorScript *self, const char *operation, guint *type)
 {
-  const char *name = find_message (self, "READ") < 0 ? "READ" : "CLIENT-READ";
+  static const char *const prefixes[] = { "", "CLIENT-", "FORWARDED-" };
 
-  if (!self->protocol.has_reads || find_message (self, name) >= 0
-      || self->protocol.messages.length == ELECTOR_MAX_MESSAGE_TYPES)
-    return;
-  self->protocol.read_message = self->protocol.messages.length;
-  elector_script_learn_message (self, name, NULL);
+  for (gsize i = 0; i < G_N_ELEMENTS (prefixes) && *type == 0; i++)
+    {
+      g_autofree char *name = g_strconcat (prefixes[i], operation, NULL);
+
+      if (find_message (self, name) >= 0 || self->protocol.messages.length == ELECTOR_MAX_MESSAGE_TYPES)
+        continue;
+      *type = self->protocol.messages.length;
+      elector_script_learn_message (self, name, NULL);
+    }
 }
 
 static void
@@ -487,6 +497,7 @@ get_persistent_fields (const ElectorConfig *config)
     fields =
         (fields & ~(1U << ELECTOR_FIELD_VOTE)) | (guint32) !inference->voting.is_lost_in_crash << ELECTOR_FIELD_VOTE;
   fields &= config->protocol->fields & ~(1U << ELECTOR_FIELD_COMMIT);
+  fields |= config->protocol->script->description.persists & 1U << ELECTOR_FIELD_X;
   if (config->protocol->read_replicas != NULL)
     fields |= ((1U << ELECTOR_MAX_VALUES) - 1) << ELECTOR_FIELD_VALUES;
   return fields;
@@ -554,6 +565,50 @@ expect_liveness (const ElectorScript *self)
     ELECTOR_PROMISE_ASSUMING,
     N_ ("An election is expected to achieve this while messages arrive in time, no link is cut and no node is paused."),
   };
+}
+
+/* Returns the tolerance that says the same as the guarantees of the base. A base that depends on a server has none. */
+ElectorTolerance
+elector_script_find_base_tolerance (const ElectorScript *self)
+{
+  switch ((int) self->protocol.promises[ELECTOR_PROPERTY_AVAILABILITY].kind)
+    {
+    case ELECTOR_PROMISE_ALL_UP:
+      return ELECTOR_TOLERANCE_NOTHING;
+    case ELECTOR_PROMISE_ASSUMING:
+      return ELECTOR_TOLERANCE_CRASHES;
+    case ELECTOR_PROMISE_MAJORITY:
+      return ELECTOR_TOLERANCE_PARTITIONS;
+    default:
+      return ELECTOR_TOLERANCE_UNDECLARED;
+    }
+}
+
+/* Reads must be linearizable under the faults that the program claims, by its declaration or by its base. */
+static void
+limit_reads (ElectorScript *self)
+{
+  ElectorPromise *promise = &self->protocol.promises[ELECTOR_PROPERTY_LINEARIZABLE];
+  gboolean has_base = self->base.protocol != NULL && !self->ignores_tolerance;
+
+  self->protocol.read_tolerance = has_base ? elector_script_find_base_tolerance (self) : self->protocol.tolerance;
+  if (promise->kind == ELECTOR_PROMISE_ALWAYS
+      && !elector_tolerance_covers (self->protocol.read_tolerance, ELECTOR_TOLERANCE_PARTITIONS))
+    promise->text = N_ ("The program must guarantee this under the faults that it claims to tolerate.");
+}
+
+/* Removes the properties that Elector could only pretend to check. A write that the program answers takes no position
+ * in the resource, so only a log can show that it is lost. */
+static void
+drop_guarantees (ElectorScript *self)
+{
+  ElectorPromise *promises = self->protocol.promises;
+
+  if (self->protocol.answers_writes && !shows (self, ELECTOR_FIELD_LOG_LENGTH))
+    promises[ELECTOR_PROPERTY_WRITES] = (ElectorPromise) { 0 };
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES && self->protocol.is_leaderless; i++)
+    if (i != ELECTOR_PROPERTY_LINEARIZABLE)
+      promises[i] = (ElectorPromise) { 0 };
 }
 
 /* Sets the guarantees that follow from the program's tolerance, and from the state that it reports. */
@@ -672,11 +727,18 @@ elector_script_show_fields (ElectorScript *self)
   if (shows (self, ELECTOR_FIELD_VALUES) && (fields >> ELECTOR_FIELD_VOTE & 1) == 0
       && self->protocol.read_replicas == NULL)
     self->protocol.values[0] = votes_value;
+  if (shows (self, ELECTOR_FIELD_X) && self->protocol.read_replicas == NULL)
+    self->protocol.values[ELECTOR_PROGRAM_VALUE_X] = x_value;
+
+  /* An assignment says itself whether there must be a leader. */
+  self->protocol.is_leaderless = self->description.is_leaderless && !self->inference.is_active;
   for (guint type = 0; type < self->protocol.messages.length; type++)
     describe_message (self, type);
   expect_guarantees (self);
   if (self->base.protocol != NULL)
     inherit_guarantees (self);
+  limit_reads (self);
+  drop_guarantees (self);
 }
 
 gboolean
@@ -781,6 +843,7 @@ elector_script_build_protocol (ElectorScript *self, const char *id, const char *
     .can_transfer = elector_script_handles (self, ELECTOR_INPUT_TRANSFER),
     .has_log = elector_script_handles (self, ELECTOR_INPUT_WRITE),
     .has_reads = elector_script_handles (self, ELECTOR_INPUT_READ),
+    .answers_writes = self->description.answers_writes,
     .handles_shutdown = elector_script_handles (self, ELECTOR_INPUT_SHUTDOWN),
     .loads_zxid = self->description.loads_zxid,
     .parameters = (const ElectorParameter *) (gpointer) self->description.parameters->data,
@@ -800,7 +863,10 @@ elector_script_build_protocol (ElectorScript *self, const char *id, const char *
   if (!find_base (self, error) || (self->base.protocol != NULL && !inherit_traits (self, error)))
     return FALSE;
   add_messages (self);
-  add_read_message (self);
+  if (self->protocol.answers_writes)
+    add_client_message (self, "WRITE", &self->protocol.write_message);
+  if (self->protocol.has_reads)
+    add_client_message (self, "READ", &self->protocol.read_message);
   add_timers (self);
   add_steps (self);
   elector_script_show_fields (self);

@@ -20,7 +20,7 @@
 /* A seed has 53 bits, so that it is exact in any JSON library. */
 #define SEED_SHIFT 11
 
-G_STATIC_ASSERT (sizeof (ElectorScriptKey) == 22 * sizeof (guint32));
+G_STATIC_ASSERT (sizeof (ElectorScriptKey) == 24 * sizeof (guint32));
 
 static guint
 hash_key (gconstpointer key)
@@ -141,8 +141,8 @@ make_key (ElectorScript *self, const ElectorScriptState *state, const ElectorInp
     key.which = (guint16) input->timer;
   else if (input->kind == ELECTOR_INPUT_TRANSFER)
     key.peer = input->target;
-  else if (input->kind == ELECTOR_INPUT_READ)
-    key.fields = input->read;
+  else if (input->kind == ELECTOR_INPUT_READ || input->kind == ELECTOR_INPUT_WRITE)
+    key.fields = input->operation;
   else if (input->kind == ELECTOR_INPUT_LOAD)
     key.fields = elector_script_encode_given (self, input->config, input->node);
   if (self->description.takes_seed && !self->description.is_stateful)
@@ -204,8 +204,8 @@ get_line_of_use (const ElectorReply *reply, const char *member)
 static gboolean
 appends_other_term (const ElectorScriptKey *key, const ElectorScriptNode *next)
 {
-  return key->kind == ELECTOR_INPUT_WRITE && next->log_length > key->node.log_length && next->term > 0
-         && next->log_term != next->term;
+  return key->kind == ELECTOR_INPUT_WRITE && key->node.role == ELECTOR_ROLE_LEADER
+         && next->log_length > key->node.log_length && next->term > 0 && next->log_term != next->term;
 }
 
 /* The Python host reports every log whose entries it can read, even an empty one. A node that takes a write or commits

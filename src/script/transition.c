@@ -6,6 +6,7 @@
 #include "core/deciding-values.h"
 #include "core/node-ids.h"
 #include "script/log-report.h"
+#include "script/responses.h"
 #include "script/script-private.h"
 
 #include <glib/gi18n-lib.h>
@@ -24,6 +25,7 @@ typedef struct
   ElectorScriptNode next;
   ElectorEffects effects;
   guint n_lines; /* the lines of the reply that have been added */
+  ElectorResponses responses;
 } Builder;
 
 /* Returns a number for a text that people read, shortened and on one line. */
@@ -160,6 +162,7 @@ add_log (Builder *self, gboolean is_new_term)
   if (is_new_term)
     self->next.next_indexes = 0; /* Each term's leader reports them anew. */
   elector_script_report_log (self->script, self->reply, &self->next, &self->effects);
+  elector_responses_add_deferral (&self->responses, &self->effects);
   elector_script_report_commit (self->reply, &self->next, &self->effects);
   if (!self->script->inference.is_active)
     elector_script_report_next_indexes (self->script, self->config, self->reply, &self->next, &self->effects);
@@ -215,37 +218,13 @@ add_stored_values (Builder *self)
       elector_effects_value (&self->effects, i, read_stored_value (self, after, &values[i]));
 }
 
-/* Without a log, a write is accepted at once, unless a Python program defers it. */
+/* A crash makes Elector forget an x that is not on the disk, so a restarted node reports its x in any case. */
 static void
-add_writes (Builder *self)
+add_value (Builder *self)
 {
-  const json_t *root = self->script->source != NULL ? self->reply->root : NULL;
-  json_int_t n_accepted = json_integer_value (json_object_get (root, "accept_deferred"));
-
-  if (self->key->kind == ELECTOR_INPUT_WRITE)
-    elector_effects_add (&self->effects, ELECTOR_RECORD_COMMIT,
-                         json_is_true (json_object_get (root, "defer")) ? ELECTOR_COMMIT_DEFERS : 0);
-  for (json_int_t i = 0; i < MIN (n_accepted, ELECTOR_REPLY_SENDS_MAX); i++)
-    elector_effects_add (&self->effects, ELECTOR_RECORD_COMMIT, ELECTOR_COMMIT_TAKES_OLDEST);
-}
-
-/* A response follows the changes of the step, because an answer may come from entries that the step has appended. */
-static void
-add_responses (Builder *self)
-{
-  const GArray *reads = self->reply->reads;
-
-  for (guint i = 0; reads != NULL && self->script->protocol.has_reads && i < reads->len; i++)
-    {
-      const ElectorReplyRead *response = &g_array_index (reads, ElectorReplyRead, i);
-
-      if (response->action == ELECTOR_READ_ANSWER_INDEX && response->argument > 0 && self->reply->runs == NULL)
-        elector_effects_fail (&self->effects,
-                              _ ("it answers read %u from its log, but the terms of that log are unknown; answer with "
-                                 "a value instead"),
-                              response->read);
-      elector_effects_read (&self->effects, response->action, response->read, response->argument);
-    }
+  if (self->reply->value != self->next.value || self->key->kind == ELECTOR_INPUT_RECOVER)
+    elector_effects_value (&self->effects, ELECTOR_PROGRAM_VALUE_X, self->reply->value);
+  self->next.value = self->reply->value;
 }
 
 /* Adds what has changed in the fields that are drawn. */
@@ -253,15 +232,19 @@ static void
 add_status (Builder *self)
 {
   const ElectorReply *reply = self->reply;
-  gboolean is_new_term = add_term (self);
+  gboolean is_new_term = FALSE;
 
+  elector_responses_add_before_step_down (&self->responses, &self->effects);
+  is_new_term = add_term (self);
   add_role (self, is_new_term);
   if (shows (self, ELECTOR_FIELD_VOTE))
     add_vote (self, is_new_term);
   if (shows (self, ELECTOR_FIELD_LOG_LENGTH))
     add_log (self, is_new_term);
   else
-    add_writes (self);
+    elector_responses_add_deferral (&self->responses, &self->effects);
+  if (elector_protocol_reports_x (&self->script->protocol))
+    add_value (self);
   if (self->script->protocol.read_replicas != NULL)
     add_stored_values (self);
   else if (self->script->protocol.values[0].id != NULL && reply->votes != self->next.votes)
@@ -337,10 +320,8 @@ add_effects (Builder *self, GError **error)
 
   add_lines (self, reply->sends->len > 0 ? g_array_index (reply->sends, ElectorReplySend, 0).line : 0);
   add_status (self);
-  if (reply->accepts && shows (self, ELECTOR_FIELD_LOG_LENGTH) && self->key->kind == ELECTOR_INPUT_WRITE
-      && self->next.role == ELECTOR_ROLE_LEADER)
-    elector_effects_commit (&self->effects, 0);
-  add_responses (self);
+  elector_responses_add (&self->responses, &self->effects);
+  self->next.n_deferred = self->responses.n_left;
   for (guint i = 0; i < reply->sends->len; i++)
     if (!add_send (self, &g_array_index (reply->sends, ElectorReplySend, i), error))
       return FALSE;
@@ -458,6 +439,8 @@ find_error (Builder *self)
       if (find_node (self, id) == ELECTOR_NO_NODE)
         problem.text = text = g_strdup_printf (_ ("nextIndex is set for %u, but no node has that id."), id);
     }
+  if (problem.text == NULL)
+    problem = elector_responses_find_error (&self->responses);
   if (problem.text == NULL && excess != NULL)
     problem = (ElectorReplyError) { .text = excess, .is_limit = TRUE };
   if (problem.text == NULL)
@@ -487,9 +470,11 @@ elector_transition_new (ElectorScript *script, const ElectorConfig *config, cons
                         const ElectorReply *reply, GError **error)
 {
   Builder builder = { .script = script, .config = config, .key = key, .reply = reply, .next = key->node };
-  ElectorRecord problem = find_error (&builder);
+  ElectorRecord problem;
   ElectorTransition *self = NULL;
 
+  elector_responses_init (&builder.responses, &script->protocol, config, key, reply);
+  problem = find_error (&builder);
   elector_effects_init (&builder.effects, config->n_nodes);
   if (check_limits (&builder, error) && (problem.kind == ELECTOR_RECORD_ERROR || add_reply (&builder, error))
       && finish (&builder, error))

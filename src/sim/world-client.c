@@ -6,6 +6,8 @@
 #include "core/stores.h"
 #include "sim/world-private.h"
 
+#include <glib/gi18n-lib.h>
+
 /* What a leader shows to a resource that fences. */
 static guint32
 get_token (const ElectorWorld *self, const ElectorWorldNode *node)
@@ -22,9 +24,19 @@ get_code (guint code, gboolean by_hand)
   return (guint16) (code | (by_hand ? ELECTOR_RECORD_BY_HAND : 0));
 }
 
+/* Only for an algorithm that answers writes. Borrowed until the next write. */
+static guint8 *
+get_flags (const ElectorWorld *self, guint32 number)
+{
+  g_assert (number >= 1 && number <= self->client.flags->len);
+  return &self->client.flags->data[number - 1];
+}
+
 static void
 refuse (ElectorWorld *self, ElectorNodeId node, guint32 number, gboolean by_hand, ElectorRefusal why, guint32 cause)
 {
+  if (self->client.flags != NULL)
+    *get_flags (self, number) |= ELECTOR_WRITE_HAS_RESPONSE;
   elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_REFUSE,
                                                .node = node,
                                                .code = get_code (why, by_hand),
@@ -36,16 +48,24 @@ refuse (ElectorWorld *self, ElectorNodeId node, guint32 number, gboolean by_hand
                                                .cause = cause });
 }
 
+/* Which of a leader's waiting writes are meant. */
+typedef enum
+{
+  PENDING_ALL,
+  PENDING_DEFERRED,
+  PENDING_UNTIL_COMMIT,
+} Pending;
+
 /* Takes out the oldest write that waits at the node at this position or before. Returns FALSE when there is none. */
 static gboolean
-take_pending (ElectorWorld *self, ElectorNodeId node, guint32 position, ElectorPendingWrite *write)
+take_pending (ElectorWorld *self, ElectorNodeId node, Pending which, guint32 position, ElectorPendingWrite *write)
 {
   GArray *pending = self->nodes[node - 1].pending;
 
   for (guint i = 0; pending != NULL && i < pending->len; i++)
     {
       *write = g_array_index (pending, ElectorPendingWrite, i);
-      if (write->position <= position)
+      if (write->position <= position && (which == PENDING_ALL || write->is_deferred == (which == PENDING_DEFERRED)))
         {
           g_array_remove_index (pending, i);
           return TRUE;
@@ -54,9 +74,24 @@ take_pending (ElectorWorld *self, ElectorNodeId node, guint32 position, ElectorP
   return FALSE;
 }
 
-/* A leader accepts a write: at a position of its log, or with position 0 by its own count. */
+/* Tells the client that a write has succeeded. before is the write whose place it takes in the resource, if any. */
 static void
-accept (ElectorWorld *self, ElectorNodeId id, guint32 position, guint32 number, gboolean by_hand, guint32 cause)
+accept (ElectorWorld *self, ElectorNodeId id, guint32 number, gboolean by_hand, ElectorWritten before, guint32 cause)
+{
+  elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_ACCEPT,
+                                               .node = id,
+                                               .peer = before.node,
+                                               .code = get_code (0, by_hand),
+                                               .a = number,
+                                               .b = before.number,
+                                               .c = self->nodes[id - 1].status.term,
+                                               .cause = cause });
+}
+
+/* A leader puts a write into the resource, and accepts it: at a position of its log, or with position 0 by its own
+ * count. */
+static void
+store (ElectorWorld *self, ElectorNodeId id, guint32 position, guint32 number, gboolean by_hand, guint32 cause)
 {
   ElectorWorldNode *node = &self->nodes[id - 1];
   ElectorClient *client = &self->client;
@@ -77,28 +112,32 @@ accept (ElectorWorld *self, ElectorNodeId id, guint32 position, guint32 number, 
   if (place->number != number && self->config.protocol->commit_rule != ELECTOR_COMMIT_IN_SYNC)
     before = *place;
   *place = (ElectorWritten) { number, id };
-  elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_ACCEPT,
-                                               .node = id,
-                                               .peer = before.node,
-                                               .code = get_code (0, by_hand),
-                                               .a = number,
-                                               .b = before.number,
-                                               .c = node->status.term,
-                                               .cause = cause });
+  accept (self, id, number, by_hand, before, cause);
 }
 
-/* A node that leads gets a write. What it does with a log is for its algorithm to say. */
+/* Whether a node that is up gets a write itself. */
+static gboolean
+takes_writes (const ElectorWorld *self, ElectorNodeId node)
+{
+  return self->config.protocol->answers_writes || elector_status_leads (&self->nodes[node - 1].status);
+}
+
+/* Such a node gets a write. What it does with a log is for its algorithm to say. */
 static void
 take (ElectorWorld *self, ElectorNodeId node, guint32 number, gboolean by_hand, guint32 cause)
 {
+  gboolean answers = self->config.protocol->answers_writes;
+  ElectorInput input = { .kind = ELECTOR_INPUT_WRITE, .node = node, .operation = answers ? number : 0 };
+
   if (!self->config.protocol->has_log)
     {
-      accept (self, node, 0, number, by_hand, cause);
+      store (self, node, 0, number, by_hand, cause);
       return;
     }
-  self->write = (ElectorPendingWrite) { .number = number, .node = node, .by_hand = by_hand };
-  elector_world_run_step (self, &(ElectorInput) { .kind = ELECTOR_INPUT_WRITE, .node = node }, cause);
-  if (self->write.number != 0 && self->error == NULL)
+  if (elector_status_leads (&self->nodes[node - 1].status))
+    self->write = (ElectorPendingWrite) { .number = number, .node = node, .by_hand = (guint8) by_hand };
+  elector_world_run_step (self, &input, cause);
+  if (self->write.number != 0 && self->error == NULL && !answers)
     refuse (self, node, number, by_hand, ELECTOR_REFUSAL_BUSY, cause);
   self->write = (ElectorPendingWrite) { 0 };
 }
@@ -109,6 +148,11 @@ elector_world_note_log (ElectorWorld *self, ElectorNodeId node, guint32 length)
 {
   if (self->write.number == 0 || self->write.node != node)
     return;
+  if (self->config.protocol->answers_writes)
+    {
+      *get_flags (self, self->write.number) |= ELECTOR_WRITE_WAS_APPENDED;
+      return;
+    }
   self->write.position = length;
   if (self->nodes[node - 1].pending == NULL)
     self->nodes[node - 1].pending = g_array_new (FALSE, FALSE, sizeof (ElectorPendingWrite));
@@ -128,27 +172,97 @@ elector_world_note_commit (ElectorWorld *self, ElectorNodeId node, guint32 posit
     position = self->write.position;
   if (position == 0)
     {
-      accept (self, node, 0, self->write.number, self->write.by_hand, cause);
+      store (self, node, 0, self->write.number, self->write.by_hand, cause);
       self->write.number = 0;
     }
   else
-    while (take_pending (self, node, position, &write))
-      accept (self, node, write.position, write.number, write.by_hand, cause);
+    while (take_pending (self, node, PENDING_UNTIL_COMMIT, position, &write))
+      store (self, node, write.position, write.number, write.by_hand, cause);
 }
 
-/* A deferred write gets its position at once, so that a later leader begins after it. */
-void
-elector_world_note_deferral (ElectorWorld *self, ElectorNodeId node, guint detail, guint32 cause)
+/* A deferred write without a log entry gets its position at once, so that a later leader begins after it. */
+static void
+defer (ElectorWorld *self, ElectorNodeId id)
+{
+  ElectorWorldNode *node = &self->nodes[id - 1];
+
+  if (self->write.number != 0)
+    {
+      self->write.lacks_entry = TRUE;
+      elector_world_note_log (self, id, ++node->n_seen);
+      g_array_set_size (self->client.written, MAX (self->client.written->len, node->n_seen));
+    }
+  g_assert (node->pending != NULL && node->pending->len > 0);
+  g_array_index (node->pending, ElectorPendingWrite, node->pending->len - 1).is_deferred = TRUE;
+}
+
+static void
+accept_deferred (ElectorWorld *self, ElectorNodeId node, guint32 cause)
 {
   ElectorPendingWrite write;
 
-  if (detail == ELECTOR_COMMIT_DEFERS)
+  if (!take_pending (self, node, PENDING_DEFERRED, G_MAXUINT32, &write))
+    return;
+  if (write.lacks_entry)
+    self->client.unlogged = write.number;
+  store (self, node, write.position, write.number, write.by_hand, cause);
+}
+
+/* A node that does not lead passes a write on to its leader. */
+static void
+forward (ElectorWorld *self, ElectorNodeId id, guint32 number, gboolean by_hand, guint32 cause)
+{
+  ElectorNodeId leader = self->nodes[id - 1].status.leader;
+
+  if (self->config.protocol->write_message == 0)
+    refuse (self, id, number, by_hand, ELECTOR_REFUSAL_NOT_ME, cause);
+  else if (leader == ELECTOR_NO_NODE)
+    refuse (self, id, number, by_hand, ELECTOR_REFUSAL_NO_LEADER, cause);
+  else
+    elector_world_send (self, &(ElectorMessage) { .type = (guint8) self->config.protocol->write_message,
+                                                  .flags = by_hand ? WRITE_BY_HAND : 0,
+                                                  .from = id,
+                                                  .to = leader,
+                                                  .values = { number } }, cause);
+}
+
+/* An algorithm that answers writes accepts or forwards one. Like a read, a write is forwarded only once. */
+static void
+respond (ElectorWorld *self, const ElectorRecord *effect)
+{
+  guint8 *flags = get_flags (self, effect->a);
+  gboolean by_hand = (*flags & ELECTOR_WRITE_IS_BY_HAND) != 0;
+
+  /* The client takes only the first response. */
+  if ((*flags & ELECTOR_WRITE_HAS_RESPONSE) != 0)
+    return;
+  if (effect->detail == ELECTOR_WRITE_ACCEPT)
     {
-      elector_world_note_log (self, node, ++self->nodes[node - 1].n_seen);
-      g_array_set_size (self->client.written, MAX (self->client.written->len, self->nodes[node - 1].n_seen));
+      *flags |= ELECTOR_WRITE_HAS_RESPONSE;
+      if ((*flags & ELECTOR_WRITE_WAS_APPENDED) == 0)
+        self->client.unlogged = effect->a;
+      accept (self, effect->node, effect->a, by_hand, (ElectorWritten) { 0 }, effect->cause);
     }
-  else if (take_pending (self, node, G_MAXUINT32, &write))
-    accept (self, node, write.position, write.number, write.by_hand, cause);
+  else if (elector_status_leads (&self->nodes[effect->node - 1].status))
+    refuse (self, effect->node, effect->a, by_hand, ELECTOR_REFUSAL_BUSY, effect->cause);
+  else if ((*flags & ELECTOR_WRITE_HAS_ARRIVED) != 0)
+    refuse (self, effect->node, effect->a, by_hand, ELECTOR_REFUSAL_NOT_ME, effect->cause);
+  else
+    forward (self, effect->node, effect->a, by_hand, effect->cause);
+}
+
+void
+elector_world_apply_write_effect (ElectorWorld *self, const ElectorRecord *effect)
+{
+  if (effect->detail == ELECTOR_WRITE_DEFER)
+    defer (self, effect->node);
+  else if (effect->detail == ELECTOR_WRITE_ACCEPT_DEFERRED)
+    accept_deferred (self, effect->node, effect->cause);
+  else if (effect->a == 0 || effect->a > self->client.n_writes)
+    elector_world_reject_response (self, effect,
+                                   g_strdup_printf (_("it accepts write %u, which the client has not sent"), effect->a));
+  else
+    respond (self, effect);
 }
 
 void
@@ -165,7 +279,7 @@ elector_world_note_role (ElectorWorld *self, ElectorNodeId id, ElectorRole role,
     }
   else
     {
-      while (take_pending (self, id, G_MAXUINT32, &write))
+      while (take_pending (self, id, PENDING_ALL, G_MAXUINT32, &write))
         refuse (self, id, write.number, write.by_hand, ELECTOR_REFUSAL_DEPOSED, cause);
       if (self->client.reads.waiting != NULL)
         elector_world_fail_reads (self, id, cause);
@@ -177,7 +291,16 @@ elector_world_receive_write (ElectorWorld *self, const ElectorMessage *message, 
 {
   gboolean by_hand = (message->flags & WRITE_BY_HAND) != 0;
 
-  if (elector_status_leads (&self->nodes[message->to - 1].status))
+  /* An algorithm that answers writes gets only the first copy of a duplicated one. */
+  if (self->config.protocol->answers_writes)
+    {
+      guint8 *flags = get_flags (self, message->values[0]);
+
+      if ((*flags & ELECTOR_WRITE_HAS_ARRIVED) != 0)
+        return;
+      *flags |= ELECTOR_WRITE_HAS_ARRIVED;
+    }
+  if (takes_writes (self, message->to))
     take (self, message->to, message->values[0], by_hand, cause);
   else
     refuse (self, message->to, message->values[0], by_hand, ELECTOR_REFUSAL_NOT_ME, cause);
@@ -215,20 +338,14 @@ write_by (ElectorWorld *self, ElectorNodeId id, gboolean by_hand)
                                                        .node = id,
                                                        .code = get_code (0, by_hand),
                                                        .a = number });
+  if (client->flags != NULL)
+    g_byte_array_append (client->flags, &(guint8) { by_hand ? ELECTOR_WRITE_IS_BY_HAND : 0 }, 1);
   if (!elector_status_is_up (&node->status))
     refuse (self, id, number, by_hand, ELECTOR_REFUSAL_DOWN, cause);
-  else if (elector_status_leads (&node->status))
+  else if (takes_writes (self, id))
     take (self, id, number, by_hand, cause);
-  else if (self->config.protocol->write_message == 0)
-    refuse (self, id, number, by_hand, ELECTOR_REFUSAL_NOT_ME, cause);
-  else if (node->status.leader == ELECTOR_NO_NODE)
-    refuse (self, id, number, by_hand, ELECTOR_REFUSAL_NO_LEADER, cause);
   else
-    elector_world_send (self, &(ElectorMessage) { .type = (guint8) self->config.protocol->write_message,
-                                                  .flags = by_hand ? WRITE_BY_HAND : 0,
-                                                  .from = id,
-                                                  .to = node->status.leader,
-                                                  .values = { number } }, cause);
+    forward (self, id, number, by_hand, cause);
 }
 
 /* Queues the client's next write or read, and returns the order of that event. */

@@ -12,6 +12,7 @@ void elector_world_run_step (ElectorWorld *self, ElectorInput *input, guint32 ca
 void elector_world_happen (ElectorWorld *self, ElectorRecordKind kind, ElectorInputKind input_kind,
                            ElectorNodeId node);
 void elector_world_stop (ElectorWorld *self, GError *error);
+void elector_world_reject_response (ElectorWorld *self, const ElectorRecord *effect, char *reason);
 void elector_world_crash (ElectorWorld *self, ElectorRecord *record);
 void elector_world_resume (ElectorWorld *self, ElectorRecord *record);
 void elector_world_wake_sooner (ElectorWorld *self, ElectorNodeId id);
@@ -38,7 +39,7 @@ void elector_world_receive_write (ElectorWorld *self, const ElectorMessage *mess
 void elector_world_note_role (ElectorWorld *self, ElectorNodeId id, ElectorRole role, guint32 cause);
 void elector_world_note_log (ElectorWorld *self, ElectorNodeId node, guint32 length);
 void elector_world_note_commit (ElectorWorld *self, ElectorNodeId node, guint32 position, guint32 cause);
-void elector_world_note_deferral (ElectorWorld *self, ElectorNodeId node, guint detail, guint32 cause);
+void elector_world_apply_write_effect (ElectorWorld *self, const ElectorRecord *effect);
 gboolean elector_world_apply_to_client (ElectorWorld *self, const ElectorFault *fault);
 ElectorNodeId elector_world_choose_node (const ElectorWorld *self, ElectorNodeId *turn);
 

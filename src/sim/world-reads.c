@@ -73,7 +73,7 @@ leads (const ElectorWorld *self, ElectorNodeId node)
 static ElectorRefusal
 explain_refusal (const ElectorWorld *self, const ElectorWaitingRead *read, ElectorNodeId node)
 {
-  if (leads (self, node))
+  if (leads (self, node) || self->config.protocol->is_leaderless)
     return ELECTOR_REFUSAL_BUSY;
   return read->node == node && read->has_reached_leader ? ELECTOR_REFUSAL_DEPOSED : ELECTOR_REFUSAL_NOT_ME;
 }
@@ -129,8 +129,8 @@ elector_world_apply_read_effect (ElectorWorld *self, const ElectorRecord *effect
     }
   if (effect->a == 0 || effect->a > self->client.reads.n_sent)
     {
-      elector_effects_fail (&self->effects, _ ("it responds to read %u, which the client has not sent"), effect->a);
-      elector_world_stop (self, elector_effects_take_error (&self->effects, &self->config, effect->node));
+      elector_world_reject_response (
+          self, effect, g_strdup_printf (_ ("it responds to read %u, which the client has not sent"), effect->a));
       return;
     }
   /* The client takes only the first response. */
@@ -142,6 +142,12 @@ elector_world_apply_read_effect (ElectorWorld *self, const ElectorRecord *effect
     forward (self, read, effect->cause);
   else if (effect->detail == ELECTOR_READ_REFUSE)
     refuse (self, read, effect->node, explain_refusal (self, read, effect->node), effect->cause);
+  else if (effect->detail == ELECTOR_READ_ANSWER_INDEX && self->client.unlogged != 0)
+    elector_world_reject_response (self, effect,
+                                   g_strdup_printf (_ ("it answers read %u from its log, but Elector cannot tell which "
+                                                       "entry holds write %u, because no leader appended that write "
+                                                       "when it arrived; answer with a value instead"),
+                                                    effect->a, self->client.unlogged));
   else
     answer (self, read, effect);
 }
@@ -172,7 +178,7 @@ give_to_node (ElectorWorld *self, ElectorWaitingRead read, guint32 cause)
   g_array_append_val (self->client.reads.waiting, read);
   if (elector_status_is_up (&self->nodes[read.node - 1].status))
     elector_world_run_step (
-        self, &(ElectorInput) { .kind = ELECTOR_INPUT_READ, .node = read.node, .read = read.number }, cause);
+        self, &(ElectorInput) { .kind = ELECTOR_INPUT_READ, .node = read.node, .operation = read.number }, cause);
   else
     refuse (self, find_waiting (self, read.number), read.node, ELECTOR_REFUSAL_DOWN, cause);
 }

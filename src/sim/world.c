@@ -71,6 +71,8 @@ elector_world_init (ElectorWorld *self, const ElectorConfig *config, const Elect
   self->connected_until = g_malloc0 (get_connections_size (config));
   elector_world_update_connections (self);
   self->client.written = g_array_new (FALSE, TRUE, sizeof (ElectorWritten));
+  if (config->protocol->answers_writes)
+    self->client.flags = g_byte_array_new ();
   self->held = g_array_new (FALSE, FALSE, sizeof (ElectorEvent));
   elector_effects_init_for (&self->effects, config);
   if (config->protocol->get_terse_messages != NULL)
@@ -108,6 +110,8 @@ elector_world_copy (ElectorWorld *self, const ElectorWorld *other)
   self->tails = g_memdup2 (other->tails, get_tails_size (other));
   self->connected_until = g_memdup2 (other->connected_until, get_connections_size (&other->config));
   self->client.written = g_array_copy (other->client.written);
+  if (other->client.flags != NULL)
+    self->client.flags = g_byte_array_append (g_byte_array_new (), other->client.flags->data, other->client.flags->len);
   for (guint i = 0; i < n; i++)
     if (other->nodes[i].pending != NULL)
       self->nodes[i].pending = other->nodes[i].pending->len > 0 ? g_array_copy (other->nodes[i].pending) : NULL;
@@ -131,7 +135,7 @@ elector_world_get_memory (const ElectorWorld *self)
   return sizeof *self + get_nodes_size (&self->config) + self->config.n_nodes * self->state_size + get_tails_size (self)
          + get_connections_size (&self->config) + self->network.n_cuts * sizeof (ElectorLink)
          + self->flights_capacity * (sizeof (ElectorFlight) + sizeof (ElectorTurn) + sizeof (ElectorEvent))
-         + self->client.written->len * sizeof (ElectorWritten);
+         + self->client.written->len * sizeof (ElectorWritten) + (self->client.flags != NULL ? self->client.flags->len : 0);
 }
 
 void
@@ -140,6 +144,7 @@ elector_world_clear (ElectorWorld *self)
   elector_network_clear (&self->network);
   elector_queue_clear (&self->queue);
   g_clear_pointer (&self->client.written, g_array_unref);
+  g_clear_pointer (&self->client.flags, g_byte_array_unref);
   for (guint i = 0; self->nodes != NULL && i < self->config.n_nodes; i++)
     g_clear_pointer (&self->nodes[i].pending, g_array_unref);
   g_clear_pointer (&self->client.reads.waiting, g_array_unref);
@@ -243,10 +248,10 @@ apply_effect (ElectorWorld *self, ElectorNodeId id, ElectorRecord *effect, guint
     case ELECTOR_RECORD_COMMIT:
       if (effect->a != 0)
         elector_world_emit (self, effect);
-      if (G_UNLIKELY (effect->detail != 0))
-        elector_world_note_deferral (self, id, effect->detail, cause);
-      else
-        elector_world_note_commit (self, id, effect->a, cause);
+      elector_world_note_commit (self, id, effect->a, cause);
+      return;
+    case ELECTOR_RECORD_ACCEPT:
+      elector_world_apply_write_effect (self, effect);
       return;
     case ELECTOR_RECORD_ANSWER:
       elector_world_apply_read_effect (self, effect);
@@ -283,6 +288,21 @@ elector_world_stop (ElectorWorld *self, GError *error)
   self->is_held = TRUE;
   self->n_faults = self->next_fault;
   g_clear_pointer (&self->agenda, g_array_unref);
+}
+
+/* Stops the world because of a response to the client that cannot be right. Takes ownership of reason. */
+void
+elector_world_reject_response (ElectorWorld *self, const ElectorRecord *effect, char *reason)
+{
+  g_autofree char *owned = reason;
+
+  if (self->error != NULL)
+    return;
+  if (effect->peer != 0)
+    elector_effects_fail (&self->effects, _("line %u: %s"), effect->peer, reason);
+  else
+    elector_effects_fail (&self->effects, "%s", reason);
+  elector_world_stop (self, elector_effects_take_error (&self->effects, &self->config, effect->node));
 }
 
 /* Handles a failed step. If a script has raised an error, its lines and remarks are recorded and only its node stops. */

@@ -18,6 +18,16 @@ typedef enum
   KEY,   /* the marked step, its evidence, and the last step */
 } Weight;
 
+/* A write or a read of the client. */
+typedef struct
+{
+  gboolean is_write;
+  guint32 number;
+  guint32 value;
+  const ElectorRunStep *request;
+  const ElectorRunStep *answer; /* NULL for a write that was not accepted */
+} ElectorOperationSteps;
+
 typedef struct
 {
   const ElectorSteps *steps;
@@ -29,6 +39,7 @@ typedef struct
   guint *numbers;             /* by step: its number in the account, or 0 */
   gboolean lacks_holder;      /* The violation is that no candidate holds a lock. */
   GPtrArray *silent_timeouts; /* the steps that show_silent_timeouts() has chosen */
+  GArray *operations;         /* of ElectorOperationSteps: those that conflict; empty for another kind of violation */
 } Teller;
 
 static inline gboolean
@@ -51,13 +62,19 @@ elector_run_step_changes_status (const ElectorRunStep *step)
 static inline gboolean
 elector_run_step_changes_data (const ElectorRunStep *step)
 {
-  return elector_run_step_changes_log (step) || step->after.commit > step->before.commit || step->has_accepted;
+  return elector_run_step_changes_log (step) || step->after.commit > step->before.commit || step->has_accepted
+         || step->has_answered || step->has_changed_x;
 }
 
 void elector_account_choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *breach);
 const ElectorRecord *elector_account_find_set_change (const Teller *self, const ElectorRunStep *step, guint value);
 gboolean elector_account_is_waiting_candidate (const Teller *self, guint node);
 const ElectorRunStep *elector_account_find_loss_of_timers (const Teller *self, ElectorNodeId node);
+
+/* account-conflict.c. The first function lists the operations of the run's first conflict, in the order in which they
+ * were sent. The second returns a sentence on one of them, once the steps have their numbers. */
+void elector_account_list_conflict (const ElectorSteps *steps, GArray *operations);
+char *elector_account_format_operation (const Teller *self, const ElectorOperationSteps *operation);
 
 /* account-lines.c. The array borrows each ElectorProgramLine that the step has run. rule is the one that the step
  * breaks, if any. */

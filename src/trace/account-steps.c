@@ -60,9 +60,23 @@ changes_sets (const Teller *self, const Step *step)
   return FALSE;
 }
 
+/* Whether a node answers one of the reads that conflict. */
+static gboolean
+is_reader (const Teller *self, ElectorNodeId node)
+{
+  for (guint i = 0; i < self->operations->len; i++)
+    {
+      const ElectorOperationSteps *operation = &g_array_index (self->operations, ElectorOperationSteps, i);
+
+      if (!operation->is_write && operation->answer->node == node)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* The messages of Raft matter through what they change. So do those of a lease, which polls. Those of other algorithms
  * are all that there is to see. Raft's safety does not depend on whom a follower follows, or on what it knows to be
- * committed. */
+ * committed, but its answer to a read may. */
 static gboolean
 has_news (const Teller *self, const Step *step)
 {
@@ -73,7 +87,8 @@ has_news (const Teller *self, const Step *step)
       && step->after.status.role == ELECTOR_ROLE_FOLLOWER && step->head.kind == ELECTOR_RECORD_DELIVER)
     return step->has_voted || elector_run_step_forgets_vote (step)
            || step->before.status.term != step->after.status.term
-           || (self->tells_logs && elector_run_step_changes_log (step));
+           || (self->tells_logs && elector_run_step_changes_log (step))
+           || (is_reader (self, step->node) && elector_run_step_changes_data (step));
   return elector_run_step_changes_status (step) || (self->tells_logs && elector_run_step_changes_data (step));
 }
 
@@ -777,6 +792,11 @@ elector_account_choose_steps (Teller *self, ElectorProperty property, const Elec
     add_last_receipts (self);
   for (guint node = 1; node <= self->config->n_nodes && self->is_raft; node++)
     add (self, elector_account_find_loss_of_timers (self, (ElectorNodeId) node), MAJOR);
+  for (guint i = 0; i < self->operations->len; i++)
+    {
+      add (self, g_array_index (self->operations, ElectorOperationSteps, i).request, KEY);
+      add (self, g_array_index (self->operations, ElectorOperationSteps, i).answer, KEY);
+    }
   add (self, breach->step, KEY);
   for (guint i = 0; breach->step != NULL && i < breach->evidence->len; i++)
     add (self, breach->evidence->pdata[i], KEY);

@@ -255,6 +255,27 @@ add_set_clauses (const Teller *self, const Step *step, GString *text)
     }
 }
 
+/* The numbers of writes matter if the client reads them, or if the program names them. */
+static void
+add_client_clauses (const Teller *self, const Step *step, GString *text)
+{
+  gboolean names_writes = self->operations->len > 0 || self->config->protocol->answers_writes;
+
+  if (step->has_accepted && !names_writes)
+    add_clause (text, "%s", _ ("acknowledges a write to the client"));
+  for (guint i = step->position; i < step->end; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->steps->trace, i);
+
+      if (step->has_changed_x && elector_steps_reports_x (self->steps, record))
+        add_clause (text, step->head.kind == ELECTOR_RECORD_RECOVER ? _ ("has x = %u") : _ ("sets x = %u"), record->a);
+      else if (record->kind == ELECTOR_RECORD_ACCEPT && names_writes)
+        add_clause (text, _ ("accepts write %u"), record->a);
+      else if (record->kind == ELECTOR_RECORD_ANSWER)
+        add_clause (text, _ ("answers read %u with x = %u"), record->a, record->b);
+    }
+}
+
 static void
 add_data_clauses (const Step *step, GString *text)
 {
@@ -267,8 +288,6 @@ add_data_clauses (const Step *step, GString *text)
     add_clause (text, _ ("extends its log to %s"), after);
   if (step->after.commit > step->before.commit)
     add_clause (text, _ ("commits up to index %u"), step->after.commit);
-  if (step->has_accepted)
-    add_clause (text, "%s", _ ("acknowledges a write to the client"));
 }
 
 /* Whether the account shows the arrival of a message. */
@@ -456,6 +475,7 @@ format_step (const Teller *self, const Step *step)
       reword (self, clauses);
       add_set_clauses (self, step, clauses);
       add_data_clauses (step, clauses);
+      add_client_clauses (self, step, clauses);
       if (sends_rejection (self, step))
         add_clause (clauses, "%s", _ ("rejects the request"));
       add_send_clauses (self, step, clauses);
@@ -495,6 +515,17 @@ add_final_sets (const Teller *self, ElectorNodeId node, GString *text)
       }
 }
 
+static void
+add_final_x (const Teller *self, ElectorNodeId node, GString *text)
+{
+  const ElectorNodeState *state = &elector_trace_get_end (self->steps->trace)->nodes[node - 1];
+  guint32 x = state->values[ELECTOR_PROGRAM_VALUE_X];
+
+  if (elector_protocol_reports_x (self->config->protocol) && x != ELECTOR_VALUE_UNKNOWN
+      && elector_status_is_alive (&state->status))
+    add_clause (text, "x = %u", x);
+}
+
 /* Returns the last step in which a node sent a message, or NULL. */
 static const Step *
 find_last_send (const Teller *self, ElectorNodeId node)
@@ -522,6 +553,8 @@ format_node (const Teller *self, ElectorNodeId node)
     add_clause (text, "%s", status->condition == ELECTOR_CONDITION_PAUSED ? _ ("paused") : _ ("down"));
   else if (status->role == ELECTOR_ROLE_LEADER)
     add_clause (text, "%s", _ ("leader"));
+  else if (self->config->protocol->is_leaderless)
+    add_clause (text, "%s", _ ("up"));
   else if (elector_config_is_controller (self->config, node) && status->leader != ELECTOR_NO_NODE)
     add_clause (text, _ ("has appointed node %s"), name_node (self, status->leader));
   else if (elector_config_is_controller (self->config, node))
@@ -540,6 +573,7 @@ format_node (const Teller *self, ElectorNodeId node)
     add_clause (text, _ ("log %s"), log);
   if (view->commit > 0)
     add_clause (text, _ ("committed up to index %u"), view->commit);
+  add_final_x (self, node, text);
   if (loss != NULL)
     add_clause (text,
                 loss->before.status.role == ELECTOR_ROLE_LEADER && loss->head.kind != ELECTOR_RECORD_RECOVER
@@ -632,6 +666,25 @@ add_steps (const Teller *self, ElectorAccount *account, const Step *marked)
     }
 }
 
+static void
+add_remark (ElectorAccount *account, char *text)
+{
+  ElectorAccountStep line = g_array_index (account->steps, ElectorAccountStep, account->steps->len - 1);
+
+  g_array_append_vals (account->steps,
+                       &(ElectorAccountStep) { .position = line.position, .time = line.time, .text = text }, 1);
+}
+
+static void
+add_conflict (const Teller *self, ElectorAccount *account)
+{
+  if (self->operations->len > 1)
+    add_remark (account, g_strdup (_ ("These operations conflict:")));
+  for (guint i = 0; i < self->operations->len; i++)
+    add_remark (account,
+                elector_account_format_operation (self, &g_array_index (self->operations, ElectorOperationSteps, i)));
+}
+
 ElectorAccount *
 elector_account_new (ElectorTrace *trace, const ElectorRunDetails *details, ElectorProperty property, gboolean is_raft)
 {
@@ -639,11 +692,16 @@ elector_account_new (ElectorTrace *trace, const ElectorRunDetails *details, Elec
   g_autofree guint8 *weights = g_new0 (guint8, steps->items->len);
   g_autofree guint *numbers = g_new0 (guint, steps->items->len);
   g_autoptr (GPtrArray) silent_timeouts = g_ptr_array_new ();
+  g_autoptr (GArray) operations = g_array_new (FALSE, FALSE, sizeof (ElectorOperationSteps));
   g_auto (ElectorRaftBreach) breach = { 0 };
   gboolean is_safety = property < ELECTOR_N_PROPERTIES && (ELECTOR_SAFETY_PROPERTIES >> property & 1) != 0;
   ElectorAccount *self = new_account ();
-  Teller teller = { steps, steps->config, is_raft, is_safety, TRUE, weights, numbers, FALSE, silent_timeouts };
+  Teller teller = {
+    steps, steps->config, is_raft, is_safety, TRUE, weights, numbers, FALSE, silent_timeouts, operations
+  };
 
+  if (property == ELECTOR_PROPERTY_LINEARIZABLE)
+    elector_account_list_conflict (steps, operations);
   if (is_raft)
     elector_raft_breach_find (&breach, steps, is_safety);
   teller.tells_logs = (property != ELECTOR_PROPERTY_TERM_LEADER && property != ELECTOR_PROPERTY_TERM_VOTE)
@@ -653,6 +711,7 @@ elector_account_new (ElectorTrace *trace, const ElectorRunDetails *details, Elec
   elector_account_choose_steps (&teller, property, &breach);
   self->rule = breach.rule;
   add_steps (&teller, self, breach.step);
+  add_conflict (&teller, self);
   self->has_logs = knows_logs (&teller);
   reword_heading (&teller, self);
   self->breach = g_steal_pointer (&breach.text);

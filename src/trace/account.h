@@ -13,7 +13,7 @@
 
 typedef struct
 {
-  guint number;   /* from 1; 0 for a line that stands for omitted steps */
+  guint number;   /* from 1; 0 for a remark, such as one that stands for omitted steps */
   guint position; /* of the event in the trace of the scenario */
   ElectorTime time;
   char *text;

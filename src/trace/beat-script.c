@@ -85,7 +85,8 @@ find_deeds (const ElectorBeats *beats)
         continue;
       if (record->kind == ELECTOR_RECORD_STEP)
         note_step (&self, record, i);
-      else if (record->kind == ELECTOR_RECORD_SEND && (self.protocol->quiet_messages >> record->detail & 1) == 0)
+      else if (record->kind == ELECTOR_RECORD_SEND && (self.protocol->quiet_messages >> record->detail & 1) == 0
+               && !elector_protocol_is_client_message (self.protocol, record->detail)) /* which has its own caption */
         note_send (&self, record);
       else if (record->kind == ELECTOR_RECORD_ERROR)
         self.error = record;

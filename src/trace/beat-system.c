@@ -232,9 +232,11 @@ choose_acceptance (const ElectorBeats *self, ElectorNodeId node)
     return ELECTOR_BEAT_ACCEPTS;
   if (elector_beats_commit_in_sync (self))
     return self->event.commits ? ELECTOR_BEAT_ACCEPTS_IN_SYNC : ELECTOR_BEAT_ACCEPTS_EARLY;
+  /* A program that answers writes may replicate them in messages of its own. */
   if (!self->event.commits)
-    return has_just_come ? ELECTOR_BEAT_ACCEPTS_ALONE : ELECTOR_BEAT_ACCEPTS;
-  if (is_commit_on_majority (&self->state.safety, node) && commits_own_write (&self->state.safety, node))
+    return has_just_come && !protocol->answers_writes ? ELECTOR_BEAT_ACCEPTS_ALONE : ELECTOR_BEAT_ACCEPTS;
+  if (elector_beats_leads (self, node) && is_commit_on_majority (&self->state.safety, node)
+      && commits_own_write (&self->state.safety, node))
     return ELECTOR_BEAT_ACCEPTS_SAFE;
   return ELECTOR_BEAT_ACCEPTS;
 }

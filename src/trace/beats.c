@@ -281,7 +281,8 @@ note_record (ElectorBeats *self, const ElectorRecord *record, guint position)
         g_array_append_val (self->sent, position);
       else if (elector_protocol_get_meaning (protocol, record->detail, (guint8) record->code) == ELECTOR_MEANING_NO)
         event->refuses = TRUE;
-      if (event->head->kind == ELECTOR_RECORD_WRITE && event->is_asked && !elector_beats_leads (self, record->node))
+      if (event->head->kind == ELECTOR_RECORD_WRITE && event->is_asked && record->detail != 0
+          && record->detail == protocol->write_message)
         elector_beats_tell_forwarding (self, ELECTOR_BEAT_PASSES_ON, record, position);
       break;
     case ELECTOR_RECORD_ERROR:

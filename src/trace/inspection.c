@@ -217,7 +217,7 @@ elector_inspection_format_value (const ElectorInspection *self, ElectorField fie
   if (field == ELECTOR_FIELD_COMMIT && value == 0)
     /* Translators: how many entries of a log are safe */
     return g_strdup (_("Unknown"));
-  if (field >= ELECTOR_FIELD_VALUES && config->protocol->values[field - ELECTOR_FIELD_VALUES].kind == ELECTOR_VALUE_NODES)
+  if (field >= ELECTOR_FIELD_VALUES && !is_node (config->protocol, field))
     return elector_config_format_value (config, &config->protocol->values[field - ELECTOR_FIELD_VALUES], value);
   if (!is_node (config->protocol, field))
     return g_strdup_printf ("%u", value);

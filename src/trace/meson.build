@@ -1,4 +1,5 @@
 trace_sources = files(
+  'account-conflict.c',
   'account-lines.c',
   'account-steps.c',
   'account.c',

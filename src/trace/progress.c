@@ -238,6 +238,15 @@ explain_uncommitted (const ElectorProgress *self, const ElectorSafety *safety, c
                           write->index);
 }
 
+/* A program that answers writes need not have a log. */
+static char *
+explain_unaccepted (const ElectorConfig *config, guint leader, ElectorStall *stall)
+{
+  *stall = ELECTOR_STALL_OTHER;
+  return g_strdup_printf (_ ("node %u leads, but no node accepts the client’s write"),
+                          elector_config_get_id (config, leader));
+}
+
 static char *
 explain_no_new_write (const ElectorProgress *self, const ElectorSafety *safety, const ElectorConfig *config,
                       ElectorStall *stall)
@@ -262,6 +271,8 @@ explain_no_new_write (const ElectorProgress *self, const ElectorSafety *safety, 
       return g_strdup (_ ("a majority of the nodes is live and connected, but none of them leads"));
     }
   *stall = writes->len == 0 ? ELECTOR_STALL_NO_APPEND : ELECTOR_STALL_OTHER;
+  if (safety->protocol->answers_writes && !self->is_task && writes->len == 0)
+    return explain_unaccepted (config, leader, stall);
   return g_strdup_printf (_ ("no new write is committed; node %u leads, but its log has no new write of term %u"),
                           elector_config_get_id (config, leader), safety->nodes[leader - 1].status.term);
 }
@@ -293,6 +304,8 @@ elector_progress_inspect (ElectorProgress *self, const ElectorSafety *safety, co
   write = find_write (safety, self->write);
   if (write != NULL)
     return is_overdue ? explain_uncommitted (self, safety, config, write, stall) : NULL;
+  if (safety->protocol->answers_writes && !self->is_task)
+    return explain_unaccepted (config, self->leader, stall);
   *stall = ELECTOR_STALL_NO_APPEND;
   return g_strdup_printf (_ ("node %u leads, but does not append a client’s write to its log"),
                           elector_config_get_id (config, self->leader));

@@ -759,7 +759,7 @@ check_log (Checker *self, const Step *step)
     check_follower_log (self, step);
   if (step->after.commit > step->before.commit && self->breach->step == NULL)
     check_commit (self, step);
-  else if (step->has_accepted && self->n_nodes > 1)
+  if (step->has_accepted_uncommitted && self->n_nodes > 1)
     mark (self, step, ELECTOR_RAFT_EARLY_RESPONSE, _ ("Node %u accepted a write that was not committed."),
           get_id (self, step->node));
 }

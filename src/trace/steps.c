@@ -69,6 +69,30 @@ read_message (const ElectorSteps *self, GHashTable *messages, ElectorRunStep *st
   step->source = elector_steps_find (self, find_original (self, messages, step->head.cause));
 }
 
+gboolean
+elector_steps_reports_x (const ElectorSteps *self, const ElectorRecord *record)
+{
+  return record->kind == ELECTOR_RECORD_VALUE && record->detail == ELECTOR_PROGRAM_VALUE_X
+         && elector_protocol_reports_x (self->config->protocol);
+}
+
+/* Call this after the ACCEPT has been folded. A write without an entry is uncommitted if it has only just arrived.
+ * Otherwise the program may have appended it where Elector cannot see that. */
+static gboolean
+is_uncommitted (ElectorSteps *self, const ElectorRunStep *step, const ElectorRecord *accept)
+{
+  const ElectorLoggedWrite *write = elector_logs_find_number (&self->final.logs, accept->a);
+
+  if (self->config->protocol->answers_writes && (self->config->protocol->fields >> ELECTOR_FIELD_LOG_LENGTH & 1) == 0)
+    return FALSE;
+  if (write != NULL && !self->final.logs.is_unknown)
+    return !elector_logs_has_committed (&self->final.logs, write);
+  return self->final.nodes[step->node - 1].commit <= step->before.commit
+         && (step->head.kind == ELECTOR_RECORD_WRITE
+             || (step->head.kind == ELECTOR_RECORD_DELIVER
+                 && elector_protocol_is_client_message (self->config->protocol, step->head.detail)));
+}
+
 static void
 fold_records (ElectorSteps *self, const ElectorRunDetails *details, ElectorRunStep *step)
 {
@@ -82,6 +106,9 @@ fold_records (ElectorSteps *self, const ElectorRunDetails *details, ElectorRunSt
       if (step->assignments == NULL)
         step->assignments = g_hash_table_lookup (details->assignments, GUINT_TO_POINTER (i));
       step->has_accepted |= record->kind == ELECTOR_RECORD_ACCEPT;
+      step->has_accepted_uncommitted |= record->kind == ELECTOR_RECORD_ACCEPT && is_uncommitted (self, step, record);
+      step->has_answered |= record->kind == ELECTOR_RECORD_ANSWER;
+      step->has_changed_x |= elector_steps_reports_x (self, record) && record->a != ELECTOR_VALUE_UNKNOWN;
       step->has_failed |= record->kind == ELECTOR_RECORD_ERROR;
       if (record->kind == ELECTOR_RECORD_SEND)
         {

@@ -43,10 +43,13 @@ typedef struct ElectorRunStep
 
   char **assignments; /* Borrowed from the details; or NULL. */
 
-  gboolean has_voted;    /* It has a VOTE record. */
-  gboolean clears_vote;  /* The node held a vote before, and holds none after. */
-  gboolean has_accepted; /* It has an ACCEPT record. */
-  gboolean has_failed;   /* It has an ERROR record. */
+  gboolean has_voted;                /* It has a VOTE record. */
+  gboolean clears_vote;              /* The node held a vote before, and holds none after. */
+  gboolean has_accepted;             /* It has an ACCEPT record. */
+  gboolean has_accepted_uncommitted; /* It accepts a write that is known not to be committed. */
+  gboolean has_answered;             /* It has an ANSWER record. */
+  gboolean has_changed_x;            /* A program reports another x than before. */
+  gboolean has_failed;               /* It has an ERROR record. */
   gboolean has_sent;
   gboolean has_sent_news; /* a message that is not routine */
 } ElectorRunStep;
@@ -78,6 +81,9 @@ elector_steps_get (const ElectorSteps *self, guint index)
 
 /* Whether the node handles a message of another node's algorithm. A forwarded write is the client's. */
 gboolean elector_steps_is_receipt (const ElectorSteps *self, const ElectorRunStep *step);
+
+/* Whether a record reports a program's x. */
+gboolean elector_steps_reports_x (const ElectorSteps *self, const ElectorRecord *record);
 
 /* Whether the step's message says no. */
 gboolean elector_steps_is_rejection (const ElectorSteps *self, const ElectorRunStep *step);

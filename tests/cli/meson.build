@@ -39,6 +39,7 @@ foreach name, tiers : {
   'points': ['ci'],
   'presets': ['ci', 'sanitized-release'],
   'product-times': ['ci', 'sanitized-release'],
+  'program-writes': ['quick', 'sanitized-release'],
   'reads': ['quick', 'sanitized-release'],
   'roles': ['ci'],
 }

@@ -302,7 +302,7 @@ class Python(ReadCase):
                                 ('self.answer_read(None, value=0)', 'the number that `client_read` gets'),
                                 ('self.answer_read(read, index=1)', 'the terms of that log are unknown'),
                                 ('self.log = [(1, "a"), "b"]; self.answer_read(read, index=1)', 'log are unknown'),
-                                ('self.answer_read(5, value=0)', 'read 5, which the client has not sent')):
+                                ('self.answer_read(5, value=0)', 'line 14: it responds to read 5, which the')):
             status, output, errors = call('run', *to_arguments(self.write(response), '1s read 1'))
             self.assertNotEqual(status, 0)
             self.assertIn(words, (output + errors).decode())

@@ -1073,7 +1073,7 @@ test_messages (void)
 static ElectorInput
 client_read (guint32 number)
 {
-  return (ElectorInput) { .kind = ELECTOR_INPUT_READ, .read = number };
+  return (ElectorInput) { .kind = ELECTOR_INPUT_READ, .operation = number };
 }
 
 static ElectorInput

@@ -34,10 +34,18 @@ def _find_routine_messages(evaluation: Evaluation) -> list[str]:
     return list(dict.fromkeys(messages))
 
 
+def _read_switch(evaluation: Evaluation, name: str) -> bool:
+    value = evaluation.namespace.get(name, False)
+    if not isinstance(value, bool):
+        raise Problem(f'`{name}` is True or False, not {show(value)}.', evaluation.index.line_of_definition(name))
+    return value
+
+
 def describe(program: Program) -> dict[str, Any]:
     evaluation = program.evaluate()
     node_class = evaluation.node_class
     own, on_disk = node_class.own_attributes, node_class.disk_attributes - {'votes'}
+    shown = {**_SHOWN, 'value': 'value'} if node_class.answers_client else _SHOWN
     description = {
         'type': 'hello',
         'version': VERSION,
@@ -46,8 +54,8 @@ def describe(program: Program) -> dict[str, Any]:
         'timers': node_class.timers + [slot for slots in node_class.slot_names.values() for slot in slots],
         'events': [event for event in ('election', 'write', 'transfer', 'shutdown')
                    if EVENT_METHODS[event][0] in node_class.methods] + ['read'] * node_class.has_reads,
-        'shows': [name for name, attribute in _SHOWN.items() if attribute in own or attribute in on_disk],
-        'persists': [name for name, attribute in _SHOWN.items() if attribute in on_disk],
+        'shows': [name for name, attribute in shown.items() if attribute in own or attribute in on_disk],
+        'persists': [name for name, attribute in shown.items() if attribute in on_disk],
         'loads': [name for name in ('log', 'zxid') if name in own or name in on_disk],
         'parameters': [{
             'name': parameter.name,
@@ -74,10 +82,10 @@ def describe(program: Program) -> dict[str, Any]:
         # No value is an error here, because a saved run must still play; see script/declarations.c.
         tolerates = evaluation.namespace['TOLERATES']
         description['tolerates'] = tolerates if type(tolerates) is str and tolerates.isalpha() else ''
-    ordered_links = evaluation.namespace.get('ORDERED_LINKS', False)
-    if not isinstance(ordered_links, bool):
-        raise Problem(f'`ORDERED_LINKS` is True or False, not {show(ordered_links)}.',
-                      evaluation.index.line_of_definition('ORDERED_LINKS'))
-    if ordered_links:
+    if _read_switch(evaluation, 'ORDERED_LINKS'):
         description['ordered_links'] = True
+    if node_class.answers_writes:
+        description['answers_writes'] = True
+    if node_class.answers_client and _read_switch(evaluation, 'LEADERLESS'):
+        description['leaderless'] = True
     return description

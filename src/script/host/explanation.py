@@ -86,6 +86,8 @@ def _explain_name(name: str, frame: FrameType, index: SourceIndex) -> str:
 def _explain_attribute(name: str, node: NodeApi, index: SourceIndex) -> str:
     if name in ('answer_read', 'refuse_read'):
         return f'`self.{name}` exists only beside the method that gets the reads. Add `def client_read(self, read)`.'
+    if name == 'accept_write':
+        return '`self.accept_write` needs the value of a write. Write `def client_write(self, value)`.'
     if _is_on_disk(name, node, index):
         return f'`self.{name}` does not exist. There is `self.disk.{name}`.'
     if any(use.attr == name and type(use.ctx) is ast.Store for use in index.nodes('Attribute')):

@@ -25,9 +25,9 @@ if TYPE_CHECKING:
 _ID_MAX = 999_999  # This is ELECTOR_MAX_ID.
 _SENDS_MAX = 3000  # ELECTOR_REPLY_SENDS_MAX
 _TIMER_CALLS_MAX = 500  # ELECTOR_REPLY_TIMERS_MAX
-_RESPONSES_MAX = 3000  # ELECTOR_REPLY_READS_MAX
+_RESPONSES_MAX = 3000  # ELECTOR_REPLY_RESPONSES_MAX
 _VALUE_MAX = 10_000_000  # ELECTOR_REPLY_TERM_MAX
-_READ_MAX = 2**31 - 1
+_OPERATION_MAX = 2**31 - 1
 _TIMES_MAX = 10_000  # This is ELECTOR_REPLY_TIMES_MAX.
 
 
@@ -66,7 +66,7 @@ class Step:
         self.disk: Disk | PartialDisk = Disk()
         self.sends: list[dict[str, Any]] = []
         self.timers: list[dict[str, Any]] = []
-        self.writes: dict[str, int] = {}
+        self.writes: dict[str, Any] = {}
         self.responses: list[dict[str, int]] = []
         self.gets_reads = True
         self.slots = TimerSlots(evaluation.node_class.slot_names)
@@ -124,12 +124,18 @@ class Step:
             # Only the last call for each timer has an effect.
             self.timers = list({timer['name']: timer for timer in self.timers}.values())
 
-    def respond(self, read: Any, answer: dict[str, int]) -> None:
-        if type(read) is not int or not 1 <= read <= _READ_MAX:
-            raise Problem(f'A read is the number that `client_read` gets, not {show(read)}.')
-        self.responses.append({'read': read, **answer})
+    def respond(self, kind: str, operation: Any, response: dict[str, int]) -> None:
+        """kind is 'read' or 'write'."""
+        if type(operation) is not int or not 1 <= operation <= _OPERATION_MAX:
+            raise Problem(f'A {kind} is the number that `client_{kind}` gets, not {show(operation)}.')
+        self.responses.append({kind: operation, **response, 'line': self.calling_line()})
         if len(self.responses) > _RESPONSES_MAX:
-            raise Limit(f'One step can answer or refuse at most {_RESPONSES_MAX:,} reads.')
+            raise Limit(f'One step can respond to at most {_RESPONSES_MAX:,} reads and writes.')
+
+    def check_deferral(self, name: str) -> None:
+        if self.evaluation.node_class.answers_writes:
+            raise Problem(f'`self.{name}` is for a `client_write` without a parameter. Keep the value, and call '
+                          '`self.accept_write(value)` once the write has succeeded.')
 
     def find_method(self, node: object, method: Any, caller: str) -> str:
         if getattr(method, '__self__', None) is node:
@@ -298,11 +304,14 @@ class NodeApi:
         return method
 
     def defer_write(self) -> None:
+        _step.check_deferral('defer_write')
         _step.writes['defer'] = True
 
     def accept_deferred_write(self) -> None:
-        _step.writes['accept_deferred'] = _step.writes.get('accept_deferred', 0) + 1
-        if _step.writes['accept_deferred'] > _SENDS_MAX:
+        _step.check_deferral('accept_deferred_write')
+        calls = _step.writes.setdefault('accept_deferred', [])
+        calls.append([_step.calling_line(), getattr(self, 'leader', None) == _step.id])
+        if len(calls) > _SENDS_MAX:
             raise Limit(f'One step can accept at most {_SENDS_MAX:,} writes.')
 
     def cancel(self, method: Any, *arguments: Any, **keywords: Any) -> None:
@@ -325,8 +334,8 @@ class _Default:
         return self._getter()
 
 
-class ReadApi:
-    """A further base class of a node that has client_read. Any other program may use these names for itself."""
+class ClientApi:
+    """A further base class of a node that answers reads or writes. Any other program may use these names for itself."""
 
     gets_reads = _Default(lambda: _step.gets_reads)
 
@@ -336,7 +345,12 @@ class ReadApi:
         (name, number), = answer.items()
         if type(number) is not int or not 0 <= number <= _VALUE_MAX:
             raise Problem(f'`{name}` must be a whole number from 0 to {_VALUE_MAX:,}, not {show(number)}.')
-        _step.respond(read, answer)
+        _step.respond('read', read, answer)
 
     def refuse_read(self, read: Any) -> None:
-        _step.respond(read, {})
+        _step.respond('read', read, {})
+
+    def accept_write(self, value: Any) -> None:
+        if not _step.evaluation.node_class.answers_writes:
+            raise Problem('`self.accept_write` needs the value of a write. Write `def client_write(self, value)`.')
+        _step.respond('write', value, {'accept': True})

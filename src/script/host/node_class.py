@@ -148,10 +148,10 @@ class NodeClass:
             if method.member not in self.method_names or name == method.function_name:
                 self.method_names[method.member] = name
 
+        self.has_reads = self._takes_operation('client_read')
+        self.answers_writes = self._takes_operation('client_write')
+        self.answers_client = self.has_reads or self.answers_writes
         self._check(index)
-        # Older programs may have a helper of this name, so only this form is the method for a read.
-        reader = self.methods.get('client_read')
-        self.has_reads = reader is not None and len(reader.required) == 1 and reader.accepts(1)
         self.handlers = self._find_handlers(index)
         self.timers = self._find_timers(index)
         self.slot_names = share_out(self._find_timers_with_arguments(index), _TIMERS_MAX - len(self.timers))
@@ -159,6 +159,12 @@ class NodeClass:
         self._handlers_by_spelling: dict[str, Handler] = {}
         self._handlers_by_id: dict[str, Handler] = {}
         self._assign_ids(message_ids, index)
+
+    def _takes_operation(self, name: str) -> bool:
+        """Only a method with one required parameter gets a read or a value. In any other form, client_read is a helper,
+        and client_write leaves the answer to Elector."""
+        method = self.methods.get(name)
+        return method is not None and len(method.required) == 1 and method.accepts(1)
 
     def _assign_ids(self, ids: object, index: SourceIndex) -> None:
         """Applies MESSAGE_IDS, which gives a message like "RequestVote" its id in scenarios, faults and JSON."""
@@ -188,7 +194,7 @@ class NodeClass:
             raise Problem('`self.leader` holds the id of the leader. Rename this method.', self.methods['leader'].line)
         if self.members.get('__slots__'):
             raise Problem('`Node` cannot have `__slots__`. Remove this line.', index.line_of_definition('__slots__'))
-        if 'start' not in self.methods and 'start_election' not in self.methods:
+        if 'start' not in self.methods and 'start_election' not in self.methods and not self.answers_client:
             similar = 'on_start' if 'on_start' in self.methods else closest('start', self.methods)
             cure = f'Rename `{similar}` to `start`.' if similar else 'Add `def start(self):`, which is called at boot.'
             raise Problem(f'`Node` has no method `start`. {cure}', index.line_of_definition(similar or 'Node'))
@@ -201,6 +207,8 @@ class NodeClass:
                                   unused.line)
         for name, arguments in (('__init__', ()), *EVENT_METHODS.values()):
             method = self.methods.get(name)
+            if name == 'client_write' and method is not None and method.required:
+                arguments = ('value',)
             if method is not None and not method.accepts(len(arguments)):
                 hint = ' `self.id` and `self.peers` are already set.' if name == '__init__' else ''
                 raise Problem(f'Elector calls `{name}` with other arguments. '

@@ -13,7 +13,7 @@ from hidden_state import HiddenIterator, Watch
 from import_uses import computes_timeouts, find_optional_imports, find_uses, replace_uniform_timeouts
 from instrument import instrument
 from libraries import ALLOWED, Importer, ModuleClass
-from node_api import NodeApi, ReadApi
+from node_api import ClientApi, NodeApi
 from node_class import NodeClass, find_class
 from parameters import DurationFlow, find_parameters
 from plain_data import Definitions
@@ -58,7 +58,7 @@ class Evaluation(Module):
         self.definitions: Definitions = Definitions(self.namespace, program.code)
         self.definitions.method_names = self.node_class.method_names
         metaclass: Any = type(user_class)
-        apis = (ReadApi, NodeApi) if self.node_class.has_reads else (NodeApi,)
+        apis = (ClientApi, NodeApi) if self.node_class.answers_client else (NodeApi,)
         self.cls: Any = metaclass('Node', (user_class, *apis), {'__module__': MODULE_NAME})
         for name in sorted(getattr(self.cls, '__abstractmethods__', ())):
             raise Problem(f'`{name}` is abstract. Define it in `Node`.', self.index.line_of_definition(name))

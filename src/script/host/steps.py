@@ -42,6 +42,8 @@ def _dispatch(node: Any, event: dict[str, Any], evaluation: Evaluation) -> objec
         name, arguments, fields = node_api.take_timer(node, event['name'])
     elif kind == 'read':
         name, arguments = 'client_read', [event['read']]
+    elif kind == 'write' and 'value' in event:
+        name, arguments = 'client_write', [event['value']]
     else:
         name = 'start' if kind == 'recover' and 'recover' not in methods else EVENT_METHODS[kind][0]
         arguments = [event['to']] if kind == 'transfer' else []
@@ -118,6 +120,22 @@ def _add_shown_values(reply: dict[str, Any], node: object, step: node_api.Step, 
         reply['votes'] = len(votes)
     elif (count := to_count(votes)) is not None:
         reply['votes'] = count
+
+
+def _add_responses(reply: dict[str, Any], step: node_api.Step, event: dict[str, Any], result: object) -> None:
+    if result is True and event['kind'] == 'write':
+        reply['accept'] = True
+    if result is False and event['kind'] == 'read':
+        step.responses.append({'read': event['read'], 'forward': True})
+    if result is False and 'value' in event:
+        step.responses.append({'write': event['value'], 'forward': True})
+    if step.responses:
+        reply['responses'] = step.responses
+    if step.evaluation.node_class.answers_client:
+        value = getattr(step.node, 'value', None)
+        if value is None or callable(value):
+            value = vars(step.disk).get('value')
+        reply['value'] = 0 if value is None else to_count(value)
 
 
 class Stepper:
@@ -217,12 +235,7 @@ class Stepper:
             reply['state'][timer_slots.KEY] = step.slots.calls
         if event['kind'] == 'load':
             reply.update(state={given_state.PENDING: event}, send=[], timers=[])
-        if result is True and event['kind'] == 'write':
-            reply['accept'] = True
-        if result is False and event['kind'] == 'read':
-            step.responses.append({'read': event['read'], 'forward': True})
-        if step.responses:
-            reply['responses'] = step.responses
+        _add_responses(reply, step, event, result)
         _add_shown_values(reply, node, step, 'skips_placeholder' in request,
                           evaluation.node_class.disk_attributes if 'prefers_disk' in request else ())
         return reply

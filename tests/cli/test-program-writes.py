@@ -1,0 +1,219 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The writes that a Python program answers or defers, its x, and LEADERLESS."""
+
+import shlex
+import sys
+import tempfile
+from pathlib import Path
+
+import command
+from command import Case, call, main
+
+# Node 1 leads. Each node prints the writes that it gets, and then runs BODY.
+ANSWERING = '''
+class Node:
+    def start(self):
+        self.leader = 1
+
+    def client_write(self, value):
+        print("got", value)
+        BODY
+
+    def on_put(self, sender, value):
+        self.accept_write(value)
+        self.accept_write(value)
+
+    def client_read(self, read):
+        self.answer_read(read, value=0)
+'''
+
+# A single node commits each write at once, and runs LATER after 1 s.
+DEFERRING = '''
+class Node:
+    term, commit_index = 1, 0
+
+    def start(self):
+        self.leader, self.log = self.id, []
+
+    def client_write(self):
+        self.log.append(self.term)
+        self.commit_index = len(self.log)
+        self.defer_write()
+        self.after(1, self.later)
+
+    def later(self):
+        LATER
+'''
+
+GOSSIP = '''
+LEADERLESS = True
+
+
+class Node:
+    def client_write(self, value):
+        self.disk.value = value
+        self.accept_write(value)
+        self.broadcast("SET", value=value)
+
+    def on_set(self, sender, value):
+        self.disk.value = value
+'''
+
+
+class WriteCase(Case):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.path = Path(folder.name, 'mine.py')
+
+    def to_arguments(self, source, faults, options):
+        self.path.write_text(source, encoding='utf-8')
+        return [str(self.path), *shlex.split(options), *(f'--fault={it}' for it in faults.split('; ') if it)]
+
+    def play(self, source, faults, options='-n 3 -u 5s --no-outlook'):
+        """Returns the responses to writes, as tuples of the write, the node, and 'accept' or the reason of a refusal."""
+        output = call('run', '--format=json', *self.to_arguments(source, faults, options))[1]
+        *self.records, self.summary = command.parse(output)
+        self.properties = {it['name']: it['verdict'] for it in self.summary['properties']}
+        return [(it['write'], it['node'], it.get('why', 'accept')) for it in self.select('accept', 'refuse')]
+
+    def select(self, *kinds):
+        return [record for record in self.records if record['kind'] in kinds]
+
+    def print_run(self, source, faults, options='-n 3 -u 5s --no-outlook'):
+        status, output, errors = call('run', *self.to_arguments(source, faults, options))
+        return status, (output + errors).decode()
+
+
+class Answering(WriteCase):
+    def answer(self, body, faults):
+        responses = self.play(ANSWERING.replace('BODY', body), faults)
+        return responses, [(it['node'], it['text']) for it in self.select('remark')]
+
+    def test_a_follower_accepts(self):
+        self.assertEqual(self.answer('self.accept_write(value)', '1s write 2'), ([(1, 2, 'accept')], [(2, 'got 1')]))
+
+    def test_only_the_program_answers(self):
+        for body in 'pass', 'return True':
+            self.assertEqual(self.answer(body, '1s write 1; 2s crash 1')[0], [])
+
+    def test_another_node_accepts_once(self):
+        self.assertEqual(self.answer('self.send(3, "PUT", value=value)', '1s write 1; 1.001s crash 1')[0],
+                         [(1, 3, 'accept')])
+        self.play(ANSWERING.replace('BODY', 'self.send(3, "PUT", value=value)'), '', '-n 3 -u 2s')
+        self.assertEqual(self.summary['outlook']['state'], 'working')
+
+    def test_a_forwarded_write_arrives_once(self):
+        self.assertEqual(self.answer('return self.id == 1 and self.accept_write(value)', '0s duplicate 100%; 1s write 2'),
+                         ([(1, 1, 'accept')], [(2, 'got 1'), (1, 'got 1')]))
+
+    def test_false_refuses(self):
+        self.assertEqual(self.answer('return False', '1s write 1; 2s write 2')[0], [(1, 1, 'busy'), (2, 1, 'busy')])
+        self.assertEqual(self.answer('self.leader = self.next; return False', '1s write 2')[0], [(1, 3, 'not-me')])
+        self.assertEqual(self.answer('self.leader = None; return False', '1s write 2')[0], [(1, 2, 'no-leader')])
+
+    def test_without_a_log_no_loss_is_ruled_out(self):
+        self.answer('self.accept_write(value)', '1s write 1')
+        self.assertNotIn('writes', self.properties)
+        self.assertIsNone(self.summary['writes']['lost'])
+
+    def test_captions(self):
+        source = ANSWERING.replace('BODY', 'return self.id == 1 and self.accept_write(value)')
+        lines = self.print_run(source, '1s write 2', '-n 3 -u 2s --beats --set=delay=10ms')[1].splitlines()
+        self.assertEqual([line[10:] for line in lines if line.startswith('0:01')],
+                         ['Node 2 forwards the write to node 1.', 'Node 1 accepts a write.'])
+
+    def test_mistakes(self):
+        for body, words in (('self.accept_write(7)', 'line 8: it accepts write 7, which the client has not sent'),
+                            ('self.accept_write("a")', 'A write is the number that `client_write` gets'),
+                            ('self.defer_write()', 'call `self.accept_write(value)`')):
+            status, text = self.print_run(ANSWERING.replace('BODY', body), '1s write 1')
+            self.assertNotEqual(status, 0)
+            self.assertIn(words, text)
+
+    def test_an_entry_of_a_later_step_is_not_taken_for_the_write(self):
+        source = ANSWERING.replace('BODY', 'self.send(1, "PUT", value=value)').replace('value=0', 'index=1')
+        source = source.replace('self.leader = 1', 'self.leader, self.term, self.log = 1, 1, []')
+        source = source.replace('self.accept_write(value)', 'self.log.append(1)', 1)
+        self.assertIn('cannot tell which entry holds write 1', self.print_run(source, '1s write 1; 2s read 1')[1])
+        self.play(source, '1s write 1')
+        self.assertNotIn('writes', self.properties)
+
+    def test_the_model_checker_sends_no_writes(self):
+        arguments = self.to_arguments(ANSWERING.replace('BODY', 'raise ValueError'), '', '')
+        status, output, _ = call('check', *arguments)
+        self.assertEqual(status, 0)
+        self.assertIn(b'sends no writes to a program that answers them itself', output)
+        self.assert_refused('check', *arguments, '--writes=1', words=['sends no writes'])
+
+    def test_the_names_mean_nothing_in_another_program(self):
+        source = ('LEADERLESS = "yes"\n' + ANSWERING.replace('(self, value)', '(self, value="noop")')
+                  .replace('(self, read)', '(self)').replace('BODY', 'self.value = self.accept_write = 7'))
+        self.assertEqual(self.play(source, '1s write 1; 2s write 2'), [(1, 1, 'accept'), (2, 2, 'not-me')])
+        self.assertEqual(([it['text'] for it in self.select('remark')], self.select('value')), (['got noop'], []))
+        self.assertIn('agreement', self.properties)
+
+
+class Deferring(WriteCase):
+    def defer(self, later):
+        return self.play(DEFERRING.replace('LATER', later), '1s write 1', '-n 1 -u 5s --no-outlook')
+
+    def test_a_commit_does_not_accept_a_deferred_write(self):
+        self.assertEqual(self.defer('pass'), [])
+        self.assertEqual(self.defer('self.accept_deferred_write()'), [(1, 1, 'accept')])
+        self.assertEqual([it['time_us'] for it in self.select('accept')], [2_000_000])
+
+    def test_the_order_within_a_step_counts(self):
+        self.assertEqual(self.defer('self.accept_deferred_write(); self.leader = None'), [(1, 1, 'accept')])
+        self.assertEqual(self.select('error'), [])
+        self.assertEqual(self.defer('self.leader = None; self.accept_deferred_write()'), [(1, 1, 'deposed')])
+        self.assertEqual([it['line'] for it in self.select('error')], [15])
+
+    def test_one_write_is_accepted_once(self):
+        self.defer('self.accept_deferred_write(); self.accept_deferred_write()')
+        self.assertIn('none is waiting', self.select('error')[0]['text'])
+
+    def test_the_model_checker_waits_too(self):
+        """Both nodes lead, and put their writes at the same position."""
+        for later, status in ('pass', 0), ('self.accept_deferred_write()', 1):
+            arguments = self.to_arguments(DEFERRING.replace('LATER', later), '', '-n 2 -p writes --writes=2 --crashes=0')
+            got, output, errors = call('check', *arguments)
+            self.assertEqual(got, status, output + errors)
+            self.assertEqual(b'lost' in output.splitlines()[1], True)
+
+
+class Leaderless(WriteCase):
+    def test_copies_diverge(self):
+        self.play(GOSSIP, '1s write 1; 1s write 2; 2s crash 1 for 1s', '-n 2 -u 60s')
+        self.assertEqual({it['node']: it['value'] for it in self.select('value')}, {1: 2, 2: 1})
+        self.assertEqual((self.properties, self.select('verdict')), ({}, []))
+        self.assertEqual(self.summary.keys() & {'outlook', 'outages'}, set())
+        self.assertEqual(self.summary['not_checked'], [])
+
+    def test_the_summary_does_not_miss_a_leader(self):
+        status, text = self.print_run(GOSSIP, '1s write 1', '-u 60s')
+        self.assertEqual((status, [line[10:] for line in text.splitlines() if 'leader' in line.lower()]),
+                         (0, ['This program has no leader']))
+
+    def test_a_value_of_another_form_is_unknown(self):
+        self.play(GOSSIP.replace('disk.value = value', 'value = (1, value)'), '1s write 1')
+        self.assertEqual([it['value'] for it in self.select('value') if it['time_us'] > 0], [None] * 3)
+
+    def test_refusals(self):
+        self.assert_refused('check', *self.to_arguments(GOSSIP, '', ''), words=['elects no leader'])
+        self.assert_refused('fuzz', *self.to_arguments('BASED_ON = "bully"' + GOSSIP, '', ''),
+                            words=['mine.py:2: LEADERLESS is set, but bully'])
+        self.assert_refused('run', *self.to_arguments(GOSSIP.replace('True', '"yes"'), '', ''),
+                            words=['mine.py:2: `LEADERLESS` is True or False'])
+
+    def test_an_assignment_ignores_it(self):
+        grades = []
+        for source in GOSSIP, GOSSIP.replace('True', 'False'):
+            status, output, _ = call('grade', 'bully', *self.to_arguments(source, '', ''))
+            grades.append((status, [line for line in output.decode().splitlines() if line[:4] in ('pass', 'FAIL')]))
+        self.assertEqual(grades[0], grades[1])
+        self.assertIn('FAIL', ''.join(grades[0][1]))
+
+
+if __name__ == '__main__':
+    sys.exit(main())
