@@ -694,7 +694,7 @@ search_thread (gpointer data)
   ElectorPlan plan = self->plan;
 
   /* Beyond its claim, a program can only violate safety. */
-  if (plan.invariants == 0)
+  if (elector_plan_list_unconditional (&plan) == 0)
     elector_plan_limit_faults (&plan, plan.tolerance);
   elector_effort_init (&effort, plan.config.protocol, self->cpu_limit, self->cancellable);
   self->result = elector_fuzz (&plan, &effort, show_progress, self);

@@ -114,11 +114,12 @@ search_original (ElectorTrialPair *pair, const ElectorFailure *failure, guint64 
   elector_trial_init_plan (pair, pair->original, &plan);
   plan.invariants &= 1U << failure->criterion;
   plan.monitored &= 1U << failure->criterion;
-  if (failure->stage != ELECTOR_STAGE_SCHEDULES)
+  if (failure->stage != ELECTOR_STAGE_SCHEDULES && failure->stage != ELECTOR_STAGE_READS)
     plan.schedules = 0;
   n_runs = MAX (RUNS_FACTOR * n_runs, MIN_RUNS);
   plan.n_timed_runs = failure->stage == ELECTOR_STAGE_TIMED_RUNS ? MIN (plan.n_timed_runs, n_runs) : 0;
   plan.n_walks = failure->stage == ELECTOR_STAGE_WALKS ? MIN (plan.n_walks, n_runs) : 0;
+  plan.n_read_runs = failure->stage == ELECTOR_STAGE_READS ? MIN (plan.n_read_runs, n_runs) : 0;
   if (failure->stage != ELECTOR_STAGE_MODEL_CHECKER)
     plan.n_queries = 0;
   replay = plan;

@@ -207,7 +207,8 @@ format_declaration_advice (const ElectorBugFinding *self, const ElectorProtocol 
                                "which faults the program tolerates."),
                             place);
   if (self->status == ELECTOR_BUGS_VIOLATED && self->condition > 0
-      && (criterion == ELECTOR_PROPERTY_AGREEMENT || criterion == ELECTOR_PROPERTY_AVAILABILITY))
+      && (criterion == ELECTOR_PROPERTY_AGREEMENT || criterion == ELECTOR_PROPERTY_AVAILABILITY
+          || criterion == ELECTOR_PROPERTY_LINEARIZABLE))
     return g_strdup_printf (_ ("If the program is not meant to survive these faults, set %s to say which faults it "
                                "tolerates."),
                             place);
@@ -319,7 +320,8 @@ elector_plan_describe_single_leader (const ElectorPlan *self, gboolean has_warne
 {
   gboolean has_splits = self->config.protocol->tolerance != ELECTOR_TOLERANCE_UNLIMITED;
 
-  if (((self->invariants | self->monitored) & ELECTOR_PROPERTY_BIT (SINGLE_LEADER)) != 0)
+  if (((self->invariants | self->monitored) & ELECTOR_PROPERTY_BIT (SINGLE_LEADER)) != 0
+      || self->config.protocol->is_leaderless)
     return "";
   if (!has_warned && (self->invariants & ELECTOR_PROPERTY_BIT (TERM_LEADER)) != 0)
     return _ ("Not checked: two leaders at once in different terms (single-leader).");
@@ -345,7 +347,8 @@ elector_bug_report_describe (ElectorBugReport *self, const ElectorPlan *plan, El
   g_string_printf (notes, _ ("Required, with %u to %u nodes: %s."), plan->min_nodes, plan->max_nodes, criteria);
   if (elector_script_get_base (program->script) != NULL)
     append (notes, "\n", _ ("Only what the algorithm in BASED_ON guarantees is required, under its assumptions."));
-  if (plan->invariants != 0 && !elector_tolerance_covers (plan->tolerance, ELECTOR_TOLERANCE_PARTITIONS))
+  if (elector_plan_list_unconditional (plan) != 0
+      && !elector_tolerance_covers (plan->tolerance, ELECTOR_TOLERANCE_PARTITIONS))
     append (notes, "\n", _ ("The program reports a vote or a log, so their safety is required under all faults."));
   append (notes, "\n", _ ("The runs have the program’s own constants and the default latency, not those of Setup."));
   append (notes, "\n", _ ("A search that finds nothing is not a proof."));
@@ -353,9 +356,12 @@ elector_bug_report_describe (ElectorBugReport *self, const ElectorPlan *plan, El
     append (gaps, "\n", _ ("The term did not change in an election or a failover, so it counts as none."));
   append (gaps, "\n", elector_plan_describe_single_leader (plan, coverage.has_warned));
   append (gaps, "\n", unreported);
-  if ((plan->monitored & ELECTOR_PROPERTY_BIT (STABILITY)) == 0)
+  if ((plan->monitored & ELECTOR_PROPERTY_BIT (STABILITY)) == 0 && !program->is_leaderless)
     append (gaps, "\n", _ ("Not checked: whether the leader keeps changing while a link is cut."));
-  append (gaps, "\n", _ ("Not checked: which node wins, and how many messages that takes."));
+  if (!program->is_leaderless)
+    append (gaps, "\n", _ ("Not checked: which node wins, and how many messages that takes."));
+  if (program->has_reads)
+    append (gaps, "\n", _ ("Not checked: whether every read is answered."));
   if (*untested != '\0')
     g_string_append_printf (g_string_append_c (gaps, '\n'),
                             _ ("Not tested, because no run came to a point where it could violate them: %s."),

@@ -16,6 +16,7 @@ typedef struct
   guint32 schedules; /* 0: the plan stays whole */
   guint percent;
   guint n_timed_runs;
+  guint n_read_runs;
   gboolean warns;
   const char *passed;
   const char *finding;

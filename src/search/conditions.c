@@ -28,6 +28,7 @@ read_condition (GKeyFile *keys, const char *id)
                                elector_tolerance_from_word (tolerates),
                                .percent = (guint) g_key_file_get_integer (keys, id, "effort", NULL),
                                .n_timed_runs = (guint) g_key_file_get_integer (keys, id, "timed-runs", NULL),
+                               .n_read_runs = (guint) g_key_file_get_integer (keys, id, "read-runs", NULL),
                                .warns = g_key_file_get_boolean (keys, id, "warns", NULL),
                                .passed = g_key_file_get_string (keys, id, "passed", NULL),
                                .finding = g_key_file_get_string (keys, id, "finding", NULL) };
@@ -100,6 +101,7 @@ narrow (ElectorPlan plan, const ElectorBugCondition *condition)
   /* The steps of a program that reads the clock never repeat, so it gets the fewest runs. */
   plan.effort = elector_protocol_reads_clock (plan.config.protocol) ? 1 : plan.effort * condition->percent / 100;
   plan.n_timed_runs = condition->n_timed_runs;
+  plan.n_read_runs = MIN (plan.n_read_runs, condition->n_read_runs);
   plan.is_interleaved = FALSE;
   return plan;
 }
@@ -246,7 +248,7 @@ weigh (const Search *self, const ElectorPlan *plan, const ElectorBugFinding *fin
       finding->search == ELECTOR_BUG_SEARCH_GUARANTEES || failure->status != ELECTOR_EXECUTION_VIOLATION;
 
   if (!is_claimed (self, finding->condition) && (plan->invariants >> failure->criterion & 1) == 0
-      && (failure->status != ELECTOR_EXECUTION_BROKEN || self->plan->invariants == 0))
+      && (failure->status != ELECTOR_EXECUTION_BROKEN || elector_plan_list_unconditional (self->plan) == 0))
     return ELECTOR_BUGS_UNCLAIMED;
   if (failure->criterion == ELECTOR_CRITERION_LEADER_CHANGES
       || (failure->criterion == ELECTOR_CRITERION_NO_MINORITY_LEADER && has_base (self)))
@@ -404,7 +406,9 @@ has_terms (Search *self)
 static gboolean
 can_warn (Search *self)
 {
-  return elector_protocol_elects (self->plan->config.protocol) && !has_terms (self);
+  const ElectorProtocol *program = self->plan->config.protocol;
+
+  return elector_protocol_elects (program) && !program->is_leaderless && !has_terms (self);
 }
 
 /* Returns the leader checks that a condition has beyond the guarantees. A base says itself what a partition may do, so
@@ -414,6 +418,8 @@ list_extra_checks (Search *self)
 {
   guint32 criteria = list_leader_criteria (elector_bug_condition_get (self->row));
 
+  if (self->plan->config.protocol->is_leaderless)
+    return 0;
   if (!has_base (self))
     return criteria & ~(is_claimed (self, self->row) ? self->plan->monitored : 0);
   if (self->row == find_condition (ELECTOR_SCHEDULE_SPLIT))
@@ -437,6 +443,8 @@ plan_row (Search *self, ElectorBugSearch search)
     plan.max_nodes = MIN (plan.max_nodes, MAX (plan.min_nodes, ELECTOR_SMALL_CLUSTER));
   if (self->only_warns || search != ELECTOR_BUG_SEARCH_GUARANTEES)
     plan.invariants = plan.n_walks = plan.n_queries = 0;
+  if (!is_claim)
+    plan.invariants = elector_plan_list_unconditional (&plan);
   switch (search)
     {
     case ELECTOR_BUG_SEARCH_WARNINGS:
@@ -498,6 +506,8 @@ find_gap (Search *self)
   guint32 checked =
       (plan->invariants | (plan->monitored & ~(is_excused ? SINGLE_LEADER : 0))) & ~elector_plan_list_unchecked (plan);
 
+  if (plan->config.protocol->is_leaderless)
+    return NULL;
   if ((checked & SINGLE_LEADER) == 0 && !((checked & TERM_LEADER) != 0 && has_terms (self))
       && !(condition->warns && can_warn (self))
       && ((plan_row (self, ELECTOR_BUG_SEARCH_GUARANTEES).monitored | list_extra_checks (self))
@@ -524,8 +534,11 @@ static void
 try_row (Search *self)
 {
   const char **gap = &self->report->rows[self->row].gap;
+  gboolean is_leaderless = self->plan->config.protocol->is_leaderless;
 
-  if (self->exceeds_claim && (self->plan->invariants == 0 || self->only_warns))
+  if (is_leaderless && !is_claimed (self, self->row))
+    return;
+  if (self->exceeds_claim && (elector_plan_list_unconditional (self->plan) == 0 || self->only_warns))
     return;
   raise_status (self, self->row, ELECTOR_BUGS_RUNNING);
   try_search (self, ELECTOR_BUG_SEARCH_GUARANTEES, G_MAXUINT32);
@@ -627,7 +640,8 @@ begin_report (const Search *self)
 
   for (guint i = 0; i < ELECTOR_BUG_ROWS; i++)
     {
-      report->rows[i].is_required = is_claimed (self, i) || (self->plan->invariants != 0 && !self->only_warns);
+      report->rows[i].is_required =
+          is_claimed (self, i) || (elector_plan_list_unconditional (self->plan) != 0 && !self->only_warns);
     }
   report->advice = elector_python_attributes_format_misnamed (self->plan->config.protocol->source);
   report->is_misnamed = report->advice != NULL && elector_plan_list_unchecked (self->plan) != 0;

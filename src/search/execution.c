@@ -182,7 +182,9 @@ take_record (ElectorRecord *record, gpointer data)
       self->exercised |= BIT (WRITES);
       break;
     case ELECTOR_RECORD_ANSWER:
-      self->exercised |= BIT (LINEARIZABLE);
+      /* Before a write is accepted, hardly any answer can be wrong. */
+      if (self->safety.history.newest > 0)
+        self->exercised |= BIT (LINEARIZABLE) & self->setup.criteria;
       break;
     case ELECTOR_RECORD_ERROR:
       if (record->detail != 0 && self->plan->excuses_limits)
@@ -240,6 +242,8 @@ inspect (ElectorExecution *self)
     violated = self->safety.violated & self->setup.criteria & self->plan->invariants;
   if (self->safety.logs.is_unknown)
     self->exercised &= ~(ELECTOR_LOG_PROPERTIES | BIT (WRITES));
+  if (self->setup.config.protocol->answers_writes && !self->safety.has_accepted_entry)
+    self->exercised &= ~BIT (WRITES);
   if (violated != 0)
     report_invariant (self, (ElectorProperty) g_bit_nth_lsf (violated, -1));
   else if (self->monitor != NULL)
@@ -500,6 +504,17 @@ elector_execution_is_disturbed_by (const ElectorExecution *self, const ElectorFa
          && (fault->node != ELECTOR_NO_NODE || self->has_unusual_delays || !is_usual_delay (self, fault));
 }
 
+/* Whether reads need not be linearizable after a fault. An early election is an early timeout too. */
+static gboolean
+excuses_reads (const ElectorExecution *self, const ElectorFault *fault)
+{
+  const ElectorProtocol *protocol = self->setup.config.protocol;
+  gboolean is_early = fault->kind == ELECTOR_FAULT_FIRE || fault->kind == ELECTOR_FAULT_CAMPAIGN;
+
+  return !elector_tolerance_covers (protocol->read_tolerance, elector_plan_classify_fault (self->plan, fault))
+         || (is_early && !elector_protocol_reads_without_time (protocol));
+}
+
 /* Counts a fault that has just been applied. */
 static gboolean
 note_fault (ElectorExecution *self, const ElectorFault *fault, gint64 n_new_steps)
@@ -508,6 +523,8 @@ note_fault (ElectorExecution *self, const ElectorFault *fault, gint64 n_new_step
     g_array_append_vals (self->faults, fault, 1);
   self->is_unclaimed |=
       !elector_tolerance_covers (self->plan->tolerance, elector_plan_classify_fault (self->plan, fault));
+  if ((self->setup.criteria & BIT (LINEARIZABLE)) != 0 && excuses_reads (self, fault))
+    self->setup.criteria &= ~BIT (LINEARIZABLE);
   self->has_unusual_delays |= fault->kind == ELECTOR_FAULT_DELAY && !is_usual_delay (self, fault);
   if (elector_execution_is_disturbed_by (self, fault))
     {

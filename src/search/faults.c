@@ -362,6 +362,13 @@ inject_one (ElectorExecution *execution, ElectorRng *rng, const Sequence *sequen
     }
 }
 
+void
+elector_faults_inject_one (ElectorExecution *execution, ElectorRng *rng, guint32 classes)
+{
+  g_assert (classes != 0 && execution->setup.config.n_nodes > 1);
+  inject_one (execution, rng, &(Sequence) { .classes = classes, .is_short = TRUE });
+}
+
 static void
 inject_sequence (ElectorExecution *execution, ElectorRng *rng, Sequence sequence)
 {
@@ -570,8 +577,8 @@ take_out_node (ElectorExecution *execution, ElectorRng *rng, Sequence *sequence)
   elector_execution_inject (execution, &fault);
 }
 
-static void
-repair_network (ElectorExecution *execution, ElectorTime time)
+void
+elector_faults_repair_network (ElectorExecution *execution, ElectorTime time)
 {
   const ElectorNetworkConfig *usual = &execution->setup.network;
   const ElectorNetwork *network = &execution->world.network;
@@ -605,7 +612,7 @@ keep_survivors (ElectorExecution *execution, ElectorRng *rng, guint n_down, Elec
   /* Mostly, the nodes that come back do not get the last messages of those that have gone. */
   if (n_down > 0)
     time += elector_faults_draw_duration (rng, 4 * execution->plan->network.delay.high);
-  repair_network (execution, time);
+  elector_faults_repair_network (execution, time);
   for (guint i = n_down; i < n_nodes; i++, node = node < n_nodes ? node + 1 : 1)
     {
       ElectorFault fault = elector_faults_make_toggle (execution, node, time);

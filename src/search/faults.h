@@ -42,6 +42,12 @@ gboolean elector_faults_settle_early (ElectorExecution *execution);
 /* Injects a random sequence of faults of these classes. */
 void elector_faults_inject_sequence (ElectorExecution *execution, ElectorRng *rng, guint32 classes);
 
+/* Injects one fault of a short sequence. */
+void elector_faults_inject_one (ElectorExecution *execution, ElectorRng *rng, guint32 classes);
+
+/* Heals the network, and takes its losses, duplicates and delays back to what it began with. */
+void elector_faults_repair_network (ElectorExecution *execution, ElectorTime time);
+
 /* Runs until a node other than old is the leader, but at most for a third of the settling time. Returns the leader. */
 guint elector_faults_await_successor (ElectorExecution *execution, guint old);
 

@@ -74,6 +74,8 @@ format_count (ElectorFuzzStage stage, guint64 n)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s systematic run", "%s systematic runs", n), count);
   if (stage == ELECTOR_STAGE_TIMED_RUNS)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s timed random run", "%s timed random runs", n), count);
+  if (stage == ELECTOR_STAGE_READS)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s run with reads", "%s runs with reads", n), count);
   if (stage == ELECTOR_STAGE_WALKS)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s random walk", "%s random walks", n), count);
   return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s model checker search", "%s model checker searches", n),
@@ -160,9 +162,11 @@ add_caveats (const ElectorFuzzResult *self, const ElectorPlan *plan, const char 
   gboolean is_costly =
       self->is_reduced && self->outcome == ELECTOR_FUZZ_NOTHING_FOUND && plan->config.protocol->script != NULL;
 
-  /* A correct lock needs what the advice would take away: the clock, and tokens or versions that are always new. */
+  /* A correct lock or lease needs what the advice would take away: the clock, and tokens or versions that are always
+   * new. */
   gboolean has_servers = !elector_protocol_elects (plan->config.protocol);
-  g_autofree char *advice = is_costly && !has_servers ? elector_plan_explain_new_steps (plan) : NULL;
+  gboolean may_hold_lease = plan->config.protocol->has_reads && elector_protocol_reads_clock (plan->config.protocol);
+  g_autofree char *advice = is_costly && !has_servers && !may_hold_lease ? elector_plan_explain_new_steps (plan) : NULL;
   g_autofree char *misnamed = elector_protocol_is_users (plan->config.protocol)
                                   ? elector_python_attributes_format_misnamed (plan->config.protocol->source)
                                   : NULL;

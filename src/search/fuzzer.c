@@ -11,6 +11,7 @@
 #include "search/lease-faults.h"
 #include "search/lock-gaps.h"
 #include "search/query.h"
+#include "search/read-runs.h"
 #include "search/repetition.h"
 #include "search/schedules.h"
 #include "search/setups.h"
@@ -69,8 +70,9 @@ goes_on (Fuzzer *self)
 {
   const guint64 *n_runs = self->result->n_runs;
 
-  self->result->fraction = (double) (n_runs[ELECTOR_STAGE_TIMED_RUNS] + n_runs[ELECTOR_STAGE_WALKS])
-                           / (double) MAX (self->plan->n_timed_runs + self->plan->n_walks, 1);
+  self->result->fraction =
+      (double) (n_runs[ELECTOR_STAGE_TIMED_RUNS] + n_runs[ELECTOR_STAGE_WALKS] + n_runs[ELECTOR_STAGE_READS])
+      / (double) MAX (self->plan->n_timed_runs + self->plan->n_walks + self->plan->n_read_runs, 1);
   if (self->progress != NULL)
     self->progress (self->result, self->user_data);
   if (self->is_done)
@@ -171,12 +173,18 @@ try_given_run (Fuzzer *self)
 
 typedef ElectorExecution *(*SystematicRuns) (const ElectorPlan *plan, guint32 criteria, ElectorEffort *effort);
 
+static gboolean
+checks_only_reads (const ElectorPlan *plan)
+{
+  return plan->n_read_runs > 0 && (plan->invariants | plan->monitored) == ELECTOR_PROPERTY_BIT (LINEARIZABLE);
+}
+
 static void
 try_schedules (Fuzzer *self, const ElectorPlan *plan, SystematicRuns try_runs)
 {
   ElectorExecution *failure = NULL;
 
-  if (plan->schedules == 0 || !goes_on (self))
+  if (plan->schedules == 0 || checks_only_reads (plan) || !goes_on (self))
     return;
   do
     {
@@ -296,6 +304,18 @@ has_steps_left (const Fuzzer *self)
          || (guint64) (self->effort->spent.n_new_steps - self->n_earlier_steps) < MAX (limit, MIN_STEPS);
 }
 
+/* Makes the next run of a job that has no walks. */
+static ElectorExecution *
+run_next (const Job *self, ElectorEffort *effort)
+{
+  const Fuzzer *fuzzer = self->fuzzer;
+  guint64 index = self->index * TIMED_RUNS_PER_JOB + self->n_done;
+
+  if (fuzzer->result->stage == ELECTOR_STAGE_READS)
+    return elector_read_run_try (fuzzer->plan, get_common_criteria (fuzzer), index, effort);
+  return run_timed (fuzzer->plan, get_common_criteria (fuzzer), index, effort);
+}
+
 static void
 run_job (Job *self, ElectorEffort *effort)
 {
@@ -309,9 +329,7 @@ run_job (Job *self, ElectorEffort *effort)
   while (self->n_done < self->n_runs && self->failure == NULL && has_steps_left (fuzzer)
          && (is_shared || self->n_done % RUNS_PER_REPORT != 0 || goes_on (fuzzer)))
     {
-      self->failure = archive != NULL ? elector_archive_walk (archive)
-                                      : run_timed (plan, get_common_criteria (fuzzer),
-                                                   self->index * TIMED_RUNS_PER_JOB + self->n_done, effort);
+      self->failure = archive != NULL ? elector_archive_walk (archive) : run_next (self, effort);
       self->n_done++;
       if (!is_shared)
         fuzzer->result->n_runs[fuzzer->result->stage]++;
@@ -359,6 +377,17 @@ compare_jobs (gconstpointer one, gconstpointer other, gpointer data)
   return (int) a->faults->len - (int) b->faults->len;
 }
 
+/* Whether the present stage can still violate a criterion. */
+static gboolean
+has_aim (const Fuzzer *self)
+{
+  if (self->result->stage == ELECTOR_STAGE_WALKS)
+    return (self->criteria & elector_plan_list_unconditional (self->plan)) != 0;
+  if (self->result->stage == ELECTOR_STAGE_READS)
+    return (self->criteria & ELECTOR_PROPERTY_BIT (LINEARIZABLE)) != 0;
+  return TRUE;
+}
+
 static void
 try_random_runs (Fuzzer *self, guint64 n_runs)
 {
@@ -367,8 +396,7 @@ try_random_runs (Fuzzer *self, guint64 n_runs)
   guint job_size = stage == ELECTOR_STAGE_WALKS ? ELECTOR_WALKS_PER_ARCHIVE : TIMED_RUNS_PER_JOB;
 
   self->n_earlier_steps = self->effort->spent.n_new_steps;
-  while (self->result->n_runs[stage] < n_runs && has_steps_left (self)
-         && (stage != ELECTOR_STAGE_WALKS || (self->criteria & self->plan->invariants) != 0) && goes_on (self))
+  while (self->result->n_runs[stage] < n_runs && has_steps_left (self) && has_aim (self) && goes_on (self))
     {
       guint64 n_left = n_runs - self->result->n_runs[stage];
       Job jobs[JOBS_PER_ROUND];
@@ -537,14 +565,23 @@ begin_stage (Fuzzer *self, ElectorFuzzStage stage)
 }
 
 static void
+try_reads (Fuzzer *self, guint64 part)
+{
+  if (self->result->n_runs[ELECTOR_STAGE_READS] < self->plan->n_read_runs / part
+      && begin_stage (self, ELECTOR_STAGE_READS))
+    try_random_runs (self, self->plan->n_read_runs / part);
+}
+
+static void
 run_stages (Fuzzer *self)
 {
   const ElectorPlan *plan = self->plan;
   gboolean is_program = plan->config.protocol->script != NULL;
   gboolean is_lock = elector_protocol_is_lease (plan->config.protocol);
+  gboolean has_walks = plan->n_walks > 0 || (plan->n_timed_runs > 0 && plan->walk_percent > 0) || plan->n_read_runs > 0;
 
   try_given_run (self);
-  if ((plan->n_walks > 0 || (plan->n_timed_runs > 0 && plan->walk_percent > 0)) && is_program && !self->is_done)
+  if (has_walks && is_program && !self->is_done)
     elector_walk_measure_timers (self->plan, self->effort);
   self->has_new_steps = is_program && (plan->saves_steps || (plan->schedules | self->leader_schedules) != 0)
                         && !elector_plan_has_repeating_steps (plan);
@@ -559,11 +596,14 @@ run_stages (Fuzzer *self)
         try_schedules (self, plan, elector_schedules_try);
       if (part == 1 && begin_stage (self, ELECTOR_STAGE_SCHEDULES))
         try_leader_checks (self);
+      if (plan->is_interleaved)
+        try_reads (self, part);
       if (begin_stage (self, ELECTOR_STAGE_TIMED_RUNS))
         try_random_runs (self, plan->n_timed_runs / part);
       if (begin_stage (self, ELECTOR_STAGE_WALKS))
         try_random_runs (self, plan->n_walks / (part * part));
     }
+  try_reads (self, 1);
   if (begin_stage (self, ELECTOR_STAGE_MODEL_CHECKER))
     try_queries (self);
 }
@@ -594,6 +634,7 @@ elector_fuzz (const ElectorPlan *plan, ElectorEffort *effort, ElectorFuzzProgres
     copy.config.rules |= 1U << ranges;
   self.leader_schedules = plan->schedules & elector_leader_checks_list_schedules (ELECTOR_LEADER_CHECKS);
   copy.schedules &= ~self.leader_schedules;
+  copy.read_schedules = plan->schedules;
   result->failures = g_ptr_array_new_with_free_func (free_failure);
   result->queries = g_array_new (FALSE, FALSE, sizeof (ElectorQueryReport));
   g_array_set_clear_func (result->queries, clear_report);

@@ -89,7 +89,7 @@ list_missing_fields (const ElectorProtocol *protocol)
   const ElectorProtocol *base = NULL;
   guint32 missing = (FIELD (TERM) | FIELD (VOTE) | FIELD (LOG_LENGTH)) & ~protocol->fields;
 
-  if (!elector_protocol_is_users (protocol))
+  if (!elector_protocol_is_users (protocol) || protocol->is_leaderless)
     return 0;
   base = elector_script_get_base (protocol->script);
   if (protocol->has_log && has_field (protocol, ELECTOR_FIELD_LOG_LENGTH)
@@ -148,8 +148,8 @@ elector_protocol_format_unchecked (const ElectorProtocol *protocol, guint32 crit
   g_autoptr (GString) lacks = g_string_new (NULL);
   g_autoptr (GString) places = g_string_new (NULL);
 
-  /* A program that takes no writes and reports no log is a plain election. */
-  if (!protocol->has_log && !has_field (protocol, ELECTOR_FIELD_LOG_LENGTH))
+  /* A program that takes no writes and reports no log is a plain election. One that answers writes needs no log. */
+  if ((!protocol->has_log || protocol->answers_writes) && !has_field (protocol, ELECTOR_FIELD_LOG_LENGTH))
     criteria &= ~ELECTOR_LOG_PROPERTIES;
   if (criteria == 0)
     return NULL;
@@ -189,7 +189,7 @@ elector_plan_lacks_reports (const ElectorPlan *plan)
   if (has_replicated_log && protocol->has_log && elector_script_has_reported_commit (protocol->script))
     needed |= FIELD (TERM) | FIELD (LOG_LENGTH);
   if (elector_script_get_base (protocol->script) != NULL && elector_protocol_is_raft (protocol))
-    needed |= FIELD (TERM) | FIELD (VOTE) | (protocol->has_log ? FIELD (LOG_LENGTH) : 0);
+    needed |= FIELD (TERM) | FIELD (VOTE) | (protocol->has_log && !protocol->answers_writes ? FIELD (LOG_LENGTH) : 0);
   return (list_missing_fields (protocol) & needed) != 0;
 }
 
@@ -203,6 +203,8 @@ elector_config_list_deadlines (const ElectorConfig *self)
   int rule = elector_protocol_find_rule (protocol, "check-quorum");
   guint32 criteria = 0;
 
+  if (protocol->is_leaderless)
+    return 0;
   if (elector_protocol_get_commit_rule (protocol) == ELECTOR_COMMIT_MAJORITY && availability != ELECTOR_PROMISE_NONE
       && availability != ELECTOR_PROMISE_NEVER)
     criteria |= ELECTOR_CRITERION_BIT (PROGRESS);

@@ -13,6 +13,7 @@ search_sources = files(
   'lock-gaps.c',
   'plan.c',
   'query.c',
+  'read-runs.c',
   'repetition.c',
   'schedules.c',
   'setups.c',

@@ -22,6 +22,12 @@
 #define RUNS_OF_PROGRAM_PER_TIMED_RUN 5
 #define SHORT_PERCENT_OF_PROGRAM 97
 
+/* The runs with reads come in addition: one for so many other runs. If nothing else is checked, they take the place of
+ * the others, and are so many times more. */
+#define RUNS_PER_READ_RUN 32
+#define RUNS_OF_PROGRAM_PER_READ_RUN 12
+#define READ_RUNS_ALONE 4
+
 /* Beyond a few hundred thousand states, walks find more for the same work. */
 #define QUERY_MEMORY ((guint64) 16 << 20)
 
@@ -80,6 +86,21 @@ add_query (ElectorPlan *self, guint32 properties, guint n_crashes, guint n_terms
     };
 }
 
+static void
+plan_read_runs (ElectorPlan *self, guint64 n_runs)
+{
+  guint period = self->config.protocol->script != NULL ? RUNS_OF_PROGRAM_PER_READ_RUN : RUNS_PER_READ_RUN;
+
+  if (!self->config.protocol->has_reads || (self->invariants & BIT (LINEARIZABLE)) == 0)
+    return;
+  if ((self->invariants | self->monitored) == BIT (LINEARIZABLE))
+    {
+      n_runs *= READ_RUNS_ALONE;
+      self->n_timed_runs = 0;
+    }
+  self->n_read_runs = (n_runs + period - 1) / period;
+}
+
 void
 elector_plan_init (ElectorPlan *self, const ElectorConfig *config, const ElectorNetworkConfig *network, guint min_nodes,
                    guint max_nodes, guint32 properties, guint64 n_runs)
@@ -113,8 +134,9 @@ elector_plan_init (ElectorPlan *self, const ElectorConfig *config, const Elector
   if (n_runs == 0)
     n_runs = is_program ? DEFAULT_RUNS_OF_PROGRAM : DEFAULT_RUNS;
   self->n_timed_runs = (n_runs + period - 1) / period;
-  if (self->invariants != 0)
+  if (elector_plan_list_unconditional (self) != 0)
     self->n_walks = n_runs - self->n_timed_runs;
+  plan_read_runs (self, n_runs);
   add_query (self, of_elections, 1, 1);
   add_query (self, of_elections | ELECTOR_LOG_PROPERTIES, 0, 2);
 }
@@ -125,7 +147,7 @@ elector_plan_keep_to_given_run (ElectorPlan *self)
   self->min_nodes = MIN (self->min_nodes, ELECTOR_SMALL_CLUSTER);
   self->varies_ids = TRUE;
   self->schedules = 0;
-  self->n_timed_runs = self->n_walks = self->n_queries = 0;
+  self->n_timed_runs = self->n_walks = self->n_read_runs = self->n_queries = 0;
   self->stops_at_first = TRUE;
 }
 
@@ -157,6 +179,13 @@ elector_plan_classify_fault (const ElectorPlan *self, const ElectorFault *fault)
   return ELECTOR_TOLERANCE_PARTITIONS;
 }
 
+gboolean
+elector_protocol_reads_without_time (const ElectorProtocol *protocol)
+{
+  return (protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0 && !elector_protocol_reads_clock (protocol)
+         && elector_protocol_elects (protocol);
+}
+
 const char *
 elector_criterion_to_id (guint criterion)
 {
@@ -171,8 +200,8 @@ elector_criterion_to_id (guint criterion)
 const char *
 elector_fuzz_stage_to_id (ElectorFuzzStage stage)
 {
-  static const char *const ids[ELECTOR_N_FUZZ_STAGES] = { "given-run", "schedules", "timed-runs", "walks",
-                                                          "model-checker" };
+  static const char *const ids[ELECTOR_N_FUZZ_STAGES] = { "given-run", "schedules",     "timed-runs",
+                                                          "walks",     "model-checker", "reads" };
 
   return ids[stage];
 }

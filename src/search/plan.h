@@ -27,7 +27,8 @@ typedef enum
 
 #define ELECTOR_CRITERION_BIT(name) (1U << ELECTOR_CRITERION_##name)
 
-/* The stages of a search, in their order. */
+/* The stages of a search, in their order, except that the runs with reads come before the model checker, and in
+ * an interleaved search before the timed runs. The number of a stage seeds its runs. */
 typedef enum
 {
   ELECTOR_STAGE_GIVEN_RUN,
@@ -35,6 +36,7 @@ typedef enum
   ELECTOR_STAGE_TIMED_RUNS,
   ELECTOR_STAGE_WALKS,
   ELECTOR_STAGE_MODEL_CHECKER,
+  ELECTOR_STAGE_READS,
   ELECTOR_N_FUZZ_STAGES
 } ElectorFuzzStage;
 
@@ -123,7 +125,7 @@ typedef struct
   ElectorNetworkConfig network;
   guint64 seed;
 
-  guint32 invariants;     /* the safety properties that must hold at all times */
+  guint32 invariants;     /* the safety properties; see elector_plan_list_unconditional() */
   guint32 monitored;      /* the criteria of the monitor */
   guint32 untimed;        /* those of them that hold in any order of events, so that walks test them too */
   guint32 demanded;       /* The search is undecided if no run has exercised one of these criteria. */
@@ -155,6 +157,8 @@ typedef struct
   const ElectorQuery *walk_bounds; /* Walks keep to its crashes, terms and timeouts; or NULL. */
   guint64 idle_timers;             /* The search fills these two in; see search/walk.h. */
   guint max_ticks;
+  guint64 n_read_runs;    /* see search/read-runs.h */
+  guint32 read_schedules; /* The search fills this in: all schedules, also those of search/leader-checks.h. */
 
   ElectorQuery queries[ELECTOR_PLAN_MAX_QUERIES];
   guint n_queries;
@@ -190,6 +194,18 @@ elector_plan_get_criteria (const ElectorPlan *self)
 {
   return self->invariants | self->monitored | ELECTOR_CRITERION_BIT (NO_ERROR) | ELECTOR_CRITERION_BIT (NO_FLOOD);
 }
+
+/* Returns the invariants that must hold under all faults. Reads must be linearizable only under those that the
+ * algorithm claims to tolerate. */
+static inline guint32
+elector_plan_list_unconditional (const ElectorPlan *self)
+{
+  return self->invariants & ~ELECTOR_PROPERTY_BIT (LINEARIZABLE);
+}
+
+/* Whether the reads of an algorithm must be linearizable even if its timers fire early, as they do in a random walk.
+ * Without terms, it can only rely on time to keep two leaders apart. One that reads the clock may hold a lease. */
+gboolean elector_protocol_reads_without_time (const ElectorProtocol *protocol);
 
 /* Returns the stable name of a criterion below ELECTOR_CRITERION_CUSTOM. */
 const char *elector_criterion_to_id (guint criterion);

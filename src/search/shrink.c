@@ -146,6 +146,9 @@ is_covered (const Shrinker *self, GArray *actions)
       schedules == 0 || (schedules & (1U << ELECTOR_SCHEDULE_DOUBLE | 1U << ELECTOR_SCHEDULE_RANDOM)) != 0;
   ElectorTime previous = 0;
 
+  /* Unlike a leader, a correct answer is owed at any time. */
+  if (self->best->criterion == ELECTOR_PROPERTY_LINEARIZABLE)
+    return TRUE;
   for (guint i = 0; i < actions->len; i++)
     {
       const ElectorFault *fault = &get_action (actions, i)->fault;

@@ -17,6 +17,7 @@ typedef enum
   MOVE_TRANSFER,
   MOVE_RANDOM_STEPS,
   MOVE_LATE_MESSAGE,
+  MOVE_READ,
   N_MOVES
 } Move;
 
@@ -126,6 +127,11 @@ draw_rates (Walker *self)
     weights[MOVE_TRANSFER] = PICK (self, 0, 0, 0, 8);
   if ((plan->fault_classes & ELECTOR_FAULT_CLASS_BIT (SLOW_LINK)) != 0)
     weights[MOVE_LATE_MESSAGE] = PICK (self, 0, 0, 0, 8);
+  if (self->walk->max_reads > 0)
+    {
+      weights[MOVE_READ] = PICK (self, 1, 2) * 10;
+      weights[MOVE_WRITE] = MAX (weights[MOVE_WRITE], 10);
+    }
   self->hold_rate = PICK (self, 1, 3, 6) * 9;
   self->duplicate_rate = PICK (self, 0, 0, 0, 0, 20, 70);
   self->timer_rate = PICK (self, 5, 10, 20, 30);
@@ -914,6 +920,26 @@ deliver_late (Walker *self, ElectorNodeId sender)
       }
 }
 
+/* Mostly a leader is asked, of any term. It may hear old replies first, and then exchanges messages with some nodes.
+ * Their replies may stay in flight, for a later read to mistake. */
+static void
+send_read (Walker *self, ElectorNodeId node)
+{
+  guint32 since = self->walk->n_steps + 1;
+  guint32 nodes = get_bit (node);
+
+  if (self->execution->world.client.reads.n_sent == self->walk->max_reads)
+    return;
+  inject (self, ELECTOR_FAULT_READ, node);
+  if (happens (self, 50))
+    deliver_old_replies (self, node, since);
+  for (guint n = 1 + draw (self, self->n_nodes); n > 0; n--)
+    nodes |= get_bit (draw_member (self, get_all (self)));
+  for (guint n = happens (self, self->hold_rate) ? 1 + draw (self, self->n_nodes) : MESSAGES_PER_NODE * self->n_nodes;
+       n > 0 && find_message (self, nodes, since) != NO_MESSAGE; n--)
+    deliver (self, find_message (self, nodes, since));
+}
+
 static void
 make_move (Walker *self)
 {
@@ -923,6 +949,8 @@ make_move (Walker *self)
 
   if (move == MOVE_RANDOM_STEPS)
     take_random_steps (self);
+  else if (move == MOVE_READ && leaders != 0)
+    send_read (self, draw_member (self, prefer (self, get_all (self), leaders, 80)));
   else if (move == MOVE_RESTART)
     restart (self, draw_member (self, prefer (self, get_all (self), last, 30)));
   else if (move == MOVE_LATE_MESSAGE)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* A random walk in the asynchronous model: the world is on hold, and each step delivers or drops a message, fires a
- * timer, crashes a node or makes a write.
+ * timer, crashes a node, or sends a write or a read.
  *
  * A walk chooses moves, each of which is a few steps with one aim: a node campaigns among a bare majority, a leader
  * replicates to one follower, a node gets old messages. A message that no move asks for stays in flight, often for
@@ -42,6 +42,7 @@ typedef struct
   ElectorExecution *execution;
   ElectorNodePast past[ELECTOR_PLAN_MAX_NODES]; /* node i at [i - 1] */
   gboolean omits_writes;
+  guint max_reads; /* 0 unless the caller sets it */
   guint n_steps;
   guint n_crashes;
   guint n_timeouts;

@@ -20,6 +20,9 @@ BUGS = [
     ("raft", "ignores-log", "leader-completeness"),
     ("raft", "counts-rejections", "commit-majority"),
     ("raft", "commits-old-terms", "leader-completeness"),
+    ("raft", "reads-before-commit", "linearizable"),
+    ("raft", "local-reads", "linearizable"),
+    ("raft", "uncommitted-reads", "linearizable"),
     ("ring", "non-replacing", "single-leader"),
     ("ring", "forward-everything", "single-leader"),
 ]

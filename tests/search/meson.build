@@ -44,6 +44,20 @@ test('tolerates', python,
   timeout: test_timeout,
 )
 
+read_searches = [files('test-read-searches.py'), elector_cli]
+
+test('read-searches', python,
+  args: [read_searches, get_option('b_sanitize') == 'none' ? [] : 'Claims'],
+  depends: find_bugs,
+  env: run_env,
+  protocol: 'tap',
+  suite: ['search', 'ci', 'sanitized-ci'],
+  timeout: test_timeout,
+)
+
+# meson compile fuzz-reads: the same test with the whole default search, which takes minutes.
+run_target('fuzz-reads', command: [python, read_searches, 'Programs'], env: {'ELECTOR_TEST_ALL': '1'})
+
 rare_mistakes = [files('test-rare-mistakes.py'), elector_cli]
 
 test('rare-mistakes', python,

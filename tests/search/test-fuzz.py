@@ -288,7 +288,7 @@ class Outcomes(Case):
         result = self.search("-a", "raft", "--runs=480", status=0)
         self.assertEqual((result["outcome"], result["finished"], result["failures"]), ("nothing-found", True, []))
         self.assertEqual(result["runs"]["timed-runs"] + result["runs"]["walks"], 480)
-        self.assertEqual(result["not_tested"], ["linearizable"])  # A search sends no reads.
+        self.assertEqual(result["not_tested"], [])
         self.assertEqual([search["exhaustive"] for search in result["searches"]], [True, True])
         self.assertIn("not a proof", result["verdict"])
 

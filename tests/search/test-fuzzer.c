@@ -30,6 +30,9 @@ static const Bug bugs[] = {
   { "raft", "ignores-log", ELECTOR_PROPERTY_LEADER_COMPLETENESS, 12 },
   { "raft", "counts-rejections", ELECTOR_PROPERTY_COMMIT_MAJORITY, 25 },
   { "raft", "commits-old-terms", ELECTOR_PROPERTY_LEADER_COMPLETENESS, 36 }, /* Figure 8 with five nodes */
+  { "raft", "reads-before-commit", ELECTOR_PROPERTY_LINEARIZABLE, 6 },
+  { "raft", "local-reads", ELECTOR_PROPERTY_LINEARIZABLE, 4 },
+  { "raft", "uncommitted-reads", ELECTOR_PROPERTY_LINEARIZABLE, 6 },
   { "ring", "non-replacing", ELECTOR_PROPERTY_SINGLE_LEADER, 6 },
   { "ring", "forward-everything", ELECTOR_PROPERTY_SINGLE_LEADER, 6 },
 };
@@ -113,9 +116,6 @@ test_bug (gconstpointer data)
   assert_needs_every_fault (failure->scenario, bug->property);
 }
 
-/* The search sends no reads, and reports their property as not tested. */
-#define UNREACHABLE (1U << ELECTOR_PROPERTY_LINEARIZABLE)
-
 /* A new bug that gives up a safety property must join the table. */
 static void
 test_all_bugs_are_listed (void)
@@ -129,7 +129,7 @@ test_all_bugs_are_listed (void)
           gboolean is_due = FALSE;
 
           for (guint property = 0; property < ELECTOR_N_PROPERTIES; property++)
-            is_due |= ((ELECTOR_SAFETY_PROPERTIES & ~UNREACHABLE) >> property & 1) != 0
+            is_due |= (ELECTOR_SAFETY_PROPERTIES >> property & 1) != 0
                       && (protocol->promises[property].given_up >> rule & 1) != 0
                       && elector_rule_is_bug (&protocol->rules[rule]);
           for (gsize j = 0; j < G_N_ELEMENTS (bugs); j++)
@@ -152,9 +152,10 @@ assert_nothing_found (const char *algorithm, const char *rule)
   if (result->failures->len > 0)
     g_error ("%s %s: %s", algorithm, rule != NULL ? rule : "", ((ElectorFailure *) result->failures->pdata[0])->reason);
   g_assert_cmpint (result->outcome, ==, ELECTOR_FUZZ_NOTHING_FOUND);
-  g_assert_cmphex (result->unexercised & ~UNREACHABLE, ==, 0);
+  g_assert_cmphex (result->unexercised, ==, 0);
   g_assert_cmpuint (result->n_runs[ELECTOR_STAGE_TIMED_RUNS], ==, plan.n_timed_runs);
   g_assert_cmpuint (result->n_runs[ELECTOR_STAGE_WALKS], ==, plan.n_walks);
+  g_assert_cmpuint (result->n_runs[ELECTOR_STAGE_READS], ==, plan.n_read_runs);
 }
 
 static void
