@@ -6,7 +6,9 @@
  * - Without faults: at a follower as soon as a write is accepted, and at two nodes while writes are in flight.
  * - After a short partition that has interrupted a write: at the node that got the write, and then at others.
  * - In a failover: at the leader that was just elected, and at the old one after its successor has accepted a write.
- *   The old one is cut off, resumes, restarts, hears late replies, or has transferred leadership.
+ *   The old one is cut off, resumes, restarts, hears late replies, has lost the link to its successor, or has
+ *   transferred leadership.
+ * - After all nodes have restarted, one after the other or together: at any node.
  * - After any faults: at a node that believes that it leads, or at any other.
  * - In a random walk: likewise, but a message can arrive several terms late.
  *
@@ -38,6 +40,7 @@ typedef struct
   gboolean is_simple; /* It is one of the first runs. */
   ElectorRng rng;
   ElectorExecution *execution;
+  ElectorTime late_time; /* when the last of the replies that were delayed has arrived */
 } Run;
 
 static guint
@@ -255,6 +258,7 @@ typedef enum
   OUTAGE_PARTITION,
   OUTAGE_PAUSE,
   OUTAGE_LATE_MESSAGES,
+  OUTAGE_RIVAL,
   OUTAGE_TRANSFER,
   N_OUTAGES
 } Outage;
@@ -275,6 +279,7 @@ draw_outage (Run *self)
     [OUTAGE_PARTITION] = can_cut_off ? 4 : 0,
     [OUTAGE_PAUSE] = allows (self, ELECTOR_FAULT_CLASS_PAUSE) ? 3 : 0,
     [OUTAGE_LATE_MESSAGES] = can_cut_off && allows (self, ELECTOR_FAULT_CLASS_SLOW_LINK) ? 1 : 0,
+    [OUTAGE_RIVAL] = can_cut_off && allows (self, ELECTOR_FAULT_CLASS_CUT) && self->n_nodes > 2 ? 2 : 0,
     [OUTAGE_TRANSFER] = can_cut_off && can_transfer ? 3 : 0,
   };
 
@@ -309,23 +314,43 @@ delay_replies (Run *self, guint leader)
       elector_execution_inject (self->execution, &slow);
   send_read (self, leader);
   cut.time = get_next_moment (self) + 2 * get_delay (self);
+  self->late_time = cut.time + delay + get_delay (self);
   for (cut.peer = 1; cut.peer <= self->n_nodes; cut.peer++)
     if (cut.peer != leader)
       elector_execution_inject (self->execution, &cut);
 }
 
-/* The source of a transfer would step down on the target's first message. So it is cut off just before that arrives. */
 static void
-transfer_and_cut_off (Run *self, guint leader)
+restart (Run *self, guint node)
 {
-  guint target = draw_other (self, leader);
-  const ElectorStatus *status = &self->execution->world.nodes[target - 1].status;
-  ElectorTime until = get_timeout (self);
+  inject (self, ELECTOR_FAULT_CRASH, node, get_next_moment (self));
+  inject (self, ELECTOR_FAULT_RECOVER, node, get_next_moment (self));
+}
 
-  inject (self, ELECTOR_FAULT_TRANSFER, target, get_next_moment (self));
+/* A rival starts an election while the others still follow the leader, whose lease may therefore be valid. The leader
+ * would step down on the first news of that election, so it is cut off just before. */
+static void
+provoke_election (Run *self, guint leader, gboolean is_transfer)
+{
+  guint rival = draw_other (self, leader);
+  const ElectorStatus *status = &self->execution->world.nodes[rival - 1].status;
+  ElectorTime until = is_transfer ? get_timeout (self) : self->execution->world.time + self->execution->within / 3;
+  ElectorFault cut = { .kind = ELECTOR_FAULT_CUT, .node = (ElectorNodeId) leader, .peer = (ElectorNodeId) rival };
+
+  cut.time = get_next_moment (self);
+  if (is_transfer)
+    inject (self, ELECTOR_FAULT_TRANSFER, rival, cut.time);
+  else
+    elector_execution_inject (self->execution, &cut);
   while (status->role == ELECTOR_ROLE_FOLLOWER && status->leader == leader
          && elector_execution_step (self->execution, until))
     continue;
+
+  /* A voter that restarts may forget that it has just heard from the leader. */
+  if (!is_transfer && happens (self, 40))
+    for (guint node = 1; node <= self->n_nodes; node++)
+      if (node != leader && node != rival)
+        restart (self, node);
   if (happens (self, 85))
     elector_faults_isolate (self->execution, 1U << leader, get_next_moment (self));
 }
@@ -342,23 +367,34 @@ depose (Run *self, guint leader, Outage outage)
   else if (outage == OUTAGE_LATE_MESSAGES)
     delay_replies (self, leader);
   else
-    transfer_and_cut_off (self, leader);
+    provoke_election (self, leader, outage == OUTAGE_TRANSFER);
 }
 
-/* The outage begins right after a write is accepted, or while a write or the confirmation of a read is in flight. */
-static void
+/* The outage begins right after a write is accepted, or while a write or the confirmation of a read is in flight.
+ * Returns TRUE if it begins right after a read that may have seen a write which is still in flight. */
+static gboolean
 lead_up_to_outage (Run *self, guint leader)
 {
-  guint choice = draw (self, 6);
+  guint32 number = self->execution->world.client.reads.n_sent + 1;
+  guint choice = draw (self, 7);
 
   if (happens (self, 85))
     write_at (self, leader);
+  if (choice == 6)
+    {
+      send_read (self, leader);
+      wait_up_to (self, 2);
+      send_write (self, leader);
+      await_reads (self, number);
+      return TRUE;
+    }
   if (choice == 0)
     send_write (self, leader);
   else if (choice <= 2)
     send_read (self, leader);
   if (choice <= 3)
     wait_up_to (self, 2);
+  return FALSE;
 }
 
 /* A leader that resumes gets the read before it has seen its timers, or the messages that have waited for it. */
@@ -386,7 +422,10 @@ read_at_old_leader (Run *self, guint old, Outage outage)
     }
   send_read (self, old);
   if (outage == OUTAGE_LATE_MESSAGES)
-    elector_execution_run_to (self->execution, self->execution->fault.time + self->execution->within / 2);
+    {
+      elector_execution_run_to (self->execution, MAX (self->late_time, get_next_moment (self)));
+      send_read (self, old);
+    }
   if (happens (self, 25))
     send_read (self, draw_other (self, old));
 
@@ -399,17 +438,22 @@ read_at_old_leader (Run *self, guint old, Outage outage)
 static void
 replace_leader (Run *self, guint old, Outage outage)
 {
+  gboolean may_have_seen_write = lead_up_to_outage (self, old);
   guint leader = ELECTOR_NO_NODE;
 
-  lead_up_to_outage (self, old);
   depose (self, old, outage);
   if (outage == OUTAGE_PARTITION && happens (self, 30))
     {
       send_write (self, old);
       send_read (self, old);
+      may_have_seen_write = TRUE;
     }
   leader = await_successor (self, old);
-  if (happens (self, outage == OUTAGE_CRASH ? 80 : 30))
+
+  /* The successor lacks that write, but may refuse reads at first. A newer write would hide the loss. */
+  if (may_have_seen_write)
+    elector_execution_run_to (self->execution, get_timeout (self));
+  if (may_have_seen_write || happens (self, outage == OUTAGE_CRASH ? 80 : 30))
     read_at (self, leader);
   if (happens (self, 85))
     write_at (self, leader);
@@ -460,8 +504,7 @@ run_interrupted_writes (Run *self)
       guint node = find_leader (self);
 
       send_write (self, node);
-      elector_execution_run_to (self->execution,
-                                get_next_moment (self) + (ElectorTime) draw (self, 20) * get_delay (self) / 10);
+      wait_up_to (self, 2);
       cut_off (self, node);
       elector_execution_run_to (self->execution, get_next_moment (self) + 2 * get_delay (self));
       elector_faults_repair_network (self->execution, get_next_moment (self));
@@ -469,6 +512,27 @@ run_interrupted_writes (Run *self)
       read_at (self, draw_other (self, node));
       read_at (self, draw_other (self, node));
     }
+}
+
+/* An accepted write must be on the disks, or reach each node again before the next one restarts. */
+static void
+run_restarts (Run *self)
+{
+  gboolean is_rolling = happens (self, 50);
+  guint first = find_leader (self);
+
+  write_at (self, first);
+  wait_up_to (self, 4);
+  for (guint i = 0; i < self->n_nodes; i++)
+    {
+      restart (self, (first - 1 + i) % self->n_nodes + 1);
+      if (is_rolling)
+        await_agreement (self);
+    }
+  await_successor (self, ELECTOR_NO_NODE);
+  await_agreement (self);
+  read_at (self, draw_node (self));
+  run_without_faults (self);
 }
 
 /* --- Any faults --- */
@@ -513,6 +577,7 @@ typedef enum
   KIND_LEADER_CRASH,
   KIND_PARTITION,
   KIND_INTERRUPTED_WRITES,
+  KIND_RESTARTS,
   KIND_FAILOVERS,
   KIND_ANY_FAULTS,
   KIND_WALK,
@@ -550,7 +615,8 @@ draw_kind (Run *self)
     [KIND_LEADER_CRASH] = can_crash && has_schedule (self, ELECTOR_SCHEDULE_LEADER) ? 12 : 0,
     [KIND_PARTITION] = is_only_split && self->n_nodes > 1 ? 12 : 0,
     [KIND_INTERRUPTED_WRITES] = has_any_faults && allows (self, ELECTOR_FAULT_CLASS_PARTITION) ? 2 : 0,
-    [KIND_FAILOVERS] = has_any_faults ? 10 : 0,
+    [KIND_RESTARTS] = has_any_faults ? 1 : 0,
+    [KIND_FAILOVERS] = has_any_faults ? 13 : 0,
     [KIND_ANY_FAULTS] = has_any_faults ? 3 : 0,
     [KIND_WALK] = can_walk ? 4 : 0,
   };
@@ -573,9 +639,13 @@ static void
 run_timed (Run *self, Kind kind, guint32 criteria, ElectorEffort *effort)
 {
   static void (*const runs[]) (Run *) = {
-    [KIND_WITHOUT_FAULTS] = run_without_faults, [KIND_LEADER_CRASH] = run_leader_crash,
-    [KIND_PARTITION] = run_partition,           [KIND_FAILOVERS] = run_failovers,
-    [KIND_ANY_FAULTS] = run_any_faults, [KIND_INTERRUPTED_WRITES] = run_interrupted_writes,
+    [KIND_WITHOUT_FAULTS] = run_without_faults,
+    [KIND_LEADER_CRASH] = run_leader_crash,
+    [KIND_PARTITION] = run_partition,
+    [KIND_FAILOVERS] = run_failovers,
+    [KIND_RESTARTS] = run_restarts,
+    [KIND_ANY_FAULTS] = run_any_faults,
+    [KIND_INTERRUPTED_WRITES] = run_interrupted_writes,
   };
 
   self->execution = elector_setups_boot (self->plan, self->n_nodes, draw (self, G_MAXUINT16), criteria, effort);

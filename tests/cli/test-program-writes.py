@@ -71,7 +71,7 @@ class WriteCase(Case):
         return [str(self.path), *shlex.split(options), *(f'--fault={it}' for it in faults.split('; ') if it)]
 
     def play(self, source, faults, options='-n 3 -u 5s --no-outlook'):
-        """Returns the responses to writes, as tuples of the write, the node, and 'accept' or the reason of a refusal."""
+        """Returns the responses to writes, as tuples of the write, the node, and 'accept' or why it is refused."""
         output = call('run', '--format=json', *self.to_arguments(source, faults, options))[1]
         *self.records, self.summary = command.parse(output)
         self.properties = {it['name']: it['verdict'] for it in self.summary['properties']}
@@ -104,7 +104,8 @@ class Answering(WriteCase):
         self.assertEqual(self.summary['outlook']['state'], 'working')
 
     def test_a_forwarded_write_arrives_once(self):
-        self.assertEqual(self.answer('return self.id == 1 and self.accept_write(value)', '0s duplicate 100%; 1s write 2'),
+        body = 'return self.id == 1 and self.accept_write(value)'
+        self.assertEqual(self.answer(body, '0s duplicate 100%; 1s write 2'),
                          ([(1, 1, 'accept')], [(2, 'got 1'), (1, 'got 1')]))
 
     def test_false_refuses(self):
@@ -176,7 +177,8 @@ class Deferring(WriteCase):
     def test_the_model_checker_waits_too(self):
         """Both nodes lead, and put their writes at the same position."""
         for later, status in ('pass', 0), ('self.accept_deferred_write()', 1):
-            arguments = self.to_arguments(DEFERRING.replace('LATER', later), '', '-n 2 -p writes --writes=2 --crashes=0')
+            source = DEFERRING.replace('LATER', later)
+            arguments = self.to_arguments(source, '', '-n 2 -p writes --writes=2 --crashes=0')
             got, output, errors = call('check', *arguments)
             self.assertEqual(got, status, output + errors)
             self.assertEqual(b'lost' in output.splitlines()[1], True)
