@@ -335,6 +335,13 @@ elector_run_is_recorded (ElectorRun *self)
   return self->source != NULL;
 }
 
+/* An outlook simulates what will become of the leader. */
+gboolean
+elector_run_has_outlook (ElectorRun *self)
+{
+  return !elector_run_is_recorded (self) && !elector_scenario_get_config (self->scenario)->protocol->is_leaderless;
+}
+
 /* What recorded it, or NULL: it is simulated. Borrowed. */
 ElectorRecording *
 elector_run_get_recording (ElectorRun *self)

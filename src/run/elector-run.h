@@ -30,6 +30,7 @@ gboolean elector_run_leads_to (ElectorRun *self, ElectorIntervention *last);
 
 gboolean elector_run_is_complete (ElectorRun *self);
 gboolean elector_run_is_recorded (ElectorRun *self);
+gboolean elector_run_has_outlook (ElectorRun *self);
 ElectorRecording *elector_run_get_recording (ElectorRun *self);
 ElectorRecording *elector_run_get_observation (ElectorRun *self);
 ElectorScenario *elector_run_get_scenario (ElectorRun *self);

@@ -443,6 +443,8 @@ format_lost (const ElectorState *state)
 {
   guint n = state->client.lost;
 
+  if (state->config->protocol->answers_writes && n == 0)
+    return g_strdup_printf (C_ ("writes", "%u sent"), state->client.asked);
   if (state->client.accepted == 0 && n == 0)
     return g_strdup (C_ ("resource", "empty"));
   if (elector_resource_is_job_queue (state->config))
@@ -450,9 +452,12 @@ format_lost (const ElectorState *state)
   return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u accepted write lost", "%u accepted writes lost", n), n);
 }
 
+/* The writes that a program answers itself take no position in a resource, and so cannot be lost there. */
 static const char *
 get_title (const ElectorConfig *config)
 {
+  if (config->protocol->answers_writes)
+    return _ ("Writes");
   return elector_resource_is_job_queue (config) ? _ ("Job queue") : _ ("Shared resource");
 }
 

@@ -145,16 +145,14 @@ fits_leaders (const ElectorSimulation *self)
          || (self->state.n_leaders == forecast->n_leaders && self->state.leader_changes == forecast->leader_changes);
 }
 
-/* Returns the outlook at the cursor, borrowed until the main loop runs or the cursor moves. It is NULL for a recorded
- * run, for one with a verdict, for a leaderless program, and while it is being made; "outlook" is notified when it is
- * ready. */
+/* Returns the outlook at the cursor, borrowed until the main loop runs or the cursor moves. It is NULL for a run that
+ * has none, for one with a verdict, and while it is being made; "outlook" is notified when it is ready. */
 const ElectorOutlook *
 elector_simulation_get_outlook (ElectorSimulation *self)
 {
   ElectorLookahead *forecast = &self->forecast;
 
-  if (elector_run_is_recorded (self->run) || elector_simulation_get_verdict (self, NULL) != NULL
-      || self->state.config->protocol->is_leaderless)
+  if (!elector_run_has_outlook (self->run) || elector_simulation_get_verdict (self, NULL) != NULL)
     return NULL;
   if (!follow_cursor (self) || !fits_leaders (self))
     elector_simulation_forget_outlook (self);

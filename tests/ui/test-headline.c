@@ -456,6 +456,22 @@ test_lesson (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* The status must not wait for an outlook that never comes. */
+static void
+test_leaderless (void)
+{
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate (
+      "[run]\nalgorithm=mine\n[program]\nname=mine.py\n"
+      "source=LEADERLESS = True\\nclass Node:\\n  def client_write(self, value): pass\\n", 60 * ELECTOR_SEC);
+  GtkWidget *headline = g_object_new (ELECTOR_TYPE_HEADLINE, "simulation", simulation, NULL);
+  GtkWidget *window = ui_fixture_show (headline, 780, 200);
+
+  g_assert_cmpstr (get_answer (headline), ==, "This program has no leader");
+  g_assert_false (gtk_widget_has_css_class (headline, "broken"));
+  g_assert_false (elector_status_mode_looks_ahead (ELECTOR_STATUS_REMEDIES, simulation));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 static void
 test_no_simulation (void)
 {
@@ -491,6 +507,7 @@ main (int argc, char **argv)
   g_test_add_func ("/headline/unstable", test_unstable);
   g_test_add_func ("/headline/whole", test_whole);
   g_test_add_func ("/headline/lesson", test_lesson);
+  g_test_add_func ("/headline/leaderless", test_leaderless);
   g_test_add_func ("/headline/no-simulation", test_no_simulation);
   return g_test_run ();
 }

@@ -142,7 +142,7 @@ patience_cb (gpointer user_data)
 gboolean
 elector_status_mode_looks_ahead (ElectorStatusMode mode, ElectorSimulation *simulation)
 {
-  return mode < ELECTOR_STATUS_VIOLATIONS && !elector_run_is_recorded (elector_simulation_get_run (simulation));
+  return mode < ELECTOR_STATUS_VIOLATIONS && elector_run_has_outlook (elector_simulation_get_run (simulation));
 }
 
 void
