@@ -24,7 +24,10 @@
 /* The client waits so many message delays for a response: for forwarding, and a few round trips. */
 #define DELAYS_PER_RESPONSE 8
 
-/* The shrinker cannot remove a failover that a later one builds on. So the first runs have only one, and a bug that
+/* The first runs have no faults, so that a bug which needs none is not blamed on them. */
+#define RUNS_WITHOUT_FAULTS 8
+
+/* The shrinker cannot remove a failover that a later one builds on. So the early runs have only one, and a bug that
  * needs no more gets a short counterexample. */
 #define RUNS_WITH_ONE_FAILOVER 128
 #define MAX_FAILOVERS 3
@@ -215,14 +218,15 @@ read_during_write (Run *self)
   read_at (self, draw_other (self, first));
 }
 
-/* Nodes may apply two writes in different orders. */
+/* Nodes may apply two writes in different orders, even if one node has sent both. */
 static void
 read_after_race (Run *self)
 {
+  guint writer = happens (self, 60) ? find_leader (self) : draw_node (self);
   guint first = draw_node (self);
 
-  send_write (self, happens (self, 60) ? find_leader (self) : draw_node (self));
-  write_at (self, happens (self, 60) ? find_leader (self) : draw_node (self));
+  send_write (self, writer);
+  write_at (self, happens (self, 50) ? writer : draw_node (self));
   wait_up_to (self, 4);
   read_at (self, first);
   read_at (self, draw_other (self, first));
@@ -670,7 +674,8 @@ elector_read_run_try (const ElectorPlan *plan, guint32 criteria, guint64 index, 
   /* The smallest cluster costs the least, but only a larger one has a minority of two nodes. */
   if (happens (&self, 35))
     self.n_nodes += draw (&self, plan->max_nodes - plan->min_nodes + 1);
-  kind = draw_kind (&self);
+  if (index >= RUNS_WITHOUT_FAULTS)
+    kind = draw_kind (&self);
   if (kind == KIND_WALK)
     walk (&self, criteria & ~plan->monitored, effort);
   else

@@ -139,6 +139,40 @@ add_counted_replies (Teller *self, const Step *step)
       add (self, first[node], MINOR);
 }
 
+static gboolean
+is_reply (const Step *step)
+{
+  return step->head.kind == ELECTOR_RECORD_DELIVER && step->source != NULL
+         && step->source->head.kind == ELECTOR_RECORD_DELIVER && step->source->head.peer == step->node;
+}
+
+/* The reply that completes a quorum follows others, which have changed nothing visible. These are one of each other
+ * node since a step: its reply to the same request, or else its latest. */
+static void
+add_quorum (Teller *self, const Step *last, const Step *since)
+{
+  g_autofree const Step **replies = g_new0 (const Step *, self->config->n_nodes + 1);
+
+  for (const Step *step = last->previous; step != NULL && step->index > since->index; step = step->previous)
+    if (is_reply (step) && step->head.detail == last->head.detail && step->head.peer != last->head.peer
+        && (replies[step->head.peer] == NULL || step->source->source == last->source->source))
+      replies[step->head.peer] = step;
+  for (guint node = 1; node <= self->config->n_nodes; node++)
+    add (self, replies[node], MINOR);
+}
+
+/* An operation may take several rounds of messages, each with a quorum. */
+static void
+add_operation (Teller *self, const ElectorOperationSteps *operation)
+{
+  add (self, operation->request, KEY);
+  add (self, operation->answer, KEY);
+  for (const Step *step = operation->answer; step != NULL && step->index > operation->request->index;
+       step = step->source)
+    if (is_reply (step) && step->node == operation->answer->node)
+      add_quorum (self, step, operation->request);
+}
+
 /* A message is late if its sender has changed since it sent it. The reader must then see when that was. */
 static gboolean
 is_late (const Teller *self, const Step *step)
@@ -193,6 +227,8 @@ add_witnesses (Teller *self, ElectorProperty property)
 
       if (is_disturbance (step))
         add (self, step, MAJOR);
+      if (step->head.kind == ELECTOR_RECORD_READ && property == ELECTOR_PROPERTY_LINEARIZABLE)
+        add (self, step, MINOR);
       if (step->node == ELECTOR_NO_NODE || is_done[step->node]
           || !(has_news (self, step) || (is_last && elector_run_step_changes_data (step))))
         continue;
@@ -793,10 +829,7 @@ elector_account_choose_steps (Teller *self, ElectorProperty property, const Elec
   for (guint node = 1; node <= self->config->n_nodes && self->is_raft; node++)
     add (self, elector_account_find_loss_of_timers (self, (ElectorNodeId) node), MAJOR);
   for (guint i = 0; i < self->operations->len; i++)
-    {
-      add (self, g_array_index (self->operations, ElectorOperationSteps, i).request, KEY);
-      add (self, g_array_index (self->operations, ElectorOperationSteps, i).answer, KEY);
-    }
+    add_operation (self, &g_array_index (self->operations, ElectorOperationSteps, i));
   add (self, breach->step, KEY);
   for (guint i = 0; breach->step != NULL && i < breach->evidence->len; i++)
     add (self, breach->evidence->pdata[i], KEY);
