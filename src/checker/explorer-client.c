@@ -73,8 +73,7 @@ static void
 take_over (ElectorModel *self, ElectorModelClient *client)
 {
   const ElectorClient *past = &self->start.client;
-  gboolean has_entries = self->config.protocol->script == NULL
-                         || (self->config.protocol->fields >> ELECTOR_FIELD_LOG_LENGTH & 1) != 0;
+  gboolean has_entries = self->config.protocol->script == NULL || elector_protocol_shows_log (self->config.protocol);
 
   self->first_position = past->written->len - MIN (past->written->len, N_PAST_POSITIONS);
   client->term = self->search->fencing ? past->term : 0;
@@ -96,8 +95,11 @@ take_over (ElectorModel *self, ElectorModelClient *client)
         {
           const ElectorPendingWrite *write = &g_array_index (pending, ElectorPendingWrite, i);
 
-          *(write->is_deferred ? &client->deferred[node] : &self->past[node].pending)
-            |= elector_model_get_position (self, write->position);
+          if (write->position == 0)
+            self->has_hidden_write = TRUE;
+          else
+            *(write->is_deferred ? &client->deferred[node] : &self->past[node].pending)
+              |= elector_model_get_position (self, write->position);
         }
     }
   if (!has_entries && self->config.protocol->has_log)
@@ -148,12 +150,14 @@ note_deferral (ElectorModelClient *self, ElectorModel *model, guint node, guint3
 {
   if (event > ELECTOR_MODEL_EVENT_DEFERS)
     self->deferred[node] |= G_GUINT64_CONSTANT (1) << (event - ELECTOR_MODEL_EVENT_DEFERS - 1);
+  else if (event == ELECTOR_MODEL_EVENT_DEFERS && elector_protocol_shows_log (model->config.protocol))
+    g_atomic_int_set (&model->has_hidden_write, TRUE);
   else if (event == ELECTOR_MODEL_EVENT_DEFERS)
     {
       self->deferred[node] |= elector_model_get_position (model, model->first_position + ++self->seen[node]);
       self->n_reserved = MAX (self->n_reserved, self->seen[node]);
     }
-  else if (self->deferred[node] != 0)
+  else if (self->deferred[node] != 0 && !g_atomic_int_get (&model->has_hidden_write))
     {
       accept (self, model, node, term, (guint) __builtin_ctzll (self->deferred[node]) + 1);
       self->deferred[node] &= self->deferred[node] - 1;

@@ -210,6 +210,11 @@ finish (gpointer data, ElectorOutcome outcome)
   for (guint i = 0; i < self->walk->n_workers && outcome == ELECTOR_OUTCOME_HOLDS; i++)
     if (self->workers[i].view.n_full > 0 || (self->workers[i].has_cut && self->walk->looks_ahead))
       outcome = ELECTOR_OUTCOME_NO_ROOM;
+  self->walk->finding->hides_write = self->model.has_hidden_write
+                                     && (self->walk->search->properties & ELECTOR_PROPERTY_BIT (WRITES)) != 0
+                                     && (outcome == ELECTOR_OUTCOME_HOLDS || outcome == ELECTOR_OUTCOME_NO_ROOM);
+  if (self->walk->finding->hides_write)
+    outcome = ELECTOR_OUTCOME_TOO_MANY;
   self->walk->finding->ran = self->model.ran;
   self->walk->finding->elected = self->model.elected;
   self->walk->finding->committed = self->model.committed;

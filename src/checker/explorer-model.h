@@ -168,6 +168,7 @@ struct _ElectorModel
   gboolean elected;  /* a node has led */
   gboolean committed; /* a node has committed, if a property reads logs */
   int merged_ticks;  /* atomic: some step stood for several ticks */
+  int has_hidden_write; /* atomic: a write was deferred without its log entry, so no deferred write is followed */
   int too_many;      /* atomic: there were more different contents than numbers */
   GMutex mutex;      /* held while a numbering is changed */
 };

@@ -179,6 +179,8 @@ format_outcome (ElectorExplorer *self)
     case ELECTOR_OUTCOME_TOO_MANY:
       if (elector_explorer_get_finding (self)->misreads_log)
         return g_strdup (elector_script_describe_misread_log ());
+      if (elector_explorer_get_finding (self)->hides_write)
+        return g_strdup (elector_script_describe_hidden_write ());
       if (elector_explorer_get_finding (self)->is_unconfirmed)
         return g_strdup (elector_protocol_is_stateful (search->config.protocol)
                            ? _("Not decided: a run did not repeat the counterexample, because states with the same "

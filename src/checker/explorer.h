@@ -182,6 +182,7 @@ typedef struct
   gboolean merged_ticks;   /* some step stood for several ticks, so runs were left out */
   gboolean is_unconfirmed; /* ELECTOR_OUTCOME_TOO_MANY: a stateful program did not repeat the counterexample */
   gboolean misreads_log;   /* ELECTOR_OUTCOME_TOO_MANY: nothing was found, but the terms of log entries were misread */
+  gboolean hides_write;    /* ELECTOR_OUTCOME_TOO_MANY: likewise, but the log entry of a write is unknown */
   GError *error;           /* ELECTOR_OUTCOME_FAILED: of the last move, or of the start if there is no move */
 } ElectorSearchFinding;
 

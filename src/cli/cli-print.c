@@ -575,11 +575,12 @@ add_counts (json_t *object, const ElectorCounts *counts, const ElectorState *end
     }
 }
 
-/* Only a log shows whether a program that answers writes has lost one. */
+/* Only its log entry shows whether a write that takes no position in the resource is lost. */
 static gboolean
 is_known (const ElectorQuantity *quantity, const ElectorState *end)
 {
-  return !g_str_equal (quantity->id, "writes-lost") || !end->config->protocol->answers_writes
+  return !g_str_equal (quantity->id, "writes-lost")
+         || !(end->config->protocol->answers_writes || end->safety.has_hidden_write)
          || elector_state_judges (end, ELECTOR_PROPERTY_WRITES);
 }
 
@@ -642,8 +643,7 @@ make_outlook (const ElectorCliPrinter *self)
   ElectorOutlookRequest request;
   ElectorPlace end;
 
-  if (self->skips_outlook || elector_run_is_recorded (self->run) || elector_run_get_error (self->run) != NULL
-      || elector_run_get_world (self->run)->config.protocol->is_leaderless)
+  if (self->skips_outlook || !elector_run_has_outlook (self->run) || elector_run_get_error (self->run) != NULL)
     return NULL;
   end = elector_run_get_place (self->run);
   inputs = elector_run_copy_inputs (self->run, &end);
@@ -876,7 +876,8 @@ print_quantity (const ElectorCliPrinter *self, const ElectorQuantity *quantity, 
   /* A program that reports no candidates may still hold elections. */
   if (value == 0 && end->config->protocol->script != NULL && g_str_equal (quantity->id, "elections"))
     return;
-  if (!is_known (quantity, end) || (end->config->protocol->is_leaderless && g_str_has_prefix (quantity->id, "leader")))
+  if (!is_known (quantity, end)
+      || (end->config->protocol->is_leaderless && (quantity->flags & ELECTOR_QUANTITY_OF_LEADERS) != 0))
     return;
   g_print ("%s:", get_quantity_name (self, quantity));
   if ((quantity->flags & ELECTOR_QUANTITY_BY_TYPE) == 0 && quantity->unit == ELECTOR_UNIT_TIME)

@@ -34,11 +34,10 @@ typedef struct
 typedef struct
 {
   guint32 number;
-  guint32 position;
+  guint32 position; /* 0 if it was deferred without being appended to the leader's log */
   ElectorNodeId node;
   guint8 by_hand;
   guint8 is_deferred; /* A commit does not accept it. */
-  guint8 lacks_entry; /* It was deferred without being appended to a log. */
 } ElectorPendingWrite;
 
 /* What has become of a write so far. */

@@ -129,17 +129,11 @@ elector_logs_count_committed (const ElectorLogs *self, ElectorEntries log)
   return count;
 }
 
-static gboolean
-holds_write (ElectorEntries entries, const ElectorLoggedWrite *write)
-{
-  return write->index <= entries.length && elector_entries_get_term (entries, write->index) == write->term;
-}
-
 gboolean
 elector_logs_has_committed (const ElectorLogs *self, const ElectorLoggedWrite *write)
 {
   for (guint i = self->commits->len; i-- > 0;)
-    if (holds_write (g_array_index (self->commits, ElectorCommit, i).entries, write))
+    if (elector_entries_hold_write (g_array_index (self->commits, ElectorCommit, i).entries, write))
       return TRUE;
   return FALSE;
 }
@@ -168,7 +162,8 @@ elector_logs_note_write (ElectorLogs *self, ElectorLoggedWrite write, ElectorEnt
     {
       const ElectorLoggedWrite *earlier = &g_array_index (self->writes, ElectorLoggedWrite, i);
 
-      write.is_repeated = earlier->number == write.number && earlier->index < write.index && holds_write (log, earlier);
+      write.is_repeated =
+          earlier->number == write.number && earlier->index < write.index && elector_entries_hold_write (log, earlier);
     }
   g_array_append_val (self->writes, write);
 }
@@ -182,7 +177,7 @@ elector_logs_find_value (const ElectorLogs *self, ElectorEntries entries, const 
       const ElectorLoggedWrite *write = &g_array_index (self->writes, ElectorLoggedWrite, i);
       gboolean is_of_rival = owner != NULL && write->term == owner->term && write->node != owner->node;
 
-      if (!write->is_repeated && !is_of_rival && holds_write (entries, write))
+      if (!write->is_repeated && !is_of_rival && elector_entries_hold_write (entries, write))
         return write->number;
     }
   return 0;
@@ -203,7 +198,8 @@ elector_logs_exclude_write (const ElectorLogs *self, guint32 number)
 
       if (copy->number != number)
         continue;
-      if (holds_write (committed, copy) || elector_entries_get_term (committed, committed.length) <= copy->term)
+      if (elector_entries_hold_write (committed, copy)
+          || elector_entries_get_term (committed, committed.length) <= copy->term)
         return FALSE;
       was_appended = TRUE;
     }

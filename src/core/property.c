@@ -86,7 +86,8 @@ keeps_writes (const ElectorClusterView *view, ElectorWitness *violation)
     for (guint k = 0; k < view->n_writes && elector_status_leads (&view->nodes[i].status); k++)
       if (elector_node_view_lacks_write (&view->nodes[i], &view->writes[k]))
         {
-          *violation = (ElectorWitness) { (ElectorNodeId) (i + 1), view->writes[k].node, view->writes[k].number, 1 };
+          *violation =
+              (ElectorWitness) { (ElectorNodeId) (i + 1), view->writes[k].acceptor, view->writes[k].number, 1 };
           return FALSE;
         }
   return TRUE;

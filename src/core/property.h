@@ -66,6 +66,7 @@ typedef struct
   guint32 index;
   guint32 term;
   ElectorNodeId node;
+  ElectorNodeId acceptor; /* the node that has accepted it, or ELECTOR_NO_NODE */
   guint8 is_accepted;
   guint8 is_lost : 1;        /* The newest leader lacks it, or it is overwritten. */
   guint8 was_lost : 1;       /* It has violated the property, even if a later leader has it. */
@@ -73,6 +74,12 @@ typedef struct
   guint8 is_repeated : 1;    /* An earlier entry of its log is a copy of the same write, so it does not set x. */
   guint32 loss;              /* ElectorSafety.n_losses when it was last lost */
 } ElectorLoggedWrite;
+
+static inline gboolean
+elector_entries_hold_write (ElectorEntries entries, const ElectorLoggedWrite *write)
+{
+  return write->index <= entries.length && elector_entries_get_term (entries, write->index) == write->term;
+}
 
 /* The evidence of a violation:
  *   single-leader: node and peer both lead; a: how many do

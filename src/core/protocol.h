@@ -832,6 +832,13 @@ elector_protocol_reports_x (const ElectorProtocol *self)
   return self->script != NULL && self->read_replicas == NULL && self->values[ELECTOR_PROGRAM_VALUE_X].id != NULL;
 }
 
+/* Returns whether the nodes of an algorithm report a log. */
+static inline gboolean
+elector_protocol_shows_log (const ElectorProtocol *self)
+{
+  return (self->fields >> ELECTOR_FIELD_LOG_LENGTH & 1) != 0;
+}
+
 /* Whether messages of this type carry a client's write or read. The world handles those, and no step() gets them. */
 static inline gboolean
 elector_protocol_is_client_message (const ElectorProtocol *self, guint type)

@@ -125,6 +125,9 @@ typedef enum
  * open. A trace fills it in; any other sink asks elector_safety_find_answer(). */
 #define ELECTOR_ANSWER_FROM_LOG 1
 
+/* In the code of an ACCEPT: the write takes no position in the resource, so only a log can show that it is lost. */
+#define ELECTOR_ACCEPT_WITHOUT_POSITION 1
+
 /* Set in the code of a COMMIT that only repeats the commit of a leader whose whole log the node has copied. The monitor
  * has judged the leader's commit, and does not judge this one. */
 #define ELECTOR_COMMIT_LEARNED 1

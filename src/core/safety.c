@@ -200,9 +200,17 @@ set_lost (ElectorSafety *self, ElectorLoggedWrite *write, gboolean is_lost)
   write->is_lost = is_lost != FALSE;
 }
 
+/* An algorithm that answers writes gets one copy, which any node may accept. But it may also propose the write again,
+ * so the first entry stands for the write only while the node has that entry, or once the entry is committed. */
+static gboolean
+is_meant (const ElectorSafety *self, const ElectorLoggedWrite *write, ElectorNodeId node)
+{
+  return elector_entries_hold_write (self->nodes[node - 1].log, write)
+         || elector_logs_has_committed (&self->logs, write);
+}
+
 /* A duplicated request is appended twice. A leader accepts the writes of its term in order, so this is its oldest copy
- * after the last one that it has accepted. An algorithm that answers writes gets one copy, which any node may accept.
- */
+ * after the last one that it has accepted. */
 static ElectorLoggedWrite *
 find_accepted (ElectorSafety *self, const ElectorRecord *record)
 {
@@ -213,7 +221,7 @@ find_accepted (ElectorSafety *self, const ElectorRecord *record)
       ElectorLoggedWrite *write = &g_array_index (self->logs.writes, ElectorLoggedWrite, i);
 
       if (self->protocol->answers_writes && write->number == record->a)
-        return write;
+        return is_meant (self, write, record->node) ? write : NULL;
       if (write->node == record->node && found != NULL && (write->is_accepted || write->term != found->term))
         break;
       if (write->node == record->node && write->number == record->a)
@@ -226,7 +234,7 @@ find_accepted (ElectorSafety *self, const ElectorRecord *record)
 static gboolean
 has_committed (const ElectorNodeView *node, const ElectorLoggedWrite *write)
 {
-  return write->index <= node->commit && elector_entries_get_term (node->log, write->index) == write->term;
+  return write->index <= node->commit && elector_entries_hold_write (node->log, write);
 }
 
 /* A write that is accepted while the leader is still being given it bypasses the log. */
@@ -236,11 +244,15 @@ fold_accept (ElectorSafety *self, const ElectorRecord *record)
   ElectorLoggedWrite *accepted = self->write != record->a ? find_accepted (self, record) : NULL;
   ElectorLoggedWrite *replaced = record->b != 0 ? elector_logs_find_number (&self->logs, record->b) : NULL;
 
+  self->has_hidden_write |= accepted == NULL && (record->code & ELECTOR_ACCEPT_WITHOUT_POSITION) != 0;
   self->write = self->write == record->a ? 0 : self->write;
   if (self->protocol->has_reads)
     elector_client_history_accept_write (&self->history, record->a);
   if (accepted != NULL)
-    accepted->is_accepted = self->has_accepted_entry = TRUE;
+    {
+      accepted->is_accepted = TRUE;
+      accepted->acceptor = record->node;
+    }
   if (accepted != NULL && !has_committed (&self->nodes[record->node - 1], accepted))
     {
       const GArray *writes = self->logs.writes;
@@ -509,8 +521,8 @@ elector_safety_has_evidence (const ElectorSafety *self, ElectorProperty property
     return self->history.n_answers > 0;
   if (self->logs.is_unknown)
     return ((ELECTOR_LOG_PROPERTIES | BIT (WRITES)) >> property & 1) == 0;
-  if (property == ELECTOR_PROPERTY_WRITES && self->protocol->answers_writes)
-    return self->has_accepted_entry;
+  if (property == ELECTOR_PROPERTY_WRITES)
+    return !self->has_hidden_write && (!self->protocol->answers_writes || elector_protocol_shows_log (self->protocol));
   if (property == ELECTOR_PROPERTY_LOG_MATCHING)
     return self->logs.store.newest != NULL;
   return (ELECTOR_LOG_PROPERTIES >> property & 1) == 0 || self->logs.commits->len > 0;

@@ -18,7 +18,7 @@ typedef struct
   gboolean counts_term_zero; /* Otherwise a leader of term 0 is taken to have no term. */
   ElectorLogs logs;
   gboolean has_early_writes;    /* A leader has accepted a write in its log before it had committed it. */
-  gboolean has_accepted_entry;  /* A write in some log was accepted. */
+  gboolean has_hidden_write;    /* A program has accepted a write whose log entry Elector does not know. */
   ElectorClientHistory history; /* kept only if the protocol has reads */
   ElectorConflict first_conflict;
   ElectorConflict last_answer; /* the verdict on the read that was answered last */

@@ -250,6 +250,8 @@ explain_undecided (const ElectorCheckSearch *self)
     return g_strdup_printf (_ ("The model checker cannot run this query: %s"), self->result->refusal);
   if (is_unfinished (self))
     return g_strdup (_ ("Undecided, because the program has too many states for the model checker."));
+  if (self->result->has_hidden_write || (self->walks != NULL && self->walks->has_hidden_write))
+    return g_strdup (elector_script_describe_hidden_write ());
   if (self->walks != NULL)
     unexercised &= self->walks->unexercised | ~(ELECTOR_SAFETY_PROPERTIES | WALKED);
   return unexercised != 0 ? g_strdup (explain_unexercised (unexercised)) : NULL;

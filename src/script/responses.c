@@ -71,8 +71,9 @@ elector_responses_find_error (const ElectorResponses *self)
 
   if (self->needless_call != NULL)
     {
-      error.text = _ ("The node accepts a deferred write, but none is waiting. A leader loses its deferred writes when "
-                      "it steps down, because their entries may be overwritten.");
+      error.text =
+          _ ("The node accepts a deferred write, but none is waiting. Each is accepted only once, and a leader "
+             "loses those that wait when it steps down.");
       error.line = (guint32) CLAMP (json_integer_value (json_array_get (self->needless_call, 0)), 0, G_MAXINT32);
     }
   for (guint i = 0; error.text == NULL && get_response (self, i) != NULL; i++)

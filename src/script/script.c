@@ -393,6 +393,14 @@ elector_protocol_hides_log (const ElectorProtocol *protocol)
   return protocol->script != NULL && g_atomic_int_get (&protocol->script->has_hidden_log);
 }
 
+const char *
+elector_script_describe_hidden_write (void)
+{
+  return _ ("Elector cannot tell whether every accepted write is kept, because it does not know the log entry of one. "
+            "It knows only an entry that a leader appends when the write arrives, and that is not overwritten before "
+            "the write is accepted.");
+}
+
 gboolean
 elector_protocol_misreads_log (const ElectorProtocol *protocol, guint32 properties)
 {

@@ -92,6 +92,7 @@ gboolean elector_protocol_hides_log (const ElectorProtocol *protocol);
  * them. Logs whose terms are misread seem to match, even if their entries differ. The second returns the verdict. */
 gboolean elector_protocol_misreads_log (const ElectorProtocol *protocol, guint32 properties);
 const char *elector_script_describe_misread_log (void);
+const char *elector_script_describe_hidden_write (void);
 
 /* Whether the program handles an input. Others are ignored, like ELECTOR_INPUT_CAMPAIGN without start_election(). */
 gboolean elector_script_handles (ElectorScript *self, ElectorInputKind kind);

@@ -362,6 +362,8 @@ elector_bug_report_describe (ElectorBugReport *self, const ElectorPlan *plan, El
     append (gaps, "\n", _ ("Not checked: which node wins, and how many messages that takes."));
   if (program->has_reads)
     append (gaps, "\n", _ ("Not checked: whether every read is answered."));
+  if (coverage.has_hidden_write)
+    append (gaps, "\n", elector_script_describe_hidden_write ());
   if (*untested != '\0')
     g_string_append_printf (g_string_append_c (gaps, '\n'),
                             _ ("Not tested, because no run came to a point where it could violate them: %s."),

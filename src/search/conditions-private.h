@@ -40,6 +40,7 @@ typedef struct
 {
   guint32 untested;    /* the criteria that no run could have violated */
   gboolean has_warned; /* It has looked for the warnings of search/warnings.h. */
+  gboolean has_hidden_write;
 } ElectorBugCoverage;
 
 /* Fills in the notes, and what was not checked. */

@@ -131,6 +131,7 @@ typedef struct
   gboolean knows_terms;
   gboolean has_terms;
   guint32 exercised;
+  gboolean has_hidden_write;
   gboolean only_warns;    /* Another search has tried the guarantees. */
   gboolean has_failed;    /* That search has found a failure. */
   gboolean exceeds_claim; /* The program has failed under a condition that it does not claim. */
@@ -338,6 +339,7 @@ note_work (Search *self, const ElectorPlan *plan, const ElectorFuzzResult *resul
   self->exercised |= (plan->invariants | plan->monitored) & ~result->unexercised;
   self->is_done |= result->is_cut_short;
   self->report->is_unfinished |= result->is_cut_short;
+  self->has_hidden_write |= result->has_hidden_write;
   self->owes_minority |= result->has_excused_minority;
 
   /* What a program fails to report is known only under the whole plan, because a commit index needs writes. */
@@ -681,6 +683,7 @@ elector_find_bugs (const ElectorPlan *plan, guint n_rows, const ElectorBugTest *
   if (!self.is_done && self.row == ELECTOR_BUG_ROWS)
     coverage.untested = (plan->invariants | plan->monitored) & ~self.exercised;
   coverage.has_warned = can_warn (&self);
+  coverage.has_hidden_write = self.has_hidden_write;
   elector_bug_report_describe (self.report, plan, coverage);
   return self.report;
 }

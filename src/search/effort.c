@@ -43,6 +43,7 @@ elector_effort_merge (ElectorEffort *self, const ElectorEffort *other)
   self->n_runs += other->n_runs;
   self->n_late_runs += other->n_late_runs;
   self->exercised |= other->exercised;
+  self->has_hidden_write |= other->has_hidden_write;
   self->cpu_offset += other->cpu_offset;
 }
 

@@ -28,6 +28,7 @@ typedef struct
   gboolean is_reduced;           /* Set when their cost has made runs fewer or shorter. */
   guint32 exercised;             /* the criteria that executions have exercised; see ElectorExecution */
   gboolean shortens_runs;        /* Steps are scarce, so a run goes on or ends as soon as the cluster has settled. */
+  gboolean has_hidden_write;     /* An execution could not check that an accepted write is kept; see ElectorSafety. */
   gboolean has_excused_minority; /* A minority had no leader, which the plan's tolerance allows. */
   gboolean has_probed_quorum;    /* These two keep what a run has shown of a program without a declaration. */
   gboolean needs_quorum;

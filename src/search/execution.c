@@ -242,7 +242,7 @@ inspect (ElectorExecution *self)
     violated = self->safety.violated & self->setup.criteria & self->plan->invariants;
   if (self->safety.logs.is_unknown)
     self->exercised &= ~(ELECTOR_LOG_PROPERTIES | BIT (WRITES));
-  if (self->setup.config.protocol->answers_writes && !self->safety.has_accepted_entry)
+  if (self->safety.has_hidden_write)
     self->exercised &= ~BIT (WRITES);
   if (violated != 0)
     report_invariant (self, (ElectorProperty) g_bit_nth_lsf (violated, -1));
@@ -337,6 +337,7 @@ void
 elector_execution_free (ElectorExecution *self)
 {
   self->effort->exercised |= self->exercised;
+  self->effort->has_hidden_write |= self->safety.has_hidden_write && (self->setup.criteria & BIT (WRITES)) != 0;
   elector_world_clear (&self->world);
   elector_safety_clear (&self->safety);
   if (self->monitor != NULL)

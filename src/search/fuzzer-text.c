@@ -137,7 +137,7 @@ elector_fuzz_result_format_outcome (const ElectorFuzzResult *self, const Elector
   if (self->refusal != NULL)
     return g_strdup_printf (_ ("Undecided: the model checker cannot run its search (%s). Tried: %s."), self->refusal,
                             work);
-  if (elector_plan_lacks_reports (plan))
+  if (elector_plan_lacks_reports (plan) || self->has_hidden_write)
     return g_strdup_printf (
         _ ("Undecided: nothing was found, but the program cannot be checked for safety. Tried: %s."), work);
   if ((plan->invariants | plan->monitored) == 0)
@@ -185,6 +185,8 @@ add_caveats (const ElectorFuzzResult *self, const ElectorPlan *plan, const char 
         self->n_late_runs);
   if (unchecked != NULL)
     g_string_append_printf (text, " %s", unchecked);
+  if (self->has_hidden_write && self->outcome != ELECTOR_FUZZ_VIOLATED)
+    g_string_append_printf (text, " %s", elector_script_describe_hidden_write ());
   if (misnamed != NULL)
     g_string_append_printf (text, " %s", g_strdelimit (misnamed, "\n", ' '));
   return g_string_free (text, FALSE);

@@ -620,6 +620,13 @@ clear_report (gpointer data)
   g_free (((ElectorQueryReport *) data)->bounds);
 }
 
+/* Reads can show that a write is lost even if its log entry is unknown. */
+static gboolean
+may_miss_lost_write (const ElectorFuzzResult *result, const ElectorPlan *plan)
+{
+  return result->has_hidden_write && (plan->invariants & ELECTOR_PROPERTY_BIT (LINEARIZABLE)) == 0;
+}
+
 ElectorFuzzResult *
 elector_fuzz (const ElectorPlan *plan, ElectorEffort *effort, ElectorFuzzProgress progress, gpointer user_data)
 {
@@ -641,13 +648,14 @@ elector_fuzz (const ElectorPlan *plan, ElectorEffort *effort, ElectorFuzzProgres
   effort->exercised = 0;
   effort->is_reduced = FALSE;
   effort->n_late_runs = 0;
-  effort->has_excused_minority = FALSE;
+  effort->has_excused_minority = effort->has_hidden_write = FALSE;
   effort->missed = result->missed = g_ptr_array_new_null_terminated (1, g_free, TRUE);
   run_stages (&self);
   effort->missed = NULL;
   result->limit = g_steal_pointer (&effort->limit);
   result->is_reduced = effort->is_reduced;
   result->n_late_runs = effort->n_late_runs;
+  result->has_hidden_write = effort->has_hidden_write;
   result->has_excused_minority = effort->has_excused_minority;
   result->n_events = (guint64) (effort->spent.n_events - n_events);
   result->unexercised = self.criteria & (plan->invariants | plan->monitored) & ~effort->exercised;
@@ -655,7 +663,7 @@ elector_fuzz (const ElectorPlan *plan, ElectorEffort *effort, ElectorFuzzProgres
     result->outcome = ELECTOR_FUZZ_VIOLATED;
   else if (result->is_cut_short || result->refusal != NULL || result->limit != NULL
            || (result->unexercised & plan->demanded) != 0 || result->unexercised == (plan->invariants | plan->monitored)
-           || elector_plan_lacks_reports (plan))
+           || elector_plan_lacks_reports (plan) || may_miss_lost_write (result, plan))
     result->outcome = ELECTOR_FUZZ_UNDECIDED;
   return result;
 }

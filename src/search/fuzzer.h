@@ -52,10 +52,11 @@ typedef struct
   ElectorFuzzStage stage;                /* the last one that has begun */
   guint64 n_runs[ELECTOR_N_FUZZ_STAGES]; /* for the model checker: searches */
   guint64 n_events;
-  double fraction;     /* of the planned random runs that are done */
-  guint n_late_runs;   /* They have missed a deadline by chance, which is no failure. */
-  guint32 unexercised; /* the criteria that no run could have violated, like commit-majority without a commit */
-  gboolean is_reduced; /* The runs were fewer or shorter than planned, because of their cost. */
+  double fraction;           /* of the planned random runs that are done */
+  guint n_late_runs;         /* They have missed a deadline by chance, which is no failure. */
+  guint32 unexercised;       /* the criteria that no run could have violated, like commit-majority without a commit */
+  gboolean is_reduced;       /* The runs were fewer or shorter than planned, because of their cost. */
+  gboolean has_hidden_write; /* as in ElectorEffort */
   gboolean has_excused_minority; /* In some run, a minority of a program without a declaration had no leader. */
   gboolean is_cut_short;         /* by cancellation, or by the limit on CPU time */
 } ElectorFuzzResult;

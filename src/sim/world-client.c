@@ -74,16 +74,20 @@ take_pending (ElectorWorld *self, ElectorNodeId node, Pending which, guint32 pos
   return FALSE;
 }
 
-/* Tells the client that a write has succeeded. before is the write whose place it takes in the resource, if any. */
+/* Tells the client that a write has succeeded. before is what stood at its position in the resource, or NULL if it
+ * takes none. */
 static void
-accept (ElectorWorld *self, ElectorNodeId id, guint32 number, gboolean by_hand, ElectorWritten before, guint32 cause)
+accept (ElectorWorld *self, ElectorNodeId id, guint32 number, gboolean by_hand, const ElectorWritten *before,
+        guint32 cause)
 {
+  guint code = before == NULL ? ELECTOR_ACCEPT_WITHOUT_POSITION : 0;
+
   elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_ACCEPT,
                                                .node = id,
-                                               .peer = before.node,
-                                               .code = get_code (0, by_hand),
+                                               .peer = before != NULL ? before->node : ELECTOR_NO_NODE,
+                                               .code = get_code (code, by_hand),
                                                .a = number,
-                                               .b = before.number,
+                                               .b = before != NULL ? before->number : 0,
                                                .c = self->nodes[id - 1].status.term,
                                                .cause = cause });
 }
@@ -112,7 +116,7 @@ store (ElectorWorld *self, ElectorNodeId id, guint32 position, guint32 number, g
   if (place->number != number && self->config.protocol->commit_rule != ELECTOR_COMMIT_IN_SYNC)
     before = *place;
   *place = (ElectorWritten) { number, id };
-  accept (self, id, number, by_hand, before, cause);
+  accept (self, id, number, by_hand, &before, cause);
 }
 
 /* Whether a node that is up gets a write itself. */
@@ -180,15 +184,17 @@ elector_world_note_commit (ElectorWorld *self, ElectorNodeId node, guint32 posit
       store (self, node, write.position, write.number, write.by_hand, cause);
 }
 
-/* A deferred write without a log entry gets its position at once, so that a later leader begins after it. */
+/* Without a log, a deferred write gets its position at once, so that a later leader begins after it. With a log, one
+ * that is not appended yet gets none, because Elector cannot tell which later entry holds it. */
 static void
 defer (ElectorWorld *self, ElectorNodeId id)
 {
   ElectorWorldNode *node = &self->nodes[id - 1];
 
-  if (self->write.number != 0)
+  if (self->write.number != 0 && elector_protocol_shows_log (self->config.protocol))
+    elector_world_note_log (self, id, 0);
+  else if (self->write.number != 0)
     {
-      self->write.lacks_entry = TRUE;
       elector_world_note_log (self, id, ++node->n_seen);
       g_array_set_size (self->client.written, MAX (self->client.written->len, node->n_seen));
     }
@@ -203,9 +209,13 @@ accept_deferred (ElectorWorld *self, ElectorNodeId node, guint32 cause)
 
   if (!take_pending (self, node, PENDING_DEFERRED, G_MAXUINT32, &write))
     return;
-  if (write.lacks_entry)
-    self->client.unlogged = write.number;
-  store (self, node, write.position, write.number, write.by_hand, cause);
+  if (write.position != 0)
+    {
+      store (self, node, write.position, write.number, write.by_hand, cause);
+      return;
+    }
+  self->client.unlogged = write.number;
+  accept (self, node, write.number, write.by_hand, NULL, cause);
 }
 
 /* A node that does not lead passes a write on to its leader. */
@@ -241,7 +251,7 @@ respond (ElectorWorld *self, const ElectorRecord *effect)
       *flags |= ELECTOR_WRITE_HAS_RESPONSE;
       if ((*flags & ELECTOR_WRITE_WAS_APPENDED) == 0)
         self->client.unlogged = effect->a;
-      accept (self, effect->node, effect->a, by_hand, (ElectorWritten) { 0 }, effect->cause);
+      accept (self, effect->node, effect->a, by_hand, NULL, effect->cause);
     }
   else if (elector_status_leads (&self->nodes[effect->node - 1].status))
     refuse (self, effect->node, effect->a, by_hand, ELECTOR_REFUSAL_BUSY, effect->cause);

@@ -58,7 +58,7 @@ elector_account_format_operation (const Teller *self, const ElectorOperationStep
     return g_strdup_printf (_ ("Read %u was sent in step %u, and returned x = %u in step %u."), operation->number,
                             request, operation->value, answer);
   if (operation->answer == NULL)
-    return g_strdup_printf (_ ("The write of x = %u was sent in step %u, and was not accepted."), operation->value,
+    return g_strdup_printf (_ ("The write of x = %u was sent in step %u, and had not been accepted."), operation->value,
                             request);
   return g_strdup_printf (_ ("The write of x = %u was sent in step %u, and accepted in step %u."), operation->value,
                           request, answer);

@@ -232,13 +232,6 @@ skip_forgotten (Comparisons *self)
   elector_state_clear (&state);
 }
 
-/* Returns whether the nodes of an algorithm report a log. */
-gboolean
-elector_protocol_shows_log (const ElectorProtocol *self)
-{
-  return (self->fields >> ELECTOR_FIELD_LOG_LENGTH & 1) != 0;
-}
-
 /* Returns the comparisons of all events that begin before position. */
 static const Comparisons *
 get_comparisons (ElectorTrace *trace, guint position)

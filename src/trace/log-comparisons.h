@@ -46,6 +46,5 @@ typedef struct
 
 ElectorRepair elector_repair_classify (const ElectorRepairEvent *event);
 
-gboolean elector_protocol_shows_log (const ElectorProtocol *self);
 gboolean elector_trace_logs_matter (ElectorTrace *trace, guint position);
 GArray *elector_trace_list_log_refusals (ElectorTrace *trace, guint position);

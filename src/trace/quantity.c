@@ -19,30 +19,31 @@
 #define COMPARED ELECTOR_QUANTITY_COMPARED
 #define WHOLE ELECTOR_QUANTITY_WHOLE
 #define WRITES (ELECTOR_QUANTITY_WRITES | WHOLE)
-#define NEEDS_CRASH ELECTOR_QUANTITY_NEEDS_CRASH
+#define OF_LEADERS ELECTOR_QUANTITY_OF_LEADERS
+#define NEEDS_CRASH (ELECTOR_QUANTITY_NEEDS_CRASH | OF_LEADERS)
 
 /* In the order in which they are shown. */
 static const ElectorQuantity quantities[] = {
   { "downtime", N_("Time until all follow a new leader"), UNTIL (AGREED), NEEDS_CRASH },
   { "first-heartbeat", N_("Time to a new leader’s first heartbeat"), UNTIL (HEARD), NEEDS_CRASH },
   { "elected", N_("Failover time"), UNTIL (LEADER), NEEDS_CRASH },
-  { "first-leader", N_("Time to the first leader"), UNTIL (AGREED), WHOLE },
+  { "first-leader", N_("Time to the first leader"), UNTIL (AGREED), WHOLE | OF_LEADERS },
 
   { "messages", N_("Messages sent"), NUMBER (messages), BY_TYPE | COMPARED },
   { "election-messages", N_("Messages excluding heartbeats"), NUMBER (election_messages), 0 },
   { "elections", N_("Elections started"), NUMBER (elections), COMPARED },
   { "split-votes", N_("Failed elections"), NUMBER (split_votes), 0 },
-  { "leaders-elected", N_("Leaders elected"), NUMBER (leader_changes), COMPARED },
-  { "leaderless", N_("Time without a leader"), TIME (leaderless), COMPARED | WHOLE },
+  { "leaders-elected", N_("Leaders elected"), NUMBER (leader_changes), COMPARED | OF_LEADERS },
+  { "leaderless", N_("Time without a leader"), TIME (leaderless), COMPARED | WHOLE | OF_LEADERS },
   { "breaks", N_("Violations"), NUMBER (breaks), BY_PROPERTY | COMPARED | WHOLE },
   { "writes-asked", N_("Writes"), NUMBER (writes_asked), WRITES },
   { "writes-accepted", N_("Writes accepted"), NUMBER (writes_accepted), WRITES | COMPARED, "accepted-writes" },
   { "writes-refused", N_("Writes not confirmed"), NUMBER (writes_refused), WRITES },
   { "writes-lost", N_("Writes lost"), NUMBER (writes_lost), WRITES | COMPARED, "lost-writes" },
-  { "outage", N_("Outage time"), TIME (outage), WHOLE | ELECTOR_QUANTITY_OUTAGE },
+  { "outage", N_("Outage time"), TIME (outage), WHOLE | ELECTOR_QUANTITY_OUTAGE | OF_LEADERS },
 
-  { "winner", N_("Leader"), NUMBER (winner), LEVEL },
-  { "leaders", N_("Leaders"), NUMBER (leaders), LEVEL },
+  { "winner", N_("Leader"), NUMBER (winner), LEVEL | OF_LEADERS },
+  { "leaders", N_("Leaders"), NUMBER (leaders), LEVEL | OF_LEADERS },
   { "term", N_("Term"), NUMBER (term), LEVEL },
 };
 

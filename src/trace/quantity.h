@@ -60,6 +60,7 @@ typedef enum
   ELECTOR_QUANTITY_WHOLE = 1 << 5,       /* experiments count it in the whole run, even if the leader crashes in it */
   ELECTOR_QUANTITY_NEEDS_CRASH = 1 << 6, /* experiments measure it from the crash of the leader on */
   ELECTOR_QUANTITY_OUTAGE = 1 << 7,      /* only experiments count it; a run that is still down at its end is late */
+  ELECTOR_QUANTITY_OF_LEADERS = 1 << 8,  /* it means nothing for a leaderless program */
 } ElectorQuantityFlags;
 
 typedef struct

@@ -83,7 +83,7 @@ is_uncommitted (ElectorSteps *self, const ElectorRunStep *step, const ElectorRec
 {
   const ElectorLoggedWrite *write = elector_logs_find_number (&self->final.logs, accept->a);
 
-  if (self->config->protocol->answers_writes && (self->config->protocol->fields >> ELECTOR_FIELD_LOG_LENGTH & 1) == 0)
+  if (self->config->protocol->answers_writes && !elector_protocol_shows_log (self->config->protocol))
     return FALSE;
   if (write != NULL && !self->final.logs.is_unknown)
     return !elector_logs_has_committed (&self->final.logs, write);

@@ -174,6 +174,16 @@ class Deferring(WriteCase):
         self.defer('self.accept_deferred_write(); self.accept_deferred_write()')
         self.assertIn('none is waiting', self.select('error')[0]['text'])
 
+    def test_a_queued_write_takes_no_position(self):
+        """Write 2 is appended in a later step. By the leader's own count, it would overwrite write 1."""
+        source = DEFERRING.replace('self.log.append(self.term)', 'self.log += [] if self.log else [1]')
+        source = source.replace('LATER', 'self.log.append(1); self.accept_deferred_write()')
+        responses = self.play(source, '1s write 1; 3s write 1', '-n 1 -u 5s')
+        self.assertEqual(responses, [(1, 1, 'accept'), (2, 1, 'accept')])
+        self.assertEqual(('writes' in self.properties, self.summary['writes']['lost']), (False, None))
+        got, output, _ = call('check', *self.to_arguments(source, '', '-n 1 -p writes --writes=2 --crashes=0'))
+        self.assertEqual((got, b'does not know the log entry' in output), (3, True))
+
     def test_the_model_checker_waits_too(self):
         """Both nodes lead, and put their writes at the same position."""
         for later, status in ('pass', 0), ('self.accept_deferred_write()', 1):
@@ -205,8 +215,10 @@ class Leaderless(WriteCase):
         self.assert_refused('check', *self.to_arguments(GOSSIP, '', ''), words=['elects no leader'])
         self.assert_refused('fuzz', *self.to_arguments('BASED_ON = "bully"' + GOSSIP, '', ''),
                             words=['mine.py:2: LEADERLESS is set, but bully'])
-        self.assert_refused('run', *self.to_arguments(GOSSIP.replace('True', '"yes"'), '', ''),
-                            words=['mine.py:2: `LEADERLESS` is True or False'])
+        self.assert_refused('experiment', *self.to_arguments(GOSSIP, '0s writes 1s', '--runs=2'),
+                            words=['elects no leader, so “outage”'])
+        self.assert_refused('experiment', *self.to_arguments(GOSSIP, '0s writes 1s', '--runs=2 --measure=writes-lost'),
+                            words=['answers writes itself'])
 
     def test_an_assignment_ignores_it(self):
         grades = []

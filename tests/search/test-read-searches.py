@@ -38,6 +38,17 @@ class Node:
         self.answer_read(read, value=self.value)
 """
 
+# Only the first write gets an entry.
+HIDING = """
+class Node:
+    def start(self):
+        self.leader, self.term, self.log, self.commit_index = max(self.ring), 1, [], 0
+
+    def client_write(self, value):
+        self.log = [1]
+        self.accept_write(value)
+"""
+
 
 def read_program(name, has_bug=False):
     source = (PROGRAMS / "reads" / f"{name}.py").read_text(encoding="utf-8")
@@ -60,7 +71,7 @@ def is_linearizable(operations):
 def parse_operation(text):
     if found := re.fullmatch(r"Read \d+ was sent in step (\d+), and returned x = (\d+) in step (\d+)\.", text):
         return "read", int(found[2]), int(found[1]), int(found[3])
-    found = re.fullmatch(r"The write of x = (\d+) was sent in step (\d+), and (?:accepted in step (\d+)|was not .*)\.",
+    found = re.fullmatch(r"The write of x = (\d+) was sent in step (\d+), and (?:accepted in step (\d+)|had not .*)\.",
                          text)
     return "write", int(found[1]), int(found[2]), found[3] and int(found[3])
 
@@ -116,7 +127,24 @@ class Programs(SearchCase):
         self.assertRegex(self.try_both("reads_in_log"), r"changes its log [^.]*accepts write")
 
     def test_a_read_of_a_register_does_not_write_back(self):
-        self.try_both("quorum_register")
+        steps = self.try_both("quorum_register")
+        self.assertRegex(steps, r"receives COPY [^.]*\. Node \d+ receives COPY [^.]*\. It answers read")
+
+    def test_a_write_that_is_proposed_again_is_not_lost(self):
+        source = read_program("reads_in_log").replace("""            if proposed == entry:  # BUG: if proposed:
+                self.accept_write(proposed[2])
+""", """            if proposed and proposed != entry and self.leader is not None:
+                self.send(self.leader, "AGAIN", value=proposed[2])
+            if entry[1] == "write":
+                self.accept_write(entry[2])
+""") + """
+    def on_again(self, sender, value):
+        self.propose("write", value)
+"""
+        faults = ("-f", "3s isolate leader", "-f", "3.001s write 2", "-f", "8s heal", "-n", "3", "-u", "12s")
+        status, output, _ = command.call("run", str(self.write(source)), *faults, "--no-outlook")
+        self.assertEqual(status, 0)
+        self.assertRegex(output.decode(), r"(?s)accepts write 1.*does not decide them: writes")
 
     def test_a_deferred_write_is_accepted_by_its_position(self):
         source = read_program("deferred_writes", has_bug=True)
@@ -154,6 +182,15 @@ class Claims(SearchCase):
     def test_reads_without_an_accepted_write_test_nothing(self):
         source = VOLATILE.replace("self.accept_write(value)", "pass")
         self.assertEqual(self.search(source, *READS_ONLY, "--runs=24", status=3)["not_tested"], ["linearizable"])
+
+    def test_a_write_without_a_known_entry_is_undecided(self):
+        """Otherwise a submission would gain by hiding its writes from the check."""
+        verdict = self.search(HIDING, "-p", "writes", "-n", "1", "--runs=20", status=3)["verdict"]
+        self.assertRegex(verdict, "cannot be checked for safety.*does not know the log entry")
+        assignment = self.write("[elector]\nversion=1\ntitle=Writes\n[assignment]\ntask=Keep them.\n"
+                                "[check 1]\nname=Kept\nrequire=writes\nnodes=3\nfaults=single\n", "a.assignment")
+        _, output, errors = command.call("grade", str(assignment), str(self.write(HIDING)))
+        self.assertIn(b"does not know the log entry", output, errors)
 
     def test_find_bugs(self):
         report = find_bugs(self.write(read_program("primary_backup", has_bug=True)))

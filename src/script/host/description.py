@@ -34,13 +34,6 @@ def _find_routine_messages(evaluation: Evaluation) -> list[str]:
     return list(dict.fromkeys(messages))
 
 
-def _read_switch(evaluation: Evaluation, name: str) -> bool:
-    value = evaluation.namespace.get(name, False)
-    if not isinstance(value, bool):
-        raise Problem(f'`{name}` is True or False, not {show(value)}.', evaluation.index.line_of_definition(name))
-    return value
-
-
 def describe(program: Program) -> dict[str, Any]:
     evaluation = program.evaluate()
     node_class = evaluation.node_class
@@ -82,10 +75,14 @@ def describe(program: Program) -> dict[str, Any]:
         # No value is an error here, because a saved run must still play; see script/declarations.c.
         tolerates = evaluation.namespace['TOLERATES']
         description['tolerates'] = tolerates if type(tolerates) is str and tolerates.isalpha() else ''
-    if _read_switch(evaluation, 'ORDERED_LINKS'):
+    ordered_links = evaluation.namespace.get('ORDERED_LINKS', False)
+    if not isinstance(ordered_links, bool):
+        raise Problem(f'`ORDERED_LINKS` is True or False, not {show(ordered_links)}.',
+                      evaluation.index.line_of_definition('ORDERED_LINKS'))
+    if ordered_links:
         description['ordered_links'] = True
     if node_class.answers_writes:
         description['answers_writes'] = True
-    if node_class.answers_client and _read_switch(evaluation, 'LEADERLESS'):
+    if node_class.answers_client and evaluation.namespace.get('LEADERLESS'):
         description['leaderless'] = True
     return description
