@@ -112,7 +112,8 @@ search_original (ElectorTrialPair *pair, const ElectorFailure *failure, guint64 
   ElectorPlan plan;
 
   elector_trial_init_plan (pair, pair->original, &plan);
-  plan.invariants &= 1U << failure->criterion;
+  plan.invariants &=
+      1U << failure->criterion | (failure->stage == ELECTOR_STAGE_READS) << ELECTOR_PROPERTY_LINEARIZABLE;
   plan.monitored &= 1U << failure->criterion;
   if (failure->stage != ELECTOR_STAGE_SCHEDULES && failure->stage != ELECTOR_STAGE_READS)
     plan.schedules = 0;

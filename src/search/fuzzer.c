@@ -596,14 +596,14 @@ run_stages (Fuzzer *self)
         try_schedules (self, plan, elector_schedules_try);
       if (part == 1 && begin_stage (self, ELECTOR_STAGE_SCHEDULES))
         try_leader_checks (self);
-      if (plan->is_interleaved)
-        try_reads (self, part);
       if (begin_stage (self, ELECTOR_STAGE_TIMED_RUNS))
         try_random_runs (self, plan->n_timed_runs / part);
       if (begin_stage (self, ELECTOR_STAGE_WALKS))
         try_random_runs (self, plan->n_walks / (part * part));
+
+      /* These come last, because the other stages show a broken log or election in fewer steps. */
+      try_reads (self, part);
     }
-  try_reads (self, 1);
   if (begin_stage (self, ELECTOR_STAGE_MODEL_CHECKER))
     try_queries (self);
 }

@@ -247,13 +247,13 @@ test_unexercised (void)
   g_assert_cmphex (result->unexercised, ==, BIT (WRITES));
 }
 
-/* Each stage finds the forgotten vote without the others. */
+/* Each stage finds the forgotten vote without the others, except for the runs with reads, which need their property. */
 static void
 test_stages (void)
 {
   g_autoptr (ElectorScenario) found = NULL;
 
-  for (int stage = ELECTOR_N_FUZZ_STAGES - 1; stage >= 0; stage--)
+  for (int stage = ELECTOR_STAGE_MODEL_CHECKER; stage >= 0; stage--)
     {
       g_autoptr (ElectorFuzzResult) result = NULL;
       const ElectorFailure *failure = NULL;
