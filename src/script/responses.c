@@ -37,7 +37,10 @@ elector_responses_init (ElectorResponses *self, const ElectorProtocol *protocol,
   self->n_left = (steps_down ? 0 : self->n_left) + (guint32) self->defers;
   self->n_after = (guint32) MIN (json_array_size (calls) - i, self->n_left);
   self->n_left -= self->n_after;
-  self->needless_call = json_array_get (calls, i + self->n_after);
+
+  /* Without a log, a late acknowledgment may still arrive after a crash or a step-down, and then accepts nothing. */
+  if (elector_protocol_shows_log (protocol))
+    self->needless_call = json_array_get (calls, i + self->n_after);
 }
 
 static const ElectorReplyResponse *
