@@ -30,7 +30,7 @@ static const Bug bugs[] = {
   { "raft", "ignores-log", ELECTOR_PROPERTY_LEADER_COMPLETENESS, 12 },
   { "raft", "counts-rejections", ELECTOR_PROPERTY_COMMIT_MAJORITY, 25 },
   { "raft", "commits-old-terms", ELECTOR_PROPERTY_LEADER_COMPLETENESS, 36 }, /* Figure 8 with five nodes */
-  { "raft", "reads-before-commit", ELECTOR_PROPERTY_LINEARIZABLE, 6 },
+  { "raft", "reads-before-commit", ELECTOR_PROPERTY_LINEARIZABLE, 14 },      /* In a walk, each delivery counts. */
   { "raft", "local-reads", ELECTOR_PROPERTY_LINEARIZABLE, 4 },
   { "raft", "uncommitted-reads", ELECTOR_PROPERTY_LINEARIZABLE, 6 },
   { "ring", "non-replacing", ELECTOR_PROPERTY_SINGLE_LEADER, 6 },
