@@ -575,15 +575,6 @@ add_counts (json_t *object, const ElectorCounts *counts, const ElectorState *end
     }
 }
 
-/* Only its log entry shows whether a write that takes no position in the resource is lost. */
-static gboolean
-is_known (const ElectorQuantity *quantity, const ElectorState *end)
-{
-  return !g_str_equal (quantity->id, "writes-lost")
-         || !(end->config->protocol->answers_writes || end->safety.has_hidden_write)
-         || elector_state_judges (end, ELECTOR_PROPERTY_WRITES);
-}
-
 static json_t *
 writes_to_json (const ElectorCounts *counts, const ElectorState *end)
 {
@@ -594,8 +585,9 @@ writes_to_json (const ElectorCounts *counts, const ElectorState *end)
   for (guint i = 0; i < n; i++)
     if ((quantities[i].flags & ELECTOR_QUANTITY_WRITES) != 0)
       json_object_set_new (writes, quantities[i].id + strlen ("writes-"),
-                           is_known (&quantities[i], end) ? json_integer (elector_counts_get (counts, &quantities[i]))
-                                                          : json_null ());
+                           elector_quantity_is_known (&quantities[i], end)
+                             ? json_integer (elector_counts_get (counts, &quantities[i]))
+                             : json_null ());
   return writes;
 }
 
@@ -876,7 +868,7 @@ print_quantity (const ElectorCliPrinter *self, const ElectorQuantity *quantity, 
   /* A program that reports no candidates may still hold elections. */
   if (value == 0 && end->config->protocol->script != NULL && g_str_equal (quantity->id, "elections"))
     return;
-  if (!is_known (quantity, end)
+  if (!elector_quantity_is_known (quantity, end)
       || (end->config->protocol->is_leaderless && (quantity->flags & ELECTOR_QUANTITY_OF_LEADERS) != 0))
     return;
   g_print ("%s:", get_quantity_name (self, quantity));

@@ -168,9 +168,8 @@ check_modeled (const ElectorExperiment *experiment, GError **error)
   return TRUE;
 }
 
-/* With a client, outages and violations depend on the log too. That its entries are misread shows only in the runs. */
 static gboolean
-check_logs (const ElectorExperiment *experiment, GError **error)
+check_quantity (const ElectorExperiment *experiment, GError **error)
 {
   for (guint i = 0; i < experiment->settings->len; i++)
     {
@@ -183,6 +182,19 @@ check_logs (const ElectorExperiment *experiment, GError **error)
       if (protocol->answers_writes && g_str_equal (experiment->quantity->id, "writes-lost"))
         return elector_refuse (error, ELECTOR_ERROR_RANGE,
                                _("the program answers writes itself, so “%s” cannot be measured"), experiment->quantity->id);
+    }
+  return TRUE;
+}
+
+/* With a client, outages and violations depend on the log too. That its entries are misread shows only in the runs. */
+static gboolean
+check_logs (const ElectorExperiment *experiment, GError **error)
+{
+  for (guint i = 0; i < experiment->settings->len; i++)
+    {
+      const ElectorSetting *setting = elector_experiment_get_setting (experiment, i);
+      const ElectorProtocol *protocol = elector_scenario_get_config (setting->scenario)->protocol;
+
       if (!elector_scenario_plans_writes (setting->scenario))
         continue;
       if (!elector_protocol_check_log_name (protocol, error))
@@ -202,7 +214,8 @@ elector_results_run (ElectorResults *self, guint n_jobs, GCancellable *cancellab
   guint64 memory = THREAD_MEMORY + (has_trace ? ELECTOR_TRACE_LIMIT : 0);
   g_autoptr (GPtrArray) scripts = list_sound_scripts (self->experiment);
 
-  if (!check_modeled (self->experiment, &self->error) || !check_logs (self->experiment, &self->error))
+  if (!check_modeled (self->experiment, &self->error) || !check_quantity (self->experiment, &self->error)
+      || !check_logs (self->experiment, &self->error))
     return FALSE;
   self->cancellable = cancellable;
   elector_share_out (elector_memory_limit_threads (n_jobs, memory), make_run, self, elector_results_get_n_runs (self));

@@ -6,12 +6,6 @@
 
 #include <glib/gi18n-lib.h>
 
-static gboolean
-has_field (const ElectorResponses *self, ElectorField field)
-{
-  return (self->protocol->fields >> field & 1) != 0;
-}
-
 /* Only a Python program can defer a write. Its reply lists each call of accept_deferred_write() as the line of the
  * call, and whether the node led then. */
 void
@@ -28,7 +22,7 @@ elector_responses_init (ElectorResponses *self, const ElectorProtocol *protocol,
   self->defers = key->kind == ELECTOR_INPUT_WRITE && self->leads && json_is_true (json_object_get (root, "defer"));
 
   /* A leader of two terms in a row is a new leader. */
-  steps_down = !self->leads || (has_field (self, ELECTOR_FIELD_TERM) && reply->term != key->node.term);
+  steps_down = !self->leads || ((protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0 && reply->term != key->node.term);
   for (; steps_down && self->n_left > 0 && json_is_true (json_array_get (json_array_get (calls, i), 1)); i++)
     {
       self->n_before++;
@@ -106,7 +100,7 @@ accepts_at_once (const ElectorResponses *self)
     return FALSE;
   if (self->protocol->source != NULL && json_is_true (json_object_get (self->reply->root, "defer")))
     return FALSE;
-  return !has_field (self, ELECTOR_FIELD_LOG_LENGTH) || (self->reply->accepts && self->leads);
+  return !elector_protocol_shows_log (self->protocol) || (self->reply->accepts && self->leads);
 }
 
 static void

@@ -92,6 +92,8 @@ gboolean elector_protocol_hides_log (const ElectorProtocol *protocol);
  * them. Logs whose terms are misread seem to match, even if their entries differ. The second returns the verdict. */
 gboolean elector_protocol_misreads_log (const ElectorProtocol *protocol, guint32 properties);
 const char *elector_script_describe_misread_log (void);
+
+/* Returns the verdict on writes if a program has accepted one whose log entry is unknown. */
 const char *elector_script_describe_hidden_write (void);
 
 /* Whether the program handles an input. Others are ignored, like ELECTOR_INPUT_CAMPAIGN without start_election(). */

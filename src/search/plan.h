@@ -27,8 +27,8 @@ typedef enum
 
 #define ELECTOR_CRITERION_BIT(name) (1U << ELECTOR_CRITERION_##name)
 
-/* The stages of a search, in their order, except that the runs with reads come before the model checker, and in
- * an interleaved search before the timed runs. The number of a stage seeds its runs. */
+/* The stages of a search, in their order, except that the runs with reads come before the model checker. The number of
+ * a stage seeds its runs. */
 typedef enum
 {
   ELECTOR_STAGE_GIVEN_RUN,

@@ -117,6 +117,13 @@ find_last_news (const Teller *self, const Step *step)
   return step;
 }
 
+static gboolean
+is_reply (const Step *step)
+{
+  return step->head.kind == ELECTOR_RECORD_DELIVER && step->source != NULL
+         && step->source->head.kind == ELECTOR_RECORD_DELIVER && step->source->head.peer == step->node;
+}
+
 /* A node that wins, or a leader that commits, has counted replies that changed nothing visible. These are the first one
  * of each node that could count: a reply to its requests, or one from a log that was long enough. */
 static void
@@ -129,7 +136,7 @@ add_counted_replies (Teller *self, const Step *step)
                                  && (wins || other->before.log.length >= step->after.commit);
        other = other->previous)
     if (elector_steps_is_receipt (self->steps, other) && !elector_steps_is_rejection (self->steps, other)
-        && other->source->head.kind == ELECTOR_RECORD_DELIVER && other->source->head.peer == step->node
+        && is_reply (other)
         && (wins
             || (other->before.status.role == ELECTOR_ROLE_LEADER
                 && other->source->after.log.length >= step->after.commit)))
@@ -137,13 +144,6 @@ add_counted_replies (Teller *self, const Step *step)
   for (guint node = 1; node <= self->config->n_nodes; node++)
     if (step->head.kind != ELECTOR_RECORD_DELIVER || node != step->head.peer)
       add (self, first[node], MINOR);
-}
-
-static gboolean
-is_reply (const Step *step)
-{
-  return step->head.kind == ELECTOR_RECORD_DELIVER && step->source != NULL
-         && step->source->head.kind == ELECTOR_RECORD_DELIVER && step->source->head.peer == step->node;
 }
 
 /* The reply that completes a quorum follows others, which have changed nothing visible. These are one of each other

@@ -63,6 +63,15 @@ elector_quantity_find (const char *id)
   return NULL;
 }
 
+/* Only its log entry shows whether a write that takes no position in the resource is lost. */
+gboolean
+elector_quantity_is_known (const ElectorQuantity *self, const ElectorState *state)
+{
+  return !g_str_equal (self->id, "writes-lost")
+         || !(state->config->protocol->answers_writes || state->safety.has_hidden_write)
+         || elector_state_judges (state, ELECTOR_PROPERTY_WRITES);
+}
+
 /* Whether it is a sum that grows while a run goes on. */
 gboolean
 elector_quantity_is_counted (const ElectorQuantity *self)

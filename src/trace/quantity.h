@@ -76,6 +76,7 @@ typedef struct
 
 const ElectorQuantity *elector_quantities_get (guint *n_quantities);
 const ElectorQuantity *elector_quantity_find (const char *id);
+gboolean elector_quantity_is_known (const ElectorQuantity *self, const ElectorState *state);
 gboolean elector_quantity_is_counted (const ElectorQuantity *self);
 char *elector_quantity_format_member (const ElectorQuantity *self);
 guint elector_quantity_get_n_parts (const ElectorQuantity *self, const ElectorConfig *config);
