@@ -212,7 +212,8 @@ finish (gpointer data, ElectorOutcome outcome)
       outcome = ELECTOR_OUTCOME_NO_ROOM;
   self->walk->finding->hides_write = self->model.has_hidden_write
                                      && (self->walk->search->properties & ELECTOR_PROPERTY_BIT (WRITES)) != 0
-                                     && (outcome == ELECTOR_OUTCOME_HOLDS || outcome == ELECTOR_OUTCOME_NO_ROOM);
+                                     && outcome != ELECTOR_OUTCOME_FOUND && outcome != ELECTOR_OUTCOME_FAILED
+                                     && outcome != ELECTOR_OUTCOME_CANCELLED;
   if (self->walk->finding->hides_write)
     outcome = ELECTOR_OUTCOME_TOO_MANY;
   self->walk->finding->ran = self->model.ran;

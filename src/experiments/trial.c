@@ -2,6 +2,7 @@
 
 /* One run of an experiment. */
 
+#include "base/error.h"
 #include "core/given.h"
 #include "core/needs.h"
 #include "core/node-text.h"
@@ -569,15 +570,19 @@ read_trace (const ElectorSetting *setting, guint64 seed, ElectorTrial *trial)
   ElectorScenarioParts parts = write_parts (setting, seed, trial);
   g_autoptr (ElectorScenario) scenario = elector_scenario_new (&parts);
   g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  const ElectorState *end;
   ElectorCounts counts;
 
   elector_run_advance (run, trial->end);
-  elector_counts_read (&counts, elector_trace_get_end (elector_run_get_trace (run)));
+  end = elector_trace_get_end (elector_run_get_trace (run));
+  if (!elector_quantity_is_known (setting->quantity, end))
+    elector_refuse (&trial->error, ELECTOR_ERROR_RANGE, "%s", elector_script_describe_hidden_write ());
+  elector_counts_read (&counts, end);
   trial->value = elector_counts_get (&counts, setting->quantity);
 }
 
-/* Makes one run. The same seed gives the same one. Returns FALSE when it was canceled or a step failed; trial then has
- * no value. Appends each ELECTOR_NOTE() to notes, which may be NULL. */
+/* Makes one run. The same seed gives the same one. Returns FALSE when it was canceled, a step failed, or the value is
+ * unknown; trial then has no value. Appends each ELECTOR_NOTE() to notes, which may be NULL. */
 gboolean
 elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *trial, GArray *notes,
                      GCancellable *cancellable)
@@ -619,7 +624,7 @@ elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *tri
     return FALSE;
   if (elector_experiment_needs_trace (self->quantity))
     read_trace (self, seed, trial);
-  return TRUE;
+  return trial->error == NULL;
 }
 
 /* The run that this seed gives, as a scenario that shows it: what the experiment did is a fault in it. */

@@ -624,7 +624,8 @@ clear_report (gpointer data)
 static gboolean
 may_miss_lost_write (const ElectorFuzzResult *result, const ElectorPlan *plan)
 {
-  return result->has_hidden_write && (plan->invariants & ELECTOR_PROPERTY_BIT (LINEARIZABLE)) == 0;
+  return result->has_hidden_write
+         && (plan->invariants & ~result->unexercised & ELECTOR_PROPERTY_BIT (LINEARIZABLE)) == 0;
 }
 
 ElectorFuzzResult *

@@ -183,6 +183,9 @@ class Deferring(WriteCase):
         self.assertEqual(('writes' in self.properties, self.summary['writes']['lost']), (False, None))
         got, output, _ = call('check', *self.to_arguments(source, '', '-n 1 -p writes --writes=2 --crashes=0'))
         self.assertEqual((got, b'does not know the log entry' in output), (3, True))
+        options = '-n 1 --runs=1 --measure=writes-lost'
+        self.assert_refused('experiment', *self.to_arguments(source, '0s writes 2s', options),
+                            words=['does not know the log entry'])
 
     def test_the_model_checker_waits_too(self):
         """Both nodes lead, and put their writes at the same position."""

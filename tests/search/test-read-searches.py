@@ -187,6 +187,8 @@ class Claims(SearchCase):
         """Otherwise a submission would gain by hiding its writes from the check."""
         verdict = self.search(HIDING, "-p", "writes", "-n", "1", "--runs=20", status=3)["verdict"]
         self.assertRegex(verdict, "cannot be checked for safety.*does not know the log entry")
+        silent = HIDING + "\n    def client_read(self, read):\n        pass\n"
+        self.search(silent, "-n", "1", "--runs=20", status=3)
         assignment = self.write("[elector]\nversion=1\ntitle=Writes\n[assignment]\ntask=Keep them.\n"
                                 "[check 1]\nname=Kept\nrequire=writes\nnodes=3\nfaults=single\n", "a.assignment")
         _, output, errors = command.call("grade", str(assignment), str(self.write(HIDING)))
