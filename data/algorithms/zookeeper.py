@@ -107,7 +107,7 @@ class Node:
                 self.disk.zxid or 0, self.id)
 
     def is_quorum(self, nodes):
-        return 2 * len(nodes) > len(self.ring)
+        return len(nodes) > len(self.ring) / 2
 
     # Heartbeats stand in for Zab, which agrees on
     # an epoch and copies the leader's history.

@@ -4,17 +4,18 @@ class Node:                                           #: class
     def start_election(self):                         #: def-start-election
         if self.electing:                             #: if-electing -restart-while-running
             return  # One election is enough.         #: already-running -restart-while-running
+        higher_nodes = [p for p in self.peers         #: if-higher
+                        if p > self.id]               #: if-higher
         if self.leader == self.id:                    #: if-leader
             self.announce()                           #: announce-again
-        elif self.id == max(self.ring):               #: if-highest
+        elif not higher_nodes:                        #: if-highest
             self.become_leader()                      #: highest -needs-majority
             #+needs-majority self.count_nodes()       #: highest-counts
         else:                                         #: else-ask
             self.set_leader(None)                     #: forget-leader
             self.electing = self.candidate = True     #: become-candidate
-            for peer in self.peers:                   #: for-higher
-                if peer > self.id:                    #: if-higher
-                    self.send(peer, "ELECTION")       #: ask-higher
+            for peer in higher_nodes:                 #: for-higher
+                self.send(peer, "ELECTION")           #: ask-higher
             self.after(ANSWER_TIMEOUT, self.no_ok)    #: wait-for-ok -no-wait-for-ok
             #+no-wait-for-ok self.become_leader()  # Bug: no wait.  #: lead-at-once
 
@@ -105,7 +106,7 @@ class Node:                                           #: class
             #+needs-majority self.step_back()         #: no-majority
 
     #+needs-majority def has_majority(self):          #: def-has-majority
-        #+needs-majority half = len(self.ring) / 2    #: half
+        #+needs-majority half = (len(self.peers) + 1) / 2  #: half
         #+needs-majority return len(self.reached) > half  #: more-than-half
 
     #+needs-majority def step_back(self):             #: def-step-back
@@ -154,7 +155,7 @@ class Node:                                           #: class
     # Housekeeping                                    #: section-housekeeping
 
     def start(self):                                  #: def-start
-        if self.id == max(self.ring):                 #: boot-if-highest
+        if all(p < self.id for p in self.peers):      #: boot-if-highest
             self.become_leader()                      #: boot-announce -needs-majority
             #+needs-majority self.count_nodes()       #: boot-counts
         else:                                         #: boot-else

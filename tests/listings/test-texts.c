@@ -216,7 +216,7 @@ test_edited (void)
   g_autoptr (ElectorScript) script = NULL;
   g_autoptr (ElectorListing) listing = NULL;
 
-  g_assert_cmpuint (g_string_replace (source, "if peer > self.id:", "if peer != self.id:", 0), ==, 1);
+  g_assert_cmpuint (g_string_replace (source, "if peer < self.id:", "if peer != self.id:", 1), ==, 1);
   g_assert_cmpuint (g_string_replace (source, "after(VICTORY_TIMEOUT,", "after(2 * VICTORY_TIMEOUT,", 1), ==, 1);
   script = load (g_string_prepend (source, "\n\n")->str);
   listing = elector_listing_new (elector_script_get_protocol (script), ELECTOR_LISTING_PYTHON, 0);
