@@ -2393,18 +2393,17 @@ N_("A node is electing until it learns the result, a candidate until a higher no
 N_("Runs when the leader falls silent, when this node recovers, and when a lower node asks or claims to "
    "lead.")
 /* Translators: if-electing of the listing bully_algorithm */
-N_("Is this node already waiting for an OK or a VICTORY?")
+N_("A node that already waits for an OK or a VICTORY needs no second election.")
 /* Translators: already-running of the listing bully_algorithm */
 N_("Returns without starting a second election. Without this line every ELECTION would start another "
    "one, and n nodes would send 2ⁿ⁻¹ − 1 ELECTION messages instead of n(n−1)/2.")
 /* Translators: if-leader of the listing bully_algorithm */
-N_("Is this node the leader already?")
+N_("A leader has nothing to win, so it is treated separately.")
 /* Translators: announce-again of the listing bully_algorithm */
 N_("A leader that is challenged simply repeats its announcement. Becoming a candidate would leave the "
    "system without a leader for no reason.")
 /* Translators: if-highest of the listing bully_algorithm */
-N_("Does this node have the highest of all configured ids? It knows every id, but not which nodes are "
-   "alive.")
+N_("Only a higher node can beat this one. A node knows every id, but not which nodes are alive.")
 /* Translators: highest of the listing bully_algorithm */
 N_("Makes this node the leader at once, because no higher node exists to ask. If the highest node is "
    "down, another node can win only through the answer timeout below.")
@@ -2418,10 +2417,10 @@ N_("The node stops trusting its old leader, if it had one.")
 /* Translators: become-candidate of the listing bully_algorithm */
 N_("The node becomes a candidate. It will lead unless a higher node answers.")
 /* Translators: for-higher of the listing bully_algorithm */
-N_("Loops over all other configured nodes, alive or not.")
+N_("Loops over the higher nodes, alive or not.")
 /* Translators: if-higher of the listing bully_algorithm */
-N_("Does this peer have a higher id? Lower nodes cannot win against this one, so there is no need to ask"
-   " them.")
+N_("Lists the peers with a higher id. Lower nodes cannot win against this one, so there is no need to "
+   "ask them.")
 /* Translators: ask-higher of the listing bully_algorithm */
 N_("ELECTION goes to every node with a higher id. A node cannot see which of them are alive; it can only"
    " ask and wait.")
@@ -2443,7 +2442,7 @@ N_("Returns without starting an election. There is no point in competing with a 
 /* Translators: answer-ok of the listing bully_algorithm */
 N_("OK tells the lower node: I am alive, so leave the election to me.")
 /* Translators: if-settled of the listing bully_algorithm */
-N_("Has this node only just sent or accepted a VICTORY?")
+N_("An ELECTION that arrives just after a VICTORY probably belongs to the election that has ended.")
 /* Translators: late-election of the listing bully_algorithm */
 N_("Returns without starting an election. This ELECTION was probably sent before its sender heard the "
    "result, so an OK is enough. Without this line, late messages would start one election after another.")
@@ -2459,7 +2458,7 @@ N_("Counts the sender, which is within reach and supports this node.")
 /* Translators: return-count-ok of the listing bully_algorithm */
 N_("Returns without standing down. Only an OK from a higher node ends the candidacy.")
 /* Translators: if-not-candidate of the listing bully_algorithm */
-N_("Has this node stopped waiting for an OK?")
+N_("Only a candidate waits for an OK. Several higher nodes may answer, and the first OK is enough.")
 /* Translators: late-ok of the listing bully_algorithm */
 N_("Ignores the OK. Only an OK that reaches a candidate matters. Later ones change nothing.")
 /* Translators: stand-down of the listing bully_algorithm */
@@ -2493,8 +2492,8 @@ N_("Schedules the first heartbeat. A leader must keep proving that it is alive."
 /* Translators: def-on-victory of the listing bully_algorithm */
 N_("Handles VICTORY, which many textbooks call COORDINATOR: the sender claims to lead.")
 /* Translators: if-lower-claim of the listing bully_algorithm */
-N_("Is the sender lower than this node? A lower node can only have won because it did not hear from this"
-   " one.")
+N_("The highest live node should lead. A lower node can only have won because it did not hear from this "
+   "one.")
 /* Translators: lower-claim of the listing bully_algorithm */
 N_("A lower node must not lead while this one is alive, so this node forces a new election. That is "
    "where the algorithm gets its name.")
@@ -2518,8 +2517,8 @@ N_("Tells the lower nodes that this node leads.")
 /* Translators: announce of the listing bully_algorithm */
 N_("The leader sends VICTORY to every lower node, which ends the election for them.")
 /* Translators: if-lower of the listing bully_algorithm */
-N_("Does this peer have a lower id? As far as this node knows, all higher nodes are down. If one is "
-   "alive after all, the heartbeats will reach it.")
+N_("Only the lower nodes need the result. As far as this node knows, all higher nodes are down. If one "
+   "is alive after all, the heartbeats will reach it.")
 /* Translators: send-victory of the listing bully_algorithm */
 N_("VICTORY tells a lower node who has won. That takes n − 2 messages when the second highest node takes"
    " over.")
@@ -2651,18 +2650,18 @@ N_("Counts the follower, which is still within reach.")
 /* Translators: return-reply of the listing bully_algorithm */
 N_("Returns here, because a reply is not a claim to lead.")
 /* Translators: if-still-electing of the listing bully_algorithm */
-N_("Is this node in the middle of an election?")
+N_("During an election, a heartbeat may come from a leader that has crashed since.")
 /* Translators: still-electing of the listing bully_algorithm */
 N_("Ignores the heartbeat. The heartbeat may predate the election, and its sender may have crashed "
    "since. So only a VICTORY ends an election.")
 /* Translators: if-my-leader of the listing bully_algorithm */
-N_("Does the heartbeat come from this node’s leader?")
+N_("Only a heartbeat from this node’s own leader shows that nothing has changed.")
 /* Translators: hear-leader of the listing bully_algorithm */
 N_("The leader was alive a moment ago, so the timeout starts again.")
 /* Translators: answer-heartbeat of the listing bully_algorithm */
 N_("Replies to the heartbeat. The leader must keep hearing from a majority, or it steps down.")
 /* Translators: if-lower-leader of the listing bully_algorithm */
-N_("Does this node know a higher leader than the sender?")
+N_("Two nodes can both believe that they lead. A follower then stays with the higher one.")
 /* Translators: lower-leader of the listing bully_algorithm */
 N_("Ignores the heartbeat, because this node knows a higher leader. The sender wrongly believes that it "
    "leads. It will step down when a heartbeat of the higher leader reaches it.")
@@ -2753,6 +2752,76 @@ N_("Sets how many seconds a candidate waits for an OK by default. The timeout mu
 /* Translators: victory-timeout of the listing bully_algorithm */
 N_("Sets how many seconds a node waits for a VICTORY after an OK by default. The timeout must give the "
    "highest live node time to ask, to wait in vain and to announce itself.")
+/* Translators: if-electing [yes] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} is already in an election, so it starts no second one.")
+/* Translators: if-leader [yes] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} leads already, so it needs no election.")
+/* Translators: if-highest [yes] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("No node is higher than node {node}, so it leads without asking.")
+/* Translators: if-settled [yes] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("An election has just ended for node {node}, so it only answers OK.")
+/* Translators: if-not-candidate [yes] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} is not a candidate, so the OK from node {sender} changes nothing.")
+/* Translators: if-lower-claim [yes] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {sender} is lower than node {node}, so node {node} does not follow it.")
+/* Translators: if-lower [yes] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {peer} is lower, so it gets VICTORY.")
+/* Translators: if-lower [yes] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Nodes {peer:list} are lower, so they get VICTORY.")
+/* Translators: if-lower [yes] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("{peer:count} nodes are lower, so they get VICTORY.")
+/* Translators: if-still-electing [yes] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} is in an election, so it ignores the heartbeat.")
+/* Translators: if-my-leader [yes] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} follows node {sender}, so its timeout starts again.")
+/* Translators: if-lower-leader [yes] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} regards the higher node {known} as the leader, so it ignores node {sender}.")
+/* Translators: boot-if-highest [yes] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("No node is higher than node {node}, so it leads from the start.")
+/* Translators: if-electing [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} is not in an election, so it may start one.")
+/* Translators: if-leader [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} still follows node {known}.")
+/* Translators: if-leader [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} is not the leader.")
+/* Translators: if-highest [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {higher_nodes} is higher, so node {node} must ask it.")
+/* Translators: if-highest [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Nodes {higher_nodes:list} are higher, so node {node} must ask them.")
+/* Translators: if-highest [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("{higher_nodes:count} nodes are higher, so node {node} must ask them.")
+/* Translators: if-settled [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("No election has just ended for node {node}.")
+/* Translators: if-not-candidate [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} is a candidate, so the OK from node {sender} makes it stand down.")
+/* Translators: if-lower-claim [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {sender} is higher than node {node}, so node {node} follows it.")
+/* Translators: if-lower [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {peer} is higher, so it gets no VICTORY.")
+/* Translators: if-lower [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Nodes {peer:list} are higher, so they get no VICTORY.")
+/* Translators: if-lower [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("{peer:count} nodes are higher, so they get no VICTORY.")
+/* Translators: if-still-electing [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} is not in an election, so it checks the sender.")
+/* Translators: if-my-leader [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} has not been following node {sender}.")
+/* Translators: if-lower-leader [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} knows no leader that is higher than node {sender}.")
+/* Translators: boot-if-highest [no] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} is not the highest node, so it waits for a leader.")
+/* Translators: def-no-leader [ran] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} has had no heartbeat from node {known} in time, so it starts an election.")
+/* Translators: def-no-leader [ran] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} has found no leader in time, so it starts an election.")
+/* Translators: def-no-ok [ran] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("No higher node has answered OK in time, so node {node} leads.")
+/* Translators: def-no-victory [ran] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} has waited in vain for a higher node to win, so it starts an election.")
+/* Translators: def-heartbeat [ran] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("Node {node} leads, and its next heartbeat is due.")
+/* Translators: def-unsettle [ran] (keep each placeholder in braces as it is) of the listing bully_algorithm */
+N_("One answer timeout has passed since node {node} sent or accepted a claim to lead.")
 /* Translators: import-time of the listing kafka_partition */
 N_("Imports the time module, because deadlines are kept by the node’s clock.")
 /* Translators: class of the listing kafka_partition */
@@ -3743,6 +3812,8 @@ N_("Follows the stored leader. The node fetches at once. If the leader is gone, 
    "expire.")
 /* Translators: def-start-election of the listing kraft_election */
 N_("Runs when you ask this node to start an election.")
+/* Translators: if-leader of the listing kraft_election */
+N_("Is this node the leader already?")
 /* Translators: still-leading of the listing kraft_election */
 N_("Announces this leader again to the nodes that do not fetch. A leader has nothing to win.")
 /* Translators: else-campaign of the listing kraft_election */
@@ -4175,21 +4246,21 @@ N_("A request from a later term first moves this node to that term, in which it 
 /* Translators: not-granted of the listing raft_election */
 N_("The answer is no unless the candidate passes all checks.")
 /* Translators: if-old-candidate of the listing raft_election */
-N_("Is the request from an earlier term?")
+N_("A request from an earlier term belongs to an election that is over.")
 /* Translators: old-candidate of the listing raft_election */
 N_("Rejects the candidate, because its election is over. The rejection carries the current term, which "
    "makes the candidate give up.")
 /* Translators: if-already-voted of the listing raft_election */
-N_("Has this node voted for another candidate in this term? The same candidate may ask twice, because "
-   "messages can be duplicated.")
+N_("A node votes for only one candidate per term. The same candidate may ask twice, because messages can"
+   " be duplicated.")
 /* Translators: if-voted-ever of the listing raft_election */
 N_("Has this node voted in this term? MongoDB rejects even a repeated request from the same candidate.")
 /* Translators: already-voted of the listing raft_election */
 N_("Rejects the candidate, because this node has already voted. A node has one vote per term, so no term"
    " can have two majorities.")
 /* Translators: if-stale-log of the listing raft_election */
-N_("Is the candidate’s log less up to date than this node’s? The last terms are compared first, and then"
-   " the lengths.")
+N_("A leader must have every committed entry, so a candidate’s log must be at least as up to date as its"
+   " voter’s. The last terms are compared first, and then the lengths.")
 /* Translators: stale-log of the listing raft_election */
 N_("Rejects the candidate, because its log is less up to date than this node’s. This is the election "
    "restriction. A committed entry is on a majority of nodes, so a candidate that lacks it cannot win.")
@@ -4219,6 +4290,8 @@ N_("Checks whether the reply is from an earlier term. A vote is valid only in th
 /* Translators: never-stale of the listing raft_election */
 N_("Treats a reply from any term as current. This is a deliberate bug: votes from different terms can "
    "add up to a majority that no single term has.")
+/* Translators: if-late-vote of the listing raft_election */
+N_("A vote counts only in its own term, and only while that election is still open.")
 /* Translators: call-count of the listing raft_election */
 N_("Passes the reply on to be counted as a real vote, which counts only for a real candidate.")
 /* Translators: def-count of the listing raft_election */
@@ -4230,7 +4303,7 @@ N_("Ignores the reply. The election that this reply belongs to has already been 
 /* Translators: add-live of the listing raft_election */
 N_("The sender counts as alive, whatever its answer.")
 /* Translators: if-not-granted of the listing raft_election */
-N_("Has the sender rejected this candidate?")
+N_("A reply can grant or refuse the vote, and only granted votes count.")
 /* Translators: refused of the listing raft_election */
 N_("A rejection does not end the election. Only the granted votes are counted.")
 /* Translators: call-count-pre-vote of the listing raft_election */
@@ -4238,7 +4311,8 @@ N_("Counts the pre-vote. Pre-votes decide only whether an election is worth hold
 /* Translators: return-pre-vote of the listing raft_election */
 N_("Returns before the real votes are counted, because pre-votes never make a leader.")
 /* Translators: if-majority of the listing raft_election */
-N_("Have more than half of all nodes voted for this one?")
+N_("A candidate needs the votes of more than half of all nodes, so that no other candidate can win the "
+   "same term.")
 /* Translators: majority of the listing raft_election */
 N_("Makes this node the leader, because a majority has voted for it. A majority is more than half of all"
    " configured nodes, alive or not. It takes three out of four, and also three out of five.")
@@ -4272,7 +4346,7 @@ N_("Tries to commit the no-op entry. That succeeds at once only in a cluster of 
 /* Translators: def-observe of the listing raft_election */
 N_("Compares the term of a message with this node’s own.")
 /* Translators: if-higher-term of the listing raft_election */
-N_("Has a later term begun?")
+N_("Every message carries a term, from which a node learns that it is out of date.")
 /* Translators: higher-term of the listing raft_election */
 N_("A node that sees a later term adopts it and becomes a follower. That is how a leader that was cut "
    "off or paused learns that its term is over.")
@@ -4452,14 +4526,14 @@ N_("Handles AppendEntries: the sender leads the given term.")
 /* Translators: append-observes of the listing raft_election */
 N_("A message from a later term first moves this node to that term.")
 /* Translators: if-old-leader of the listing raft_election */
-N_("Is the sender the leader of an earlier term?")
+N_("The leader of an earlier term may have been replaced, so it must not change this node’s log.")
 /* Translators: old-leader of the listing raft_election */
 N_("Rejects the AppendEntries of the old leader. The rejection carries the current term, which makes the"
    " old leader step down.")
 /* Translators: return-old-leader of the listing raft_election */
 N_("The log of an old leader is ignored.")
 /* Translators: if-same-leader of the listing raft_election */
-N_("Does this node follow the sender already?")
+N_("AppendEntries both announces a new leader and keeps the current one in office.")
 /* Translators: hear-leader of the listing raft_election */
 N_("The leader was alive a moment ago, so the election timer starts again.")
 /* Translators: else-new-leader of the listing raft_election */
@@ -4477,8 +4551,7 @@ N_("Starts or renews the lease, during which this node defends its leader agains
 N_("Starts the timer that ends the lease after the shortest election timeout. No follower that hears the"
    " same heartbeats can time out sooner.")
 /* Translators: if-newer-log of the listing raft_election */
-N_("Is the leader’s log more up to date? If not, the message brings nothing new, or was overtaken by a "
-   "later one.")
+N_("A log that is not more up to date brings nothing new, or was overtaken by a later message.")
 /* Translators: copy-log of the listing raft_election */
 N_("Replaces this node’s log with the leader’s. The leader’s log is authoritative. Entries that conflict"
    " with it are discarded; in correct Raft, none of them was committed.")
@@ -4532,7 +4605,7 @@ N_("The node appends the entries that it does not have yet.")
 N_("Limits the leader’s commit index to the last entry of this message. Only the entries up to there are"
    " known to match the leader’s.")
 /* Translators: if-leader-commit of the listing raft_election */
-N_("Has the leader committed more than this node knows of?")
+N_("Only the leader can tell when an entry is committed, so followers learn that from its messages.")
 /* Translators: learn-commit of the listing raft_election */
 N_("Advances the follower’s commit index, which is how it learns that entries are committed. It could "
    "now apply them to its state machine.")
@@ -4550,7 +4623,7 @@ N_("A reply from a later term makes this leader step down.")
 /* Translators: stale-reply of the listing raft_election */
 N_("Checks whether the reply is from an earlier term. Such a reply says nothing about the current log.")
 /* Translators: if-late-reply of the listing raft_election */
-N_("Is the reply from a term that this node no longer leads?")
+N_("A reply says something about the log only to the leader of the reply’s term.")
 /* Translators: late-reply of the listing raft_election */
 N_("Ignores the reply, because it belongs to a term that this node does not lead.")
 /* Translators: add-active of the listing raft_election */
@@ -4565,7 +4638,7 @@ N_("Has a majority replied since the count began?")
 /* Translators: next-count of the listing raft_election */
 N_("Starts a new count, so that the same replies cannot restart the quorum timer again.")
 /* Translators: if-success of the listing raft_election */
-N_("Has the follower accepted the AppendEntries?")
+N_("Only an accepted AppendEntries shows that the follower has the leader’s entries.")
 /* Translators: call-record-match of the listing raft_election */
 N_("Records how much of the log the follower has. Only a success shows that the follower has the "
    "leader’s entries.")
@@ -4598,7 +4671,7 @@ N_("This is the index of the leader’s last entry.")
 N_("Computes how many of the leader’s entries the follower has. The follower cannot have more of them "
    "than the leader.")
 /* Translators: if-higher-match of the listing raft_election */
-N_("Is that more than the leader knew of? Replies can be reordered, so matchIndex only grows.")
+N_("Replies can be reordered, so matchIndex only grows.")
 /* Translators: raise-match of the listing raft_election */
 N_("The leader records the follower’s progress.")
 /* Translators: raise-next of the listing raft_election */
@@ -4628,11 +4701,11 @@ N_("Reads the leader’s log and matchIndex, which records how many entries each
 /* Translators: sort-matches of the listing raft_election */
 N_("This lists how many entries each node has, including the leader, from fewest to most.")
 /* Translators: if-committed of the listing raft_election */
-N_("Is that entry committed already? The commit index only moves forward.")
+N_("The commit index only moves forward, to the highest entry that a majority has.")
 /* Translators: return-committed of the listing raft_election */
 N_("No new entry has reached a majority.")
 /* Translators: if-old-entry of the listing raft_election */
-N_("Is the entry from an earlier term?")
+N_("A majority commits only an entry of the leader’s own term.")
 /* Translators: old-entry of the listing raft_election */
 N_("Returns without committing. An entry from an earlier term can still be overwritten even if a "
    "majority has it, as Figure 8 of the paper shows. It is committed only together with an entry of the "
@@ -4686,6 +4759,8 @@ N_("The read has its answer, and no other node was asked.")
 /* Translators: read-locally of the listing raft_election */
 N_("This needs no message, and works without a majority. But the answer is stale if a write was "
    "committed that this node has not heard of. This is etcd’s serializable read.")
+/* Translators: if-follower-reads of the listing raft_election */
+N_("A follower’s own copy may be out of date, so only the leader answers a read.")
 /* Translators: forward-read of the listing raft_election */
 N_("Returns False, so that Elector forwards the read to the leader that this node knows. A follower’s "
    "own copy may be out of date.")
@@ -4709,6 +4784,8 @@ N_("This is ReadIndex. It carries the leader’s term and the number of the requ
 N_("Handles ReadIndex: a leader wants to know whether its term is still the newest.")
 /* Translators: read-index-observes of the listing raft_election */
 N_("A request from a later term first moves this node to that term.")
+/* Translators: if-old-read-index of the listing raft_election */
+N_("A node confirms only the leader of its current term.")
 /* Translators: old-read-index of the listing raft_election */
 N_("The node sends no reply, because a newer leader may have accepted newer writes. The old leader "
    "therefore never gets a majority for its read.")
@@ -4720,6 +4797,8 @@ N_("Handles the reply to a ReadIndex.")
 /* Translators: stale-confirmation of the listing raft_election */
 N_("Checks whether the reply is from an earlier term. Each term numbers its requests from 1, so such a "
    "reply could be mistaken for a new one.")
+/* Translators: if-late-confirmation of the listing raft_election */
+N_("Is the reply from a term that this node no longer leads?")
 /* Translators: late-confirmation of the listing raft_election */
 N_("The reads of that term have already failed.")
 /* Translators: count-confirmation of the listing raft_election */
@@ -4921,6 +5000,107 @@ N_("Names the built-in algorithm that this program is based on. An edited copy o
 /* Translators: election-timeout of the listing raft_election */
 N_("Sets the default range of the election timeout, in seconds. A node draws its timeout at random, and "
    "starts an election when the timeout expires. The range should be much wider than a round trip.")
+/* Translators: if-old-candidate [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender} asks in term {term}, but node {node} is already in term {own_term}, so it refuses.")
+/* Translators: if-already-voted [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} has already voted for node {rival} in term {term}, so it refuses.")
+/* Translators: if-already-voted [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {self_voter} has already voted for itself in term {term}, so it refuses.")
+/* Translators: if-stale-log [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender}’s log (last term {last_term}, length {length}) is behind node {node}’s (last term "
+   "{own_last_term}, length {own_length}), so node {node} refuses.")
+/* Translators: if-late-vote [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("The reply is from term {old_term}, but node {node} is in term {own_term}, so it ignores the reply.")
+/* Translators: if-late-vote [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {non_candidate} is no longer a candidate, so it ignores the reply.")
+/* Translators: if-not-granted [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender} has refused its vote, so node {node} has nothing to count.")
+/* Translators: if-majority [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("{votes:count} votes of {nodes:count} are a majority, so node {node} leads.")
+/* Translators: if-higher-term [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Term {term} is later than node {node}’s term {own_term}, so node {node} adopts it.")
+/* Translators: if-old-leader [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender} led term {term}, but node {node} is already in term {own_term}, so it rejects the "
+   "message.")
+/* Translators: if-same-leader [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} follows node {sender} already, so its election timer starts again.")
+/* Translators: if-newer-log [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender}’s log (last term {sent_last_term}, length {sent_length}) is ahead of node {node}’s "
+   "(last term {own_last_term}, length {own_length}), so node {node} copies it.")
+/* Translators: if-leader-commit [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender} has committed entry {leader_commit}, so node {node} raises its commit index from "
+   "{commit_index} to {leader_commit}.")
+/* Translators: if-late-reply [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} does not lead term {term}, so it ignores the reply.")
+/* Translators: if-success [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender} has accepted the AppendEntries.")
+/* Translators: if-higher-match [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} learns that node {peer} has entry {match}.")
+/* Translators: if-committed [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} knows that {pending_holders:count} of {nodes:count} nodes have entry {pending}, which is"
+   " no majority yet.")
+/* Translators: if-committed [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} knows of no other node that has entry {pending}, so it cannot commit that entry yet.")
+/* Translators: if-committed [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} has already committed entry {commit_index}, and no later entry has a majority.")
+/* Translators: if-old-entry [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Entry {index} is from term {entry_term}, not from term {own_term}, so node {node} may not commit it "
+   "yet.")
+/* Translators: if-follower-reads [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} does not lead, so it does not answer the read itself.")
+/* Translators: if-old-read-index [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender} led term {term}, but node {node} is already in term {own_term}, so it confirms "
+   "nothing.")
+/* Translators: if-old-candidate [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender} asks in node {node}’s current term, {term}.")
+/* Translators: if-already-voted [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} has not voted for any other node in term {term}.")
+/* Translators: if-stale-log [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} has not voted for any other node in term {term}, and node {sender}’s log is not behind "
+   "its own, so it grants the vote.")
+/* Translators: if-late-vote [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} is still a candidate in term {own_term}.")
+/* Translators: if-not-granted [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender} has granted its vote.")
+/* Translators: if-majority [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("{votes:count} votes of {nodes:count} are no majority, so node {node} keeps waiting.")
+/* Translators: if-higher-term [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Term {term} is not later than node {node}’s term {own_term}.")
+/* Translators: if-old-leader [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender} sent this in node {node}’s current term, {term}.")
+/* Translators: if-same-leader [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender} has won term {term}, so node {node} begins to follow it.")
+/* Translators: if-newer-log [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender}’s log is not ahead of node {node}’s, so there is nothing to copy.")
+/* Translators: if-leader-commit [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("The commit index in the message, {leader_commit}, is not above node {node}’s own, {commit_index}.")
+/* Translators: if-late-reply [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} still leads term {term}.")
+/* Translators: if-success [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {sender} has rejected the AppendEntries, so its reply proves no entry.")
+/* Translators: if-higher-match [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} already knew that node {peer} has entry {match}.")
+/* Translators: if-committed [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("A majority has entry {index}, which is beyond node {node}’s commit index, {commit_index}.")
+/* Translators: if-old-entry [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Entry {index} is from node {node}’s own term, {own_term}.")
+/* Translators: if-follower-reads [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} believes that it leads, so it asks a majority to confirm that before it answers.")
+/* Translators: if-old-read-index [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Term {term} is node {node}’s current term, so it confirms node {sender} as the leader.")
+/* Translators: def-election-timeout [ran] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} has only {votes:count} votes of {nodes:count} when its timer expires, so it tries again.")
+/* Translators: def-election-timeout [ran] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {votes} has only its own vote when its timer expires, so it tries again.")
+/* Translators: append-write [ran] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} leads term {own_term}, so it appends the write as entry {next_entry}.")
+/* Translators: commit [ran] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("{holders:count} of {nodes:count} nodes have entry {index}, which is a majority, so node {node} "
+   "commits it.")
+/* Translators: hand-over [ran] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {peer} is the chosen successor and has the whole log, so it gets TimeoutNow.")
+/* Translators: answer-reads [ran] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("A majority has confirmed that node {node} still leads, so it answers from entry {index}.")
 /* Translators: class of the listing ring_election */
 N_("Every node runs this same program, and sends only to its successor on the ring. The highest id "
    "should win.")
@@ -5099,6 +5279,8 @@ N_("The heartbeat has been round the ring, and ends here.")
 N_("Is this node a participant in an election?")
 /* Translators: still-electing of the listing ring_election */
 N_("The heartbeat may predate the election, so the node only passes it on.")
+/* Translators: if-my-leader of the listing ring_election */
+N_("Does the heartbeat come from this node’s leader?")
 /* Translators: hear-leader of the listing ring_election */
 N_("Restarts the leader timer. The leader was alive a moment ago, and so were the nodes that passed the "
    "heartbeat on.")

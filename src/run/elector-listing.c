@@ -307,6 +307,7 @@ create_from_source (const ElectorProtocol *protocol)
 
   self->name = g_strdup (elector_script_get_file_name (protocol->script));
   self->source = elector_python_lines_split (protocol->source);
+  load_notes (self, elector_script_is_shipped (protocol->script) ? self->name : "");
   g_string_assign (self->text, protocol->source);
   for (guint i = 0; i < self->source->len; i++)
     {
@@ -330,6 +331,7 @@ create_for_command (const ElectorProtocol *protocol)
   Line line = { .step = -1, .rule = -1 };
 
   self->name = g_strdup (protocol->name);
+  load_notes (self, "");
   g_string_printf (self->text, "# %s", _("An external program: no source to show."));
   g_array_append_val (self->lines, line);
   return self;
@@ -394,6 +396,26 @@ const char *
 elector_listing_get_label (ElectorListing *self, guint line)
 {
   return line < self->lines->len ? g_array_index (self->lines, Line, line).label : NULL;
+}
+
+GKeyFile *
+elector_listing_get_notes (ElectorListing *self)
+{
+  return self->notes;
+}
+
+char *
+elector_listing_dup_key (ElectorListing *self, guint line)
+{
+  if (self->source != NULL)
+    return g_strdup_printf ("line-%u", line + 1);
+  return g_strdup (elector_listing_get_label (self, line));
+}
+
+gboolean
+elector_listing_has_option (ElectorListing *self, const char *ids)
+{
+  return find_rule (self, ids, "|") >= 0;
 }
 
 /* The first step from a line on, forward or back, in the function that the line belongs to; or -1. */
@@ -486,12 +508,11 @@ find_program_note (ElectorListing *self, const ElectorProtocol *base, guint line
   g_autoptr (ElectorListing) shipped = create_from_source (base);
   guint subject = elector_source_notes_find_subject (self->source, line);
   int original = elector_source_notes_find_original (self->source, subject, shipped->source);
-  g_autofree char *label = g_strdup_printf ("line-%d", original + 1), *note = NULL;
+  g_autofree char *label = elector_listing_dup_key (shipped, (guint) original), *note = NULL;
   const char *comment = get_comment (self, subject);
 
   if (original < 0 || (comment != NULL && g_strcmp0 (comment, get_comment (shipped, (guint) original)) != 0))
     return NULL;
-  load_notes (shipped, shipped->name);
   note = g_key_file_get_string (shipped->notes, "notes", label, NULL);
   return note != NULL ? g_strdup (_(note)) : NULL;
 }
@@ -568,22 +589,6 @@ append_note (ElectorListing *self, GString *text, const ElectorRecord *step, gsi
       g_string_append_len (text, from, end - from - (end[-1] == ' '));
     }
   return g_string_free (text, FALSE);
-}
-
-/* Returns the note of a step's line, without a sentence that only restates the step's reason; translated. It is empty
- * for a line of a program that has only its comment, which is the reason, or a general description. */
-char *
-elector_listing_explain_step (ElectorListing *self, const ElectorRecord *step)
-{
-  int line = elector_listing_find_record (self, step);
-  char *note = NULL;
-
-  if (self->source == NULL)
-    return append_note (self, g_string_new (NULL), step, G_MAXSIZE);
-  note = line >= 0 && (guint) line < self->source->len ? find_source_note (self, (guint) line) : NULL;
-  if (note != NULL && g_strcmp0 (note, get_comment (self, (guint) line)) == 0)
-    note[0] = '\0';
-  return note != NULL ? note : g_strdup ("");
 }
 
 /* Returns the reason of a step, and as many sentences of its note as fit into length bytes; translated. */

@@ -22,6 +22,7 @@ run_sources = files(
   'source-notes.c',
   'step-layout.c',
   'step-outline.c',
+  'step-reasons.c',
   'step-text.c',
   'tunable.c',
 )

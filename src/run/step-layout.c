@@ -9,6 +9,9 @@
 #define GAP_WIDTH 2
 #define HANGING_INDENT "    "
 
+/* Shortening takes quadratic time, and a longer step will hardly fit anyway. */
+#define ROWS_SHORTENED_MAX 100
+
 static guint
 measure_character (const char *text)
 {
@@ -104,14 +107,14 @@ append (char **text, const char *separator, const char *more)
   *text = g_strconcat (old, separator, more, NULL);
 }
 
-/* Puts each value on the last line if it fits there, and otherwise on the next. */
+/* Puts each value on the last line if it fits there, and otherwise on the next. omitted may be NULL. */
 static void
-add_values (GArray *lines, const char *prefix, char *const *values, guint n_columns)
+add_values (GArray *lines, const char *prefix, char *const *values, const char *omitted, guint n_columns)
 {
   ElectorStepLine *line = &g_array_index (lines, ElectorStepLine, lines->len - 1);
 
   for (; *values != NULL; values++)
-    for (const char *rest = *values; *rest != '\0';)
+    for (const char *rest = *values; *rest != '\0' && g_strcmp0 (*values, omitted) != 0;)
       {
         g_autofree char *part = take_line (&rest, n_columns - measure (prefix) - GAP_WIDTH);
 
@@ -119,6 +122,20 @@ add_values (GArray *lines, const char *prefix, char *const *values, guint n_colu
           line = add_line (lines, prefix, "");
         append (&line->values, GAP, part);
       }
+}
+
+/* Removes the lines after the last line of code, and marks that values are missing. A condition keeps its outcome. */
+static void
+omit_values (GArray *lines, guint last, const ElectorStepRow *row, guint n_columns)
+{
+  const char *outcome = row->operands != NULL ? strrchr (row->operands, ':') : "";
+  g_autofree char *mark = g_strconcat (" …", outcome, NULL);
+  ElectorStepLine *line = &g_array_index (lines, ElectorStepLine, last);
+
+  g_array_set_size (lines, last + 1);
+  *line->values = '\0';
+  if (measure_line (line) + measure (mark) <= n_columns)
+    append (&line->values, "", mark);
 }
 
 static void
@@ -130,7 +147,8 @@ align_values (ElectorStepLine *line, guint n_columns)
   line->values = g_strconcat (padding, values, NULL);
 }
 
-/* A comment is shown where it takes no further line. After `pass`, which says nothing by itself, it is always shown. */
+/* A comment is shown where it takes no further line. After `pass`, which says nothing by itself, it is always shown.
+ * The reason of the deciding row stands below that row, and is not repeated beside it. */
 GArray *
 elector_step_layout_wrap (const ElectorStepOutline *outline, guint index, guint n_columns)
 {
@@ -142,6 +160,7 @@ elector_step_layout_wrap (const ElectorStepOutline *outline, guint index, guint 
   g_autofree char *comment = g_strconcat (GAP "# ", row->comment, NULL);
   g_autofree char *code = g_strconcat (row->code, needs_comment ? comment : "", NULL);
   GArray *lines = g_array_new (FALSE, FALSE, sizeof (ElectorStepLine));
+  const char *reason = (int) index == outline->deciding ? elector_step_row_get_reason (row) : NULL;
   const char *rest = code;
   ElectorStepLine *line = NULL;
   guint last = 0;
@@ -161,7 +180,9 @@ elector_step_layout_wrap (const ElectorStepOutline *outline, guint index, guint 
     }
   while (*rest != '\0' && !is_skipped);
   last = lines->len - 1;
-  add_values (lines, prefix, elector_step_row_get_values (row)->texts, width);
+  add_values (lines, prefix, elector_step_row_get_values (row)->texts, reason, width);
+  if (row->is_brief && lines->len > last + 1)
+    omit_values (lines, last, row, width);
   line = &g_array_index (lines, ElectorStepLine, last);
   if (*row->comment != '\0' && !needs_comment && measure_line (line) + measure (comment) <= width)
     append (&line->comment, "", comment);
@@ -193,16 +214,40 @@ open_path (ElectorStepOutline *outline, int index)
     elector_step_outline_get_row (outline, (guint) index)->is_open = TRUE;
 }
 
+/* The card of a line has its values too, so they can give way. The arguments of the handler are the last to go. */
+static void
+shorten_rows (ElectorStepOutline *outline, guint n_columns, guint n_lines)
+{
+  for (guint i = 1; i <= outline->rows->len && count_lines (outline, n_columns, n_lines) > n_lines; i++)
+    {
+      guint index = i % outline->rows->len;
+      ElectorStepRow *row = elector_step_outline_get_row (outline, index);
+
+      row->is_brief = (int) index != outline->deciding && !row->values.fails;
+    }
+
+  /* If the rows have to scroll anyway, nothing is gained. */
+  if (count_lines (outline, n_columns, n_lines) > n_lines)
+    for (guint i = 0; i < outline->rows->len; i++)
+      elector_step_outline_get_row (outline, i)->is_brief = FALSE;
+}
+
 /* A call comes after the calls around it, and those have at least its priority. One pass for each priority suffices. */
 void
 elector_step_layout_fit (ElectorStepOutline *outline, guint n_columns, guint n_lines, int wanted)
 {
   outline->shows_skipped = FALSE;
   for (guint i = 0; i < outline->rows->len; i++)
-    elector_step_outline_get_row (outline, i)->is_open =
-        elector_step_outline_get_row (outline, i)->priority == ELECTOR_STEP_PRIORITY_ERROR;
+    {
+      ElectorStepRow *row = elector_step_outline_get_row (outline, i);
+
+      row->is_open = row->priority == ELECTOR_STEP_PRIORITY_ERROR;
+      row->is_brief = FALSE;
+    }
   if (wanted >= 0)
     open_path (outline, elector_step_outline_get_row (outline, (guint) wanted)->parent);
+  if (outline->deciding >= 0)
+    open_path (outline, elector_step_outline_get_row (outline, (guint) outline->deciding)->parent);
   for (guint priority = ELECTOR_STEP_PRIORITY_SENDS; priority > ELECTOR_STEP_PRIORITY_NONE; priority--)
     for (guint i = 0; i < outline->rows->len; i++)
       {
@@ -215,4 +260,6 @@ elector_step_layout_fit (ElectorStepOutline *outline, guint n_columns, guint n_l
       }
   outline->shows_skipped = TRUE;
   outline->shows_skipped = count_lines (outline, n_columns, n_lines) <= n_lines;
+  if (outline->rows->len <= ROWS_SHORTENED_MAX)
+    shorten_rows (outline, n_columns, n_lines);
 }

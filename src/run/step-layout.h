@@ -15,10 +15,10 @@ typedef struct
   char *values; /* with the spaces that align them at the right */
 } ElectorStepLine;
 
-/* Returns the ElectorStepLine items of a row. Code and values wrap, and are never cut off. */
+/* Returns the ElectorStepLine items of a row. Code and values wrap instead of being cut off. */
 GArray *elector_step_layout_wrap (const ElectorStepOutline *outline, guint index, guint n_columns);
 
-/* Opens the calls on the way to an error, and to the row wanted unless that is -1. While the rows fit into n_lines, it
- * then opens the calls that send, and next those in which a condition held. The skipped rows are shown only if all of
- * them fit. */
+/* Opens the calls on the way to an error, to the deciding row, and to the row wanted unless that is -1. While the rows
+ * fit into n_lines, it then opens the calls that send, and next those in which a condition held. The skipped rows are
+ * shown only if all of them fit. Values that need a line of their own are left out if the rows fit only then. */
 void elector_step_layout_fit (ElectorStepOutline *outline, guint n_columns, guint n_lines, int wanted);

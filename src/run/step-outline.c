@@ -9,6 +9,7 @@
 #include "core/clock.h"
 #include "core/node-text.h"
 #include "run/code-lights.h"
+#include "run/step-reasons.h"
 #include "script/python-lines.h"
 #include "script/script-error.h"
 
@@ -33,6 +34,8 @@ clear_row (gpointer data)
 
   g_free (row->code);
   g_free (row->comment);
+  g_free (row->operands);
+  g_free (row->sentence);
   g_strfreev (row->values.texts);
   g_strfreev (row->folded.texts);
 }
@@ -45,6 +48,7 @@ outline_new (gboolean has_values)
   self->rows = g_array_new (FALSE, TRUE, sizeof (ElectorStepRow));
   g_array_set_clear_func (self->rows, clear_row);
   self->has_values = has_values;
+  self->deciding = -1;
   return self;
 }
 
@@ -95,19 +99,55 @@ get_number (const json_t *object, const char *name)
   return (guint) CLAMP (json_integer_value (json_object_get (object, name)), 0, G_MAXUINT);
 }
 
+static const char *
+name_outcome (const json_t *fact)
+{
+  /* Translators: whether a condition in the code was true */
+  return get_number (fact, "true") > 0 ? C_ ("condition", "yes") : C_ ("condition", "no");
+}
+
+/* Returns a text like "stale is False, candidate is True: no", or NULL if the fact has no operands. */
+static char *
+format_operands (const json_t *fact, const char *result)
+{
+  const json_t *operands = json_object_get (fact, "operands");
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (gsize i = 0; i < json_array_size (operands); i++)
+    {
+      g_autofree char *name = clean_text (json_string_value (json_array_get (json_array_get (operands, i), 0)));
+      g_autofree char *value = clean_text (json_string_value (json_array_get (json_array_get (operands, i), 1)));
+
+      g_string_append (text, i > 0 ? ", " : "");
+      /* Translators: an expression in the code, and its value: "voted_for is None" */
+      g_string_append_printf (text, C_ ("operand", "%s is %s"), name, value);
+    }
+  return text->len > 0 ? g_strconcat (text->str, ": ", result, NULL) : NULL;
+}
+
+static char *
+format_result (const json_t *fact)
+{
+  g_autofree char *result = dup_text (fact, "text");
+  char *text = format_operands (fact, result);
+
+  return text != NULL ? text : g_steal_pointer (&result);
+}
+
 static char *
 format_test (const json_t *fact)
 {
   g_autofree char *test = dup_text (fact, "test");
-  guint n_true = get_number (fact, "true");
-  guint n_tests = get_number (fact, "of");
-  /* Translators: whether a condition in the code was true */
-  const char *outcome = n_true > 0 ? C_ ("condition", "yes") : C_ ("condition", "no");
+  char *named = NULL;
 
-  if (n_tests > 1)
+  if (get_number (fact, "of") > 1)
     /* Translators: how often a condition in a loop was true, and how often it was tested */
-    return g_strdup_printf (_ ("yes for %u of %u"), n_true, n_tests);
-  return *test != '\0' ? g_strconcat (test, ": ", outcome, NULL) : g_strdup (outcome);
+    return g_strdup_printf (_ ("yes for %u of %u"), get_number (fact, "true"), get_number (fact, "of"));
+  if (*test != '\0')
+    return g_strconcat (test, ": ", name_outcome (fact), NULL);
+  if (json_is_null (json_object_get (fact, "test")))
+    named = format_operands (fact, name_outcome (fact));
+  return named != NULL ? named : g_strdup (name_outcome (fact));
 }
 
 static char *
@@ -163,6 +203,8 @@ format_fact (const json_t *fact, const Reader *reader, gboolean is_folded)
 
   if (json_object_get (fact, "test") != NULL)
     return format_test (fact);
+  if (json_object_get (fact, "operands") != NULL)
+    return format_result (fact);
   if (json_object_get (fact, "send") != NULL)
     return format_send (fact, reader->protocol);
   if (json_object_get (fact, "timer") != NULL)
@@ -186,10 +228,28 @@ read_values (const json_t *facts, const Reader *reader, gboolean is_folded)
       const json_t *fact = json_array_get (facts, i);
 
       values.texts[i] = format_fact (fact, reader, is_folded);
-      values.sends |= json_object_get (fact, "send") != NULL;
       values.fails |= json_object_get (fact, "error") != NULL;
     }
   return values;
+}
+
+/* If the row is a condition, its first fact is the test. */
+static void
+read_reasons (ElectorStepRow *row, const json_t *object, ElectorListing *listing, const ElectorProtocol *protocol)
+{
+  const json_t *fact = json_array_get (json_object_get (object, "facts"), 0);
+
+  if (get_number (fact, "true") > 0)
+    row->outcome |= ELECTOR_STEP_OUTCOME_YES;
+  if (get_number (fact, "true") < get_number (fact, "of"))
+    row->outcome |= ELECTOR_STEP_OUTCOME_NO;
+  if (get_number (fact, "of") == 1)
+    row->operands = format_operands (fact, name_outcome (fact));
+  row->sentence = elector_step_reasons_format (listing, row->line, json_object_get (object, "watched"));
+
+  /* The comments of a listing are terse and not translated, so a listing relies on its notes. */
+  if (row->sentence == NULL && protocol->source != NULL && json_object_get (object, "sentence") != NULL)
+    row->sentence = dup_text (object, "sentence");
 }
 
 static gboolean
@@ -212,8 +272,23 @@ read_row (ElectorStepOutline *self, const json_t *object, ElectorListing *listin
   row.is_call = json_object_get (object, "folded") != NULL;
   row.folded = read_values (json_object_get (object, "folded"), reader, TRUE);
   row.priority = (ElectorStepPriority) MIN (get_number (object, "priority"), ELECTOR_STEP_PRIORITY_ERROR);
+  read_reasons (&row, object, listing, reader->protocol);
   g_array_append_val (self->rows, row);
   return TRUE;
+}
+
+/* An error discards all that the step has decided, so then only the line that failed is highlighted. */
+static int
+choose_deciding (const ElectorStepOutline *self, ElectorListing *listing, const json_t *unranked)
+{
+  int ranked = elector_step_reasons_find_ranked (listing, self);
+
+  for (guint i = 0; i < self->rows->len; i++)
+    if (elector_step_outline_get_row (self, i)->values.fails)
+      return -1;
+  if (ranked >= 0 || !json_is_integer (unranked) || json_integer_value (unranked) >= self->rows->len)
+    return ranked;
+  return (int) MAX (json_integer_value (unranked), -1);
 }
 
 ElectorStepOutline *
@@ -229,7 +304,10 @@ elector_step_outline_new_from_reply (const char *reply, ElectorListing *listing,
   for (gsize i = 0; i < json_array_size (rows) && is_valid; i++)
     is_valid = read_row (self, json_array_get (rows, i), listing, &(Reader) { protocol, clock_rate });
   if (is_valid)
-    return g_steal_pointer (&self);
+    {
+      self->deciding = choose_deciding (self, listing, json_object_get (root, "deciding"));
+      return g_steal_pointer (&self);
+    }
   g_set_error_literal (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_PROGRAM,
                        mismatch != NULL ? mismatch : "the reply has no valid rows");
   return NULL;
@@ -282,6 +360,28 @@ elector_step_outline_new_from_labels (ElectorListing *listing, ElectorTrace *tra
       g_array_append_val (self->rows, row);
     }
   return self;
+}
+
+char *
+elector_step_row_describe (const ElectorStepRow *self)
+{
+  const ElectorStepValues *values = self->is_call ? &self->folded : &self->values;
+  g_autofree char *joined = g_strjoinv ("; ", values->texts);
+
+  if (self->kind == ELECTOR_STEP_ROW_SKIPPED)
+    return g_strdup (_ ("This line did not run in this step."));
+  if (self->sentence != NULL && self->outcome == ELECTOR_STEP_OUTCOME_YES)
+    /* Translators: a condition was true, and a sentence that says why */
+    return g_strdup_printf (_ ("Yes. %s"), self->sentence);
+  if (self->sentence != NULL && self->outcome == ELECTOR_STEP_OUTCOME_NO)
+    /* Translators: a condition was false, and a sentence that says why */
+    return g_strdup_printf (_ ("No. %s"), self->sentence);
+  if (elector_step_row_get_reason (self) != NULL)
+    return g_strdup (elector_step_row_get_reason (self));
+  if (*joined == '\0')
+    return g_strdup (_ ("This line ran in this step."));
+  /* Translators: what a line of code did, like "leader: 5 → None" */
+  return g_strdup_printf (_ ("In this step: %s"), joined);
 }
 
 gboolean

@@ -25,11 +25,17 @@ typedef enum
   ELECTOR_STEP_PRIORITY_ERROR, /* The call is open even if its rows do not fit. */
 } ElectorStepPriority;
 
+typedef enum
+{
+  ELECTOR_STEP_OUTCOME_NONE = 0, /* The line is no condition, or was not tested. */
+  ELECTOR_STEP_OUTCOME_YES = 1 << 0,
+  ELECTOR_STEP_OUTCOME_NO = 1 << 1, /* A condition in a loop can have both outcomes. */
+} ElectorStepOutcome;
+
 /* What stands beside a line. */
 typedef struct
 {
   GStrv texts; /* translated, like "3 == 5: no"; owned */
-  gboolean sends;
   gboolean fails;
 } ElectorStepValues;
 
@@ -42,6 +48,10 @@ typedef struct
   char *code;    /* the whole statement on one line; owned */
   char *comment; /* without the "#", or ""; owned */
   ElectorStepValues values;
+  gboolean is_brief; /* There is no room for the values, unless they fit beside the code. */
+  ElectorStepOutcome outcome;
+  char *operands; /* of a condition, the values that decided: "stale is False: no"; owned, or NULL */
+  char *sentence; /* why the line did what it did, from the notes or a comment; owned, or NULL */
 
   /* Of a row that calls functions of the program. */
   gboolean is_call;
@@ -53,6 +63,7 @@ typedef struct
 typedef struct
 {
   GArray *rows; /* of ElectorStepRow; empty if no code ran */
+  int deciding; /* the index of the row that decided the event, or -1; see step-reasons.h */
   gboolean has_values;
   gboolean shows_skipped;
 } ElectorStepOutline;
@@ -81,6 +92,16 @@ elector_step_row_get_values (const ElectorStepRow *self)
 {
   return self->is_call && !self->is_open ? &self->folded : &self->values;
 }
+
+/* Returns the sentence that stands below a row if that row has decided, or NULL. */
+static inline const char *
+elector_step_row_get_reason (const ElectorStepRow *self)
+{
+  return self->sentence != NULL ? self->sentence : self->operands;
+}
+
+/* Says what a line did in this event. */
+char *elector_step_row_describe (const ElectorStepRow *self);
 
 /* Whether all calls around a row are open, and the row is not a skipped one that is left out. */
 gboolean elector_step_outline_shows (const ElectorStepOutline *self, guint index);

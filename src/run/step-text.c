@@ -99,43 +99,21 @@ elector_step_text_explain_no_code (ElectorTrace *trace, guint event)
                                                   : _ ("The algorithm has no code for this event."));
 }
 
-/* Takes over part, which may be NULL. */
-static void
-append_part (GString *text, const char *separator, char *part)
-{
-  if (part != NULL && *part != '\0')
-    g_string_append (g_string_append (text, text->len > 0 ? separator : ""), part);
-  g_free (part);
-}
-
-/* A note may speak of "this line", so it comes with the line's number. */
 char *
-elector_step_text_format_note (ElectorListing *listing, const ElectorRecord *step)
+elector_step_text_format_output (ElectorTrace *trace, guint event)
 {
-  g_autofree char *note = elector_listing_explain_step (listing, step);
-  guint line = (guint) elector_listing_find_record (listing, step);
-
-  return *note != '\0' ? g_strdup_printf (_ ("Line %u: %s"), line + 1, note) : NULL;
-}
-
-char *
-elector_step_text_explain (ElectorListing *listing, ElectorTrace *trace, guint event)
-{
-  const ElectorConfig *config = elector_trace_get_config (trace);
   guint end = elector_trace_find_event_end (trace, event);
-  g_autoptr (GHashTable) reasons = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   GString *text = g_string_new (NULL);
 
   for (guint i = event; i < end; i++)
     {
       const ElectorRecord *record = elector_trace_get_record (trace, i);
-      char *reason = record->kind == ELECTOR_RECORD_STEP ? elector_listing_give_reason (listing, config, record) : NULL;
+      g_autofree char *line = NULL;
 
-      /* A loop can give the same reason many times. */
-      if (reason != NULL && g_hash_table_add (reasons, reason))
-        append_part (text, " ", g_strdup (reason));
-      else if (record->kind == ELECTOR_RECORD_REMARK || record->kind == ELECTOR_RECORD_ERROR)
-        append_part (text, "\n", elector_record_format (record, config));
+      if (record->kind != ELECTOR_RECORD_REMARK && record->kind != ELECTOR_RECORD_ERROR)
+        continue;
+      line = elector_record_format (record, elector_trace_get_config (trace));
+      g_string_append (g_string_append (text, text->len > 0 ? "\n" : ""), line);
     }
   return g_string_free (text, FALSE);
 }

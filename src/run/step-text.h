@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Explains a whole event below its code. event is the position of its first record. The texts are translated. */
+/* The texts around the code of an event. event is the position of its first record. The texts are translated. */
 
 #pragma once
 
@@ -10,11 +10,8 @@
 /* Names the node and the event. */
 char *elector_step_text_format_title (ElectorTrace *trace, guint event);
 
-/* Returns all reasons that the event's steps give, and then its output and its error. */
-char *elector_step_text_explain (ElectorListing *listing, ElectorTrace *trace, guint event);
-
-/* Returns what the note of a STEP record adds to the record's reason, or NULL. */
-char *elector_step_text_format_note (ElectorListing *listing, const ElectorRecord *step);
+/* Returns what the event's code has printed, and its error, each on a line. The text may be empty. */
+char *elector_step_text_format_output (ElectorTrace *trace, guint event);
 
 /* Says why an event runs no code. */
 char *elector_step_text_explain_no_code (ElectorTrace *trace, guint event);

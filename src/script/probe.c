@@ -208,8 +208,8 @@ elector_probe_format_request (const ElectorProbedStep *step)
   protocol->step (state, &step->input, &effects);
   after.conversion.reads = later_reads = list_later_reads (step, &effects);
   if (effects.failure == NULL || effects.node_error.kind == ELECTOR_RECORD_ERROR)
-    members = json_pack ("{s:s, s:o, s:o}", "type", "probe", "running", list_running (&before), "expected",
-                         describe_effects (&after, &effects));
+    members = json_pack ("{s:s, s:o, s:O*, s:o}", "type", "probe", "running", list_running (&before), "watched",
+                         step->watched, "expected", describe_effects (&after, &effects));
   elector_effects_clear (&effects);
   if (members == NULL)
     return NULL;

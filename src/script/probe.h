@@ -4,6 +4,7 @@
 
 #pragma once
 
+#include "base/json.h"
 #include "core/entries.h"
 #include "core/protocol.h"
 
@@ -14,6 +15,7 @@ typedef struct
   gconstpointer state; /* of the node, before the step */
   guint64 timers;      /* bit i: timer i was running before the step, and is not the one that fires */
   gboolean is_first;   /* The node has had no step before, not even one that loads a given state. */
+  json_t *watched;     /* the request's member of that name, or NULL */
 
   /* The logs, for an algorithm in C; see ElectorConversion. */
   ElectorEntries log_before;

@@ -3,6 +3,7 @@
 #include "session/elector-step-probe.h"
 
 #include "base/task.h"
+#include "run/step-reasons.h"
 #include "run/step-text.h"
 #include "script/connection.h"
 #include "script/probe.h"
@@ -41,6 +42,7 @@ struct _ElectorStepProbe
 
   ElectorScenario *scenario; /* that the listing is of, or NULL */
   ElectorListing *listing;
+  json_t *watched;               /* the expressions that the sentences of the listing need */
   ElectorConnection *connection; /* NULL while a job has it, and before the first job */
   Job *job;                      /* borrowed from its task, or NULL */
   ElectorNodeSteps *steps;
@@ -279,9 +281,12 @@ advance (ElectorStepProbe *self, ElectorRun *run)
       return;
     }
   self->clock_rate = step.clock_rate;
-  probed = (ElectorProbedStep) {
-    .input = step.input, .state = step.before, .timers = step.timers, .is_first = step.is_first, .reads = step.reads
-  };
+  probed = (ElectorProbedStep) { .input = step.input,
+                                 .state = step.before,
+                                 .timers = step.timers,
+                                 .is_first = step.is_first,
+                                 .reads = step.reads,
+                                 .watched = self->watched };
   if (elector_protocol_can_probe (protocol)
       && (protocol->script != NULL || !protocol->has_log || read_logs (self, end, &probed)))
     request = elector_probe_format_request (&probed);
@@ -301,6 +306,8 @@ follow_scenario (ElectorStepProbe *self, ElectorScenario *scenario)
     return;
   old = self->listing;
   self->listing = elector_listing_new (config->protocol, ELECTOR_LISTING_PYTHON, config->rules);
+  json_decref (self->watched);
+  self->watched = elector_step_reasons_list_watched (self->listing);
   if (old != NULL && !g_str_equal (elector_listing_get_text (old), elector_listing_get_text (self->listing)))
     end_python (self);
 }
@@ -374,6 +381,7 @@ elector_step_probe_finalize (GObject *object)
   g_clear_weak_pointer (&self->trace);
   g_clear_error (&self->error);
   g_clear_object (&self->listing);
+  json_decref (self->watched);
   g_clear_object (&self->scenario);
   G_OBJECT_CLASS (elector_step_probe_parent_class)->finalize (object);
 }

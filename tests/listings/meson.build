@@ -5,6 +5,7 @@ twin_lib = static_library('elector-twin', 'scenarios.c', 'twin.c',
 listing_programs = {}
 foreach name, tiers : {
   'log-bugs': ['quick'],
+  'reasons': ['ci'],
   'runs': ['ci'],
   'searches': ['ci'],
   'steps': ['ci'],

@@ -151,6 +151,7 @@ test('random-work', xrun,
 )
 
 menu_keys = executable('test-menu-keys', 'test-menu-keys.c', dependencies: ui_test_dep)
+explanations_fit = executable('test-explanations-fit', 'test-explanations-fit.c', dependencies: ui_test_dep)
 
 # Other languages have longer words, and other mnemonics.
 foreach language : ['', 'de']
@@ -165,6 +166,14 @@ foreach language : ['', 'de']
     priority: 1,
     protocol: 'tap',
     suite: ['ui', 'ci'],
+    timeout: test_timeout,
+  )
+  test('-'.join(['explanations-fit', language]).strip('-'), xrun,
+    args: ['-b', '-g', '1920x1080', explanations_fit, '--tap'],
+    env: narrow_env,
+    priority: 1,
+    protocol: 'tap',
+    suite: ['ui', language == 'de' ? 'ci' : 'release'],
     timeout: test_timeout,
   )
   test('-'.join(['menu-keys', language]).strip('-'), xrun,

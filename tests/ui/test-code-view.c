@@ -48,9 +48,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (Fixture, fixture_free)
 static void
 show_language (Fixture *self, ElectorListingLanguage language)
 {
-  GtkWidget *python = ui_fixture_get_child (self->view, "python"), *c = gtk_widget_get_next_sibling (python);
-
-  gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (language == ELECTOR_LISTING_C ? c : python), TRUE);
+  g_object_set (self->view, "shows-c", language == ELECTOR_LISTING_C, NULL);
   ui_fixture_wait_frame (self->view);
 }
 
@@ -176,9 +174,9 @@ test_text (void)
 static void
 assert_hint (Fixture *self, gboolean shown)
 {
-  GtkWidget *hint = ui_fixture_find_label (self->view, "Select any line to see what it does.");
+  GtkWidget *hint = ui_fixture_get_child (self->view, "hint");
 
-  g_assert_nonnull (hint);
+  g_assert_cmpstr (gtk_label_get_text (GTK_LABEL (hint)), ==, "Click a line to explain it.");
   g_assert_cmpint (gtk_widget_get_mapped (hint), ==, shown);
 }
 

@@ -55,15 +55,13 @@ test_simulate (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
   ElectorSimulation *simulation = ui_fixture_get_simulation (window);
-  GtkWidget *python;
 
   open_text (window, SCENARIO);
   elector_simulation_seek_time (simulation, 8 * ELECTOR_SEC);
   g_assert_cmpuint (elector_simulation_get_state (simulation)->n_leaders, ==, 1);
   ui_fixture_wait_frame (GTK_WIDGET (window));
   assert_lists_steps (window);
-  python = ui_fixture_get_child (get_code_view (window), "python");
-  gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (gtk_widget_get_next_sibling (python)), TRUE);
+  g_assert_true (gtk_widget_activate_action (GTK_WIDGET (get_code_view (window)), "code.show-c", NULL));
   ui_fixture_wait_frame (GTK_WIDGET (window));
   assert_lists_steps (window);
 

@@ -90,14 +90,50 @@ step_to (Fixture *self, const char *title)
     }
 }
 
+static const char *
+get_code (GtkWidget *row)
+{
+  return gtk_label_get_text (GTK_LABEL (gtk_widget_get_first_child (gtk_widget_get_first_child (row))));
+}
+
+static GtkLabel *
+get_reason (GtkWidget *row)
+{
+  return GTK_LABEL (gtk_widget_get_last_child (gtk_widget_get_first_child (row)));
+}
+
+/* Returns the one highlighted row, or NULL. No other row has a reason. */
+static GtkWidget *
+find_deciding (Fixture *self)
+{
+  GtkWidget *found = NULL;
+
+  for (GtkWidget *row = gtk_widget_get_first_child (GTK_WIDGET (self->list)); row != NULL;
+       row = gtk_widget_get_next_sibling (row))
+    if (gtk_widget_get_mapped (row) && gtk_widget_has_css_class (row, "decides"))
+      {
+        g_assert_null (found);
+        found = row;
+      }
+    else
+      g_assert_false (gtk_widget_get_mapped (GTK_WIDGET (get_reason (row))));
+  return found;
+}
+
+static void
+select_row (Fixture *self, GtkWidget *row)
+{
+  gtk_list_box_select_row (self->list, GTK_LIST_BOX_ROW (row));
+  settle (self);
+}
+
 /* Returns the visible row whose text matches a pattern, or NULL. */
 static GtkWidget *
 find_row (Fixture *self, const char *pattern)
 {
   for (GtkWidget *row = gtk_widget_get_first_child (GTK_WIDGET (self->list)); row != NULL;
        row = gtk_widget_get_next_sibling (row))
-    if (gtk_widget_get_mapped (row)
-        && g_pattern_match_simple (pattern, gtk_label_get_text (GTK_LABEL (gtk_widget_get_first_child (row)))))
+    if (gtk_widget_get_mapped (row) && g_pattern_match_simple (pattern, get_code (row)))
       return row;
   return NULL;
 }
@@ -141,32 +177,22 @@ test_values (Fixture *self, gconstpointer data)
   step_to (self, "Node 3 receives ELECTION from node 2");
   g_assert_nonnull (find_row (self, "*def on_election(self, sender):* sender = 2"));
   g_assert_nonnull (find_row (self, "*self.send(sender, \"OK\")*→ node 2"));
-  g_assert_nonnull (find_row (self, "*elif self.id == max(self.ring):* 3 == 5: no"));
+  g_assert_nonnull (find_row (self, "*if self.leader == self.id:* 5 == 3: no"));
   g_assert_nonnull (find_row (self, "*▸ self.set_leader(None)* leader: 5 → None"));
-  g_assert_nonnull (find_row (self, "*if peer > self.id:* yes for 2 of 4"));
+  g_assert_nonnull (find_row (self, "*higher_nodes = * [4, 5]"));
   g_assert_nonnull (find_row (self, "*self.send(peer, \"ELECTION\")*→ nodes 4, 5"));
   g_assert_nonnull (find_row (self, "*self.after(ANSWER_TIMEOUT, self.no_ok)* 150 ms"));
   g_assert_nonnull (find_row (self, "*│   self.become_leader()"));
-  g_assert_nonnull (strstr (get_text (self, "explanation"), "Node 3 answers OK to node 2"));
-  g_assert_nonnull (strstr (get_text (self, "explanation"), "Node 3 asks all higher nodes"));
-  g_assert_nonnull (strstr (get_text (self, "explanation"), " Line "));
+  g_assert_true (find_deciding (self) == find_row (self, "*elif not higher_nodes:*"));
+  g_assert_cmpstr (gtk_label_get_text (get_reason (find_deciding (self))), ==,
+                   "Nodes 4 and 5 are higher, so node 3 must ask them.");
   g_assert_cmpuint (self->code->actor, ==, 3);
-
-  /* The note of a line within a folded call is left out. */
-  step_to (self, "Node ? receives VICTORY*");
-  g_assert_nonnull (find_row (self, "*▸ self.follow(sender)*"));
-  g_assert_null (strstr (get_text (self, "explanation"), "Line "));
-  while (!g_str_equal (get_text (self, "title"), "Node 3 receives ELECTION from node 2"))
-    {
-      ui_fixture_act (self->window, "win.step-back");
-      settle (self);
-    }
 
   /* All Code lights the conditions too. */
   g_signal_emit_by_name (self->code->all_code, "clicked");
   settle (self);
-  g_assert_nonnull (elector_code_lights_find (self->code->lights, 8));
-  g_assert_null (elector_code_lights_find (self->code->lights, 9));
+  g_assert_nonnull (elector_code_lights_find (self->code->lights, 10));
+  g_assert_null (elector_code_lights_find (self->code->lights, 11));
   g_assert_cmpuint (self->code->actor, ==, 0);
 }
 
@@ -195,8 +221,9 @@ check_event (Fixture *self)
   g_assert_true (n_labels > 0 ? told > event && told < end : told == 0);
   g_assert_cmpint (outline->has_values, ==, n_labels > 0);
   g_assert_cmpint (find_row (self, "*def *") != NULL, ==, n_labels > 0);
+  g_assert_cmpint (find_deciding (self) != NULL, ==, n_labels > 0);
   if (elector_trace_get_record (trace, event)->kind == ELECTOR_RECORD_DROP)
-    g_assert_true (g_str_has_suffix (get_text (self, "explanation"), "is down, so the message is lost. No code runs."));
+    g_assert_true (g_str_has_suffix (get_text (self, "notice"), "is down, so the message is lost. No code runs."));
   if (scrolls (self, GTK_ORIENTATION_VERTICAL) || scrolls (self, GTK_ORIENTATION_HORIZONTAL))
     g_test_fail_printf ("“%s” needs scrolling", get_text (self, "title"));
 }
@@ -253,7 +280,7 @@ test_forwarded_write (Fixture *self, gconstpointer data)
   g_assert_false (elector_status_leads (&elector_simulation_get_state (self->simulation)->nodes[0].status));
   ui_fixture_do (self->simulation, "write 1");
   settle (self);
-  g_assert_true (g_str_has_prefix (get_text (self, "explanation"), "Elector forwards the write"));
+  g_assert_true (g_str_has_prefix (get_text (self, "notice"), "Elector forwards the write"));
   step_to (self, "Node ? receives ClientRequest from node 1");
   g_assert_nonnull (find_row (self, "*def client_write*"));
 }
@@ -265,7 +292,7 @@ test_rejected_write (Fixture *self, gconstpointer data)
   g_signal_emit_by_name (self->code->this_step, "clicked");
   ui_fixture_do (self->simulation, "write 1");
   settle (self);
-  g_assert_cmpstr (get_text (self, "explanation"), ==, "Write 1 is rejected: node 1 knows no leader. No code runs.");
+  g_assert_cmpstr (get_text (self, "notice"), ==, "Write 1 is rejected: node 1 knows no leader. No code runs.");
 }
 
 /* The trace's own record gives the time after which the timer expires. */
@@ -324,7 +351,7 @@ test_without_python (Fixture *self, gconstpointer data)
   g_assert_nonnull (find_row (self, "*self.successor = target*"));
   for (GtkWidget *row = gtk_widget_get_next_sibling (find_row (self, "*self.successor = target*"));
        row != NULL && gtk_widget_get_mapped (row); row = gtk_widget_get_next_sibling (row))
-    g_assert_null (strstr (gtk_label_get_text (GTK_LABEL (gtk_widget_get_first_child (row))), "self.successor ="));
+    g_assert_null (strstr (get_code (row), "self.successor ="));
   g_unsetenv ("ELECTOR_PYTHON");
 }
 
@@ -364,7 +391,7 @@ test_switching (Fixture *self, gconstpointer data)
   g_assert_true (shows_step (self));
 
   g_signal_emit_by_name (self->code->all_code, "clicked");
-  gtk_toggle_button_set_active (self->code->python, FALSE);
+  ui_fixture_act (self->code, "code.show-c");
   g_assert_cmpstr (gtk_label_get_text (self->code->name), ==, "bully.c");
   g_signal_emit_by_name (self->code->this_step, "clicked");
   g_assert_cmpstr (gtk_label_get_text (self->code->name), ==, "bully_algorithm.py");
@@ -420,7 +447,7 @@ test_keyboard (Fixture *self, gconstpointer data)
   g_assert_null (find_row (self, "*self.leader = leader*"));
 
   g_signal_emit_by_name (self->window, "move-focus", GTK_DIR_TAB_FORWARD);
-  g_assert_true (gtk_widget_is_focus (ui_fixture_get_child (self->code->step_view, "card")));
+  g_assert_null (gtk_widget_get_focus_child (GTK_WIDGET (self->list)));
   g_signal_emit_by_name (self->window, "move-focus", GTK_DIR_TAB_BACKWARD);
   g_assert_nonnull (gtk_widget_get_focus_child (GTK_WIDGET (self->list)));
 
@@ -520,6 +547,93 @@ test_pin_ends (Fixture *self, gconstpointer data)
   g_assert_false (gtk_widget_get_mapped (self->code->pane));
 }
 
+/* The card says what the line did now, and then why the line exists. */
+static void
+test_card (Fixture *self, gconstpointer data)
+{
+  static const char *const cases[][2] = {
+    { "*if self.leader == self.id:*", "No. Node 3 still follows node 5." },
+    { "*▸ self.set_leader(None)*", "In this step: leader: 5 → None" },
+    { "*self.send(peer, *", "In this step: → nodes 4, 5" },
+    { "*self.become_leader()*", "This line did not run in this step." },
+  };
+
+  show (self, BULLY, 2 * ELECTOR_SEC);
+  ui_fixture_do (self->simulation, "campaign 2");
+  step_to (self, "Node 3 receives ELECTION from node 2");
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (self->code->step_view, "hint")));
+  for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      select_row (self, find_row (self, cases[i][0]));
+      g_assert_cmpstr (gtk_label_get_text (self->code->outcome), ==, cases[i][1]);
+      g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (self->code->outcome)));
+      g_assert_null (strchr (gtk_label_get_text (self->code->explanation), '?'));
+    }
+  g_assert_false (gtk_widget_get_mapped (ui_fixture_get_child (self->code->step_view, "hint")));
+  g_signal_emit_by_name (self->code->all_code, "clicked");
+  g_assert_false (gtk_widget_get_visible (GTK_WIDGET (self->code->outcome)));
+}
+
+/* Presses on a row at the first place of a text within it. */
+static void
+press_text (Fixture *self, GtkWidget *row, const char *text)
+{
+  GtkWidget *label = gtk_widget_get_first_child (gtk_widget_get_first_child (row));
+  g_autoptr (GListModel) controllers = gtk_widget_observe_controllers (GTK_WIDGET (self->list));
+  g_autoptr (GObject) click = g_list_model_get_item (controllers, 0);
+  PangoRectangle place;
+  double x = 0, y = 0;
+
+  pango_layout_index_to_pos (gtk_label_get_layout (GTK_LABEL (label)),
+                             (int) (strstr (get_code (row), text) - get_code (row)), &place);
+  gtk_widget_translate_coordinates (label, GTK_WIDGET (self->list), PANGO_PIXELS (place.x) + 3, 5, &x, &y);
+  g_signal_emit_by_name (click, "pressed", 1, x, y);
+  settle (self);
+}
+
+static void
+test_triangle (Fixture *self, gconstpointer data)
+{
+  show (self, BULLY, 2 * ELECTOR_SEC);
+  step_to (self, "*timer expires");
+  press_text (self, find_row (self, "*▸ self.set_leader(None)*"), "set_leader");
+  g_assert_null (find_row (self, "*self.leader = leader*"));
+  press_text (self, find_row (self, "*▸ self.set_leader(None)*"), "▸");
+  select_row (self, find_row (self, "*self.leader = leader*"));
+
+  /* The card goes when its line is folded away. */
+  press_text (self, find_row (self, "*▾ self.set_leader(None)*"), "▾");
+  g_assert_null (find_row (self, "*self.leader = leader*"));
+  g_assert_false (gtk_widget_get_mapped (self->code->pane));
+}
+
+static void
+test_edit (Fixture *self, gconstpointer data)
+{
+  ElectorCodeText *text = elector_code_view_get_text (self->code);
+  GtkGesture *click = GTK_GESTURE (ui_fixture_find_controller (GTK_WIDGET (text), GTK_TYPE_GESTURE_CLICK));
+
+  show (self, BULLY, 2 * ELECTOR_SEC);
+  g_signal_emit_by_name (click, "pressed", 2, 100.0, 30.0);
+  g_assert_cmpint (elector_code_buffer_get_selected (self->code->buffer), >=, 0);
+  g_assert_false (elector_code_text_get_typing (text));
+
+  /* Edit leads back from C, and a second press ends the typing. */
+  ui_fixture_act (self->code, "code.show-c");
+  g_signal_emit_by_name (self->code->edit, "clicked");
+  g_assert_cmpstr (gtk_label_get_text (self->code->name), ==, "bully_algorithm.py");
+  g_assert_true (elector_code_view_is_typing (self->code) && gtk_toggle_button_get_active (self->code->edit));
+  g_signal_emit_by_name (self->code->edit, "clicked");
+  g_assert_false (elector_code_view_is_typing (self->code) || gtk_toggle_button_get_active (self->code->edit));
+  g_assert_null (self->code->draft);
+
+  /* In This Step, editing begins at the deciding line. */
+  ui_fixture_do (self->simulation, "campaign 2");
+  step_to (self, "Node 3 receives ELECTION from node 2");
+  g_signal_emit_by_name (self->code->edit, "clicked");
+  g_assert_cmpint (elector_code_text_get_cursor_line (text), ==, 10);
+}
+
 static void
 test_override (Fixture *self, gconstpointer data)
 {
@@ -572,15 +686,16 @@ test_draft (Fixture *self, gconstpointer data)
   g_assert_nonnull (find_row (self, "*self.name = '<b>&'* name = '<b>&'"));
   g_assert_true (gtk_widget_has_css_class (find_row (self, "*self.share = 1 //* error"), "fails"));
 
-  g_assert_true (g_str_has_prefix (get_text (self, "explanation"), "Node 1 prints: 10\nNode 1 prints: 1\n"));
+  g_assert_true (g_str_has_prefix (get_text (self, "notice"), "Node 1 prints: 10\nNode 1 prints: 1\n"));
 
   /* The key that steps must not be typed. */
   g_signal_emit_by_name (ui_fixture_find_controller (GTK_WIDGET (self->code->step_view), GTK_TYPE_EVENT_CONTROLLER_KEY),
                          "key-pressed", GDK_KEY_period, 0, 0, &is_handled);
   g_assert_false (is_handled);
 
-  g_signal_emit_by_name (self->code->step_view, "line-edited", 7);
-  settle (self);
+  g_assert_null (find_deciding (self));
+  g_assert_false (gtk_widget_get_mapped (GTK_WIDGET (self->code->edit)));
+  press (self, GDK_KEY_Return);
   g_assert_false (shows_step (self));
   g_assert_cmpint (elector_code_text_get_cursor_line (elector_code_view_get_text (self->code)), ==, 7);
 }
@@ -603,13 +718,13 @@ test_empty_handlers (Fixture *self, gconstpointer data)
   step_to (self, "Node ? receives PING*");
   g_assert_nonnull (find_row (self, "*def on_ping(self, sender):* sender = ?"));
   g_assert_nonnull (find_row (self, "*'To be written.'"));
-  g_assert_cmpstr (get_text (self, "explanation"), ==, "Select any line to see what it does.");
+  g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (self->code->step_view, "notice")));
+  g_assert_null (find_deciding (self));
   step_to (self, "Node ? receives PONG*");
   g_assert_cmpstr (get_text (self, "notice"), ==, "Elector cannot tell which lines ran in this event.");
-  g_assert_cmpstr (get_text (self, "explanation"), ==, "");
   ui_fixture_do (self->simulation, "campaign 1");
   settle (self);
-  g_assert_cmpstr (get_text (self, "explanation"), ==, "External event: no code runs.");
+  g_assert_cmpstr (get_text (self, "notice"), ==, "External event: no code runs.");
 }
 
 int
@@ -631,6 +746,9 @@ main (int argc, char *argv[])
   g_test_add ("/this-step/keyboard", Fixture, NULL, set_up, test_keyboard, tear_down);
   g_test_add ("/this-step/find", Fixture, NULL, set_up, test_find, tear_down);
   g_test_add ("/this-step/pin-ends", Fixture, NULL, set_up, test_pin_ends, tear_down);
+  g_test_add ("/this-step/card", Fixture, NULL, set_up, test_card, tear_down);
+  g_test_add ("/this-step/triangle", Fixture, NULL, set_up, test_triangle, tear_down);
+  g_test_add ("/this-step/edit", Fixture, NULL, set_up, test_edit, tear_down);
   g_test_add ("/this-step/override", Fixture, NULL, set_up, test_override, tear_down);
   g_test_add ("/this-step/draft", Fixture, NULL, set_up, test_draft, tear_down);
   g_test_add ("/this-step/empty-handlers", Fixture, NULL, set_up, test_empty_handlers, tear_down);

@@ -13,6 +13,7 @@ from source_index import SourceIndex, ast, last_name
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
+    from collections.abc import Iterator
     from typing import Any
 
 VALUE_HOOK = '<value>'
@@ -27,6 +28,12 @@ RESULT = 0
 _OPERATORS = {'Eq': '==', 'NotEq': '!=', 'Lt': '<', 'LtE': '<=', 'Gt': '>', 'GtE': '>=', 'Is': 'is', 'IsNot': 'is not',
               'In': 'in', 'NotIn': 'not in', 'And': 'and', 'Or': 'or'}
 
+# With its values alone, "5 == 3" can still be read, but "None not in (None, 1)" cannot.
+_PLAIN_OPERATORS = ('', '==', '!=', '<', '<=', '>', '>=')
+
+# The name of an expression, and its value.
+Operand = tuple[str, str]
+
 
 class _Compound(str):
     """The text of a formula with values. It keeps its outermost operator, because it may become an operand itself."""
@@ -37,10 +44,11 @@ class _Compound(str):
 class Formula:
     """An expression whose operands are shown. Without operands, it is itself an operand, and its probe has a number."""
 
-    def __init__(self, operands: list[Formula], operators: list[str], number: int = -1) -> None:
+    def __init__(self, operands: list[Formula], operators: list[str], number: int = -1, name: str = '') -> None:
         self.operands = operands
         self.operators = operators  # One precedes each operand; the first is "" or "not".
         self.number = number
+        self.name = name  # It is empty if the code spells out the value.
 
     def fill(self, values: dict[int, str]) -> str:
         """Returns the text with values. Operands that Python did not evaluate are left out."""
@@ -59,6 +67,24 @@ class Formula:
         result.operator = operator
         return result
 
+    def is_plain(self, values: dict[int, str]) -> bool:
+        """Whether the formula is a single value or comparison, so that fill() needs no names."""
+        own = self.operators[-1] if self.operators else ''
+        return own in _PLAIN_OPERATORS and getattr(self.fill(values), 'operator', '') in _PLAIN_OPERATORS
+
+    def find_deciding(self, values: dict[int, str], predicates: dict[int, list[Operand]], truth: bool) -> list[Operand]:
+        """Returns the operands whose values suffice to give the formula this truth value."""
+        if not self.operands:
+            is_shown = self.name and self.number in values
+            return predicates.get(self.number) or ([(self.name, values[self.number])] if is_shown else [])
+        operator = self.operators[-1]
+        evaluated = [operand for operand in self.operands if operand.fill(values)]
+        if operator == ('or' if truth else 'and'):
+            evaluated = evaluated[-1:]
+        if operator == 'not':
+            truth = not truth
+        return [found for operand in evaluated for found in operand.find_deciding(values, predicates, truth)]
+
 
 class Statement:
     """A statement, or the header of a compound statement or of one of its clauses."""
@@ -75,6 +101,17 @@ class Statement:
         self.fields: list[tuple[str, Formula]] = []  # the keyword arguments, if it is a call
         self.name = ''  # of a function, or of the variable that a statement like `n += 1` changes
         self.parameters: list[str] = []
+        self.sentence = ''  # the full-sentence comment beside or above it
+
+
+def _list_variables(node: Any) -> Iterator[str]:
+    if type(node) is ast.Name or type(node) is ast.arg:
+        yield node.id if type(node) is ast.Name else node.arg
+    for field in node._fields:
+        child = getattr(node, field, None)
+        for item in child if type(child) is list else [child]:
+            if isinstance(item, ast.AST):
+                yield from _list_variables(item)
 
 
 class ProbePoints:
@@ -82,7 +119,9 @@ class ProbePoints:
         self.statements: list[Statement] = []
         self._n_values = 0
         self._comments = Comments(index)
+        self._sentences = self._comments.sentences()
         self._lines = index.text.encode().split(b'\n')
+        self._variables = {'id'}  # of the function that is being described; a bare `id` would not say whose it is
         for node in index.tree.body:
             self._describe(node, None)
 
@@ -124,6 +163,9 @@ class ProbePoints:
         inner = getattr(node, 'body', None) or getattr(node, 'cases', None)
         end = self._start(inner[0]) if inner else (node.end_lineno, node.end_col_offset)
         statement = Statement(kind, reported.lineno, *self._quote(start, end), function)
+        statement.sentence = self._sentences.get(str(reported.lineno), '')
+        if kind == 'FunctionDef' and function is None:
+            self._variables = {'id', *_list_variables(node)}
         if function is not None:
             reported.probe = (reported.lineno, len(self.statements))
             self.statements.append(statement)
@@ -197,16 +239,29 @@ class ProbePoints:
             node.operand, formula = self._probe(node.operand, True)
             return node, Formula([formula], ['not'])
         if kind is ast.Compare:
+            lists_choices = (type(node.ops[-1]) in (ast.In, ast.NotIn)
+                             and type(node.comparators[-1]) in (ast.Tuple, ast.List, ast.Set))
             pairs = [self._probe_operand(value, VALUE_HOOK) for value in (node.left, *node.comparators)]
+            if lists_choices:
+                pairs[-1][1].name = ''
             node.left, *node.comparators = [value for value, _ in pairs]
             operators = [_OPERATORS[type(operator).__name__] for operator in node.ops]
             return node, Formula([formula for _, formula in pairs], ['', *operators])
         return self._probe_operand(node, TRUTH_HOOK if is_test else VALUE_HOOK)
 
+    def _name_operand(self, node: Any) -> str:
+        """An attribute loses its "self." or "disk.", unless it could then be mistaken for a variable."""
+        if type(node) is ast.Constant:
+            return ''
+        code = self._quote((node.lineno, node.col_offset), (node.end_lineno, node.end_col_offset))[0]
+        short = code.removeprefix('self.').removeprefix('disk.')
+        return short if short.isidentifier() and short not in self._variables else code
+
     def _probe_operand(self, node: Any, hook: str) -> tuple[Any, Formula]:
         self._n_values += 1
         number, callee = self._n_values, last_name(node.func) if type(node) is ast.Call else None
-        return call_hook(hook, node, number, callee or '', self._probe_calls(node)), Formula([], [], number)
+        formula = Formula([], [], number, self._name_operand(node))
+        return call_hook(hook, node, number, callee or '', self._probe_calls(node)), formula
 
     def _probe_calls(self, node: Any) -> Any:
         """Marks the return from each call, so that what happens afterwards is not credited to the callee."""

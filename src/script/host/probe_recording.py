@@ -12,7 +12,7 @@ import sys
 import node_api
 import recorder
 from instrument import LINE_HOOK
-from probe_points import OUTCOME_HOOK, REPEAT_HOOK, RESULT, RETURN_HOOK, TRUTH_HOOK, VALUE_HOOK, Statement
+from probe_points import OUTCOME_HOOK, REPEAT_HOOK, RESULT, RETURN_HOOK, TRUTH_HOOK, VALUE_HOOK, Operand, Statement
 from value_copies import copy, forget_copies, show
 
 TYPE_CHECKING = False
@@ -22,6 +22,20 @@ if TYPE_CHECKING:
 
 # Recording is slow, so it ends after so many statements, and the step is shown without values.
 STATEMENTS_MAX = 20_000
+
+# By the outcome of a line ("yes", "no" or "ran"), and then by expression: the different values that it has had.
+Watched = dict[str, dict[str, list[list[str]]]]
+
+
+def _evaluate(expression: str, variables: dict[str, Any]) -> list[str]:
+    """Returns the items of a list or a set, or else the one value. None has no items, and neither has an error."""
+    try:
+        value = eval(expression, variables)
+    except Exception:  # A variant of the listing may lack a variable.
+        return []
+    if isinstance(value, (list, set)):
+        return [show(item) for item in (value if isinstance(value, list) else sorted(value))]
+    return [] if value is None else [show(value)]
 
 
 class Effects:
@@ -40,6 +54,7 @@ class Call:
         self.count = 0
         self.executions: dict[Statement, Execution] = {}
         self.effects = Effects()
+        self.watched: Watched = {}
 
 
 class Execution:
@@ -48,9 +63,16 @@ class Execution:
         self.call = call
         self.count = self.n_tests = self.n_true = 0
         self.values: dict[int, str] = {}  # of its last execution, by the number of the probe
+        self.predicates: dict[int, list[Operand]] = {}  # likewise: what decided each predicate that it called
+        self.watched: Watched = {}
         self.calls: dict[Statement, Call] = {}
         self.own = Effects()
         self.total = Effects()  # including its calls
+
+    def find_deciding(self, truth: bool) -> list[Operand]:
+        """Returns each operand once that has decided the last execution."""
+        formula = self.statement.formula
+        return list(dict.fromkeys(formula.find_deciding(self.values, self.predicates, truth))) if formula else []
 
     def list_effects(self) -> list[Effects]:
         """Returns all that an effect of this statement counts for."""
@@ -68,6 +90,7 @@ class Recording:
         self.hooks = {LINE_HOOK: self._enter, VALUE_HOOK: self._note_value, TRUTH_HOOK: self._note_truth,
                       OUTCOME_HOOK: self._note_outcome, RETURN_HOOK: self._note_return, REPEAT_HOOK: self._repeat}
         self._is_active = False
+        self._expressions: dict[str, list[str]] = {}
         self._reset(None)
 
     def _reset(self, step: node_api.Step | None) -> None:
@@ -81,8 +104,10 @@ class Recording:
         self._attributes: dict[str, Any] = {}
         self._n_sends = self._n_timers = 0
 
-    def begin(self) -> None:
+    def begin(self, expressions: dict[str, list[str]]) -> None:
+        """expressions has those to be watched, by line. They come from the shipped notes, and change nothing."""
         forget_copies()
+        self._expressions = expressions
         self._reset(None)
         self._is_active = True
 
@@ -138,6 +163,18 @@ class Recording:
             frame = frame.f_back
         return self._frames[frame] if frame is not None else None
 
+    def _watch(self, watched: Watched, statement: Statement, outcome: str, frame: FrameType) -> None:
+        if str(statement.line) not in self._expressions:
+            return
+        variables = {**frame.f_globals, **frame.f_locals}
+        was_active, self._is_active = self._is_active, False  # An expression may call a function that has probes.
+        for expression in self._expressions[str(statement.line)]:
+            seen = watched.setdefault(outcome, {}).setdefault(expression, [])
+            items = _evaluate(expression, variables)
+            if items not in seen:
+                seen.append(items)
+        self._is_active = was_active
+
     def _find_call(self, frame: FrameType, function: Statement) -> Call:
         site = self._find_execution(frame)
         if site is not None and (frame in self._frames or frame.f_code.co_name != function.name):
@@ -147,6 +184,8 @@ class Recording:
             given = frame.f_locals
             calls[function] = Call(function, site, [f'{name} = {show(given[name])}' for name in function.parameters
                                                     if name in given])
+            if site is None:
+                self._watch(calls[function].watched, function, 'ran', frame)
         calls[function].count += 1
         return calls[function]
 
@@ -173,7 +212,10 @@ class Recording:
         execution = self._frames[frame] = self.last_by_line[line] = call.executions[statement]
         execution.count += 1
         execution.values.clear()
+        execution.predicates.clear()
         self._switch(execution)
+        if statement.kind != 'If':
+            self._watch(execution.watched, statement, 'ran', frame)
         return True
 
     def _repeat(self, number: int) -> bool:
@@ -197,12 +239,15 @@ class Recording:
         self._returned = last if last is not None and last.call.site is execution else None
         return value
 
-    def _describe(self, value: Any, callee: str) -> str:
+    def _note_test(self, execution: Execution, number: int, callee: str, value: Any) -> None:
         """A predicate is shown as the comparison that it returns."""
         last = self._returned
         last = last if last is not None and last.call.function.name == callee and type(value) is bool else None
-        formula = last.statement.formula if last is not None and last.statement.kind == 'Return' else None
-        return formula.fill(last.values) if last is not None and formula is not None else show(value)
+        if last is not None and last.statement.kind == 'Return' and last.statement.formula is not None:
+            execution.values[number] = last.statement.formula.fill(last.values)
+            execution.predicates[number] = last.find_deciding(value)
+        else:
+            execution.values[number] = show(value)
 
     def _note_value(self, number: int, callee: str, value: Any) -> Any:
         if (execution := self._resume()) is not None:
@@ -211,7 +256,7 @@ class Recording:
 
     def _note_truth(self, number: int, callee: str, value: Any) -> bool:
         if (execution := self._resume()) is not None:
-            execution.values[number] = self._describe(value, callee)
+            self._note_test(execution, number, callee, value)
         return bool(value)
 
     def _note_outcome(self, value: Any) -> bool:
@@ -219,6 +264,7 @@ class Recording:
         if (execution := self._resume()) is not None:
             execution.n_tests += 1
             execution.n_true += outcome
+            self._watch(execution.watched, execution.statement, 'yes' if outcome else 'no', sys._getframe(1))
             for effects in execution.list_effects() if outcome else ():
                 effects.has_held = True
         return outcome

@@ -3,12 +3,13 @@
 
     step        an ordinary step request. {"$runs": [[term, count], …]} in it stands for a log
     running     the names of the timers that were running before the step
+    watched     optional; by line, the expressions whose values the line's row is to report
     expected    sends: to, name and perhaps fields; timers: pairs of a name and microseconds, or null for a stop
                 lines, fails: for a program, the lines that ran, and whether it raised an error
                 state, disk, running: for the listing of an algorithm in C, what holds after the step
 
 The reply has the rows of probe_rows.py, or else "mismatch" with the first difference. The list of rows is empty only if
-the program has no handler for the event.
+the program has no handler for the event. "deciding" is the index of the row that decides if no ranked line ran, or -1.
 """
 
 from __future__ import annotations
@@ -151,7 +152,7 @@ class StepProbe:
             if 'disk' in request['step']:  # The converter has left out the attributes that it does not know.
                 request['step']['has_partial_disk'] = True
         self._program.evaluate(request['step'].get('parameters'))  # The module's own code is not a part of the step.
-        recording.begin()
+        recording.begin(request.get('watched', {}))
         reply = self._stepper.answer(request['step'])
         recording.end()
         step = recording.step or node_api.get_step()
@@ -165,7 +166,7 @@ class StepProbe:
         if not recording.roots and (has_error or step.handler):
             return {'mismatch': 'it runs no statement'}
         failed = recording.find_failed(self._stepper.error, reply['error'].get('line', 0)) if has_error else None
-        rows = Rows({} if has_error else _describe_timers(step, request), failed, has_error)
+        rows = Rows({} if has_error else _describe_timers(step, request), failed, has_error, request['step']['id'])
         for call in recording.roots.values():
             rows.add_root(call, call.function.name == step.handler or len(recording.roots) == 1)
-        return {'rows': rows.rows}
+        return {'rows': rows.rows, 'deciding': rows.find_deciding()}

@@ -2,7 +2,9 @@
 """The probes behind This Step. The oracle for lines is Python's own tracing of the unchanged source."""
 
 import copy
+import itertools
 import random
+import re
 import sys
 import textwrap
 import unittest
@@ -113,9 +115,16 @@ class RandomRuns(unittest.TestCase):
                     self.assertEqual(subject.probe._stepper.answer(copy.deepcopy(request)), reply)
 
 
+def name_operands(fact):
+    return ', '.join(f'{name} is {value}' for name, value in fact['operands'])
+
+
 def describe(fact):
     if 'test' in fact:
-        return f'{fact["test"]} {fact["true"]}/{fact["of"]}'.strip()
+        test = name_operands(fact) if fact['test'] is None else fact['test']
+        return f'{test} {fact["true"]}/{fact["of"]}'.strip()
+    if 'operands' in fact:
+        return f'{name_operands(fact)}: {fact["text"]}'
     if 'send' in fact:
         return f'{fact["send"]}>{fact["to"]}'
     return fact.get('text') or ' '.join(f'{name}={value}' for name, value in fact.items())
@@ -128,6 +137,7 @@ class Values(unittest.TestCase):
                   + '\n    def on_ping(self, sender, n=0):\n        pass\n' + textwrap.dedent(rest))
         self.reply, probed = Subject(source).step({'id': 2, 'ring': RING, 'event': {'kind': 'start'}})
         self.rows = probed.get('rows')
+        self.deciding = self.rows[probed['deciding']] if probed.get('deciding', -1) >= 0 else None
         self.assertIsNotNone(self.rows, probed)
         return {row['code']: ', '.join(map(describe, row.get(member, ()))) if row['kind'] != 'skipped' else None
                 for row in self.rows}
@@ -146,9 +156,9 @@ class Values(unittest.TestCase):
             while len(b) < 3:
                 b.append(a)
             ''', 'def is_small(n):\n    return n < 2 + 2')
-        self.assertEqual(shown['if a > 2 and b[0]:'], '1 > 2 0/1')
+        self.assertEqual(shown['if a > 2 and b[0]:'], 'a is 1 0/1')
         self.assertIsNone(shown['a = 5'])
-        self.assertEqual(shown['elif not b or a:'], 'not [] 1/1')
+        self.assertEqual(shown['elif not b or a:'], 'b is [] 1/1')
         self.assertEqual(shown['a = 0 < a < 1'], '0 < 1 < 1: False')
         self.assertIsNone(shown['else: …'])
         self.assertEqual(shown['if is_small(3):'], '3 < 4 1/1')
@@ -220,6 +230,64 @@ class Values(unittest.TestCase):
             fact = self.rows[1]['facts'][0]
             if fact['test']:
                 self.assertEqual(bool(eval(fact['test'])), fact['true'] == 1, (condition, fact))
+
+    def test_named_operands(self):
+        shown = self.show('''
+            stale, sender, term, self.candidate, self.disk.term = False, 1, 2, True, 3
+            if stale or not self.candidate: pass
+            if self.disk.voted_for not in (None, sender): pass
+            if term > 1 and term < self.disk.term: pass
+            if stale or self.leader != self.id: pass
+            if not is_majority(2): pass
+            late = not stale and term == 2
+            ''', 'def is_majority(count):\n    return count > 4 / 2')
+        self.assertEqual(shown['if stale or not self.candidate:'], 'stale is False, candidate is True 0/1')
+        self.assertEqual(shown['if self.disk.voted_for not in (None, sender):'], 'voted_for is None 0/1')
+        self.assertEqual(shown['if term > 1 and term < self.disk.term:'], 'term is 2, self.disk.term is 3 1/1')
+        self.assertEqual(shown['if stale or self.leader != self.id:'], 'leader is None, self.id is 2 1/1')
+        self.assertEqual(shown['if not is_majority(2):'], 'count is 2, 4 / 2 is 2.0 1/1')
+        self.assertEqual(shown['late = not stale and term == 2'], 'stale is False, term is 2: True')
+
+    def test_the_named_operands_suffice(self):
+        """Python evaluates the condition with every value for each variable that is not named."""
+        generator = random.Random(2)
+
+        def draw(depth):
+            kind = generator.randrange(2, 5) if depth else generator.randrange(2)
+            if kind < 2:
+                return ' < '.join(generator.sample('abcde', 1 + kind * generator.randint(1, 2)))
+            if kind == 2:
+                return f'not ({draw(depth - 1)})'
+            return f'({draw(depth - 1)}) {"and" if kind == 3 else "or"} ({draw(generator.randrange(depth))})'
+
+        n_omitted = 0
+        for _ in range(150):
+            condition, values = draw(3), generator.choices(range(3), k=5)
+            self.show(f'a, b, c, d, e = {values}\nif {condition}:\n    pass')
+            fact = self.rows[2]['facts'][0]
+            named = {name: int(value) for name, value in fact['operands']}
+            free = sorted(set(re.findall(r'\b[a-e]\b', condition)) - named.keys())
+            n_omitted += len(free)
+            self.assertLessEqual(named.items(), dict(zip('abcde', values)).items())
+            for others in itertools.product(range(3), repeat=len(free)):
+                self.assertEqual(bool(eval(condition, named | dict(zip(free, others)))), fact['true'] == 1, condition)
+        self.assertGreater(n_omitted, 100)
+
+    def test_the_deciding_line_without_ranks(self):
+        lead = 'def lead(node):\n    node.leader = node.id'
+        for body, code, sentence in [
+            ('if self.id > 0:\n  if self.id > 1:\n    lead(self)  # I win.\nif self.id > 7: pass',
+             'if self.id > 1:', 'I win.'),
+            ('if self.id > 5:  # I am high.\n  pass\nelse:\n  # I am low.\n  self.candidate = True\nif self.id: pass',
+             'if self.id > 5:', 'I am low.'),
+            ('if self.id > 1:\n  self.leader = 4\nif self.id > 5:  # I am high.\n  pass', 'if self.id > 5:', None),
+            ('if self.id > 1:  # I am high.\n  pass\nfor peer in [1]:\n  if peer: pass',
+             'if self.id > 1:', 'I am high.'),
+            ('for peer in self.peers:\n  if peer: pass\nlead(self)', None, None),
+        ]:
+            self.show(body, lead)
+            self.assertEqual((self.deciding and self.deciding['code'], (self.deciding or {}).get('sentence')),
+                             (code, sentence), body)
 
     def test_an_abbreviation_hides_no_change(self):
         shown = self.show('''
@@ -347,7 +415,7 @@ class NoStatement(unittest.TestCase):
     STEP = {'id': 2, 'ring': RING, 'state': {'n': 1}, 'event': {'kind': 'shutdown'}}
 
     def test_no_handler(self):
-        self.assertEqual(Subject(self.SOURCE).step(self.STEP)[1], {'rows': []})
+        self.assertEqual(Subject(self.SOURCE).step(self.STEP)[1], {'rows': [], 'deciding': -1})
 
     def test_a_handler_that_cannot_be_called(self):
         reply, probed = Subject(self.SOURCE + '    def shutdown(self):\n        yield\n').step(self.STEP)

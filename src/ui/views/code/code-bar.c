@@ -143,10 +143,11 @@ elector_code_view_update_bar (ElectorCodeView *self)
   guint first = 0, last = 0;
   gboolean tries = elector_trial_view_get_shown (self->trial, &first, &last) != NULL;
   gboolean is_built_in = self->protocol != NULL && self->protocol->script == NULL;
-  gboolean has_python = self->draft != NULL
-                        || (self->protocol != NULL && self->language == ELECTOR_LISTING_PYTHON
-                            && (is_built_in ? self->protocol->listing : self->protocol->source) != NULL);
-  gboolean editable = self->editor != NULL && has_python && !tries && !elector_code_view_is_folded (self);
+  gboolean has_python =
+      self->draft != NULL
+      || (self->protocol != NULL && (is_built_in ? self->protocol->listing : self->protocol->source) != NULL);
+  gboolean may_edit = self->editor != NULL && has_python && !tries && !elector_code_view_is_folded (self);
+  gboolean editable = may_edit && (self->draft != NULL || self->language == ELECTOR_LISTING_PYTHON);
   GFile *file = self->draft != NULL ? elector_draft_get_file (self->draft) : NULL;
   g_autofree char *name = NULL, *path = file != NULL ? g_file_get_parse_name (file) : NULL;
 
@@ -165,8 +166,8 @@ elector_code_view_update_bar (ElectorCodeView *self)
   gtk_label_set_label (self->name, name);
   gtk_widget_set_tooltip_text (GTK_WIDGET (self->name), path);
   elector_css_class_set (self, "editing", self->draft != NULL);
-  gtk_widget_set_visible (self->languages, is_built_in && self->draft == NULL && !elector_code_view_shows_step (self)
-                                               && (!self->is_simple || self->language == ELECTOR_LISTING_C));
+  elector_code_view_set_part_visible (self, GTK_WIDGET (self->edit), may_edit && self->draft == NULL);
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "code.show-c", is_built_in && self->draft == NULL);
   elector_code_view_set_part_visible (self, self->draft_tools,
                                       self->draft != NULL && gtk_widget_get_visible (self->bar)
                                           && !elector_code_view_shows_step (self));

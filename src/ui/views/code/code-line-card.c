@@ -107,6 +107,16 @@ can_try_without (ElectorCodeView *self, int line, GError **error)
                                    (guint) line + 1, NULL, NULL, error);
 }
 
+/* What the selected line did in the event that This Step shows. */
+void
+elector_code_view_update_outcome (ElectorCodeView *self)
+{
+  const ElectorStepRow *row = elector_step_view_get_selected (self->step_view);
+  g_autofree char *text = row != NULL && elector_code_view_shows_step (self) ? elector_step_row_describe (row) : NULL;
+
+  elector_label_tell (self->outcome, text);
+}
+
 static void
 explain_line (ElectorCodeView *self, int line)
 {
@@ -124,6 +134,7 @@ explain_line (ElectorCodeView *self, int line)
 
   gtk_label_set_label (self->caption, caption);
   elector_label_tell (self->heading, elector_code_view_is_folded (self) ? source : NULL);
+  elector_code_view_update_outcome (self);
   elector_label_tell (self->change, change);
   gtk_label_set_label (self->explanation, explanation);
   gtk_widget_set_visible (self->try_button, elector_code_view_can_edit (self) && can_try_without (self, line, NULL));
@@ -141,7 +152,7 @@ elector_code_view_show_pane (ElectorCodeView *self, gboolean shown)
 
   elector_code_view_set_part_visible (self, self->pane, shown && !tries && !(lacks_room && self->is_bug_line));
   gtk_widget_set_visible (self->status_box, has_status && !elector_code_view_shows_step (self));
-  elector_step_view_set_explains (self->step_view, has_status);
+  elector_step_view_set_shows_hint (self->step_view, has_status);
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "code.deselect", shown);
 }
 
@@ -184,17 +195,14 @@ deselect_cb (GtkWidget *widget, const char *action_name, GVariant *parameter)
 static void
 pressed_cb (ElectorCodeView *self, int n_press, double x, double y, GtkGesture *click)
 {
-  gboolean is_double = n_press == 2 && !elector_code_text_get_typing (elector_code_view_get_text (self));
   GtkTextIter iter;
   int buffer_x, buffer_y;
 
   gtk_text_view_window_to_buffer_coords (self->view, GTK_TEXT_WINDOW_WIDGET, (int) x, (int) y, &buffer_x, &buffer_y);
   gtk_text_view_get_line_at_y (self->view, &iter, buffer_y, NULL);
   elector_code_view_select_line (self, gtk_text_iter_get_line (&iter));
-  /* A double click that starts typing must not select a word, which the next key would replace. */
-  if (is_double && elector_code_view_can_edit (self))
-    gtk_gesture_set_state (click, GTK_EVENT_SEQUENCE_CLAIMED);
-  if (is_double || self->is_compact)
+  /* A shipped listing is read far more often than edited, and Space must keep controlling the run. */
+  if (self->draft != NULL || self->is_compact)
     elector_code_text_set_typing (elector_code_view_get_text (self), TRUE);
   elector_code_text_reveal_cursor (elector_code_view_get_text (self));
 }
@@ -209,6 +217,8 @@ speak_cb (gpointer user_data)
       || (!gtk_widget_is_focus (GTK_WIDGET (self->view))
           && gtk_widget_get_focus_child (GTK_WIDGET (self->step_view)) == NULL))
     return;
+  if (gtk_widget_get_visible (GTK_WIDGET (self->outcome)))
+    elector_speech_say (self, gtk_label_get_text (self->outcome));
   if (gtk_widget_get_visible (GTK_WIDGET (self->change)))
     elector_speech_say (self, gtk_label_get_text (self->change));
   elector_speech_say (self, gtk_label_get_text (self->explanation));
@@ -323,7 +333,7 @@ void
 elector_code_view_show_line (ElectorCodeView *self, int line)
 {
   elector_code_view_show_step (self, FALSE);
-  gtk_toggle_button_set_active (self->python, TRUE);
+  elector_code_view_show_c (self, FALSE);
   elector_view_update (self);
   select_and_reveal (self, line);
 }

@@ -299,7 +299,7 @@ elector_code_view_follow_run (ElectorView *view, ElectorSimulation *simulation)
 void
 elector_code_view_update_hint (ElectorCodeView *self)
 {
-  const char *hint = _ ("Select any line to see what it does.");
+  const char *hint = _ ("Click a line to explain it.");
 
   if (self->hint == NULL)
     return; /* The template is being built. */
@@ -312,8 +312,6 @@ elector_code_view_update_hint (ElectorCodeView *self)
     hint = _ ("No effect in this run so far.");
   else if (elector_code_view_is_typing (self))
     hint = _ ("Press Escape to control the run with the keyboard.");
-  else if (elector_code_view_can_edit (self) && !self->is_compact)
-    hint = _ ("Click a line to explain it, or double-click to edit.");
   gtk_label_set_label (self->hint, hint);
   gtk_widget_set_tooltip_text (GTK_WIDGET (self->hint), self->is_compact ? gtk_label_get_text (self->hint) : NULL);
 }

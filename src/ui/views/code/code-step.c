@@ -69,6 +69,7 @@ elector_code_view_update_views (ElectorCodeView *self)
   self->serial = 0;
   self->told = FALSE;
   self->is_at_top &= !shows;
+  elector_code_view_update_outcome (self);
   elector_code_view_show_pane (self, elector_code_buffer_get_selected (self->buffer) >= 0);
   elector_view_queue_update (self);
 }
@@ -78,7 +79,7 @@ elector_code_view_show_step (ElectorCodeView *self, gboolean shows)
 {
   self->wants_step = shows;
   if (shows)
-    gtk_toggle_button_set_active (self->python, TRUE);
+    elector_code_view_show_c (self, FALSE);
   elector_code_view_update_bar (self);
 }
 
@@ -186,46 +187,50 @@ explain_missing_values (ElectorCodeView *self, const ElectorStepOutline *outline
              : _ ("These are the main lines that ran. Elector cannot show the values of this event.");
 }
 
-/* Says what the rows leave out, or returns NULL. */
-static char *
-explain_omissions (ElectorCodeView *self, const ElectorStepOutline *outline, ElectorTrace *trace, guint event)
+/* Takes over part, which may be NULL. */
+static void
+append_line (GString *text, char *part)
 {
-  const char *values = explain_missing_values (self, outline);
+  if (part != NULL && *part != '\0')
+    g_string_append (g_string_append (text, text->len > 0 ? "\n" : ""), part);
+  g_free (part);
+}
 
-  if (!elector_step_has_several_nodes (trace, event))
-    return g_strdup (values);
-  return g_strjoin (" ", _ ("Other nodes also ran code in this event. Their lines are not shown."), values, NULL);
+/* Says what the rows do not: why there are none, what the code has printed, and what they leave out. */
+static char *
+format_notice (ElectorCodeView *self, const ElectorStepOutline *outline, ElectorTrace *trace, guint event)
+{
+  gboolean is_settled = !elector_step_probe_is_busy (self->probe) && elector_step_probe_get_error (self->probe) == NULL;
+  GString *text = g_string_new (NULL);
+
+  if (is_settled && outline->rows->len == 0)
+    append_line (text, elector_step_text_explain_no_code (trace, event));
+  append_line (text, elector_step_text_format_output (trace, event));
+  if (elector_step_has_several_nodes (trace, event))
+    append_line (text, g_strdup (_ ("Other nodes also ran code in this event. Their lines are not shown.")));
+  append_line (text, g_strdup (explain_missing_values (self, outline)));
+  return g_string_free (text, text->len == 0);
 }
 
 static void
 show_event (ElectorCodeView *self, ElectorSimulation *simulation, ElectorStepOutline *outline)
 {
   ElectorTrace *trace = elector_simulation_get_trace (simulation);
-  ElectorListing *listing = elector_step_probe_get_listing (self->probe);
   guint event = elector_simulation_get_event (simulation);
-  gboolean is_settled = !elector_step_probe_is_busy (self->probe) && elector_step_probe_get_error (self->probe) == NULL;
-  gboolean runs_code = outline->rows->len > 0 || !is_settled;
   g_autofree char *title = elector_step_text_format_title (trace, event);
-  g_autofree char *explanation =
-      runs_code ? elector_step_text_explain (listing, trace, event) : elector_step_text_explain_no_code (trace, event);
-  g_autofree char *notice = explain_omissions (self, outline, trace, event);
-  guint told = elector_simulation_get_step (simulation);
-  const ElectorRecord *step = told != 0 ? elector_trace_get_record (trace, told) : NULL;
-  g_autofree char *note = step != NULL ? elector_step_text_format_note (listing, step) : NULL;
+  g_autofree char *notice = format_notice (self, outline, trace, event);
   int selected = elector_code_buffer_get_selected (self->buffer);
 
   elector_step_view_show (self->step_view, outline,
                           &(ElectorStepContent) {
                               .title = title,
                               .notice = notice,
-                              .explanation = explanation,
-                              .note = note,
-                              .note_line = step != NULL ? elector_listing_find_record (listing, step) : -1,
-                              .n_lines = elector_listing_get_n_lines (listing),
+                              .n_lines = elector_listing_get_n_lines (elector_step_probe_get_listing (self->probe)),
                               .wanted_line = selected,
                           });
   elector_step_view_select_line (self->step_view, selected);
-  set_actor (self, runs_code ? elector_trace_get_record (trace, event)->node : ELECTOR_NO_NODE);
+  elector_code_view_update_outcome (self);
+  set_actor (self, outline->rows->len > 0 ? elector_trace_get_record (trace, event)->node : ELECTOR_NO_NODE);
 }
 
 /* A program reports each of its lines by itself. The first screen does not start Python. */
@@ -268,6 +273,7 @@ static void
 step_line_selected_cb (ElectorCodeView *self, int line)
 {
   elector_code_view_select_line (self, line);
+  elector_code_view_update_outcome (self); /* Two rows may show the same line. */
   elector_code_view_queue_speech (self);
 }
 
@@ -292,10 +298,25 @@ edit_line (ElectorCodeView *self, int line)
   return TRUE;
 }
 
+/* Editing begins at the end of the line that the user is reading, where a stray key does the least harm. */
 static void
-line_edited_cb (ElectorCodeView *self, int line)
+edit_clicked_cb (ElectorCodeView *self)
 {
-  edit_line (self, line);
+  ElectorCodeText *text = elector_code_view_get_text (self);
+  int line = -1;
+
+  if (elector_code_text_get_typing (text))
+    {
+      elector_code_text_set_typing (text, FALSE);
+      return;
+    }
+  elector_code_view_show_c (self, FALSE);
+  line = elector_code_buffer_get_selected (self->buffer);
+  if (elector_code_view_shows_step (self))
+    line = elector_step_view_get_line (self->step_view);
+  else if (line < 0)
+    line = self->status_line;
+  edit_line (self, line >= 0 ? line : elector_code_text_get_reading_line (text));
 }
 
 /* Enter opens a call or begins editing, and in a draft a letter begins editing too. Digits and punctuation are left to
@@ -332,7 +353,7 @@ elector_code_view_install_step (GtkWidgetClass *klass)
 {
   g_signal_new ("actor-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
                 G_TYPE_UINT);
-  ELECTOR_BIND_CALLBACKS (klass, view_clicked_cb, step_line_selected_cb, line_edited_cb, step_key_cb, step_unmapped_cb,
+  ELECTOR_BIND_CALLBACKS (klass, view_clicked_cb, step_line_selected_cb, edit_clicked_cb, step_key_cb, step_unmapped_cb,
                           elector_code_view_refit_step);
 }
 
@@ -361,6 +382,6 @@ elector_code_view_present (ElectorCodeView *self, gboolean is_slide)
 {
   self->is_slide = is_slide;
   if (is_slide)
-    gtk_toggle_button_set_active (self->python, TRUE);
+    elector_code_view_show_c (self, FALSE);
   elector_code_view_update_bar (self);
 }

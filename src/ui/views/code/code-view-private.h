@@ -28,8 +28,7 @@ struct _ElectorCodeView
   GtkToggleButton *this_step;
   GtkToggleButton *all_code;
   GtkLabel *name;
-  GtkWidget *languages;
-  GtkToggleButton *python;
+  GtkToggleButton *edit;
   GtkWidget *draft_tools;
   GtkMenuButton *changes;
   ElectorFindBar *find_bar;
@@ -51,6 +50,7 @@ struct _ElectorCodeView
   GtkWidget *pane; /* about the line that is selected */
   GtkLabel *caption;
   GtkLabel *heading;
+  GtkLabel *outcome; /* what the line did in this step */
   GtkLabel *change;
   GtkLabel *explanation;
   GtkWidget *try_button;
@@ -77,6 +77,7 @@ struct _ElectorCodeView
   const ElectorProtocol *protocol; /* whose text is shown, or NULL */
   guint32 rules;                   /* the switches that are on in it */
   ElectorListingLanguage language;
+  gboolean wants_c; /* It is shown where the algorithm has it. */
   gboolean needs_room;
   gboolean hides_error; /* the card of a node's error is out of view, so the status reports it */
   gboolean is_simple;
@@ -146,6 +147,9 @@ elector_code_view_is_typing (ElectorCodeView *self)
          || (self->find_bar != NULL && gtk_widget_get_focus_child (GTK_WIDGET (self->find_bar)) != NULL);
 }
 
+/* elector-code-view.c */
+void elector_code_view_show_c (ElectorCodeView *self, gboolean shows);
+
 /* code-bar.c */
 void elector_code_view_update_room (ElectorCodeView *self);
 void elector_code_view_init_bar (ElectorCodeView *self);
@@ -166,6 +170,7 @@ void elector_code_view_update_marks (ElectorCodeView *self);
 /* code-line-card.c */
 void elector_code_view_set_part_visible (ElectorCodeView *self, GtkWidget *part, gboolean visible);
 void elector_code_view_update_runs (ElectorCodeView *self, ElectorSimulation *simulation);
+void elector_code_view_update_outcome (ElectorCodeView *self);
 void elector_code_view_show_pane (ElectorCodeView *self, gboolean shown);
 void elector_code_view_select_line (ElectorCodeView *self, int line);
 void elector_code_view_select_cursor_line (ElectorCodeView *self, GParamSpec *pspec, GtkTextBuffer *buffer);

@@ -115,8 +115,7 @@ handle_reading_key (ElectorCodeText *self, guint key)
       elector_code_text_reveal_cursor (self);
     }
   else if (self->can_edit && is_editing_key (key))
-    gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s",
-                                _ ("To edit the code, double-click or press Enter"));
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s", _ ("To edit the code, press Enter"));
   else
     return FALSE;
   return TRUE;

@@ -22,6 +22,8 @@ typing_cb (ElectorCodeView *self)
     elector_code_view_go_to_error (self);
   if (self->buffer != NULL)
     elector_code_view_keep_explained (self);
+  if (self->edit != NULL)
+    gtk_toggle_button_set_active (self->edit, elector_code_text_get_typing (elector_code_view_get_text (self)));
   elector_code_view_update_hint (self);
 }
 
@@ -158,8 +160,7 @@ show_text (ElectorCodeView *self)
   text = draft == NULL ? elector_trial_view_get_shown (self->trial, &first, &last) : NULL;
   self->protocol = config->protocol;
   self->rules = config->rules;
-  is_python = gtk_toggle_button_get_active (self->python) || draft != NULL
-              || (self->protocol != NULL && self->protocol->script != NULL);
+  is_python = !self->wants_c || draft != NULL || (self->protocol != NULL && self->protocol->script != NULL);
   self->language = is_python ? ELECTOR_LISTING_PYTHON : ELECTOR_LISTING_C;
   if (self->protocol != NULL && (draft == NULL || elector_editor_is_running_text (self->editor)))
     listing = elector_listing_new (self->protocol, self->language, self->rules);
@@ -233,11 +234,15 @@ editor_changed_cb (ElectorCodeView *self)
 }
 
 /* Goes to the same step in the other language. */
-static void
-language_changed_cb (ElectorCodeView *self)
+void
+elector_code_view_show_c (ElectorCodeView *self, gboolean shows)
 {
   int line, step = -1;
 
+  if (self->wants_c == shows)
+    return;
+  self->wants_c = shows;
+  g_object_notify (G_OBJECT (self), "shows-c");
   if (elector_code_view_get_listing (self) == NULL)
     return;
   line = elector_code_buffer_get_selected (self->buffer);
@@ -362,26 +367,45 @@ elector_code_view_dispose (GObject *object)
   g_clear_pointer (&self->marks, g_byte_array_unref);
 }
 
+/* "shows-c" is the only property. It gives the item of the context menu its check mark. */
+static void
+elector_code_view_get_property (GObject *object, guint id, GValue *value, GParamSpec *pspec)
+{
+  g_value_set_boolean (value, ELECTOR_CODE_VIEW (object)->wants_c);
+}
+
+static void
+elector_code_view_set_property (GObject *object, guint id, const GValue *value, GParamSpec *pspec)
+{
+  elector_code_view_show_c (ELECTOR_CODE_VIEW (object), g_value_get_boolean (value));
+}
+
 static void
 elector_code_view_class_init (ElectorCodeViewClass *klass)
 {
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = elector_code_view_dispose;
+  G_OBJECT_CLASS (klass)->get_property = elector_code_view_get_property;
+  G_OBJECT_CLASS (klass)->set_property = elector_code_view_set_property;
   ELECTOR_VIEW_CLASS (klass)->update = elector_code_view_follow_run;
   ELECTOR_VIEW_CLASS (klass)->changed = elector_code_view_changed;
 
   g_signal_new ("needs-room-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE,
                 0);
+  g_object_class_install_property (
+      G_OBJECT_CLASS (klass), 1,
+      g_param_spec_boolean ("shows-c", NULL, NULL, FALSE, G_PARAM_READWRITE | G_PARAM_EXPLICIT_NOTIFY));
+  gtk_widget_class_install_property_action (widget_class, "code.show-c", "shows-c");
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_BUGS_VIEW, ELECTOR_TYPE_CODE_TEXT, ELECTOR_TYPE_FIND_BAR, ELECTOR_TYPE_STEP_VIEW,
                         ELECTOR_TYPE_TRIAL_VIEW);
   elector_view_class_set_template (widget_class, "/org/elector/Elector/elector-code-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorCodeView, name, status_box, python, scrolled, view, status_title,
-                         status_code, status, pane, caption, heading, change, explanation, runs_box, last_run,
-                         languages, draft_tools, changes, notice, trial, hint, try_button, warning, status_row,
-                         find_bugs, bugs, find_bar);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorCodeView, name, status_box, edit, scrolled, view, status_title,
+                         status_code, status, pane, caption, heading, change, explanation, runs_box, last_run, outcome,
+                         draft_tools, changes, notice, trial, hint, try_button, warning, status_row, find_bugs, bugs,
+                         find_bar);
   ELECTOR_BIND_CHILDREN (widget_class, ElectorCodeView, bar, views, this_step, all_code, step_view, lines);
-  ELECTOR_BIND_CALLBACKS (widget_class, language_changed_cb, typing_cb, focus_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, typing_cb, focus_cb);
   elector_code_view_install_line_actions (widget_class);
   elector_code_view_install_step (widget_class);
 }
@@ -502,7 +526,7 @@ elector_code_view_needs_room (ElectorCodeView *self)
   return self->needs_room;
 }
 
-/* On the very first screen, the choice of the language is left out. */
+/* On the very first screen, the choice of the view is left out. */
 void
 elector_code_view_set_simple (ElectorCodeView *self, gboolean simple)
 {
