@@ -248,7 +248,8 @@ note_election (ElectorState *self, ElectorStateFlight *flight, gboolean is_copy)
     restart_tally (from, flight->from);
 }
 
-/* An answer counts when it arrives, if the node is still in the election in which it asked, or has won that. */
+/* An answer counts when it arrives, if the node is still in the election in which it asked. A winner has
+ * stopped counting. */
 static void
 note_answer (ElectorState *self, const ElectorStateFlight *flight)
 {
@@ -256,7 +257,7 @@ note_answer (ElectorState *self, const ElectorStateFlight *flight)
 
   node->asked_by = flight->from;
   node->asked_in = flight->election;
-  if (flight->answers != get_election (node)
+  if (flight->answers != get_election (node) || node->status.role == ELECTOR_ROLE_LEADER
       || (node->status.role == ELECTOR_ROLE_FOLLOWER && !has_voted_for (node, flight->to)))
     return;
   if (flight->meaning != ELECTOR_MEANING_NO)

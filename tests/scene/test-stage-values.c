@@ -47,16 +47,15 @@ count_record (Counted *self, ElectorTrace *trace, const ElectorRecord *record)
     self->delivered |= 1ULL << (record->peer - 1);
 }
 
-/* A leader stops counting, but its tally also has the votes that arrive after it has won. */
+/* The tally has exactly the votes that the code has counted, and none that arrives after the node has won. */
 static void
-check_tally (const ElectorStageNode *node, const Counted *counted, gboolean has_led)
+check_tally (const ElectorStageNode *node, const Counted *counted)
 {
   gsize n_ordered = MIN (counted->n, ELECTOR_TALLY_N_ORDERED);
 
   g_assert_cmphex (node->tally.yes & ~counted->delivered, ==, 0);
   g_assert_cmpmem (node->tally.order, n_ordered, counted->voters, n_ordered);
-  if (!has_led)
-    g_assert_cmpint (__builtin_popcountll (node->tally.yes), ==, counted->n);
+  g_assert_cmpint (__builtin_popcountll (node->tally.yes), ==, counted->n);
 }
 
 /* Returns how many tallies of leaders it has checked. */
@@ -84,8 +83,7 @@ check_tallies (ElectorScenario *scenario)
       elector_stage_node_read (&node, state, &focus, 0, id);
       if (node.n_voters == 0)
         continue;
-      check_tally (&node, &counted[id],
-                   node.role == ELECTOR_ROLE_LEADER && state->nodes[id - 1].led_since < state->time);
+      check_tally (&node, &counted[id]);
       n_checked += node.role == ELECTOR_ROLE_LEADER;
     }
   return n_checked;
