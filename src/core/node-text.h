@@ -18,6 +18,7 @@ guint32 elector_config_show_value (const ElectorConfig *self, const ElectorValue
 char *elector_config_format_value (const ElectorConfig *self, const ElectorValue *value, guint32 number);
 char *elector_config_format_message (const ElectorConfig *config, guint type, const guint32 *values, guint n_values);
 char *elector_config_format_reason (const ElectorConfig *self, const ElectorRecord *step);
+char *elector_config_format_brief (const ElectorConfig *self, const ElectorRecord *step);
 
 /* Returns "RequestVote" where files say "VOTE". */
 const char *elector_protocol_get_message_name (const ElectorProtocol *self, guint type);

@@ -514,6 +514,8 @@ typedef struct
   const char *explanation; /* what it does and what it is good for; marked. NULL: the notes of the listing say it */
   gboolean starts_election; /* counts as the start of an election */
   gboolean quiet;           /* passes the time, or is told by what it does: not worth a row in the log */
+  const char *brief; /* the reason in the caption of an event, which has named the message and its sender already;
+                      * marked. NULL: the reason itself fits there. "": the caption leaves this step out */
 } ElectorStep;
 
 /* A step in a list of them that also numbers them: its number, its label, its reason and, as members, what it is. */

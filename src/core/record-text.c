@@ -268,7 +268,23 @@ elector_config_format_reason (const ElectorConfig *self, const ElectorRecord *st
   return elector_fill_in (_(self->protocol->steps[step->code].reason), append_value, &(Told) { step, self });
 }
 
-/* The same for the ids 1 .. n. */
+/* What a step adds to the caption of its event, translated; or NULL if it adds nothing. */
+char *
+elector_config_format_brief (const ElectorConfig *self, const ElectorRecord *step)
+{
+  const char *brief;
+
+  g_return_val_if_fail (step->kind == ELECTOR_RECORD_STEP && step->code < self->protocol->n_steps, NULL);
+
+  brief = self->protocol->steps[step->code].brief;
+  if (g_strcmp0 (brief, "") == 0)
+    return NULL;
+  if (brief == NULL)
+    return elector_config_format_reason (self, step);
+  return elector_fill_in (_(brief), append_value, &(Told) { step, self });
+}
+
+/* Why a step ran, for the ids 1 .. n. */
 char *
 elector_record_format_reason (const ElectorRecord *self, const ElectorProtocol *protocol)
 {

@@ -190,6 +190,19 @@ elector_record_is_head (const ElectorRecord *self)
   return self->kind <= ELECTOR_RECORD_DROP || elector_record_is_fault (self);
 }
 
+/* Returns the node whose step an event is, given its head; or ELECTOR_NO_NODE for an event of the network or the
+ * client. */
+static inline ElectorNodeId
+elector_record_get_actor (const ElectorRecord *head)
+{
+  gboolean is_of_node = (head->kind >= ELECTOR_RECORD_BOOT && head->kind <= ELECTOR_RECORD_FIRE)
+                        || head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_READ
+                        || head->kind == ELECTOR_RECORD_DELIVER || head->kind == ELECTOR_RECORD_TIMER
+                        || head->kind == ELECTOR_RECORD_SHUTDOWN;
+
+  return is_of_node ? head->node : ELECTOR_NO_NODE;
+}
+
 extern const char *const elector_record_ids[ELECTOR_N_RECORDS];
 extern const char *const elector_drop_reason_ids[ELECTOR_N_DROPS];
 

@@ -178,8 +178,10 @@ add_incident (ElectorHeader *self, GString *status, const ElectorState *state, E
   guint n = property == ELECTOR_PROPERTY_WRITES ? state->safety.n_restored : 0;
   g_autofree char *restored = g_strdup_printf (
       g_dngettext (GETTEXT_PACKAGE, "A later leader restored %u write.", "A later leader restored %u writes.", n), n);
+  gboolean repeats_headline = property == ELECTOR_PROPERTY_TERM_LEADER && list_in_charge (state, NULL).n > 1;
 
-  elector_outlook_append_sentence (status, sentence);
+  if (!repeats_headline)
+    elector_outlook_append_sentence (status, sentence);
   if (n > 0)
     elector_outlook_append_sentence (status, restored);
   self->tone = MAX (self->tone, finding.verdict);

@@ -100,15 +100,19 @@ typedef enum
         .starts_election = TRUE) \
   STEP (CREATE, "create", N_ ("creates the partition, with all brokers in sync")) \
   STEP (NEW_SESSIONS, "new-sessions", N_ ("recovers and gives each unfenced broker a new session")) \
-  STEP (COMMIT, "commit", N_ ("commits entry {a}, which the whole ISR has"), .quiet = TRUE) \
+  STEP (COMMIT, "commit", N_ ("commits entry {a}, which the whole ISR has"), .quiet = TRUE, \
+        .brief = N_ ("commits entry {a}")) \
   STEP (ASK_TO_SHRINK, "ask-to-shrink", N_ ("asks the controller to remove node {a}, which lags, from the ISR")) \
   STEP (ASK_TO_EXPAND, "ask-to-expand", N_ ("asks the controller to add node {a}, which has caught up, to the ISR")) \
-  STEP (HEAR_FOLLOWER, "hear-follower", N_ ("receives a fetch from node {a} (log length {b})"), .quiet = TRUE) \
+  STEP (HEAR_FOLLOWER, "hear-follower", N_ ("receives a fetch from node {a} (log length {b})"), .quiet = TRUE, \
+        .brief = "") \
   STEP (TOO_FEW, "too-few", N_ ("refuses the write: the size of the ISR is {a}, and its minimum {b}"), .quiet = TRUE) \
-  STEP (APPEND_WRITE, "append-write", N_ ("appends the write to its log as entry {a} in epoch {b}"), .quiet = TRUE) \
+  STEP (APPEND_WRITE, "append-write", N_ ("appends the write to its log as entry {a} in epoch {b}"), .quiet = TRUE, \
+        .brief = N_ ("appends the write to its log as entry {a}")) \
   STEP (ACKNOWLEDGE, "acknowledge", N_ ("acknowledges the write at once"), .quiet = TRUE) \
   STEP (FETCH, "fetch", N_ ("fetches from node {a} (log length {b})"), .quiet = TRUE) \
-  STEP (COPY_LOG, "copy-log", N_ ("copies the log of node {a} (length {b})"), .quiet = TRUE) \
+  STEP (COPY_LOG, "copy-log", N_ ("copies the log of node {a} (length {b})"), .quiet = TRUE, \
+        .brief = N_ ("copies its log")) \
   STEP (BECOME_LEADER, "become-leader", N_ ("becomes the leader of epoch {a}")) \
   STEP (FOLLOW, "follow", N_ ("follows node {a}, the leader of epoch {b}")) \
   STEP (WAIT, "wait", N_ ("learns that epoch {a} has no leader")) \

@@ -76,34 +76,49 @@ typedef enum
 /* In the order of the source: what each step is called in the listing, and why it runs. What it is good for stands in
  * data/listings/kraft_election.notes. */
 #define ELECTOR_KRAFT_STEPS(STEP) \
-  STEP (HIGHER_EPOCH, "higher-epoch", N_("learns of epoch {b} from node {a} and moves to it")) \
+  STEP (HIGHER_EPOCH, "higher-epoch", N_("learns of epoch {b} from node {a} and moves to it"), \
+        .brief = N_("moves to epoch {b}")) \
   STEP (FETCH, "fetch", N_("fetches from node {a} (log length {b})"), .quiet = TRUE) \
-  STEP (COMMIT, "commit", N_("commits entry {a}, which {b} of {c} nodes have confirmed"), .quiet = TRUE) \
+  STEP (COMMIT, "commit", N_("commits entry {a}, which {b} of {c} nodes have confirmed"), .quiet = TRUE, \
+        .brief = N_("commits entry {a}")) \
   STEP (ANNOUNCE, "announce", N_("announces epoch {a} to the nodes that are not fetching"), .quiet = TRUE) \
-  STEP (BECOME_LEADER, "become-leader", N_("becomes the leader of epoch {a} and starts it with entry {b}")) \
+  STEP (BECOME_LEADER, "become-leader", N_("becomes the leader of epoch {a} and starts it with entry {b}"), \
+        .brief = N_("becomes the leader of epoch {a}")) \
   STEP (START_ELECTION, "start-election", \
-        N_("starts epoch {a}, votes for itself and requests votes from all nodes"), .starts_election = TRUE) \
-  STEP (ASK_PRE_VOTES, "ask-pre-votes", N_("requests pre-votes from all nodes after epoch {a}")) \
+        N_("starts epoch {a}, votes for itself and requests votes from all nodes"), .starts_election = TRUE, \
+        .brief = N_("starts an election for epoch {a}")) \
+  STEP (ASK_PRE_VOTES, "ask-pre-votes", N_("requests pre-votes from all nodes after epoch {a}"), \
+        .brief = N_("requests pre-votes")) \
   STEP (NO_CHANCE, "no-chance", N_("loses the pre-vote and waits again")) \
-  STEP (OLD_CANDIDATE, "old-candidate", N_("rejects node {a}: epoch {b} is over")) \
-  STEP (HAS_FETCHED, "has-fetched", N_("rejects the pre-vote of node {a}: its own leader has answered it")) \
-  STEP (ALREADY_VOTED, "already-voted", N_("rejects node {a}: it has already voted or found a leader in epoch {b}")) \
-  STEP (STALE_LOG, "stale-log", N_("rejects node {a}, whose log is out of date (length {b}, last epoch {c})")) \
-  STEP (GRANT_PRE_VOTE, "grant-pre-vote", N_("would vote for node {a}")) \
-  STEP (GRANT_VOTE, "grant-vote", N_("votes for node {a} in epoch {b}")) \
-  STEP (LATE_VOTE, "late-vote", N_("ignores a late answer from node {a} for epoch {b}")) \
-  STEP (REFUSED, "refused", N_("is rejected by node {a}")) \
-  STEP (COUNT_VOTE, "count-vote", N_("receives a vote from node {a} and has {b} of {c}")) \
+  STEP (OLD_CANDIDATE, "old-candidate", N_("rejects node {a}: epoch {b} is over"), \
+        .brief = N_("rejects it: epoch {b} is over")) \
+  STEP (HAS_FETCHED, "has-fetched", N_("rejects the pre-vote of node {a}: its own leader has answered it"), \
+        .brief = N_("rejects it: it has a leader")) \
+  STEP (ALREADY_VOTED, "already-voted", N_("rejects node {a}: it has already voted or found a leader in epoch {b}"), \
+        .brief = N_("rejects it: it has voted or found a leader")) \
+  STEP (STALE_LOG, "stale-log", N_("rejects node {a}, whose log is out of date (length {b}, last epoch {c})"), \
+        .brief = N_("rejects it: its own log is newer")) \
+  STEP (GRANT_PRE_VOTE, "grant-pre-vote", N_("would vote for node {a}"), .brief = N_("grants its pre-vote")) \
+  STEP (GRANT_VOTE, "grant-vote", N_("votes for node {a} in epoch {b}"), .brief = N_("grants its vote")) \
+  STEP (LATE_VOTE, "late-vote", N_("ignores a late answer from node {a} for epoch {b}"), \
+        .brief = N_("ignores this late answer")) \
+  STEP (REFUSED, "refused", N_("is rejected by node {a}"), .brief = N_("is rejected")) \
+  STEP (COUNT_VOTE, "count-vote", N_("receives a vote from node {a} and has {b} of {c}"), \
+        .brief = N_("has {b} of {c} votes")) \
   STEP (PRE_MAJORITY, "pre-majority", N_("wins the pre-vote with {a} of {b} votes")) \
   STEP (MAJORITY, "majority", N_("has {a} of {b} votes in epoch {c}, which is a majority")) \
   STEP (FOLLOW, "follow", N_("follows node {a}, the leader of epoch {b}")) \
-  STEP (ANSWER_FETCH, "answer-fetch", N_("answers node {a}, which has {b} entries"), .quiet = TRUE) \
-  STEP (HEAR_LEADER, "hear-leader", N_("receives an answer from its leader, node {a}"), .quiet = TRUE) \
-  STEP (COPY_LOG, "copy-log", N_("copies the log of node {a} (length {b})")) \
-  STEP (APPEND_WRITE, "append-write", N_("appends the write to its log as entry {a} in epoch {b}"), .quiet = TRUE) \
+  STEP (ANSWER_FETCH, "answer-fetch", N_("answers node {a}, which has {b} entries"), .quiet = TRUE, \
+        .brief = N_("answers it")) \
+  STEP (HEAR_LEADER, "hear-leader", N_("receives an answer from its leader, node {a}"), .quiet = TRUE, .brief = "") \
+  STEP (COPY_LOG, "copy-log", N_("copies the log of node {a} (length {b})"), .brief = N_("copies its log")) \
+  STEP (APPEND_WRITE, "append-write", N_("appends the write to its log as entry {a} in epoch {b}"), .quiet = TRUE, \
+        .brief = N_("appends the write to its log as entry {a}")) \
   STEP (FENCE, "fence", N_("tells node {a} that epoch {b} is over")) \
-  STEP (NO_FETCH, "no-fetch", N_("has had no answer from its leader within its fetch timeout")) \
-  STEP (NO_LEADER, "no-leader", N_("has not heard from a leader within its election timeout")) \
+  STEP (NO_FETCH, "no-fetch", N_("has had no answer from its leader within its fetch timeout"), \
+        .brief = N_("times out waiting for a leader")) \
+  STEP (NO_LEADER, "no-leader", N_("has not heard from a leader within its election timeout"), \
+        .brief = N_("times out waiting for a leader")) \
   STEP (NO_MAJORITY, "no-majority", N_("did not get a majority of votes in time")) \
   STEP (RESIGN, "resign", N_("has had fetches from too few nodes and resigns from epoch {a}")) \
   STEP (LEAVE_EPOCH, "leave-epoch", N_("has led epoch {a}, knows of no successor and moves to epoch {b}")) \

@@ -68,15 +68,18 @@ typedef enum
 /* In the order of the source: what each step is called in the listing, and why it runs. What it is good for stands in
  * data/listings/lease_lock.notes. */
 #define ELECTOR_LEASE_STEPS(STEP) \
-  STEP (SHOW, "show", N_("sends version {b} of the lease to node {a}"), .quiet = TRUE) \
+  STEP (SHOW, "show", N_("sends version {b} of the lease to node {a}"), .quiet = TRUE, \
+        .brief = N_("replies with version {b} of the lease")) \
   STEP (CONFLICT, "conflict", N_("denies the lease to node {a}, which has version {b}, not {c}")) \
-  STEP (OUTDATED, "outdated", N_("rejects the request from node {a}, which names version {b}, not {c}")) \
+  STEP (OUTDATED, "outdated", N_("rejects the request from node {a}, which names version {b}, not {c}"), \
+        .brief = N_("rejects it: version {b} is out of date")) \
   STEP (CLEAR, "clear", N_("removes node {a} as the holder in version {b}")) \
   STEP (GRANT, "grant", N_("records node {a} as the holder in version {b}"), .quiet = TRUE) \
   STEP (RENEW, "renew", N_("renews version {a} of the lease"), .quiet = TRUE) \
   STEP (LOOK, "look", N_("polls the lease; it last saw version {a}"), .quiet = TRUE) \
-  STEP (RENEWED, "renewed", N_("has renewed the lease and remains the leader"), .quiet = TRUE) \
-  STEP (LEAD, "lead", N_("holds the lease and leads")) \
+  STEP (RENEWED, "renewed", N_("has renewed the lease and remains the leader"), .quiet = TRUE, \
+        .brief = N_("remains the leader")) \
+  STEP (LEAD, "lead", N_("holds the lease and leads"), .brief = N_("becomes the leader")) \
   STEP (OLD_NAME, "old-name", N_("finds the lease under its old identity and must wait like any other node")) \
   STEP (FOLLOW, "follow", N_("sees that node {a} holds the lease")) \
   STEP (SEE_RENEWAL, "see-renewal", N_("sees that node {a} has renewed the lease"), .quiet = TRUE) \

@@ -130,46 +130,63 @@ enum
 /* What each step is called in the listing, and why it runs. Its explanation is in
  * data/listings/raft_election.notes. */
 #define ELECTOR_RAFT_STEPS(STEP) \
-  STEP (HIGHER_TERM, "higher-term", N_("learns of term {b} from node {a} and moves to it")) \
+  STEP (HIGHER_TERM, "higher-term", N_("learns of term {b} from node {a} and moves to it"), \
+        .brief = N_("moves to term {b}")) \
   STEP (HEARTBEAT, "heartbeat", N_("sends its heartbeat for term {b}"), .quiet = TRUE) \
-  STEP (COMMIT, "commit", N_("commits entry {a}, which {b} of {c} nodes have confirmed"), .quiet = TRUE) \
+  STEP (COMMIT, "commit", N_("commits entry {a}, which {b} of {c} nodes have confirmed"), .quiet = TRUE, \
+        .brief = N_("commits entry {a}")) \
   STEP (BECOME_LEADER, "become-leader", N_("becomes the leader of term {a}")) \
-  STEP (APPEND_NOOP, "append-noop", N_("starts its term by appending entry {a} in term {b}")) \
+  STEP (APPEND_NOOP, "append-noop", N_("starts its term by appending entry {a} in term {b}"), .brief = "") \
   STEP (START_ELECTION, "start-election", \
-        N_("starts an election for term {a} and votes for itself"), .starts_election = TRUE) \
-  STEP (ASK_VOTES, "ask-votes", N_("requests votes for term {a} from all nodes (log length {b})")) \
+        N_("starts an election for term {a} and votes for itself"), .starts_election = TRUE, \
+        .brief = N_("starts an election for term {a}")) \
+  STEP (ASK_VOTES, "ask-votes", N_("requests votes for term {a} from all nodes (log length {b})"), .brief = "") \
   STEP (ASK_PRE_VOTES, "ask-pre-votes", N_("requests pre-votes for term {a} from all nodes")) \
-  STEP (NO_LEADER, "no-leader", N_("has not heard from a leader within its election timeout")) \
+  STEP (NO_LEADER, "no-leader", N_("has not heard from a leader within its election timeout"), \
+        .brief = N_("times out waiting for a leader")) \
   STEP (LIVE_MAJORITY, "live-majority", \
         N_("has the votes of {a} of the {b} nodes that answered and leads term {c} without a majority")) \
   STEP (NO_MAJORITY, "no-majority", N_("has only {a} of {b} votes and tries again")) \
-  STEP (PRE_VOTE_LEADER, "pre-vote-leader", N_("rejects the pre-vote of node {a}: it has a leader")) \
+  STEP (PRE_VOTE_LEADER, "pre-vote-leader", N_("rejects the pre-vote of node {a}: it has a leader"), \
+        .brief = N_("rejects it: it has a leader")) \
   STEP (PRE_VOTE_TERM, "pre-vote-term", \
-        N_("rejects the pre-vote of node {a} for term {b}: it is already in term {c}")) \
+        N_("rejects the pre-vote of node {a} for term {b}: it is already in term {c}"), \
+        .brief = N_("rejects it: it is already in term {c}")) \
   STEP (PRE_VOTE_LOG, "pre-vote-log", \
-        N_("rejects the pre-vote of node {a}, whose log is out of date (length {b}, last term {c})")) \
-  STEP (GRANT_PRE_VOTE, "grant-pre-vote", N_("would vote for node {a} in term {b}")) \
+        N_("rejects the pre-vote of node {a}, whose log is out of date (length {b}, last term {c})"), \
+        .brief = N_("rejects it: its own log is newer")) \
+  STEP (GRANT_PRE_VOTE, "grant-pre-vote", N_("would vote for node {a} in term {b}"), \
+        .brief = N_("grants its pre-vote")) \
   STEP (STAND_BY_LEADER, "stand-by-leader", N_("ignores node {a}, because it is the leader or has recently heard " \
-                                               "from one")) \
-  STEP (OLD_CANDIDATE, "old-candidate", N_("rejects node {a}: term {b} is over")) \
+                                               "from one"), .brief = N_("ignores it: it has a leader")) \
+  STEP (OLD_CANDIDATE, "old-candidate", N_("rejects node {a}: term {b} is over"), \
+        .brief = N_("rejects it: term {b} is over")) \
   STEP (ALREADY_VOTED, "already-voted", \
-        N_("rejects node {a}: it already voted for node {b} in term {c}")) \
-  STEP (STALE_LOG, "stale-log", N_("rejects node {a}, whose log is out of date (length {b}, last term {c})")) \
-  STEP (GRANT_VOTE, "grant-vote", N_("votes for node {a} in term {b}")) \
-  STEP (LATE_VOTE, "late-vote", N_("ignores a late answer from node {a} for term {b}")) \
-  STEP (REFUSED, "refused", N_("is rejected by node {a}, which is in term {b}")) \
-  STEP (COUNT_PRE_VOTE, "count-pre-vote", N_("receives a pre-vote from node {a} and has {b} of {c}")) \
+        N_("rejects node {a}: it already voted for node {b} in term {c}"), \
+        .brief = N_("rejects it: it already voted for node {b}")) \
+  STEP (STALE_LOG, "stale-log", N_("rejects node {a}, whose log is out of date (length {b}, last term {c})"), \
+        .brief = N_("rejects it: its own log is newer")) \
+  STEP (GRANT_VOTE, "grant-vote", N_("votes for node {a} in term {b}"), .brief = N_("grants its vote")) \
+  STEP (LATE_VOTE, "late-vote", N_("ignores a late answer from node {a} for term {b}"), \
+        .brief = N_("ignores this late answer")) \
+  STEP (REFUSED, "refused", N_("is rejected by node {a}, which is in term {b}"), .brief = N_("is rejected")) \
+  STEP (COUNT_PRE_VOTE, "count-pre-vote", N_("receives a pre-vote from node {a} and has {b} of {c}"), \
+        .brief = N_("has {b} of {c} pre-votes")) \
   STEP (PRE_MAJORITY, "pre-majority", N_("wins the pre-vote with {a} of {b} votes and starts term {c}")) \
-  STEP (COUNT_VOTE, "count-vote", N_("receives a vote from node {a} and has {b} of {c}")) \
+  STEP (COUNT_VOTE, "count-vote", N_("receives a vote from node {a} and has {b} of {c}"), \
+        .brief = N_("has {b} of {c} votes")) \
   STEP (MAJORITY, "majority", N_("has {a} of {b} votes in term {c}, which is a majority")) \
-  STEP (OLD_LEADER, "old-leader", N_("rejects node {a}, the leader of term {b}, because term {c} has begun")) \
-  STEP (FOLLOW, "follow", N_("follows node {a}, the leader of term {b}")) \
-  STEP (HEAR_LEADER, "hear-leader", N_("receives a heartbeat from its leader, node {a}"), .quiet = TRUE) \
-  STEP (COPY_LOG, "copy-log", N_("copies the log of node {a} (length {b})")) \
+  STEP (OLD_LEADER, "old-leader", N_("rejects node {a}, the leader of term {b}, because term {c} has begun"), \
+        .brief = N_("rejects it: term {b} is over")) \
+  STEP (FOLLOW, "follow", N_("follows node {a}, the leader of term {b}"), .brief = N_("follows it")) \
+  STEP (HEAR_LEADER, "hear-leader", N_("receives a heartbeat from its leader, node {a}"), .quiet = TRUE, .brief = "") \
+  STEP (COPY_LOG, "copy-log", N_("copies the log of node {a} (length {b})"), .brief = N_("copies its log")) \
   STEP (NO_WRITES, "no-writes", N_("accepts no writes while it transfers leadership to node {a}")) \
   STEP (ACCEPT_ALONE, "accept-alone", N_("accepts the write in term {a} without replicating it"), .quiet = TRUE) \
-  STEP (APPEND_WRITE, "append-write", N_("appends the write to its log as entry {a} in term {b}"), .quiet = TRUE) \
-  STEP (LATE_REPLY, "late-reply", N_("ignores the answer from node {a}, because it is from term {b}"), .quiet = TRUE) \
+  STEP (APPEND_WRITE, "append-write", N_("appends the write to its log as entry {a} in term {b}"), .quiet = TRUE, \
+        .brief = N_("appends the write to its log as entry {a}")) \
+  STEP (LATE_REPLY, "late-reply", N_("ignores the answer from node {a}, because it is from term {b}"), .quiet = TRUE, \
+        .brief = N_("ignores this late answer")) \
   STEP (HEAR_FOLLOWER, "hear-follower", N_("learns that node {a} has {b} of {c} entries"), .quiet = TRUE) \
   STEP (QUORUM, "quorum", N_("has heard from {a} of {b} nodes and remains the leader"), .quiet = TRUE) \
   STEP (NO_QUORUM, "no-quorum", N_("has heard from only {a} of {b} nodes and steps down in term {c}")) \
@@ -178,23 +195,28 @@ enum
   STEP (TRANSFER, "transfer", N_("starts to transfer leadership to node {a} and sends its log")) \
   STEP (HAND_OVER, "hand-over", N_("tells node {a} to take over, because that node’s log is up to date")) \
   STEP (TRANSFER_FAILED, "transfer-failed", N_("aborts the transfer to node {a} and remains the leader")) \
-  STEP (TIMEOUT_NOW, "timeout-now", N_("takes over, because node {a} asks it to")) \
+  STEP (TIMEOUT_NOW, "timeout-now", N_("takes over, because node {a} asks it to"), .brief = "") \
   STEP (LATE_TIMEOUT_NOW, "late-timeout-now", N_("does not take over from node {a}, which led term {b}")) \
   STEP (LEASE_ENDS, "lease-ends", N_("has not heard from its leader recently and considers candidates " \
-                                     "again"), .quiet = TRUE) \
+                                     "again"), .quiet = TRUE, .brief = N_("considers candidates again")) \
   STEP (TAKE_OVER, "take-over", N_("has a higher priority than its leader, node {a}, and challenges it")) \
   STEP (BOOT, "boot", N_("starts as a follower"), .quiet = TRUE) \
   STEP (RECOVER, "recover", N_("recovers in term {a} with its vote and its log (length {c})")) \
   STEP (FORGET_VOTE, "forget-vote", N_("has forgotten that it voted for node {a} in term {b}")) \
   STEP (IGNORE_LOG, "ignore-log", \
         N_("ignores that the log of node {a} is out of date (length {b}, last term {c})")) \
-  STEP (MISSING_ENTRY, "missing-entry", N_("rejects AppendEntries from node {a}: it has no entry {b}")) \
-  STEP (WRONG_TERM, "wrong-term", N_("rejects AppendEntries from node {a}: its entry {b} is not from term {c}")) \
+  STEP (MISSING_ENTRY, "missing-entry", N_("rejects AppendEntries from node {a}: it has no entry {b}"), \
+        .brief = N_("rejects it: it has no entry {b}")) \
+  STEP (WRONG_TERM, "wrong-term", N_("rejects AppendEntries from node {a}: its entry {b} is not from term {c}"), \
+        .brief = N_("rejects it: its entry {b} differs")) \
   STEP (DELETE_ENTRIES, "delete-entries", \
-        N_("deletes its entries from index {b} on, which conflict with the log of node {a}")) \
-  STEP (APPEND_ENTRIES, "append-entries", N_("appends entries of term {c} from node {a}, up to index {b}")) \
+        N_("deletes its entries from index {b} on, which conflict with the log of node {a}"), \
+        .brief = N_("deletes its entries from index {b} on")) \
+  STEP (APPEND_ENTRIES, "append-entries", N_("appends entries of term {c} from node {a}, up to index {b}"), \
+        .brief = N_("appends entries up to index {b}")) \
   STEP (INSTALL_SNAPSHOT, "install-snapshot", N_("replaces its log with a snapshot from node {a} (length {b})")) \
-  STEP (LEARN_COMMIT, "learn-commit", N_("learns from node {a} that entry {b} is committed"), .quiet = TRUE) \
+  STEP (LEARN_COMMIT, "learn-commit", N_("learns from node {a} that entry {b} is committed"), .quiet = TRUE, \
+        .brief = N_("learns that entry {b} is committed")) \
   STEP (REJECTED, "rejected", N_("learns that node {a} has rejected an AppendEntries"), .quiet = TRUE) \
   STEP (BACK_UP, "back-up", N_("lowers nextIndex for node {a} to {b} and tries again")) \
   STEP (SEND_MORE, "send-more", N_("sends node {a} the next entries, from index {b}"), .quiet = TRUE) \
@@ -207,17 +229,21 @@ enum
   STEP (READ_LOCALLY, "read-locally", N_("answers read {a} at once, from its commit index {b}"), .quiet = TRUE) \
   STEP (READ_UNCOMMITTED, "read-uncommitted", \
         N_("answers read {a} at once, from the end of its log (length {b})"), .quiet = TRUE) \
-  STEP (HOLD_READ, "hold-read", N_("holds read {a} until a majority confirms request {b}"), .quiet = TRUE) \
+  STEP (HOLD_READ, "hold-read", N_("holds read {a} until a majority confirms request {b}"), .quiet = TRUE, \
+        .brief = N_("holds read {a} for a confirmation")) \
   STEP (ASK_READ_INDEX, "ask-read-index", \
         N_("asks all nodes to confirm term {a} (request {b})"), .quiet = TRUE) \
   STEP (OLD_READ_INDEX, "old-read-index", N_("does not confirm node {a}: term {b} is over"), .quiet = TRUE) \
-  STEP (CONFIRM_LEADER, "confirm-leader", N_("confirms term {b} to node {a} (request {c})"), .quiet = TRUE) \
+  STEP (CONFIRM_LEADER, "confirm-leader", N_("confirms term {b} to node {a} (request {c})"), .quiet = TRUE, \
+        .brief = N_("confirms term {b}")) \
   STEP (LATE_CONFIRMATION, "late-confirmation", \
-        N_("ignores the confirmation from node {a}, because it no longer leads term {b}"), .quiet = TRUE) \
+        N_("ignores the confirmation from node {a}, because it no longer leads term {b}"), .quiet = TRUE, \
+        .brief = N_("ignores this late answer")) \
   STEP (COUNT_CONFIRMATION, "count-confirmation", N_("learns that node {a} has confirmed request {b}"), .quiet = TRUE) \
   STEP (AWAIT_COMMIT, "await-commit", N_("answers no read until it has committed an entry of term {a}"), .quiet = TRUE) \
   STEP (ANSWER_READS, "answer-reads", \
-        N_("has a majority for request {a}, and answers from its commit index {b}"), .quiet = TRUE)
+        N_("has a majority for request {a}, and answers from its commit index {b}"), .quiet = TRUE, \
+        .brief = N_("has a majority for request {a}"))
 
 typedef enum
 {

@@ -63,33 +63,42 @@ typedef enum
 /* In the order of the source: what each step is called in the listing, and why it runs. What it is good for stands in
  * data/listings/ring_election.notes. */
 #define ELECTOR_RING_STEPS(STEP) \
-  STEP (ANNOUNCE, "announce", N_("tells its successor that it has won")) \
-  STEP (BECOME_LEADER, "become-leader", N_("becomes the leader"), .quiet = TRUE) \
-  STEP (OWN_ID, "own-id", N_("receives its own id, so no node is higher")) \
-  STEP (LATE_ID, "late-id", N_("receives its own id too late: node {a} is already the leader")) \
+  STEP (ANNOUNCE, "announce", N_("tells its successor that it has won"), .brief = "") \
+  STEP (BECOME_LEADER, "become-leader", N_("becomes the leader"), .quiet = TRUE, .brief = N_("becomes the leader")) \
+  STEP (OWN_ID, "own-id", N_("receives its own id, so no node is higher"), .brief = N_("recognizes its own id")) \
+  STEP (LATE_ID, "late-id", N_("receives its own id too late: node {a} is already the leader"), \
+        .brief = N_("ignores it: node {a} already leads")) \
   STEP (ALONE, "alone", N_("finds no other node in the ring")) \
   STEP (ALREADY_RUNNING, "already-running", N_("is already a participant in an election"), .quiet = TRUE) \
   STEP (START_ELECTION, "start-election", \
-        N_("starts an election and sends its id to node {b}"), .starts_election = TRUE) \
-  STEP (GIVE_UP, "give-up", N_("withdraws, because node {a} is higher than {b:node}")) \
+        N_("starts an election and sends its id to node {b}"), .starts_election = TRUE, \
+        .brief = N_("starts an election")) \
+  STEP (GIVE_UP, "give-up", N_("withdraws, because node {a} is higher than {b:node}"), .brief = N_("withdraws")) \
   STEP (FORWARD, "forward", N_("forwards id {a}, which is higher than {b:node}")) \
   STEP (PASS_ON, "pass-on", N_("is not a participant and forwards id {a} unchanged")) \
   STEP (FORWARD_LOWER, "forward-lower", N_("forwards id {a}, although it is lower than {b:node}")) \
-  STEP (SWALLOW, "swallow", N_("discards id {a}, because it has already sent its own or a higher one")) \
-  STEP (REPLACE, "replace", N_("replaces id {a}, which is lower than {b:node}, with its own")) \
-  STEP (FOLLOW, "follow", N_("follows node {a}, which has been elected")) \
-  STEP (ANNOUNCED, "announced", N_("receives its own announcement, so every node has seen it"), .quiet = TRUE) \
+  STEP (SWALLOW, "swallow", N_("discards id {a}, because it has already sent its own or a higher one"), \
+        .brief = N_("discards the lower id {a}")) \
+  STEP (REPLACE, "replace", N_("replaces id {a}, which is lower than {b:node}, with its own"), \
+        .brief = N_("replaces id {a} with its own")) \
+  STEP (FOLLOW, "follow", N_("follows node {a}, which has been elected"), .brief = N_("follows node {a}")) \
+  STEP (ANNOUNCED, "announced", N_("receives its own announcement, so every node has seen it"), .quiet = TRUE, \
+        .brief = N_("ends its announcement")) \
   STEP (LOWER_CLAIM, "lower-claim", N_("rejects node {a} as its leader, because {a} is lower than {b:node}")) \
   STEP (SEND_HEARTBEAT, "send-heartbeat", N_("sends a heartbeat to its successor"), .quiet = TRUE) \
-  STEP (CAME_ROUND, "came-round", N_("receives its own heartbeat, so the ring is intact"), .quiet = TRUE) \
+  STEP (CAME_ROUND, "came-round", N_("receives its own heartbeat, so the ring is intact"), .quiet = TRUE, \
+        .brief = N_("knows that the ring is intact")) \
   STEP (STILL_ELECTING, "still-electing", \
-        N_("is a participant in an election and only forwards the heartbeat of node {a}"), .quiet = TRUE) \
-  STEP (HEAR_LEADER, "hear-leader", N_("hears from its leader, node {a}"), .quiet = TRUE) \
+        N_("is a participant in an election and only forwards the heartbeat of node {a}"), .quiet = TRUE, \
+        .brief = N_("only forwards it during the election")) \
+  STEP (HEAR_LEADER, "hear-leader", N_("hears from its leader, node {a}"), .quiet = TRUE, .brief = "") \
   STEP (OTHER_LEADER, "other-leader", N_("discards the heartbeat of node {a}, because it follows node {b}")) \
-  STEP (LEADER_SILENT, "leader-silent", N_("has had no heartbeat from node {a} within its timeout")) \
-  STEP (NO_RESULT, "no-result", N_("has waited too long for the election to finish and sends its id again")) \
-  STEP (ACKNOWLEDGE, "acknowledge", N_("acknowledges the message from node {a}"), .quiet = TRUE) \
-  STEP (ACKNOWLEDGED, "acknowledged", N_("receives an acknowledgment from node {a}"), .quiet = TRUE) \
+  STEP (LEADER_SILENT, "leader-silent", N_("has had no heartbeat from node {a} within its timeout"), \
+        .brief = N_("times out waiting for a leader")) \
+  STEP (NO_RESULT, "no-result", N_("has waited too long for the election to finish and sends its id again"), \
+        .brief = N_("times out waiting for the result")) \
+  STEP (ACKNOWLEDGE, "acknowledge", N_("acknowledges the message from node {a}"), .quiet = TRUE, .brief = "") \
+  STEP (ACKNOWLEDGED, "acknowledged", N_("receives an acknowledgment from node {a}"), .quiet = TRUE, .brief = "") \
   STEP (SKIP, "skip", N_("gets no acknowledgment from node {a} and skips it (messages resent: {b})")) \
   STEP (BOOT, "boot", N_("starts and knows no leader")) \
   STEP (RECOVER, "recover", N_("recovers with no state"))

@@ -47,6 +47,9 @@ G_STATIC_ASSERT (MAX_PLACES <= ELECTOR_TALLY_N_ORDERED && ELECTOR_STAGE_MAX_LABE
 #define CLIENT_PADDING 8.0
 #define CLIENT_TURNS 10
 
+/* What began an event may also stand inside the ring, so its turns go all the way around. */
+#define TRIGGER_TURNS 15
+
 /* Where the arrow of a lost message ends at the latest. */
 #define ARROW_LOST_SHARE 0.86
 
@@ -659,6 +662,41 @@ paint_message (ElectorPen *pen, const ElectorStageScene *scene, const ElectorSta
     pen->sign (pen, message, tag->place.x, tag->place.y);
 }
 
+/* Returns the way of an event's own message. It swerves around a reply, which would cover its head. */
+static ElectorSegment
+get_event_lane (const ElectorStageScene *scene, const ElectorState *state, const ElectorFocus *focus, double size)
+{
+  const ElectorStateFlight *flight = &focus->arrows[0].flight;
+  ElectorSegment lane = elector_stage_scene_get_lane (scene, flight->from, flight->to);
+  double angle = elector_segment_get_angle (&lane);
+  double aside = 0;
+
+  for (const ElectorStateFlight *it = state->flights; it < state->flights + state->n_flights; it++)
+    if (it->to == flight->from && elector_focus_has_flight (focus, state->config->protocol, it))
+      aside = size * 0.5;
+  lane.end.x -= aside * sin (angle);
+  lane.end.y += aside * cos (angle);
+  return lane;
+}
+
+/* It is bold, so that it stands out from the messages that the event sends. */
+static void
+paint_event_arrow (ElectorPen *pen, const ElectorSign *message, const ElectorSegment *way, gboolean has_head)
+{
+  double width = MAX (3, round (message->size * 0.16));
+  double length = MAX (hypot (way->end.x - way->start.x, way->end.y - way->start.y), 1);
+  ElectorSign head = elector_sign_get_head (message, elector_segment_get_angle (way));
+  ElectorSegment shaft = *way;
+
+  head.size = MAX (head.size, MIN (5 * width, round (length / 2)));
+  head.reach = head.size + 1;
+  if (has_head)
+    shaft.end = elector_segment_get_point (way, MAX (1 - 0.8 * head.size / length, 0));
+  elector_pen_arrow (pen, message, &shaft, width, 1, FALSE);
+  if (has_head)
+    pen->sign (pen, &head, way->end.x, way->end.y);
+}
+
 /* Paints the whole way of a message that has arrived, or ends it with a cross if the message was lost. Its sign is
  * painted with its tag. */
 static ElectorStageTag
@@ -668,16 +706,21 @@ paint_arrow (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState
   const ElectorStateFlight *flight = &arrow->flight;
   ElectorMessageValues values = elector_focus_arrow_read_values (arrow, state->config);
   ElectorSign message = get_sign (state, focus, flight, values.about, size);
-  ElectorSegment lane = elector_stage_scene_get_lane (scene, flight->from, flight->to);
+  ElectorSegment lane = focus->is_event ? get_event_lane (scene, state, focus, size)
+                                        : elector_stage_scene_get_lane (scene, flight->from, flight->to);
   double length = MAX (hypot (lane.end.x - lane.start.x, lane.end.y - lane.start.y), 1);
-  double end = 1 - MIN (0.2, (elector_stage_get_margin (scene->node_radius) + 5) / length);
+  double halo = focus->is_event ? elector_stage_get_halo_width (scene->node_radius) : 0;
+  double end = 1 - MIN (0.2, (elector_stage_get_margin (scene->node_radius) + halo + 5) / length);
   double clear = (elector_stage_get_clearance (scene->node_radius) - scene->node_radius + size * 0.7) / length;
   ElectorSign cross = elector_sign_for_mark (ELECTOR_MARK_LOST, size * 0.8);
 
   if (arrow->is_lost)
     end = MIN (ARROW_LOST_SHARE, MAX (clear, elector_stage_zones_get_end (scene, flight->from, flight->to)));
   lane.end = elector_segment_get_point (&lane, end);
-  elector_pen_arrow (pen, &message, &lane, MAX (2, round (size * 0.1)), ELECTOR_LINE_ALPHA, !arrow->is_lost);
+  if (focus->is_event)
+    paint_event_arrow (pen, &message, &lane, !arrow->is_lost);
+  else
+    elector_pen_arrow (pen, &message, &lane, MAX (2, round (size * 0.1)), ELECTOR_LINE_ALPHA, !arrow->is_lost);
   if (arrow->is_lost)
     pen->sign (pen, &cross, lane.end.x, lane.end.y);
   return (ElectorStageTag) { .flight = flight, .sign = message, .way = lane, .arrow = arrow, .is_wanted = TRUE,
@@ -732,19 +775,20 @@ paint_client (ElectorPen *pen, const ElectorStageScene *scene, const ElectorSign
   elector_pen_write (pen, _("Client"), &ink, way.start.x + side * 4, place.y, side < 0 ? 1 : 0, G_MAXDOUBLE);
 }
 
-/* Paints the client as a box with an arrow to a node, in the free direction that is nearest to the outward one. */
-static void
-paint_client_box (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
-                  const ElectorSign *message, ElectorNodeId node)
+/* Paints the client or a timer as a box with an arrow to a node, in the free direction that is nearest to the outward
+ * one. Returns the diagonal of the box, which is empty if there is no room. */
+static ElectorSegment
+paint_trigger (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state, const char *text,
+               const ElectorSign *message, ElectorNodeId node, int n_turns)
 {
   const ElectorInk ink = elector_pen_scale_ink (pen, &strong, scene->label_scale);
   ElectorPoint place = elector_stage_scene_get_node (scene, node), size;
   double outward = elector_segment_get_angle (&(ElectorSegment) { scene->center, place });
   double near = elector_stage_get_clearance (scene->node_radius) + 2, far = near + CLIENT_ARROW_LENGTH;
 
-  size.x = ceil (elector_pen_measure (pen, _("Client"), &ink, &size.y)) + 2 * CLIENT_PADDING;
+  size.x = ceil (elector_pen_measure (pen, text, &ink, &size.y)) + 2 * CLIENT_PADDING;
   size.y = ceil (size.y) + CLIENT_PADDING;
-  for (int i = 1; i < 2 * CLIENT_TURNS; i++)
+  for (int i = 1; i < 2 * n_turns; i++)
     {
       double angle = outward + (i % 2 == 0 ? 1 : -1) * floor (i / 2.0) * G_PI * 0.7 / CLIENT_TURNS;
       double dx = cos (angle), dy = sin (angle);
@@ -763,9 +807,10 @@ paint_client_box (ElectorPen *pen, const ElectorStageScene *scene, const Elector
       elector_pen_arrow (pen, message, &way, 2, 1, TRUE);
       pen->box (pen, ELECTOR_COLOR_BACKGROUND, 1, corner.x, corner.y, size.x, size.y, 6, FALSE);
       pen->box (pen, ELECTOR_COLOR_FOREGROUND, 1, corner.x, corner.y, size.x, size.y, 6, TRUE);
-      elector_pen_write (pen, _("Client"), &ink, middle.x, middle.y, 0.5, G_MAXDOUBLE);
-      return;
+      elector_pen_write (pen, text, &ink, middle.x, middle.y, 0.5, G_MAXDOUBLE);
+      return (ElectorSegment) { corner, { corner.x + size.x, corner.y + size.y } };
     }
+  return (ElectorSegment) { 0 };
 }
 
 /* In a step, each node that forwards a write of the focus has the client beside it. */
@@ -781,7 +826,7 @@ paint_clients (ElectorPen *pen, const ElectorStageScene *scene, const ElectorSta
         && !elector_node_set_has (&done, tag->flight->from))
       {
         elector_node_set_add (&done, tag->flight->from);
-        paint_client_box (pen, scene, state, &tag->sign, tag->flight->from);
+        paint_trigger (pen, scene, state, _("Client"), &tag->sign, tag->flight->from, CLIENT_TURNS);
       }
 }
 
@@ -798,15 +843,19 @@ is_covered (const ElectorState *state, const ElectorFocus *focus, const ElectorS
 }
 
 /* Whether a message in flight is painted. A step often stops at an event, and what that event sends would cover the
- * step's subject. On a ring, so would any other message, since all share the same few links. */
+ * step's subject. On a ring, so would any other message, since all share the same few links. A user who steps
+ * through the events needs to see all that is still to arrive. */
 gboolean
 elector_stage_shows_flight (const ElectorState *state, const ElectorFocus *focus, const ElectorStateFlight *flight,
                             ElectorTime time, gboolean is_ring)
 {
   if (flight->from == ELECTOR_NO_NODE || elector_focus_hides (focus, ELECTOR_HIDE_FLIGHTS))
     return FALSE;
-  return !is_step (focus) || elector_focus_has_flight (focus, state->config->protocol, flight)
-         || !(flight->sent == time || (is_ring && focus->n_messages > 0) || is_covered (state, focus, flight));
+  if (!is_step (focus) || elector_focus_has_flight (focus, state->config->protocol, flight))
+    return TRUE;
+  if (is_covered (state, focus, flight))
+    return FALSE;
+  return focus->is_event || !(flight->sent == time || (is_ring && focus->n_messages > 0));
 }
 
 /* The messages of a ring carry ids, and do not shrink with nodes that have made room for them. */
@@ -855,15 +904,19 @@ elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *scene, c
       paint_message (pen, scene, state, &tag, time, n, as_arrows);
       if (n <= ELECTOR_STAGE_MAX_TAGS || tag.values.text[0] != '\0')
         tags[n_tags++] = tag;
-      if (focus != NULL && followed && flight->meaning == ELECTOR_MEANING_WRITE
+      if (focus != NULL && !focus->is_event && followed && flight->meaning == ELECTOR_MEANING_WRITE
           && flight->type == state->config->protocol->write_message)
         paint_client (pen, scene, &tag.sign, flight->from);
     }
   for (guint i = 0; focus != NULL && i < focus->n_arrows; i++)
     tags[n_tags++] = paint_arrow (pen, scene, state, focus, &focus->arrows[i], size);
-  if (is_step (focus) && scene->labels != NULL)
+  if (is_step (focus) && !focus->is_event && scene->labels != NULL)
     paint_clients (pen, scene, state, tags, n_tags);
-  notes = elector_focus_paint_notes (focus, pen, scene, state);
+  if (focus != NULL && focus->trigger[0] != '\0')
+    notes = paint_trigger (pen, scene, state, focus->trigger, &(ElectorSign) { .color = ELECTOR_COLOR_SLATE, .size = size },
+                           focus->actor, TRIGGER_TURNS);
+  else
+    notes = elector_focus_paint_notes (focus, pen, scene, state);
   elector_stage_tags_place (tags, n_tags, pen, scene, state, focus, &notes);
-  elector_stage_tags_paint (tags, n_tags, pen, is_step (focus) && focus->n_messages > 0);
+  elector_stage_tags_paint (tags, n_tags, pen, is_step (focus) && !focus->is_event && focus->n_messages > 0);
 }

@@ -430,19 +430,21 @@ rate_sign (ElectorStageTag *self, Room *room)
   return cost + (place_form (self, room, get_last_form (self, room), FALSE) ? 0 : COST_NO_TAG);
 }
 
-/* The sign is off the middle if it can be, so that those of opposite directions do not collide. */
+/* The sign is off the middle if it can be, so that those of opposite directions do not collide. That of one
+ * event is nearer to its sender, away from the messages that leave the receiver. */
 static void
 place_sign (ElectorStageTag *self, Room *room)
 {
   static const double shares[] = { 0.66, 0.5, 0.36, 0.76, 0.24, 0.58, 0.43, 0.15 };
   ElectorPoint best_place = self->way.start;
+  gboolean is_event = room->is_step && room->focus->is_event;
   guint best = COST_COVERS;
 
   for (gsize i = 0; i < G_N_ELEMENTS (shares) && best > 0; i++)
     {
       guint cost;
 
-      self->place = elector_segment_get_point (&self->way, shares[i]);
+      self->place = elector_segment_get_point (&self->way, is_event ? 1 - shares[i] : shares[i]);
       cost = rate_sign (self, room);
       if (cost >= best)
         continue;

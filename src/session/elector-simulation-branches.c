@@ -74,6 +74,7 @@ intervene_in_past (ElectorSimulation *self, const ElectorFault *faults, guint n_
 static gboolean
 intervene (ElectorSimulation *self, const ElectorFault *faults, guint n_faults)
 {
+  gboolean had_chosen = self->has_chosen;
   gboolean happened;
 
   if (elector_run_is_recorded (self->run))
@@ -81,6 +82,7 @@ intervene (ElectorSimulation *self, const ElectorFault *faults, guint n_faults)
   elector_simulation_update (self);
   happened = elector_simulation_is_at_end (self) ? intervene_at_end (self, faults, n_faults)
                                                  : intervene_in_past (self, faults, n_faults);
+  self->has_chosen = had_chosen; /* A user who steps goes on stepping in the new branch. */
   if (happened)
     elector_simulation_schedule (self);
   return happened;

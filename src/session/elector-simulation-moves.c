@@ -15,6 +15,30 @@ get_landing (ElectorSimulation *self, guint position)
   return MIN (elector_trace_find_event_end (trace, position), elector_trace_find_time (trace, time));
 }
 
+/* Pauses, and puts the cursor after the first position records. is_chosen: the user asks for that very event, and not
+ * for the key event or the change that it belongs to. */
+static void
+seek (ElectorSimulation *self, guint position, gboolean is_chosen)
+{
+  ElectorTrace *trace;
+
+  elector_simulation_set_playing (self, FALSE);
+  trace = elector_run_get_trace (self->run);
+  position = CLAMP (position, elector_run_get_start (self->run), elector_trace_get_length (trace)) - 1;
+  self->has_chosen = is_chosen;
+  elector_simulation_move (self, get_landing (self, position), elector_trace_get_record (trace, position)->time);
+  g_signal_emit_by_name (self, "event-chosen");
+}
+
+static void
+seek_landmark (ElectorSimulation *self, const ElectorLandmark *landmark, guint found)
+{
+  gboolean is_one_event = landmark->kind == ELECTOR_LANDMARK_ARRIVAL || landmark->kind == ELECTOR_LANDMARK_MESSAGE
+                          || landmark->kind == ELECTOR_LANDMARK_STEP;
+
+  seek (self, elector_landmark_find_end (landmark, elector_run_get_trace (self->run), found) + 1, is_one_event);
+}
+
 static void
 elector_simulation_step_forward (ElectorPlayer *player)
 {
@@ -31,6 +55,7 @@ elector_simulation_step_forward (ElectorPlayer *player)
         return;
       }
   elector_run_step (self->run, ELECTOR_NEVER);
+  self->has_chosen = TRUE;
   elector_simulation_move (self, elector_trace_get_length (trace), elector_run_get_time (self->run));
   g_signal_emit_by_name (self, "event-chosen");
 }
@@ -58,13 +83,7 @@ elector_simulation_step_back (ElectorPlayer *player)
 void
 elector_simulation_seek (ElectorSimulation *self, guint position)
 {
-  ElectorTrace *trace;
-
-  elector_simulation_set_playing (self, FALSE);
-  trace = elector_run_get_trace (self->run);
-  position = CLAMP (position, elector_run_get_start (self->run), elector_trace_get_length (trace)) - 1;
-  elector_simulation_move (self, get_landing (self, position), elector_trace_get_record (trace, position)->time);
-  g_signal_emit_by_name (self, "event-chosen");
+  seek (self, position, TRUE);
 }
 
 /* Puts the cursor after all that happens at a time, and runs on to it if that was not reached yet; pauses. A negative
@@ -80,6 +99,7 @@ elector_simulation_seek_time (ElectorSimulation *self, ElectorTime time)
   if (time >= elector_run_get_time (self->run))
     elector_run_advance (self->run, time);
   position = elector_trace_find_time (elector_run_get_trace (self->run), time);
+  self->has_chosen = FALSE;
   elector_simulation_move (self, MAX (position, elector_run_get_start (self->run)), MAX (time, 0));
 }
 
@@ -101,7 +121,7 @@ elector_simulation_seek_previous (ElectorPlayer *player, const ElectorLandmark *
   if (found == ELECTOR_NO_RECORD || !elector_simulation_can_step_back (self)
       || (found < elector_run_get_start (self->run) && landmark->kind != ELECTOR_LANDMARK_BEAT))
     return FALSE;
-  elector_simulation_seek (self, elector_landmark_find_end (landmark, trace, found) + 1);
+  seek_landmark (self, landmark, found);
   return TRUE;
 }
 
@@ -126,7 +146,7 @@ elector_simulation_search (ElectorPlayer *player, const ElectorLandmark *landmar
           if (landmark->kind == ELECTOR_LANDMARK_BEAT) /* Simultaneous events may belong to it. */
             elector_run_advance (self->run, MAX (elector_trace_get_record (trace, found)->time,
                                                  elector_run_get_time (self->run)));
-          elector_simulation_seek (self, elector_landmark_find_end (landmark, trace, found) + 1);
+          seek_landmark (self, landmark, found);
           return ELECTOR_SEARCH_FOUND;
         }
       searched = elector_trace_get_length (trace);
@@ -138,7 +158,7 @@ elector_simulation_search (ElectorPlayer *player, const ElectorLandmark *landmar
       if (steps % ELECTOR_SIMULATION_BUDGET_STEPS == 0
           && self->clock (self->clock_data) - begin > ELECTOR_SIMULATION_BUDGET_USEC)
         {
-          elector_simulation_seek (self, searched);
+          seek (self, searched, FALSE);
           return ELECTOR_SEARCH_WORKING;
         }
     }

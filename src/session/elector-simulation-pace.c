@@ -7,6 +7,8 @@
 
 #include "session/elector-simulation-private.h"
 
+#include "trace/event-text.h"
+
 /* It runs ahead at least this far, and further once half of that is left. */
 #define AHEAD_MIN (12 * ELECTOR_SEC)
 #define AHEAD_BUDGET_USEC 4000
@@ -98,23 +100,111 @@ elector_simulation_get_beat (ElectorSimulation *self)
   return n > 0 ? elector_beats_get_until (beats, n - 1, self->state_position, &self->beat) : NULL;
 }
 
-/* Returns the position at which the event begins whose code is shown. While the run is paused, that is the last event
- * before the cursor. While it plays, it is the current key event, so that heartbeats do not displace it. A lesson pauses
- * some time after the key event that it is about. */
-guint
-elector_simulation_get_event (ElectorSimulation *self)
+static gboolean
+is_in_lesson (ElectorSimulation *self)
+{
+  return elector_context_is_visit (elector_simulation_get_context (self), ELECTOR_VISIT_LESSON);
+}
+
+/* Returns the head of the last event before the cursor. */
+static guint
+find_last_event (ElectorSimulation *self)
+{
+  return self->state_position > 0 ? elector_trace_find_event (elector_run_get_trace (self->run), self->state_position - 1)
+                                  : 0;
+}
+
+/* Returns the head of the event that the current key event is about, or else that of the last event. */
+static guint
+find_told_event (ElectorSimulation *self)
 {
   const ElectorBeat *beat = elector_simulation_get_beat (self);
   ElectorTrace *trace = elector_run_get_trace (self->run);
-  guint event = self->state_position > 0 ? elector_trace_find_event (trace, self->state_position - 1) : 0;
-  guint told = beat == NULL ? elector_run_get_start (self->run) - 1 : beat->step != 0 ? beat->step : beat->position;
-  gboolean is_after_lesson_event =
-      elector_context_is_visit (elector_simulation_get_context (self), ELECTOR_VISIT_LESSON)
-      && elector_trace_get_record (trace, event)->time < self->state.time;
+  guint told = elector_run_get_start (self->run) - 1;
 
-  if ((self->playing || is_after_lesson_event) && told >= elector_trace_get_first (trace) && told < self->state_position)
-    return elector_trace_find_event (trace, told);
-  return event;
+  if (beat != NULL)
+    told = beat->step != 0 ? beat->step : beat->position;
+  if (told < elector_trace_get_first (trace) || told >= self->state_position)
+    return find_last_event (self);
+  return elector_trace_find_event (trace, told);
+}
+
+/* Returns the position at which the event begins whose code is shown. While the run is paused, that is the last event
+ * before the cursor, unless the pause has kept another. While it plays, it is the current key event, so that heartbeats
+ * do not displace it. A lesson pauses some time after the key event that it is about. */
+guint
+elector_simulation_get_event (ElectorSimulation *self)
+{
+  guint event = find_last_event (self);
+  gboolean is_after_lesson_event =
+      is_in_lesson (self) && elector_trace_get_record (elector_run_get_trace (self->run), event)->time < self->state.time;
+
+  if (self->kept_event != ELECTOR_NO_RECORD)
+    return self->kept_event;
+  return self->playing || is_after_lesson_event ? find_told_event (self) : event;
+}
+
+/* Whether an event only keeps things as they are, like a heartbeat. */
+static gboolean
+is_routine (ElectorTrace *trace, guint event)
+{
+  const ElectorProtocol *protocol = elector_trace_get_config (trace)->protocol;
+  guint end = elector_trace_find_event_end (trace, event);
+
+  for (guint i = event; i < end; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+      gboolean delivers_news = record->kind == ELECTOR_RECORD_DELIVER && (protocol->quiet_messages >> record->detail & 1) == 0;
+
+      if (delivers_news || elector_record_is_notable (record, protocol))
+        return FALSE;
+    }
+  return TRUE;
+}
+
+/* Pauses because the user wants a closer look. In a calm cluster, the key event that the user was reading stays shown.
+ * The cursor does not go back to it, because a fault would then begin a branch in the past. */
+void
+elector_simulation_pause_at_event (ElectorSimulation *self)
+{
+  const ElectorBeat *beat;
+
+  if (!self->playing)
+    return;
+  elector_simulation_set_playing (self, FALSE);
+  if (self->group != NULL || is_in_lesson (self))
+    return;
+  beat = elector_simulation_get_beat (self);
+  if (beat != NULL && is_routine (elector_run_get_trace (self->run), find_last_event (self)))
+    self->kept_event = find_told_event (self);
+  /* A key event like "neither has stepped down" reports a state. No event could replace its caption. */
+  self->has_chosen = self->kept_event == ELECTOR_NO_RECORD || !elector_beat_has_lasted (beat);
+  g_signal_emit_by_name (self, "moved");
+}
+
+/* Whether all views show the one event of elector_simulation_get_event(), and not the key event that it belongs to. A
+ * Showdown, a lesson and the point of a scenario have captions of their own, and at the start nothing has happened. */
+gboolean
+elector_simulation_is_stepping (ElectorSimulation *self)
+{
+  return self->has_chosen && self->group == NULL && !is_in_lesson (self) && !elector_simulation_is_at_point (self)
+         && elector_simulation_get_event (self) >= elector_run_get_start (self->run);
+}
+
+/* Returns the caption of that event. A fault that is a key event by itself has the fuller words of the key event. */
+char *
+elector_simulation_format_event (ElectorSimulation *self)
+{
+  ElectorTrace *trace = elector_run_get_trace (self->run);
+  guint event = elector_simulation_get_event (self);
+  const ElectorRecord *head = elector_trace_get_record (trace, event);
+  const ElectorBeat *beat = elector_simulation_get_beat (self);
+  gboolean is_key_fault = beat != NULL && beat->position == event && !elector_beat_has_lasted (beat)
+                          && elector_record_is_fault (head);
+
+  if (is_key_fault && !elector_record_is_message (head))
+    return g_strdup (elector_beat_get_sentence (beat, self->state.config));
+  return elector_event_format_caption (trace, event);
 }
 
 /* Returns the position of the main STEP record of that event: the one that its key event is about, or else the last.
@@ -263,8 +353,7 @@ follow_brief_pace (ElectorSimulation *self, double seconds)
 static ElectorPace *
 make_table (ElectorSimulation *self)
 {
-  gboolean is_lesson = elector_context_is_visit (elector_simulation_get_context (self), ELECTOR_VISIT_LESSON);
-  ElectorIntervention *action = is_lesson ? NULL : elector_run_get_last (self->run);
+  ElectorIntervention *action = is_in_lesson (self) ? NULL : elector_run_get_last (self->run);
   guint n = elector_intervention_count (action);
   g_autofree ElectorTime *times = g_new (ElectorTime, n);
 

@@ -46,6 +46,8 @@ struct _ElectorSimulation
   /* What is the case at the cursor, which the current branch remembers. */
   ElectorState state;
   guint state_position;
+  gboolean has_chosen; /* The user has stepped to the event at the cursor, clicked it, or paused at it. */
+  guint kept_event;    /* the key event that stays shown after a pause among routine events, or ELECTOR_NO_RECORD */
 
   /* While playing: at real time base_real the cursor was at base_time. */
   gboolean playing;

@@ -207,6 +207,7 @@ elector_simulation_init (ElectorSimulation *self)
   self->speed = 1.0;
   self->clock = default_clock;
   self->stop = ELECTOR_NEVER;
+  self->kept_event = ELECTOR_NO_RECORD;
 }
 
 ElectorSimulation *
@@ -282,6 +283,7 @@ place (ElectorSimulation *self, guint position, ElectorTime time, gboolean is_pa
   guint before = self->state_position;
   gboolean could_step_back = elector_simulation_can_step_back (self);
 
+  self->kept_event = ELECTOR_NO_RECORD;
   elector_simulation_slow_flights (self, position, time, is_paced);
   elector_trace_seek (trace, &self->state, &self->state_position, position, limit_time (self, time));
   if (elector_branch_get_run (branch) == self->run)
@@ -326,6 +328,8 @@ elector_simulation_show (ElectorSimulation *self, guint position, ElectorTime ti
   gboolean other_scenario = self->run == NULL || elector_run_get_scenario (self->run) != scenario;
 
   self->n_switches++;
+  self->has_chosen = FALSE;
+  self->kept_event = ELECTOR_NO_RECORD;
   g_set_object (&self->run, run);
   self->difference = ELECTOR_NEVER;
   self->verdict.before = NULL;
@@ -601,6 +605,8 @@ change_playing (ElectorSimulation *self, gboolean playing)
 {
   elector_simulation_stir (self);
   self->playing = playing;
+  self->has_chosen = FALSE;
+  self->kept_event = ELECTOR_NO_RECORD;
   self->resumed = self->state.time;
   elector_simulation_rebase (self);
   elector_simulation_schedule (self);

@@ -59,6 +59,7 @@ GListModel *elector_simulation_get_nodes (ElectorSimulation *self); /* of Electo
 
 gboolean elector_simulation_get_playing (ElectorSimulation *self);
 void elector_simulation_set_playing (ElectorSimulation *self, gboolean playing);
+void elector_simulation_pause_at_event (ElectorSimulation *self);
 ElectorSimulation *elector_simulation_halt (ElectorSimulation *self);
 double elector_simulation_get_speed (ElectorSimulation *self);
 void elector_simulation_set_speed (ElectorSimulation *self, double speed);
@@ -90,6 +91,8 @@ guint elector_simulation_count_beats (ElectorSimulation *self);
 gboolean elector_simulation_has_next_beat (ElectorSimulation *self);
 const ElectorBeat *elector_simulation_get_beat (ElectorSimulation *self);
 guint elector_simulation_get_event (ElectorSimulation *self);
+gboolean elector_simulation_is_stepping (ElectorSimulation *self);
+char *elector_simulation_format_event (ElectorSimulation *self);
 guint elector_simulation_get_step (ElectorSimulation *self);
 ElectorTime elector_simulation_get_time (ElectorSimulation *self);
 gboolean elector_simulation_is_at_end (ElectorSimulation *self);

@@ -20,6 +20,35 @@ count_complete (const ElectorNarrator *self, ElectorSimulation *simulation, guin
   return n_begun;
 }
 
+/* Adds who is in charge, if that has changed. Frees text. */
+static char *
+add_headline (ElectorNarrator *self, GString *text, const ElectorState *state)
+{
+  g_autofree char *headline = elector_state_format_headline (state);
+
+  if (g_strcmp0 (headline, self->headline) != 0)
+    g_string_append_printf (text, " %s.", headline);
+  self->headline = g_intern_string (headline);
+  return g_string_free (text, FALSE);
+}
+
+/* The key events up to the cursor count as reported, so that playback does not repeat what the steps have said. */
+static char *
+follow_step (ElectorNarrator *self, ElectorSimulation *simulation)
+{
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  const ElectorBeat *beat = elector_simulation_get_beat (simulation);
+  g_autofree char *caption = NULL;
+
+  self->n_told = elector_simulation_count_beats (simulation);
+  self->sentence = beat != NULL ? elector_beat_get_sentence (beat, state->config) : NULL;
+  if (self->event == elector_simulation_get_event (simulation) + 1)
+    return NULL;
+  self->event = elector_simulation_get_event (simulation) + 1;
+  caption = elector_simulation_format_event (simulation);
+  return add_headline (self, g_string_new (caption), state);
+}
+
 static char *
 follow_beats (ElectorNarrator *self, ElectorSimulation *simulation)
 {
@@ -27,10 +56,10 @@ follow_beats (ElectorNarrator *self, ElectorSimulation *simulation)
   const ElectorBeats *beats = NULL;
   guint n_begun = 0;
   guint first = self->n_told;
-  g_autofree char *headline = NULL;
   GString *text = NULL;
   guint end = 0;
 
+  self->event = 0;
   if (self->looks_ahead)
     elector_simulation_has_next_beat (simulation);
   beats = elector_simulation_get_beats (simulation);
@@ -54,17 +83,14 @@ follow_beats (ElectorNarrator *self, ElectorSimulation *simulation)
       g_string_append_printf (text, "%s%s", i > first ? " " : "", self->sentence);
     }
   self->n_told = end;
-  headline = elector_state_format_headline (state);
-  if (g_strcmp0 (headline, self->headline) != 0)
-    g_string_append_printf (text, " %s.", headline);
-  self->headline = g_intern_string (headline);
-  return g_string_free (text, FALSE);
+  return add_headline (self, text, state);
 }
 
 char *
 elector_narrator_follow (ElectorNarrator *self, ElectorSimulation *simulation)
 {
-  g_autofree char *events = follow_beats (self, simulation);
+  g_autofree char *events =
+      elector_simulation_is_stepping (simulation) ? follow_step (self, simulation) : follow_beats (self, simulation);
   gboolean was_at_point = self->is_at_point;
   const char *point = NULL;
 

@@ -63,26 +63,55 @@ elector_beat_rows_show_only (GListStore *rows, GPtrArray *beats, ElectorTrace *t
     }
 }
 
-/* The records of a row, or NULL when it has none. */
-GListModel *
-elector_beat_rows_open (GListStore *rows, ElectorTraceItem *item, ElectorTrace *trace)
+/* Returns the position at which the records of a row end, or 0 if there is no such row. */
+static guint
+find_end (GListStore *rows, ElectorTraceItem *item, ElectorTrace *trace)
 {
-  guint begin = item->position, end = elector_trace_get_length (trace), row;
+  guint end = elector_trace_get_length (trace), row;
   g_autoptr (ElectorTraceItem) next = NULL;
-  ElectorLog *log;
 
   if (!g_list_store_find (rows, item, &row))
-    return NULL;
+    return 0;
   next = row > 0 ? g_list_model_get_item (G_LIST_MODEL (rows), row - 1) : NULL;
-  if (next != NULL)
-    end = MIN (end, next->position);
-  if (end <= begin)
-    return NULL;
-  log = elector_log_new ();
+  return next != NULL ? MIN (end, next->position) : end;
+}
+
+/* Returns the records of a row as an ElectorLog. Returns NULL if it has none, unless it is to get a mark. */
+GListModel *
+elector_beat_rows_open (GListStore *rows, ElectorTraceItem *item, ElectorTrace *trace, gboolean gets_mark)
+{
+  ElectorLog *log = elector_log_new ();
+
   log->trace = g_object_ref (trace);
-  log->cursor = begin;
-  elector_log_set_cursor (log, end);
-  if (g_list_model_get_n_items (G_LIST_MODEL (log)) == 0)
+  log->cursor = item->position;
+  elector_beat_rows_extend (rows, item, log, 0);
+  if (g_list_model_get_n_items (G_LIST_MODEL (log)) == 0 && !gets_mark)
     g_clear_object (&log);
   return (GListModel *) log;
+}
+
+/* Adds what has been recorded since a row was opened as log, and at least the records before position. */
+void
+elector_beat_rows_extend (GListStore *rows, ElectorTraceItem *item, ElectorLog *log, guint position)
+{
+  guint end = MAX (find_end (rows, item, log->trace), position);
+
+  elector_log_set_cursor (log, MAX (end, item->position));
+}
+
+/* Returns the row that an event belongs to: the newest one that has begun with or before it. Returns G_MAXUINT if there
+ * is none. */
+guint
+elector_beat_rows_find_event (GListStore *rows, ElectorTrace *trace, guint event)
+{
+  guint end = elector_trace_find_event_end (trace, event);
+
+  for (guint row = 0; row < g_list_model_get_n_items (G_LIST_MODEL (rows)); row++)
+    {
+      g_autoptr (ElectorTraceItem) item = g_list_model_get_item (G_LIST_MODEL (rows), row);
+
+      if (item->tense != ELECTOR_TENSE_FUTURE && item->position < end)
+        return row;
+    }
+  return G_MAXUINT;
 }

@@ -13,6 +13,7 @@ struct _ElectorLog
   ElectorTrace *trace;
   GArray *rows; /* of guint32: positions of the records shown, oldest first */
   guint cursor; /* records before it have been looked at */
+  guint mark;   /* see elector_log_set_mark() */
 
   gboolean routine;
   gboolean messages_only;

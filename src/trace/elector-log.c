@@ -32,6 +32,7 @@ static void
 elector_log_init (ElectorLog *self)
 {
   self->rows = g_array_new (FALSE, FALSE, sizeof (guint32));
+  self->mark = ELECTOR_NO_RECORD;
 }
 
 static GType
@@ -50,12 +51,16 @@ static gpointer
 get_item (GListModel *model, guint row)
 {
   ElectorLog *self = ELECTOR_LOG (model);
+  ElectorTraceItem *item;
   guint position;
 
   if (row >= self->rows->len)
     return NULL;
   position = g_array_index (self->rows, guint32, self->rows->len - 1 - row);
-  return elector_trace_item_new (self->trace, position);
+  item = elector_trace_item_new (self->trace, position);
+  if (position == self->mark)
+    elector_trace_item_set_tense (item, ELECTOR_TENSE_PRESENT);
+  return item;
 }
 
 static void
@@ -83,7 +88,7 @@ passes (ElectorLog *self, guint position)
                       || record->kind == ELECTOR_RECORD_VERDICT;
 
   if (self->messages_only ? !elector_record_is_message (record)
-                          : !self->routine && !elector_record_is_notable (record, config->protocol))
+                          : !self->routine && position != self->mark && !elector_record_is_notable (record, config->protocol))
     return FALSE;
   if (self->node != ELECTOR_NO_NODE && record->node != self->node && !(has_peer && record->peer == self->node))
     return FALSE;
@@ -144,6 +149,7 @@ elector_log_set_trace (ElectorLog *self, ElectorTrace *trace)
   if (self->trace == trace)
     return;
   take_back (self, 0);
+  self->mark = ELECTOR_NO_RECORD;
   g_set_object (&self->trace, trace);
 }
 
@@ -158,6 +164,37 @@ elector_log_set_cursor (ElectorLog *self, guint position)
   else
     look_on (self, position);
   forget (self);
+}
+
+/* Adds, removes or renews the row of a record. Returns that row, or G_MAXUINT if the record has none now. */
+static guint
+update_row (ElectorLog *self, guint32 position)
+{
+  guint index = ELECTOR_BISECT (i, 0, self->rows->len, g_array_index (self->rows, guint32, i) < position);
+  gboolean had_row = index < self->rows->len && g_array_index (self->rows, guint32, index) == position;
+  gboolean has_row = position < self->cursor && passes (self, position);
+  guint n_newer = self->rows->len - index - had_row;
+
+  if (had_row && !has_row)
+    g_array_remove_index (self->rows, index);
+  else if (has_row && !had_row)
+    g_array_insert_val (self->rows, index, position);
+  if (had_row || has_row)
+    g_list_model_items_changed (G_LIST_MODEL (self), n_newer, had_row, has_row);
+  return has_row ? n_newer : G_MAXUINT;
+}
+
+/* Gives one record the present tense, and a row even if it is routine. ELECTOR_NO_RECORD marks none. Returns the marked
+ * row, or G_MAXUINT if the cursor or a filter leaves it out. */
+guint
+elector_log_set_mark (ElectorLog *self, guint position)
+{
+  guint before = self->mark;
+
+  self->mark = position;
+  if (before != position && before != ELECTOR_NO_RECORD)
+    update_row (self, before);
+  return position != ELECTOR_NO_RECORD ? update_row (self, position) : G_MAXUINT;
 }
 
 /* Shows each message as it is sent, delivered or dropped, heartbeats included, and nothing else. The filters by node

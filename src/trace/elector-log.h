@@ -15,3 +15,4 @@ void elector_log_set_trace (ElectorLog *self, ElectorTrace *trace);
 void elector_log_set_cursor (ElectorLog *self, guint position);
 void elector_log_set_messages_only (ElectorLog *self, gboolean messages_only);
 void elector_log_set_filter (ElectorLog *self, gboolean routine, ElectorNodeId node, const char *text);
+guint elector_log_set_mark (ElectorLog *self, guint position);

@@ -98,7 +98,9 @@ elector_figure_part_set (ElectorFigurePart *self, ElectorTrace *trace, guint pos
 static gboolean
 matches (const ElectorFocusMessages *self, const ElectorStateFlight *flight)
 {
-  return flight->from != ELECTOR_NO_NODE && self->type == flight->type
+  gboolean has_number = self->last == 0 || (flight->number >= self->first && flight->number <= self->last);
+
+  return flight->from != ELECTOR_NO_NODE && self->type == flight->type && has_number
          && (self->from == ELECTOR_NO_NODE || self->from == flight->from)
          && (self->to == ELECTOR_NO_NODE || self->to == flight->to);
 }
@@ -133,6 +135,8 @@ elector_focus_has_flight (const ElectorFocus *self, const ElectorProtocol *proto
            && flight->sent <= self->beat->last_time;
   if (self == NULL || !self->is_step)
     return TRUE;
+  if (self->is_event)
+    return lists (self, flight);
   if (elector_focus_hides (self, ELECTOR_HIDE_FLIGHTS))
     return FALSE;
   for (guint i = 0; i < self->n_arrows && is_heartbeat (flight); i++)
@@ -515,6 +519,19 @@ list_arrivals (const ElectorFocus *self, ElectorTrace *trace, guint since, guint
   return positions;
 }
 
+/* Returns the arrow of the message that arrives or is lost at a position; its sender is 0 if it is unknown. Only the
+ * state before its arrival knows what a message meant, so this moves state there, as elector_trace_seek() does. */
+static ElectorFocusArrow
+read_arrow (ElectorTrace *trace, guint arrival, ElectorState *state, guint *state_position)
+{
+  const ElectorRecord *record = elector_trace_get_record (trace, arrival);
+
+  elector_trace_seek (trace, state, state_position, arrival, record->time);
+  if (record->a >= state->n_flights)
+    return (ElectorFocusArrow) { 0 };
+  return (ElectorFocusArrow) { state->flights[record->a], record->kind == ELECTOR_RECORD_DROP, 1 };
+}
+
 /* Makes arrows of the listed messages that arrived or were lost between two positions, one for each link and direction.
  * Their senders and receivers, and those of the listed messages in flight, are not faded. state is that at position. */
 void
@@ -526,15 +543,9 @@ elector_focus_follow_messages (ElectorFocus *self, ElectorTrace *trace, const El
   guint before_position = G_MAXUINT;
   ElectorState before = { 0 };
 
-  /* Only the state before its arrival knows what a message meant. Folding is cheap in the order of time. */
+  /* Folding is cheap in the order of time. */
   for (guint i = arrivals->len; i > 0; i--)
-    {
-      const ElectorRecord *record = elector_trace_get_record (trace, g_array_index (arrivals, guint, i - 1));
-
-      elector_trace_seek (trace, &before, &before_position, g_array_index (arrivals, guint, i - 1), record->time);
-      if (record->a < before.n_flights)
-        arrows[i - 1] = (ElectorFocusArrow) { before.flights[record->a], record->kind == ELECTOR_RECORD_DROP, 1 };
-    }
+    arrows[i - 1] = read_arrow (trace, g_array_index (arrivals, guint, i - 1), &before, &before_position);
   elector_state_clear (&before);
   self->n_arrows = 0;
   self->counts_messages &= arrivals->len < MAX_ARRIVALS;
@@ -554,6 +565,78 @@ elector_focus_follow_messages (ElectorFocus *self, ElectorTrace *trace, const El
   since = MAX (since, elector_trace_get_first (trace));
   find_reasons (self, trace, state, position,
                 since < position ? elector_trace_get_record (trace, since)->time : ELECTOR_NEVER);
+}
+
+/* --- One event --- */
+
+/* Lists a message by its number, because its node may have sent one like it in another event at the same time. */
+static void
+add_sent (ElectorFocus *self, const ElectorStateFlight *flight)
+{
+  for (ElectorFocusMessages *it = self->messages; it < self->messages + self->n_messages; it++)
+    if (it->type == flight->type && it->from == flight->from)
+      {
+        it->last = flight->number;
+        return;
+      }
+  if (self->n_messages < ELECTOR_FOCUS_MAX_ITEMS)
+    self->messages[self->n_messages++] =
+        (ElectorFocusMessages) { flight->type, flight->from, ELECTOR_NO_NODE, flight->number, flight->number };
+}
+
+/* Returns what began an event if no message did, or NULL. A recording has timers only in place of the lines of logs. */
+static char *
+format_trigger (const ElectorRecord *head, const ElectorConfig *config)
+{
+  gboolean is_timer = head->kind == ELECTOR_RECORD_TIMER || head->kind == ELECTOR_RECORD_FIRE;
+
+  if (is_timer && config->start == 0)
+    /* Translators: stands beside a node; %s is the name of a timer, like "election" */
+    return g_strdup_printf (_ ("%s timer expired"), elector_protocol_get_timer_name (config->protocol, head->detail));
+  if (head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_READ)
+    return g_strdup (_ ("Client"));
+  return NULL;
+}
+
+/* Makes it the focus of the one event that begins at a position. This folds the trace from the last checkpoint on, so
+ * call it once for each event, and not for each frame. */
+void
+elector_focus_set_event (ElectorFocus *self, ElectorTrace *trace, guint event)
+{
+  const ElectorConfig *config = elector_trace_get_config (trace);
+  const ElectorRecord *head = elector_trace_get_record (trace, event);
+  guint end = elector_trace_find_event_end (trace, event);
+  g_autofree char *trigger = format_trigger (head, config);
+  guint position = G_MAXUINT;
+  ElectorState state = { 0 };
+
+  *self = (ElectorFocus) { .is_step = TRUE, .is_event = TRUE, .actor = elector_record_get_actor (head) };
+  if (self->actor != ELECTOR_NO_NODE)
+    elector_focus_emphasize (self, self->actor);
+  if (trigger != NULL)
+    g_strlcpy (self->trigger, strlen (trigger) < sizeof self->trigger ? trigger : _ ("timer expired"),
+               sizeof self->trigger);
+  if (head->kind == ELECTOR_RECORD_DELIVER || head->kind == ELECTOR_RECORD_DROP)
+    {
+      self->arrows[0] = read_arrow (trace, event, &state, &position);
+      self->n_arrows = self->arrows[0].flight.from != ELECTOR_NO_NODE;
+      self->shows_votes =
+          elector_protocol_is_vote (config->protocol, head->detail) && config->n_nodes <= ELECTOR_STATE_N_VOTERS;
+      elector_focus_name (self, head->peer);
+    }
+  elector_trace_seek (trace, &state, &position, end, elector_trace_get_record (trace, end - 1)->time);
+  for (guint i = event; i < end; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+
+      if ((record->kind == ELECTOR_RECORD_SEND || record->kind == ELECTOR_RECORD_DUPLICATE)
+          && record->a < state.n_flights)
+        add_sent (self, &state.flights[record->a]);
+    }
+  find_reasons (self, trace, &state, end, head->time);
+  /* The caption names the arrow's message and gives the reason of a refusal that it sends. */
+  self->n_refusals = 0;
+  elector_state_clear (&state);
 }
 
 /* --- What a text names --- */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What the stage emphasizes: the subject of a lesson's step or, outside lessons, of the current key event.
+/* What the stage emphasizes: the subject of a lesson's step or, outside lessons, of the current key event or
+ * of the one event that the user has stepped to.
  *
  * A focus is plain data, and may be copied. All zeros emphasizes nothing and fades nothing. */
 
@@ -21,6 +22,8 @@ typedef struct
   guint type;
   ElectorNodeId from; /* ELECTOR_NO_NODE stands for any node, here and below */
   ElectorNodeId to;
+  guint32 first; /* If last is not 0, only those with these numbers; see ElectorStateFlight. */
+  guint32 last;
 } ElectorFocusMessages;
 
 /* A range of indices in a log. The log need not reach that far. */
@@ -107,6 +110,11 @@ typedef struct
   gboolean names_logs;
   gboolean names_term; /* A label without room for both shows the term instead of the role. */
 
+  /* One event is shown like a step. Its arrow is the message that arrived, and its messages are those that it sent. */
+  gboolean is_event;
+  ElectorNodeId actor; /* or ELECTOR_NO_NODE */
+  char trigger[64];    /* what began it, if that was a timer or the client; translated */
+
   gboolean is_step;
   ElectorNodeSet nodes; /* emphasized */
   ElectorNodeSet named; /* not faded */
@@ -139,6 +147,7 @@ void elector_focus_follow_messages (ElectorFocus *self, ElectorTrace *trace, con
                                     guint position);
 void elector_focus_set_beat (ElectorFocus *self, const ElectorBeat *beat, ElectorTrace *trace,
                              const ElectorState *state, guint position);
+void elector_focus_set_event (ElectorFocus *self, ElectorTrace *trace, guint event);
 void elector_focus_find_majorities (ElectorFocus *self, ElectorTrace *trace, guint position);
 gboolean elector_protocol_is_vote (const ElectorProtocol *self, guint type);
 

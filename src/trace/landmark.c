@@ -142,11 +142,13 @@ elector_landmark_format_missing (const ElectorLandmark *self, const ElectorConfi
     [ELECTOR_LANDMARK_BREAK] = N_("No violation occurs up to %s"),
     [ELECTOR_LANDMARK_LAMP] = N_("No property changes its status up to %s"),
     [ELECTOR_LANDMARK_STEP] = N_("This line does not run up to %s"),
-    [ELECTOR_LANDMARK_BEAT] = N_("No further key event occurs up to %s"),
     [ELECTOR_LANDMARK_ARRIVAL] = N_("No message arrives up to %s"),
   };
   g_autofree char *clock = elector_format_seconds (until);
 
+  /* Without a time, the message stays the same from step to step, and the window shows it only once. */
+  if (self->kind == ELECTOR_LANDMARK_BEAT)
+    return g_strdup (_("No further key event follows soon"));
   if (self->kind == ELECTOR_LANDMARK_MESSAGE)
     return g_strdup_printf (_("No %s is sent up to %s"),
                             elector_protocol_get_message_name (config->protocol, self->type), clock);

@@ -15,6 +15,7 @@ trace_sources = files(
   'elector-log.c',
   'elector-trace-item.c',
   'elector-trace.c',
+  'event-text.c',
   'focus.c',
   'history.c',
   'inspection.c',

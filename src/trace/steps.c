@@ -27,17 +27,6 @@ elector_steps_is_rejection (const ElectorSteps *self, const ElectorRunStep *step
          == ELECTOR_MEANING_NO;
 }
 
-static ElectorNodeId
-find_actor (const ElectorRecord *head)
-{
-  gboolean is_of_node = (head->kind >= ELECTOR_RECORD_BOOT && head->kind <= ELECTOR_RECORD_FIRE)
-                        || head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_READ
-                        || head->kind == ELECTOR_RECORD_DELIVER || head->kind == ELECTOR_RECORD_TIMER
-                        || head->kind == ELECTOR_RECORD_SHUTDOWN;
-
-  return is_of_node ? head->node : ELECTOR_NO_NODE;
-}
-
 /* A copy that the scenario has made of a message in flight comes from the same step as the original. */
 static guint
 find_original (const ElectorSteps *self, GHashTable *messages, guint sent)
@@ -140,7 +129,7 @@ elector_steps_new (ElectorTrace *trace, const ElectorRunDetails *details)
       step->position = position;
       step->end = position = elector_trace_find_event_end (trace, position);
       step->head = *elector_trace_get_record (trace, step->position);
-      step->node = find_actor (&step->head);
+      step->node = elector_record_get_actor (&step->head);
       read_message (self, details->messages, step);
       g_ptr_array_add (self->items, step);
       if (step->node != ELECTOR_NO_NODE)

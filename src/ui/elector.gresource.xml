@@ -90,6 +90,7 @@
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-showdown-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-step-back-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-step-forward-symbolic.svg</file>
+    <file preprocess="xml-stripblanks">icons/scalable/actions/elector-next-key-event-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-undo-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-waiting-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-wrong-symbolic.svg</file>

@@ -7,6 +7,7 @@ foreach name : [
   'showdown',
   'simulation',
   'simulation-undo',
+  'stepping',
 ]
   test(name,
     executable('test-' + name, 'test-@0@.c'.format(name),

@@ -19,6 +19,7 @@ ui_test_dep = declare_dependency(
 
 # Each has a display of its own, and code-view also a bus.
 # Without a bus GTK's test backend stands for the accessibility bus.
+large_screen = ['-b', '-g', '2800x1600']
 ui_programs = {}
 foreach name, tiers : {
   'clicks': ['ci'],
@@ -40,6 +41,7 @@ foreach name, tiers : {
   'main-menu': ['ci'],
   'moved-focus': ['ci'],
   'moves': ['ci'],
+  'one-story': ['ci'],
   'preset-settings': ['quick', 'sanitized-release'],
   'question-view': ['release', 'sanitized-ci'],
   'setup': ['ci'],
@@ -57,7 +59,7 @@ foreach name, tiers : {
   program = executable('test-' + name, 'test-' + name + '.c', dependencies: ui_test_dep)
   ui_programs += {name: program}
   test(name == 'lesson' ? 'lesson-window' : name, xrun,
-    args: [{'code-view': [], 'showdown-page': ['-b', '-g', '2800x1600']}.get(name, '-b'), program, '--tap'],
+    args: [{'code-view': [], 'one-story': large_screen, 'showdown-page': large_screen}.get(name, '-b'), program, '--tap'],
     priority: name in ['learn-page', 'question-view', 'window'] ? 1 : 0,
     env: ui_test_env,
     protocol: 'tap',

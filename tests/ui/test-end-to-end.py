@@ -380,7 +380,7 @@ class Keyboard(unittest.TestCase):
     def test_header_after_recovery(self):
         """Crashing and recovering the leader leaves no trace in the header."""
         program, hands = self.program, self.hands
-        launch = ['Node 5 is in charge', 'The cluster works.', 'Properties', 'All nodes follow node 5.']
+        launch = ['Node 5 is in charge', 'The cluster works.', 'Guarantees', 'All nodes follow node 5.']
         # An earlier test may have left the pointer on the header, which then shows its button.
         hands.call(*hands.point_at(program.wait_for('Reset')))
         self.wait_for_calm()

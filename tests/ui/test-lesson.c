@@ -612,7 +612,7 @@ test_diagram (void)
 static void
 assert_quiet (Fixture *self, gboolean quiet)
 {
-  static const char *const names[] = { "reset", "previous", "next", "speed", "diagram" };
+  static const char *const names[] = { "reset", "previous", "next", "next_key", "speed", "diagram" };
   GtkWidget *controls = ui_fixture_get_child (ui_fixture_get_child (self->window, "simulate"), "controls");
 
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)

@@ -255,7 +255,7 @@ test_small_screen (void)
       g_assert_true (elector_stage_get_scene (ELECTOR_STAGE (stage))->labels_all);
       g_assert_cmpfloat (gtk_adjustment_get_upper (scroll), ==, gtk_adjustment_get_page_size (scroll));
       g_assert_true (gtk_widget_get_mapped (ui_fixture_find_label (legend, _("Legend"))));
-      g_assert_true (gtk_widget_get_mapped (ui_fixture_find_label (ui_fixture_get_child (page, "headline"), _("Properties"))));
+      g_assert_true (gtk_widget_get_mapped (ui_fixture_find_label (ui_fixture_get_child (page, "headline"), _("Guarantees"))));
       assert_inside (GTK_WIDGET (window), GTK_WIDGET (window));
     }
   resize (window, 1280, 768);
@@ -277,7 +277,7 @@ has_full_headline (ElectorWindow *window)
   return width == full_width;
 }
 
-/* Beside the button Properties, a narrow page sets the headline smaller. It grows again with the page. */
+/* Beside the button Guarantees, a narrow page sets the headline smaller. It grows again with the page. */
 static void
 test_headline (void)
 {

@@ -157,7 +157,10 @@ toggle_play_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorPlayer *player = elector_window_get_player (ELECTOR_WINDOW (widget));
 
-  elector_player_set_playing (player, !elector_player_get_playing (player));
+  if (ELECTOR_IS_SIMULATION (player) && elector_player_get_playing (player))
+    elector_simulation_pause_at_event (ELECTOR_SIMULATION (player));
+  else
+    elector_player_set_playing (player, !elector_player_get_playing (player));
 }
 
 /* A reset keeps a run with interventions as a branch, and Undo returns to it. */
@@ -214,16 +217,29 @@ elector_window_dismiss_offer (ElectorWindow *self)
   g_clear_weak_pointer (&self->offer_toast);
 }
 
+static void
+told_dismissed_cb (ElectorWindow *self, AdwToast *toast)
+{
+  if (self->told_toast == toast)
+    g_clear_weak_pointer (&self->told_toast);
+}
+
 /* Shows a toast for so many seconds; 0 means until it is closed. libadwaita reads the timeout only when the toast
- * appears, so a caller cannot set it afterwards. */
+ * appears, so a caller cannot set it afterwards. A text that is still shown does not queue up again. */
 void
 elector_window_tell_for (ElectorWindow *self, const char *text, guint seconds)
 {
-  AdwToast *toast = elector_toast_new (text);
+  g_autoptr (AdwToast) toast = elector_toast_new (text);
+  gboolean is_repeated = self->told_toast != NULL
+                         && g_str_equal (adw_toast_get_title (self->told_toast), adw_toast_get_title (toast));
 
-  adw_toast_set_timeout (toast, seconds);
-  adw_toast_overlay_add_toast (self->toasts, toast);
   elector_speech_say (self, text);
+  if (is_repeated)
+    return;
+  adw_toast_set_timeout (toast, seconds);
+  g_set_weak_pointer (&self->told_toast, toast);
+  g_signal_connect_object (toast, "dismissed", G_CALLBACK (told_dismissed_cb), self, G_CONNECT_SWAPPED);
+  adw_toast_overlay_add_toast (self->toasts, g_steal_pointer (&toast));
 }
 
 void
@@ -855,6 +871,7 @@ elector_window_dispose (GObject *object)
   if (self->branch_button != NULL)
     elector_view_set_simulation (self->branch_button, NULL);
   g_clear_weak_pointer (&self->left_from);
+  g_clear_weak_pointer (&self->told_toast);
   g_clear_weak_pointer (&self->offer_toast);
   elector_hall_clear (&self->hall);
   elector_files_clear (&self->files);

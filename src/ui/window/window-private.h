@@ -24,6 +24,7 @@ struct _ElectorWindow
   ElectorHall hall;
 
   AdwToast *offer_toast;     /* weak */
+  AdwToast *told_toast;      /* weak: the last one without a button, until it is dismissed */
   guint offer_step;          /* the step of Undo that the toast is about; the next step dismisses it */
   gboolean was_click;        /* the last input that a widget got was a click or a touch, not a key */
   gboolean is_focus_clicked; /* no key has moved the focus since the last click */

@@ -43,8 +43,14 @@ struct _ElectorLogView
   GtkTreeListModel *tree; /* of the beats, each with its events */
   ElectorLog *log;        /* all events */
   ElectorTrace *trace; /* that the rows are of, or NULL */
+  ElectorTraceItem *group; /* the key event whose row holds the marked event, or NULL */
+  ElectorLog *marked;      /* the rows among which one is marked, or NULL */
 
   /* State */
+  guint mark;            /* the position of the marked event, if there is one */
+  guint mark_row;        /* its row in the list */
+  gint64 mark_frame;     /* the frame in which it was marked */
+  gboolean opened_group; /* The view has opened the group, and not the user. */
   gboolean untitled;
   gboolean was_playing;
   guint n_told; /* key events before the cursor, when the rows were last shown */
@@ -99,6 +105,19 @@ update_placeholder (ElectorLogView *self)
     gtk_label_set_label (self->placeholder, explain_emptiness (self));
 }
 
+/* Returns the event that is to be marked, or ELECTOR_NO_RECORD. An answer and the result of a search lack most key
+ * events, so an event would appear inside the wrong one. */
+static guint
+find_mark (ElectorLogView *self, ElectorSimulation *simulation)
+{
+  gboolean has_all_rows = !gtk_widget_get_visible (GTK_WIDGET (self->question)) && (shows_all (self) || !is_filtered (self));
+
+  if (simulation == NULL || !has_all_rows || !elector_simulation_is_stepping (simulation)
+      || elector_run_is_recorded (elector_simulation_get_run (simulation)))
+    return ELECTOR_NO_RECORD;
+  return elector_simulation_get_event (simulation);
+}
+
 static void
 update_log (ElectorLogView *self, ElectorSimulation *simulation)
 {
@@ -124,7 +143,8 @@ update_beats (ElectorLogView *self, ElectorSimulation *simulation)
   elector_beat_rows_show (self->beats, beats, time >= start ? elector_beats_find (beats, 0, start) : 0, n, n_told,
                           elector_simulation_get_position (simulation), gtk_editable_get_text (GTK_EDITABLE (self->search)));
   elector_css_class_set (self->list, "told",
-                         now != NULL && (n > n_told || elector_beat_is_told (now, time)));
+                         now != NULL && find_mark (self, simulation) == ELECTOR_NO_RECORD
+                           && (n > n_told || elector_beat_is_told (now, time)));
 }
 
 /* Returns the row of the key event at the cursor, or of the first one to come if there is none yet. The rows above it
@@ -145,6 +165,124 @@ find_current_row (ElectorLogView *self)
     }
   return n - MIN (n, 1);
 }
+
+/* --- The event that the user has stepped to --- */
+
+/* Returns the row of a key event, or NULL if it has none any more. */
+static GtkTreeListRow *
+get_group_row (ElectorLogView *self, ElectorTraceItem *group)
+{
+  guint index;
+
+  return g_list_store_find (self->beats, group, &index) ? gtk_tree_list_model_get_child_row (self->tree, index) : NULL;
+}
+
+/* A group that was opened only for its mark closes again. */
+static void
+clear_mark (ElectorLogView *self)
+{
+  g_autoptr (GtkTreeListRow) row = self->group != NULL ? get_group_row (self, self->group) : NULL;
+
+  if (row != NULL && self->opened_group)
+    gtk_tree_list_row_set_expanded (row, FALSE);
+  if (self->marked != NULL)
+    elector_log_set_mark (self->marked, ELECTOR_NO_RECORD);
+  g_clear_object (&self->marked);
+  g_clear_object (&self->group);
+  self->opened_group = FALSE;
+}
+
+/* Opens the key event at an index, and returns its row. */
+static GtkTreeListRow *
+open_group (ElectorLogView *self, guint index)
+{
+  GtkTreeListRow *row = gtk_tree_list_model_get_child_row (self->tree, index);
+
+  /* GTK remembers that a row had no children, until the row is replaced. */
+  if (!gtk_tree_list_row_is_expandable (row))
+    {
+      g_object_unref (row);
+      g_list_store_splice (self->beats, index, 1, (gpointer *) &self->group, 1);
+      row = gtk_tree_list_model_get_child_row (self->tree, index);
+    }
+  self->opened_group |= !gtk_tree_list_row_get_expanded (row);
+  gtk_tree_list_row_set_expanded (row, TRUE);
+  return row;
+}
+
+/* Marks an event inside the key event at an index. Returns its row in the list. */
+static guint
+mark_in_group (ElectorLogView *self, guint index, guint event)
+{
+  g_autoptr (ElectorTraceItem) group = g_list_model_get_item (G_LIST_MODEL (self->beats), index);
+  g_autoptr (GtkTreeListRow) row = NULL;
+
+  if (group != self->group)
+    clear_mark (self);
+  g_set_object (&self->group, group);
+  row = open_group (self, index);
+  g_set_object (&self->marked, ELECTOR_LOG (gtk_tree_list_row_get_children (row)));
+  elector_beat_rows_extend (self->beats, group, self->marked, event + 1);
+  return gtk_tree_list_row_get_position (row) + 1 + elector_log_set_mark (self->marked, event);
+}
+
+static void
+scroll_to_mark (ElectorLogView *self)
+{
+  if (self->marked != NULL && self->mark_row < g_list_model_get_n_items (get_rows (self)))
+    gtk_widget_activate_action (GTK_WIDGET (self->list), "list.scroll-to-item", "u", self->mark_row);
+}
+
+/* The list only estimates the height of a new row, until a frame has laid it out. */
+static gboolean
+correct_scroll_cb (GtkWidget *widget, GdkFrameClock *clock, gpointer user_data)
+{
+  ElectorLogView *self = ELECTOR_LOG_VIEW (widget);
+
+  if (gdk_frame_clock_get_frame_counter (clock) <= self->mark_frame)
+    return G_SOURCE_CONTINUE;
+  scroll_to_mark (self);
+  return G_SOURCE_REMOVE;
+}
+
+/* Marks the event and scrolls to it, but only once, so that the user can then scroll away or close its group. Returns
+ * whether an event is marked. */
+static gboolean
+update_mark (ElectorLogView *self, ElectorSimulation *simulation)
+{
+  guint event = find_mark (self, simulation);
+  gboolean has_lost_group = self->group != NULL && !g_list_store_find (self->beats, self->group, NULL);
+  guint row = G_MAXUINT, index = G_MAXUINT;
+
+  if (self->marked != NULL && event == self->mark && !has_lost_group)
+    return TRUE;
+  if (event != ELECTOR_NO_RECORD && !shows_all (self))
+    index = elector_beat_rows_find_event (self->beats, self->trace, event);
+  if (index != G_MAXUINT)
+    row = mark_in_group (self, index, event);
+  else if (event != ELECTOR_NO_RECORD && shows_all (self))
+    {
+      g_set_object (&self->marked, self->log);
+      row = elector_log_set_mark (self->log, event);
+    }
+  else
+    clear_mark (self);
+  self->mark = event;
+  self->mark_row = row;
+  elector_css_class_set (self->list, "stepping", row != G_MAXUINT);
+  if (row == G_MAXUINT)
+    return FALSE;
+  update_placeholder (self);
+  scroll_to_mark (self);
+  if (gtk_widget_get_mapped (GTK_WIDGET (self)))
+    {
+      self->mark_frame = gdk_frame_clock_get_frame_counter (gtk_widget_get_frame_clock (GTK_WIDGET (self)));
+      gtk_widget_add_tick_callback (GTK_WIDGET (self), correct_scroll_cb, NULL, NULL);
+    }
+  return TRUE;
+}
+
+/* --- Updates --- */
 
 /* simulation may be NULL. */
 static void
@@ -168,6 +306,7 @@ show_rows (ElectorLogView *self, ElectorSimulation *simulation)
     }
   if (g_set_object (&self->trace, trace))
     {
+      clear_mark (self);
       gtk_widget_set_visible (GTK_WIDGET (self->question), FALSE);
       if (g_list_model_get_n_items (G_LIST_MODEL (self->tree)) > g_list_model_get_n_items (G_LIST_MODEL (self->beats)))
         g_list_store_remove_all (self->beats); /* an open moment has the events of the run before */
@@ -178,7 +317,7 @@ show_rows (ElectorLogView *self, ElectorSimulation *simulation)
     g_list_store_remove_all (self->beats);
   else if (!shows_all (self) && !gtk_widget_get_visible (GTK_WIDGET (self->question)))
     update_beats (self, simulation);
-  if (g_list_model_get_n_items (get_rows (self)) == before && !catches_up)
+  if (update_mark (self, simulation) || (g_list_model_get_n_items (get_rows (self)) == before && !catches_up))
     return;
   update_placeholder (self);
   /* The list keeps in view what was in view. Who looks at the newest row wants to see the newest row. */
@@ -281,7 +420,7 @@ open_cb (gpointer item, gpointer user_data)
 
   if (self->trace == NULL || gtk_widget_get_visible (GTK_WIDGET (self->question)))
     return NULL;
-  return elector_beat_rows_open (self->beats, item, self->trace);
+  return elector_beat_rows_open (self->beats, item, self->trace, item == self->group);
 }
 
 static void
@@ -291,9 +430,12 @@ all_toggled_cb (ElectorLogView *self)
 
   if (self->log == NULL)
     return;
+  clear_mark (self);
   elector_view_update (self);
   selection = GTK_SELECTION_MODEL (gtk_no_selection_new (g_object_ref (get_rows (self))));
   gtk_list_view_set_model (self->list, selection);
+  clear_mark (self);
+  update_mark (self, elector_view_get_simulation (self));
   update_placeholder (self);
 }
 
@@ -404,6 +546,8 @@ elector_log_view_dispose (GObject *object)
   ElectorLogView *self = ELECTOR_LOG_VIEW (object);
 
   G_OBJECT_CLASS (elector_log_view_parent_class)->dispose (object);
+  g_clear_object (&self->group);
+  g_clear_object (&self->marked);
   g_clear_object (&self->log);
   g_clear_object (&self->tree);
   g_clear_object (&self->beats);
@@ -468,6 +612,7 @@ elector_log_view_ask (ElectorLogView *self, GVariant *what)
   gtk_toggle_button_set_active (self->all, FALSE);
   gtk_label_set_label (self->question, question != NULL ? question : _("Why did this happen?"));
   gtk_widget_set_visible (GTK_WIDGET (self->question), TRUE);
+  update_mark (self, simulation);
   elector_beat_rows_show_only (self->beats, causes, self->trace);
   gtk_widget_add_css_class (GTK_WIDGET (self->list), "told");
   update_placeholder (self);

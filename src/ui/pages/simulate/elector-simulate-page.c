@@ -544,6 +544,7 @@ update_tools (ElectorSimulatePage *self)
                                               ? ELECTOR_NARRATION_NEVER : ELECTOR_NARRATION_ALWAYS);
   elector_stage_set_task (self->stage, task, node);
   gtk_widget_set_visible (self->troubles, !lesson && !is_small && !self->hall && !recorded);
+  elector_headline_set_heal_nearby (self->headline, gtk_widget_get_visible (self->troubles));
   gtk_widget_set_visible (self->bar_troubles, !lesson && !recorded);
   update_bar_time (self);
   gtk_widget_set_visible (GTK_WIDGET (self->bar_slot), !elector_lesson_bar_is_quiet (self->lesson_bar));

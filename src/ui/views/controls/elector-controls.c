@@ -2,6 +2,7 @@
 
 #include "elector-controls.h"
 
+#include "trace/event-text.h"
 #include "ui/widgets/elector-fold.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
@@ -48,6 +49,7 @@ struct _ElectorControls
   ElectorGoPopover *go_popover;
   GtkWidget *go_label;
   GtkLabel *clock;
+  GtkLabel *count; /* of the steps since the last fault */
   GtkLabel *late; /* says that the speed is not reached */
   GtkLabel *seed;
   GtkSpinButton *nodes;
@@ -55,6 +57,7 @@ struct _ElectorControls
   GtkWidget *diagram;
   GtkWidget *previous;
   GtkWidget *next;
+  GtkWidget *next_key;
   GtkWidget *more;
   GtkWidget *rest; /* what the row has no room for */
   GtkBox *setup;   /* of several simulations */
@@ -96,6 +99,23 @@ show_scenario (ElectorControls *self, ElectorScenario *scenario)
   gtk_label_set_label (self->seed, seed);
 }
 
+/* The count belongs to the step buttons. The events of a recording are lines of logs, and not steps of an algorithm. */
+static void
+show_count (ElectorControls *self, ElectorSimulation *simulation)
+{
+  g_autofree char *count = NULL;
+
+  if (elector_simulation_is_stepping (simulation) && !self->simple
+      && !elector_run_is_recorded (elector_simulation_get_run (simulation)))
+    count = elector_event_format_count (elector_simulation_get_trace (simulation),
+                                        elector_simulation_get_event (simulation));
+  if (count == NULL && !gtk_widget_get_visible (GTK_WIDGET (self->count)))
+    return;
+  elector_label_tell (self->count, count);
+  gtk_widget_set_tooltip_text (GTK_WIDGET (self->count), count);
+  gtk_widget_set_hexpand (GTK_WIDGET (self->go), count == NULL);
+}
+
 static void
 speed_selected_cb (ElectorControls *self)
 {
@@ -120,6 +140,7 @@ elector_controls_update (ElectorView *view, ElectorSimulation *simulation)
   gtk_drop_down_set_selected (self->speed, elector_player_find_speed (ELECTOR_PLAYER (simulation)));
   gtk_widget_set_sensitive (self->heal, !elector_network_is_whole (network));
   show_playing (self, simulation);
+  show_count (self, simulation);
   show_scenario (self, elector_simulation_get_scenario (simulation));
 }
 
@@ -150,7 +171,7 @@ update_more (ElectorControls *self)
 static void
 update_simple (ElectorControls *self)
 {
-  GtkWidget *others[] = { self->previous, self->next, GTK_WIDGET (self->speed), self->diagram };
+  GtkWidget *others[] = { self->previous, self->next, self->next_key, GTK_WIDGET (self->speed), self->diagram };
   gboolean simple = self->simple || self->quiet;
   gboolean is_only_clock = simple && gtk_widget_get_parent (GTK_WIDGET (self->go)) == self->row;
 
@@ -210,7 +231,7 @@ elector_controls_class_init (ElectorControlsClass *klass)
                         ELECTOR_TYPE_QUALITY, ELECTOR_TYPE_TROUBLES);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-controls.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorControls, fold, row, play, play_icon, play_label, speed, go, go_popover,
-                         go_label, clock, late, seed, nodes, heal, diagram, previous, next,
+                         go_label, clock, count, late, seed, nodes, heal, diagram, previous, next, next_key,
                          reset, reset_label, more, rest, setup, troubles);
   ELECTOR_BIND_CALLBACKS (widget_class, speed_selected_cb, nodes_changed_cb, heal_cb, level_cb, elector_quality_apply);
 }
@@ -243,6 +264,7 @@ elector_controls_set_simple (ElectorControls *self, gboolean simple)
 {
   self->simple = simple;
   update_simple (self);
+  elector_view_queue_update (self);
 }
 
 /* Whether a lesson leads the way. The hidden controls' shortcuts still work. */
@@ -274,6 +296,17 @@ elector_controls_set_are_several (ElectorControls *self, GtkWidget *button, GtkW
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->more), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Setup"), -1);
   gtk_widget_set_visible (self->diagram, FALSE);
   elector_go_popover_set_is_common (self->go_popover);
+
+  /* Several runs have no event in common, so their buttons go from one key event to the next. */
+  gtk_widget_set_visible (self->next, FALSE);
+  gtk_image_set_from_icon_name (GTK_IMAGE (gtk_button_get_child (GTK_BUTTON (self->next_key))),
+                                "elector-step-forward-symbolic");
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (self->previous), NULL);
+  gtk_actionable_set_action_target (GTK_ACTIONABLE (self->previous), "(uuu)", ELECTOR_LANDMARK_BEAT, 0, 0);
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (self->previous), "moves.previous");
+  gtk_widget_set_tooltip_text (self->previous, _("Previous key event (Page Up)"));
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->previous), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                  _("Previous key event"), -1);
 }
 
 /* Asks where to go. */

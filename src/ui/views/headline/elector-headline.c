@@ -52,7 +52,7 @@ tell_sum (ElectorHeadline *self, ElectorSimulation *simulation)
 
   if (source != NULL && g_set_weak_pointer (&self->source, source))
     self->told = time;
-  if (source == NULL || time != self->told)
+  if (source == NULL || time != self->told || elector_simulation_is_stepping (simulation))
     {
       self->told = ELECTOR_NEVER;
       return FALSE;
@@ -74,6 +74,14 @@ set_caption (ElectorHeadline *self, const ElectorHeader *header, const char *tex
   g_autofree char *caption = self->title != NULL ? g_strjoin (" · ", header->headline, text, NULL) : g_strdup (text);
 
   gtk_label_set_label (self->sentence, caption != NULL ? caption : "\302\240");
+}
+
+static void
+tell_event (ElectorHeadline *self, const ElectorHeader *header, ElectorSimulation *simulation)
+{
+  g_autofree char *caption = elector_simulation_format_event (simulation);
+
+  set_caption (self, header, caption);
 }
 
 /* An exception in the program replaces the caption. Returns FALSE if no node is stopped by one. */
@@ -196,6 +204,7 @@ elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
   const ElectorOutlook *outlook = looks_ahead ? elector_simulation_get_outlook (simulation) : NULL;
   gboolean is_summary = tell_sum (self, simulation);
   gboolean is_at_point = elector_simulation_is_at_point (simulation);
+  gboolean is_stepping = elector_simulation_is_stepping (simulation);
   g_auto (ElectorHeader) header = { 0 };
 
   elector_header_init (&header, state, outlook, looks_ahead || !has_status);
@@ -219,6 +228,8 @@ elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
     tell_algorithm (self, &header, simulation);
   else if (is_at_point)
     set_caption (self, &header, elector_scenario_get_point_text (elector_simulation_get_scenario (simulation)));
+  else if (is_stepping)
+    tell_event (self, &header, simulation);
   else if (!tell_error (self, simulation))
     set_caption (self, &header, beat != NULL ? elector_beat_get_sentence (beat, state->config) : NULL);
 }
@@ -266,6 +277,14 @@ elector_headline_set_status (ElectorHeadline *self, ElectorStatusMode mode)
   self->mode = mode;
   elector_status_view_set_mode (self->status, mode);
   elector_view_update (self);
+}
+
+/* Whether the page has a button that heals the network. The status then does not offer a second one. */
+void
+elector_headline_set_heal_nearby (ElectorHeadline *self, gboolean has_heal_nearby)
+{
+  elector_status_view_set_heal_nearby (self->status, has_heal_nearby);
+  elector_view_queue_update (self);
 }
 
 /* Offers a button that hides the side panel if that is shown, and otherwise shows it. */

@@ -15,3 +15,4 @@ void elector_headline_set_panel_button (ElectorHeadline *self, gboolean offered,
 void elector_headline_set_silent (ElectorHeadline *self, gboolean silent);
 void elector_headline_set_title (ElectorHeadline *self, const char *title);
 void elector_headline_set_caption_shown (ElectorHeadline *self, gboolean is_shown);
+void elector_headline_set_heal_nearby (ElectorHeadline *self, gboolean has_heal_nearby);

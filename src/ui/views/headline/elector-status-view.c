@@ -18,6 +18,8 @@ struct _ElectorStatusView
   ElectorView parent_instance;
 
   ElectorStatusMode mode;
+  gboolean has_heal_nearby; /* The page has a button that heals the network. */
+  gboolean is_wordless;     /* see adds_nothing() */
   ElectorTime incident_time;
   guint patience;       /* the timeout that runs while an outlook is being made */
   gboolean has_run_out; /* The outlook takes long. */
@@ -91,18 +93,26 @@ resized_cb (GtkWidget *slot)
   gtk_widget_add_tick_callback (gtk_widget_get_parent (slot), relabel_cb, NULL, NULL);
 }
 
+static gboolean
+only_heals (const ElectorOutlook *outlook)
+{
+  return outlook->remedy->len == 1 && g_array_index (outlook->remedy, ElectorFault, 0).kind == ELECTOR_FAULT_HEAL;
+}
+
 static void
 show_buttons (ElectorStatusView *self, const ElectorHeader *header, const ElectorOutlook *outlook,
               const ElectorConfig *config)
 {
   gboolean offers = self->mode == ELECTOR_STATUS_REMEDIES;
-  g_autofree char *remedy = offers && outlook != NULL ? elector_outlook_format_remedy (outlook, config) : NULL;
+  gboolean offers_remedy = offers && outlook != NULL && !(self->has_heal_nearby && only_heals (outlook));
+  ElectorTime now = elector_simulation_get_time (elector_view_get_simulation (self));
+  g_autofree char *remedy = offers_remedy ? elector_outlook_format_remedy (outlook, config) : NULL;
   g_autofree char *option =
       offers && outlook != NULL ? elector_outlook_format_settings (outlook, config, ELECTOR_SETTINGS_COMMAND) : NULL;
   g_autofree char *incident = NULL;
   gboolean changed = FALSE;
 
-  if (offers && header->incident != ELECTOR_NEVER)
+  if (offers && header->incident != ELECTOR_NEVER && header->incident != now)
     {
       g_autofree char *time = elector_config_format_seconds (config, header->incident);
 
@@ -135,7 +145,7 @@ patience_cb (gpointer user_data)
 
   self->patience = 0;
   self->has_run_out = TRUE;
-  if (*gtk_label_get_label (self->words) == '\0')
+  if (*gtk_label_get_label (self->words) == '\0' && !self->is_wordless)
     gtk_label_set_label (self->words, _ ("Looking ahead…"));
 }
 
@@ -145,10 +155,23 @@ elector_status_mode_looks_ahead (ElectorStatusMode mode, ElectorSimulation *simu
   return mode < ELECTOR_STATUS_VIOLATIONS && elector_run_has_outlook (elector_simulation_get_run (simulation));
 }
 
+/* Whether the caption above says all that matters. The caption of a scenario's point explains the whole state. A user
+ * who steps through the events needs the status only if something is wrong, or if it is the verdict of a search. */
+static gboolean
+adds_nothing (const ElectorHeader *header, ElectorSimulation *simulation)
+{
+  if (elector_simulation_get_verdict (simulation, NULL) != NULL)
+    return FALSE;
+  if (elector_simulation_is_at_point (simulation))
+    return TRUE;
+  return elector_simulation_is_stepping (simulation) && header->tone < ELECTOR_VERDICT_BROKEN;
+}
+
 void
 elector_status_view_show (ElectorStatusView *self, const ElectorHeader *header, const ElectorOutlook *outlook)
 {
   const ElectorConfig *config = elector_simulation_get_state (elector_view_get_simulation (self))->config;
+  const char *words = header->status;
 
   if (outlook != NULL || !elector_status_mode_looks_ahead (self->mode, elector_view_get_simulation (self)))
     {
@@ -157,9 +180,13 @@ elector_status_view_show (ElectorStatusView *self, const ElectorHeader *header, 
     }
   else if (self->patience == 0 && !self->has_run_out)
     self->patience = g_timeout_add_once (PATIENCE_MSEC, patience_cb, self);
-  gtk_label_set_label (self->words,
-                       *header->status == '\0' && self->has_run_out ? _ ("Looking ahead…") : header->status);
-  elector_css_class_set (self, "empty", *header->status == '\0');
+  self->is_wordless = adds_nothing (header, elector_view_get_simulation (self));
+  if (self->is_wordless)
+    words = "";
+  else if (*words == '\0' && self->has_run_out)
+    words = _ ("Looking ahead…");
+  gtk_label_set_label (self->words, words);
+  elector_css_class_set (self, "empty", self->is_wordless || *header->status == '\0');
   show_buttons (self, header, outlook, config);
   if (outlook != NULL && !outlook->is_preliminary && self->mode == ELECTOR_STATUS_REMEDIES
       && gtk_widget_get_mapped (GTK_WIDGET (self)))
@@ -246,4 +273,10 @@ elector_status_view_set_mode (ElectorStatusView *self, ElectorStatusMode mode)
 {
   self->mode = mode;
   gtk_widget_set_visible (self->buttons, mode == ELECTOR_STATUS_REMEDIES);
+}
+
+void
+elector_status_view_set_heal_nearby (ElectorStatusView *self, gboolean has_heal_nearby)
+{
+  self->has_heal_nearby = has_heal_nearby;
 }

@@ -25,3 +25,4 @@ void elector_status_view_set_mode (ElectorStatusView *self, ElectorStatusMode mo
 
 /* outlook is the one that header was made from, or NULL. */
 void elector_status_view_show (ElectorStatusView *self, const ElectorHeader *header, const ElectorOutlook *outlook);
+void elector_status_view_set_heal_nearby (ElectorStatusView *self, gboolean has_heal_nearby);

@@ -74,7 +74,8 @@ struct _ElectorStage
   gboolean is_tabbing; /* Tab is moving the focus */
   const ElectorFocus *step_focus; /* borrowed, or NULL */
   ElectorFocus beat_focus;
-  ElectorNodeId actor; /* the node whose code is shown, or 0 */
+  ElectorFocus event_focus; /* of the event that the user has stepped to, if it has is_event */
+  ElectorNodeId actor;      /* the node whose code is shown, or 0 */
 
   ElectorStageScene scene; /* n_nodes is 0 before the first layout */
   GtkWidget *first;        /* the first of those beside each other, maybe this one; NULL: it is alone */
@@ -409,7 +410,17 @@ get_evidence (ElectorStage *self)
   return self->step_focus != NULL ? self->step_focus->evidence : NULL;
 }
 
-/* The focus of the lesson's step; or that of the current key event, if messages are sent in it; or NULL. */
+static void
+update_event_focus (ElectorStage *self)
+{
+  self->event_focus.is_event = FALSE;
+  if (!shows_step (self) && elector_simulation_is_stepping (self->simulation))
+    elector_focus_set_event (&self->event_focus, elector_simulation_get_trace (self->simulation),
+                             elector_simulation_get_event (self->simulation));
+}
+
+/* The focus of the lesson's step; or that of the event that the user has stepped to; or that of the current key event,
+ * if messages are sent in it; or NULL. */
 static const ElectorFocus *
 get_focus (ElectorStage *self)
 {
@@ -417,6 +428,8 @@ get_focus (ElectorStage *self)
 
   if (shows_step (self))
     return self->step_focus;
+  if (self->event_focus.is_event)
+    return &self->event_focus;
   beat = elector_simulation_get_beat (self->simulation);
   if (beat == NULL || beat->messages == NULL
       || !elector_beat_is_told (beat, elector_simulation_get_time (self->simulation)))
@@ -506,6 +519,7 @@ static void
 narrate (ElectorStage *self)
 {
   g_autofree char *events = elector_narrator_follow (&self->narrator, self->simulation);
+  gboolean prompts = waits (self) && !self->event_focus.is_event;
   g_autoptr (GString) text = NULL;
 
   if (events == NULL || self->narration == ELECTOR_NARRATION_NEVER || !gtk_widget_get_mapped (GTK_WIDGET (self))
@@ -513,9 +527,9 @@ narrate (ElectorStage *self)
     return;
   text = begin_speech (self);
   elector_speech_append (text, events);
-  if (waits (self) && self->first == NULL && !elector_simulation_has_next_beat (self->simulation))
+  if (prompts && self->first == NULL && !elector_simulation_has_next_beat (self->simulation))
     elector_speech_append (text, _("No further key event follows soon."));
-  else if (waits (self) && !elector_simulation_get_playing (self->simulation) && self->n_prompts++ < MAX_PROMPTS)
+  else if (prompts && !elector_simulation_get_playing (self->simulation) && self->n_prompts++ < MAX_PROMPTS)
     elector_speech_append (text, _("Space continues."));
   elector_speech_say (self, text->str);
 }
@@ -631,6 +645,7 @@ elector_stage_update (ElectorView *view, ElectorSimulation *simulation)
 
   if (!elector_stage_scene_is_for (&self->scene, elector_simulation_get_state (simulation)->config))
     gtk_widget_queue_allocate (GTK_WIDGET (self));
+  update_event_focus (self);
   update_groups (self);
   update_faults (self);
   update_actions (self);
@@ -674,6 +689,7 @@ items_changed_cb (ElectorStage *self, guint position, guint removed, guint added
       elector_node_disc_set_selected (g_ptr_array_index (self->views, i), FALSE);
     }
   g_clear_pointer (&self->groups, g_free);
+  self->event_focus.is_event = FALSE;
   elector_stage_pointer_set_simulation (&self->pointer, self->simulation);
   elector_view_queue_update (self);
   gtk_widget_queue_allocate (GTK_WIDGET (self));
@@ -976,14 +992,15 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
   gboolean ready = state != NULL && state->config->n_nodes == self->scene.n_nodes;
   ElectorTime time = ready ? elector_simulation_get_time (self->simulation) : 0;
   ElectorPen *pen = elector_view_get_pen (self, snapshot);
+  ElectorNodeId actor = self->event_focus.is_event ? self->event_focus.actor : self->actor;
 
   if (ready)
     {
       append_links (self, snapshot, state, &pen->palette);
       elector_stage_pointer_snapshot_ground (&self->pointer, pen);
       elector_focus_paint_halos (self->step_focus, pen, &self->scene);
-      if (self->actor != ELECTOR_NO_NODE && self->actor <= self->scene.n_nodes)
-        elector_focus_paint_halo (pen, &self->scene, self->actor, ELECTOR_COLOR_SLATE);
+      if (actor != ELECTOR_NO_NODE && actor <= self->scene.n_nodes)
+        elector_focus_paint_halo (pen, &self->scene, actor, ELECTOR_COLOR_SLATE);
       elector_stage_paint_timers (pen, &self->scene, state, self->step_focus, time);
       paint_messages (self, pen, state);
       if (get_evidence (self) != NULL)
@@ -1331,7 +1348,14 @@ elector_stage_extend_to (ElectorStage *self, GtkWidget *ancestor)
   elector_stage_pointer_add_drag (&self->pointer, ancestor);
 }
 
-/* Marks the node whose code is shown; 0 marks none. */
+/* Returns the focus of the event that the user has stepped to, or NULL. */
+const ElectorFocus *
+elector_stage_get_event_focus (ElectorStage *self)
+{
+  return self->event_focus.is_event ? &self->event_focus : NULL;
+}
+
+/* Marks the node whose code is shown; 0 marks none. While the user steps, the stage marks the acting node by itself. */
 void
 elector_stage_set_actor (ElectorStage *self, guint node)
 {

@@ -48,4 +48,5 @@ guint elector_stage_get_current (ElectorStage *self);
 const ElectorStageScene *elector_stage_get_scene (ElectorStage *self);
 void elector_stage_extend_to (ElectorStage *self, GtkWidget *ancestor);
 gboolean elector_stage_find_write (ElectorStage *self, double x, double y, ElectorWriteChange *write);
+const ElectorFocus *elector_stage_get_event_focus (ElectorStage *self);
 void elector_stage_set_actor (ElectorStage *self, guint node);
