@@ -47,9 +47,6 @@ G_STATIC_ASSERT (MAX_PLACES <= ELECTOR_TALLY_N_ORDERED && ELECTOR_STAGE_MAX_LABE
 #define CLIENT_PADDING 8.0
 #define CLIENT_TURNS 10
 
-/* What began an event may also stand inside the ring, so its turns go all the way around. */
-#define TRIGGER_TURNS 15
-
 /* Where the arrow of a lost message ends at the latest. */
 #define ARROW_LOST_SHARE 0.86
 
@@ -690,6 +687,7 @@ paint_event_arrow (ElectorPen *pen, const ElectorSign *message, const ElectorSeg
 
   head.size = MAX (head.size, MIN (5 * width, round (length / 2)));
   head.reach = head.size + 1;
+  head.hollow = FALSE;
   if (has_head)
     shaft.end = elector_segment_get_point (way, MAX (1 - 0.8 * head.size / length, 0));
   elector_pen_arrow (pen, message, &shaft, width, 1, FALSE);
@@ -779,7 +777,7 @@ paint_client (ElectorPen *pen, const ElectorStageScene *scene, const ElectorSign
  * one. Returns the diagonal of the box, which is empty if there is no room. */
 static ElectorSegment
 paint_trigger (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state, const char *text,
-               const ElectorSign *message, ElectorNodeId node, int n_turns)
+               const ElectorSign *message, ElectorNodeId node)
 {
   const ElectorInk ink = elector_pen_scale_ink (pen, &strong, scene->label_scale);
   ElectorPoint place = elector_stage_scene_get_node (scene, node), size;
@@ -788,7 +786,7 @@ paint_trigger (ElectorPen *pen, const ElectorStageScene *scene, const ElectorSta
 
   size.x = ceil (elector_pen_measure (pen, text, &ink, &size.y)) + 2 * CLIENT_PADDING;
   size.y = ceil (size.y) + CLIENT_PADDING;
-  for (int i = 1; i < 2 * n_turns; i++)
+  for (int i = 1; i < 2 * CLIENT_TURNS; i++)
     {
       double angle = outward + (i % 2 == 0 ? 1 : -1) * floor (i / 2.0) * G_PI * 0.7 / CLIENT_TURNS;
       double dx = cos (angle), dy = sin (angle);
@@ -826,7 +824,7 @@ paint_clients (ElectorPen *pen, const ElectorStageScene *scene, const ElectorSta
         && !elector_node_set_has (&done, tag->flight->from))
       {
         elector_node_set_add (&done, tag->flight->from);
-        paint_trigger (pen, scene, state, _("Client"), &tag->sign, tag->flight->from, CLIENT_TURNS);
+        paint_trigger (pen, scene, state, _("Client"), &tag->sign, tag->flight->from);
       }
 }
 
@@ -879,7 +877,7 @@ elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *scene, c
   /* Routine messages are painted first where they could hide a value. */
   guint n_passes = n <= ELECTOR_STAGE_MAX_LETTERS && elector_protocol_has_message_values (state->config->protocol) ? 2 : 1;
   ElectorStageTag tags[ELECTOR_STAGE_MAX_TAGS + ELECTOR_FOCUS_MAX_ARROWS];
-  ElectorSegment notes;
+  ElectorSegment notes = { 0 };
 
   while (n / stride > ELECTOR_STAGE_MAX_DOTS)
     stride *= 2;
@@ -914,8 +912,8 @@ elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *scene, c
     paint_clients (pen, scene, state, tags, n_tags);
   if (focus != NULL && focus->trigger[0] != '\0')
     notes = paint_trigger (pen, scene, state, focus->trigger, &(ElectorSign) { .color = ELECTOR_COLOR_SLATE, .size = size },
-                           focus->actor, TRIGGER_TURNS);
-  else
+                           focus->actor);
+  if (notes.end.x <= notes.start.x)
     notes = elector_focus_paint_notes (focus, pen, scene, state);
   elector_stage_tags_place (tags, n_tags, pen, scene, state, focus, &notes);
   elector_stage_tags_paint (tags, n_tags, pen, is_step (focus) && !focus->is_event && focus->n_messages > 0);

@@ -571,8 +571,9 @@ elector_focus_follow_messages (ElectorFocus *self, ElectorTrace *trace, const El
 
 /* Lists a message by its number, because its node may have sent one like it in another event at the same time. */
 static void
-add_sent (ElectorFocus *self, const ElectorStateFlight *flight)
+add_sent (ElectorFocus *self, const ElectorProtocol *protocol, const ElectorStateFlight *flight)
 {
+  self->shows_votes |= elector_protocol_is_vote (protocol, flight->type);
   for (ElectorFocusMessages *it = self->messages; it < self->messages + self->n_messages; it++)
     if (it->type == flight->type && it->from == flight->from)
       {
@@ -584,18 +585,23 @@ add_sent (ElectorFocus *self, const ElectorStateFlight *flight)
         (ElectorFocusMessages) { flight->type, flight->from, ELECTOR_NO_NODE, flight->number, flight->number };
 }
 
-/* Returns what began an event if no message did, or NULL. A recording has timers only in place of the lines of logs. */
-static char *
-format_trigger (const ElectorRecord *head, const ElectorConfig *config)
+/* Names what began an event if no message did. A recording has timers only in place of the lines of logs. */
+static void
+set_trigger (ElectorFocus *self, const ElectorRecord *head, const ElectorConfig *config)
 {
   gboolean is_timer = head->kind == ELECTOR_RECORD_TIMER || head->kind == ELECTOR_RECORD_FIRE;
+  g_autofree char *text = NULL;
 
-  if (is_timer && config->start == 0)
-    /* Translators: stands beside a node; %s is the name of a timer, like "election" */
-    return g_strdup_printf (_ ("%s timer expired"), elector_protocol_get_timer_name (config->protocol, head->detail));
   if (head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_READ)
-    return g_strdup (_ ("Client"));
-  return NULL;
+    g_strlcpy (self->trigger, _ ("Client"), sizeof self->trigger);
+  if (!is_timer || config->start != 0)
+    return;
+  /* Translators: stands beside a node; %s is the name of a timer, like "election" */
+  text = g_strdup_printf (_ ("%s timer expired"), elector_protocol_get_timer_name (config->protocol, head->detail));
+  g_strlcpy (self->trigger, strlen (text) < sizeof self->trigger ? text : _ ("timer expired"), sizeof self->trigger);
+
+  /* A small stage has no room beside the node, and shows this note instead. */
+  g_strlcpy (self->notes[self->n_notes++].text, self->trigger, sizeof self->notes[0].text);
 }
 
 /* Makes it the focus of the one event that begins at a position. This folds the trace from the last checkpoint on, so
@@ -606,22 +612,18 @@ elector_focus_set_event (ElectorFocus *self, ElectorTrace *trace, guint event)
   const ElectorConfig *config = elector_trace_get_config (trace);
   const ElectorRecord *head = elector_trace_get_record (trace, event);
   guint end = elector_trace_find_event_end (trace, event);
-  g_autofree char *trigger = format_trigger (head, config);
   guint position = G_MAXUINT;
   ElectorState state = { 0 };
 
   *self = (ElectorFocus) { .is_step = TRUE, .is_event = TRUE, .actor = elector_record_get_actor (head) };
   if (self->actor != ELECTOR_NO_NODE)
     elector_focus_emphasize (self, self->actor);
-  if (trigger != NULL)
-    g_strlcpy (self->trigger, strlen (trigger) < sizeof self->trigger ? trigger : _ ("timer expired"),
-               sizeof self->trigger);
+  set_trigger (self, head, config);
   if (head->kind == ELECTOR_RECORD_DELIVER || head->kind == ELECTOR_RECORD_DROP)
     {
       self->arrows[0] = read_arrow (trace, event, &state, &position);
       self->n_arrows = self->arrows[0].flight.from != ELECTOR_NO_NODE;
-      self->shows_votes =
-          elector_protocol_is_vote (config->protocol, head->detail) && config->n_nodes <= ELECTOR_STATE_N_VOTERS;
+      self->shows_votes = elector_protocol_is_vote (config->protocol, head->detail);
       elector_focus_name (self, head->peer);
     }
   elector_trace_seek (trace, &state, &position, end, elector_trace_get_record (trace, end - 1)->time);
@@ -631,11 +633,8 @@ elector_focus_set_event (ElectorFocus *self, ElectorTrace *trace, guint event)
 
       if ((record->kind == ELECTOR_RECORD_SEND || record->kind == ELECTOR_RECORD_DUPLICATE)
           && record->a < state.n_flights)
-        add_sent (self, &state.flights[record->a]);
+        add_sent (self, config->protocol, &state.flights[record->a]);
     }
-  find_reasons (self, trace, &state, end, head->time);
-  /* The caption names the arrow's message and gives the reason of a refusal that it sends. */
-  self->n_refusals = 0;
   elector_state_clear (&state);
 }
 

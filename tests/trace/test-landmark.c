@@ -278,7 +278,7 @@ test_missing (void)
       ElectorLandmark landmark = { .kind = (ElectorLandmarkKind) kind };
       g_autofree char *text = elector_landmark_format_missing (&landmark, config, 4210 * ELECTOR_MSEC);
 
-      g_assert_nonnull (strstr (text, "4.210 s"));
+      g_assert_cmpint (strstr (text, "4.210 s") != NULL, ==, kind != ELECTOR_LANDMARK_BEAT);
     }
 }
 

@@ -68,13 +68,16 @@ concerns (const ElectorRecord *record, ElectorNodeId node)
   return node == ELECTOR_NO_NODE || record->node == node || (pair && record->peer == node);
 }
 
-/* That the rows are exactly those of the trace up to the cursor that pass this filter, newest first. */
+/* That the rows are exactly those of the trace up to the cursor that pass this filter, newest first. The event
+ * that the user has chosen has a row even if it is routine. */
 static void
 assert_rows (Fixture *self, gboolean routine, ElectorNodeId node, const char *text)
 {
   ElectorTrace *trace = elector_simulation_get_trace (self->simulation);
   const ElectorConfig *config = elector_trace_get_config (trace);
   GListModel *rows = get_rows (self);
+  guint marked = elector_simulation_is_stepping (self->simulation) ? elector_simulation_get_event (self->simulation)
+                                                                   : ELECTOR_NO_RECORD;
   guint n_rows = 0;
 
   for (guint i = elector_simulation_get_position (self->simulation); i > 0; i--)
@@ -84,7 +87,7 @@ assert_rows (Fixture *self, gboolean routine, ElectorNodeId node, const char *te
       g_autofree char *shown = NULL;
       g_autoptr (ElectorTraceItem) item = NULL;
 
-      if ((!routine && !elector_record_is_notable (record, config->protocol)) || !concerns (record, node)
+      if ((!routine && i - 1 != marked && !elector_record_is_notable (record, config->protocol)) || !concerns (record, node)
           || strstr (sentence, text) == NULL)
         continue;
       item = g_list_model_get_item (rows, n_rows++);

@@ -2,6 +2,7 @@
 
 /* The diagnosis of cluster logs, in the window. */
 
+#include "trace/event-text.h"
 #include "ui/window/elector-window.h"
 #include "ui/pages/logs/chart-paint.h"
 #include "ui/pages/logs/elector-leadership-chart.h"
@@ -10,6 +11,7 @@
 #include "ui/pages/logs/elector-report-view.h"
 #include "ui/pages/logs/elector-topic-view.h"
 #include "ui/views/setup/elector-setup-panel.h"
+#include "ui/views/stage/elector-stage.h"
 #include "ui-fixture.h"
 
 #include <adwaita.h>
@@ -414,6 +416,35 @@ test_recorded (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* A step through a recording has its caption, but neither a count nor an invented timer. */
+static void
+test_steps (void)
+{
+  ElectorWindow *window = play_incident ();
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+  ElectorTrace *trace = elector_simulation_get_trace (simulation);
+  GtkWidget *page = elector_window_get_page (window);
+  GtkLabel *caption = ui_fixture_get_child (ui_fixture_get_child (page, "headline"), "sentence");
+
+  elector_simulation_seek_time (simulation, -1);
+  while (elector_simulation_get_position (simulation) < elector_trace_get_length (trace))
+    {
+      const ElectorRecord *head = elector_trace_get_record (trace, elector_simulation_get_position (simulation));
+      g_autofree char *expected = elector_event_format_caption (trace, elector_simulation_get_position (simulation));
+      const ElectorFocus *focus;
+
+      ui_fixture_act (window, "win.step-forward");
+      ui_fixture_wait_frame (GTK_WIDGET (window));
+      focus = elector_stage_get_event_focus (ui_fixture_get_child (page, "stage"));
+      g_assert_cmpstr (gtk_label_get_text (caption), ==, expected);
+      g_assert_cmpuint (focus->n_arrows, ==, head->kind == ELECTOR_RECORD_DELIVER ? 1 : 0);
+      g_assert_cmpstr (focus->trigger, ==, "");
+      g_assert_null (strstr (gtk_label_get_text (caption), "timer"));
+      g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (ui_fixture_get_child (page, "controls"), "count")));
+    }
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* A recording has no settings to change. */
 static void
 test_no_setup (void)
@@ -445,6 +476,7 @@ main (int argc, char **argv)
   g_test_add_func ("/logs/examples", test_examples);
   g_test_add_func ("/logs/failed-replay", test_failed_replay);
   g_test_add_func ("/logs/recorded", test_recorded);
+  g_test_add_func ("/logs/steps", test_steps);
   g_test_add_func ("/logs/no-setup", test_no_setup);
   return g_test_run ();
 }
