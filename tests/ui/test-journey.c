@@ -351,9 +351,9 @@ test_undo_into_a_visit (void)
   click_node (1);
   type_code ("numbersign a Escape");
   act ("key ctrl+Home");
-  act ("key --repeat 19 --delay 1 Down");
+  act ("key --repeat 20 --delay 1 Down");
   click_text ("Try Without This Line");
-  wait_for ("Without line 20, two nodes lead");
+  wait_for ("Without line 21, two nodes lead");
   click_text ("Show It");
   click (ui_fixture_get_child (window, "back"));
   type_code ("numbersign b");

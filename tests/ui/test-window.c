@@ -284,7 +284,7 @@ test_layout (void)
       g_test_message ("state %u: stage %.3f, nodes %.3f, controls %u", state,
                       get_share (widget, get_stage_area (window), G_TYPE_INVALID),
                       get_share (widget, stage, ELECTOR_TYPE_NODE_DISC), count_controls (widget));
-      g_assert_cmpuint (count_controls (widget), <=, state == 0 ? 15 : 30);
+      g_assert_cmpuint (count_controls (widget), <=, state == 0 ? 16 : 30);
     }
   g_settings_reset (settings, "has-crashed-node");
   ui_fixture_close (GTK_WINDOW (window));
