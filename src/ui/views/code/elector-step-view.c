@@ -273,7 +273,7 @@ elector_step_view_show (ElectorStepView *self, ElectorStepOutline *outline, cons
       outline, self->n_columns, (guint) MAX (room / line_height, 0),
       content->wanted_line >= 0 ? elector_step_outline_find_line (outline, (guint) content->wanted_line) : -1);
   fill (self);
-  gtk_widget_set_opacity (self->hint, self->indices->len > 0 ? 1 : 0);
+  gtk_label_set_text (GTK_LABEL (self->hint), self->indices->len > 0 ? _ ("Click a line to explain it.") : "");
   if (old != outline)
     gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->scrolled), 0);
   queue_reveal (self);
