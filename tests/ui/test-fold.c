@@ -95,11 +95,36 @@ test_other_content (Fixture *self, gconstpointer unused)
   g_assert_cmpuint (need (self, FITTING, 1), ==, TOP_LEVEL);
 }
 
+/* Each fold learns only from its child's allocation that its level is too wide, so together they need more passes of
+ * layout than GDK makes in one frame. GDK would warn, and the window would stop drawing. */
+static void
+test_nested (void)
+{
+  Fixture folds[3] = { 0 };
+  GtkWidget *child = adw_bin_new ();
+  GtkWidget *window = NULL;
+
+  for (gsize i = 0; i < G_N_ELEMENTS (folds); i++)
+    {
+      folds[i] = (Fixture) { .fold = g_object_new (ELECTOR_TYPE_FOLD, "child", child, NULL), .width = TOO_WIDE };
+      elector_fold_set_breaks (folds[i].fold, TOP_LEVEL, (const int[]) { 400, 600 });
+      g_signal_connect_swapped (folds[i].fold, "notify::level", G_CALLBACK (level_cb), &folds[i]);
+      child = g_object_new (ADW_TYPE_BIN, "child", folds[i].fold, NULL);
+    }
+  window = ui_fixture_show (child, WINDOW_WIDTH, 200);
+  for (guint i = 0; i < N_FRAMES; i++)
+    ui_fixture_wait_frame (window);
+  for (gsize i = 0; i < G_N_ELEMENTS (folds); i++)
+    g_assert_cmpuint (elector_fold_get_level (folds[i].fold), ==, 0);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 int
 main (int argc, char *argv[])
 {
   ui_fixture_init (&argc, &argv);
   g_test_add ("/fold/one-wide-frame", Fixture, NULL, set_up, test_one_wide_frame, tear_down);
   g_test_add ("/fold/other-content", Fixture, NULL, set_up, test_other_content, tear_down);
+  g_test_add_func ("/fold/nested", test_nested);
   return g_test_run ();
 }

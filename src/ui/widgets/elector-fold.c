@@ -12,6 +12,10 @@
 #define RETRY_FRAME 2
 #define FINAL_FRAME 8
 
+/* GDK makes at most four passes of layout in a frame. If one more is needed, the window stops drawing. So a level
+ * changes only after one of the first passes, and otherwise in the next frame. */
+#define CHANGING_PASSES 3
+
 struct _ElectorFold
 {
   AdwBin parent_instance;
@@ -28,6 +32,8 @@ struct _ElectorFold
   gboolean settled; /* the level has been told since the breaks were set */
   gboolean pending; /* next has to be told */
   GdkFrameClock *clock; /* while realized */
+  gint64 frame;         /* in which n_passes passes of layout have ended */
+  guint n_passes;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorFold, elector_fold, ADW_TYPE_BIN)
@@ -105,11 +111,26 @@ forget_sizes (GtkWidget *widget)
     forget_sizes (child);
 }
 
+static guint
+count_passes (ElectorFold *self)
+{
+  return self->clock != NULL && gdk_frame_clock_get_frame_counter (self->clock) == self->frame ? self->n_passes : 0;
+}
+
+static gboolean
+allocate_again_cb (GtkWidget *widget, GdkFrameClock *clock, gpointer user_data)
+{
+  gtk_widget_queue_allocate (widget);
+  return G_SOURCE_REMOVE;
+}
+
 /* Where sizes are given out nothing may be rearranged. Once they are given out, it may: if it has to be done again
  * then, the clock does so before anything is drawn. */
 static void
 settle (ElectorFold *self)
 {
+  self->n_passes = count_passes (self) + 1;
+  self->frame = gdk_frame_clock_get_frame_counter (self->clock);
   if (!self->pending)
     return;
   self->pending = FALSE;
@@ -149,6 +170,11 @@ elector_fold_size_allocate (GtkWidget *widget, int width, int height, int baseli
   note_need (self, needed, width);
   self->next = find_level (self, width);
   self->pending = !self->settled || self->level != self->next;
+  if (self->pending && count_passes (self) >= CHANGING_PASSES)
+    {
+      self->pending = FALSE;
+      gtk_widget_add_tick_callback (widget, allocate_again_cb, NULL, NULL);
+    }
   if (self->pending && self->clock != NULL)
     {
       gdk_frame_clock_request_phase (self->clock, GDK_FRAME_CLOCK_PHASE_LAYOUT);
