@@ -31,9 +31,6 @@ _OPERATORS = {'Eq': '==', 'NotEq': '!=', 'Lt': '<', 'LtE': '<=', 'Gt': '>', 'GtE
 # With its values alone, "5 == 3" can still be read, but "None not in (None, 1)" cannot.
 _PLAIN_OPERATORS = ('', '==', '!=', '<', '<=', '>', '>=')
 
-# The name of an expression, and its value.
-Operand = tuple[str, str]
-
 
 class _Compound(str):
     """The text of a formula with values. It keeps its outermost operator, because it may become an operand itself."""
@@ -72,18 +69,17 @@ class Formula:
         own = self.operators[-1] if self.operators else ''
         return own in _PLAIN_OPERATORS and getattr(self.fill(values), 'operator', '') in _PLAIN_OPERATORS
 
-    def find_deciding(self, values: dict[int, str], predicates: dict[int, list[Operand]], truth: bool) -> list[Operand]:
-        """Returns the operands whose values suffice to give the formula this truth value."""
+    def find_deciding(self, values: dict[int, str], truth: bool) -> list[Formula]:
+        """Returns the named operands whose values suffice to give the formula this truth value."""
         if not self.operands:
-            is_shown = self.name and self.number in values
-            return predicates.get(self.number) or ([(self.name, values[self.number])] if is_shown else [])
+            return [self] if self.name and self.number in values else []
         operator = self.operators[-1]
         evaluated = [operand for operand in self.operands if operand.fill(values)]
         if operator == ('or' if truth else 'and'):
             evaluated = evaluated[-1:]
         if operator == 'not':
             truth = not truth
-        return [found for operand in evaluated for found in operand.find_deciding(values, predicates, truth)]
+        return [found for operand in evaluated for found in operand.find_deciding(values, truth)]
 
 
 class Statement:
@@ -101,17 +97,32 @@ class Statement:
         self.fields: list[tuple[str, Formula]] = []  # the keyword arguments, if it is a call
         self.name = ''  # of a function, or of the variable that a statement like `n += 1` changes
         self.parameters: list[str] = []
+        self.taken_names: set[str] = set()  # the variables of its function
         self.sentence = ''  # the full-sentence comment beside or above it
 
 
-def _list_variables(node: Any) -> Iterator[str]:
-    if type(node) is ast.Name or type(node) is ast.arg:
-        yield node.id if type(node) is ast.Name else node.arg
+def _walk(node: Any) -> Iterator[Any]:
+    yield node
     for field in node._fields:
         child = getattr(node, field, None)
         for item in child if type(child) is list else [child]:
             if isinstance(item, ast.AST):
-                yield from _list_variables(item)
+                yield from _walk(item)
+
+
+def _list_taken_names(function: Any) -> set[str]:
+    """Returns the names that an attribute could be mistaken for. A bare `id` would not say whose it is."""
+    taken = {'id'}
+    own: set[str] = set()
+    stored: set[str] = set()
+    for node in _walk(function):
+        if type(node) is ast.arg:
+            taken.add(node.arg)
+        elif type(node) is ast.Name and type(node.ctx) is ast.Store:
+            taken.add(node.id)
+        elif type(node) is ast.Attribute:
+            (stored if last_name(node.value) == 'disk' else own).add(node.attr)
+    return (taken | (own & stored)) - {'self'}
 
 
 class ProbePoints:
@@ -121,7 +132,7 @@ class ProbePoints:
         self._comments = Comments(index)
         self._sentences = self._comments.sentences()
         self._lines = index.text.encode().split(b'\n')
-        self._variables = {'id'}  # of the function that is being described; a bare `id` would not say whose it is
+        self._taken_names: set[str] = set()  # of the function that is being described
         for node in index.tree.body:
             self._describe(node, None)
 
@@ -165,7 +176,8 @@ class ProbePoints:
         statement = Statement(kind, reported.lineno, *self._quote(start, end), function)
         statement.sentence = self._sentences.get(str(reported.lineno), '')
         if kind == 'FunctionDef' and function is None:
-            self._variables = {'id', *_list_variables(node)}
+            self._taken_names = _list_taken_names(node)
+        statement.taken_names = self._taken_names
         if function is not None:
             reported.probe = (reported.lineno, len(self.statements))
             self.statements.append(statement)
@@ -255,7 +267,7 @@ class ProbePoints:
             return ''
         code = self._quote((node.lineno, node.col_offset), (node.end_lineno, node.end_col_offset))[0]
         short = code.removeprefix('self.').removeprefix('disk.')
-        return short if short.isidentifier() and short not in self._variables else code
+        return short if short.isidentifier() and short not in self._taken_names else code
 
     def _probe_operand(self, node: Any, hook: str) -> tuple[Any, Formula]:
         self._n_values += 1

@@ -12,7 +12,7 @@ import sys
 import node_api
 import recorder
 from instrument import LINE_HOOK
-from probe_points import OUTCOME_HOOK, REPEAT_HOOK, RESULT, RETURN_HOOK, TRUTH_HOOK, VALUE_HOOK, Operand, Statement
+from probe_points import OUTCOME_HOOK, REPEAT_HOOK, RESULT, RETURN_HOOK, TRUTH_HOOK, VALUE_HOOK, Statement
 from value_copies import copy, forget_copies, show
 
 TYPE_CHECKING = False
@@ -22,6 +22,9 @@ if TYPE_CHECKING:
 
 # Recording is slow, so it ends after so many statements, and the step is shown without values.
 STATEMENTS_MAX = 20_000
+
+# The name of an expression, and its value.
+Operand = tuple[str, str]
 
 # By the outcome of a line ("yes", "no" or "ran"), and then by expression: the different values that it has had.
 Watched = dict[str, dict[str, list[list[str]]]]
@@ -36,6 +39,12 @@ def _evaluate(expression: str, variables: dict[str, Any]) -> list[str]:
     if isinstance(value, (list, set)):
         return [show(item) for item in (value if isinstance(value, list) else sorted(value))]
     return [] if value is None else [show(value)]
+
+
+def _list_variables(code: str) -> list[str]:
+    """Returns the words of an expression, except those after a dot."""
+    spaced = ''.join(character if character.isalnum() or character in '_.' else ' ' for character in code)
+    return [word.partition('.')[0] for word in spaced.split()]
 
 
 class Effects:
@@ -63,16 +72,32 @@ class Execution:
         self.call = call
         self.count = self.n_tests = self.n_true = 0
         self.values: dict[int, str] = {}  # of its last execution, by the number of the probe
-        self.predicates: dict[int, list[Operand]] = {}  # likewise: what decided each predicate that it called
+        self.predicates: dict[int, tuple[str, list[Operand]]] = {}  # likewise: each one's result, and what decided it
         self.watched: Watched = {}
         self.calls: dict[Statement, Call] = {}
         self.own = Effects()
         self.total = Effects()  # including its calls
 
-    def find_deciding(self, truth: bool) -> list[Operand]:
-        """Returns each operand once that has decided the last execution."""
+    def _can_name_within(self, call: str, operands: list[Operand]) -> bool:
+        """The names within a predicate mislead if `self` is another object there, or if the caller uses them too."""
+        words = {word for name, _ in operands for word in _list_variables(name)}
+        is_own = call.removeprefix('self.').partition('(')[0].isidentifier() and ').' not in call
+        return bool(operands) and is_own and words.isdisjoint(self.statement.taken_names)
+
+    def _name_operands(self, truth: bool, opens_predicates: bool) -> list[Operand]:
         formula = self.statement.formula
-        return list(dict.fromkeys(formula.find_deciding(self.values, self.predicates, truth))) if formula else []
+        found: list[Operand] = []
+        for operand in formula.find_deciding(self.values, truth) if formula is not None else ():
+            result, inner = self.predicates.get(operand.number, (self.values[operand.number], []))
+            opens = opens_predicates and self._can_name_within(operand.name, inner)
+            found += inner if opens else [(operand.name, result)]
+        return list(dict.fromkeys(found))
+
+    def find_deciding(self, truth: bool) -> list[Operand]:
+        """Returns the operands that have decided the last execution. A predicate gives way to its own operands, unless
+        one name would then have two values."""
+        found = self._name_operands(truth, True)
+        return found if len(dict(found)) == len(found) else self._name_operands(truth, False)
 
     def list_effects(self) -> list[Effects]:
         """Returns all that an effect of this statement counts for."""
@@ -245,7 +270,7 @@ class Recording:
         last = last if last is not None and last.call.function.name == callee and type(value) is bool else None
         if last is not None and last.statement.kind == 'Return' and last.statement.formula is not None:
             execution.values[number] = last.statement.formula.fill(last.values)
-            execution.predicates[number] = last.find_deciding(value)
+            execution.predicates[number] = show(value), last.find_deciding(value)
         else:
             execution.values[number] = show(value)
 

@@ -29,8 +29,8 @@ TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import Any
 
-    from probe_points import Operand, Statement
-    from probe_recording import Call, Effects, Execution, Watched
+    from probe_points import Statement
+    from probe_recording import Call, Effects, Execution, Operand, Watched
 
     Fact = dict[str, Any]
 

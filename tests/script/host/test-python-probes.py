@@ -248,6 +248,29 @@ class Values(unittest.TestCase):
         self.assertEqual(shown['if not is_majority(2):'], 'count is 2, 4 / 2 is 2.0 1/1')
         self.assertEqual(shown['late = not stale and term == 2'], 'stale is False, term is 2: True')
 
+    def test_no_name_misleads(self):
+        shown = self.show('''
+            count, self.term, self.disk.term = 1, 3, 1
+            if is_many(count + 2) or count > 7: pass
+            if is_big(5) and is_big(6): pass
+            if not Box().is_full(): pass
+            if self.term > self.disk.term and count: pass
+            ''', '''
+            def is_many(count):
+                return count > 2
+            def is_big(n):
+                return n > 2
+            class Box:
+                size = 1
+                def is_full(self):
+                    return self.size > 2
+            ''')
+        self.assertEqual(shown['if is_many(count + 2) or count > 7:'], 'is_many(count + 2) is True 1/1')
+        self.assertEqual(shown['if is_big(5) and is_big(6):'], 'is_big(5) is True, is_big(6) is True 1/1')
+        self.assertEqual(shown['if not Box().is_full():'], 'Box().is_full() is False 1/1')
+        self.assertEqual(shown['if self.term > self.disk.term and count:'],
+                         'self.term is 3, self.disk.term is 1, count is 1 1/1')
+
     def test_the_named_operands_suffice(self):
         """Python evaluates the condition with every value for each variable that is not named."""
         generator = random.Random(2)
