@@ -66,7 +66,8 @@ typedef enum
   STEP (BECOME_LEADER, "become-leader", N_("becomes the leader"), .quiet = TRUE, .brief = N_("becomes the leader")) \
   STEP (COUNT, "count", N_("asks all lower nodes whether they are alive, because it needs {b} of {c} nodes")) \
   STEP (COUNT_NODE, "count-node", N_("learns that node {a} is alive"), .quiet = TRUE) \
-  STEP (MAJORITY, "majority", N_("has reached {a} of {b} nodes, which is a majority")) \
+  STEP (MAJORITY, "majority", N_("has reached {a} of {b} nodes, which is a majority"), \
+        .brief = N_("has reached {a} of {b} nodes")) \
   STEP (NO_MAJORITY, "no-majority", N_("has reached {a} of {b} nodes, which is not a majority, and does not lead")) \
   STEP (BECOME_CANDIDATE, "become-candidate", N_("starts an election"), .starts_election = TRUE) \
   STEP (ASK_HIGHER, "ask-higher", N_("asks all higher nodes whether they are alive"), .brief = "") \

@@ -89,7 +89,8 @@ typedef enum
         .brief = N_("starts an election for epoch {a}")) \
   STEP (ASK_PRE_VOTES, "ask-pre-votes", N_("requests pre-votes from all nodes after epoch {a}"), \
         .brief = N_("requests pre-votes")) \
-  STEP (NO_CHANCE, "no-chance", N_("loses the pre-vote and waits again")) \
+  STEP (NO_CHANCE, "no-chance", N_("loses the pre-vote and waits again"), \
+        .brief = N_("loses the pre-vote")) \
   STEP (OLD_CANDIDATE, "old-candidate", N_("rejects node {a}: epoch {b} is over"), \
         .brief = N_("rejects it: epoch {b} is over")) \
   STEP (HAS_FETCHED, "has-fetched", N_("rejects the pre-vote of node {a}: its own leader has answered it"), \
@@ -101,7 +102,7 @@ typedef enum
   STEP (GRANT_PRE_VOTE, "grant-pre-vote", N_("would vote for node {a}"), .brief = N_("grants its pre-vote")) \
   STEP (GRANT_VOTE, "grant-vote", N_("votes for node {a} in epoch {b}"), .brief = N_("grants its vote")) \
   STEP (LATE_VOTE, "late-vote", N_("ignores a late answer from node {a} for epoch {b}"), \
-        .brief = N_("ignores this late answer")) \
+        .brief = N_("ignores this answer")) \
   STEP (REFUSED, "refused", N_("is rejected by node {a}"), .brief = N_("is rejected")) \
   STEP (COUNT_VOTE, "count-vote", N_("receives a vote from node {a} and has {b} of {c}"), \
         .brief = N_("has {b} of {c} votes")) \

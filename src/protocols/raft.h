@@ -146,7 +146,8 @@ enum
         .brief = N_("times out waiting for a leader")) \
   STEP (LIVE_MAJORITY, "live-majority", \
         N_("has the votes of {a} of the {b} nodes that answered and leads term {c} without a majority")) \
-  STEP (NO_MAJORITY, "no-majority", N_("has only {a} of {b} votes and tries again")) \
+  STEP (NO_MAJORITY, "no-majority", N_("has only {a} of {b} votes and tries again"), \
+        .brief = N_("has only {a} of {b} votes")) \
   STEP (PRE_VOTE_LEADER, "pre-vote-leader", N_("rejects the pre-vote of node {a}: it has a leader"), \
         .brief = N_("rejects it: it has a leader")) \
   STEP (PRE_VOTE_TERM, "pre-vote-term", \
@@ -168,11 +169,12 @@ enum
         .brief = N_("rejects it: its own log is newer")) \
   STEP (GRANT_VOTE, "grant-vote", N_("votes for node {a} in term {b}"), .brief = N_("grants its vote")) \
   STEP (LATE_VOTE, "late-vote", N_("ignores a late answer from node {a} for term {b}"), \
-        .brief = N_("ignores this late answer")) \
+        .brief = N_("ignores this answer")) \
   STEP (REFUSED, "refused", N_("is rejected by node {a}, which is in term {b}"), .brief = N_("is rejected")) \
   STEP (COUNT_PRE_VOTE, "count-pre-vote", N_("receives a pre-vote from node {a} and has {b} of {c}"), \
         .brief = N_("has {b} of {c} pre-votes")) \
-  STEP (PRE_MAJORITY, "pre-majority", N_("wins the pre-vote with {a} of {b} votes and starts term {c}")) \
+  STEP (PRE_MAJORITY, "pre-majority", N_("wins the pre-vote with {a} of {b} votes and starts term {c}"), \
+        .brief = N_("wins the pre-vote")) \
   STEP (COUNT_VOTE, "count-vote", N_("receives a vote from node {a} and has {b} of {c}"), \
         .brief = N_("has {b} of {c} votes")) \
   STEP (MAJORITY, "majority", N_("has {a} of {b} votes in term {c}, which is a majority")) \
@@ -186,7 +188,7 @@ enum
   STEP (APPEND_WRITE, "append-write", N_("appends the write to its log as entry {a} in term {b}"), .quiet = TRUE, \
         .brief = N_("appends the write to its log as entry {a}")) \
   STEP (LATE_REPLY, "late-reply", N_("ignores the answer from node {a}, because it is from term {b}"), .quiet = TRUE, \
-        .brief = N_("ignores this late answer")) \
+        .brief = N_("ignores this answer")) \
   STEP (HEAR_FOLLOWER, "hear-follower", N_("learns that node {a} has {b} of {c} entries"), .quiet = TRUE) \
   STEP (QUORUM, "quorum", N_("has heard from {a} of {b} nodes and remains the leader"), .quiet = TRUE) \
   STEP (NO_QUORUM, "no-quorum", N_("has heard from only {a} of {b} nodes and steps down in term {c}")) \
@@ -238,7 +240,7 @@ enum
         .brief = N_("confirms term {b}")) \
   STEP (LATE_CONFIRMATION, "late-confirmation", \
         N_("ignores the confirmation from node {a}, because it no longer leads term {b}"), .quiet = TRUE, \
-        .brief = N_("ignores this late answer")) \
+        .brief = N_("ignores this answer")) \
   STEP (COUNT_CONFIRMATION, "count-confirmation", N_("learns that node {a} has confirmed request {b}"), .quiet = TRUE) \
   STEP (AWAIT_COMMIT, "await-commit", N_("answers no read until it has committed an entry of term {a}"), .quiet = TRUE) \
   STEP (ANSWER_READS, "answer-reads", \

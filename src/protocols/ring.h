@@ -75,7 +75,8 @@ typedef enum
         .brief = N_("starts an election")) \
   STEP (GIVE_UP, "give-up", N_("withdraws, because node {a} is higher than {b:node}"), .brief = N_("withdraws")) \
   STEP (FORWARD, "forward", N_("forwards id {a}, which is higher than {b:node}")) \
-  STEP (PASS_ON, "pass-on", N_("is not a participant and forwards id {a} unchanged")) \
+  STEP (PASS_ON, "pass-on", N_("is not a participant and forwards id {a} unchanged"), \
+        .brief = N_("forwards id {a} unchanged")) \
   STEP (FORWARD_LOWER, "forward-lower", N_("forwards id {a}, although it is lower than {b:node}")) \
   STEP (SWALLOW, "swallow", N_("discards id {a}, because it has already sent its own or a higher one"), \
         .brief = N_("discards the lower id {a}")) \

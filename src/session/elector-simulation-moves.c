@@ -39,6 +39,16 @@ seek_landmark (ElectorSimulation *self, const ElectorLandmark *landmark, guint f
   seek (self, elector_landmark_find_end (landmark, elector_run_get_trace (self->run), found) + 1, is_one_event);
 }
 
+/* Returns the position from which a step begins. That is the end of the event that is shown, which after a pause in a
+ * calm cluster may lie well before the cursor. */
+static guint
+find_step_origin (ElectorSimulation *self)
+{
+  if (self->kept_event == ELECTOR_NO_RECORD || !elector_simulation_is_stepping (self))
+    return self->state_position;
+  return elector_trace_find_event_end (elector_run_get_trace (self->run), self->kept_event);
+}
+
 static void
 elector_simulation_step_forward (ElectorPlayer *player)
 {
@@ -48,7 +58,7 @@ elector_simulation_step_forward (ElectorPlayer *player)
 
   elector_simulation_set_playing (self, FALSE);
   trace = elector_run_get_trace (self->run);
-  for (head = self->state_position; head < elector_trace_get_length (trace); head++)
+  for (head = find_step_origin (self); head < elector_trace_get_length (trace); head++)
     if (elector_record_is_head (elector_trace_get_record (trace, head)))
       {
         elector_simulation_seek (self, head + 1);
@@ -76,7 +86,7 @@ elector_simulation_step_back (ElectorPlayer *player)
   elector_simulation_set_playing (self, FALSE); /* which may show another run: a lesson goes back to its question */
   if (elector_simulation_can_step_back (self))
     elector_simulation_seek (self, elector_trace_find_event (elector_run_get_trace (self->run),
-                                                             self->state_position - 1));
+                                                             find_step_origin (self) - 1));
 }
 
 /* Puts the cursor after the first position records; pauses. Inside an event, after all of it that happened then. */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* A caption names what began the event, and then at most two actions of the node. An algorithm's labeled steps give the
- * actions: the first is its reaction, and the last is the outcome. A program has no such steps, so there the actions
- * are its most important change and what it sent. */
+ * actions: the first is its reaction, and the last is the outcome. No later action displaces a change of role or of
+ * leader. A program has no such steps, so there the actions are its most important change and what it sent. */
 
 #include "trace/event-text.h"
 
@@ -14,8 +14,9 @@
 #include "trace/history.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
-/* In characters: about one line above the stage. A longer caption gives up its first action. */
+/* In characters: about one line above the stage. A longer caption gives up one action. */
 #define MAX_LENGTH 88
 
 #define MAX_NAMED_RECEIVERS 4
@@ -27,8 +28,10 @@ typedef struct
   const ElectorRecord *head;
   guint event;
   guint end;
-  char *first; /* an action, like "answers OK"; NULL unless there are two */
-  char *last;  /* NULL if there is none */
+  char *first;                /* an action, like "answers OK"; NULL unless there are two */
+  char *last;                 /* NULL if there is none */
+  const char *change;         /* the one of them that has last changed the node's role or leader, or NULL */
+  gboolean is_first_compound; /* It has several clauses, so that "and" could not add another one clearly. */
 } Caption;
 
 /* Returns a record of the event, or NULL if it is another node's. */
@@ -49,23 +52,65 @@ find_record (const Caption *self, ElectorRecordKind kind)
   return NULL;
 }
 
-/* Takes over action, which may be NULL. */
-static void
+/* Takes over action, which may be NULL. Returns whether it has become the last one. */
+static gboolean
 add_action (Caption *self, char *action)
 {
   if (action == NULL || g_strcmp0 (action, self->first) == 0 || g_strcmp0 (action, self->last) == 0)
     {
       g_free (action);
-      return;
+      return FALSE;
     }
   if (self->first == NULL)
     self->first = self->last;
   else
     g_free (self->last);
   self->last = action;
+  return TRUE;
 }
 
 /* --- Actions from labeled steps --- */
+
+/* The effects of a step follow its record, up to the next step. */
+static gboolean
+changes_role (const Caption *self, guint step)
+{
+  for (guint i = step + 1; i < self->end; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->trace, i);
+
+      if (record->kind == ELECTOR_RECORD_STEP)
+        break;
+      if (record->kind == ELECTOR_RECORD_ROLE
+          || (record->kind == ELECTOR_RECORD_LEADER && record->peer != ELECTOR_NO_NODE))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static gboolean
+is_compound (const ElectorStep *step)
+{
+  const char *english = step->brief != NULL ? step->brief : step->reason;
+
+  return strstr (english, " and ") != NULL || strstr (english, ", ") != NULL || strstr (english, ": ") != NULL;
+}
+
+static void
+add_step (Caption *self, guint position)
+{
+  const ElectorRecord *record = elector_trace_get_record (self->trace, position);
+  gboolean is_change = changes_role (self, position);
+  gboolean would_displace_change = self->first != NULL && self->change == self->last && !is_change;
+  char *action = would_displace_change ? NULL : elector_config_format_brief (self->config, record);
+
+  if (action == NULL)
+    return;
+  if (self->last == NULL)
+    self->is_first_compound = is_compound (&self->config->protocol->steps[record->code]);
+  if (add_action (self, action) && is_change)
+    self->change = self->last;
+}
 
 static void
 add_steps (Caption *self, gboolean includes_quiet)
@@ -79,7 +124,7 @@ add_steps (Caption *self, gboolean includes_quiet)
         continue;
       step = &self->config->protocol->steps[record->code];
       if (includes_quiet || !step->quiet || step->brief != NULL)
-        add_action (self, elector_config_format_brief (self->config, record));
+        add_step (self, i);
     }
 }
 
@@ -258,6 +303,17 @@ fill_in (const Caption *self, const char *sentence)
   return elector_vocabulary_reword (self->config, elector_fill_in (sentence, append_value, self));
 }
 
+static void
+keep_one_action (Caption *self)
+{
+  if (self->change == self->first)
+    {
+      g_free (self->last);
+      self->last = g_steal_pointer (&self->first);
+    }
+  g_clear_pointer (&self->first, g_free);
+}
+
 /* Returns the sentence of the actions, or NULL if the node did nothing that the trace shows. */
 static char *
 format_actions (Caption *self)
@@ -279,10 +335,10 @@ format_actions (Caption *self)
   if (self->last == NULL)
     return NULL;
   text = fill_in (self, choose_sentence (self, names_cause));
-  if (self->first == NULL || g_utf8_strlen (text, -1) <= MAX_LENGTH)
+  if (self->first == NULL || (!self->is_first_compound && g_utf8_strlen (text, -1) <= MAX_LENGTH))
     return text;
   g_free (text);
-  g_clear_pointer (&self->first, g_free);
+  keep_one_action (self);
   return fill_in (self, choose_sentence (self, names_cause));
 }
 

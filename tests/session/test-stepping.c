@@ -207,13 +207,40 @@ play_and_pause (ElectorSimulation *simulation, ElectorTime duration, guint *read
   elector_simulation_pause_at_event (simulation);
 }
 
+/* Whatever a caption leaves out, it says that a leader has been deposed, or that a node has won. */
+static void
+test_change_of_role (void)
+{
+  static const char *const cases[][2] = {
+    { "[run]\nalgorithm=raft\nnodes=1\n", "Node 1 times out waiting for a leader and becomes the leader of term 1." },
+    { "[run]\nalgorithm=raft\nnodes=3\nseed=20\n[faults]\n1=0s campaign 3\n2=1s cut 1-3\n3=1.05s write 3\n",
+      "Node 3 receives AppendEntriesReply from node 2, moves to term 2 and ignores this answer." },
+  };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (ElectorSimulation) simulation = simulate (cases[i][0], 0);
+      gboolean is_found = FALSE;
+
+      for (guint n = 0; n < 200 && !is_found; n++)
+        {
+          g_autofree char *caption = NULL;
+
+          step (simulation);
+          caption = elector_simulation_format_event (simulation);
+          is_found = g_str_equal (caption, cases[i][1]);
+        }
+      g_assert_true (is_found);
+    }
+}
+
 static void
 test_pause (void)
 {
   g_autoptr (ElectorSimulation) simulation = simulate (CRASH, 0);
   g_autoptr (ElectorSimulation) split = simulate ("[run]\nnodes=5\nseed=1\n[faults]\n1=1s partition 1,2|3,4,5\n", 0);
   ElectorTrace *trace = elector_simulation_get_trace (simulation);
-  guint read = 0, position = 0;
+  guint read = 0;
 
   play_and_pause (simulation, 10 * ELECTOR_SEC, &read);
   g_assert_cmpint (elector_simulation_get_time (simulation), ==, 10 * ELECTOR_SEC);
@@ -221,9 +248,13 @@ test_pause (void)
   g_assert_cmpint (elector_trace_get_record (trace, read)->time, <, 3 * ELECTOR_SEC);
   g_assert_true (elector_simulation_is_stepping (simulation));
 
-  position = elector_simulation_get_position (simulation);
+  /* A step goes on from the event that is shown, and not from the time of the pause. */
   step (simulation);
-  g_assert_cmpuint (elector_simulation_get_event (simulation), ==, position);
+  g_assert_cmpuint (elector_simulation_get_event (simulation), ==, elector_trace_find_event_end (trace, read));
+  elector_simulation_seek_time (simulation, 0);
+  play_and_pause (simulation, 10 * ELECTOR_SEC, &read);
+  elector_player_step_back (ELECTOR_PLAYER (simulation));
+  g_assert_cmpuint (elector_simulation_get_event (simulation), ==, elector_trace_find_event (trace, read - 1));
 
   /* In an election, the pause shows the event at the cursor. */
   elector_simulation_seek_time (simulation, 0);
@@ -279,6 +310,7 @@ main (int argc, char **argv)
     }
   g_test_add_func ("/stepping/words", test_words);
   g_test_add_func ("/stepping/scope", test_scope);
+  g_test_add_func ("/stepping/change-of-role", test_change_of_role);
   g_test_add_func ("/stepping/pause", test_pause);
   g_test_add_func ("/stepping/speech", test_speech);
   return g_test_run ();
