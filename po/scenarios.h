@@ -4919,7 +4919,7 @@ N_("Handles TimeoutNow: the leader wants this node to take over.")
 /* Translators: busy of the listing raft_election */
 N_("Checks whether this node is a candidate or the leader. Only a follower obeys TimeoutNow.")
 /* Translators: if-late-timeout-now of the listing raft_election */
-N_("Is this node a candidate or the leader, or is the TimeoutNow from an earlier term?")
+N_("Only a follower obeys TimeoutNow, and only in the term in which it was sent.")
 /* Translators: late-timeout-now of the listing raft_election */
 N_("Ignores the TimeoutNow. A later term has begun, or this node is no longer a follower.")
 /* Translators: if-behind of the listing raft_election */
@@ -5051,13 +5051,15 @@ N_("Node {node} does not lead, so it does not answer the read itself.")
 /* Translators: if-old-read-index [yes] (keep each placeholder in braces as it is) of the listing raft_election */
 N_("Node {sender} led term {term}, but node {node} is already in term {own_term}, so it confirms "
    "nothing.")
+/* Translators: if-late-timeout-now [yes] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} is no follower in term {term}, so it ignores TimeoutNow.")
 /* Translators: if-old-candidate [no] (keep each placeholder in braces as it is) of the listing raft_election */
 N_("Node {sender} asks in node {node}’s current term, {term}.")
 /* Translators: if-already-voted [no] (keep each placeholder in braces as it is) of the listing raft_election */
-N_("Node {node} has not voted for any other node in term {term}.")
+N_("Node {node} has no record of a vote for another node in term {term}.")
 /* Translators: if-stale-log [no] (keep each placeholder in braces as it is) of the listing raft_election */
-N_("Node {node} has not voted for any other node in term {term}, and node {sender}’s log is not behind "
-   "its own, so it grants the vote.")
+N_("Node {node} has no record of a vote for another node in term {term}, and node {sender}’s log is not "
+   "behind its own, so it grants the vote.")
 /* Translators: if-late-vote [no] (keep each placeholder in braces as it is) of the listing raft_election */
 N_("Node {node} is still a candidate in term {own_term}.")
 /* Translators: if-not-granted [no] (keep each placeholder in braces as it is) of the listing raft_election */
@@ -5088,6 +5090,10 @@ N_("Entry {index} is from node {node}’s own term, {own_term}.")
 N_("Node {node} believes that it leads, so it asks a majority to confirm that before it answers.")
 /* Translators: if-old-read-index [no] (keep each placeholder in braces as it is) of the listing raft_election */
 N_("Term {term} is node {node}’s current term, so it confirms node {sender} as the leader.")
+/* Translators: if-late-timeout-now [no] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} is a follower in term {term}, so it starts an election at once.")
+/* Translators: transfer [ran] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} chooses node {target} as its successor.")
 /* Translators: def-election-timeout [ran] (keep each placeholder in braces as it is) of the listing raft_election */
 N_("Node {node} has only {votes:count} votes of {nodes:count} when its timer expires, so it tries again.")
 /* Translators: def-election-timeout [ran] (keep each placeholder in braces as it is) of the listing raft_election */

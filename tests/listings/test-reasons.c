@@ -79,11 +79,11 @@ static const Claim raft_claims[] = {
     "VOTE voted-for-other !vote=node !grants" },
   { "Node {node} has already voted for itself in term {term}, so it refuses.",
     "VOTE voted-for-other vote=node !grants" },
-  { "Node {node} has not voted for any other node in term {term}.", "VOTE !voted-for-other" },
+  { "Node {node} has no record of a vote for another node in term {term}.", "VOTE !voted-for-other" },
   { "Node {sender}’s log (last term {last-term}, length {length}) is behind node {node}’s (last term {own-last-term}, "
     "length {own-length}), so node {node} refuses.",
     "VOTE behind !grants" },
-  { "Node {node} has not voted for any other node in term {term}, and node {sender}’s log is not behind its own, so it "
+  { "Node {node} has no record of a vote for another node in term {term}, and node {sender}’s log is not behind its own, so it "
     "grants the vote.",
     "VOTE !voted-for-other !behind grants" },
   { "The reply is from term {term}, but node {node} is in term {old-term}, so it ignores the reply.",
@@ -149,6 +149,10 @@ static const Claim raft_claims[] = {
   { "Node {node} leads term {old-term}, so it appends the write as entry {new-length}.", "led new-length>own-length" },
   { "Node {sender} is the chosen successor and has the whole log, so it gets TimeoutNow.",
     "successor=sender match=own-length to-TIMEOUT-NOW" },
+  { "Node {node} chooses node {new-successor} as its successor.", "led" },
+  { "Node {node} is no follower in term {term}, so it ignores TimeoutNow.", "TIMEOUT-NOW !follows-in-term !n-sent" },
+  { "Node {node} is a follower in term {term}, so it starts an election at once.",
+    "TIMEOUT-NOW follows-in-term new-term>term" },
   { "A majority has confirmed that node {node} still leads, so it answers from entry {new-commit}.",
     "led n-confirmed>half answers" },
   { NULL },
@@ -204,6 +208,7 @@ static const Claim raft_lines[] = {
   { "self.disk.log.append(self.disk.term)", "led new-length>own-length" },
   { "if term < self.disk.term:", "READ-INDEX" },
   { "self.answer_read(read, index=index)", "READ-INDEX-REPLY answers" },
+  { "if busy or term < self.disk.term:", "TIMEOUT-NOW" },
   { "if not leads:", "to-READ-INDEX !to-APPEND" },
   { NULL },
 };
@@ -434,6 +439,9 @@ read_raft_message (Oracle *self, const ElectorRecord *head)
   set_node (self, "vote", has_voted ? node->vote : ELECTOR_NO_NODE);
   set (self, "voted-for-other", has_voted && node->vote != head->peer);
   set (self, "followed-in-term", is_true (self, "followed-sender") && is_true (self, "term=old-term"));
+  set (self, "follows-in-term",
+       is_true (self, "term>old-term")
+           || (is_true (self, "term=old-term") && node->status.role == ELECTOR_ROLE_FOLLOWER));
   set (self, "leads-term", is_true (self, "leads") && is_true (self, "term=new-term"));
 }
 
@@ -500,6 +508,7 @@ read_raft (Oracle *self, const ElectorRecord *head)
   set (self, "commit", before->commit);
   set (self, "new-commit", after->commit);
   set_node (self, "successor", (ElectorNodeId) before->values[RAFT_VALUE_SUCCESSOR]);
+  set_node (self, "new-successor", (ElectorNodeId) after->values[RAFT_VALUE_SUCCESSOR]);
   if (head->kind == ELECTOR_RECORD_DELIVER)
     read_raft_message (self, head);
   learn (self, head, knowledge);

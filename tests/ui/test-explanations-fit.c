@@ -6,6 +6,7 @@
 #include "ui-fixture.h"
 #include "ui/pages/simulate/elector-side-panel.h"
 #include "ui/views/code/code-view-private.h"
+#include "ui/views/headline/elector-headline.h"
 
 /* A failover ends here once its winner has led for so many events. */
 #define EVENTS_AFTER_WIN 14
@@ -82,6 +83,7 @@ static void
 check_failover (Fixture *self, const char *text)
 {
   g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
+  GtkWidget *headline = ui_fixture_find (ui_fixture_get_child (self->window, "simulate"), ELECTOR_TYPE_HEADLINE);
   guint n_after = 0;
 
   elector_simulation_set_scenario (self->simulation, scenario);
@@ -94,6 +96,7 @@ check_failover (Fixture *self, const char *text)
       ui_fixture_wait_until (is_settled, self);
       ui_fixture_wait_frame (self->window);
       g_assert_cmpuint (assert_all_whole (GTK_WIDGET (self->code->step_view)), >, 1);
+      assert_whole (ui_fixture_get_child (headline, "sentence"));
       check_cards (self);
       n_after += elector_simulation_get_state (self->simulation)->n_leaders;
     }

@@ -3,6 +3,7 @@
 /* While the user steps, all parts of the Simulate page show the same event. The trace is the oracle. */
 
 #include "run-fixture.h"
+#include "size.h"
 #include "ui-fixture.h"
 
 #include "core/node-text.h"
@@ -17,7 +18,7 @@
 #define CRASH "[run]\nnodes=5\nseed=1\n[faults]\n1=1s crash 5\n"
 
 /* So many events of a failover are checked, from the first election on. */
-#define N_STEPS 30
+#define N_STEPS elector_test_scale (48)
 
 typedef struct
 {
@@ -350,8 +351,7 @@ main (int argc, char **argv)
       const ElectorProtocol *protocol = elector_registry_get_protocol (i);
       g_autofree char *path = g_strconcat ("/one-story/agreement/", protocol->id, NULL);
 
-      if (protocol->script == NULL)
-        g_test_add_data_func (path, protocol, test_agreement);
+      g_test_add_data_func (path, protocol, test_agreement);
     }
   g_test_add_data_func ("/one-story/room/bully", "bully", test_room);
   g_test_add_data_func ("/one-story/room/raft", "raft", test_room);
