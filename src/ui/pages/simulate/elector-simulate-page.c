@@ -502,11 +502,12 @@ update_foot (ElectorSimulatePage *self)
     gtk_progress_bar_set_fraction (self->progress, (player->step + 1.0) / player->lesson->steps->len);
 }
 
-/* A bar that can write must not cover the writes. It covers the time bar instead, and so has one of its own. */
+/* A bar that can write must not cover the writes. It covers the time bar instead, and so has one of its own.
+ * Beside This Step, the bar has only half the width, which the buttons need. */
 static void
 update_bar_time (ElectorSimulatePage *self)
 {
-  gtk_widget_set_visible (self->bar_time, gtk_widget_get_visible (self->bar_troubles)
+  gtk_widget_set_visible (self->bar_time, gtk_widget_get_visible (self->bar_troubles) && !presents_step (self)
                                             && !gtk_widget_get_visible (GTK_WIDGET (self->timeline)));
 }
 
@@ -845,6 +846,7 @@ present_code (ElectorSimulatePage *self, gboolean shown)
   gboolean has_line = shown && !elector_code_view_can_present (elector_side_panel_get_code (self->panel));
 
   elector_side_panel_present_step (self->panel, shown && !has_line);
+  update_bar_time (self);
   update_panel (self);
   elector_view_set_simulation (self->line, has_line ? elector_view_get_simulation (self) : NULL);
   gtk_widget_set_visible (GTK_WIDGET (self->line), has_line);
