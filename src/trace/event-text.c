@@ -433,7 +433,7 @@ format_count_since (ElectorRecordKind kind, guint64 count)
     case ELECTOR_RECORD_HEAL:
       return g_strdup_printf (_ ("step %u since the heal"), n);
     default:
-      return g_strdup_printf (_ ("step %u since the last fault"), n);
+      return g_strdup_printf (_ ("step %u since the fault"), n);
     }
 }
 
