@@ -9,9 +9,6 @@
 #define GAP_WIDTH 2
 #define HANGING_INDENT "    "
 
-/* Shortening takes quadratic time, and a longer step will hardly fit anyway. */
-#define ROWS_SHORTENED_MAX 100
-
 static guint
 measure_character (const char *text)
 {
@@ -191,6 +188,14 @@ elector_step_layout_wrap (const ElectorStepOutline *outline, guint index, guint 
   return lines;
 }
 
+static guint
+count_row_lines (const ElectorStepOutline *outline, guint index, guint n_columns)
+{
+  g_autoptr (GArray) lines = elector_step_layout_wrap (outline, index, n_columns);
+
+  return lines->len;
+}
+
 /* Counting ends once it has passed limit. */
 static guint
 count_lines (const ElectorStepOutline *outline, guint n_columns, guint limit)
@@ -199,11 +204,7 @@ count_lines (const ElectorStepOutline *outline, guint n_columns, guint limit)
 
   for (guint i = 0; i < outline->rows->len && n_lines <= limit; i++)
     if (elector_step_outline_shows (outline, i))
-      {
-        g_autoptr (GArray) lines = elector_step_layout_wrap (outline, i, n_columns);
-
-        n_lines += lines->len;
-      }
+      n_lines += count_row_lines (outline, i, n_columns);
   return n_lines;
 }
 
@@ -218,16 +219,22 @@ open_path (ElectorStepOutline *outline, int index)
 static void
 shorten_rows (ElectorStepOutline *outline, guint n_columns, guint n_lines)
 {
-  for (guint i = 1; i <= outline->rows->len && count_lines (outline, n_columns, n_lines) > n_lines; i++)
+  guint n_needed = count_lines (outline, n_columns, G_MAXUINT);
+
+  for (guint i = 1; i <= outline->rows->len && n_needed > n_lines; i++)
     {
       guint index = i % outline->rows->len;
       ElectorStepRow *row = elector_step_outline_get_row (outline, index);
 
-      row->is_brief = (int) index != outline->deciding && !row->values.fails;
+      if ((int) index == outline->deciding || row->values.fails || !elector_step_outline_shows (outline, index))
+        continue;
+      n_needed -= count_row_lines (outline, index, n_columns);
+      row->is_brief = TRUE;
+      n_needed += count_row_lines (outline, index, n_columns);
     }
 
   /* If the rows have to scroll anyway, nothing is gained. */
-  if (count_lines (outline, n_columns, n_lines) > n_lines)
+  if (n_needed > n_lines)
     for (guint i = 0; i < outline->rows->len; i++)
       elector_step_outline_get_row (outline, i)->is_brief = FALSE;
 }
@@ -260,6 +267,6 @@ elector_step_layout_fit (ElectorStepOutline *outline, guint n_columns, guint n_l
       }
   outline->shows_skipped = TRUE;
   outline->shows_skipped = count_lines (outline, n_columns, n_lines) <= n_lines;
-  if (outline->rows->len <= ROWS_SHORTENED_MAX)
+  if (!outline->shows_skipped)
     shorten_rows (outline, n_columns, n_lines);
 }

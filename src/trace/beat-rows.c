@@ -76,16 +76,18 @@ find_end (GListStore *rows, ElectorTraceItem *item, ElectorTrace *trace)
   return next != NULL ? MIN (end, next->position) : end;
 }
 
-/* Returns the records of a row as an ElectorLog. Returns NULL if it has none, unless it is to get a mark. */
+/* Returns the records of a row as an ElectorLog, or NULL if it has none. With only_mark, the log stays empty except for
+ * the record that it marks. */
 GListModel *
-elector_beat_rows_open (GListStore *rows, ElectorTraceItem *item, ElectorTrace *trace, gboolean gets_mark)
+elector_beat_rows_open (GListStore *rows, ElectorTraceItem *item, ElectorTrace *trace, gboolean only_mark)
 {
   ElectorLog *log = elector_log_new ();
 
   log->trace = g_object_ref (trace);
   log->cursor = item->position;
+  log->only_mark = only_mark;
   elector_beat_rows_extend (rows, item, log, 0);
-  if (g_list_model_get_n_items (G_LIST_MODEL (log)) == 0 && !gets_mark)
+  if (g_list_model_get_n_items (G_LIST_MODEL (log)) == 0 && !only_mark)
     g_clear_object (&log);
   return (GListModel *) log;
 }
@@ -94,9 +96,8 @@ elector_beat_rows_open (GListStore *rows, ElectorTraceItem *item, ElectorTrace *
 void
 elector_beat_rows_extend (GListStore *rows, ElectorTraceItem *item, ElectorLog *log, guint position)
 {
-  guint end = MAX (find_end (rows, item, log->trace), position);
-
-  elector_log_set_cursor (log, MAX (end, item->position));
+  if (!log->only_mark)
+    elector_log_set_cursor (log, MAX (MAX (find_end (rows, item, log->trace), position), item->position));
 }
 
 /* Returns the row that an event belongs to: the newest one that has begun with or before it. Returns G_MAXUINT if there

@@ -15,6 +15,7 @@ struct _ElectorLog
   guint cursor; /* records before it have been looked at */
   guint mark;   /* see elector_log_set_mark() */
 
+  gboolean only_mark; /* It has no other row, and needs no cursor. */
   gboolean routine;
   gboolean messages_only;
   ElectorNodeId node;

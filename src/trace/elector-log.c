@@ -172,7 +172,7 @@ update_row (ElectorLog *self, guint32 position)
 {
   guint index = ELECTOR_BISECT (i, 0, self->rows->len, g_array_index (self->rows, guint32, i) < position);
   gboolean had_row = index < self->rows->len && g_array_index (self->rows, guint32, index) == position;
-  gboolean has_row = position < self->cursor && passes (self, position);
+  gboolean has_row = self->only_mark ? position == self->mark : position < self->cursor && passes (self, position);
   guint n_newer = self->rows->len - index - had_row;
 
   if (had_row && !has_row)

@@ -17,7 +17,7 @@ from value_copies import copy, forget_copies, show
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from types import FrameType
+    from types import CodeType, FrameType
     from typing import Any
 
 # Recording is slow, so it ends after so many statements, and the step is shown without values.
@@ -29,11 +29,15 @@ Operand = tuple[str, str]
 # By the outcome of a line ("yes", "no" or "ran"), and then by expression: the different values that it has had.
 Watched = dict[str, dict[str, list[list[str]]]]
 
+_compiled: dict[str, CodeType] = {}
+
 
 def _evaluate(expression: str, variables: dict[str, Any]) -> list[str]:
     """Returns the items of a list or a set, or else the one value. None has no items, and neither has an error."""
     try:
-        value = eval(expression, variables)
+        if expression not in _compiled:
+            _compiled[expression] = compile(expression, '<notes>', 'eval')
+        value = eval(_compiled[expression], variables)
     except Exception:  # A variant of the listing may lack a variable.
         return []
     if isinstance(value, (list, set)):

@@ -51,6 +51,7 @@ struct _ElectorLogView
   guint mark_row;        /* its row in the list */
   gint64 mark_frame;     /* the frame in which it was marked */
   gboolean opened_group; /* The view has opened the group, and not the user. */
+  gboolean is_opening;   /* It is doing so now. */
   gboolean untitled;
   gboolean was_playing;
   guint n_told; /* key events before the cursor, when the rows were last shown */
@@ -192,11 +193,14 @@ clear_mark (ElectorLogView *self)
   self->opened_group = FALSE;
 }
 
-/* Opens the key event at an index, and returns its row. */
+/* Opens the key event at an index, and returns its row. Unless the user has opened it before, it shows only the marked
+ * event: its other rows would push the key event out of view, and a long list is slow to change. */
 static GtkTreeListRow *
 open_group (ElectorLogView *self, guint index)
 {
   GtkTreeListRow *row = gtk_tree_list_model_get_child_row (self->tree, index);
+
+  self->is_opening = TRUE;
 
   /* GTK remembers that a row had no children, until the row is replaced. */
   if (!gtk_tree_list_row_is_expandable (row))
@@ -207,6 +211,7 @@ open_group (ElectorLogView *self, guint index)
     }
   self->opened_group |= !gtk_tree_list_row_get_expanded (row);
   gtk_tree_list_row_set_expanded (row, TRUE);
+  self->is_opening = FALSE;
   return row;
 }
 
@@ -227,10 +232,10 @@ mark_in_group (ElectorLogView *self, guint index, guint event)
 }
 
 static void
-scroll_to_mark (ElectorLogView *self)
+scroll_to_row (ElectorLogView *self, guint row)
 {
-  if (self->marked != NULL && self->mark_row < g_list_model_get_n_items (get_rows (self)))
-    gtk_widget_activate_action (GTK_WIDGET (self->list), "list.scroll-to-item", "u", self->mark_row);
+  if (self->marked != NULL && row < g_list_model_get_n_items (get_rows (self)))
+    gtk_widget_activate_action (GTK_WIDGET (self->list), "list.scroll-to-item", "u", row);
 }
 
 /* The list only estimates the height of a new row, until a frame has laid it out. */
@@ -241,7 +246,7 @@ correct_scroll_cb (GtkWidget *widget, GdkFrameClock *clock, gpointer user_data)
 
   if (gdk_frame_clock_get_frame_counter (clock) <= self->mark_frame)
     return G_SOURCE_CONTINUE;
-  scroll_to_mark (self);
+  scroll_to_row (self, self->mark_row);
   return G_SOURCE_REMOVE;
 }
 
@@ -273,7 +278,7 @@ update_mark (ElectorLogView *self, ElectorSimulation *simulation)
   if (row == G_MAXUINT)
     return FALSE;
   update_placeholder (self);
-  scroll_to_mark (self);
+  scroll_to_row (self, self->opened_group ? row - 1 : row); /* The key event should be in view too. */
   if (gtk_widget_get_mapped (GTK_WIDGET (self)))
     {
       self->mark_frame = gdk_frame_clock_get_frame_counter (gtk_widget_get_frame_clock (GTK_WIDGET (self)));
@@ -420,7 +425,7 @@ open_cb (gpointer item, gpointer user_data)
 
   if (self->trace == NULL || gtk_widget_get_visible (GTK_WIDGET (self->question)))
     return NULL;
-  return elector_beat_rows_open (self->beats, item, self->trace, item == self->group);
+  return elector_beat_rows_open (self->beats, item, self->trace, self->is_opening && item == self->group);
 }
 
 static void

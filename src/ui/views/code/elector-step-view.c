@@ -18,8 +18,9 @@
 /* The height that it asks for, in lines of code. The title, the reason and the hint take about six of them. */
 #define NATURAL_LINES 24
 
-/* The horizontal padding of a row, in pixels; see panels.css. */
+/* The horizontal padding of a row, and that of its reason, in pixels; see panels.css. */
 #define ROW_PADDING 14
+#define REASON_PADDING 4 /* vertical */
 
 #define MEASURED_COLUMNS 100
 
@@ -234,15 +235,23 @@ measure_label (GtkLabel *label, int width)
   return height;
 }
 
-/* Any row's label will do, because the rows are about to be filled again. */
+/* A layout is cheaper to measure than a label, which would also find its minimum width. */
 static int
 measure_reason (ElectorStepView *self)
 {
-  GtkWidget *list_row = ensure_list_row (self, 0);
+  const char *reason = get_reason (self, self->outline->deciding);
+  g_autoptr (PangoLayout) layout = gtk_widget_create_pango_layout (GTK_WIDGET (self->list), reason);
+  g_autoptr (PangoAttrList) attributes = pango_attr_list_new ();
+  int height = 0;
 
-  elector_label_tell (get_reason_label (list_row), get_reason (self, self->outline->deciding));
-  gtk_widget_set_margin_start (GTK_WIDGET (get_reason_label (list_row)), self->margin);
-  return measure_label (get_reason_label (list_row), self->width - ROW_PADDING);
+  if (reason == NULL)
+    return 0;
+  pango_attr_list_insert (attributes, pango_attr_weight_new (PANGO_WEIGHT_BOLD));
+  pango_layout_set_attributes (layout, attributes);
+  pango_layout_set_wrap (layout, PANGO_WRAP_WORD_CHAR);
+  pango_layout_set_width (layout, MAX (self->width - ROW_PADDING - self->margin, 1) * PANGO_SCALE);
+  pango_layout_get_pixel_size (layout, NULL, &height);
+  return height + REASON_PADDING;
 }
 
 static void
