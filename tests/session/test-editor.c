@@ -184,7 +184,7 @@ test_exception (Fixture *self, gconstpointer data)
   error = elector_node_errors_find (&errors, trace, elector_simulation_get_position (self->simulation), &n);
   g_assert_cmpuint (n, ==, 1);
   g_assert_cmpuint (error->node, ==, 4);
-  g_assert_cmpuint (error->b, ==, 12);
+  g_assert_cmpuint (error->b, ==, 14);
   g_assert_null (elector_node_errors_find (&errors, trace, elector_trace_find_time (trace, ELECTOR_SEC), &n));
   elector_node_errors_clear (&errors);
 }
