@@ -551,17 +551,12 @@ elector_listing_explain (ElectorListing *self, guint line)
   return explain_label (self, line);
 }
 
-/* Returns why a node ran a step, as a translated sentence. For a program that is the comment of the line, or NULL. config
- * gives the nodes their ids. */
-char *
-elector_listing_give_reason (ElectorListing *self, const ElectorConfig *config, const ElectorRecord *step)
+/* Returns why a node ran a step, as a translated sentence. config gives the nodes their ids. */
+static char *
+give_reason (const ElectorConfig *config, const ElectorRecord *step)
 {
-  int line = elector_listing_find_record (self, step);
-  g_autofree char *reason = NULL;
+  g_autofree char *reason = elector_config_format_reason (config, step);
 
-  if (self->source != NULL && line >= 0)
-    return g_strdup (get_comment (self, (guint) line));
-  reason = elector_config_format_reason (config, step);
   /* Translators: a node's number, and what it does and why: "Node 3 starts an election." */
   return g_strdup_printf (_("Node %u %s."), elector_config_get_id (config, step->node), reason);
 }
@@ -596,7 +591,7 @@ char *
 elector_listing_narrate (ElectorListing *self, const ElectorConfig *config, const ElectorRecord *step, gsize length)
 {
   gboolean has_reason = self->source == NULL || elector_listing_find_record (self, step) < 0;
-  g_autofree char *reason = has_reason ? elector_listing_give_reason (self, config, step) : NULL;
+  g_autofree char *reason = has_reason ? give_reason (config, step) : NULL;
 
   return append_note (self, g_string_new (reason), step, length);
 }

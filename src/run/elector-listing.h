@@ -50,7 +50,6 @@ GKeyFile *elector_listing_get_notes (ElectorListing *self); /* empty for a user'
 char *elector_listing_dup_key (ElectorListing *self, guint line); /* of the line in the notes, or NULL */
 gboolean elector_listing_has_option (ElectorListing *self, const char *ids); /* whether one of "id|id" is on */
 char *elector_listing_explain (ElectorListing *self, guint line); /* translated, never NULL; free with g_free() */
-char *elector_listing_give_reason (ElectorListing *self, const ElectorConfig *config, const ElectorRecord *step);
 char *elector_listing_narrate (ElectorListing *self, const ElectorConfig *config, const ElectorRecord *step,
                                gsize length); /* free with g_free() */
 ElectorListingChange elector_listing_get_change (ElectorListing *self, guint line, int *rule);

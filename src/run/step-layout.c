@@ -157,7 +157,7 @@ elector_step_layout_wrap (const ElectorStepOutline *outline, guint index, guint 
   g_autofree char *comment = g_strconcat (GAP "# ", row->comment, NULL);
   g_autofree char *code = g_strconcat (row->code, needs_comment ? comment : "", NULL);
   GArray *lines = g_array_new (FALSE, FALSE, sizeof (ElectorStepLine));
-  const char *reason = (int) index == outline->deciding ? elector_step_row_get_reason (row) : NULL;
+  const char *reason = elector_step_outline_get_reason (outline, (int) index);
   const char *rest = code;
   ElectorStepLine *line = NULL;
   guint last = 0;

@@ -100,6 +100,15 @@ elector_step_row_get_reason (const ElectorStepRow *self)
   return self->sentence != NULL ? self->sentence : self->operands;
 }
 
+/* Returns the reason that stands below the row with this index. It is NULL unless that row has decided. */
+static inline const char *
+elector_step_outline_get_reason (const ElectorStepOutline *self, int index)
+{
+  if (index < 0 || index != self->deciding)
+    return NULL;
+  return elector_step_row_get_reason (elector_step_outline_get_row (self, (guint) index));
+}
+
 /* Says what a line did in this event. */
 char *elector_step_row_describe (const ElectorStepRow *self);
 

@@ -9,11 +9,10 @@ from __future__ import annotations
 
 from comments import Comments
 from instrument import call_hook, is_docstring, position_of
-from source_index import SourceIndex, ast, last_name
+from source_index import SourceIndex, ast, last_name, walk
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Iterator
     from typing import Any
 
 VALUE_HOOK = '<value>'
@@ -101,21 +100,12 @@ class Statement:
         self.sentence = ''  # the full-sentence comment beside or above it
 
 
-def _walk(node: Any) -> Iterator[Any]:
-    yield node
-    for field in node._fields:
-        child = getattr(node, field, None)
-        for item in child if type(child) is list else [child]:
-            if isinstance(item, ast.AST):
-                yield from _walk(item)
-
-
 def _list_taken_names(function: Any) -> set[str]:
     """Returns the names that an attribute could be mistaken for. A bare `id` would not say whose it is."""
     taken = {'id'}
     own: set[str] = set()
     stored: set[str] = set()
-    for node in _walk(function):
+    for node in walk(function):
         if type(node) is ast.arg:
             taken.add(node.arg)
         elif type(node) is ast.Name and type(node.ctx) is ast.Store:

@@ -76,15 +76,6 @@ get_reason_label (gpointer list_row)
   return GTK_LABEL (gtk_widget_get_last_child (gtk_list_box_row_get_child (list_row)));
 }
 
-/* Returns NULL unless the row of the outline with this index has decided. */
-static const char *
-get_reason (ElectorStepView *self, int index)
-{
-  if (index < 0 || index != self->outline->deciding)
-    return NULL;
-  return elector_step_row_get_reason (elector_step_outline_get_row (self->outline, (guint) index));
-}
-
 /* --- Filling the list --- */
 
 static void
@@ -182,7 +173,7 @@ fill_row (ElectorStepView *self, guint index)
 
   g_array_append_val (self->indices, index);
   gtk_label_set_markup (get_code_label (list_row), markup);
-  elector_label_tell (get_reason_label (list_row), get_reason (self, (int) index));
+  elector_label_tell (get_reason_label (list_row), elector_step_outline_get_reason (self->outline, (int) index));
   gtk_widget_set_margin_start (GTK_WIDGET (get_reason_label (list_row)), self->margin);
   gtk_accessible_update_property (GTK_ACCESSIBLE (list_row), GTK_ACCESSIBLE_PROPERTY_LABEL, speech, -1);
   elector_css_class_set (list_row, "decides", decides);
@@ -239,7 +230,7 @@ measure_label (GtkLabel *label, int width)
 static int
 measure_reason (ElectorStepView *self)
 {
-  const char *reason = get_reason (self, self->outline->deciding);
+  const char *reason = elector_step_outline_get_reason (self->outline, self->outline->deciding);
   g_autoptr (PangoLayout) layout = gtk_widget_create_pango_layout (GTK_WIDGET (self->list), reason);
   g_autoptr (PangoAttrList) attributes = pango_attr_list_new ();
   int height = 0;
