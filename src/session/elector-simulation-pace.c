@@ -162,6 +162,20 @@ is_routine (ElectorTrace *trace, guint event)
   return TRUE;
 }
 
+/* A key event that runs no code, like a write in bully, refers to the last code that ran before it. A pause keeps the
+ * key event itself, or the next step would go back to before that event. */
+static guint
+find_kept_event (ElectorSimulation *self, const ElectorBeat *beat)
+{
+  guint position = beat->position;
+  gboolean is_event = !elector_beat_has_lasted (beat);
+  guint told = find_told_event (self);
+
+  if (is_event && position > told && position < self->state_position)
+    return elector_trace_find_event (elector_run_get_trace (self->run), position);
+  return told;
+}
+
 /* Pauses because the user wants a closer look. In a calm cluster, the key event that the user was reading stays shown.
  * The cursor does not go back to it, because a fault would then begin a branch in the past. */
 void
@@ -176,7 +190,7 @@ elector_simulation_pause_at_event (ElectorSimulation *self)
     return;
   beat = elector_simulation_get_beat (self);
   if (beat != NULL && is_routine (elector_run_get_trace (self->run), find_last_event (self)))
-    self->kept_event = find_told_event (self);
+    self->kept_event = find_kept_event (self, beat);
   /* A key event like "neither has stepped down" reports a state. No event could replace its caption. */
   self->has_chosen = self->kept_event == ELECTOR_NO_RECORD || !elector_beat_has_lasted (beat);
   g_signal_emit_by_name (self, "moved");

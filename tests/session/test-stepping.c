@@ -292,6 +292,21 @@ test_speech (void)
   g_assert_null (elector_narrator_follow (&narrator, simulation));
 }
 
+/* The write runs no code of bully. A pause must not go back to the code that ran before it. */
+static void
+test_pause_after_write (void)
+{
+  g_autoptr (ElectorSimulation) simulation = simulate (CRASH, 5 * ELECTOR_SEC);
+  guint read = 0, written = 0;
+
+  elector_simulation_intervene (simulation, &(ElectorFault) { .kind = ELECTOR_FAULT_WRITE, .node = 4 });
+  written = elector_simulation_get_event (simulation);
+  g_assert_cmpuint (elector_trace_get_record (elector_simulation_get_trace (simulation), written)->kind, ==,
+                    ELECTOR_RECORD_WRITE);
+  play_and_pause (simulation, 2 * ELECTOR_SEC, &read);
+  g_assert_cmpuint (elector_simulation_get_event (simulation), ==, written);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -312,6 +327,7 @@ main (int argc, char **argv)
   g_test_add_func ("/stepping/scope", test_scope);
   g_test_add_func ("/stepping/change-of-role", test_change_of_role);
   g_test_add_func ("/stepping/pause", test_pause);
+  g_test_add_func ("/stepping/pause-after-write", test_pause_after_write);
   g_test_add_func ("/stepping/speech", test_speech);
   return g_test_run ();
 }
