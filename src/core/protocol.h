@@ -825,6 +825,13 @@ struct _ElectorProtocol
   ElectorTolerance read_tolerance;
 };
 
+/* Whether the cluster stores the variable x, so that write n means x = n. */
+static inline gboolean
+elector_protocol_stores_x (const ElectorProtocol *self)
+{
+  return self->has_reads || self->answers_writes;
+}
+
 /* A program that answers reads or writes can report its x as this one of its values. */
 #define ELECTOR_PROGRAM_VALUE_X 1
 

@@ -455,6 +455,9 @@ fold_client (ElectorStateClient *self, const ElectorRecord *record)
     case ELECTOR_RECORD_WRITES:
       self->interval = record->a;
       return TRUE;
+    case ELECTOR_RECORD_READS:
+      self->read_interval = record->a;
+      return TRUE;
     case ELECTOR_RECORD_FENCING:
       self->fencing = record->a != 0;
       return TRUE;

@@ -87,6 +87,7 @@ typedef struct
 typedef struct
 {
   ElectorTime interval; /* how often the client writes by itself; 0: never */
+  ElectorTime read_interval; /* likewise */
   gboolean fencing;
   guint32 fence; /* the highest token or term that the resource has seen */
   guint32 asked;

@@ -3,7 +3,7 @@
 #include "scene/evidence-paint.h"
 
 #include "scene/stage-paint.h"
-#include "scene/write-strip.h"
+#include "scene/client-strip.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -177,10 +177,10 @@ paint_mark (const ElectorClaimEvidence *self, ElectorPen *pen, guint count, doub
   else if (count == ELECTOR_EVIDENCE_N_COUNTS)
     pen->box (pen, ELECTOR_COLOR_FOREGROUND, 0.1, x, y, size, size, size / 5, FALSE);
   else if (count == ELECTOR_EVIDENCE_PENDING)
-    elector_write_paint_square (pen, ELECTOR_WRITE_WAITING, (ElectorBox) { x, y, size, size });
+    elector_fate_paint_square (pen, ELECTOR_FATE_WAITING, (ElectorBox) { x, y, size, size });
   else
-    elector_write_paint_square (pen, is_lost ? ELECTOR_WRITE_LOST : ELECTOR_WRITE_ACCEPTED,
-                                (ElectorBox) { x, y, size, size });
+    elector_fate_paint_square (pen, is_lost ? ELECTOR_FATE_LOST : ELECTOR_FATE_ACCEPTED,
+                               (ElectorBox) { x, y, size, size });
 }
 
 static guint

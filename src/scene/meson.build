@@ -5,6 +5,7 @@ pangocairo_dep = dependency('pangocairo')
 scene_deps = [experiments_dep, session_dep, textbook_dep, m_dep, cairo_dep, pangocairo_dep]
 
 scene_sources = files(
+  'client-strip.c',
   'evidence-paint.c',
   'exercise-diagram.c',
   'exercise-logs.c',
@@ -40,7 +41,6 @@ scene_sources = files(
   'timeline-timers.c',
   'timeline-words.c',
   'timeout-chart.c',
-  'write-strip.c',
 )
 
 scene_lib = static_library('elector-scene', scene_sources,

@@ -5,7 +5,7 @@
 #include "base/text-template.h"
 #include "core/lease.h"
 #include "core/node-ids.h"
-#include "scene/write-strip.h"
+#include "scene/client-strip.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -443,8 +443,6 @@ format_lost (const ElectorState *state)
 {
   guint n = state->client.lost;
 
-  if (state->config->protocol->answers_writes && n == 0)
-    return g_strdup_printf (C_ ("writes", "%u sent"), state->client.asked);
   if (state->client.accepted == 0 && n == 0)
     return g_strdup (C_ ("resource", "empty"));
   if (elector_resource_is_job_queue (state->config))
@@ -452,12 +450,9 @@ format_lost (const ElectorState *state)
   return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u accepted write lost", "%u accepted writes lost", n), n);
 }
 
-/* The writes that a program answers itself take no position in a resource, and so cannot be lost there. */
 static const char *
 get_title (const ElectorConfig *config)
 {
-  if (config->protocol->answers_writes)
-    return _ ("Writes");
   return elector_resource_is_job_queue (config) ? _ ("Job queue") : _ ("Shared resource");
 }
 
@@ -532,9 +527,9 @@ elector_resource_paint (ElectorPen *pen, ElectorTrace *trace, guint position, co
   const double height = elector_resource_get_height (pen, state->config, focus);
   ElectorResourceScene resource;
 
-  if (elector_write_strip_applies (state, focus))
+  if (elector_client_strip_applies (state, focus))
     {
-      elector_write_strip_paint (pen, trace, position, state, (ElectorBox) { 0, y, width, height });
+      elector_client_strip_paint (pen, trace, position, state, (ElectorBox) { 0, y, width, height });
       return;
     }
   pen->text_scale = get_text_scale (pen, state->config, focus);
@@ -581,6 +576,6 @@ describe_band (ElectorTrace *trace, guint position, const ElectorState *state)
 char *
 elector_resource_describe (ElectorTrace *trace, guint position, const ElectorState *state, const ElectorFocus *focus)
 {
-  return elector_write_strip_applies (state, focus) ? elector_write_strip_describe (trace, position, state)
-                                                    : describe_band (trace, position, state);
+  return elector_client_strip_applies (state, focus) ? elector_client_strip_describe (trace, position, state)
+                                                     : describe_band (trace, position, state);
 }

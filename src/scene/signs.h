@@ -30,6 +30,14 @@ typedef enum
 /* Pictures write term 2 as "t2" and the client's write 2 as "w2". An index or an id has no prefix. */
 #define ELECTOR_TERM_PREFIX "t"
 #define ELECTOR_WRITE_PREFIX "w"
+#define ELECTOR_X_PREFIX "x="
+
+/* Returns the prefix of a write on a message, in a log and in the client's strip. */
+static inline const char *
+elector_write_get_prefix (const ElectorProtocol *protocol)
+{
+  return elector_protocol_stores_x (protocol) ? ELECTOR_X_PREFIX : ELECTOR_WRITE_PREFIX;
+}
 
 typedef struct _ElectorSign ElectorSign;
 

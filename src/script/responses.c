@@ -42,7 +42,7 @@ get_response (const ElectorResponses *self, guint index)
 {
   const GArray *responses = self->reply->responses;
 
-  if (responses == NULL || index >= responses->len || !(self->protocol->has_reads || self->protocol->answers_writes))
+  if (responses == NULL || index >= responses->len || !elector_protocol_stores_x (self->protocol))
     return NULL;
   return &g_array_index (responses, ElectorReplyResponse, index);
 }

@@ -23,6 +23,7 @@ trace_sources = files(
   'log-comparisons.c',
   'log-export.c',
   'node-labels.c',
+  'operations.c',
   'outages.c',
   'pace.c',
   'progress.c',
@@ -33,7 +34,6 @@ trace_sources = files(
   'story.c',
   'timeouts.c',
   'warning.c',
-  'write-fates.c',
 )
 
 trace_lib = static_library('elector-trace', trace_sources,

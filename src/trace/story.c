@@ -3,7 +3,7 @@
 #include "trace/story.h"
 
 #include "trace/log-comparisons.h"
-#include "trace/write-fates.h"
+#include "trace/operations.h"
 
 #include "base/units.h"
 #include "core/client.h"
@@ -47,7 +47,7 @@ G_STATIC_ASSERT (10 * TENTH == STEP);
 #define MAX_WIDENINGS 6
 
 /* The replication of a write is followed until so many later writes and outcomes have been noted. */
-#define MAX_FOLLOWED_WRITES 16
+#define MAX_FOLLOWED_OPERATIONS 16
 
 typedef struct
 {
@@ -467,13 +467,13 @@ static void
 read_fates (ElectorStory *self, guint head, Effects *effects)
 {
   guint n = 0;
-  const ElectorWriteChange *changes = elector_trace_get_write_changes (self->trace, head, &n);
+  const ElectorFateChange *changes = elector_trace_get_fate_changes (self->trace, head, &n);
 
   for (guint i = 0; i < n; i++)
     {
-      gboolean is_committed = changes[i].fate == ELECTOR_WRITE_COMMITTED;
+      gboolean is_committed = changes[i].fate == ELECTOR_FATE_COMMITTED;
 
-      if (!changes[i].is_single || (!is_committed && changes[i].fate != ELECTOR_WRITE_DISCARDED))
+      if (!changes[i].is_single || (!is_committed && changes[i].fate != ELECTOR_FATE_DISCARDED))
         continue;
       add_write (self, head, is_committed ? ELECTOR_STORY_WRITE_COMMITTED : ELECTOR_STORY_WRITE_DISCARDED,
                  MAX (get_record (self, head)->node, 1), changes[i].number);
@@ -664,7 +664,7 @@ follow_writes (ElectorStory *self, ElectorStoryStep *step, guint end)
   for (guint i = head; i < end; i++)
     if (get_record (self, i)->kind == ELECTOR_RECORD_LOG)
       log = *get_record (self, i);
-  for (guint i = self->writes->len; i > 0 && self->writes->len - i < MAX_FOLLOWED_WRITES; i--)
+  for (guint i = self->writes->len; i > 0 && self->writes->len - i < MAX_FOLLOWED_OPERATIONS; i--)
     {
       ElectorStoryWrite *write = &g_array_index (self->writes, ElectorStoryWrite, i - 1);
       gboolean is_its_own = write->position == origin && is_single_write (get_record (self, origin));

@@ -321,7 +321,7 @@ check_write (const char *text, ElectorTrace *trace)
   if (g_str_equal (outcome, " lost"))
     g_assert_true (is_accepted && is_any_lost);
   else if (g_str_equal (outcome, " committed after all"))
-    g_assert_true (is_logged); /* A paused leader may still confirm it. The test write-fates checks the logs. */
+    g_assert_true (is_logged); /* A paused leader may still confirm it. The test operations checks the logs. */
   else if (g_str_equal (outcome, " discarded"))
     g_assert_true (is_logged && !is_accepted);
   else if (*outcome != '\0')

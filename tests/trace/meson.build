@@ -9,7 +9,7 @@ foreach name : [
   'pace',
   'trace',
   'warning',
-  'write-fates',
+  'operations',
 ]
   test(name,
     executable('test-' + name, 'test-@0@.c'.format(name),

@@ -67,7 +67,7 @@ draw_writes_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpoint
   const ElectorStateClient *client = &elector_simulation_get_state (elector_view_get_simulation (user_data))->client;
   guint n = MIN (MIN (client->asked, ELECTOR_STATE_N_WRITES), (guint) (width / MARK_PITCH_MIN));
   double pitch = floor (MIN (height * MARK_PITCH, (double) width / MAX (n, 1))), size = floor (pitch * 0.85);
-  gboolean has_crosses = size >= fmax (MARK_CROSSED * height, ELECTOR_WRITE_MIN_SIGNED_SIZE);
+  gboolean has_crosses = size >= fmax (MARK_CROSSED * height, ELECTOR_FATE_MIN_SIGNED_SIZE);
   ElectorPen pen;
 
   elector_drawing_begin (&pen, GTK_WIDGET (area), cairo_reference (cr));
@@ -75,10 +75,10 @@ draw_writes_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpoint
     {
       const ElectorStateWrite *write = find_write (client, client->asked - n + i + 1);
       gboolean lost = write != NULL && write->lost;
-      ElectorWriteFate fate = write == NULL ? ELECTOR_WRITE_WAITING : lost ? ELECTOR_WRITE_LOST : ELECTOR_WRITE_ACCEPTED;
+      ElectorFate fate = write == NULL ? ELECTOR_FATE_WAITING : lost ? ELECTOR_FATE_LOST : ELECTOR_FATE_ACCEPTED;
       double x = i * pitch, top = has_crosses || lost ? 0 : round (MARK_INSET * height);
 
-      elector_write_paint_square (&pen, fate, (ElectorBox) { x, top, size, height - 2 * top });
+      elector_fate_paint_square (&pen, fate, (ElectorBox) { x, top, size, height - 2 * top });
     }
   elector_drawing_end (&pen);
 }

@@ -556,9 +556,9 @@ elector_stage_describe (ElectorStage *self, gboolean in_full)
     elector_speech_append (text, elector_scenario_get_point_text (elector_simulation_get_scenario (self->simulation)));
   elector_speech_append (text, elector_simulation_get_verdict (self->simulation, NULL));
   elector_speech_append (text, words);
-  if (in_full && !shows_step (self) && state->client.asked > 0 && elector_write_strip_applies (state, NULL))
+  if (in_full && !shows_step (self) && state->client.asked > 0 && elector_client_strip_applies (state, NULL))
     {
-      g_autofree char *writes = elector_write_strip_describe (elector_simulation_get_trace (self->simulation),
+      g_autofree char *writes = elector_client_strip_describe (elector_simulation_get_trace (self->simulation),
                                                               elector_simulation_get_position (self->simulation), state);
 
       elector_speech_append (text, writes);
@@ -926,7 +926,7 @@ get_band (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
 
 /* Finds the write that the strip shows at a place. */
 gboolean
-elector_stage_find_write (ElectorStage *self, double x, double y, ElectorWriteChange *write)
+elector_stage_find_operation (ElectorStage *self, double x, double y, ElectorFateChange *write)
 {
   const ElectorState *state = elector_simulation_get_state (self->simulation);
   ElectorPen *pen = elector_view_get_pen (self, NULL);
@@ -934,17 +934,17 @@ elector_stage_find_write (ElectorStage *self, double x, double y, ElectorWriteCh
   double text_scale = pen->text_scale;
   g_autoptr (GArray) cells = NULL;
 
-  if (y < band.y || y >= band.y + band.height || !elector_write_strip_applies (state, self->step_focus))
+  if (y < band.y || y >= band.y + band.height || !elector_client_strip_applies (state, self->step_focus))
     return FALSE;
   pen->text_scale = elector_screen_pen_get_slide_scale (pen, GTK_WIDGET (self));
-  cells = elector_write_strip_lay_out (pen, elector_simulation_get_trace (self->simulation),
+  cells = elector_client_strip_lay_out (pen, elector_simulation_get_trace (self->simulation),
                                        elector_simulation_get_position (self->simulation), state, band);
   pen->text_scale = text_scale;
   for (guint i = 0; i < cells->len; i++)
     {
-      const ElectorWriteCell *cell = &g_array_index (cells, ElectorWriteCell, i);
+      const ElectorStripCell *cell = &g_array_index (cells, ElectorStripCell, i);
 
-      *write = cell->write;
+      *write = cell->operation;
       if (x >= cell->box.x && x < cell->box.x + cell->box.width)
         return TRUE;
     }

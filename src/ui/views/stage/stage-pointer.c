@@ -45,28 +45,28 @@ is_background (ElectorStagePointer *self, GtkWidget *widget, double x, double y)
   return gtk_widget_get_mapped (self->stage);
 }
 
-/* --- Writes --- */
+/* --- Writes and reads --- */
 
 static gboolean
-find_write (ElectorStagePointer *self, double x, double y, ElectorWriteChange *write)
+find_operation (ElectorStagePointer *self, double x, double y, ElectorFateChange *operation)
 {
-  return is_ready (self) && elector_stage_find_write (ELECTOR_STAGE (self->stage), x, y, write);
+  return is_ready (self) && elector_stage_find_operation (ELECTOR_STAGE (self->stage), x, y, operation);
 }
 
 static char *
-format_write_tooltip (ElectorStagePointer *self, const ElectorWriteChange *write)
+format_operation_tooltip (ElectorStagePointer *self, const ElectorFateChange *operation)
 {
-  g_autofree char *text = elector_write_change_format (write, elector_simulation_get_state (self->simulation)->config);
+  g_autofree char *text = elector_fate_change_format (operation, elector_simulation_get_state (self->simulation)->config);
 
   return g_strdup_printf (_("%s. Click to go to that event."), text);
 }
 
 static void
-go_to_write (ElectorStagePointer *self, const ElectorWriteChange *write)
+go_to_operation (ElectorStagePointer *self, const ElectorFateChange *operation)
 {
   elector_simulation_set_playing (self->simulation, FALSE);
   elector_simulation_seek (self->simulation,
-                           elector_trace_find_event_end (elector_simulation_get_trace (self->simulation), write->position));
+                           elector_trace_find_event_end (elector_simulation_get_trace (self->simulation), operation->position));
 }
 
 /* --- Links --- */
@@ -124,14 +124,14 @@ set_hover (ElectorStagePointer *self, const ElectorLink *link, guint slot)
 static void
 motion_cb (ElectorStagePointer *self, double x, double y)
 {
-  ElectorWriteChange write;
+  ElectorFateChange operation;
   ElectorLink link;
 
   if (self->pressed || self->menu != NULL)
     return;
   set_hover (self, find_link (self, x, y, &link) ? &link : NULL, find_message (self, x, y));
   if (!self->hovers && self->slot == G_MAXUINT)
-    gtk_widget_set_cursor_from_name (self->stage, find_write (self, x, y, &write) ? "pointer" : NULL);
+    gtk_widget_set_cursor_from_name (self->stage, find_operation (self, x, y, &operation) ? "pointer" : NULL);
 }
 
 static void
@@ -183,7 +183,7 @@ static gboolean
 tooltip_cb (ElectorStagePointer *self, int x, int y, gboolean keyboard, GtkTooltip *tooltip)
 {
   g_autofree char *text = NULL;
-  ElectorWriteChange write;
+  ElectorFateChange operation;
   ElectorLink link;
   guint slot;
 
@@ -194,8 +194,8 @@ tooltip_cb (ElectorStagePointer *self, int x, int y, gboolean keyboard, GtkToolt
     text = format_message_tooltip (self, slot);
   else if (find_link (self, x, y, &link))
     text = format_tooltip (self, &link);
-  else if (find_write (self, x, y, &write))
-    text = format_write_tooltip (self, &write);
+  else if (find_operation (self, x, y, &operation))
+    text = format_operation_tooltip (self, &operation);
   else if (find_site (self, x, y, TRUE) != ELECTOR_NO_SITE)
     text = g_strdup_printf (_("%s. Click to crash, recover or isolate this site."),
                             elector_config_name_site (elector_simulation_get_state (self->simulation)->config,
@@ -232,7 +232,7 @@ click (ElectorStagePointer *self, double x, double y)
 {
   const ElectorState *state = elector_simulation_get_state (self->simulation);
   guint slot = self->pressed_slot;
-  ElectorWriteChange write;
+  ElectorFateChange operation;
   ElectorLink link;
 
   if (slot < state->n_flights && state->flights[slot].from != ELECTOR_NO_NODE
@@ -240,8 +240,8 @@ click (ElectorStagePointer *self, double x, double y)
     popup_for_message (self, slot, x, y);
   else if (find_site (self, x, y, TRUE) != ELECTOR_NO_SITE)
     elector_stage_menu_popup_for_site (self->stage, self->simulation, find_site (self, x, y, TRUE), x, y);
-  else if (find_write (self, x, y, &write))
-    go_to_write (self, &write);
+  else if (find_operation (self, x, y, &operation))
+    go_to_operation (self, &operation);
   else if (!find_link (self, x, y, &link))
     gtk_widget_activate_action (self->stage, "stage.deselect", NULL);
   else if (!elector_tools_toggle_link (self->simulation, link.from, link.to))

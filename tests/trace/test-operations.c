@@ -5,7 +5,7 @@
 #include "run-fixture.h"
 #include "core/client.h"
 #include "trace/story.h"
-#include "trace/write-fates.h"
+#include "trace/operations.h"
 
 #define N_SEEDS 40
 #define N_FAULTS 40
@@ -63,26 +63,26 @@ static void
 check_fates (ElectorTrace *trace, gboolean is_settled, guint *counts)
 {
   const ElectorState *state = elector_trace_get_end (trace);
-  g_autoptr (GArray) writes = elector_trace_list_write_fates (trace, elector_trace_get_length (trace));
+  g_autoptr (GArray) writes = elector_trace_list_fates (trace, elector_trace_get_length (trace));
 
   g_assert_cmpuint (writes->len, ==, state->client.asked);
   for (guint i = 0; i < writes->len; i++)
     {
-      ElectorWriteChange write = g_array_index (writes, ElectorWriteChange, i);
+      ElectorFateChange write = g_array_index (writes, ElectorFateChange, i);
       Facts facts = read_facts (trace, write.number);
       guint n = count_copies (state, &facts);
 
       counts[write.fate]++;
-      g_assert_cmpint (write.fate == ELECTOR_WRITE_ACCEPTED || write.fate == ELECTOR_WRITE_LOST, ==,
+      g_assert_cmpint (write.fate == ELECTOR_FATE_ACCEPTED || write.fate == ELECTOR_FATE_LOST, ==,
                        facts.is_acknowledged);
-      g_assert_cmpint (write.fate == ELECTOR_WRITE_DISCARDED, ==, !facts.is_acknowledged && facts.index > 0 && n == 0);
-      g_assert_cmpint (write.fate == ELECTOR_WRITE_FAILED, ==, facts.is_refused && facts.index == 0);
-      g_assert_true (write.fate != ELECTOR_WRITE_UNCONFIRMED || facts.is_abandoned);
-      g_assert_true (write.fate != ELECTOR_WRITE_WAITING || (!facts.is_refused && !is_settled));
-      if (write.fate == ELECTOR_WRITE_COMMITTED && !elector_config_has_controller (state->config))
+      g_assert_cmpint (write.fate == ELECTOR_FATE_DISCARDED, ==, !facts.is_acknowledged && facts.index > 0 && n == 0);
+      g_assert_cmpint (write.fate == ELECTOR_FATE_FAILED, ==, facts.is_refused && facts.index == 0);
+      g_assert_true (write.fate != ELECTOR_FATE_UNCONFIRMED || facts.is_abandoned);
+      g_assert_true (write.fate != ELECTOR_FATE_WAITING || (!facts.is_refused && !is_settled));
+      if (write.fate == ELECTOR_FATE_COMMITTED && !elector_config_has_controller (state->config))
         g_assert_cmpuint (n, >, state->config->n_nodes / 2);
       if (is_settled)
-        g_assert_cmpint (write.fate == ELECTOR_WRITE_ACCEPTED || write.fate == ELECTOR_WRITE_COMMITTED, ==, n > 0);
+        g_assert_cmpint (write.fate == ELECTOR_FATE_ACCEPTED || write.fate == ELECTOR_FATE_COMMITTED, ==, n > 0);
     }
 }
 
@@ -130,15 +130,12 @@ test_random_runs (void)
 {
   static const char *const systems[] = { "raft", "raft\n[rules]\nlog-repair=true", "kraft", "kafka-partition",
                                          "kafka-partition\n[rules]\nacks-one=true" };
-  guint counts[ELECTOR_N_WRITE_FATES] = { 0 };
+  guint counts[ELECTOR_N_FATES] = { 0 };
 
   for (guint i = 0; i < G_N_ELEMENTS (systems) * N_SEEDS; i++)
     play (systems[i / N_SEEDS], i, counts);
-  for (guint fate = 0; fate < ELECTOR_N_WRITE_FATES; fate++)
-    {
-      g_test_message ("%s: %u", elector_write_fate_to_text (fate), counts[fate]);
-      g_assert_cmpuint (counts[fate], >, 0);
-    }
+  for (guint fate = 0; fate <= ELECTOR_FATE_LOST; fate++)
+    g_assert_cmpuint (counts[fate], >, 0);
 }
 
 /* The leader crashes after it has sent the entry. */
@@ -159,15 +156,15 @@ test_later_commit (void)
   g_assert_cmpuint (n, ==, 3);
   label = elector_story_format_write (&writes[2]);
   g_assert_cmpstr (label, ==, "Write 1 committed after all");
-  before = elector_trace_list_write_fates (trace, writes[2].position);
-  g_assert_cmpint (g_array_index (before, ElectorWriteChange, 0).fate, ==, ELECTOR_WRITE_UNCONFIRMED);
+  before = elector_trace_list_fates (trace, writes[2].position);
+  g_assert_cmpint (g_array_index (before, ElectorFateChange, 0).fate, ==, ELECTOR_FATE_UNCONFIRMED);
 }
 
 int
 main (int argc, char *argv[])
 {
   g_test_init (&argc, &argv, NULL);
-  g_test_add_func ("/write-fates/random-runs", test_random_runs);
-  g_test_add_func ("/write-fates/later-commit", test_later_commit);
+  g_test_add_func ("/operations/random-runs", test_random_runs);
+  g_test_add_func ("/operations/later-commit", test_later_commit);
   return g_test_run ();
 }
