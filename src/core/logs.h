@@ -11,6 +11,13 @@
 
 #include "core/property.h"
 
+/* Some entries, and the x that they give. */
+typedef struct
+{
+  ElectorEntries entries;
+  guint32 x;
+} ElectorLogValue;
+
 /* What a view needs of a node besides its log. */
 typedef struct
 {
@@ -21,8 +28,7 @@ typedef struct
   ElectorNodeId next_leader; /* that leader; it may have stepped down since */
   guint32 next_term;         /* its term then */
   ElectorNodeId author;      /* the node itself if it appended its last entry, or else the sender of that entry */
-  ElectorEntries last_read;  /* the entries from which it last answered a read */
-  guint32 last_value;        /* the x that they give */
+  ElectorLogValue last_read; /* from which it last answered a read */
 } ElectorNodeLog;
 
 typedef struct

@@ -284,25 +284,32 @@ has_led (const ElectorSafety *self, ElectorTermLeader leader)
   return FALSE;
 }
 
-/* A node that lags behind answers from the same entries again and again, so the last value is kept. */
-guint32
-elector_safety_find_answer (ElectorSafety *self, const ElectorRecord *answer)
+/* A node that lags behind is asked about the same entries again and again, so the last value is kept. */
+void
+elector_safety_update_value (const ElectorSafety *self, ElectorNodeId node, guint32 index, ElectorLogValue *known)
 {
-  ElectorNodeLog *known = &self->logs.nodes[answer->node - 1];
-  ElectorEntries log = self->nodes[answer->node - 1].log;
-  ElectorEntries entries = elector_entries_get_prefix (log, answer->c);
-  ElectorTermLeader owner = { elector_entries_get_term (log, log.length), known->author };
+  ElectorEntries log = self->nodes[node - 1].log;
+  ElectorEntries entries = elector_entries_get_prefix (log, index);
+  ElectorTermLeader owner = { elector_entries_get_term (log, log.length), self->logs.nodes[node - 1].author };
 
-  if ((answer->code & ELECTOR_ANSWER_FROM_LOG) == 0)
-    return answer->b;
-  if (entries.last != known->last_read.last || entries.length != known->last_read.length)
+  if (entries.last != known->entries.last || entries.length != known->entries.length)
     {
       gboolean may_have_rival = (self->violated & BIT (TERM_LEADER)) != 0 && has_led (self, owner);
 
-      known->last_read = entries;
-      known->last_value = elector_logs_find_value (&self->logs, entries, may_have_rival ? &owner : NULL);
+      known->entries = entries;
+      known->x = elector_logs_find_value (&self->logs, entries, may_have_rival ? &owner : NULL);
     }
-  return known->last_value;
+}
+
+guint32
+elector_safety_find_answer (ElectorSafety *self, const ElectorRecord *answer)
+{
+  ElectorLogValue *known = &self->logs.nodes[answer->node - 1].last_read;
+
+  if ((answer->code & ELECTOR_ANSWER_FROM_LOG) == 0)
+    return answer->b;
+  elector_safety_update_value (self, answer->node, answer->c, known);
+  return known->x;
 }
 
 static void

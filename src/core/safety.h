@@ -81,6 +81,9 @@ gboolean elector_safety_check (ElectorSafety *self);
  * in: it has all the entries that the leader had from earlier terms. */
 guint32 elector_safety_find_newest_log (const ElectorSafety *self, ElectorEntries *log);
 
+/* Makes known the x of a node's log up to an index. */
+void elector_safety_update_value (const ElectorSafety *self, ElectorNodeId node, guint32 index, ElectorLogValue *known);
+
 /* Returns the value of an ANSWER that is about to be folded. */
 guint32 elector_safety_find_answer (ElectorSafety *self, const ElectorRecord *answer);
 

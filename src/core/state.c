@@ -334,6 +334,13 @@ crash (const ElectorState *self, ElectorNodeState *node)
     node->deadlines[timer] = ELECTOR_NEVER;
 }
 
+static gboolean
+may_change_x (const ElectorRecord *record)
+{
+  return record->kind == ELECTOR_RECORD_COMMIT || record->kind == ELECTOR_RECORD_LOG
+         || record->kind == ELECTOR_RECORD_CRASH;
+}
+
 static void
 fold_node (ElectorState *self, const ElectorRecord *record)
 {
@@ -407,6 +414,8 @@ fold_node (ElectorState *self, const ElectorRecord *record)
     default:
       break;
     }
+  if (self->client.asked > 0 && elector_protocol_stores_x (self->config->protocol) && may_change_x (record))
+    elector_safety_update_value (&self->safety, record->node, node->commit, &node->committed);
   self->n_leaders += elector_status_leads (&node->status);
 }
 
@@ -571,6 +580,25 @@ elector_state_get_newest_term (const ElectorState *self)
   ElectorTopology topology = elector_state_get_topology (self);
 
   return elector_topology_get_newest_term (&topology);
+}
+
+/* Returns the x that a node holds: the one that a program reports, or else the last write up to its commit index. It is
+ * ELECTOR_VALUE_UNKNOWN if the node is crashed, if the client has not begun, or if the trace cannot tell. The model
+ * checker's followers do not learn the commit index. */
+guint32
+elector_state_get_x (const ElectorState *self, ElectorNodeId node)
+{
+  const ElectorProtocol *protocol = self->config->protocol;
+  const ElectorNodeState *held = elector_state_get_node (self, node);
+  gboolean has_commit = elector_protocol_shows_log (protocol) && (protocol->fields >> ELECTOR_FIELD_COMMIT & 1) != 0;
+  gboolean knows_log = !self->safety.has_hidden_write && !self->safety.logs.is_unknown;
+
+  if (!elector_protocol_stores_x (protocol) || self->config->omits_reads || elector_state_count_operations (self) == 0
+      || held->status.condition == ELECTOR_CONDITION_CRASHED)
+    return ELECTOR_VALUE_UNKNOWN;
+  if (elector_protocol_reports_x (protocol))
+    return held->values[ELECTOR_PROGRAM_VALUE_X];
+  return has_commit && knows_log ? held->committed.x : ELECTOR_VALUE_UNKNOWN;
 }
 
 /* Returns the fencing token of a node that believes that it holds a lock, or of a store that has a holder. It is 0 for

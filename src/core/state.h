@@ -35,6 +35,7 @@ typedef struct
   guint32 log_length;
   guint32 log_term;     /* of the last entry of its log */
   guint32 commit;       /* its commit index */
+  ElectorLogValue committed; /* its entries up to that index, if the algorithm stores x */
   guint32 values[ELECTOR_MAX_VALUES]; /* the protocol's own */
   ElectorNodeId vote;   /* for whom it did */
   guint8 forgot_vote;   /* it has crashed since it voted, and has not kept the vote */
@@ -148,6 +149,13 @@ elector_state_is_old_leader (const ElectorState *self, guint node, guint other)
   return elector_status_is_old_leader (&self->nodes[node - 1].status, self->nodes[other - 1].status.term);
 }
 
+/* Returns how many writes and reads the client has sent. */
+static inline guint32
+elector_state_count_operations (const ElectorState *self)
+{
+  return self->client.asked + self->safety.history.n_reads;
+}
+
 /* The next four are short forms of questions to the topology. */
 gboolean elector_state_reaches_majority (const ElectorState *self, ElectorNodeId node);
 ElectorNodeId elector_state_find_agreed (const ElectorState *self);
@@ -156,6 +164,7 @@ guint32 elector_state_get_newest_term (const ElectorState *self);
 
 const ElectorNodeState *elector_state_get_node (const ElectorState *self, ElectorNodeId node);
 guint elector_state_find_leaders (const ElectorState *self, ElectorNodeId *leaders, guint capacity);
+guint32 elector_state_get_x (const ElectorState *self, ElectorNodeId node);
 guint32 elector_state_get_shown_token (const ElectorState *self, ElectorNodeId node);
 guint elector_state_count_flights (const ElectorState *self);
 ElectorFinding elector_state_get_worst (const ElectorState *self, ElectorProperty property);

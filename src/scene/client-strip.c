@@ -116,7 +116,7 @@ format_total (const ElectorState *state)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u accepted write lost", "%u accepted writes lost", n_lost),
                             n_lost);
   /* Translators: a number of writes and reads */
-  return g_strdup_printf (C_ ("writes", "%u sent"), state->client.asked + state->safety.history.n_reads);
+  return g_strdup_printf (C_ ("writes", "%u sent"), elector_state_count_operations (state));
 }
 
 static int

@@ -236,6 +236,13 @@ find_write (const ElectorLogGrid *self, ElectorEntries log)
   return write != NULL ? write->number : 0;
 }
 
+/* Whether the writes set x, and there is one. */
+gboolean
+elector_log_grid_has_x (const ElectorLogGrid *self)
+{
+  return self->config != NULL && elector_protocol_stores_x (self->config->protocol) && self->logs->writes->len > 0;
+}
+
 static guint32
 count_committed (const ElectorLogGrid *self, ElectorEntries log)
 {
@@ -259,6 +266,10 @@ elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guin
   entry.write = find_write (self, log);
   if (self->has_lost_writes && entry.write != 0)
     entry.is_lost = elector_logs_find_write (self->logs, index, entry.term)->is_lost;
+  /* Only the first copy of a duplicated write sets x. */
+  if (entry.write != 0 && elector_log_grid_has_x (self)
+      && elector_logs_find_write (self->logs, index, entry.term)->is_repeated)
+    entry.write = 0;
   for (guint i = 0; i < self->losses->len; i++)
     {
       const Loss *loss = &g_array_index (self->losses, Loss, i);

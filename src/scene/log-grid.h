@@ -67,6 +67,7 @@ void elector_log_grid_clear (ElectorLogGrid *self);
 ElectorLogGridEntry elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guint32 index);
 ElectorLogGridEntry elector_log_grid_get_lost (const ElectorLogGrid *self, guint32 index);
 guint32 elector_log_grid_get_missing (const ElectorLogGrid *self, const ElectorLogGridRow *row, guint32 index);
+gboolean elector_log_grid_has_x (const ElectorLogGrid *self);
 const char *elector_log_grid_get_word (const ElectorLogGrid *self, const char *word);
 char *elector_log_grid_describe_row (const ElectorLogGrid *self, const ElectorLogGridRow *row);
 char *elector_log_grid_describe (const ElectorLogGrid *self);

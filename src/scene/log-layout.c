@@ -11,6 +11,7 @@
 /* In multiples of the text size: the smallest legible pitches, and those of an area that is large enough. */
 #define MIN_LINE_PITCH 1.35
 #define MIN_COLUMN_PITCH 1.65
+#define MIN_X_COLUMN_PITCH 2.1
 #define FULL_PITCH 3.9
 #define NATURAL_PITCH 2.3
 
@@ -325,7 +326,7 @@ choose_text_size (guint n_rows, double font_size, double width, double height)
   return fmax (fmin (wanted, fitting), SMALLEST_TEXT);
 }
 
-/* Wide enough for the newest term. */
+/* Wide enough for the newest term, and for the newest x. */
 static double
 get_min_column_pitch (const ElectorLogGrid *grid, double text_size)
 {
@@ -336,6 +337,13 @@ get_min_column_pitch (const ElectorLogGrid *grid, double text_size)
     term = MAX (term, elector_entries_get_term (get_row (grid, i)->log, get_row (grid, i)->log.length));
   for (; term >= 10; term /= 10)
     pitch += 0.5;
+  if (elector_log_grid_has_x (grid))
+    {
+      const GArray *writes = grid->logs->writes;
+      guint32 x = g_array_index (writes, ElectorLoggedWrite, writes->len - 1).number;
+
+      pitch = fmax (pitch, MIN_X_COLUMN_PITCH + 0.5 * floor (log10 (MAX (x, 1))));
+    }
   return pitch * text_size;
 }
 
@@ -446,6 +454,9 @@ elector_log_layout_init (ElectorLogLayout *self, const ElectorLogGrid *grid, Ele
   self->has_focus = grid->focus != NULL;
   self->knows_commits = grid->knows_commits;
   self->subtitle = elector_log_grid_get_word (grid, _ ("each entry shows its term"));
+  self->has_x = elector_log_grid_has_x (grid);
+  if (self->has_x)
+    self->subtitle = _ ("t is an entry’s term");
   if (grid->logs != NULL && grid->logs->is_unknown)
     self->subtitle = _ ("only the last entries are certain");
   self->term_text = elector_log_grid_get_word (grid, _ ("term %u"));
@@ -485,7 +496,7 @@ elector_log_layout_equal (const ElectorLogLayout *self, const ElectorLogLayout *
   if (self->n_lines == 0)
     return self->has_no_logs == other->has_no_logs;
   return self->column_pitch == other->column_pitch && self->line_pitch == other->line_pitch
-         && self->n_omitted == other->n_omitted && self->subtitle == other->subtitle
+         && self->n_omitted == other->n_omitted && self->subtitle == other->subtitle && self->has_x == other->has_x
          && memcmp (self->indices, other->indices, self->n_columns * sizeof *self->indices) == 0
          && memcmp (self->lines, other->lines, self->n_lines * sizeof *self->lines) == 0
          && memcmp (self->cells, other->cells, (gsize) self->n_lines * self->n_columns * sizeof *self->cells) == 0;
@@ -532,7 +543,7 @@ format_entry (const ElectorLogLayout *self, const ElectorLogGridEntry *entry)
   if (entry->write != 0)
     {
       g_string_append (text, ", ");
-      g_string_append_printf (text, _ ("write %u"), entry->write);
+      g_string_append_printf (text, self->has_x ? _ ("sets x = %u") : _ ("write %u"), entry->write);
     }
   if (entry->is_lost && !entry->is_committed)
     g_string_append_printf (text, ", %s", C_ ("log entry", "acknowledged, but lost"));

@@ -64,6 +64,7 @@ typedef struct
   const char *subtitle;  /* interned, like the next one */
   const char *term_text; /* a format with the number of a term */
   gboolean knows_commits;
+  gboolean has_x;       /* A write's cell shows the x that it sets, and a small term. */
   gboolean has_no_logs; /* The algorithm has none, which a note says. */
 
   guint n_columns;

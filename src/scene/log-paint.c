@@ -73,12 +73,38 @@ typedef struct
   double size;
   const char *prefix;     /* of a term; empty where the cells are narrow */
   gboolean prefers_write; /* An overwritten entry with room for one label names its write. Lessons discuss terms. */
+  gboolean has_x;
 } Digits;
+
+/* Writes the x of a write's entry, and the term below it if there is room. Where the x would be illegible, the term
+ * takes its place; returns FALSE then. */
+static gboolean
+write_x (ElectorPen *pen, const ElectorLogGridEntry *entry, const ElectorBox *box, ElectorColor color, double size)
+{
+  g_autofree char *value = g_strdup_printf (ELECTOR_X_PREFIX "%u", entry->write);
+  g_autofree char *term = g_strdup_printf (ELECTOR_TERM_PREFIX "%u", entry->term);
+  ElectorInk ink = { fmin (fmin (size, box->height * 0.85), (box->width - 2) / (DIGIT_WIDTH * (double) strlen (value))),
+                     TRUE, color, 1 };
+  ElectorInk small = { fmin (fmax (ink.size * 0.72, pen->min_text_size), ink.size * 0.95), FALSE, color, 1 };
+  double x = box->x + box->width / 2;
+  double y = box->y + box->height / 2;
+
+  if (ink.size < SMALLEST_TEXT)
+    return FALSE;
+  small.size = fmin (small.size, (box->width - 2) / (DIGIT_WIDTH * (double) strlen (term)));
+  if (small.size >= SMALLEST_TEXT && box->height >= 2 * small.size + 4)
+    {
+      ink.size = fmin (ink.size, box->height - 4 - small.size);
+      elector_pen_write (pen, term, &small, x, y + ink.size * 0.52, 0.5, G_MAXDOUBLE);
+      y -= small.size * 0.55;
+    }
+  elector_pen_write (pen, value, &ink, x, y, 0.5, G_MAXDOUBLE);
+  return TRUE;
+}
 
 /* Writes the term, and the number of the write below or beside it if there is room. */
 static void
-write_entry (ElectorPen *pen, const ElectorLogGridEntry *entry, const ElectorBox *box, ElectorColor color,
-             Digits digits)
+write_term (ElectorPen *pen, const ElectorLogGridEntry *entry, const ElectorBox *box, ElectorColor color, Digits digits)
 {
   g_autofree char *term = g_strdup_printf ("%s%u", digits.prefix, entry->term);
   g_autofree char *write = g_strdup_printf (ELECTOR_WRITE_PREFIX "%u", entry->write);
@@ -116,6 +142,16 @@ write_entry (ElectorPen *pen, const ElectorLogGridEntry *entry, const ElectorBox
       x -= (write_width * small.size + 0.2 * ink.size) / 2;
     }
   elector_pen_write (pen, term, &ink, x, y, 0.5, G_MAXDOUBLE);
+}
+
+static void
+write_entry (ElectorPen *pen, const ElectorLogGridEntry *entry, const ElectorBox *box, ElectorColor color,
+             Digits digits)
+{
+  if (!digits.has_x)
+    write_term (pen, entry, box, color, digits);
+  else if (entry->write == 0 || !write_x (pen, entry, box, color, digits.size))
+    write_term (pen, &(ElectorLogGridEntry) { .term = entry->term }, box, color, digits);
 }
 
 /* The line is faint and runs from corner to corner, so that a number on top of it stays legible. */
@@ -174,8 +210,8 @@ paint_overwritten (ElectorPen *pen, const ElectorLogGridEntry *entry, ElectorBox
   pen->box (pen, entry->is_lost ? color : ELECTOR_COLOR_OUTLINE, 1, box.x, box.y, box.width, box.height,
             get_corner (&box), TRUE);
   strike_out (pen, &box, color);
-  write_entry (pen, entry, &box, ELECTOR_COLOR_FOREGROUND,
-               (Digits) { digits.size * 0.85, digits.prefix, digits.prefers_write });
+  digits.size *= 0.85;
+  write_entry (pen, entry, &box, ELECTOR_COLOR_FOREGROUND, digits);
 }
 
 /* The place of a missing write has a broken border. write is its number, or 0 for a sample. */
@@ -204,7 +240,7 @@ paint_added (ElectorPen *pen, const ElectorLogGridEntry *entry, ElectorBox box, 
 
   fill_box (pen, ELECTOR_COLOR_BACKGROUND, 1, box, get_corner (&box));
   pen->box (pen, ELECTOR_COLOR_OUTLINE, 1, box.x, box.y, box.width, box.height, get_corner (&box), TRUE);
-  write_entry (pen, entry, &box, ELECTOR_COLOR_DIM, (Digits) { digits.size * 0.8, digits.prefix });
+  write_entry (pen, entry, &box, ELECTOR_COLOR_DIM, (Digits) { digits.size * 0.8, digits.prefix, FALSE, digits.has_x });
   pen->box (pen, ELECTOR_COLOR_DIM, 1, x - size / 2, y - size / 2, size, size, size / 2, FALSE);
   elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, 1, x - size / 2 + 2, y - 1, size - 4, 2);
   elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, 1, x - 1, y - size / 2 + 2, 2, size - 4);
@@ -338,11 +374,13 @@ elector_log_mark_paint (ElectorLogMark mark, ElectorPen *pen, double x, double y
 
 /* --- Headings and key --- */
 
-/* The cells and the key write a term in the same way. */
+/* The cells and the key write a term in the same way. Beside an x, a bare number would read as a value. */
 static const char *
 get_prefix (const ElectorLogLayout *self)
 {
-  return self->knows_commits && self->column_pitch >= PREFIX_PITCH * self->digit_size ? ELECTOR_TERM_PREFIX : "";
+  gboolean has_room = self->column_pitch >= PREFIX_PITCH * self->digit_size;
+
+  return self->has_x || (self->knows_commits && has_room) ? ELECTOR_TERM_PREFIX : "";
 }
 
 /* Where the numbers are wider than the columns, some are skipped, counted from the end. */
@@ -414,7 +452,7 @@ static void
 paint_line (const ElectorLogLayout *self, ElectorPen *pen, guint line)
 {
   const ElectorInk dots = { self->digit_size * 0.8, FALSE, ELECTOR_COLOR_DIM, 1 };
-  const Digits digits = { self->digit_size, get_prefix (self), !self->has_focus };
+  const Digits digits = { self->digit_size, get_prefix (self), !self->has_focus, self->has_x };
 
   paint_head (self, pen, line);
   paint_focus (self, pen, line);

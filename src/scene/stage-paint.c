@@ -27,6 +27,9 @@ G_STATIC_ASSERT (MAX_PLACES <= ELECTOR_TALLY_N_ORDERED && ELECTOR_STAGE_MAX_LABE
 /* The mark of a value reaches this far beyond each end of its text. */
 #define MARK_PADDING 3
 
+/* The size of the x on a node's edge, as a share of the radius. */
+#define EDGE_X_SHARE 0.66
+
 /* See has_line(). */
 #define MAX_LINES_AMONG_VALUES 24
 
@@ -83,6 +86,15 @@ read_values (const ElectorState *state, const ElectorFocus *focus, ElectorNodeId
   return elector_node_label_read (state, id);
 }
 
+static guint32
+read_x (const ElectorState *state, const ElectorFocus *focus, ElectorNodeId id)
+{
+  if (state->config->n_nodes > MAX_NODES_WITH_VALUES || elector_focus_hides (focus, ELECTOR_HIDE_VALUES)
+      || elector_focus_hides (focus, ELECTOR_HIDE_LABELS))
+    return ELECTOR_VALUE_UNKNOWN;
+  return elector_state_get_x (state, id);
+}
+
 static char *
 format_holder (const ElectorConfig *config, ElectorNodeId holder)
 {
@@ -135,6 +147,8 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
   self->pale = elector_focus_fades (focus, state, id);
   read_lease (self, state, node);
   self->values = read_values (state, focus, id);
+  self->x = read_x (state, focus, id);
+  self->is_leaderless = protocol->is_leaderless;
   if (color == ELECTOR_COLOR_CANDIDATE && elector_status_is_up (&node->status)
       && has_field (protocol, ELECTOR_FIELD_VOTE) && state->config->n_nodes <= ELECTOR_STAGE_MAX_LABELS)
     {
@@ -342,6 +356,9 @@ elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gbool
         widen (&size, pen, votes, &weak);
       size.height += size.line * ELECTOR_STAGE_BALLOT_LINES;
     }
+  /* Most nodes have no ballot, so x needs no further line where there is room for one. */
+  if (elector_protocol_stores_x (config->protocol) && !has_field (config->protocol, ELECTOR_FIELD_VOTE) && !of_any)
+    size.height += size.line;
   measure_values (&size, pen, config, of_any);
   if (elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_LOCK && !of_any) /* the holder, and the token */
     {
@@ -381,55 +398,126 @@ paint_value (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
               round (y - label->line / 2), round (width) + 2 * MARK_PADDING, round (label->line), 4, FALSE);
 }
 
-/* Writes what the node is; its decisive value; its term, a store's holder or its other value; and its ballot, its token
- * or its vote. A label that is too low leaves out the third of these first, and the value last. A term that is needed
- * then replaces the role, which the disc shows too; that of a leader also goes before its values. */
+/* The lines of a label, from top to bottom. */
+typedef struct
+{
+  gboolean has_role;
+  gboolean has_value;
+  gboolean has_x;
+  gboolean has_term;
+  const char *other; /* replaces the term, or is NULL */
+  gboolean has_ballot;
+  gboolean has_token;
+  gboolean has_vote;
+  double last_height; /* in lines, of the ballot, the token or the vote */
+} Lines;
+
+/* A label that is too low leaves out the term first, then x, and the decisive value last. A term that is needed then
+ * replaces the role, which the disc shows too; that of a leader also goes before its values. In a single line, x
+ * replaces the role. */
+static Lines
+choose_lines (const ElectorStageNode *node, const ElectorStageLabel *label)
+{
+  gboolean is_term_first = node->needs_term && node->role == ELECTOR_ROLE_LEADER;
+  gboolean is_up = node->condition == ELECTOR_CONDITION_UP;
+  Lines lines = { .other = node->values.lines[1][0] != '\0' && !is_term_first ? node->values.lines[1] : node->holder };
+  guint n = 0;
+
+  lines.has_value = node->values.lines[0][0] != '\0' && (has_lines (label, 2) || !is_term_first);
+  lines.has_role = !lines.has_value || (has_lines (label, 2) && !node->values.is_beaten);
+  if (node->is_leaderless && is_up)
+    lines.has_role = FALSE;
+  n = lines.has_role + lines.has_value;
+  lines.has_ballot = node->n_voters > 0 && has_lines (label, n + ELECTOR_STAGE_BALLOT_LINES);
+  lines.has_token = node->token != 0 && has_lines (label, n + ELECTOR_STAGE_BALLOT_LINES);
+  lines.has_vote = node->vote != NULL && has_lines (label, n + 1);
+  lines.last_height = lines.has_ballot || lines.has_token ? ELECTOR_STAGE_BALLOT_LINES : lines.has_vote;
+  if (node->x != ELECTOR_VALUE_UNKNOWN)
+    {
+      gboolean replaces_role = !has_lines (label, 2) && lines.has_role && is_up && !node->needs_term;
+
+      lines.has_x = replaces_role || has_lines (label, n + 1 + lines.last_height);
+      lines.has_role &= !replaces_role;
+    }
+  n = lines.has_role + lines.has_value + lines.has_x;
+  lines.has_term = (node->term > 0 || lines.other != NULL) && has_lines (label, n + 1 + lines.last_height);
+  return lines;
+}
+
+static void
+paint_x (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label, double y)
+{
+  const ElectorInk ink = { 0, TRUE, node->pale ? ELECTOR_COLOR_DIM : ELECTOR_COLOR_ACCENT, 1 };
+  g_autofree char *text = g_strdup_printf ("x = %u", node->x);
+
+  write_line (pen, text, &ink, label, y);
+}
+
+/* Writes what the node is; its decisive value; its x; its term, a store's holder or its other value; and its ballot,
+ * its token or its vote. */
 static void
 paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label)
 {
+  const Lines lines = choose_lines (node, label);
   const char *role = node->condition == ELECTOR_CONDITION_UP
                        ? node->role_text
                        : elector_condition_to_text ((ElectorCondition) node->condition);
   g_autofree char *term = g_strdup_printf (elector_translate_format ("%u", node->term_text), node->term);
-  gboolean is_term_first = node->needs_term && node->role == ELECTOR_ROLE_LEADER;
-  const char *other = node->values.lines[1][0] != '\0' && !is_term_first ? node->values.lines[1] : node->holder;
-  gboolean has_value = node->values.lines[0][0] != '\0' && (has_lines (label, 2) || !is_term_first);
-  gboolean has_role = !has_value || (has_lines (label, 2) && !node->values.is_beaten);
-  guint n_first = has_role + has_value;
-  gboolean has_ballot = node->n_voters > 0 && has_lines (label, n_first + ELECTOR_STAGE_BALLOT_LINES);
-  g_autofree char *vote =
-    node->vote != NULL && has_lines (label, n_first + 1) ? g_strdup_printf (_("voted for %s"), node->vote) : NULL;
-  gboolean has_token = node->token != 0 && has_lines (label, n_first + ELECTOR_STAGE_BALLOT_LINES);
-  double ballot = has_ballot || has_token ? ELECTOR_STAGE_BALLOT_LINES : vote != NULL ? 1 : 0;
-  gboolean has_term = (node->term > 0 || other != NULL) && has_lines (label, n_first + 1 + ballot);
-  double height = (n_first + has_term + ballot) * label->line, y = label->y - (height - label->line) / 2;
+  g_autofree char *vote = lines.has_vote ? g_strdup_printf (_("voted for %s"), node->vote) : NULL;
+  double height = (lines.has_role + lines.has_value + lines.has_x + lines.has_term + lines.last_height) * label->line;
+  double y = label->y - (height + label->line) / 2;
 
   if (label->align == 0.5) /* Above or below its node, it keeps close to that. */
     y -= copysign (label->height - height, label->y) / 2;
-  if (has_role)
-    write_line (pen, node->needs_term && !has_term ? term : role, node->pale || has_value ? &weak : &strong, label, y);
-  if (has_value)
-    paint_value (pen, node, label, y += has_role * label->line);
-  if (has_term)
-    write_line (pen, other != NULL ? other : term, other != NULL && !node->pale ? &plain : &weak, label,
-                y += label->line);
-  if (has_ballot)
-    paint_ballot (pen, node, label, y + (1 + ballot) / 2 * label->line);
-  else if (has_token)
-    paint_token (pen, node, label, y + (1 + ballot) / 2 * label->line);
-  else if (vote != NULL)
-    write_line (pen, vote, &plain, label, y + label->line);
+  if (lines.has_role)
+    write_line (pen, node->needs_term && !lines.has_term ? term : role, node->pale || lines.has_value ? &weak : &strong,
+                label, y += label->line);
+  if (lines.has_value)
+    paint_value (pen, node, label, y += label->line);
+  if (lines.has_x)
+    paint_x (pen, node, label, y += label->line);
+  if (lines.has_term)
+    write_line (pen, lines.other != NULL ? lines.other : term, lines.other != NULL && !node->pale ? &plain : &weak,
+                label, y += label->line);
+  y += (1 + lines.last_height) / 2 * label->line;
+  if (lines.has_ballot)
+    paint_ballot (pen, node, label, y);
+  else if (lines.has_token)
+    paint_token (pen, node, label, y);
+  else if (lines.has_vote)
+    write_line (pen, vote, &plain, label, y);
 }
 
-/* A node without a label has its term on its lower edge, clear of its number. */
+/* A node without a label has a needed term or else its x on its lower edge, clear of its number. An x that would reach
+ * the node's neighbors is left out. */
 static void
-paint_term (ElectorPen *pen, const ElectorStageNode *node, double radius)
+paint_edge (ElectorPen *pen, const ElectorStageNode *node, double radius)
 {
-  const ElectorInk ink = { pen->min_text_size, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
-  g_autofree char *term = g_strdup_printf (elector_translate_format ("%u", node->term_text), node->term);
+  gboolean has_term = node->needs_term && node->role != ELECTOR_ROLE_FOLLOWER;
+  const ElectorInk ink = { has_term ? pen->min_text_size : MAX (pen->min_text_size, round (radius * EDGE_X_SHARE)),
+                           !has_term, ELECTOR_COLOR_FOREGROUND, 1 };
+  g_autofree char *text = NULL;
+  ElectorPoint size;
 
-  elector_pen_write_pill (pen, term, &ink, ELECTOR_COLOR_BACKGROUND, 0,
-                          (radius + elector_pen_measure_pill (pen, term, &ink).y) / 2);
+  if (has_term)
+    text = g_strdup_printf (elector_translate_format ("%u", node->term_text), node->term);
+  else if (node->x != ELECTOR_VALUE_UNKNOWN)
+    text = g_strdup_printf (ELECTOR_X_PREFIX "%u", node->x);
+  else
+    return;
+  size = elector_pen_measure_pill (pen, text, &ink);
+  if (has_term || size.x <= 2 * elector_stage_get_clearance (radius))
+    elector_pen_write_pill (pen, text, &ink, ELECTOR_COLOR_BACKGROUND, 0, (radius + size.y) / 2);
+}
+
+/* Consecutive values differ. The initial one keeps the usual color. */
+static ElectorColor
+get_x_color (guint32 x)
+{
+  static const ElectorColor colors[] = { ELECTOR_COLOR_FOLLOWER, ELECTOR_COLOR_TEAL, ELECTOR_COLOR_PINK,
+                                         ELECTOR_COLOR_SLATE };
+
+  return x != ELECTOR_VALUE_UNKNOWN ? colors[x % G_N_ELEMENTS (colors)] : ELECTOR_COLOR_FOLLOWER;
 }
 
 /* Paints a node. x and y are its middle; label may be NULL. Of a small node only what can be read is painted. */
@@ -444,6 +532,8 @@ elector_stage_paint_node (ElectorPen *pen, const ElectorStageNode *node, const E
                                               : elector_sign_for_node ((ElectorRole) node->role, condition, node->old, radius);
   ElectorMark mark = disc.mark;
 
+  if (node->is_leaderless && condition == ELECTOR_CONDITION_UP && disc.color == ELECTOR_COLOR_FOLLOWER)
+    disc.color = get_x_color (node->x);
   /* A node too small to wear its mark is covered by it. */
   if (radius < ELECTOR_STAGE_MARK_RADIUS && mark != ELECTOR_MARK_CROWN)
     disc.mark = ELECTOR_MARK_NONE;
@@ -461,8 +551,8 @@ elector_stage_paint_node (ElectorPen *pen, const ElectorStageNode *node, const E
     paint_failure (pen, label);
   else if (label != NULL)
     paint_label (pen, node, label);
-  else if (node->needs_term && node->role != ELECTOR_ROLE_FOLLOWER && radius >= ELECTOR_STAGE_NUMBER_RADIUS)
-    paint_term (pen, node, radius);
+  else if (radius >= ELECTOR_STAGE_NUMBER_RADIUS)
+    paint_edge (pen, node, radius);
   if (node->selected)
     paint_selection (pen, radius);
   pen->pop (pen);
@@ -580,7 +670,7 @@ get_entry_sign (const ElectorState *state, const ElectorFocus *focus, const Elec
   if (!elector_focus_hides (focus, ELECTOR_HIDE_LOGS))
     elector_sign_set_prefixed (&sign, ELECTOR_TERM_PREFIX, term);
   else if ((write = elector_logs_find_write (&state->safety.logs, entry, term)) != NULL)
-    elector_sign_set_prefixed (&sign, ELECTOR_WRITE_PREFIX, write->number);
+    elector_sign_set_prefixed (&sign, elector_write_get_prefix (state->config->protocol), write->number);
   else
     sign = elector_sign_for_meaning (ELECTOR_MEANING_ALIVE, size);
   return sign;
@@ -605,7 +695,7 @@ get_sign (const ElectorState *state, const ElectorFocus *focus, const ElectorSta
   if (flight->entry > 0 && config->protocol->has_log)
     return get_entry_sign (state, focus, flight, size);
   if (flight->entry > 0 && !elector_resource_is_job_queue (config))
-    elector_sign_set_prefixed (&sign, ELECTOR_WRITE_PREFIX, flight->entry);
+    elector_sign_set_prefixed (&sign, elector_write_get_prefix (config->protocol), flight->entry);
   return sign;
 }
 

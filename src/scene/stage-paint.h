@@ -33,6 +33,8 @@ typedef struct
   ElectorVoteTally tally;
   ElectorLabelValues values;
   guint32 token;    /* its fencing token; 0: none is shown */
+  guint32 x;        /* ELECTOR_VALUE_UNKNOWN: none is shown */
+  guint32 is_leaderless; /* It has no role, and its disc has the color of its x. */
   guint32 is_stale; /* The resource has seen a higher one. */
   guint64 clock_rate; /* 0: its clock is right */
 } ElectorStageNode;

@@ -70,6 +70,8 @@ elector_describe_role (const ElectorState *state, ElectorNodeId node)
     role = _ ("Stopped by an error");
   else if (!elector_status_is_up (status))
     role = elector_condition_to_text ((ElectorCondition) status->condition);
+  else if (state->config->protocol->is_leaderless)
+    return g_strdup_printf (_ ("Node %s"), elector_config_name_node (state->config, node));
   /* Translators: a node, and what it is: "Node 3, Follower" */
   return g_strdup_printf (_ ("Node %s, %s"), elector_config_name_node (state->config, node), role);
 }
@@ -119,7 +121,8 @@ format_belief (const ElectorState *state, ElectorNodeId id)
   gboolean is_store = is_server && elector_protocol_get_selection (state->config->protocol) == ELECTOR_SELECTION_LOCK;
   g_autofree char *leader = NULL;
 
-  if (status->condition == ELECTOR_CONDITION_CRASHED || (is_store && elector_state_get_node (state, id)->token == 0))
+  if (status->condition == ELECTOR_CONDITION_CRASHED || (is_store && elector_state_get_node (state, id)->token == 0)
+      || state->config->protocol->is_leaderless)
     return g_strdup ("");
   if (status->role == ELECTOR_ROLE_LEADER)
     return g_strdup (elector_status_is_up (status) ? "" : _ ("Believes that it is the leader."));
@@ -171,6 +174,8 @@ elector_describe_node (const ElectorState *state, ElectorNodeId id)
   GString *description = g_string_new (NULL);
   GString *text = g_string_new (NULL);
 
+  if (elector_state_get_x (state, id) != ELECTOR_VALUE_UNKNOWN)
+    take (text, g_strdup_printf (_ ("Holds x = %u."), elector_state_get_x (state, id)));
   if (holds (state, id, ELECTOR_FIELD_TERM))
     take (text, g_strdup_printf (_ ("Term %u."), node->status.term));
   take (text, format_belief (state, id));

@@ -74,12 +74,13 @@ elector_focus_shows_logs (const ElectorFocus *self, const ElectorState *state, g
          && !elector_focus_hides (self, ELECTOR_HIDE_LOGS);
 }
 
-/* The resource is shown once a client writes, and in a step that is about it. */
+/* The resource is shown once a client writes or reads, and in a step that is about it. */
 gboolean
 elector_focus_shows_resource (const ElectorFocus *self, const ElectorState *state)
 {
-  return (state->client.interval > 0 || state->client.asked > 0 || (self != NULL && self->has_resource))
-         && !elector_focus_hides (self, ELECTOR_HIDE_RESOURCE);
+  gboolean has_client = state->client.interval > 0 || elector_state_count_operations (state) > 0;
+
+  return (has_client || (self != NULL && self->has_resource)) && !elector_focus_hides (self, ELECTOR_HIDE_RESOURCE);
 }
 
 void

@@ -20,6 +20,8 @@ get_title (const ElectorConfig *config, guint node, ElectorRole role)
   const char *word = elector_vocabulary_get_role (config, node, role);
   g_autofree char *title = elector_config_is_server (config, node) ? elector_text_capitalize (word) : NULL;
 
+  if (config->protocol->is_leaderless && role == ELECTOR_ROLE_FOLLOWER)
+    return _ ("Node");
   return title != NULL ? g_intern_string (title) : word;
 }
 

@@ -8,6 +8,8 @@
 #include "ui/widgets/speech.h"
 #include "ui/widgets/template.h"
 
+#include <glib/gi18n.h>
+
 /* The last warning about a property. It is kept, because the view is updated in every frame. */
 typedef struct
 {
@@ -106,6 +108,11 @@ elector_guarantees_button_update (ElectorView *view, ElectorSimulation *simulati
       listed[n++] = (ElectorProperty) i;
   details = g_string_new (NULL);
   sentences = format_sentences (self, state, listed, n, details);
+  if (n == 0)
+    {
+      g_free (sentences);
+      sentences = g_strdup (_ ("No guarantee has been tested yet."));
+    }
   if (g_str_equal (sentences, gtk_label_get_label (self->sentences))
       && g_str_equal (details->str, gtk_label_get_label (self->details)))
     return;

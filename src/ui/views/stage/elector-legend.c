@@ -240,7 +240,7 @@ has_field (const ElectorConfig *config, ElectorField field)
 }
 
 static void
-add_nodes (AdwPreferencesGroup *group, const ElectorConfig *config)
+add_roles (AdwPreferencesGroup *group, const ElectorConfig *config)
 {
   gboolean has_controller = elector_config_has_controller (config);
 
@@ -258,6 +258,17 @@ add_nodes (AdwPreferencesGroup *group, const ElectorConfig *config)
              has_controller ? _("Controller") : _("Store"),
              has_controller ? _("Records the in-sync replicas (ISR), and appoints the leader")
                             : _("Records who holds the lease, and never leads"));
+}
+
+static void
+add_nodes (AdwPreferencesGroup *group, const ElectorConfig *config)
+{
+  gboolean has_controller = elector_config_has_controller (config);
+
+  if (config->protocol->is_leaderless)
+    add_role (group, config, ELECTOR_ROLE_FOLLOWER, _("Its color changes with its value of x"));
+  else
+    add_roles (group, config);
   if (elector_protocol_has_tokens (config->protocol))
     add_row (group, new_picture (draw_token_cb, NULL), _("Fencing token"),
              _("Turns red when the resource has seen a higher one"));
@@ -309,7 +320,9 @@ add_messages (AdwPreferencesGroup *group, const ElectorConfig *config)
       ElectorSign sign = elector_sign_for_meaning (meaning, MESSAGE_SIZE);
 
       if (meaning == ELECTOR_MEANING_WRITE && has_field (config, ELECTOR_FIELD_LOG_LENGTH))
-        add_row (group, new_sign (sign), _("Write or log entry"), _("w2 is write 2, and t3 an entry of term 3"));
+        add_row (group, new_sign (sign), _("Write or log entry"),
+                 elector_protocol_stores_x (protocol) ? _("x=2 is the write that sets x to 2, and t3 an entry of term 3")
+                                                      : _("w2 is write 2, and t3 an entry of term 3"));
       else if (names != NULL || (meaning == ELECTOR_MEANING_NO && refuses))
         add_row (group, new_sign (sign), _(titles[meaning]), names);
     }
@@ -336,7 +349,7 @@ add_log_marks (AdwPreferencesGroup *group, const ElectorConfig *config)
     const char *title;
     const char *note;
   } marks[] = {
-    { ELECTOR_LOG_MARK_COMMITTED, TRUE, _("Committed"), _("Its number and its color show its term") },
+    { ELECTOR_LOG_MARK_COMMITTED, TRUE, _("Committed"), _("Its color shows its term") },
     { ELECTOR_LOG_MARK_UNCOMMITTED, TRUE, _("Not committed") },
     { ELECTOR_LOG_MARK_MISSING, !elects, _("Acknowledged, but missing on this replica") },
     { ELECTOR_LOG_MARK_NEXT, acknowledgments != NULL || config->protocol->script != NULL,

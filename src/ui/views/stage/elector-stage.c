@@ -556,7 +556,8 @@ elector_stage_describe (ElectorStage *self, gboolean in_full)
     elector_speech_append (text, elector_scenario_get_point_text (elector_simulation_get_scenario (self->simulation)));
   elector_speech_append (text, elector_simulation_get_verdict (self->simulation, NULL));
   elector_speech_append (text, words);
-  if (in_full && !shows_step (self) && state->client.asked > 0 && elector_client_strip_applies (state, NULL))
+  if (in_full && !shows_step (self) && elector_state_count_operations (state) > 0
+      && elector_client_strip_applies (state, NULL))
     {
       g_autofree char *writes = elector_client_strip_describe (elector_simulation_get_trace (self->simulation),
                                                               elector_simulation_get_position (self->simulation), state);
@@ -924,9 +925,9 @@ get_band (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
                         elector_focus_shows_resource (self->step_focus, state) ? height : 0 };
 }
 
-/* Finds the write that the strip shows at a place. */
+/* Finds the operation that the strip shows at a place. */
 gboolean
-elector_stage_find_operation (ElectorStage *self, double x, double y, ElectorFateChange *write)
+elector_stage_find_operation (ElectorStage *self, double x, double y, ElectorFateChange *operation)
 {
   const ElectorState *state = elector_simulation_get_state (self->simulation);
   ElectorPen *pen = elector_view_get_pen (self, NULL);
@@ -944,7 +945,7 @@ elector_stage_find_operation (ElectorStage *self, double x, double y, ElectorFat
     {
       const ElectorStripCell *cell = &g_array_index (cells, ElectorStripCell, i);
 
-      *write = cell->operation;
+      *operation = cell->operation;
       if (x >= cell->box.x && x < cell->box.x + cell->box.width)
         return TRUE;
     }

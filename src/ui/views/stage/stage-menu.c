@@ -389,8 +389,11 @@ elector_stage_menu_popup_for_node (ElectorNodeDisc *view, ElectorSimulation *sim
                "p", !crashed);
   append_tool (sections[0], _("Isolate"), "isolate", node, "i", can_isolate);
   append_tool (sections[0], _("Links…"), "links", node, "l", state->config->n_nodes > 1);
-  append_tool (sections[1], _("Start an Election"), "campaign", node, "c", up);
+  if (!state->config->protocol->is_leaderless)
+    append_tool (sections[1], _("Start an Election"), "campaign", node, "c", up);
   append_tool (sections[1], _("Send a Write to This Node"), "write", node, "w", TRUE);
+  if (state->config->protocol->has_reads)
+    append_tool (sections[1], _("Read from This Node"), "read", node, "r", TRUE);
   append (sections[2], _("Wh_y?"), why, NULL);
   append (sections[2], _("Inspect"), inspect, "n");
   append_submenu (sections[2], _("_More"), create_rare_items (view, simulation, node));
