@@ -640,6 +640,7 @@ make_outlook (const ElectorCliPrinter *self)
   end = elector_run_get_place (self->run);
   inputs = elector_run_copy_inputs (self->run, &end);
   request = elector_scenario_request_outlook (inputs, end.time, end.n_events, elector_run_get_world (self->run));
+  request.has_wrong_read = elector_safety_has_wrong_read (&elector_trace_get_end (elector_run_get_trace (self->run))->safety);
   return elector_outlook_new (&request, NULL, NULL, NULL);
 }
 

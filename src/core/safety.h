@@ -87,6 +87,12 @@ void elector_safety_update_value (const ElectorSafety *self, ElectorNodeId node,
 /* Returns the value of an ANSWER that is about to be folded. */
 guint32 elector_safety_find_answer (ElectorSafety *self, const ElectorRecord *answer);
 
+static inline gboolean
+elector_safety_has_wrong_read (const ElectorSafety *self)
+{
+  return self->first_conflict.kind != ELECTOR_CONFLICT_NONE;
+}
+
 /* Returns how many accepted writes are lost now. */
 static inline guint32
 elector_safety_count_lost (const ElectorSafety *self)

@@ -180,6 +180,8 @@ get_lease_obstacle (const ElectorTopology *topology, ElectorNodeId member)
 static const char *
 get_side_verdict (const ElectorTopology *topology, const ElectorSide *side, ElectorNodeId member)
 {
+  if (topology->config->protocol->is_leaderless)
+    return "";
   switch (elector_config_get_need (topology->config))
     {
     case ELECTOR_NEED_MAJORITY:

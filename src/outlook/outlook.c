@@ -351,6 +351,9 @@ make_outlook (const ElectorOutlookRequest *request, ElectorOutlookFunc progress,
     elector_findings_write (&findings);
   else
     look_ahead (&findings, request, progress, user_data, cancellable);
+  /* Settings that make the cluster work come first. */
+  if (request->has_wrong_read && !request->skips_remedies && findings.outlook->settings.config.protocol == NULL)
+    findings.outlook->settings = elector_settings_find_for_reads (request, findings.world->n_events, cancellable);
   if (request->world == NULL)
     elector_world_clear (&rebuilt);
   return findings.outlook;

@@ -32,6 +32,7 @@ typedef enum
 typedef struct
 {
   ElectorConfig config; /* the run's, with the changes; without a protocol if none are needed or known */
+  gboolean is_for_reads; /* The cluster works as it is, but with the changes, its reads are linearizable. */
   guint factor;         /* by which timeouts were multiplied, or 0 */
 } ElectorOutlookSettings;
 
@@ -62,6 +63,7 @@ typedef struct ElectorOutlookRequest
   const ElectorWorld *world; /* at that place; NULL: it is rebuilt from the inputs */
   gboolean skips_remedies;   /* The outlook stays preliminary. */
   gboolean omits_rate;       /* The text does not say how often the leader changes. */
+  gboolean has_wrong_read;   /* The run has violated the property "linearizable" by then. */
   gboolean is_product;       /* The run models a real system, so a remedy must hold for that system too. */
 } ElectorOutlookRequest;
 

@@ -28,6 +28,10 @@ ElectorOutlookSettings elector_settings_find (const ElectorOutlookRequest *reque
                                               const ElectorOutlookMeasurement *measurement, guint min_copies,
                                               ElectorAllowance *allowance);
 
+/* Finds options without which a run has no wrong read. It has had n_events so far. */
+ElectorOutlookSettings elector_settings_find_for_reads (const ElectorOutlookRequest *request, guint64 n_events,
+                                                        GCancellable *cancellable);
+
 /* Returns the options that settings turn on although they can lose acknowledged writes, as bits. */
 guint32 elector_settings_get_risky_rules (const ElectorOutlookSettings *self, const ElectorConfig *config);
 

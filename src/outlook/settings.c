@@ -13,8 +13,11 @@
 
 #define MAX_FIRST_FACTOR 1000
 
-typedef struct
+#define MAX_READ_REPLAYS 4
+
+typedef struct Search
 {
+  gboolean (*succeeds_with) (const struct Search *self, const ElectorConfig *config); /* tests other options */
   const ElectorOutlookRequest *request;
   const ElectorOutlookMeasurement *measurement;
   ElectorAllowance *allowance;
@@ -74,7 +77,7 @@ try_rules (Search *self, guint32 rules)
   ElectorConfig config = *self->request->config;
 
   config.rules = rules;
-  if (!works_with (self, &config))
+  if (!self->succeeds_with (self, &config))
     return FALSE;
   self->found.config = config;
   return TRUE;
@@ -182,7 +185,7 @@ try_factor (Search *self, gboolean all, guint factor)
       || (all && memcmp (config.parameters, fewer.parameters, sizeof config.parameters) == 0)
       || !works_with (self, &margin) || !works_with (self, &config))
     return FALSE;
-  self->found = (ElectorOutlookSettings) { config, factor };
+  self->found = (ElectorOutlookSettings) { .config = config, .factor = factor };
   return TRUE;
 }
 
@@ -272,7 +275,7 @@ ElectorOutlookSettings
 elector_settings_find (const ElectorOutlookRequest *request, const ElectorOutlookMeasurement *measurement,
                        guint min_copies, ElectorAllowance *allowance)
 {
-  Search self = { request, measurement, allowance, count_past_faults (request) };
+  Search self = { works_with, request, measurement, allowance, count_past_faults (request) };
   const ElectorConfig *config = request->config;
   guint32 features = list_rules (config, FALSE);
   guint32 priorities =
@@ -292,7 +295,7 @@ elector_settings_find (const ElectorOutlookRequest *request, const ElectorOutloo
   return self.found;
 }
 
-/* --- Lost writes --- */
+/* --- Lost writes and wrong reads --- */
 
 guint32
 elector_settings_get_risky_rules (const ElectorOutlookSettings *self, const ElectorConfig *config)
@@ -307,29 +310,65 @@ fold_safety (ElectorRecord *record, gpointer safety)
   return 0;
 }
 
+/* Repeats the run with a configuration, and lets it settle. Returns FALSE if the allowance does not suffice. The caller
+ * clears safety. */
+static gboolean
+monitor_replay (const ElectorOutlookRequest *request, const ElectorConfig *config, ElectorAllowance *allowance,
+                ElectorSafety *safety)
+{
+  ElectorTime settle_time = elector_config_get_settle_time (request->config);
+  ElectorWorld world;
+
+  elector_safety_init (safety, config);
+  elector_world_init (&world, config, request->network, request->seed, fold_safety, safety);
+  elector_world_schedule (&world, request->faults, count_past_faults (request));
+  elector_world_boot (&world);
+  while (elector_allowance_step (allowance, &world, request->time + elector_world_stretch (&world, settle_time)))
+    elector_safety_check (safety);
+  elector_world_clear (&world);
+  return !elector_allowance_is_spent (allowance);
+}
+
 guint
 elector_settings_count_lost_writes (const ElectorOutlookSettings *self, const ElectorOutlookRequest *request,
                                     GCancellable *cancellable)
 {
   ElectorAllowance allowance = elector_allowance_make (request->config, cancellable);
-  ElectorTime settle_time = elector_config_get_settle_time (request->config);
   ElectorSafety safety;
-  ElectorWorld world;
   guint n = 0;
 
   if (elector_settings_get_risky_rules (self, request->config) == 0)
     return 0;
-  elector_safety_init (&safety, &self->config);
-  elector_world_init (&world, &self->config, request->network, request->seed, fold_safety, &safety);
-  elector_world_schedule (&world, request->faults, count_past_faults (request));
-  elector_world_boot (&world);
-  while (elector_allowance_step (&allowance, &world, request->time + elector_world_stretch (&world, settle_time)))
-    elector_safety_check (&safety);
-  if (!elector_allowance_is_spent (&allowance))
+  if (monitor_replay (request, &self->config, &allowance, &safety))
     n = elector_safety_count_lost (&safety);
-  elector_world_clear (&world);
   elector_safety_clear (&safety);
   return n;
+}
+
+static gboolean
+is_linearizable_with (const Search *self, const ElectorConfig *config)
+{
+  ElectorSafety safety;
+  gboolean holds = monitor_replay (self->request, config, self->allowance, &safety) && !elector_safety_has_wrong_read (&safety);
+
+  elector_safety_clear (&safety);
+  return holds;
+}
+
+/* The suspects are the options with which the algorithm gives up the guarantee. */
+ElectorOutlookSettings
+elector_settings_find_for_reads (const ElectorOutlookRequest *request, guint64 n_events, GCancellable *cancellable)
+{
+  const ElectorConfig *config = request->config;
+  ElectorAllowance allowance = elector_allowance_make (config, cancellable);
+  Search self = { is_linearizable_with, request, .allowance = &allowance };
+  guint32 options = list_rules (config, FALSE) | list_rules (config, TRUE);
+
+  /* Each replay takes about as many events as the run has had, which the user has already waited for. */
+  allowance.n_events += MAX_READ_REPLAYS * (gint64) n_events;
+  self.found.is_for_reads =
+      try_without (&self, options & elector_config_get_promise (config, ELECTOR_PROPERTY_LINEARIZABLE)->given_up);
+  return self.found;
 }
 
 /* --- Words --- */
@@ -405,6 +444,9 @@ elector_outlook_format_settings (const ElectorOutlook *self, const ElectorConfig
                             : is_done  ? _ ("Run replayed with %s")
                                        : _ ("The same run works with %s."),
                             rules);
+  if (self->settings.is_for_reads && form == ELECTOR_SETTINGS_SENTENCE)
+    /* Translators: the names of options, like “Local reads” */
+    return g_strdup_printf (_ ("The same run is linearizable without %s."), rules);
   /* Translators: the names of bugs or options, like “Vote not persisted” */
   return g_strdup_printf (is_command ? _ ("Replay Without %s")
                           : is_done  ? _ ("Run replayed without %s")

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The outlook at the cursor. A worker thread makes it when a view asks, and again after each fault or change of leader.
- * The worker shares nothing with the run: it gets a copy of the world, or the inputs from which to rebuild one. */
+/* The outlook at the cursor. A worker thread makes it when a view asks, and again after each fault, change of leader,
+ * or first wrong read. The worker shares nothing with the run: it gets a copy of the world, or the inputs from which to rebuild one. */
 
 #include "session/elector-simulation-private.h"
 
@@ -12,6 +12,7 @@ typedef struct
   ElectorScenario *inputs; /* with the interventions up to the cursor among its faults */
   ElectorPlace cursor;
   ElectorWorld world;  /* at the cursor; without a protocol if it has to be rebuilt */
+  gboolean has_wrong_read;
   gboolean is_renewal; /* An outlook is shown meanwhile, which is better than a preliminary one. */
 } Job;
 
@@ -34,6 +35,7 @@ job_new (ElectorSimulation *simulation)
   self->cursor =
       (ElectorPlace) { simulation->state.time, elector_run_count_events (simulation->run, simulation->state_position) };
   self->inputs = elector_run_copy_inputs (simulation->run, &self->cursor);
+  self->has_wrong_read = simulation->forecast.has_wrong_read;
   self->is_renewal = simulation->forecast.outlook != NULL;
   if (simulation->state_position == elector_trace_get_length (elector_run_get_trace (simulation->run)))
     {
@@ -81,6 +83,7 @@ work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
       elector_scenario_request_outlook (self->inputs, self->cursor.time, self->cursor.n_events,
                                         self->world.config.protocol != NULL ? &self->world : NULL);
 
+  request.has_wrong_read = self->has_wrong_read;
   request.omits_rate = TRUE; /* Setup measures the rate in other runs, and two estimates would differ. */
   g_task_return_pointer (task, elector_outlook_new (&request, self->is_renewal ? NULL : progress_cb, task, cancellable),
                          (GDestroyNotify) elector_outlook_free);
@@ -98,7 +101,8 @@ begin (ElectorSimulation *self)
                                    .position = self->state_position,
                                    .since = self->state.time,
                                    .leader_changes = self->state.leader_changes,
-                                   .n_leaders = self->state.n_leaders };
+                                   .n_leaders = self->state.n_leaders,
+                                   .has_wrong_read = elector_safety_has_wrong_read (&self->state.safety) };
   task = g_task_new (NULL, forecast->pending, done_cb, self);
   g_object_set_data (G_OBJECT (task), "simulation", self);
   elector_task_run (task, work, job_new (self), job_free);
@@ -151,12 +155,15 @@ const ElectorOutlook *
 elector_simulation_get_outlook (ElectorSimulation *self)
 {
   ElectorLookahead *forecast = &self->forecast;
+  gboolean is_outdated = FALSE;
 
   if (!elector_run_has_outlook (self->run) || elector_simulation_get_verdict (self, NULL) != NULL)
     return NULL;
   if (!follow_cursor (self) || !fits_leaders (self))
     elector_simulation_forget_outlook (self);
-  if (forecast->pending == NULL && (forecast->outlook == NULL || self->state.time >= forecast->outlook->expires))
+  is_outdated = forecast->outlook == NULL || self->state.time >= forecast->outlook->expires
+                || forecast->has_wrong_read != elector_safety_has_wrong_read (&self->state.safety);
+  if (forecast->pending == NULL && is_outdated)
     begin (self);
   return forecast->outlook;
 }

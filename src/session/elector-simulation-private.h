@@ -23,6 +23,7 @@ typedef struct
   ElectorTime since;
   guint64 leader_changes;
   guint n_leaders;
+  gboolean has_wrong_read;
 } ElectorLookahead;
 
 /* A routine message that the stage shows for longer than its flight lasts; see elector-simulation-pace.c. */

@@ -16,20 +16,23 @@ elector_tools_toggle_pause (ElectorSimulation *simulation, ElectorNodeId node)
   return elector_simulation_intervene (simulation, &fault);
 }
 
-/* Sends a write to the nodes that are up, each in its turn. Where nodes do not forward writes, the leaders take turns. */
+/* Sends a write or a read to the nodes that are up, each in its turn. Where nodes do not forward it, the leaders take
+ * turns. */
 gboolean
-elector_tools_write (ElectorSimulation *simulation)
+elector_tools_request (ElectorSimulation *simulation, ElectorFaultKind kind)
 {
   const ElectorState *state = elector_simulation_get_state (simulation);
-  gboolean needs_leader = state->config->protocol->write_message == 0 && state->n_leaders > 0;
+  const ElectorProtocol *protocol = state->config->protocol;
+  gboolean is_read = kind == ELECTOR_FAULT_READ;
+  gboolean needs_leader = (is_read ? protocol->read_message : protocol->write_message) == 0 && state->n_leaders > 0;
+  guint32 turn = is_read ? state->safety.history.n_reads : state->client.asked;
   ElectorNodeId nodes[ELECTOR_MAX_NODES];
   guint n = 0;
 
   for (guint i = 0; i < state->config->n_nodes; i++)
     if ((needs_leader ? elector_status_leads : elector_status_is_up) (&state->nodes[i].status))
       nodes[n++] = (ElectorNodeId) (i + 1);
-  return elector_simulation_intervene (
-    simulation, &(ElectorFault) { .kind = ELECTOR_FAULT_WRITE, .node = n > 0 ? nodes[state->client.asked % n] : 1 });
+  return elector_simulation_intervene (simulation, &(ElectorFault) { .kind = kind, .node = n > 0 ? nodes[turn % n] : 1 });
 }
 
 ElectorLinkState

@@ -20,7 +20,7 @@ typedef enum
 ElectorLinkState elector_tools_get_link (const ElectorNetwork *network, ElectorNodeId from, ElectorNodeId to);
 
 guint elector_tools_repeat_with (ElectorSimulation *simulation, ElectorScenarioParts *parts);
-gboolean elector_tools_write (ElectorSimulation *simulation);
+gboolean elector_tools_request (ElectorSimulation *simulation, ElectorFaultKind kind);
 gboolean elector_tools_toggle_pause (ElectorSimulation *simulation, ElectorNodeId node);
 gboolean elector_tools_toggle_link (ElectorSimulation *simulation, ElectorNodeId one, ElectorNodeId other);
 

@@ -84,7 +84,7 @@ check_playback (const ElectorSituation *situation, gpointer user_data)
 
       elector_simulation_seek_time (simulation, fault->time);
       position = elector_simulation_get_position (simulation);
-      g_assert_true (fault->kind == ELECTOR_FAULT_WRITE ? elector_tools_write (simulation)
+      g_assert_true (fault->kind == ELECTOR_FAULT_WRITE ? elector_tools_request (simulation, ELECTOR_FAULT_WRITE)
                                                         : elector_simulation_intervene (simulation, fault));
       if (!has_answer (simulation, position))
         elector_situation_fail (situation, "an action has no caption", "");
@@ -143,7 +143,7 @@ test_write_outcomes (void)
       guint n_before = elector_simulation_count_beats (simulation);
       guint n_outcomes = 0;
 
-      g_assert_true (elector_tools_write (simulation));
+      g_assert_true (elector_tools_request (simulation, ELECTOR_FAULT_WRITE));
       elector_simulation_seek_time (simulation, 10300 * ELECTOR_MSEC);
       for (guint k = n_before; k < elector_simulation_count_beats (simulation); k++)
         n_outcomes += g_str_has_suffix (

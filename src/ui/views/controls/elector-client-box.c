@@ -13,6 +13,7 @@ struct _ElectorClientBox
 
   /* Template children */
   GtkSwitch *writes;
+  GtkSwitch *reads;
   GtkSpinButton *interval;
   GtkSwitch *fencing;
 };
@@ -23,34 +24,51 @@ static void
 elector_client_box_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorClientBox *self = ELECTOR_CLIENT_BOX (view);
-  const ElectorStateClient *client = &elector_simulation_get_state (simulation)->client;
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  const ElectorStateClient *client = &state->client;
+  ElectorTime interval = client->interval > 0 ? client->interval : client->read_interval;
 
   gtk_switch_set_active (self->writes, client->interval > 0);
-  if (client->interval > 0)
-    gtk_spin_button_set_value (self->interval, (double) client->interval / ELECTOR_MSEC);
+  gtk_switch_set_active (self->reads, client->read_interval > 0);
+  gtk_widget_set_visible (GTK_WIDGET (self->reads), state->config->protocol->has_reads);
+  if (interval > 0)
+    gtk_spin_button_set_value (self->interval, (double) interval / ELECTOR_MSEC);
   gtk_switch_set_active (self->fencing, client->fencing);
 }
 
-static void
-writes_cb (ElectorClientBox *self)
+static ElectorFault
+read_switch (ElectorClientBox *self, GtkSwitch *toggle)
 {
-  ElectorSimulation *simulation = elector_view_get_edited (self);
-  ElectorFault fault = { .kind = ELECTOR_FAULT_WRITES };
+  ElectorFault fault = { .kind = toggle == self->reads ? ELECTOR_FAULT_READS : ELECTOR_FAULT_WRITES };
 
-  if (simulation == NULL)
-    return;
-  if (gtk_switch_get_active (self->writes))
+  if (gtk_switch_get_active (toggle))
     fault.delay.low = fault.delay.high
       = (ElectorTime) round (gtk_spin_button_get_value (self->interval)) * ELECTOR_MSEC;
-  elector_simulation_intervene (simulation, &fault);
+  return fault;
 }
 
-/* While the client does not write, the interval is only what it would write at. */
+static void
+switch_cb (ElectorClientBox *self, GParamSpec *pspec, GtkSwitch *toggle)
+{
+  ElectorFault fault = read_switch (self, toggle);
+
+  if (elector_view_get_edited (self) != NULL)
+    elector_simulation_intervene (elector_view_get_edited (self), &fault);
+}
+
+/* While the client neither writes nor reads, the interval is only what it would use. */
 static void
 interval_cb (ElectorClientBox *self)
 {
-  if (elector_view_get_edited (self) != NULL && gtk_switch_get_active (self->writes))
-    writes_cb (self);
+  ElectorFault faults[2];
+  guint n = 0;
+
+  if (gtk_switch_get_active (self->writes))
+    faults[n++] = read_switch (self, self->writes);
+  if (gtk_switch_get_active (self->reads))
+    faults[n++] = read_switch (self, self->reads);
+  if (elector_view_get_edited (self) != NULL && n > 0)
+    elector_simulation_intervene_together (elector_view_get_edited (self), faults, n);
 }
 
 static void
@@ -68,7 +86,7 @@ fencing_cb (ElectorClientBox *self)
 static void
 write_cb (ElectorClientBox *self)
 {
-  elector_tools_write (elector_view_get_simulation (self));
+  elector_tools_request (elector_view_get_simulation (self), ELECTOR_FAULT_WRITE);
 }
 
 static void
@@ -78,8 +96,8 @@ elector_client_box_class_init (ElectorClientBoxClass *klass)
 
   ELECTOR_VIEW_CLASS (klass)->update = elector_client_box_update;
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-client-box.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorClientBox, writes, interval, fencing);
-  ELECTOR_BIND_CALLBACKS (widget_class, writes_cb, interval_cb, fencing_cb, write_cb);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorClientBox, writes, reads, interval, fencing);
+  ELECTOR_BIND_CALLBACKS (widget_class, switch_cb, interval_cb, fencing_cb, write_cb);
 }
 
 /* Fencing compares terms, so it has no effect on an algorithm without them. */

@@ -12,11 +12,23 @@
 
 #include <glib/gi18n.h>
 
+/* A menu of nodes lists at most so many. Each node's own menu can send to it too. */
+#define MAX_LISTED_NODES 20
+
+/* The buttons that send one kind of request. */
+typedef struct
+{
+  ElectorFaultKind kind;
+  GtkWidget *pair[2]; /* The first one is also for a single leader, or none. */
+  GtkMenuButton *menu;
+} Requests;
+
 struct _ElectorTroubles
 {
   ElectorView parent_instance;
 
-  ElectorNodeId targets[2]; /* the leaders that the two buttons name, or zeros */
+  Requests requests[2];     /* writes, and reads */
+  ElectorNodeId targets[2]; /* the leaders that a pair of buttons names, or zeros */
   gboolean is_cramped; /* The buttons of two leaders have not had room for their labels. */
   gboolean is_folded;  /* A button that has an icon has no label. */
   int width;           /* of the row when it was last fitted */
@@ -29,6 +41,9 @@ struct _ElectorTroubles
   GtkWidget *write;
   GtkWidget *write_other;
   GtkMenuButton *write_menu;
+  GtkWidget *read;
+  GtkWidget *read_other;
+  GtkMenuButton *read_menu;
   GtkWidget *quality_label;
   GtkMenuButton *client;
   ElectorClientBox *client_box;
@@ -37,7 +52,7 @@ struct _ElectorTroubles
 
 G_DEFINE_FINAL_TYPE (ElectorTroubles, elector_troubles, ELECTOR_TYPE_VIEW)
 
-/* --- Partitions and writes --- */
+/* --- Partitions --- */
 
 /* Cuts the leader off from the nodes that keep it in office. An elected leader keeps its next neighbors, as a minority.
  * The holder of a lock and an appointed leader depend on servers, which a program need not declare, so such a leader is
@@ -88,49 +103,66 @@ set_heals (ElectorTroubles *self, gboolean heals)
                                          "the stage, or select nodes with Ctrl+Space and press Shift+I"));
 }
 
-static void
-write_action (GtkWidget *widget, const char *name, GVariant *parameter)
-{
-  ElectorSimulation *simulation = elector_view_get_simulation (widget);
-  ElectorFault fault = { .kind = ELECTOR_FAULT_WRITE, .node = (ElectorNodeId) g_variant_get_uint32 (parameter) };
+/* --- Writes and reads --- */
 
-  if (fault.node <= elector_simulation_get_state (simulation)->config->n_nodes)
-    elector_simulation_intervene (simulation, &fault);
+static void
+send_request (ElectorTroubles *self, ElectorFaultKind kind, guint node)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+
+  if (node <= elector_simulation_get_state (simulation)->config->n_nodes)
+    elector_simulation_intervene (simulation, &(ElectorFault) { .kind = kind, .node = (ElectorNodeId) node });
 }
 
 static void
-write_cb (ElectorTroubles *self, GtkWidget *button)
+send_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  send_request (ELECTOR_TROUBLES (widget), g_str_equal (name, "troubles.read") ? ELECTOR_FAULT_READ : ELECTOR_FAULT_WRITE,
+        g_variant_get_uint32 (parameter));
+}
+
+static void
+send_cb (ElectorTroubles *self, GtkWidget *button)
 {
   ElectorSimulation *simulation = elector_view_get_simulation (self);
-  ElectorNodeId node = self->targets[button == self->write_other];
+  const Requests *requests = &self->requests[button == self->read || button == self->read_other];
+  ElectorNodeId node = self->targets[button == requests->pair[1]];
 
   if (node != ELECTOR_NO_NODE || elector_state_find_leaders (elector_simulation_get_state (simulation), &node, 1) > 0)
-    gtk_widget_activate_action (GTK_WIDGET (self), "troubles.write", "u", (guint) node);
+    send_request (self, requests->kind, node);
   else
-    elector_tools_write (simulation);
+    elector_tools_request (simulation, requests->kind);
 }
 
 static char *
-format_write (const ElectorState *state, guint node)
+format_request (ElectorFaultKind kind, const ElectorConfig *config, guint node)
 {
-  /* Translators: a button that sends a write to the node with this id; keep it short */
-  return node != ELECTOR_NO_NODE ? g_strdup_printf (_("Write to %u"), elector_config_get_id (state->config, node))
-                                 : g_strdup (_("Write"));
+  gboolean is_read = kind == ELECTOR_FAULT_READ;
+
+  if (node == ELECTOR_NO_NODE)
+    return g_strdup (is_read ? _("Read") : _("Write"));
+  /* Translators: buttons that send a read or a write to the node with this id; keep them short */
+  return g_strdup_printf (is_read ? _("Read at %u") : _("Write to %u"), elector_config_get_id (config, node));
 }
 
+/* Lists the leaders, or the nodes of a program that has none. */
 static void
-fill_write_menu (GtkMenuButton *button, gpointer self)
+fill_menu (GtkMenuButton *button, gpointer user_data)
 {
+  ElectorTroubles *self = user_data;
   const ElectorState *state = elector_simulation_get_state (elector_view_get_simulation (self));
+  gboolean is_read = button == self->read_menu;
   g_autoptr (GMenu) menu = g_menu_new ();
+  guint n = 0;
 
-  for (guint node = 1; node <= state->config->n_nodes; node++)
-    if (elector_status_leads (&state->nodes[node - 1].status))
+  for (guint node = 1; node <= state->config->n_nodes && n < MAX_LISTED_NODES; node++)
+    if (state->config->protocol->is_leaderless || elector_status_leads (&state->nodes[node - 1].status))
       {
-        g_autofree char *label = format_write (state, node);
-        g_autofree char *action = g_strdup_printf ("troubles.write(uint32 %u)", node);
+        g_autofree char *label = format_request (self->requests[is_read].kind, state->config, node);
+        g_autofree char *action = g_strdup_printf ("troubles.%s(uint32 %u)", is_read ? "read" : "write", node);
 
         g_menu_append (menu, label, action);
+        n++;
       }
   gtk_menu_button_set_menu_model (button, G_MENU_MODEL (menu));
 }
@@ -148,38 +180,55 @@ get_label (GtkWidget *button)
 }
 
 static gboolean
-lacks_room_for_pair (ElectorTroubles *self)
+is_cut_short (GtkWidget *button)
 {
-  return gtk_widget_get_mapped (self->write_other) && gtk_widget_get_width (self->write_other) > 0
-         && (pango_layout_is_ellipsized (gtk_label_get_layout (get_label (self->write)))
-             || pango_layout_is_ellipsized (gtk_label_get_layout (get_label (self->write_other))));
+  return gtk_widget_get_mapped (button) && gtk_widget_get_width (button) > 0
+         && pango_layout_is_ellipsized (gtk_label_get_layout (get_label (button)));
 }
 
-/* Two leaders have a button each, and more have a menu. The second button takes the room of the label "Delay and Loss".
- * The pair does not raise the row's minimum width, which could fold the legend and move the nodes: if the pair lacks
- * room, the menu replaces it. */
-static void
-update_writes (ElectorTroubles *self, const ElectorState *state)
+static gboolean
+lacks_room_for_pair (ElectorTroubles *self)
 {
-  GtkWidget *buttons[] = { self->write, self->write_other };
+  return is_cut_short (self->write) || is_cut_short (self->write_other) || is_cut_short (self->read)
+         || is_cut_short (self->read_other);
+}
+
+static void
+show_requests (ElectorTroubles *self, const Requests *requests, const ElectorState *state)
+{
+  const ElectorProtocol *protocol = state->config->protocol;
+  gboolean is_offered = requests->kind != ELECTOR_FAULT_READ || protocol->has_reads;
+  gboolean has_pair = self->targets[0] != ELECTOR_NO_NODE;
+  gboolean has_menu = protocol->is_leaderless || (state->n_leaders >= 2 && !has_pair);
+
+  for (guint i = 0; i < G_N_ELEMENTS (requests->pair); i++)
+    {
+      GtkWidget *button = requests->pair[i];
+      g_autofree char *label = format_request (requests->kind, state->config, self->targets[i]);
+
+      if (g_strcmp0 (label, gtk_button_get_label (GTK_BUTTON (button))) != 0)
+        gtk_button_set_label (GTK_BUTTON (button), label);
+      gtk_label_set_ellipsize (get_label (button), has_pair ? PANGO_ELLIPSIZE_END : PANGO_ELLIPSIZE_NONE);
+      gtk_widget_set_visible (button, is_offered && !has_menu && (i == 0 || has_pair));
+    }
+  gtk_widget_set_visible (GTK_WIDGET (requests->menu), is_offered && has_menu);
+}
+
+/* Two leaders have a button each, and more have a menu. The second buttons take the room of the label "Delay and Loss".
+ * A pair does not raise the row's minimum width, which could fold the legend and move the nodes: if a pair lacks room,
+ * menus replace both. */
+static void
+update_requests (ElectorTroubles *self, const ElectorState *state)
+{
   gboolean has_pair = FALSE;
 
   self->is_cramped = state->n_leaders == 2 && (self->is_cramped || lacks_room_for_pair (self));
-  has_pair = state->n_leaders == 2 && !self->is_cramped;
+  has_pair = state->n_leaders == 2 && !self->is_cramped && !state->config->protocol->is_leaderless;
   self->targets[0] = self->targets[1] = ELECTOR_NO_NODE;
   if (has_pair)
     elector_state_find_leaders (state, self->targets, 2);
-  for (guint i = 0; i < G_N_ELEMENTS (buttons); i++)
-    {
-      g_autofree char *label = format_write (state, self->targets[i]);
-
-      if (g_strcmp0 (label, gtk_button_get_label (GTK_BUTTON (buttons[i]))) != 0)
-        gtk_button_set_label (GTK_BUTTON (buttons[i]), label);
-      gtk_label_set_ellipsize (get_label (buttons[i]), has_pair ? PANGO_ELLIPSIZE_END : PANGO_ELLIPSIZE_NONE);
-    }
-  gtk_widget_set_visible (self->write, state->n_leaders < 2 || has_pair);
-  gtk_widget_set_visible (self->write_other, has_pair);
-  gtk_widget_set_visible (GTK_WIDGET (self->write_menu), state->n_leaders >= 2 && !has_pair);
+  for (guint i = 0; i < G_N_ELEMENTS (self->requests); i++)
+    show_requests (self, &self->requests[i], state);
   gtk_widget_set_visible (self->quality_label, !self->is_folded && (!has_pair || is_in_menu (self)));
 }
 
@@ -199,14 +248,14 @@ elector_troubles_update (ElectorView *view, ElectorSimulation *simulation)
 
   for (guint i = 0; i < state->config->n_nodes; i++)
     has_stalls |= state->nodes[i].stalls.duration > 0;
-  update_writes (self, state);
+  update_requests (self, state);
   gtk_widget_set_visible (self->split, !whole || network->n_nodes > 1);
   if (gtk_widget_has_css_class (self->split, "lasts") == whole)
     set_heals (self, !whole);
   /* A button looks pressed as long as its trouble lasts. */
   elector_css_class_set (self->quality, "lasts",
                          factor > 1.01 || elector_network_config_get_any_loss (&network->config) > 0 || has_stalls);
-  elector_css_class_set (self->client, "lasts", state->client.interval > 0);
+  elector_css_class_set (self->client, "lasts", state->client.interval > 0 || state->client.read_interval > 0);
   elector_client_box_set_has_fencing (self->client_box, has_terms || state->client.fencing);
 }
 
@@ -231,9 +280,10 @@ elector_troubles_class_init (ElectorTroublesClass *klass)
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLIENT_BOX, ELECTOR_TYPE_NETWORK_ROWS);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-troubles.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, faces, write, client, client_box, quality,
-                         write_other, write_menu, quality_label, partition_label, heal_label);
-  gtk_widget_class_install_action (widget_class, "troubles.write", "u", write_action);
-  ELECTOR_BIND_CALLBACKS (widget_class, split_cb, write_cb);
+                         write_other, write_menu, read, read_other, read_menu, quality_label, partition_label, heal_label);
+  gtk_widget_class_install_action (widget_class, "troubles.write", "u", send_action);
+  gtk_widget_class_install_action (widget_class, "troubles.read", "u", send_action);
+  ELECTOR_BIND_CALLBACKS (widget_class, split_cb, send_cb);
 }
 
 static void
@@ -241,10 +291,13 @@ elector_troubles_init (ElectorTroubles *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
   set_heals (self, FALSE);
-  gtk_menu_button_set_create_popup_func (self->write_menu, fill_write_menu, self, NULL);
+  self->requests[0] = (Requests) { ELECTOR_FAULT_WRITE, { self->write, self->write_other }, self->write_menu };
+  self->requests[1] = (Requests) { ELECTOR_FAULT_READ, { self->read, self->read_other }, self->read_menu };
+  gtk_menu_button_set_create_popup_func (self->write_menu, fill_menu, self, NULL);
+  gtk_menu_button_set_create_popup_func (self->read_menu, fill_menu, self, NULL);
 }
 
-/* Leaves only the partition and single writes. */
+/* Leaves only the partition and single writes and reads. */
 void
 elector_troubles_set_brief (ElectorTroubles *self)
 {

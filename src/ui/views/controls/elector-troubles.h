@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The buttons below the stage: partition the network, send a write, delay and lose messages. */
+/* The buttons below the stage: partition the network, send a write or a read, delay and lose messages. */
 
 #pragma once
 

@@ -166,7 +166,9 @@ elector_legend_set_config (ElectorLegend *self, const ElectorConfig *config)
     if (self->roles[i] != NULL)
       gtk_label_set_label (self->roles[i], elector_node_label_get_legend (config, ELECTOR_NO_NODE, (ElectorRole) i));
   gtk_widget_set_visible (gtk_widget_get_parent (GTK_WIDGET (self->roles[ELECTOR_ROLE_CANDIDATE])),
-                          !elector_config_has_controller (config));
+                          !elector_config_has_controller (config) && !config->protocol->is_leaderless);
+  gtk_widget_set_visible (gtk_widget_get_parent (GTK_WIDGET (self->roles[ELECTOR_ROLE_LEADER])),
+                          !config->protocol->is_leaderless);
 }
 
 /* Returns the minimum width of the legend in either form, or 0 if the legend is hidden. Its entries take up to two lines. */
