@@ -326,6 +326,13 @@ N_("Node 3 has missed some writes. When the leader crashes, it is the first to r
    "others reject it because their logs are more up to date.")
 /* Translators: point of the scenario stale-log */
 N_("Node 3 lacks entries that the others have. Nodes 2 and 4 rejected node 3, so it cannot win.")
+/* Translators: title of the scenario stale-read */
+N_("A stale read")
+/* Translators: description of the scenario stale-read */
+N_("Every node answers reads from its own copy. Write, partition the network, write to the new leader, "
+   "and then read at the old leader.")
+/* Translators: point of the scenario stale-read */
+N_("Node 5 leads. Write, partition the network, write to the new leader, and then read at node 5.")
 /* Translators: title of the scenario three-sites */
 N_("Three sites survive the loss of one")
 /* Translators: description of the scenario three-sites */
@@ -355,6 +362,14 @@ N_("In Hirschberg–Sinclair, all nodes probe both neighbors. Nodes 3 and 4 get 
    "twice as far. Then only node 4 is left, and its probes go all the way round.")
 /* Translators: point of the scenario two-way-ring */
 N_("Node 4 leads, because only its PROBE got all the way around the ring.")
+/* Translators: title of the scenario without-a-leader */
+N_("Without a leader")
+/* Translators: description of the scenario without-a-leader */
+N_("Two nodes accept a write at the same time, and each sends it to the others. The nodes then hold "
+   "different values for good.")
+/* Translators: point of the scenario without-a-leader */
+N_("Each node keeps the write that reached it last. No leader put the two writes in order, so the copies"
+   " of x differ.")
 /* Translators: title of the scenario zookeeper */
 N_("ZooKeeper: the latest history wins")
 /* Translators: description of the scenario zookeeper */
@@ -5626,6 +5641,32 @@ N_("Sets how long an election may take by default, in seconds per node. Multipli
 /* Translators: line-148 of the listing hirschberg-sinclair */
 N_("Sets the default time between two pings, in seconds. This must cover a round trip, or live nodes are"
    " skipped.")
+/* Translators: line-2 of the listing no-leader */
+N_("Every node accepts writes, and no node puts them in order. After two writes at the same time, the "
+   "nodes can hold different values for good.")
+/* Translators: line-5 of the listing no-leader */
+N_("Every node runs this same program, and keeps its own copy of the variable x.")
+/* Translators: line-6 of the listing no-leader */
+N_("Runs when a client sends a write to this node. Any node takes writes, because there is no leader.")
+/* Translators: line-7 of the listing no-leader */
+N_("The node sets its own copy of x. The copy is on the disk, so it survives a crash.")
+/* Translators: line-8 of the listing no-leader */
+N_("Tells the client that the write has succeeded, although no other node knows the value yet.")
+/* Translators: line-9 of the listing no-leader */
+N_("Sends the value to all other nodes, once. A node that is down or cut off misses it.")
+/* Translators: line-11 of the listing no-leader */
+N_("Handles SET: another node has accepted a write.")
+/* Translators: line-13 of the listing no-leader */
+N_("The node overwrites its copy. It cannot tell which of two writes is newer, and they can reach the "
+   "nodes in different orders.")
+/* Translators: line-15 of the listing no-leader */
+N_("Runs when a client sends a read to this node.")
+/* Translators: line-16 of the listing no-leader */
+N_("Looks up this node’s own copy of x, which is 0 until the first write arrives.")
+/* Translators: line-17 of the listing no-leader */
+N_("Answers at once, without asking any other node. Another node may give a different answer.")
+/* Translators: line-20 of the listing no-leader */
+N_("Declares that this program elects no leader, so Elector does not expect one.")
 /* Translators: line-2 of the listing ring-list */
 N_("One message goes around the ring and collects the ids of the live nodes. A second one announces the "
    "highest. With one initiator, that takes 2n messages.")

@@ -869,8 +869,7 @@ print_quantity (const ElectorCliPrinter *self, const ElectorQuantity *quantity, 
   /* A program that reports no candidates may still hold elections. */
   if (value == 0 && end->config->protocol->script != NULL && g_str_equal (quantity->id, "elections"))
     return;
-  if (!elector_quantity_is_known (quantity, end)
-      || (end->config->protocol->is_leaderless && (quantity->flags & ELECTOR_QUANTITY_OF_LEADERS) != 0))
+  if (!elector_quantity_is_known (quantity, end))
     return;
   g_print ("%s:", get_quantity_name (self, quantity));
   if ((quantity->flags & ELECTOR_QUANTITY_BY_TYPE) == 0 && quantity->unit == ELECTOR_UNIT_TIME)

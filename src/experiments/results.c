@@ -176,12 +176,8 @@ check_quantity (const ElectorExperiment *experiment, GError **error)
       const ElectorSetting *setting = elector_experiment_get_setting (experiment, i);
       const ElectorProtocol *protocol = elector_scenario_get_config (setting->scenario)->protocol;
 
-      if (protocol->is_leaderless && (experiment->quantity->flags & ELECTOR_QUANTITY_OF_LEADERS) != 0)
-        return elector_refuse (error, ELECTOR_ERROR_RANGE, _("the program elects no leader, so “%s” cannot be measured"),
-                               experiment->quantity->id);
-      if (protocol->answers_writes && g_str_equal (experiment->quantity->id, "writes-lost"))
-        return elector_refuse (error, ELECTOR_ERROR_RANGE,
-                               _("the program answers writes itself, so “%s” cannot be measured"), experiment->quantity->id);
+      if (!elector_quantity_check (experiment->quantity, protocol, error))
+        return FALSE;
     }
   return TRUE;
 }

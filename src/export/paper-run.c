@@ -574,7 +574,7 @@ paint_quantities (ElectorPen *pen, const Sheet *self, guint side, double x, doub
   for (guint i = 0; i < self->quantities->len; i++, y += QUANTITY_HEIGHT)
     {
       const ElectorQuantity *quantity = self->quantities->pdata[i];
-      g_autofree char *number = elector_counts_format (&self->counts[side], quantity);
+      g_autofree char *number = elector_counts_format (&self->counts[side], quantity, &self->states[side]);
       g_autofree char *detail = elector_counts_format_detail (&self->counts[side], quantity,
                                                               self->states[side].config);
 
@@ -677,14 +677,14 @@ elector_paper_print_stages (ElectorExportFormat format, const ElectorShowdownSho
 
 /* "Messages sent 45 · Elections started 2". Owned. */
 static char *
-format_quantities (const Sheet *self, const ElectorCounts *counts)
+format_quantities (const Sheet *self, guint side)
 {
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i < self->quantities->len; i++)
     {
       const ElectorQuantity *quantity = self->quantities->pdata[i];
-      g_autofree char *number = elector_counts_format (counts, quantity);
+      g_autofree char *number = elector_counts_format (&self->counts[side], quantity, &self->states[side]);
 
       g_string_append_printf (text, "%s%s %s", text->len > 0 ? " · " : "", _(quantity->name), number);
     }
@@ -709,7 +709,7 @@ paint_timelines (ElectorPen *pen, gpointer user_data)
   paint_head (pen, self, times);
   for (guint i = 0; i < self->shot->n_sides; i++)
     {
-      g_autofree char *numbers = format_quantities (self, &self->counts[i]);
+      g_autofree char *numbers = format_quantities (self, i);
       g_autofree char *description =
         elector_paper_describe_lanes (&self->lanes[i], self->shot->sides[i].trace, &self->states[i]);
       double right = self->width - ELECTOR_PAPER_MARGIN, room = right - ELECTOR_PAPER_MARGIN;

@@ -102,7 +102,7 @@ append_side (GString *text, const ElectorShowdownSide *self, ElectorTime time)
   g_string_append_printf (head, "%s,%" PRId64 ",", recipe, time);
   elector_csv_append_field (head, self->name);
   for (guint i = 0; i < n; i++)
-    if (elector_quantity_is_counted (&quantities[i]))
+    if (elector_quantity_is_counted (&quantities[i]) && elector_quantity_is_known (&quantities[i], &state))
       append_quantity (text, head->str, &quantities[i], &counts, state.config);
   elector_state_clear (&state);
 }

@@ -62,7 +62,7 @@ elector_gauge_parse (ElectorGauge *self, const char *text, const ElectorConfig *
     {
       self->part = find_part (self->quantity, config, part);
       if (*part == '\0' || self->part >= 0)
-        return TRUE;
+        return elector_quantity_check (self->quantity, config->protocol, error);
     }
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a known measure"), text);
 }

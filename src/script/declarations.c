@@ -128,13 +128,12 @@ check_lock (const ElectorScript *self, GError **error)
   return problem == NULL || refuse (self, constant, problem, error);
 }
 
-/* Every built-in algorithm has a leader. */
 static gboolean
 check_leaderless (const ElectorScript *self, GError **error)
 {
   g_autofree char *text = NULL;
 
-  if (!self->protocol.is_leaderless || self->base.protocol == NULL)
+  if (!self->protocol.is_leaderless || self->base.protocol == NULL || self->base.protocol->is_leaderless)
     return TRUE;
   /* Translators: LEADERLESS, an algorithm like “raft”, and BASED_ON */
   text = g_strdup_printf (_ ("%s is set, but %s in %s has a leader; remove one of the two declarations"),

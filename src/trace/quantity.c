@@ -2,6 +2,7 @@
 
 #include "trace/quantity.h"
 
+#include "base/error.h"
 #include "core/node-text.h"
 
 #include <glib/gi18n-lib.h>
@@ -63,10 +64,32 @@ elector_quantity_find (const char *id)
   return NULL;
 }
 
-/* Only its log entry shows whether a write that takes no position in the resource is lost. */
+static gboolean
+lacks_leaders (const ElectorQuantity *self, const ElectorProtocol *protocol)
+{
+  return protocol->is_leaderless && (self->flags & OF_LEADERS) != 0;
+}
+
+/* Fails if it is certain before a run that the quantity will be unknown. Errors: ELECTOR_ERROR. */
+gboolean
+elector_quantity_check (const ElectorQuantity *self, const ElectorProtocol *protocol, GError **error)
+{
+  if (lacks_leaders (self, protocol))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("the program elects no leader, so “%s” cannot be measured"),
+                           self->id);
+  if (protocol->answers_writes && g_str_equal (self->id, "writes-lost"))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("the program answers writes itself, so “%s” cannot be measured"), self->id);
+  return TRUE;
+}
+
 gboolean
 elector_quantity_is_known (const ElectorQuantity *self, const ElectorState *state)
 {
+  if (lacks_leaders (self, state->config->protocol))
+    return FALSE;
+
+  /* Only its log entry shows whether a write that takes no position in the resource is lost. */
   return !g_str_equal (self->id, "writes-lost")
          || !(state->config->protocol->answers_writes || state->safety.has_hidden_write)
          || elector_state_judges (state, ELECTOR_PROPERTY_WRITES);
@@ -191,11 +214,14 @@ elector_counts_get (const ElectorCounts *self, const ElectorQuantity *quantity)
   return sum;
 }
 
+/* state is the one from which the counts were read. */
 char *
-elector_counts_format (const ElectorCounts *self, const ElectorQuantity *quantity)
+elector_counts_format (const ElectorCounts *self, const ElectorQuantity *quantity, const ElectorState *state)
 {
   gint64 value = elector_counts_get (self, quantity);
 
+  if (!elector_quantity_is_known (quantity, state))
+    return g_strdup ("–");
   if (quantity->unit != ELECTOR_UNIT_TIME)
     return g_strdup_printf ("%" PRIi64, value);
   /* In steps of ten milliseconds, like a stopwatch: the digits must not flicker. */

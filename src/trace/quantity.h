@@ -76,6 +76,7 @@ typedef struct
 
 const ElectorQuantity *elector_quantities_get (guint *n_quantities);
 const ElectorQuantity *elector_quantity_find (const char *id);
+gboolean elector_quantity_check (const ElectorQuantity *self, const ElectorProtocol *protocol, GError **error);
 gboolean elector_quantity_is_known (const ElectorQuantity *self, const ElectorState *state);
 gboolean elector_quantity_is_counted (const ElectorQuantity *self);
 char *elector_quantity_format_member (const ElectorQuantity *self);
@@ -88,7 +89,7 @@ void elector_counts_subtract (ElectorCounts *self, const ElectorCounts *before);
 gboolean elector_counts_uses (const ElectorCounts *self, const ElectorQuantity *quantity);
 gint64 elector_counts_get (const ElectorCounts *self, const ElectorQuantity *quantity);
 gint64 elector_counts_get_part (const ElectorCounts *self, const ElectorQuantity *quantity, guint part);
-char *elector_counts_format (const ElectorCounts *self, const ElectorQuantity *quantity);
+char *elector_counts_format (const ElectorCounts *self, const ElectorQuantity *quantity, const ElectorState *state);
 char *elector_counts_format_writes (const ElectorCounts *self);
 char *elector_counts_format_detail (const ElectorCounts *self, const ElectorQuantity *quantity,
                                    const ElectorConfig *config);

@@ -217,6 +217,22 @@ test_ring_list (void)
 }
 
 static void
+test_without_a_leader (void)
+{
+  g_autoptr (ElectorRun) run = play ("without-a-leader", NULL, 1.5);
+  const ElectorState *state = get_state (run);
+
+  g_assert_cmpuint (state->client.accepted, ==, 2);
+  g_assert_cmpuint (elector_state_get_node (state, 2)->values[ELECTOR_PROGRAM_VALUE_X], ==, 2);
+  g_assert_cmpuint (elector_state_get_node (state, 3)->values[ELECTOR_PROGRAM_VALUE_X], ==, 1);
+
+  /* The difference lasts, because nothing more happens. */
+  elector_run_advance (run, SECONDS (LONG));
+  g_assert_cmpuint (count_fields (run, "SET", "value", -1), ==, 4);
+  g_assert_cmpuint (elector_state_get_node (get_state (run), 3)->values[ELECTOR_PROGRAM_VALUE_X], ==, 1);
+}
+
+static void
 test_two_way_ring (void)
 {
   static const guint last_phases[] = { 0, 0, 1, 2 };
@@ -257,6 +273,7 @@ main (int argc, char **argv)
   g_test_add_func ("/scenarios/pre-vote-deadlock", test_pre_vote_deadlock);
   g_test_add_func ("/scenarios/constrained-election", test_constrained_election);
   g_test_add_func ("/scenarios/ring-list", test_ring_list);
+  g_test_add_func ("/scenarios/without-a-leader", test_without_a_leader);
   g_test_add_func ("/scenarios/two-way-ring", test_two_way_ring);
   g_test_add_func ("/scenarios/zookeeper", test_zookeeper);
   return g_test_run ();

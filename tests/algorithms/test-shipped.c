@@ -13,7 +13,10 @@
 
 #define LINE_LENGTH_MAX 52
 
-static const char *const ids[] = { "ring-list", "hirschberg-sinclair", "zookeeper" };
+static const char *const ids[] = { "ring-list", "hirschberg-sinclair", "zookeeper", "no-leader" };
+
+/* The first so many of the ids elect a leader. */
+#define N_ELECTIONS 3
 
 static void
 test_register (void)
@@ -49,7 +52,7 @@ static void
 test_copy_keeps_guarantees (void)
 {
   elector_shipped_register ();
-  for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
+  for (guint i = 0; i < N_ELECTIONS; i++)
     {
       const ElectorProtocol *shipped = elector_registry_find_protocol (ids[i]);
       g_autoptr (GError) error = NULL;
@@ -74,7 +77,7 @@ test_equal_timers (void)
   g_autoptr (ElectorScenario) raft = elector_scenario_new_standard (elector_registry_find_protocol ("raft"), 5, 1);
 
   elector_shipped_register ();
-  for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
+  for (guint i = 0; i < N_ELECTIONS; i++)
     {
       g_autoptr (ElectorScenario) scenario =
           elector_scenario_new_with_equal_timers (raft, elector_registry_find_protocol (ids[i]));

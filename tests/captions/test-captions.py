@@ -18,7 +18,7 @@ ROOT = Path(__file__).resolve().parents[2]
 CLI = os.path.abspath(sys.argv[1])
 
 # Their captions carry no assertions. tests/script/test-captions.py checks their sentences instead.
-PYTHON_SCENARIOS = 'ring-list', 'two-way-ring', 'zookeeper'
+PYTHON_SCENARIOS = 'ring-list', 'two-way-ring', 'without-a-leader', 'zookeeper'
 
 # Node 2 resumes, ignores a queued RequestVote and steps down, all at the same time.
 STALE_LEADER = ('-a', 'raft', '-n', '3', '--rule', 'leader-stickiness', '-f', '10ms campaign 2', '-f', '2s pause 2',

@@ -1189,7 +1189,7 @@ static const char *const bad_files[][2] = {
   { HEAD "[lesson]\n[step one]\ntext=A\n", ":5: groups must be numbered in order: expected [step 1]" },
   { HEAD "[lesson]\n[step 1]\ntext=A\nalgorithm=paxos\n",
     ":7: there is no algorithm “paxos” (the algorithms are bully, raft, ring, lease, kraft, kafka-partition, "
-    "ring-list, hirschberg-sinclair, zookeeper)" },
+    "ring-list, hirschberg-sinclair, zookeeper, no-leader)" },
   { HEAD "[lesson]\n[step 1]\ntext=A\nrules=nice\n", ":7: the algorithm has no option “nice”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\ndo=crash 9\nuntil=agreed\n",
     ":7: there is no node 9: the nodes are 1 to 5" },

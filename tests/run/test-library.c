@@ -69,10 +69,12 @@ static const Expected expected[] = {
   { "split-brain", 5, 5, { BROKEN }, { 1 }, 0 },
   { "split-vote", 5, 3, { HOLDS, BROKEN, BROKEN }, { 0, 1, 1 }, 0 },
   { "stale-log", 5, 4, { HOLDS }, { 0 }, 1 },
+  { "stale-read", 5, 5, { HOLDS }, { 0 }, 0 },
   { "three-sites", 5, 1, { BROKEN }, { 1 }, 0 },
   { "transfer", 5, 2, { HOLDS }, { 0 }, 1 },
   { "two-sites", 5, 1, { HOLDS }, { 0 }, 0 },
   { "two-way-ring", 4, 4, { HOLDS }, { 0 }, 0 },
+  { "without-a-leader", 3, ELECTOR_NO_NODE, { HOLDS }, { 0 }, 0 },
   { "zookeeper", 5, 3, { HOLDS }, { 0 }, 0 },
 };
 
@@ -85,8 +87,9 @@ make_run (const char *id)
 
   g_assert_no_error (error);
   run = elector_run_new (scenario);
-  g_assert_cmpint (elector_scenario_get_until (scenario), !=, ELECTOR_NEVER);
-  elector_run_advance (run, elector_scenario_get_until (scenario));
+  /* Only the scenario that the user completes has no end. */
+  g_assert_cmpint (elector_scenario_get_until (scenario) == ELECTOR_NEVER, ==, g_str_equal (id, "stale-read"));
+  elector_run_advance (run, MIN (elector_scenario_get_until (scenario), 60 * ELECTOR_SEC));
   return run;
 }
 
@@ -151,7 +154,7 @@ test_expected (void)
 
       g_test_message ("%s", expected[i].id);
       g_assert_cmpuint (end->config->n_nodes, ==, expected[i].n_nodes);
-      g_assert_cmpuint (elector_state_find_leaders (end, &leader, 1), ==, 1);
+      g_assert_cmpuint (elector_state_find_leaders (end, &leader, 1), ==, expected[i].leader != ELECTOR_NO_NODE);
       g_assert_cmpuint (leader, ==, expected[i].leader);
       g_assert_cmpuint (elector_state_count_up (end), ==, expected[i].n_nodes - expected[i].n_crashed);
       for (guint property = 0; property < ELECTOR_N_PROPERTIES; property++)

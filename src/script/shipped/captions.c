@@ -411,3 +411,21 @@ elector_caption_zookeeper (const ElectorShippedEvent *event)
                 _ ("{Nodes} time out without a quorum, and repeat their votes."));
   return NO_CAPTION;
 }
+
+/* --- Without a leader --- */
+
+ElectorShippedCaption
+elector_caption_no_leader (const ElectorShippedEvent *event)
+{
+  g_autoptr (json_t) sent = load_message (event, event->sent, "SET");
+  g_autoptr (json_t) received = load_message (event, event->head, "SET");
+  ElectorShippedCaption caption = NO_CAPTION;
+
+  if (sent != NULL)
+    caption = FORMAT_ONE (_ ("{Nodes} sets x = %u and broadcasts the value."), get_number (sent, "value"));
+  else if (received != NULL)
+    caption = FORMAT (_ ("{Nodes} receives x = %u and overwrites its copy."),
+                      _ ("{Nodes} receive x = %u and overwrite their copies."), get_number (received, "value"));
+  caption.keeps_order = TRUE;
+  return caption;
+}

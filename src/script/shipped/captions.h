@@ -29,6 +29,7 @@ typedef ElectorShippedCaption (*ElectorCaptionFunc) (const ElectorShippedEvent *
 ElectorShippedCaption elector_caption_ring_list (const ElectorShippedEvent *event);
 ElectorShippedCaption elector_caption_hirschberg_sinclair (const ElectorShippedEvent *event);
 ElectorShippedCaption elector_caption_zookeeper (const ElectorShippedEvent *event);
+ElectorShippedCaption elector_caption_no_leader (const ElectorShippedEvent *event);
 
 /* Returns the captions of a shipped algorithm or of an unedited copy, and otherwise NULL. A caption states a reason,
  * which an edit anywhere in the program could make false. */

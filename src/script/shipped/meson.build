@@ -2,7 +2,7 @@
 shipped_folder = meson.project_source_root() / 'data/algorithms'
 
 shipped_descriptions = []
-foreach algorithm : ['hirschberg-sinclair', 'ring-list', 'zookeeper']
+foreach algorithm : ['hirschberg-sinclair', 'no-leader', 'ring-list', 'zookeeper']
   shipped_descriptions += custom_target(algorithm + '-description',
     input: shipped_folder / algorithm + '.py',
     output: algorithm + '.json',

@@ -23,7 +23,7 @@ load_text (const char *id, const char *suffix, GError **error)
   return bytes != NULL ? g_strdup (g_bytes_get_data (bytes, NULL)) : NULL;
 }
 
-/* Each file is BASED_ON its own algorithm, so that an edited copy keeps the guarantees. The original has no base. */
+/* An election is BASED_ON its own algorithm, so that an edited copy keeps the guarantees. The original has no base. */
 static char *
 load_description (const char *id, GError **error)
 {
@@ -57,10 +57,13 @@ apply_traits (ElectorScript *script, const ElectorShippedTraits *traits)
   protocol->has_phases = traits->has_phases;
   protocol->kill_is_shutdown = traits->kill_is_shutdown;
   protocol->deciding_values = traits->deciding_values;
-  protocol->get_delay_bound = traits->get_delay_bound;
   protocol->clock_tolerance = 0;
-  protocol->get_settle_time = traits->get_settle_time;
-  protocol->get_need = traits->get_need;
+  if (!protocol->is_leaderless)
+    {
+      protocol->get_delay_bound = traits->get_delay_bound;
+      protocol->get_settle_time = traits->get_settle_time;
+      protocol->get_need = traits->get_need;
+    }
   for (const ElectorParameterSummary *parameter = traits->parameters; parameter->id != NULL; parameter++)
     {
       int i = elector_protocol_find_parameter (protocol, parameter->id);

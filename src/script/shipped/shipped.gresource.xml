@@ -4,6 +4,8 @@
   <gresource prefix="/org/elector/Elector/algorithms">
     <file>hirschberg-sinclair.json</file>
     <file>hirschberg-sinclair.py</file>
+    <file>no-leader.json</file>
+    <file>no-leader.py</file>
     <file>ring-list.json</file>
     <file>ring-list.py</file>
     <file>zookeeper.json</file>

@@ -148,6 +148,16 @@ static const ElectorPromise zookeeper_promises[ELECTOR_N_PROPERTIES] = {
                                        "cut and no node is paused. A node that returns joins the present leader.") },
 };
 
+/* --- Without a leader --- */
+
+static const ElectorParameterSummary no_parameters[] = { { NULL } };
+
+static const ElectorPromise no_leader_promises[ELECTOR_N_PROPERTIES] = {
+  [ELECTOR_PROPERTY_LINEARIZABLE] = { ELECTOR_PROMISE_NEVER,
+                                      N_ ("This program does not guarantee linearizable reads: no leader orders the "
+                                          "writes, and each node answers from its own copy.") },
+};
+
 /* PING counts as HEARD so that it is drawn as a dot, and not like the questions of the election. */
 static const ElectorShippedTraits traits[] = {
   {
@@ -200,6 +210,14 @@ static const ElectorShippedTraits traits[] = {
       .get_delay_bound = get_zookeeper_delay_bound,
       .get_settle_time = get_zookeeper_settle_time,
       .get_need = get_zookeeper_need,
+  },
+  {
+      .id = "no-leader",
+      .name = N_ ("Without a leader"),
+      .summary = N_ ("Every node accepts writes and sends them to the others, so the copies can diverge."),
+      .parameters = no_parameters,
+      .promises = no_leader_promises,
+      .caption = elector_caption_no_leader,
   },
 };
 

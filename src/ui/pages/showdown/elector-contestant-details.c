@@ -25,7 +25,7 @@ ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorContestantDetails, elector_contestant_detai
 
 /* Returns a line for each quantity that has been counted. */
 static char *
-format_counters (const ElectorCounts *counts, const ElectorConfig *config)
+format_counters (const ElectorCounts *counts, const ElectorState *state)
 {
   GString *text = g_string_new (NULL);
   guint n;
@@ -33,8 +33,8 @@ format_counters (const ElectorCounts *counts, const ElectorConfig *config)
 
   for (guint i = 0; i < n; i++)
     {
-      g_autofree char *number = elector_counts_format (counts, &quantities[i]);
-      g_autofree char *detail = elector_counts_format_detail (counts, &quantities[i], config);
+      g_autofree char *number = elector_counts_format (counts, &quantities[i], state);
+      g_autofree char *detail = elector_counts_format_detail (counts, &quantities[i], state->config);
 
       if ((quantities[i].flags & ELECTOR_QUANTITY_COMPARED) != 0 && elector_counts_uses (counts, &quantities[i]))
         g_string_append_printf (text, detail != NULL ? "%s%s: %s (%s)" : "%s%s: %s", text->len > 0 ? "\n" : "",
@@ -56,7 +56,7 @@ elector_contestant_details_update (ElectorView *view, ElectorSimulation *simulat
 
   elector_counts_read (&counts, state);
   writes = counts.writes_asked > 0 ? elector_counts_format_writes (&counts) : NULL;
-  counters = format_counters (&counts, state->config);
+  counters = format_counters (&counts, state);
   elector_label_tell (self->note, note);
   elector_label_tell (self->stored, writes);
   gtk_label_set_label (self->counters, counters);

@@ -460,7 +460,8 @@ make_third_menu_cb (GtkMenuButton *button, gpointer user_data)
       g_autoptr (GMenuItem) item = g_menu_item_new (label, NULL);
 
       g_menu_item_set_action_and_target (item, "showdown.choose-third", "s", protocol->id);
-      g_menu_append_item (menu, item);
+      if (!protocol->is_leaderless) /* The Showdown compares elections. */
+        g_menu_append_item (menu, item);
     }
   gtk_menu_button_set_menu_model (button, G_MENU_MODEL (menu));
 }

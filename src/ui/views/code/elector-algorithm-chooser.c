@@ -45,6 +45,7 @@ static const Entry algorithms[] = {
   { "hirschberg-sinclair", N_ ("two-way ring") },
   { "raft", N_ ("majority vote") },
   { "lease", N_ ("lock with a timeout") },
+  { "no-leader", N_ ("copies diverge") },
 };
 
 /* These are presets. An algorithm that models only a product is not listed by itself. */
