@@ -38,6 +38,7 @@ typedef struct
   ElectorFocus focus;
   ElectorNodeSet listed; /* whose events are notes */
   int timer;             /* of the chart, or -1 */
+  gboolean is_start;
 } Point;
 
 /* --- The parts of a focus --- */
@@ -149,7 +150,7 @@ parse_shown (Point *self, char *item, const ElectorConfig *config, GError **erro
   return TRUE;
 }
 
-/* A condition, or "show" or "hide" with a list. */
+/* A condition; "start"; or "show" or "hide" with a list. */
 static gboolean
 parse_item (Point *self, const char *text, const ElectorConfig *config, GError **error)
 {
@@ -159,6 +160,11 @@ parse_item (Point *self, const char *text, const ElectorConfig *config, GError *
 
   for (char *p = item; *p != '\0' && *p != ' '; p++)
     *p = g_ascii_tolower (*p);
+  if (g_str_equal (item, "start"))
+    {
+      self->is_start = TRUE;
+      return TRUE;
+    }
   shows = g_str_has_prefix (item, "show ");
   if (!shows && !g_str_has_prefix (item, "hide "))
     return self->n_goals < MAX_CONDITIONS
@@ -218,6 +224,12 @@ elector_scenario_get_point_text (ElectorScenario *self)
   const char *point = elector_scenario_get_point (self, NULL);
 
   return point != NULL ? _ (get_sentence (point)) : NULL;
+}
+
+gboolean
+elector_scenario_starts_at_point (ElectorScenario *self)
+{
+  return elector_scenario_get_point (self, NULL) != NULL && get_point (self).is_start;
 }
 
 /* --- The time --- */

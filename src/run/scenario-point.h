@@ -19,6 +19,9 @@ gboolean elector_scenario_read_point (const ElectorKeyReader *keys, ElectorScena
 /* Returns the sentence, translated; or NULL if the scenario has no point. */
 const char *elector_scenario_get_point_text (ElectorScenario *self);
 
+/* Whether the point has the item "start": the window opens the scenario there, and waits for the user to act. */
+gboolean elector_scenario_starts_at_point (ElectorScenario *self);
+
 /* Returns the time of the point. ELECTOR_NEVER: the scenario has none; or the run ends before it, and error is set. The
  * first call plays the scenario. */
 ElectorTime elector_scenario_find_point (ElectorScenario *self, GError **error);

@@ -236,11 +236,11 @@ find_write (const ElectorLogGrid *self, ElectorEntries log)
   return write != NULL ? write->number : 0;
 }
 
-/* Whether the writes set x, and there is one. */
+/* Whether the writes set x. */
 gboolean
 elector_log_grid_has_x (const ElectorLogGrid *self)
 {
-  return self->config != NULL && elector_protocol_stores_x (self->config->protocol) && self->logs->writes->len > 0;
+  return self->config != NULL && elector_protocol_stores_x (self->config->protocol);
 }
 
 static guint32

@@ -326,6 +326,12 @@ choose_text_size (guint n_rows, double font_size, double width, double height)
   return fmax (fmin (wanted, fitting), SMALLEST_TEXT);
 }
 
+static gboolean
+shows_x (const ElectorLogGrid *grid)
+{
+  return elector_log_grid_has_x (grid) && grid->logs->writes->len > 0;
+}
+
 /* Wide enough for the newest term, and for the newest x. */
 static double
 get_min_column_pitch (const ElectorLogGrid *grid, double text_size)
@@ -337,7 +343,7 @@ get_min_column_pitch (const ElectorLogGrid *grid, double text_size)
     term = MAX (term, elector_entries_get_term (get_row (grid, i)->log, get_row (grid, i)->log.length));
   for (; term >= 10; term /= 10)
     pitch += 0.5;
-  if (elector_log_grid_has_x (grid))
+  if (shows_x (grid))
     {
       const GArray *writes = grid->logs->writes;
       guint32 x = g_array_index (writes, ElectorLoggedWrite, writes->len - 1).number;
@@ -455,7 +461,7 @@ elector_log_layout_init (ElectorLogLayout *self, const ElectorLogGrid *grid, Ele
   self->knows_commits = grid->knows_commits;
   self->subtitle = elector_log_grid_get_word (grid, _ ("each entry shows its term"));
   self->has_x = elector_log_grid_has_x (grid);
-  if (self->has_x)
+  if (shows_x (grid))
     self->subtitle = _ ("t is an entry’s term");
   if (grid->logs != NULL && grid->logs->is_unknown)
     self->subtitle = _ ("only the last entries are certain");

@@ -24,6 +24,9 @@
 /* The share of a cell that an overwritten entry takes beside its replacement. */
 #define OVERWRITTEN_SHARE 0.46
 
+/* The size of a term among values of x, at most, as a share of its cell's width. */
+#define NARROW_TERM_SHARE 0.52
+
 /* The term in the samples of the key. */
 #define SAMPLE_TERM 1
 
@@ -151,7 +154,11 @@ write_entry (ElectorPen *pen, const ElectorLogGridEntry *entry, const ElectorBox
   if (!digits.has_x)
     write_term (pen, entry, box, color, digits);
   else if (entry->write == 0 || !write_x (pen, entry, box, color, digits.size))
-    write_term (pen, &(ElectorLogGridEntry) { .term = entry->term }, box, color, digits);
+    {
+      /* In a narrow cell, a term must not be larger than the x beside it. */
+      digits.size = fmin (digits.size, fmax (box->width * NARROW_TERM_SHARE, pen->min_text_size));
+      write_term (pen, &(ElectorLogGridEntry) { .term = entry->term }, box, color, digits);
+    }
 }
 
 /* The line is faint and runs from corner to corner, so that a number on top of it stays legible. */

@@ -4,6 +4,8 @@
 
 #include "session/elector-simulation-private.h"
 
+#include "run/scenario-point.h"
+
 /* How long going to a branch may take; from there on one has to wait for the rest with patience. */
 #define PATIENCE_USEC 1000000
 
@@ -75,6 +77,8 @@ static gboolean
 intervene (ElectorSimulation *self, const ElectorFault *faults, guint n_faults)
 {
   gboolean had_chosen = self->has_chosen;
+  gboolean awaits_user = elector_scenario_starts_at_point (elector_simulation_get_scenario (self))
+                         && elector_simulation_is_at_point (self);
   gboolean happened;
 
   if (elector_run_is_recorded (self->run))
@@ -85,6 +89,8 @@ intervene (ElectorSimulation *self, const ElectorFault *faults, guint n_faults)
   self->has_chosen = had_chosen; /* A user who steps goes on stepping in the new branch. */
   if (happened)
     elector_simulation_schedule (self);
+  if (happened && awaits_user)
+    elector_simulation_set_playing (self, TRUE);
   return happened;
 }
 

@@ -6,6 +6,7 @@
 
 #include "protocols/registry.h"
 #include "run/elector-library.h"
+#include "run/scenario-point.h"
 #include "ui/views/lesson/elector-lesson-bar.h"
 #include "ui/views/replay/elector-loss-list.h"
 #include "ui/widgets/speech.h"
@@ -31,20 +32,22 @@ elector_window_show_simulate (ElectorWindow *self)
 
 /* --- Open --- */
 
-/* Opens a scenario, which may have come from file, and plays it. The page comes first: what is offered there, to undo
- * this, stays. */
+/* Opens a scenario, which may have come from file, and plays it, unless it starts at its point. The page comes first:
+ * what is offered there, to undo this, stays. */
 static void
 open_scenario (ElectorWindow *self, ElectorScenario *scenario, GFile *file)
 {
   g_autoptr (ElectorRun) run = elector_run_new (scenario);
-  g_autoptr (ElectorBranches) branches = elector_branches_new_at (run, -1);
+  ElectorTime start =
+      elector_scenario_starts_at_point (scenario) ? elector_scenario_find_point (scenario, NULL) : ELECTOR_NEVER;
+  g_autoptr (ElectorBranches) branches = elector_branches_new_at (run, start != ELECTOR_NEVER ? start : -1);
   g_autoptr (ElectorContext) context = elector_context_new ();
 
   context->document->name = file != NULL ? g_file_get_basename (file) : NULL;
   elector_window_complain (self, NULL);
   elector_window_show_simulate (self);
   elector_simulation_open (self->simulation, branches, context);
-  elector_simulation_set_playing (self->simulation, TRUE);
+  elector_simulation_set_playing (self->simulation, start == ELECTOR_NEVER);
 }
 
 /* In front of a showdown, a scenario becomes its script if other algorithms can play the scenario. */

@@ -79,6 +79,7 @@ typedef struct
   int row;
   int buttons; /* as they are folded now */
   int legend;  /* with its entries */
+  int wanted; /* by the buttons, which is more while they name two leaders */
 } ToolWidths;
 
 struct _ElectorSimulatePage
@@ -359,17 +360,18 @@ measure_tools (ElectorSimulatePage *self)
 {
   ToolWidths widths = { gtk_widget_get_width (self->tools), 0, elector_legend_measure (self->legend, FALSE) };
 
-  gtk_widget_measure (self->troubles, GTK_ORIENTATION_HORIZONTAL, -1, &widths.buttons, NULL, NULL, NULL);
+  gtk_widget_measure (self->troubles, GTK_ORIENTATION_HORIZONTAL, -1, &widths.buttons, &widths.wanted, NULL, NULL);
   return widths;
 }
 
 /* A second row below the stage would take its height from the nodes. So first the legend folds into one word, and then
- * the buttons lose their labels. */
+ * the buttons lose their labels. The legend also gives way to the buttons for two leaders, if those fit then. */
 static void
 fold_tools (ElectorSimulatePage *self)
 {
   ToolWidths widths = measure_tools (self);
-  int room = widths.row, spacing = 0;
+  int room = widths.row, spacing = 0, legend_wanted = 0;
+  gboolean gives_way = FALSE;
 
   if (widths.row == 0 || memcmp (&widths, &self->tool_widths, sizeof widths) == 0)
     return;
@@ -378,7 +380,15 @@ fold_tools (ElectorSimulatePage *self)
   if (widths.buttons > 0)
     room -= spacing + elector_troubles_fit (ELECTOR_TROUBLES (self->troubles),
                                             room - spacing - elector_legend_measure (self->legend, TRUE));
-  elector_legend_set_folded (self->legend, widths.legend > room);
+  if (widths.wanted > widths.buttons)
+    {
+      int left = widths.row - spacing - widths.wanted;
+
+      elector_legend_set_folded (self->legend, FALSE);
+      gtk_widget_measure (GTK_WIDGET (self->legend), GTK_ORIENTATION_HORIZONTAL, -1, NULL, &legend_wanted, NULL, NULL);
+      gives_way = legend_wanted > left && elector_legend_measure (self->legend, TRUE) <= left;
+    }
+  elector_legend_set_folded (self->legend, widths.legend > room || gives_way);
   self->tool_widths = measure_tools (self);
 }
 
@@ -638,14 +648,16 @@ update_diagram (ElectorSimulatePage *self)
   self->diagram_step = step;
 }
 
-/* The stage emphasizes the subject of a lesson's step, or the evidence at the point of a scenario. */
+/* The stage emphasizes the subject of a lesson's step, or the evidence at the point of a scenario. A point at which
+ * the user begins has none. */
 static void
 update_focus (ElectorSimulatePage *self)
 {
   ElectorSimulation *simulation = elector_view_get_simulation (self);
   const ElectorFocus *focus = elector_lesson_bar_get_focus (self->lesson_bar);
 
-  if (focus == NULL && simulation != NULL && elector_simulation_is_at_point (simulation))
+  if (focus == NULL && simulation != NULL && elector_simulation_is_at_point (simulation)
+      && !elector_scenario_starts_at_point (elector_simulation_get_scenario (simulation)))
     {
       elector_scenario_focus_point (elector_simulation_get_scenario (simulation), &self->point_focus,
                                     elector_simulation_get_trace (simulation), elector_simulation_get_state (simulation),
