@@ -601,6 +601,26 @@ elector_state_get_x (const ElectorState *self, ElectorNodeId node)
   return has_commit && knows_log ? held->committed.x : ELECTOR_VALUE_UNKNOWN;
 }
 
+/* Returns an ElectorXCount for each value that a node holds, the highest first. */
+GArray *
+elector_state_count_x (const ElectorState *self)
+{
+  GArray *counts = g_array_new (FALSE, FALSE, sizeof (ElectorXCount));
+
+  for (guint node = 1; node <= self->config->n_nodes; node++)
+    {
+      ElectorXCount count = { elector_state_get_x (self, (ElectorNodeId) node) };
+      guint place = ELECTOR_BISECT (i, 0, counts->len, g_array_index (counts, ElectorXCount, i).x > count.x);
+
+      if (count.x == ELECTOR_VALUE_UNKNOWN)
+        continue;
+      if (place == counts->len || g_array_index (counts, ElectorXCount, place).x != count.x)
+        g_array_insert_val (counts, place, count);
+      g_array_index (counts, ElectorXCount, place).n_nodes++;
+    }
+  return counts;
+}
+
 /* Returns the fencing token of a node that believes that it holds a lock, or of a store that has a holder. It is 0 for
  * any other node, and while the resource checks no tokens. */
 guint32

@@ -100,6 +100,13 @@ typedef struct
   guint32 refused_reads; /* ElectorSafety.history counts the reads and their answers. */
 } ElectorStateClient;
 
+/* So many nodes hold a value of x. */
+typedef struct
+{
+  guint32 x;
+  guint n_nodes;
+} ElectorXCount;
+
 typedef struct ElectorState
 {
   const ElectorConfig *config; /* borrowed */
@@ -165,6 +172,7 @@ guint32 elector_state_get_newest_term (const ElectorState *self);
 const ElectorNodeState *elector_state_get_node (const ElectorState *self, ElectorNodeId node);
 guint elector_state_find_leaders (const ElectorState *self, ElectorNodeId *leaders, guint capacity);
 guint32 elector_state_get_x (const ElectorState *self, ElectorNodeId node);
+GArray *elector_state_count_x (const ElectorState *self);
 guint32 elector_state_get_shown_token (const ElectorState *self, ElectorNodeId node);
 guint elector_state_count_flights (const ElectorState *self);
 ElectorFinding elector_state_get_worst (const ElectorState *self, ElectorProperty property);

@@ -265,6 +265,7 @@ elector_paper_paint_cluster (ElectorPen *pen, ElectorStageCache *cache, const El
   elector_stage_paint_timers (pen, scene, state, focus, time);
   elector_stage_paint_messages (pen, scene, state, focus, time, FALSE);
   elector_stage_zones_write (pen, scene, state->config, focus);
+  elector_stage_paint_x_counts (pen, scene, state, focus);
   paint_nodes (pen, scene, state, focus);
 }
 

@@ -74,51 +74,33 @@ format_powerless_leader (const ElectorTopology *topology, guint leader)
                           name);
 }
 
-/* The different values of x among the nodes. */
-typedef struct
-{
-  guint n;         /* 3 stands for any more than 2 */
-  guint32 lowest;
-  guint32 highest;
-  guint n_nodes; /* that hold a value */
-} Values;
-
-static Values
-compare_values (const ElectorState *state)
-{
-  Values values = { .lowest = G_MAXUINT32 };
-
-  for (guint node = 1; node <= state->config->n_nodes; node++)
-    {
-      guint32 x = elector_state_get_x (state, (ElectorNodeId) node);
-
-      if (x == ELECTOR_VALUE_UNKNOWN)
-        continue;
-      if (values.n == 0 || (values.n < 3 && x != values.lowest && x != values.highest))
-        values.n++;
-      values.lowest = MIN (values.lowest, x);
-      values.highest = MAX (values.highest, x);
-      values.n_nodes++;
-    }
-  return values;
-}
-
 /* The headline of a program without a leader. */
 static char *
 format_values (const ElectorState *state)
 {
-  Values values = compare_values (state);
+  g_autoptr (GArray) list = elector_state_count_x (state);
+  const ElectorXCount *counts = (gpointer) list->data;
 
-  if (values.n == 0)
+  if (list->len == 0)
     return g_strdup (_ ("This program has no leader"));
-  if (values.n == 1 && values.n_nodes == state->config->n_nodes)
-    return g_strdup_printf (_ ("All nodes hold x = %u"), values.lowest);
-  if (values.n == 1)
-    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u node holds x = %u", "%u nodes hold x = %u", values.n_nodes),
-                            values.n_nodes, values.lowest);
-  if (values.n == 2)
-    return g_strdup_printf (_ ("The nodes disagree: x = %u or x = %u"), values.lowest, values.highest);
-  return g_strdup_printf (_ ("The nodes disagree: from x = %u to x = %u"), values.lowest, values.highest);
+  if (counts[0].n_nodes == state->config->n_nodes)
+    return g_strdup_printf (_ ("All nodes hold x = %u"), counts[0].x);
+  if (list->len == 1)
+    return g_strdup_printf (
+        g_dngettext (GETTEXT_PACKAGE, "%u node holds x = %u", "%u nodes hold x = %u", counts[0].n_nodes),
+        counts[0].n_nodes, counts[0].x);
+  if (list->len == 2)
+    return g_strdup_printf (_ ("The nodes disagree: x = %u or x = %u"), counts[1].x, counts[0].x);
+  return g_strdup_printf (_ ("The nodes disagree: %u values of x"), list->len);
+}
+
+/* Copies differ while a write spreads. Without a message in flight, nothing is about to reconcile them. */
+static gboolean
+have_copies_diverged (const ElectorState *state)
+{
+  g_autoptr (GArray) counts = state->config->protocol->is_leaderless ? elector_state_count_x (state) : NULL;
+
+  return counts != NULL && counts->len > 1 && elector_state_count_flights (state) == 0;
 }
 
 static char *
@@ -287,9 +269,7 @@ elector_header_init (ElectorHeader *self, const ElectorState *state, const Elect
   /* After an unclean election, or with a bug, the headline also names an old leader that may commit again. */
   if (self->tone == ELECTOR_VERDICT_HOLDS && list_in_charge (state, NULL).n > 1)
     self->tone = ELECTOR_VERDICT_WAITING;
-  /* Copies differ while a write spreads, but without a message in flight, they may stay so. */
-  if (state->config->protocol->is_leaderless && elector_state_count_flights (state) == 0
-      && compare_values (state).n > 1)
+  if (have_copies_diverged (state))
     self->tone = ELECTOR_VERDICT_BROKEN;
   /* An error in the program matters more than who leads. */
   if (n_failed == 0)

@@ -27,8 +27,13 @@ G_STATIC_ASSERT (MAX_PLACES <= ELECTOR_TALLY_N_ORDERED && ELECTOR_STAGE_MAX_LABE
 /* The mark of a value reaches this far beyond each end of its text. */
 #define MARK_PADDING 3
 
+#define LONE_X_SCALE 1.5
+
 /* The size of the x on a node's edge, as a share of the radius. */
 #define EDGE_X_SHARE 0.66
+
+/* So many lines count the nodes of a large cluster by their x. */
+#define MAX_X_COUNTS 3
 
 /* See has_line(). */
 #define MAX_LINES_AMONG_VALUES 24
@@ -86,13 +91,16 @@ read_values (const ElectorState *state, const ElectorFocus *focus, ElectorNodeId
   return elector_node_label_read (state, id);
 }
 
-static guint32
-read_x (const ElectorState *state, const ElectorFocus *focus, ElectorNodeId id)
+static gboolean
+hides_x (const ElectorFocus *focus)
 {
-  if (state->config->n_nodes > MAX_NODES_WITH_VALUES || elector_focus_hides (focus, ELECTOR_HIDE_VALUES)
-      || elector_focus_hides (focus, ELECTOR_HIDE_LABELS))
-    return ELECTOR_VALUE_UNKNOWN;
-  return elector_state_get_x (state, id);
+  return elector_focus_hides (focus, ELECTOR_HIDE_VALUES) || elector_focus_hides (focus, ELECTOR_HIDE_LABELS);
+}
+
+static gboolean
+is_crowded (const ElectorState *state)
+{
+  return state->config->n_nodes > ELECTOR_STAGE_MAX_LABELED_NODES;
 }
 
 static char *
@@ -147,8 +155,11 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
   self->pale = elector_focus_fades (focus, state, id);
   read_lease (self, state, node);
   self->values = read_values (state, focus, id);
-  self->x = read_x (state, focus, id);
-  self->is_leaderless = protocol->is_leaderless;
+  self->x = ELECTOR_VALUE_UNKNOWN;
+  if (!hides_x (focus) && (!is_crowded (state) || leads || protocol->is_leaderless))
+    self->x = elector_state_get_x (state, id);
+  self->is_crowded = (guint16) is_crowded (state);
+  self->is_leaderless = (guint16) protocol->is_leaderless;
   if (color == ELECTOR_COLOR_CANDIDATE && elector_status_is_up (&node->status)
       && has_field (protocol, ELECTOR_FIELD_VOTE) && state->config->n_nodes <= ELECTOR_STAGE_MAX_LABELS)
     {
@@ -444,13 +455,16 @@ choose_lines (const ElectorStageNode *node, const ElectorStageLabel *label)
   return lines;
 }
 
+/* An x that has the label to itself is larger. */
 static void
-paint_x (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label, double y)
+paint_x (ElectorPen *pen, const ElectorStageNode *node, ElectorStageLabel label, double y, gboolean is_alone)
 {
   const ElectorInk ink = { 0, TRUE, node->pale ? ELECTOR_COLOR_DIM : ELECTOR_COLOR_ACCENT, 1 };
   g_autofree char *text = g_strdup_printf ("x = %u", node->x);
 
-  write_line (pen, text, &ink, label, y);
+  if (is_alone && has_lines (&label, 2))
+    label.scale *= LONE_X_SCALE;
+  write_line (pen, text, &ink, &label, y);
 }
 
 /* Writes what the node is; its decisive value; its x; its term, a store's holder or its other value; and its ballot,
@@ -475,7 +489,7 @@ paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
   if (lines.has_value)
     paint_value (pen, node, label, y += label->line);
   if (lines.has_x)
-    paint_x (pen, node, label, y += label->line);
+    paint_x (pen, node, *label, y += label->line, height <= label->line);
   if (lines.has_term)
     write_line (pen, lines.other != NULL ? lines.other : term, lines.other != NULL && !node->pale ? &plain : &weak,
                 label, y += label->line);
@@ -501,7 +515,7 @@ paint_edge (ElectorPen *pen, const ElectorStageNode *node, double radius)
 
   if (has_term)
     text = g_strdup_printf (elector_translate_format ("%u", node->term_text), node->term);
-  else if (node->x != ELECTOR_VALUE_UNKNOWN)
+  else if (node->x != ELECTOR_VALUE_UNKNOWN && !node->is_crowded)
     text = g_strdup_printf (ELECTOR_X_PREFIX "%u", node->x);
   else
     return;
@@ -556,6 +570,69 @@ elector_stage_paint_node (ElectorPen *pen, const ElectorStageNode *node, const E
   if (node->selected)
     paint_selection (pen, radius);
   pen->pop (pen);
+}
+
+/* Returns the middle of a free place for a box: a corner of the stage, or else the middle of the ring. */
+static gboolean
+find_free_place (const ElectorStageScene *scene, const ElectorState *state, ElectorPoint size, ElectorPoint *middle)
+{
+  double left = size.x / 2 + CLIENT_PADDING, top = size.y / 2 + CLIENT_PADDING;
+  const ElectorPoint places[] = { { left, top }, { scene->width - left, top }, { left, scene->height - top },
+                                  { scene->width - left, scene->height - top }, scene->center };
+
+  for (guint i = 0; i < G_N_ELEMENTS (places); i++)
+    if (elector_stage_labels_is_free (scene, state, *middle = places[i], size))
+      return TRUE;
+  return FALSE;
+}
+
+/* The last line stands for all older values, if there are several. */
+static char *
+format_x_count (const GArray *counts, guint line)
+{
+  const ElectorXCount *count = &g_array_index (counts, ElectorXCount, line);
+  gboolean is_rest = line == MAX_X_COUNTS - 1 && counts->len > MAX_X_COUNTS;
+  guint n = count->n_nodes;
+  g_autofree char *nodes = NULL;
+
+  for (guint i = line + 1; i < counts->len && is_rest; i++)
+    n += g_array_index (counts, ElectorXCount, i).n_nodes;
+  nodes = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u node", "%u nodes", n), n);
+  return g_strdup_printf ("x %s %u: %s", is_rest ? "≤" : "=", count->x, nodes);
+}
+
+/* Where the nodes are too many to show their x, says how many hold each value. The box has the same size for all
+ * counts, so that it stays in place. */
+void
+elector_stage_paint_x_counts (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
+                              const ElectorFocus *focus)
+{
+  const ElectorInk ink = { 0, TRUE, ELECTOR_COLOR_ACCENT, 1 };
+  g_autoptr (GArray) counts = NULL;
+  g_autofree char *nodes = NULL;
+  g_autofree char *widest = NULL;
+  ElectorPoint size, middle;
+  double line = 0;
+
+  if (!is_crowded (state) || hides_x (focus) || scene->n_nodes != state->config->n_nodes || state->client.asked == 0)
+    return;
+  counts = elector_state_count_x (state);
+  if (counts->len == 0)
+    return;
+  nodes = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u node", "%u nodes", scene->n_nodes), scene->n_nodes);
+  widest = g_strdup_printf ("x = %0*d: %s", (int) log10 (MAX (state->client.asked, 100)) + 1, 0, nodes);
+  size.x = ceil (elector_pen_measure (pen, widest, &ink, &line)) + CLIENT_PADDING;
+  size.y = MAX_X_COUNTS * line;
+  if (!find_free_place (scene, state, size, &middle))
+    return;
+  for (guint i = 0; i < MIN (counts->len, MAX_X_COUNTS); i++)
+    {
+      g_autofree char *text = format_x_count (counts, i);
+      double y = round (middle.y - size.y / 2 + i * line);
+
+      pen->box (pen, ELECTOR_COLOR_BACKGROUND, 1, round (middle.x - size.x / 2), y, size.x, ceil (line), 0, FALSE);
+      elector_pen_write (pen, text, &ink, middle.x - (size.x - CLIENT_PADDING) / 2, y + line / 2, 0, size.x);
+    }
 }
 
 /* The ring begins at the top, which is turned to its end, and lies over a faint whole one. */

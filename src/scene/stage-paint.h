@@ -34,7 +34,8 @@ typedef struct
   ElectorLabelValues values;
   guint32 token;    /* its fencing token; 0: none is shown */
   guint32 x;        /* ELECTOR_VALUE_UNKNOWN: none is shown */
-  guint32 is_leaderless; /* It has no role, and its disc has the color of its x. */
+  guint16 is_crowded;    /* It shows its x only in a label; see elector_stage_paint_x_counts(). */
+  guint16 is_leaderless; /* It has no role, and its disc has the color of its x. */
   guint32 is_stale; /* The resource has seen a higher one. */
   guint64 clock_rate; /* 0: its clock is right */
 } ElectorStageNode;
@@ -49,6 +50,8 @@ void elector_stage_links_paint (cairo_t *cr, const ElectorStageScene *scene, con
                                 const ElectorPalette *palette);
 void elector_stage_paint_node (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label,
                                double radius, double x, double y);
+void elector_stage_paint_x_counts (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
+                                   const ElectorFocus *focus);
 ElectorSign elector_stage_get_timer_sign (double radius);
 void elector_stage_paint_timers (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
                                  const ElectorFocus *focus, ElectorTime time);

@@ -94,6 +94,26 @@ class Raft(ReadCase):
             self.assert_verdict('broken', f'{STALE} {sentence}')
             self.assertIn(f'{STALE} {sentence}\n', call('run', *to_arguments(options, OLD_LEADER))[1].decode())
 
+    def test_the_outlook_names_the_responsible_option(self):
+        frozen = '1ms writes off; 1s write 1; 2s isolate 1; 2s pause 1; 20s write leader; 30s resume 1; 30s read 1'
+        for options, faults, rules in (
+                ('raft -n 3 -u 6s --rule=local-reads', OLD_LEADER, ['local-reads']),
+                ('raft -n 3 -u 6s --rule=forgets-vote --rule=local-reads', OLD_LEADER, ['local-reads']),
+                ('raft -n 3 -u 6s --rule=uncommitted-reads --rule=local-reads', OLD_LEADER,
+                 ['local-reads', 'uncommitted-reads']),
+                ('etcd -n 3 -u 9s --set=consistency=serializable', '2s isolate 2; 2.1s write 1; 3s read 2',
+                 ['local-reads']),
+                ('mongodb -n 3 -u 40s', frozen, ['uncommitted-reads'])):
+            settings = [f'--no-rule={rule}' for rule in rules]
+            self.play(options, faults)
+            self.assert_verdict('broken')
+            self.assertEqual(self.summary['outlook']['settings'], settings)
+            self.play(' '.join([options, *settings]), faults)
+            self.assertTrue(self.finding is None or self.finding['verdict'] == 'holds')
+        self.play('raft -n 3 -u 6s --rule=local-reads', '2s write leader; 3s read 1')
+        self.assert_verdict('holds')
+        self.assertEqual(self.summary['outlook']['settings'], [])
+
     def test_old_leader_never_answers(self):
         self.assertEqual(self.play('raft -n 3 -u 60s', OLD_LEADER), [None])
         self.assertIsNone(self.finding)

@@ -237,6 +237,46 @@ write_to_two_leaders (void)
 }
 
 static void
+watch_until_accepted (guint32 n_writes)
+{
+  for (guint i = 0; elector_simulation_get_state (simulation)->client.accepted != n_writes; i++)
+    {
+      g_assert_cmpuint (i, <, MAX_GLANCES);
+      watch (GLANCE_MSEC);
+    }
+}
+
+static void
+assert_strip_says (const char *words)
+{
+  g_autofree char *text = elector_stage_describe (find (ELECTOR_TYPE_STAGE), TRUE);
+
+  if (strstr (text, words) == NULL)
+    g_error ("“%s” is not in: %s", words, text);
+}
+
+/* The new leader has the lower id, and so the first button of each pair. */
+static void
+make_a_stale_read (void)
+{
+  click_text ("Scenarios");
+  click_text ("A stale read");
+  wait_for ("Node 5 is in charge");
+  click_text ("Write");
+  g_assert_true (elector_simulation_get_playing (simulation));
+  watch_until_accepted (1);
+  click_text ("Partition");
+  watch_until_leaders (2);
+  click (ui_fixture_get_child (find (ELECTOR_TYPE_TROUBLES), "write"));
+  watch_until_accepted (2);
+  click_text ("Read at 5");
+  assert_strip_says ("read at node 5: x = 1, stale");
+  click_text ("Replay Without “Local reads”");
+  watch (1000);
+  assert_strip_says (": accepted; read at node 5: waiting");
+}
+
+static void
 use_setup_and_diagram (void)
 {
   GtkRange *slider = NULL;
@@ -331,6 +371,7 @@ test_new_user (void)
   elector_simulation_set_playing (simulation, TRUE); /* as a new window does */
   watch_an_election ();
   write_to_two_leaders ();
+  make_a_stale_read ();
   use_setup_and_diagram ();
   begin_the_tutorial ();
   start_an_assignment ();

@@ -264,6 +264,54 @@ test_small_screen (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* With values, two leaders and a stale read, the buttons of a small screen stay in one row, and no label is cut. */
+static void
+test_small_client (void)
+{
+  static const char *const ids[] = { "write", "write_other", "write_menu", "read", "read_other", "read_menu" };
+  ElectorWindow *window = open_window ("simulate");
+  GtkWidget *stage = ui_fixture_get_child (get_page (window), "stage");
+  GtkWidget *troubles = ui_fixture_get_child (get_page (window), "troubles");
+  const ElectorStageScene *scene = elector_stage_get_scene (ELECTOR_STAGE (stage));
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+  ElectorPoint places[5];
+  guint n_shown = 0;
+  int height;
+
+  set_scenario (window, "[run]\nalgorithm=raft\nseed=1\n[rules]\nlocal-reads=true\n", ELECTOR_SEC);
+  resize (window, 800, 600);
+  memcpy (places, scene->nodes, sizeof places);
+  height = gtk_widget_get_height (stage);
+  ui_fixture_do (simulation, "write 5");
+  elector_simulation_seek_time (simulation, 2 * ELECTOR_SEC);
+  resize (window, 800, 600);
+  g_assert_cmpuint (elector_state_get_x (elector_simulation_get_state (simulation), 1), ==, 1);
+  g_assert_cmpmem (places, sizeof places, scene->nodes, sizeof places);
+  g_assert_cmpfloat (measure_span (stage), >=, 240);
+  g_assert_true (scene->labels_all);
+
+  ui_fixture_do (simulation, "partition 1,5|2,3,4");
+  elector_simulation_seek_time (simulation, 8 * ELECTOR_SEC);
+  ui_fixture_do (simulation, "write 2");
+  elector_simulation_seek_time (simulation, 9 * ELECTOR_SEC);
+  ui_fixture_do (simulation, "read 5");
+  resize (window, 800, 600);
+  resize (window, 800, 600);
+  g_assert_true (elector_safety_has_wrong_read (&elector_simulation_get_state (simulation)->safety));
+  g_assert_cmpint (gtk_widget_get_height (stage), ==, height);
+  assert_inside (GTK_WIDGET (window), GTK_WIDGET (window));
+  for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
+    if (gtk_widget_get_mapped (ui_fixture_get_child (troubles, ids[i])))
+      {
+        GtkLabel *label = ui_fixture_find (ui_fixture_get_child (troubles, ids[i]), GTK_TYPE_LABEL);
+
+        g_assert_false (pango_layout_is_ellipsized (gtk_label_get_layout (label)));
+        n_shown++;
+      }
+  g_assert_true (n_shown == 2 || n_shown == 4);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* Whether the headline is set in its full size. */
 static gboolean
 has_full_headline (ElectorWindow *window)
@@ -559,6 +607,7 @@ main (int argc, char **argv)
   g_test_add_func ("/narrow/simulate", test_simulate);
   g_test_add_func ("/narrow/stage", test_stage);
   g_test_add_func ("/narrow/small-screen", test_small_screen);
+  g_test_add_func ("/narrow/small-client", test_small_client);
   g_test_add_func ("/narrow/headline", test_headline);
   g_test_add_func ("/narrow/controls", test_controls);
   g_test_add_func ("/narrow/inspector", test_inspector);

@@ -218,11 +218,11 @@ test_discarded_write (Fixture *self, gconstpointer data)
 
   press (self, "split", 2);
   text = elector_stage_describe (ELECTOR_STAGE (self->stage), TRUE);
-  g_assert_nonnull (strstr (text, ": accepted; w2 to node 5: discarded, never confirmed."));
+  g_assert_nonnull (strstr (text, ": accepted; write x=2 to node 5: discarded, never confirmed."));
   y = gtk_widget_get_height (self->stage) - 20;
-  g_assert_true (elector_stage_find_operation (ELECTOR_STAGE (self->stage), 300, y, &write));
+  g_assert_true (elector_stage_find_operation (ELECTOR_STAGE (self->stage), 340, y, &write));
   g_assert_cmpint (write.fate, ==, ELECTOR_FATE_DISCARDED);
-  drag (self->stage, 300, y, 0, 0);
+  drag (self->stage, 340, y, 0, 0);
   g_assert_cmpint (elector_simulation_get_time (self->simulation), ==,
                    elector_trace_get_record (elector_simulation_get_trace (self->simulation), write.position)->time);
 }

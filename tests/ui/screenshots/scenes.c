@@ -86,14 +86,19 @@ show_this_step (ElectorWindow *window)
 }
 
 static void
-show_write (ElectorWindow *window)
+show_stale_read (ElectorWindow *window)
 {
+  static const char *const actions[] = { "write 5", "partition 1,5|2,3,4", "write leader", "read 5" };
+  static const ElectorTime times[] = { 1400, 3200, 3700, 3730 };
   ElectorSimulation *simulation = ui_fixture_get_simulation (window);
-  g_autoptr (ElectorScenario) scenario = run_fixture_make ("[run]\nalgorithm=raft\n[faults]\n1=2s partition 1,5|2,3,4\n"
-                                                           "2=5s write leader\n3=5.5s write 5\n4=6s heal\n");
 
-  elector_simulation_set_scenario (simulation, scenario);
-  pause_at (simulation, 6300 * ELECTOR_MSEC);
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.show-scenario", "s", "stale-read");
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  for (guint i = 0; i < G_N_ELEMENTS (actions); i++)
+    {
+      ui_fixture_do (simulation, actions[i]);
+      pause_at (simulation, times[i] * ELECTOR_MSEC);
+    }
 }
 
 static gboolean
@@ -443,7 +448,7 @@ show_help (ElectorWindow *window)
 const Scene scenes[] = {
   { "simulate", show_this_step, TRUE },
   { "all-code", show_simulate, FALSE },
-  { "write", show_write, TRUE },
+  { "stale-read", show_stale_read, TRUE },
   { "learn", show_learn, TRUE },
   { "exercise", show_exercise, TRUE },
   { "lesson", show_lesson, TRUE },

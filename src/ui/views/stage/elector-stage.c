@@ -1007,6 +1007,7 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
       if (get_evidence (self) != NULL)
         elector_claim_evidence_paint (get_evidence (self), pen, &self->scene, state);
       elector_stage_zones_write (pen, &self->scene, state->config, self->step_focus);
+      elector_stage_paint_x_counts (pen, &self->scene, state, self->step_focus);
     }
   for (guint i = 0; i < self->views->len; i++)
     gtk_widget_snapshot_child (widget, g_ptr_array_index (self->views, i), snapshot);
