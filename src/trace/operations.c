@@ -28,6 +28,8 @@ typedef struct
   ElectorSafety safety;
   GArray *operations; /* of ElectorOperation */
   GArray *indices[2]; /* into operations, of the writes and of the reads; each has consecutive numbers */
+  GArray *singles;    /* into operations, sorted */
+  GArray *marked;     /* likewise: those that are in a conflict */
   GArray *writes;     /* of Write: those that are followed, by number */
   GArray *changes;    /* of ElectorFateChange, by position */
   GArray *conflicts;  /* those changes that stay listed */
@@ -48,6 +50,8 @@ free_fates (gpointer data)
   g_array_unref (self->operations);
   g_array_unref (self->indices[FALSE]);
   g_array_unref (self->indices[TRUE]);
+  g_array_unref (self->singles);
+  g_array_unref (self->marked);
   g_array_unref (self->conflicts);
   g_array_unref (self->writes);
   g_array_unref (self->changes);
@@ -91,6 +95,8 @@ add_operation (Fates *self, const ElectorRecord *record, guint position)
 
   g_array_append_val (self->operations, operation);
   g_array_append_val (self->indices[is_read], index);
+  if (operation.is_single)
+    g_array_append_val (self->singles, index);
   return get_operation (self, index);
 }
 
@@ -122,12 +128,16 @@ make_change (const ElectorOperation *operation, ElectorFate fate, guint head)
 /* --- Reads --- */
 
 static void
-mark_conflict (ElectorOperation *operation, guint rival, guint position)
+mark_conflict (Fates *self, guint index, guint rival, guint position)
 {
+  ElectorOperation *operation = get_operation (self, index);
+  guint slot = ELECTOR_BISECT (i, 0, self->marked->len, g_array_index (self->marked, guint, i) < index);
+
   if (operation == NULL || operation->conflicted != ELECTOR_NO_RECORD)
     return;
   operation->rival = rival;
   operation->conflicted = position;
+  g_array_insert_val (self->marked, slot, index);
 }
 
 /* The monitor has just judged the answer. */
@@ -146,8 +156,8 @@ judge_answer (Fates *self, guint index, guint position)
     rival = find_operation (self, TRUE, verdict->other_read.number);
   else if (verdict->kind != ELECTOR_CONFLICT_UNWRITTEN)
     rival = find_operation (self, FALSE, verdict->other_value);
-  mark_conflict (read, rival, position);
-  mark_conflict (get_operation (self, rival), index, position);
+  mark_conflict (self, index, rival, position);
+  mark_conflict (self, rival, index, position);
   return verdict->kind == ELECTOR_CONFLICT_STALE ? ELECTOR_FATE_STALE : ELECTOR_FATE_CONFLICTING;
 }
 
@@ -330,6 +340,8 @@ read_up_to (ElectorTrace *trace, guint position)
       self->operations = g_array_sized_new (FALSE, FALSE, sizeof (ElectorOperation), 1);
       self->indices[FALSE] = g_array_new (FALSE, FALSE, sizeof (guint));
       self->indices[TRUE] = g_array_new (FALSE, FALSE, sizeof (guint));
+      self->singles = g_array_sized_new (FALSE, FALSE, sizeof (guint), 1);
+      self->marked = g_array_sized_new (FALSE, FALSE, sizeof (guint), 1);
       self->conflicts = g_array_new (FALSE, FALSE, sizeof (ElectorFateChange));
       self->writes = g_array_new (FALSE, FALSE, sizeof (Write));
       g_array_set_clear_func (self->writes, clear_write);
@@ -358,6 +370,15 @@ elector_trace_get_operations (ElectorTrace *trace, guint position, guint *n)
 
   *n = ELECTOR_BISECT (i, 0, self->operations->len, operations[i].sent < position);
   return operations;
+}
+
+ElectorNotableOperations
+elector_trace_get_notable_operations (ElectorTrace *trace, guint position)
+{
+  const Fates *self = read_up_to (trace, position);
+
+  return (ElectorNotableOperations) { (gpointer) self->singles->data, self->singles->len, (gpointer) self->marked->data,
+                                      self->marked->len };
 }
 
 const ElectorFateChange *

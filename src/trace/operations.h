@@ -33,6 +33,15 @@ typedef struct
   guint8 is_refused; /* ended is a refusal */
 } ElectorOperation;
 
+/* The sorted indices of the operations that a view keeps visible among those of a steady client. */
+typedef struct
+{
+  const guint *singles;
+  guint n_singles;
+  const guint *conflicts; /* the reads that cannot be ordered, and their rivals */
+  guint n_conflicts;
+} ElectorNotableOperations;
+
 typedef enum
 {
   ELECTOR_FATE_WAITING, /* The client has no answer yet. */
@@ -75,6 +84,9 @@ elector_fate_is_conflict (ElectorFate fate)
 /* Returns the operations that were sent before position, in that order. Their other positions may lie after position,
  * and are known at least up to it. Borrowed until the next call of a function in this file. */
 const ElectorOperation *elector_trace_get_operations (ElectorTrace *trace, guint position, guint *n);
+
+/* They are known at least up to position, and may include later operations. Borrowed likewise. */
+ElectorNotableOperations elector_trace_get_notable_operations (ElectorTrace *trace, guint position);
 
 /* Returns the changes in the event that begins at position. Borrowed likewise. */
 const ElectorFateChange *elector_trace_get_fate_changes (ElectorTrace *trace, guint position, guint *n);
