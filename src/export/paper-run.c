@@ -314,7 +314,9 @@ elector_paper_describe_lanes (const ElectorTimelineScene *scene, ElectorTrace *t
                                                 end->time, &first);
   g_autofree char *timeouts = elector_timeline_scene_describe (scene, elector_trace_get_history (trace));
   g_autofree char *standing = elector_describe_standing (end, NULL), *until = elector_format_seconds (end->time);
-  GString *text = g_string_new (_("A space-time diagram with a lane for each node."));
+  GString *text = g_string_new (scene->client.n_tracks > 0
+                                  ? _("A space-time diagram with a lane for the client and for each node.")
+                                  : _("A space-time diagram with a lane for each node."));
 
   for (guint i = 0; i < MIN (n, MAX_DESCRIBED_EVENTS); i++)
     {
@@ -342,7 +344,22 @@ typedef struct
   gboolean has_bare_expiry;
   gboolean has_wait;
   gboolean has_cut;
+  gboolean client[ELECTOR_TIMELINE_N_CLIENT_SIGNS];
 } Unlabeled;
+
+static void
+note_client (const ElectorTimelineScene *scene, Unlabeled *seen)
+{
+  static const ElectorTimelineClientSign signs[] = { [ELECTOR_STORY_WAITING] = ELECTOR_TIMELINE_SIGN_WAITING,
+                                                     [ELECTOR_STORY_ANSWERED] = ELECTOR_TIMELINE_SIGN_ANSWERED,
+                                                     [ELECTOR_STORY_REFUSED] = ELECTOR_TIMELINE_SIGN_REFUSED,
+                                                     [ELECTOR_STORY_UNCONFIRMED] = ELECTOR_TIMELINE_SIGN_REFUSED };
+
+  for (guint i = 0; i < scene->bars->len; i++)
+    seen->client[signs[g_array_index (scene->bars, ElectorTimelineBar, i).outcome]] = TRUE;
+  seen->client[ELECTOR_TIMELINE_SIGN_CONFLICT] |= scene->links->len > 0;
+  seen->client[ELECTOR_TIMELINE_SIGN_FOLD] |= scene->folds->len > 0;
+}
 
 static void
 paint_row (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config, Unlabeled *seen)
@@ -356,7 +373,7 @@ paint_row (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConf
       const ElectorTimelineLabel *label = &g_array_index (labels, ElectorTimelineLabel, i);
 
       seen->named |= (guint64) label->names_type << label->type;
-      seen->marks[ELECTOR_MARK_FAULT] |= label->text[0] == '\0';
+      seen->marks[ELECTOR_MARK_FAULT] |= label->kind == ELECTOR_TIMELINE_LABEL_FAULT && label->text[0] == '\0';
       n_timeouts += label->kind == ELECTOR_TIMELINE_LABEL_TIMER;
     }
   for (guint i = 0; i < scene->marks->len; i++)
@@ -377,6 +394,7 @@ paint_row (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConf
   for (guint i = 0; i < scene->barriers->len; i++)
     seen->has_cut |= g_array_index (scene->barriers, ElectorTimelineBarrier, i).kind == ELECTOR_TIMELINE_CUT;
   seen->has_wait |= scene->waits->len > 0;
+  note_client (scene, seen);
 }
 
 static void
@@ -387,7 +405,17 @@ add_unlabeled (Legend *legend, const Unlabeled *seen, const ElectorProtocol *pro
                                                [ELECTOR_MARK_BROKEN] = N_("allowed violation"),
                                                [ELECTOR_MARK_BROKEN_PROMISE] = N_("violated guarantee"),
                                                [ELECTOR_MARK_LOST] = N_("lost message") };
+  const char *const operations[ELECTOR_TIMELINE_N_CLIENT_SIGNS] = {
+    [ELECTOR_TIMELINE_SIGN_ANSWERED] = _("from request to answer"),
+    [ELECTOR_TIMELINE_SIGN_WAITING] = _("no answer yet"),
+    [ELECTOR_TIMELINE_SIGN_REFUSED] = _("refused or not confirmed"),
+    [ELECTOR_TIMELINE_SIGN_CONFLICT] = _("conflict"),
+    [ELECTOR_TIMELINE_SIGN_FOLD] = _("folded operations"),
+  };
 
+  for (guint i = 0; i < ELECTOR_TIMELINE_N_CLIENT_SIGNS; i++)
+    if (seen->client[i])
+      add_sign (legend, elector_timeline_get_client_sign (i), operations[i]);
   if (seen->has_wait)
     add_sign (legend, elector_timeline_get_wait_sign (), _("wait (not to scale; routine messages are hidden)"));
   if (seen->has_cut)
@@ -695,8 +723,13 @@ format_quantities (const Sheet *self, guint side)
 static double
 get_lanes_height (const Sheet *self, guint i)
 {
-  return LANES_HEAD_HEIGHT + get_note_height (self) + MAX (self->n_rows, 1) * (self->lanes[i].height + ROW_GAP) - ROW_GAP
-         + (self->n_rows > 0 ? 1.6 : 2.5) * ELECTOR_PAPER_LEGEND_HEIGHT;
+  const ElectorTimelineScene *rows = self->n_rows > 0 ? self->rows : &self->lanes[i];
+  double n_legend_lines = (self->n_rows > 0 ? 1.6 : 2.5) + (self->lanes[i].client.n_tracks > 0);
+  double height = LANES_HEAD_HEIGHT + get_note_height (self) + n_legend_lines * ELECTOR_PAPER_LEGEND_HEIGHT - ROW_GAP;
+
+  for (guint row = 0; row < MAX (self->n_rows, 1); row++)
+    height += rows[row].height + ROW_GAP;
+  return height;
 }
 
 static void

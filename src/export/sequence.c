@@ -16,6 +16,9 @@ typedef enum
   ARROW_ARRIVED,
   ARROW_LOST,
   ARROW_FLYING,
+  ARROW_ANSWER, /* to the client; likewise the next */
+  ARROW_REFUSAL,
+  N_ARROWS
 } Arrow;
 
 /* How to write characters that mean something: those that always do, and those that do beside their like. */
@@ -37,11 +40,18 @@ typedef struct
   Escape name;
   const char *indent;
   const char *quote; /* around a name */
-  const char *arrows[3];
+  const char *arrows[N_ARROWS];
   const char *note;
   const char *colon;
   const char *end;
 } Language;
+
+/* A request of the client, or the response to it. */
+typedef struct
+{
+  guint position;
+  guint index; /* of the operation */
+} ClientMessage;
 
 typedef struct
 {
@@ -50,6 +60,9 @@ typedef struct
   const ElectorConfig *config;
   const ElectorStory *story;
   gboolean all;
+  const ElectorOperation *operations; /* those before the end; NULL if the client has no lane */
+  guint n_operations;
+  GArray *messages;                   /* of ClientMessage, by position */
   GString *text;
 } Sequence;
 
@@ -57,11 +70,11 @@ static const Language languages[ELECTOR_N_SEQUENCES] = {
   [ELECTOR_SEQUENCE_MERMAID] = { "sequenceDiagram\n", "---\ntitle: \"", "\"\n---\nsequenceDiagram\n",
                                  { "\"\\", "", "\\%c" }, { "#;<>", "%$", "#%d;" },
                                  { "#;<>%$:@`\"", "", "#%d;" }, "  ", "",
-                                 { "->>", "-x", "-)" }, "Note over ", ": ", "" },
+                                 { "->>", "-x", "-)", "-->>", "--x" }, "Note over ", ": ", "" },
   [ELECTOR_SEQUENCE_PLANTUML] = { "@startuml\n", "@startuml\ntitle ", "\n",
                                   { "<\\~%", "*/_-\"[]", "<U+%04X>" }, { "<\\~%", "*/_-\"[]", "<U+%04X>" },
                                   { "<\\~%\"&$=#*|", "/_-[]", "<U+%04X>" }, "", "\"",
-                                  { " -> ", " ->x ", " ->> " }, "note over ", " : ", "@enduml\n" },
+                                  { " -> ", " ->x ", " ->> ", " --> ", " -->x " }, "note over ", " : ", "@enduml\n" },
 };
 
 static void
@@ -94,6 +107,12 @@ append_participants (Sequence *self)
 {
   const char *quote = self->language->quote;
 
+  if (self->messages->len > 0)
+    {
+      g_string_append_printf (self->text, "%sparticipant client as %s", self->language->indent, quote);
+      append_escaped (self->text, _("Client"), &self->language->name);
+      g_string_append_printf (self->text, "%s\n", quote);
+    }
   for (guint lane = 0; lane < self->config->n_nodes; lane++)
     {
       ElectorNodeId i = elector_story_get_node (self->story, lane);
@@ -150,6 +169,94 @@ add_time (const ElectorRecord *record, char *text)
   return g_strdup_printf ("%s %s", clock, rest);
 }
 
+/* --- The client --- */
+
+static int
+compare_messages (gconstpointer a, gconstpointer b)
+{
+  const ClientMessage *one = a, *other = b;
+
+  return (one->position > other->position) - (one->position < other->position);
+}
+
+/* The operations of a steady client are routine, unless they are in a conflict or cause a message that is shown. */
+static void
+list_client_messages (Sequence *self, guint start, guint stop)
+{
+  guint n_steps;
+  const ElectorStoryStep *steps = elector_story_get_steps (self->story, &n_steps);
+
+  self->operations = elector_trace_get_operations (self->trace, stop, &self->n_operations);
+  for (guint i = 0; i < self->n_operations; i++)
+    {
+      const ElectorOperation *operation = &self->operations[i];
+      const guint positions[] = { operation->sent, operation->ended };
+      gboolean is_step = steps[elector_story_find_step (self->story, operation->sent)].position == operation->sent;
+      gboolean is_shown = self->all || operation->is_single || is_step || operation->conflicted < stop;
+
+      for (guint k = 0; k < G_N_ELEMENTS (positions) && is_shown; k++)
+        if (positions[k] >= start && positions[k] < stop)
+          g_array_append_vals (self->messages, &(ClientMessage) { positions[k], i }, 1);
+    }
+  g_array_sort (self->messages, compare_messages);
+}
+
+static void
+append_client_note (Sequence *self, const char *text)
+{
+  g_string_append_printf (self->text, "%s%sclient", self->language->indent, self->language->note);
+  append_text (self, text);
+}
+
+static void
+append_request (Sequence *self, const ElectorOperation *operation)
+{
+  g_autofree char *name = elector_story_format_operation (operation, ELECTOR_STORY_WAITING, self->config, ELECTOR_STORY_FORM_PLAIN);
+
+  g_string_append_printf (self->text, "%sclient%sn%u", self->language->indent, self->language->arrows[ARROW_ARRIVED],
+                          elector_config_get_id (self->config, operation->node));
+  append_text (self, name);
+}
+
+/* Responses can cross, so each repeats the name of its operation. */
+static void
+append_response (Sequence *self, const ElectorOperation *operation)
+{
+  ElectorStoryOutcome outcome = elector_story_get_outcome (self->trace, operation);
+  ElectorNodeId node = elector_trace_get_record (self->trace, operation->ended)->node;
+  g_autofree char *name = elector_story_format_operation (operation, outcome, self->config, ELECTOR_STORY_FORM_WITH_OUTCOME);
+  gboolean is_accepted = outcome == ELECTOR_STORY_ANSWERED && !operation->is_read;
+  g_autofree char *text = g_strjoin (", ", name, is_accepted ? C_("write", "accepted") : NULL, NULL);
+
+  g_string_append_printf (self->text, "%sn%u%sclient", self->language->indent, elector_config_get_id (self->config, node),
+                          self->language->arrows[operation->is_refused ? ARROW_REFUSAL : ARROW_ANSWER]);
+  append_text (self, text);
+  if (operation->conflict != ELECTOR_CONFLICT_NONE && operation->rival != ELECTOR_NO_OPERATION)
+    {
+      g_autofree char *conflict = elector_story_format_conflict (&self->operations[operation->rival], operation);
+
+      append_client_note (self, conflict);
+    }
+}
+
+/* The requests that the diagram shows without a response. */
+static void
+append_waiting (Sequence *self, guint stop)
+{
+  for (guint i = 0; i < self->messages->len; i++)
+    {
+      ElectorOperation operation = self->operations[g_array_index (self->messages, ClientMessage, i).index];
+      g_autofree char *text = NULL;
+
+      if (operation.ended < stop)
+        continue;
+      text = elector_story_format_operation (&operation, ELECTOR_STORY_WAITING, self->config, ELECTOR_STORY_FORM_WITH_NODE);
+      append_client_note (self, text);
+    }
+}
+
+/* --- Events --- */
+
 /* Writes the wait before a step, and its timeout. */
 static void
 append_step (Sequence *self, const ElectorStoryStep *step, ElectorTime since)
@@ -178,15 +285,16 @@ static void
 append_record (Sequence *self, guint position, const ElectorStoryStep *step)
 {
   const ElectorRecord *record = elector_trace_get_record (self->trace, position);
+  gboolean is_request = record->kind == ELECTOR_RECORD_WRITE || record->kind == ELECTOR_RECORD_READ;
 
   if (record->kind == ELECTOR_RECORD_DELIVER || record->kind == ELECTOR_RECORD_DROP)
     {
       if (self->all || (step->position == position && step->kind == ELECTOR_STORY_MESSAGE))
         append_message (self, record->kind == ELECTOR_RECORD_DELIVER ? ARROW_ARRIVED : ARROW_LOST, record->cause);
     }
-  else if (record->kind == ELECTOR_RECORD_ROLE)
+  else if (record->kind == ELECTOR_RECORD_ROLE && !self->config->protocol->is_leaderless)
     append_note (self, record->node, ELECTOR_NO_NODE, add_time (record, elector_record_format (record, self->config)));
-  else if (step->position == position && step->kind == ELECTOR_STORY_FAULT && record->kind != ELECTOR_RECORD_WRITE)
+  else if (step->position == position && step->kind == ELECTOR_STORY_FAULT && !is_request)
     append_note (self, record->node, elector_record_is_network (record) ? record->peer : ELECTOR_NO_NODE,
                  add_time (record, elector_story_format_fault (self->story, self->trace, position)));
   else if (record->kind == ELECTOR_RECORD_CRASH && (record->code & (ELECTOR_RECORD_GIVEN | ELECTOR_RECORD_FAILED)) != 0)
@@ -201,6 +309,7 @@ append_events (Sequence *self, guint start, guint stop, ElectorTime since)
   const ElectorStoryWrite *writes = elector_story_get_writes (self->story, &n_writes);
   guint step = elector_story_find_step (self->story, start);
   guint write = ELECTOR_BISECT (i, 0, n_writes, writes[i].position < start);
+  guint next = 0;
 
   for (guint i = start; i < stop; i++)
     {
@@ -208,8 +317,19 @@ append_events (Sequence *self, guint start, guint stop, ElectorTime since)
       if (steps[step].position == i)
         append_step (self, &steps[step], since);
       append_record (self, i, &steps[step]);
+      if (next < self->messages->len && g_array_index (self->messages, ClientMessage, next).position == i)
+        {
+          const ElectorOperation *operation = &self->operations[g_array_index (self->messages, ClientMessage, next++).index];
+
+          if (operation->sent == i)
+            append_request (self, operation);
+          else
+            append_response (self, operation);
+        }
       for (; write < n_writes && writes[write].position <= i; write++)
-        append_note (self, writes[write].node, ELECTOR_NO_NODE, elector_story_format_write (&writes[write]));
+        if (self->operations == NULL || !elector_story_write_is_known_to_client (&writes[write]))
+          append_note (self, writes[write].node, ELECTOR_NO_NODE,
+                       elector_story_format_write (&writes[write], self->config->protocol));
     }
 }
 
@@ -236,8 +356,10 @@ char *
 elector_sequence_format (ElectorTrace *trace, ElectorSequenceLanguage language, const char *title, ElectorTime since,
                          ElectorTime until, gboolean all)
 {
+  g_autoptr (GArray) messages = g_array_new (FALSE, FALSE, sizeof (ClientMessage));
   Sequence self = { .trace = trace, .config = elector_trace_get_config (trace),
-                    .story = elector_story_get (trace, TRUE), .all = all };
+                    .story = elector_story_get (trace, TRUE), .all = all, .messages = messages };
+  guint start = elector_trace_find_time (trace, since - 1);
   guint stop = elector_trace_find_time (trace, until);
 
   g_return_val_if_fail (language < ELECTOR_N_SEQUENCES, NULL);
@@ -248,9 +370,12 @@ elector_sequence_format (ElectorTrace *trace, ElectorSequenceLanguage language, 
       append_escaped (self.text, title, &self.language->title);
       g_string_append (self.text, self.language->after_title);
     }
+  if (elector_story_has_client (self.story))
+    list_client_messages (&self, start, stop);
   append_participants (&self);
-  append_events (&self, elector_trace_find_time (trace, since - 1), stop, since);
+  append_events (&self, start, stop, since);
   append_flying (&self, stop);
+  append_waiting (&self, stop);
   g_string_append (self.text, self.language->end);
   return g_string_free (self.text, FALSE);
 }

@@ -32,6 +32,8 @@ scene_sources = files(
   'stage-sites.c',
   'stage-tags.c',
   'stage-zones.c',
+  'timeline-client-paint.c',
+  'timeline-client.c',
   'timeline-labels.c',
   'timeline-messages.c',
   'timeline-paint.c',

@@ -254,7 +254,7 @@ find_gap (const Placer *self, int row, double *high, double *low)
   double y = elector_timeline_scene_get_row_y (scene, 0) + row * scene->row_height;
   double half = self->label.box.height / 2;
 
-  *high = MAX (y + self->lane_half, scene->reigns_bottom + 1) + half;
+  *high = MAX (y + self->lane_half, scene->client.bottom + 1) + half;
   *low = MIN (y + scene->row_height - self->lane_half, scene->bottom) - half;
   return *high <= *low + 1e-6;
 }
@@ -391,7 +391,7 @@ label_barrier (Placer *self, const ElectorTimelineBarrier *part)
 static void
 label_write (Placer *self, const ElectorTimelineWrite *seen)
 {
-  g_autofree char *text = elector_story_format_write (&seen->write);
+  g_autofree char *text = elector_story_format_write (&seen->write, self->config->protocol);
   gboolean fails = seen->write.kind == ELECTOR_STORY_WRITE_LOST || seen->write.kind == ELECTOR_STORY_WRITE_REJECTED;
 
   if (!begin (self, text, get_ink (self, TRUE, fails ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND), 2 * MAX_COST))
@@ -657,5 +657,6 @@ elector_timeline_place_labels (ElectorPen *pen, const ElectorTimelineScene *scen
           && scene->reigns->len < MAX_LABELED_REIGNS && !elector_timeline_measure_has_label (pen, config, reign))
         label_reign (&self, reign);
     }
+  elector_timeline_place_client_labels (pen, scene, config, self.labels);
   return self.labels;
 }

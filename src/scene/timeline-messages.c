@@ -41,10 +41,11 @@ is_sent (const ElectorRecord *record)
 }
 
 static gboolean
-has_band (const ElectorHistorySpan *span)
+has_band (const ElectorTimelineScene *self, const ElectorHistorySpan *span)
 {
-  return span->condition == ELECTOR_CONDITION_PAUSED
-         || (span->condition == ELECTOR_CONDITION_UP && span->role != ELECTOR_ROLE_FOLLOWER);
+  gboolean shows_role = span->role != ELECTOR_ROLE_FOLLOWER && !self->is_leaderless;
+
+  return span->condition == ELECTOR_CONDITION_PAUSED || (span->condition == ELECTOR_CONDITION_UP && shows_role);
 }
 
 /* Returns where an arrow meets a lane, from below (side 1) or above (-1): at its line, or at the edge of the band that
@@ -52,8 +53,8 @@ has_band (const ElectorHistorySpan *span)
 static double
 meet_lane (const ElectorTimelineScene *self, const ElectorHistory *history, ElectorNodeId node, gint64 place, int side)
 {
-  gboolean is_wide = self->nodes_per_row > 1 || has_band (elector_timeline_scene_find_span (self, history, node, place, NULL))
-                     || has_band (elector_timeline_scene_find_span (self, history, node, place - 1, NULL));
+  gboolean is_wide = self->nodes_per_row > 1 || has_band (self, elector_timeline_scene_find_span (self, history, node, place, NULL))
+                     || has_band (self, elector_timeline_scene_find_span (self, history, node, place - 1, NULL));
 
   return elector_timeline_scene_get_y (self, node)
          + side * (is_wide ? elector_timeline_scene_get_band_height (self) / 2 : 1);
@@ -251,7 +252,9 @@ find_by_event (ElectorTimelineScene *self, const ElectorHistory *history)
       if (sent == 0 || sent >= sent_before || !elector_story_has_record (self->story, sent))
         continue;
       arrow = make_arrow (self, history, sent, steps[i].position);
-      if (steps[i].write != 0)
+      if (steps[i].write != 0 && self->has_client)
+        g_snprintf (arrow.values[0], sizeof arrow.values[0], "x=%u", steps[i].write);
+      else if (steps[i].write != 0)
         g_snprintf (arrow.values[0], sizeof arrow.values[0], _("write %u"), steps[i].write);
       arrow.faint = steps[i].is_faded || stop - first > ELECTOR_TIMELINE_MAX_ARROWS;
       if (stop - first > ELECTOR_TIMELINE_MAX_ARROWS) /* upright lines are drawn much faster */

@@ -171,7 +171,9 @@ paint_names (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorCo
   const ElectorInk ink = get_ink (pen, TRUE, ELECTOR_COLOR_FOREGROUND);
   double half_line = 6 * ink.size / TEXT_SIZE, free_from = scene->top - half_line;
 
-  paint_mark (pen, ELECTOR_MARK_CROWN, scene->left - 14, (scene->marks_bottom + scene->reigns_bottom) / 2);
+  if (!scene->is_leaderless)
+    paint_mark (pen, ELECTOR_MARK_CROWN, scene->left - 14, (scene->marks_bottom + scene->reigns_bottom) / 2);
+  elector_timeline_paint_client_name (pen, scene);
   for (guint row = 0; row < scene->n_rows; row++)
     {
       double y = elector_timeline_scene_get_row_y (scene, row);
@@ -305,7 +307,7 @@ paint_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTim
                       band->state == ELECTOR_TIMELINE_PAUSED ? round (middle - 0.5) : box.y + box.height, box.width, 1);
 }
 
-/* Returns where a word on a band may begin after the arrows and dots that it meets at x. */
+/* Returns where a word on a band may begin after the arrows, dots and squares that it meets at x. */
 static double
 pass_obstacles (const ElectorTimelineScene *scene, const ElectorBox *box, double x, double width)
 {
@@ -330,6 +332,14 @@ pass_obstacles (const ElectorTimelineScene *scene, const ElectorBox *box, double
 
       if (fabs (elector_timeline_scene_get_timer_y (scene, dot) - box->y - box->height / 2) < 2 && dot->x < x + width + 5)
         after = MAX (after, dot->x + WORD_ROOM);
+    }
+  for (guint i = 0; i < scene->bars->len; i++)
+    {
+      const ElectorTimelineBar *bar = &g_array_index (scene->bars, ElectorTimelineBar, i);
+      gboolean is_on_lane = fabs (elector_timeline_scene_get_y (scene, bar->operation.node) - box->y - box->height / 2) < 2;
+
+      if (bar->is_tied && is_on_lane && bar->x < x + width + 5)
+        after = MAX (after, bar->x + WORD_ROOM);
     }
   return after;
 }
@@ -897,6 +907,7 @@ elector_timeline_paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene
     if (is_line (&g_array_index (scene->bands, ElectorTimelineBand, i)))
       write_band (pen, scene, config, &g_array_index (scene->bands, ElectorTimelineBand, i));
   paint_barriers (pen, scene);
+  elector_timeline_paint_client_ties (pen, scene);
   pen->unclip (pen);
 }
 
@@ -924,6 +935,7 @@ elector_timeline_paint_words (ElectorPen *pen, const ElectorTimelineScene *scene
       write_band (pen, scene, config, &g_array_index (scene->bands, ElectorTimelineBand, i));
   elector_timeline_paint_timers (pen, scene);
   paint_writes (pen, scene);
+  elector_timeline_paint_client (pen, scene);
   for (guint i = 0; i < labels->len; i++)
     {
       const ElectorTimelineLabel *label = &g_array_index (labels, ElectorTimelineLabel, i);
@@ -932,7 +944,13 @@ elector_timeline_paint_words (ElectorPen *pen, const ElectorTimelineScene *scene
 
       if (!fit_label (scene, labels, label->kind, &place))
         continue;
-      if (label->text[0] == '\0')
+      if (label->kind == ELECTOR_TIMELINE_LABEL_CLIENT)
+        {
+          if (elector_timeline_label_is_beside_bars (label, scene))
+            clear_behind (pen, scene, box->x, box->y + 1, box->width, box->height - 1);
+          elector_timeline_paint_client_label (pen, scene, label);
+        }
+      else if (label->text[0] == '\0')
         paint_mark (pen, ELECTOR_MARK_FAULT, box->x + box->width / 2, box->y + box->height / 2);
       else
         {

@@ -33,6 +33,17 @@
 #define EVENT_ROW_HEIGHT 50.0
 #define ROWS_HEIGHT_MAX 800.0
 
+/* The client's lane: its parts, and its most tracks. */
+#define LINK_ROW_HEIGHT 14.0
+#define CLIENT_TRACK_HEIGHT 17.0
+#define FOLDS_HEIGHT 4.0
+#define MAX_CLIENT_TRACKS 4
+
+/* That lane may take what rows of this height leave, or else this share of the height. Its first track and its links may
+ * take up to half. */
+#define ROOMY_ROW_HEIGHT ROW_HEIGHT
+#define CLIENT_SHARE 0.27
+
 /* By event: the foot, and how far outside the picture things are laid out, so that scrolling moves no label. */
 #define FOOT_HEIGHT 15.0
 #define MARGIN 160.0
@@ -64,23 +75,46 @@
 /* The scale before anybody has zoomed. */
 #define STANDARD_SCALE 1500.0
 
+static double
+get_client_height (const ElectorTimelineScene *self, guint n_tracks, gboolean has_link_row)
+{
+  if (n_tracks == 0 || !self->has_client)
+    return 0;
+  return round ((has_link_row ? LINK_ROW_HEIGHT : GAP) * self->text_scale) + round (FOLDS_HEIGHT * self->text_scale)
+         + n_tracks * round (CLIENT_TRACK_HEIGHT * self->text_scale);
+}
+
+/* Places all that lies above the rows of the nodes. */
+static void
+stack_head (ElectorTimelineScene *self)
+{
+  ElectorTimelineClientLane *client = &self->client;
+  double scale = self->text_scale;
+
+  /* By event the ruler has no ticks. Only the window needs it, for the cursor's handle. */
+  self->ruler_bottom = self->by_event && self->horizon != ELECTOR_NEVER ? 0 : round (ELECTOR_TIMELINE_RULER_HEIGHT * scale);
+  self->marks_bottom = self->ruler_bottom + round (ELECTOR_TIMELINE_MARKS_HEIGHT * scale);
+  self->reigns_bottom = self->marks_bottom + (self->is_leaderless ? 0 : round (ELECTOR_TIMELINE_REIGN_HEIGHT * scale));
+  client->top = self->reigns_bottom + (client->n_tracks > 0);
+  client->tracks_top = client->top + round ((client->has_link_row ? LINK_ROW_HEIGHT : GAP) * scale);
+  client->track_height = round (CLIENT_TRACK_HEIGHT * scale);
+  client->bottom = self->reigns_bottom + get_client_height (self, client->n_tracks, client->has_link_row);
+  self->top = client->bottom + GAP;
+}
+
 static void
 set_text_scale (ElectorTimelineScene *self, double scale)
 {
   self->text_scale = scale;
   self->left = round (LEFT * scale);
-  /* By event the ruler has no ticks. Only the window needs it, for the cursor's handle. */
-  self->ruler_bottom = self->by_event && self->horizon != ELECTOR_NEVER ? 0 : round (ELECTOR_TIMELINE_RULER_HEIGHT * scale);
-  self->marks_bottom = self->ruler_bottom + round (ELECTOR_TIMELINE_MARKS_HEIGHT * scale);
-  self->reigns_bottom = self->marks_bottom + round (ELECTOR_TIMELINE_REIGN_HEIGHT * scale);
-  self->top = self->reigns_bottom + GAP;
+  stack_head (self);
 }
 
 void
 elector_timeline_scene_init (ElectorTimelineScene *self)
 {
   *self = (ElectorTimelineScene) { .usec_per_pixel = STANDARD_SCALE, .horizon = ELECTOR_NEVER,
-                                   .cursor = ELECTOR_NEVER };
+                                   .cursor = ELECTOR_NEVER, .client = { MAX_CLIENT_TRACKS, TRUE } };
   set_text_scale (self, 1);
   elector_timeline_scene_forget (self);
 }
@@ -126,6 +160,19 @@ elector_timeline_scene_choose_axis (ElectorTimelineScene *self, ElectorTrace *tr
   return TRUE;
 }
 
+/* The client's lane appears with its first operation, and takes its height from the rows. */
+static void
+read_lanes (ElectorTimelineScene *self, const ElectorProtocol *protocol)
+{
+  if (self->has_client == elector_story_has_client (self->story) && self->is_leaderless == protocol->is_leaderless)
+    return;
+  self->has_client = elector_story_has_client (self->story);
+  self->is_leaderless = protocol->is_leaderless;
+  stack_head (self);
+  if (self->n_nodes > 0)
+    elector_timeline_scene_set_size (self, self->n_nodes, self->width, self->height);
+}
+
 /* Learns the places of what is recorded. By event, nothing has a place before. */
 void
 elector_timeline_scene_read (ElectorTimelineScene *self, ElectorTrace *trace)
@@ -133,6 +180,7 @@ elector_timeline_scene_read (ElectorTimelineScene *self, ElectorTrace *trace)
   guint n;
 
   self->story = elector_story_get (trace, self->by_event);
+  read_lanes (self, elector_trace_get_config (trace)->protocol);
   self->end = elector_timeline_scene_place_moment (self, elector_trace_get_length (trace),
                                                    elector_trace_get_end (trace)->time + self->by_event);
   if (self->by_event && self->horizon != ELECTOR_NEVER)
@@ -173,6 +221,20 @@ place_span (const ElectorTimelineScene *self, ElectorTrace *trace, ElectorRange 
   return places;
 }
 
+/* Reduces the client's lane to what the picture needs. Returns whether that changes its height. */
+static gboolean
+trim_client (ElectorTimelineScene *self)
+{
+  ElectorTimelineClientLane *client = &self->client;
+  guint n_used = self->folds->len > 0;
+
+  for (guint i = 0; i < self->bars->len; i++)
+    n_used = MAX (n_used, g_array_index (self->bars, ElectorTimelineBar, i).track + 1);
+  client->wants_link_row &= self->links->len > 0;
+  client->max_tracks = MIN (client->max_tracks, MAX (n_used, (guint) client->wants_link_row));
+  return client->n_tracks > client->max_tracks || client->has_link_row > client->wants_link_row;
+}
+
 static void
 lay_out (ElectorTimelineScene *self, ElectorTrace *trace, ElectorRange places, double width)
 {
@@ -185,14 +247,16 @@ lay_out (ElectorTimelineScene *self, ElectorTrace *trace, ElectorRange places, d
       n_tracks = MAX (self->n_tracks, 1);
       row_height = self->by_event ? EVENT_ROW_HEIGHT : row_height + (n_tracks - 1) * ELECTOR_TIMELINE_TRACK_HEIGHT;
       elector_timeline_scene_set_size (self, n_nodes, width,
-                                       self->top + MIN (n_nodes * row_height * self->text_scale, ROWS_HEIGHT_MAX)
+                                       self->reigns_bottom + GAP
+                                         + get_client_height (self, self->client.max_tracks, self->client.wants_link_row)
+                                         + MIN (n_nodes * row_height * self->text_scale, ROWS_HEIGHT_MAX)
                                          + (self->by_event ? round (FOOT_HEIGHT * self->text_scale) : GAP));
       elector_timeline_scene_show (self, places.low, MAX (places.high - places.low, 1));
       if (self->by_event)
         self->start = places.low;
       elector_timeline_scene_update (self, elector_trace_get_history (trace));
     }
-  while (self->n_tracks > n_tracks);
+  while (trim_client (self) || self->n_tracks > n_tracks);
 }
 
 /* Lays out a span of a run at a width, and as high as its lanes and timers need. It tells nothing of what comes
@@ -284,6 +348,9 @@ elector_timeline_scene_clear (ElectorTimelineScene *self)
   g_clear_pointer (&self->writes, g_array_unref);
   g_clear_pointer (&self->waits, g_array_unref);
   g_clear_pointer (&self->barriers, g_array_unref);
+  g_clear_pointer (&self->bars, g_array_unref);
+  g_clear_pointer (&self->links, g_array_unref);
+  g_clear_pointer (&self->folds, g_array_unref);
   self->story = NULL;
 }
 
@@ -302,22 +369,42 @@ elector_timeline_scene_fit_text (ElectorTimelineScene *self, const ElectorConfig
 
 /* Returns the height, at a text scale of 1, in which each row has room for its band and a line of text. */
 double
-elector_timeline_get_readable_height (guint n_nodes)
+elector_timeline_scene_get_readable_height (const ElectorTimelineScene *self, guint n_nodes)
 {
-  return ELECTOR_TIMELINE_RULER_HEIGHT + ELECTOR_TIMELINE_MARKS_HEIGHT + ELECTOR_TIMELINE_REIGN_HEIGHT + GAP
+  double client = self->has_client ? LINK_ROW_HEIGHT + 2 * CLIENT_TRACK_HEIGHT + FOLDS_HEIGHT : 0;
+
+  return ELECTOR_TIMELINE_RULER_HEIGHT + ELECTOR_TIMELINE_MARKS_HEIGHT + ELECTOR_TIMELINE_REIGN_HEIGHT + GAP + client
          + n_nodes * (BAND_HEIGHT_MAX + ELECTOR_TIMELINE_TEXT_SIZE) + FOOT_HEIGHT;
+}
+
+/* room: the height that the client's lane shares with the rows. */
+static void
+fit_client (ElectorTimelineScene *self, double room)
+{
+  ElectorTimelineClientLane *client = &self->client;
+  double spare = MAX (room - self->n_nodes * ROOMY_ROW_HEIGHT * self->text_scale, room * CLIENT_SHARE);
+  double utmost = MAX (spare, room / 2);
+
+  client->n_tracks = self->has_client ? client->max_tracks : 0;
+  client->has_link_row = client->wants_link_row && get_client_height (self, 1, TRUE) <= utmost;
+  while (get_client_height (self, client->n_tracks, client->has_link_row) > (client->n_tracks > 1 ? spare : utmost))
+    client->n_tracks--;
+  client->has_link_row &= client->n_tracks > 0;
+  stack_head (self);
 }
 
 /* Sets the size, and divides it among the rows. */
 void
 elector_timeline_scene_set_size (ElectorTimelineScene *self, guint n_nodes, double width, double height)
 {
+  double foot = self->by_event ? round (FOOT_HEIGHT * self->text_scale) : GAP;
   double room;
 
   self->n_nodes = MAX (n_nodes, 1);
   self->width = MAX (width, self->left + 1);
   self->height = height;
-  room = MAX (height - self->top - (self->by_event ? round (FOOT_HEIGHT * self->text_scale) : GAP), ROW_HEIGHT_MIN);
+  fit_client (self, MAX (height - self->reigns_bottom - GAP - foot, 0));
+  room = MAX (height - self->top - foot, ROW_HEIGHT_MIN);
   self->nodes_per_row = (guint) ceil (self->n_nodes / MAX (1, floor (room / ROW_HEIGHT_MIN)));
   self->n_rows = (self->n_nodes + self->nodes_per_row - 1) / self->nodes_per_row;
   self->row_height = MIN (room / self->n_rows, ROW_HEIGHT_MAX * self->text_scale);
@@ -596,8 +683,8 @@ paint_node (const ElectorTimelineScene *self, const ElectorHistory *history, Ele
 
   for (guint i = 0; i < n && spans[i].time <= stop; i++)
     {
-      ElectorTimelineState state = elector_timeline_get_state ((ElectorRole) spans[i].role,
-                                                               (ElectorCondition) spans[i].condition);
+      ElectorRole role = self->is_leaderless ? ELECTOR_ROLE_FOLLOWER : (ElectorRole) spans[i].role;
+      ElectorTimelineState state = elector_timeline_get_state (role, (ElectorCondition) spans[i].condition);
 
       paint_columns (self, spans[i].time, i + 1 < n ? spans[i + 1].time : self->end,
                      (guint32) state << COLUMN_SHIFT | (self->nodes_per_row == 1 ? i : 0), columns);
@@ -946,6 +1033,9 @@ elector_timeline_scene_forget (ElectorTimelineScene *self)
   self->writes = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineWrite));
   self->waits = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineWait));
   self->barriers = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineBarrier));
+  self->bars = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineBar));
+  self->links = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineLink));
+  self->folds = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineFold));
 }
 
 /* Finds what is visible. */
@@ -956,8 +1046,10 @@ elector_timeline_scene_update (ElectorTimelineScene *self, const ElectorHistory 
   elector_timeline_scene_read (self, elector_history_get_trace (history));
   self->tick_step = find_tick_step (TICK_DISTANCE * self->text_scale * self->usec_per_pixel);
   update_bands (self, history);
-  update_reigns (self, history);
+  if (!self->is_leaderless)
+    update_reigns (self, history);
   update_marks (self, history);
+  elector_timeline_scene_update_client (self, elector_history_get_trace (history));
   elector_timeline_scene_update_timers (self, elector_history_get_trace (history));
   elector_timeline_scene_update_story (self, elector_history_get_trace (history));
   if (!self->choice.hides_messages)
@@ -1042,6 +1134,8 @@ elector_timeline_scene_hit (const ElectorTimelineScene *self, double x, double y
       if (x >= reign->x && x < reign->x + reign->width)
         return (ElectorTimelineHit) { .kind = ELECTOR_TIMELINE_HIT_REIGN, .index = i };
     }
+  if (y >= self->reigns_bottom && y < self->top && self->client.n_tracks > 0)
+    return x >= self->left ? elector_timeline_scene_hit_client (self, x, y) : hit;
   if (self->by_event && x >= self->left && hit_timer (self, x, y, &hit)) /* Arrows begin at its dot. */
     return hit;
   if (y < self->top || (x >= self->left && hit_arrow (self, x, y, &hit) && hit.kind == ELECTOR_TIMELINE_HIT_ARROW))

@@ -7,7 +7,8 @@
  * is the place that the story gives it (trace/story.h). Zooming and scrolling know only places.
  *
  * Only the last functions draw. Lengths are logical pixels; x grows to the right, whatever the direction of text; y grows
- * downwards. From top to bottom: the ruler, the marks, who is in charge, the lanes, and by event a foot for the waits.
+ * downwards. From top to bottom: the ruler, the marks, who is in charge, the client's lane, the lanes of the nodes, and
+ * by event a foot for the waits.
  * Where lanes would get too thin to see, several nodes share a row of them. Of what is too dense a sample is taken: the
  * cost depends on what can be seen, not on how long the run is. */
 
@@ -150,13 +151,76 @@ typedef struct
   char names[2][96]; /* with the time of a fault or the length of a violation, and without; each may be empty */
 } ElectorTimelineMark;
 
-/* What happens to a write, on its node's lane. */
+/* What happens to a write, on its node's lane. What the client's lane shows is left out. */
 typedef struct
 {
   ElectorStoryWrite write;
   double x;
   gboolean is_on_band; /* Then it stands on the upper edge, clear of the band's word. */
 } ElectorTimelineWrite;
+
+typedef struct
+{
+  double left;
+  double right;
+} ElectorTimelineExtent;
+
+/* An operation in the client's lane, from its request to its answer. */
+typedef struct
+{
+  ElectorOperation operation; /* as it is known at the horizon */
+  guint index;                /* among the operations of the trace */
+  ElectorStoryOutcome outcome;
+  double x;                    /* This and right may lie outside the picture. */
+  double right;                /* If it is waiting: where what is recorded ends. */
+  ElectorTimelineExtent shape; /* what is drawn: the same, but at least wide enough to be seen */
+  ElectorTimelineExtent room;  /* that, and what is kept free for its label */
+  guint track;
+  ElectorNodeId responder; /* that has answered or refused it, or 0 */
+  gboolean is_tied;        /* Lines lead from its ends to the lanes of the nodes. */
+} ElectorTimelineBar;
+
+static inline gboolean
+elector_timeline_bar_conflicts (const ElectorTimelineBar *bar)
+{
+  return bar->operation.conflicted != ELECTOR_NO_RECORD;
+}
+
+static inline gboolean
+elector_timeline_bar_is_refused (const ElectorTimelineBar *bar)
+{
+  return bar->outcome == ELECTOR_STORY_REFUSED || bar->outcome == ELECTOR_STORY_UNCONFIRMED;
+}
+
+/* Joins two operations that conflict. Either may lie outside the picture. */
+typedef struct
+{
+  ElectorTimelineBar bars[2]; /* in the order of their requests, and without their tracks */
+  double ends[2];             /* where it meets each of them */
+  ElectorTimelineExtent extent;
+  guint rival; /* the index of the operation with which the read that cannot be ordered conflicts */
+} ElectorTimelineLink;
+
+/* Where operations were sent that have no bar, because there are too many. */
+typedef struct
+{
+  ElectorTimelineExtent extent;
+  guint count;
+  gboolean has_conflict;
+} ElectorTimelineFold;
+
+/* The client's lane. From top to bottom: a row for the links, the tracks, and a strip for the folds. */
+typedef struct
+{
+  guint max_tracks; /* This and the next are what it gets if the height allows. */
+  gboolean wants_link_row;
+  guint n_tracks; /* 0: there is no such lane */
+  gboolean has_link_row;
+  double top;
+  double tracks_top;
+  double track_height;
+  double bottom;
+} ElectorTimelineClientLane;
 
 /* A wait, by event. */
 typedef struct
@@ -206,7 +270,8 @@ typedef struct
   double text_scale; /* as that of the pen that paints it */
   double ruler_bottom;
   double marks_bottom;
-  double reigns_bottom;
+  double reigns_bottom; /* the same as marks_bottom if the algorithm is leaderless */
+  ElectorTimelineClientLane client;
   double left;  /* where time begins; what is left of it belongs to the names of the rows */
   double top;   /* of the first row */
   double bottom; /* of the last row; by event, the foot begins there */
@@ -217,6 +282,8 @@ typedef struct
   ElectorTimelineChoice choice;
 
   gboolean by_event;
+  gboolean is_leaderless; /* This and the next are as of the trace that was read last. */
+  gboolean has_client;
   const ElectorStory *story; /* borrowed from the trace that was read last; NULL when that is forgotten */
 
   /* Which places are seen */
@@ -238,6 +305,9 @@ typedef struct
   GArray *writes;  /* of ElectorTimelineWrite, by time */
   GArray *waits;   /* of ElectorTimelineWait, by time */
   GArray *barriers; /* of ElectorTimelineBarrier, by time */
+  GArray *bars;    /* of ElectorTimelineBar, the most important first */
+  GArray *links;   /* of ElectorTimelineLink */
+  GArray *folds;   /* of ElectorTimelineFold, by time */
 } ElectorTimelineScene;
 
 typedef enum
@@ -249,14 +319,24 @@ typedef enum
   ELECTOR_TIMELINE_HIT_FAINT, /* an arrow that is faint: no target for a click */
   ELECTOR_TIMELINE_HIT_ROW,
   ELECTOR_TIMELINE_HIT_TIMER,
+  ELECTOR_TIMELINE_HIT_BAR,
+  ELECTOR_TIMELINE_HIT_FOLD,
 } ElectorTimelineHitKind;
 
 typedef struct
 {
   ElectorTimelineHitKind kind;
-  guint index;        /* of the arrow, mark, reign, row or timer */
-  guint32 position;   /* of the record to which a click goes: the nearer end of an arrow, or that of a mark */
+  guint index;        /* of the arrow, mark, reign, row, timer, bar or fold */
+  guint32 position;   /* of the record to which a click goes: the nearer end of an arrow or a bar, or a mark */
 } ElectorTimelineHit;
+
+/* Whether a click goes to its position. */
+static inline gboolean
+elector_timeline_hit_is_event (const ElectorTimelineHit *hit)
+{
+  return hit->kind == ELECTOR_TIMELINE_HIT_ARROW || hit->kind == ELECTOR_TIMELINE_HIT_MARK
+         || hit->kind == ELECTOR_TIMELINE_HIT_BAR;
+}
 
 void elector_timeline_scene_init (ElectorTimelineScene *self);
 void elector_timeline_scene_init_for (ElectorTimelineScene *self, ElectorTrace *trace, ElectorRange span,
@@ -265,7 +345,7 @@ guint elector_timeline_scene_init_wrapped (ElectorTimelineScene *rows, ElectorTr
                                            const ElectorTimelineChoice *choice, double min_width, double max_width);
 void elector_timeline_scene_clear (ElectorTimelineScene *self);
 gboolean elector_timeline_scene_fit_text (ElectorTimelineScene *self, const ElectorConfig *config, double text_scale);
-double elector_timeline_get_readable_height (guint n_nodes);
+double elector_timeline_scene_get_readable_height (const ElectorTimelineScene *self, guint n_nodes);
 void elector_timeline_scene_set_size (ElectorTimelineScene *self, guint n_nodes, double width, double height);
 
 gboolean elector_timeline_scene_choose_axis (ElectorTimelineScene *self, ElectorTrace *trace);
@@ -291,6 +371,7 @@ double elector_timeline_scene_get_row_y (const ElectorTimelineScene *self, guint
 double elector_timeline_scene_get_band_height (const ElectorTimelineScene *self);
 gboolean elector_timeline_scene_has_tracks (const ElectorTimelineScene *self);
 double elector_timeline_scene_get_timer_y (const ElectorTimelineScene *self, const ElectorTimelineTimer *bar);
+double elector_timeline_scene_get_bar_y (const ElectorTimelineScene *self, guint track);
 
 void elector_timeline_scene_show (ElectorTimelineScene *self, gint64 start, gint64 span);
 void elector_timeline_scene_zoom (ElectorTimelineScene *self, double x, double factor);
@@ -303,11 +384,13 @@ void elector_timeline_scene_update (ElectorTimelineScene *self, const ElectorHis
 void elector_timeline_scene_update_messages (ElectorTimelineScene *self, const ElectorHistory *history);
 void elector_timeline_scene_update_timers (ElectorTimelineScene *self, ElectorTrace *trace);
 void elector_timeline_scene_update_story (ElectorTimelineScene *self, ElectorTrace *trace);
+void elector_timeline_scene_update_client (ElectorTimelineScene *self, ElectorTrace *trace);
 gboolean elector_timeline_scene_find_barrier (const ElectorTimelineScene *self, const ElectorRecord *sent, guint from,
                                               guint to, double *y);
 ElectorTimelineArrow elector_timeline_scene_get_arrow (const ElectorTimelineScene *self, const ElectorHistory *history,
                                                        guint sent);
 ElectorTimelineHit elector_timeline_scene_hit (const ElectorTimelineScene *self, double x, double y);
+ElectorTimelineHit elector_timeline_scene_hit_client (const ElectorTimelineScene *self, double x, double y);
 char *elector_timeline_hit_format (const ElectorTimelineHit *self, const ElectorTimelineScene *scene,
                                    const ElectorHistory *history, double x);
 char *elector_timeline_scene_describe (const ElectorTimelineScene *self, const ElectorHistory *history);
@@ -315,6 +398,7 @@ char *elector_timeline_format_period (ElectorTime duration);
 char *elector_timeline_format_timeout (ElectorTime duration);
 char *elector_timeline_add_time (const char *name, const ElectorConfig *config, ElectorTime time);
 char *elector_timeline_format_wait (ElectorTime duration);
+char *elector_timeline_format_folded (guint count);
 char *elector_timeline_scene_format_tick (const ElectorTimelineScene *self, ElectorTime time);
 
 ElectorTimelineState elector_timeline_get_state (ElectorRole role, ElectorCondition condition);
@@ -334,6 +418,7 @@ typedef enum
   ELECTOR_TIMELINE_LABEL_FAULT, /* Without a text, it is only the fault's sign. */
   ELECTOR_TIMELINE_LABEL_MESSAGE,
   ELECTOR_TIMELINE_LABEL_TIMER,
+  ELECTOR_TIMELINE_LABEL_CLIENT, /* Without a text, it is only the sign of a conflict. */
   ELECTOR_TIMELINE_LABEL_OTHER,
 } ElectorTimelineLabelKind;
 
@@ -344,6 +429,7 @@ typedef struct
   guint32 position; /* of the record that it names; ELECTOR_NO_RECORD if that is still going on, or there is none */
   guint type;       /* of a message */
   gboolean names_type; /* and not only a value */
+  guint bar;           /* in the client's lane: the index of the bar that it names, or G_MAXUINT */
   ElectorBox box;
   ElectorInk ink;
   char text[128];
@@ -370,6 +456,14 @@ void elector_timeline_paint_reign (ElectorPen *pen, const ElectorConfig *config,
 void elector_timeline_paint_timers (ElectorPen *pen, const ElectorTimelineScene *scene);
 void elector_timeline_place_timer_labels (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
                                           GArray *labels);
+void elector_timeline_place_client_labels (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
+                                           GArray *labels);
+void elector_timeline_paint_client (ElectorPen *pen, const ElectorTimelineScene *scene);
+void elector_timeline_paint_client_ties (ElectorPen *pen, const ElectorTimelineScene *scene);
+void elector_timeline_paint_client_name (ElectorPen *pen, const ElectorTimelineScene *scene);
+void elector_timeline_paint_client_label (ElectorPen *pen, const ElectorTimelineScene *scene,
+                                          const ElectorTimelineLabel *label);
+gboolean elector_timeline_label_is_beside_bars (const ElectorTimelineLabel *label, const ElectorTimelineScene *scene);
 gboolean elector_timeline_labels_cover (const GArray *labels, const ElectorBox *box);
 gboolean elector_timeline_measure_has_label (ElectorPen *pen, const ElectorConfig *config,
                                              const ElectorTimelineReign *reign);
@@ -381,3 +475,16 @@ ElectorSign elector_timeline_get_arrow_sign (const ElectorProtocol *protocol, gu
 ElectorSign elector_timeline_get_wait_sign (void);
 ElectorSign elector_timeline_get_cut_sign (void);
 ElectorSign elector_timeline_get_wall_sign (void);
+
+typedef enum
+{
+  ELECTOR_TIMELINE_SIGN_ANSWERED,
+  ELECTOR_TIMELINE_SIGN_WAITING,
+  ELECTOR_TIMELINE_SIGN_REFUSED,
+  ELECTOR_TIMELINE_SIGN_CONFLICT,
+  ELECTOR_TIMELINE_SIGN_FOLD,
+  ELECTOR_TIMELINE_N_CLIENT_SIGNS
+} ElectorTimelineClientSign;
+
+/* What the client's lane shows, for a legend. */
+ElectorSign elector_timeline_get_client_sign (ElectorTimelineClientSign kind);

@@ -10,6 +10,9 @@
 #define MAX_BARRIERS 256u
 #define MAX_WRITES 128u
 
+/* The search for writes that the client's lane does not show ends after so many. */
+#define MAX_READ_WRITES 8192u
+
 /* Narrower waits are not shaded. */
 #define MIN_WAIT_WIDTH 8.0
 
@@ -207,7 +210,7 @@ add_writes (ElectorTimelineScene *self, ElectorTrace *trace)
   const ElectorStoryWrite *writes = elector_story_get_writes (self->story, &n);
   guint first = ELECTOR_BISECT (i, 0, n, place_write (self, trace, &writes[i]) < start);
 
-  for (guint i = first; i < n && self->writes->len < MAX_WRITES; i++)
+  for (guint i = first; i < MIN (n, first + MAX_READ_WRITES) && self->writes->len < MAX_WRITES; i++)
     {
       ElectorTimelineWrite seen = { writes[i],
                                     elector_timeline_scene_get_x (self, place_write (self, trace, &writes[i])) };
@@ -216,6 +219,8 @@ add_writes (ElectorTimelineScene *self, ElectorTrace *trace)
 
       if (seen.x > self->width + margin || elector_trace_get_record (trace, writes[i].position)->time > self->horizon)
         break;
+      if (self->client.n_tracks > 0 && elector_story_write_is_known_to_client (&writes[i]))
+        continue;
       seen.is_on_band = elector_timeline_scene_find_span (self, elector_trace_get_history (trace), seen.write.node,
                                                           place_write (self, trace, &writes[i]), NULL)
                                 ->role

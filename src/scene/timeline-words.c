@@ -150,6 +150,9 @@ format_row (const ElectorTimelineScene *scene, const ElectorHistory *history, gu
     return g_strdup_printf (_("Nodes %s to %s, %s"), name, last_name, clock);
   span = elector_timeline_scene_find_span (scene, history, (ElectorNodeId) first,
                                            elector_timeline_scene_get_place (scene, x), NULL);
+  if (scene->is_leaderless && !span->failed && span->condition == ELECTOR_CONDITION_UP)
+    /* Translators: a node and a time */
+    return g_strdup_printf (_("Node %s, %s"), name, clock);
   /* Translators: a node, a time, and what the node was then: leader, follower, crashed … */
   return g_strdup_printf (_("Node %s, %s: %s"), name, clock,
                           span->failed ? _("Stopped by an error")
@@ -158,6 +161,132 @@ format_row (const ElectorTimelineScene *scene, const ElectorHistory *history, gu
                             : elector_node_label_get_role (config, first, (ElectorRole) span->role,
                                                            find_leader (history, (ElectorNodeId) first, time)));
 }
+
+/* --- The client's lane --- */
+
+char *
+elector_timeline_format_folded (guint count)
+{
+  /* Translators: writes and reads for whose bars a diagram has no room */
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u folded operation", "%u folded operations", count), count);
+}
+
+/* Takes text. */
+static char *
+add_folded_conflict (char *text, gboolean has_conflict)
+{
+  g_autofree char *folded = text;
+
+  /* Translators: %s is like "12 folded operations" */
+  return has_conflict ? g_strdup_printf (_("%s, with a conflict"), folded) : g_steal_pointer (&folded);
+}
+
+/* "Write x = 2, sent to node 3 at 2.400 s" */
+static char *
+format_request (const ElectorOperation *operation, ElectorTrace *trace)
+{
+  const char *node = elector_config_name_node (elector_trace_get_config (trace), operation->node);
+  g_autofree char *sent = elector_format_seconds (elector_trace_get_record (trace, operation->sent)->time);
+
+  if (operation->is_read)
+    return g_strdup_printf (_("Read, sent to node %s at %s"), node, sent);
+  return g_strdup_printf (_("Write x = %u, sent to node %s at %s"), operation->value, node, sent);
+}
+
+static char *
+format_response (const ElectorTimelineBar *bar, ElectorTrace *trace)
+{
+  g_autofree char *ended = NULL;
+
+  if (bar->outcome == ELECTOR_STORY_WAITING)
+    /* Translators: this and the next four follow a text like "Read, sent to node 5 at 2.700 s: " */
+    return g_strdup (_("no answer yet"));
+  ended = elector_format_seconds (elector_trace_get_record (trace, bar->operation.ended)->time);
+  if (bar->outcome == ELECTOR_STORY_REFUSED)
+    return g_strdup_printf (_("refused at %s"), ended);
+  if (bar->outcome == ELECTOR_STORY_UNCONFIRMED)
+    return g_strdup_printf (_("ended without a confirmation at %s"), ended);
+  if (bar->operation.is_read)
+    return g_strdup_printf (_("returned x = %u at %s"), bar->operation.value, ended);
+  return g_strdup_printf (_("accepted at %s"), ended);
+}
+
+/* Returns the sentence about the conflict of an operation, or NULL if it has none or its rival is forgotten. */
+static char *
+format_rival (const ElectorOperation *operation, ElectorTrace *trace)
+{
+  guint n;
+  const ElectorOperation *operations = elector_trace_get_operations (trace, elector_trace_get_length (trace), &n);
+  const ElectorOperation *rival = operation->rival < n ? &operations[operation->rival] : NULL;
+  g_autofree char *sent = NULL;
+  const char *node = NULL;
+
+  if (operation->conflict == ELECTOR_CONFLICT_UNWRITTEN)
+    return g_strdup (_("No write of that value had been sent"));
+  if (rival == NULL)
+    return NULL;
+  if (operation->conflict == ELECTOR_CONFLICT_STALE)
+    return g_strdup_printf (_("This read is stale: it conflicts with the write x = %u, which had been accepted before the "
+                              "read was sent"), rival->value);
+  sent = elector_format_seconds (elector_trace_get_record (trace, rival->sent)->time);
+  node = elector_config_name_node (elector_trace_get_config (trace), rival->node);
+  if (rival->is_read)
+    return g_strdup_printf (_("It conflicts with the read that was sent to node %s at %s and returned x = %u"), node, sent,
+                            rival->value);
+  return g_strdup_printf (_("It conflicts with the write x = %u, which was sent to node %s at %s"), rival->value, node, sent);
+}
+
+static char *
+format_bar (const ElectorTimelineBar *bar, ElectorTrace *trace)
+{
+  g_autofree char *request = format_request (&bar->operation, trace);
+  g_autofree char *response = format_response (bar, trace);
+  g_autofree char *operation = g_strdup_printf (_("%s: %s"), request, response);
+  g_autofree char *conflict = format_rival (&bar->operation, trace);
+
+  return g_strjoin (". ", operation, conflict, NULL);
+}
+
+static int
+compare_bars (gconstpointer a, gconstpointer b)
+{
+  const ElectorTimelineBar *one = a, *other = b;
+
+  return (one->index > other->index) - (one->index < other->index);
+}
+
+/* Appends the most important bars in the order of their requests, and counts all other operations. */
+static void
+append_client (GString *text, const ElectorTimelineScene *self, ElectorTrace *trace)
+{
+  g_autoptr (GArray) bars = g_array_copy (self->bars);
+  guint n_others = 0;
+  gboolean has_conflict = FALSE;
+
+  g_array_set_size (bars, MIN (bars->len, self->horizon != ELECTOR_NEVER ? MAX_DESCRIBED_STEPS : MAX_DESCRIBED));
+  g_array_sort (bars, compare_bars);
+  for (guint i = 0; i < bars->len; i++)
+    {
+      g_autofree char *line = format_bar (&g_array_index (bars, ElectorTimelineBar, i), trace);
+
+      g_string_append_printf (text, "%s.\n", line);
+    }
+  for (guint i = bars->len; i < self->bars->len; i++, n_others++)
+    has_conflict |= elector_timeline_bar_conflicts (&g_array_index (self->bars, ElectorTimelineBar, i));
+  for (guint i = 0; i < self->folds->len; i++)
+    {
+      n_others += g_array_index (self->folds, ElectorTimelineFold, i).count;
+      has_conflict |= g_array_index (self->folds, ElectorTimelineFold, i).has_conflict;
+    }
+  if (n_others > 0)
+    {
+      g_autofree char *line = add_folded_conflict (elector_timeline_format_folded (n_others), has_conflict);
+
+      g_string_append_printf (text, "%s.\n", line);
+    }
+}
+
+/* --- All of it --- */
 
 /* A sentence, translated, or NULL when there is nothing to say. x: where the pointer is. */
 char *
@@ -179,6 +308,14 @@ elector_timeline_hit_format (const ElectorTimelineHit *self, const ElectorTimeli
     case ELECTOR_TIMELINE_HIT_TIMER:
       return format_timer (&g_array_index (scene->timers, ElectorTimelineTimer, self->index),
                            elector_trace_get_config (elector_history_get_trace (history)));
+    case ELECTOR_TIMELINE_HIT_BAR:
+      return format_bar (&g_array_index (scene->bars, ElectorTimelineBar, self->index), elector_history_get_trace (history));
+    case ELECTOR_TIMELINE_HIT_FOLD:
+      {
+        const ElectorTimelineFold *fold = &g_array_index (scene->folds, ElectorTimelineFold, self->index);
+
+        return add_folded_conflict (elector_timeline_format_folded (fold->count), fold->has_conflict);
+      }
     case ELECTOR_TIMELINE_HIT_ROW:
       if (x < scene->left || place < 0 || place > scene->end || (scene->by_event && scene->story == NULL))
         return NULL;
@@ -233,7 +370,8 @@ append_story (GString *text, const ElectorTimelineScene *self, const ElectorHist
       const ElectorTimelineWrite *seen = &g_array_index (self->writes, ElectorTimelineWrite, i);
 
       if (seen->x >= self->left && seen->x <= self->width)
-        add_line (lines, trace, seen->write.position, elector_story_format_write (&seen->write));
+        add_line (lines, trace, seen->write.position,
+                  elector_story_format_write (&seen->write, elector_trace_get_config (trace)->protocol));
     }
   for (guint i = 0; i < self->arrows->len; i++)
     {
@@ -256,7 +394,8 @@ append_story (GString *text, const ElectorTimelineScene *self, const ElectorHist
     g_string_append_printf (text, _("%u of %u messages and faults"), max, lines->len);
 }
 
-/* Returns a line for each gap, overlap, timeout, fault and named message in view; it is empty if there are none. Translated. */
+/* Returns a line for each operation, gap, overlap, timeout, fault and named message in view; it is empty if there are
+ * none. Translated. */
 char *
 elector_timeline_scene_describe (const ElectorTimelineScene *self, const ElectorHistory *history)
 {
@@ -266,8 +405,9 @@ elector_timeline_scene_describe (const ElectorTimelineScene *self, const Elector
   const ElectorHistoryReign *reigns = elector_history_get_reigns (history, &n);
   GString *text = g_string_new (NULL);
 
+  append_client (text, self, elector_history_get_trace (history));
   for (guint i = elector_history_find_reign (history, elector_timeline_scene_get_time (self, self->left));
-       i + 1 < n && reigns[i].time < stop && n_described < MAX_DESCRIBED; i++)
+       i + 1 < n && reigns[i].time < stop && n_described < MAX_DESCRIBED && !self->is_leaderless; i++)
     if (reigns[i].n_current != 1 && reigns[i + 1].time > reigns[i].time && reigns[i + 1].time <= self->horizon)
       {
         g_autofree char *period = format_reign (history, i);

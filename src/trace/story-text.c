@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The names of the messages, faults and writes in a story. */
+/* The names of the messages, faults and operations in a story. */
 
 #include "core/node-text.h"
 #include "core/vocabulary.h"
@@ -145,28 +145,85 @@ elector_story_format_timeout (const ElectorProtocol *protocol, guint timer)
 }
 
 char *
-elector_story_format_write (const ElectorStoryWrite *write)
+elector_story_format_write (const ElectorStoryWrite *write, const ElectorProtocol *protocol)
 {
+  g_autofree char *name = g_strdup_printf (elector_protocol_stores_x (protocol) ? "x = %u" : "%u", write->number);
+
   switch ((ElectorStoryWriteKind) write->kind)
     {
     case ELECTOR_STORY_WRITE_SENT:
-      /* Translators: the number of a client's write; likewise in the next six */
-      return g_strdup_printf (_ ("Write %u"), write->number);
+      /* Translators: a client's write, like "3" or "x = 3"; likewise in the next six */
+      return g_strdup_printf (_ ("Write %s"), name);
     case ELECTOR_STORY_WRITE_ACCEPTED:
-      return g_strdup_printf (_ ("Write %u accepted"), write->number);
+      return g_strdup_printf (_ ("Write %s accepted"), name);
     case ELECTOR_STORY_WRITE_UNCONFIRMED:
-      return g_strdup_printf (_ ("Write %u not confirmed"), write->number);
+      return g_strdup_printf (_ ("Write %s not confirmed"), name);
     case ELECTOR_STORY_WRITE_COMMITTED:
-      return g_strdup_printf (_ ("Write %u committed after all"), write->number);
+      return g_strdup_printf (_ ("Write %s committed after all"), name);
     case ELECTOR_STORY_WRITE_DISCARDED:
-      return g_strdup_printf (_ ("Write %u discarded"), write->number);
+      return g_strdup_printf (_ ("Write %s discarded"), name);
     case ELECTOR_STORY_WRITE_REJECTED:
-      return g_strdup_printf (_ ("Write %u rejected"), write->number);
+      return g_strdup_printf (_ ("Write %s rejected"), name);
     case ELECTOR_STORY_WRITE_LOST:
     default:
       return write->count == 1
-                 ? g_strdup_printf (_ ("Write %u lost"), write->number)
+                 ? g_strdup_printf (_ ("Write %s lost"), name)
                  : g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u write lost", "%u writes lost", write->count),
                                     write->count);
     }
+}
+
+/* node may be NULL. */
+static char *
+name_operation (const ElectorOperation *operation, ElectorStoryOutcome outcome, const char *node)
+{
+  if (!operation->is_read && node != NULL)
+    /* Translators: the label of a bar in a diagram; keep it and the next five short */
+    return g_strdup_printf (_ ("write x = %u at node %s"), operation->value, node);
+  if (!operation->is_read)
+    return g_strdup_printf (_ ("write x = %u"), operation->value);
+  if (outcome == ELECTOR_STORY_ANSWERED && node != NULL)
+    return g_strdup_printf (_ ("read at node %s: x = %u"), node, operation->value);
+  if (outcome == ELECTOR_STORY_ANSWERED)
+    return g_strdup_printf (_ ("read: x = %u"), operation->value);
+  return node != NULL ? g_strdup_printf (_ ("read at node %s"), node) : g_strdup (C_ ("operation", "read"));
+}
+
+/* Returns NULL for an answer that needs no remark. */
+static const char *
+name_outcome (const ElectorOperation *operation, ElectorStoryOutcome outcome)
+{
+  if (outcome == ELECTOR_STORY_WAITING)
+    return C_ ("operation", "waiting");
+  if (outcome == ELECTOR_STORY_REFUSED)
+    return C_ ("operation", "refused");
+  if (outcome == ELECTOR_STORY_UNCONFIRMED)
+    return C_ ("write", "not confirmed");
+  if (operation->conflict == ELECTOR_CONFLICT_UNWRITTEN)
+    /* Translators: the value that a read has returned; likewise in the next */
+    return C_ ("operation", "unwritten");
+  return operation->conflict == ELECTOR_CONFLICT_STALE ? C_ ("operation", "stale") : NULL;
+}
+
+char *
+elector_story_format_operation (const ElectorOperation *operation, ElectorStoryOutcome outcome,
+                                const ElectorConfig *config, ElectorStoryForm form)
+{
+  const char *node = form == ELECTOR_STORY_FORM_WITH_NODE ? elector_config_name_node (config, operation->node) : NULL;
+  g_autofree char *name = NULL;
+
+  if (form == ELECTOR_STORY_FORM_BRIEF)
+    return operation->is_read ? g_strdup (C_ ("operation", "read")) : g_strdup_printf ("x=%u", operation->value);
+  name = name_operation (operation, outcome, node);
+  return g_strjoin (", ", name, form < ELECTOR_STORY_FORM_PLAIN ? name_outcome (operation, outcome) : NULL, NULL);
+}
+
+char *
+elector_story_format_conflict (const ElectorOperation *earlier, const ElectorOperation *later)
+{
+  g_autofree char *one = name_operation (earlier, ELECTOR_STORY_ANSWERED, NULL);
+  g_autofree char *other = name_operation (later, ELECTOR_STORY_ANSWERED, NULL);
+
+  /* Translators: two operations, like "read: x = 1" and "write x = 2" */
+  return g_strdup_printf (_ ("“%s” conflicts with “%s”"), other, one);
 }

@@ -3,7 +3,6 @@
 #include "trace/story.h"
 
 #include "trace/log-comparisons.h"
-#include "trace/operations.h"
 
 #include "base/units.h"
 #include "core/client.h"
@@ -71,9 +70,9 @@ typedef struct
   gboolean changes_role; /* or a term, a condition, or existing entries */
   gboolean changes_view; /* its leader, its vote or a value */
   gboolean sends;        /* a message that is shown */
-  gboolean tells;        /* of a single write, or of who is in charge */
+  gboolean tells;        /* of a single write or read, or of who is in charge */
   gboolean loses;        /* a write */
-  gboolean replicates;   /* a single write, so all its messages are shown */
+  gboolean replicates;   /* a single write, or serves a single read; all its messages are shown */
   gboolean repairs;      /* a log */
 } Effects;
 
@@ -105,6 +104,7 @@ struct ElectorStory
   ElectorTime patience;  /* After this long, the time since the last step is a wait. */
   gboolean is_held;      /* Only faults happen, as in a counterexample. */
   gboolean ends_in_loss; /* The last step is only the loss of a write. */
+  gboolean has_client;
   GArray *barriers;
   GArray *standing; /* of guint: the barriers that have not ended */
   GArray *writes;
@@ -135,9 +135,15 @@ is_routine (const ElectorStory *self, const ElectorRecord *message)
 }
 
 static gboolean
-is_single_write (const ElectorRecord *record)
+is_request (const ElectorRecord *record)
 {
-  return record->kind == ELECTOR_RECORD_WRITE && (record->code & ELECTOR_RECORD_BY_HAND) != 0;
+  return record->kind == ELECTOR_RECORD_WRITE || record->kind == ELECTOR_RECORD_READ;
+}
+
+static gboolean
+is_single (const ElectorRecord *record, ElectorRecordKind kind)
+{
+  return record->kind == kind && (record->code & ELECTOR_RECORD_BY_HAND) != 0;
 }
 
 /* --- Partitions and cut links --- */
@@ -370,6 +376,10 @@ read_record (ElectorStory *self, guint position, guint head, Effects *effects)
     case ELECTOR_RECORD_REFUSE:
       read_outcome (self, record, head, effects);
       break;
+    case ELECTOR_RECORD_ANSWER:
+    case ELECTOR_RECORD_REFUSE_READ:
+      effects->tells |= (record->code & ELECTOR_RECORD_BY_HAND) != 0;
+      break;
     case ELECTOR_RECORD_CUT:
       cut_link (self, record, head);
       break;
@@ -483,13 +493,21 @@ read_fates (ElectorStory *self, guint head, Effects *effects)
 
 /* --- Steps --- */
 
-/* A cut link has its name on its span, and a write has it on its lane. */
+/* A cut link has its name on its span, and an operation has it on a lane. */
 static gboolean
 has_name_above (const ElectorStory *self, const ElectorStoryStep *step)
 {
-  guint kind = step->kind == ELECTOR_STORY_FAULT ? get_record (self, step->position)->kind : ELECTOR_RECORD_CUT;
+  const ElectorRecord *record = get_record (self, step->position);
 
-  return kind != ELECTOR_RECORD_CUT && kind != ELECTOR_RECORD_WRITE;
+  return step->kind == ELECTOR_STORY_FAULT && record->kind != ELECTOR_RECORD_CUT && !is_request (record);
+}
+
+static gboolean
+has_name_in_client_lane (const ElectorStory *self, const ElectorStoryStep *step)
+{
+  const ElectorRecord *record = get_record (self, step->position);
+
+  return self->has_client && is_request (record) && (record->code & ELECTOR_RECORD_BY_HAND) != 0;
 }
 
 static double
@@ -554,7 +572,8 @@ place_step (const ElectorStory *self, ElectorStoryStep *step)
   gboolean is_short = step->is_faded || kind == ELECTOR_RECORD_DROP || kind == ELECTOR_RECORD_VERDICT;
 
   step->follows_wait = step->time - last->time > self->patience;
-  if (has_name_above (self, last) && has_name_above (self, step))
+  if ((has_name_above (self, last) && has_name_above (self, step))
+      || (has_name_in_client_lane (self, last) && has_name_in_client_lane (self, step)))
     step->place = last->place + NAME_STEP;
   else if (step->follows_wait)
     step->place = last->place + WAIT_STEP;
@@ -667,7 +686,7 @@ follow_writes (ElectorStory *self, ElectorStoryStep *step, guint end)
   for (guint i = self->writes->len; i > 0 && self->writes->len - i < MAX_FOLLOWED_OPERATIONS; i--)
     {
       ElectorStoryWrite *write = &g_array_index (self->writes, ElectorStoryWrite, i - 1);
-      gboolean is_its_own = write->position == origin && is_single_write (get_record (self, origin));
+      gboolean is_its_own = write->position == origin && is_single (get_record (self, origin), ELECTOR_RECORD_WRITE);
 
       if (is_its_own && write->index == 0)
         {
@@ -687,6 +706,25 @@ follow_writes (ElectorStory *self, ElectorStoryStep *step, guint end)
   return FALSE;
 }
 
+/* Returns the event that has sent the message which an event receives, or the event itself if it receives none. */
+static const ElectorRecord *
+get_origin (const ElectorStory *self, const ElectorRecord *head)
+{
+  return head->kind == ELECTOR_RECORD_DELIVER ? get_record (self, get_record (self, head->cause)->cause) : head;
+}
+
+/* An event serves a single read if it gives that read to a node, or receives a message that the node has sent for it.
+ * The replies to those messages are thereby shown, like those with which a majority confirms a leader. */
+static gboolean
+serves_single_read (const ElectorStory *self, const ElectorRecord *head)
+{
+  const ElectorRecord *origin = get_origin (self, head);
+  guint forwarding = self->config->protocol->read_message;
+  gboolean is_forwarded = forwarding != 0 && origin->kind == ELECTOR_RECORD_DELIVER && origin->detail == forwarding;
+
+  return is_single (is_forwarded ? get_origin (self, origin) : origin, ELECTOR_RECORD_READ);
+}
+
 /* Reads the records of an event, and returns the step that it would be. The kind is OTHER unless its cause is shown. */
 static ElectorStoryStep
 read_effects (ElectorStory *self, guint head, guint end, Effects *effects)
@@ -695,16 +733,18 @@ read_effects (ElectorStory *self, guint head, guint end, Effects *effects)
   ElectorStoryStep step = { .time = record->time, .position = head };
   gboolean is_message = record->kind == ELECTOR_RECORD_DELIVER || record->kind == ELECTOR_RECORD_DROP;
   gboolean is_timeout = record->kind == ELECTOR_RECORD_TIMER || record->kind == ELECTOR_RECORD_FIRE;
-  gboolean is_single = is_single_write (record);
+  gboolean is_single_request = is_request (record) && (record->code & ELECTOR_RECORD_BY_HAND) != 0;
   gboolean is_dense = FALSE;
   gboolean is_shown = is_message && land (self, record, &is_dense);
   const Timer timer = is_timeout && record->detail < self->n_timers
                           ? self->timers[(record->node - 1) * self->n_timers + record->detail]
                           : (Timer) { 0 };
 
-  if (is_single)
+  self->has_client |= is_request (record) && elector_protocol_stores_x (self->config->protocol);
+  if (is_single (record, ELECTOR_RECORD_WRITE))
     add_write (self, head, ELECTOR_STORY_WRITE_SENT, record->node, record->a);
-  effects->replicates = self->writes->len > 0 && follow_writes (self, &step, end);
+  effects->replicates = (self->writes->len > 0 && follow_writes (self, &step, end))
+                        || (self->has_client && serves_single_read (self, record));
   if (record->kind == ELECTOR_RECORD_PARTITION)
     read_partition (self, head, end);
   for (guint i = head; i < end; i++)
@@ -735,12 +775,13 @@ read_effects (ElectorStory *self, guint head, guint end, Effects *effects)
       step.timer_start = timer.start;
       step.timer_length = record->kind == ELECTOR_RECORD_TIMER ? timer.length : 0;
     }
-  else if (record->kind == ELECTOR_RECORD_WRITE && !is_single && (effects->changes_role || effects->sends))
+  else if (is_request (record) && !is_single_request && (effects->changes_role || effects->sends))
     {
-      add_write (self, head, ELECTOR_STORY_WRITE_SENT, record->node, record->a);
+      if (record->kind == ELECTOR_RECORD_WRITE)
+        add_write (self, head, ELECTOR_STORY_WRITE_SENT, record->node, record->a);
       step.kind = ELECTOR_STORY_FAULT;
     }
-  else if (is_single || (elector_record_is_fault (record) && record->kind != ELECTOR_RECORD_HOLD))
+  else if (is_single_request || (elector_record_is_fault (record) && record->kind != ELECTOR_RECORD_HOLD))
     step.kind = ELECTOR_STORY_FAULT;
   self->n_hidden += is_message && step.kind != ELECTOR_STORY_MESSAGE;
   return step;
@@ -929,6 +970,32 @@ elector_story_has_record (const ElectorStory *self, guint position)
 {
   return position >= elector_trace_get_first (self->trace) || get_record (self, position)->kind != ELECTOR_RECORD_START
          || get_record (self, position)->a > 0;
+}
+
+gboolean
+elector_story_has_client (const ElectorStory *self)
+{
+  return self->has_client;
+}
+
+gboolean
+elector_story_write_is_known_to_client (const ElectorStoryWrite *write)
+{
+  return write->kind != ELECTOR_STORY_WRITE_COMMITTED && write->kind != ELECTOR_STORY_WRITE_DISCARDED
+         && write->kind != ELECTOR_STORY_WRITE_LOST;
+}
+
+ElectorStoryOutcome
+elector_story_get_outcome (ElectorTrace *trace, const ElectorOperation *operation)
+{
+  gboolean is_deposed = FALSE;
+
+  if (operation->ended == ELECTOR_NO_RECORD)
+    return ELECTOR_STORY_WAITING;
+  if (!operation->is_refused)
+    return ELECTOR_STORY_ANSWERED;
+  is_deposed = (guint8) elector_trace_get_record (trace, operation->ended)->code == ELECTOR_REFUSAL_DEPOSED;
+  return is_deposed && !operation->is_read ? ELECTOR_STORY_UNCONFIRMED : ELECTOR_STORY_REFUSED;
 }
 
 guint

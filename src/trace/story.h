@@ -4,11 +4,11 @@
  * the partitions and cut links, and the writes that deserve a name. Pictures, sequence diagrams and text alternatives
  * all read it, so they tell the same story.
  *
- * An event is a step if it is a fault, a single write, a timeout that has an effect, or the arrival or loss of a
- * message that is not routine. A send shares the step of its cause. A routine message is shown only if it changes a
- * role, a term or existing entries of a log, takes part in the repair of a log, causes a message that is shown, was
- * delivered by hand, replicates a single write, or is the first one of a new term's leader. Every change of a role, a
- * term or a condition is therefore at a step.
+ * An event is a step if it is a fault, the request or the answer of a single write or read, a timeout that has an
+ * effect, or the arrival or loss of a message that is not routine. A send shares the step of its cause. A routine
+ * message is shown only if it changes a role, a term or existing entries of a log, takes part in the repair of a log,
+ * causes a message that is shown, was delivered by hand, serves a single write or read, or is the first one of a new
+ * term's leader. Every change of a role, a term or a condition is therefore at a step.
  *
  * A place is a distance along the axis, in millionths of the usual step. Each step is placed when it happens, by what
  * came before it, so no place changes as the run goes on. The exception is the first partition, which reorders the
@@ -18,6 +18,7 @@
 #pragma once
 
 #include "trace/history.h"
+#include "trace/operations.h"
 #include "trace/timeouts.h"
 
 #define ELECTOR_STORY_STEP G_GINT64_CONSTANT (1000000)
@@ -92,12 +93,39 @@ typedef struct
   guint32 term;  /* of that entry */
 } ElectorStoryWrite;
 
+/* What the client has been told of an operation. */
+typedef enum
+{
+  ELECTOR_STORY_WAITING,
+  ELECTOR_STORY_ANSWERED,
+  ELECTOR_STORY_REFUSED,
+  ELECTOR_STORY_UNCONFIRMED, /* a write whose leader was deposed */
+} ElectorStoryOutcome;
+
+/* The names of an operation, from the longest to the shortest. */
+typedef enum
+{
+  ELECTOR_STORY_FORM_WITH_NODE,    /* "read at node 5: x = 1, stale", "write x = 2 at node 3, refused" */
+  ELECTOR_STORY_FORM_WITH_OUTCOME, /* "read: x = 1, stale", "write x = 2, refused" */
+  ELECTOR_STORY_FORM_PLAIN,        /* "read: x = 1", "write x = 2" */
+  ELECTOR_STORY_FORM_BRIEF,        /* "read", "x=2" */
+  ELECTOR_STORY_N_FORMS
+} ElectorStoryForm;
+
 /* Returns the story up to the end of the trace, which owns it. What it returns is valid until this is called again.
  * Without with_steps, it may lack the steps, which take much memory in a large cluster. Call it between events. */
 const ElectorStory *elector_story_get (ElectorTrace *trace, gboolean with_steps);
 
 /* Whether a position still has its record. A trace that is too large forgets its oldest ones. */
 gboolean elector_story_has_record (const ElectorStory *self, guint position);
+
+/* Whether the client has a lane: the algorithm stores x, and the client has sent an operation. */
+gboolean elector_story_has_client (const ElectorStory *self);
+
+/* Whether the client's lane shows what happens to a write. It does not show what the client is never told. */
+gboolean elector_story_write_is_known_to_client (const ElectorStoryWrite *write);
+
+ElectorStoryOutcome elector_story_get_outcome (ElectorTrace *trace, const ElectorOperation *operation);
 
 /* Lanes count from 0, in ring order. Except on a ring, the sides of the first partition are adjacent. */
 guint elector_story_get_lane (const ElectorStory *self, ElectorNodeId node);
@@ -143,4 +171,9 @@ char *elector_story_format_message (const ElectorConfig *config, const ElectorRe
 char *elector_story_format_fault (const ElectorStory *story, ElectorTrace *trace, guint position);
 char *elector_story_format_barrier (const ElectorStoryBarrier *barrier, const ElectorConfig *config);
 char *elector_story_format_timeout (const ElectorProtocol *protocol, guint timer);
-char *elector_story_format_write (const ElectorStoryWrite *write);
+char *elector_story_format_write (const ElectorStoryWrite *write, const ElectorProtocol *protocol);
+char *elector_story_format_operation (const ElectorOperation *operation, ElectorStoryOutcome outcome,
+                                      const ElectorConfig *config, ElectorStoryForm form);
+
+/* Names two operations that conflict. Both have been sent, and each read among them has been answered. */
+char *elector_story_format_conflict (const ElectorOperation *earlier, const ElectorOperation *later);

@@ -120,6 +120,33 @@ test_refusals (void)
   g_assert_nonnull (strstr (text, "Note over n1,n3: 1.000 s Partition 1, 2, 4, 5 | 3\n"));
 }
 
+/* The client is a participant. Its steady reads are routine, and are left out unless they conflict. */
+static void
+test_client (void)
+{
+  g_autoptr (ElectorScenario) scenario =
+    run_fixture_make ("[run]\nalgorithm=raft\nseed=1\n[rules]\nlocal-reads=true\n[faults]\n1=100ms reads 100ms\n"
+                      "2=950ms reads off\n3=1s write 5\n4=1.2s partition 1,5|2,3,4\n5=2.4s write 3\n6=2.7s read 5\n"
+                      "7=2.8s write 5\n8=2.9s crash 4\n9=2.95s read 4\n");
+  g_autoptr (ElectorRun) run = make_run (scenario, 3 * ELECTOR_SEC);
+  g_autofree char *mermaid = format (run, ELECTOR_SEQUENCE_MERMAID, 0, 3 * ELECTOR_SEC, FALSE);
+  g_autofree char *plantuml = format (run, ELECTOR_SEQUENCE_PLANTUML, 0, 3 * ELECTOR_SEC, FALSE);
+  g_autofree char *all = format (run, ELECTOR_SEQUENCE_MERMAID, 0, 3 * ELECTOR_SEC, TRUE);
+
+  g_assert_true (g_str_has_prefix (mermaid, "sequenceDiagram\n  participant client as Client\n"));
+  g_assert_nonnull (strstr (mermaid, "  client->>n3: write x = 2\n"));
+  g_assert_nonnull (strstr (mermaid, "  n3-->>client: write x = 2, accepted\n"));
+  g_assert_nonnull (strstr (mermaid, "  client->>n5: read\n  n5-->>client: read: x = 1, stale\n"
+                                     "  Note over client: “read: x = 1” conflicts with “write x = 2”\n"));
+  g_assert_nonnull (strstr (mermaid, "  n4--xclient: read, refused\n"));
+  g_assert_true (g_str_has_suffix (mermaid, "  Note over client: write x = 3 at node 5, waiting\n"));
+  g_assert_null (strstr (mermaid, ": Write"));
+  g_assert_null (strstr (mermaid, "x = 0"));
+  g_assert_nonnull (strstr (all, "client: read: x = 0\n"));
+  g_assert_nonnull (strstr (plantuml, "client -> n5 : read\nn5 --> client : read: x = 1, stale\nnote over client : "));
+  g_assert_nonnull (strstr (plantuml, "n4 -->x client : read, refused\n"));
+}
+
 /* What a title says is no markup, and ends no line. */
 static void
 test_title (void)
@@ -212,6 +239,7 @@ main (int argc, char **argv)
   g_test_add_func ("/sequence/plantuml", test_plantuml);
   g_test_add_func ("/sequence/term", test_term);
   g_test_add_func ("/sequence/refusals", test_refusals);
+  g_test_add_func ("/sequence/client", test_client);
   g_test_add_func ("/sequence/title", test_title);
   g_test_add_func ("/sequence/random", test_random);
   return g_test_run ();

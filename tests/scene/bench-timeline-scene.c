@@ -15,6 +15,7 @@ static const char *const scenarios[] = {
   "[run]\nalgorithm=raft\nnodes=5\n[faults]\n1=60s crash 5\n",
   "[run]\nalgorithm=raft\nnodes=1000\n",
   "[run]\nalgorithm=bully\nnodes=1000\n[faults]\n1=500ms crash 1000\n",
+  "[run]\nalgorithm=raft\nnodes=5\n[rules]\nlocal-reads=true\n[faults]\n1=1s reads 1ms\n2=1s writes 100ms\n",
 };
 
 static int

@@ -1,5 +1,5 @@
 foreach name : ['client-view', 'log-grid', 'plot-scene', 'resource-scene', 'signs', 'stage-scene', 'stage-zones',
-                'stage-values', 'timeline-scale', 'timeline-scene', 'timeline-story']
+                'stage-values', 'timeline-client', 'timeline-scale', 'timeline-scene', 'timeline-story']
   test(name,
     executable('test-' + name, 'test-@0@.c'.format(name),
       dependencies: [fixture_dep, scene_dep],

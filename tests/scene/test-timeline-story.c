@@ -171,6 +171,9 @@ find_cause (const Scene *scene, guint head)
   for (guint i = 0; i < scene->writes->len; i++)
     if (ITEM (scene->writes, Write, i)->write.position == head)
       return ITEM (scene->writes, Write, i)->x;
+  for (guint i = 0; i < scene->bars->len; i++)
+    if (ITEM (scene->bars, Bar, i)->operation.sent == head)
+      return ITEM (scene->bars, Bar, i)->x;
   return -1;
 }
 
@@ -263,7 +266,7 @@ check_growing (ElectorRun *run)
       elector_run_advance (run, UNTIL * frame / N_FRAMES);
       watch (&scene, trace);
       labels = paint (&scene, trace);
-      if (old_labels != NULL && was_partitioned == has_partition (trace))
+      if (old_labels != NULL && was_partitioned == has_partition (trace) && before.has_client == scene.has_client)
         check_still (&before, old_labels, &scene, labels);
       was_partitioned = has_partition (trace);
       elector_timeline_scene_clear (&before);
@@ -301,7 +304,7 @@ static void
 check_write (const char *text, ElectorTrace *trace)
 {
   char *outcome = NULL;
-  guint64 number = g_ascii_strtoull (text + strlen ("Write "), &outcome, 10);
+  guint64 number = g_ascii_strtoull (strpbrk (text, "0123456789"), &outcome, 10);
   guint write_message = elector_trace_get_config (trace)->protocol->write_message;
   gboolean is_logged = FALSE, is_accepted = FALSE, is_refused = FALSE, is_its_event = FALSE, is_any_lost = FALSE;
 
@@ -517,7 +520,8 @@ test_words (void)
     ElectorTimelineAxis axis;
   } cases[] = {
     { raft,
-      { "Write 1 not confirmed", "Write 2 accepted", "Node 2 crashes at 2.075 s", "AppendEntriesReply" },
+      { "write x = 1 at node 2, not confirmed", "write x = 2 at node ?", "Node 2 crashes at 2.075 s",
+        "AppendEntriesReply" },
       "*rejected" },
     { "bully\nuntil=8s\n[faults]\n1=1s crash 5 for 2s\n",
       { "Two leaders at once · 41 ms", "Node 5 crashes at 1 s" },
@@ -609,7 +613,7 @@ test_random (void)
           n_causes += check_growing (run);
           check_pictures (elector_run_get_trace (run));
         }
-      g_assert_cmpuint (n_causes, >, 0);
+      g_assert_true (n_causes > 0 || elector_registry_get_protocol (i)->is_leaderless);
     }
 }
 
@@ -805,9 +809,9 @@ test_writes (void)
   g_auto (Scene) scene = { 0 };
   g_autoptr (ElectorRun) run = play (elector_library_load ("lost-commit", NULL), &scene);
 
-  g_assert_cmpuint (count_texts ("Write 2"), ==, 1);
-  g_assert_cmpuint (count_texts ("Write 2 lost"), ==, 1);
-  g_assert_cmpuint (count_texts ("Write 1 lost"), ==, 0);
+  g_assert_cmpuint (count_texts ("write x = 2*"), ==, 1);
+  g_assert_cmpuint (count_texts ("Write x = 2 lost"), ==, 1);
+  g_assert_cmpuint (count_texts ("Write x = 1 lost"), ==, 0);
 }
 
 /* With a fixed delay, a broadcast reaches the lanes in their order. */

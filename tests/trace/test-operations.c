@@ -154,8 +154,8 @@ test_later_commit (void)
   elector_run_advance (run, 8 * ELECTOR_SEC);
   writes = elector_story_get_writes (elector_story_get (trace, TRUE), &n);
   g_assert_cmpuint (n, ==, 3);
-  label = elector_story_format_write (&writes[2]);
-  g_assert_cmpstr (label, ==, "Write 1 committed after all");
+  label = elector_story_format_write (&writes[2], elector_trace_get_config (trace)->protocol);
+  g_assert_cmpstr (label, ==, "Write x = 1 committed after all");
   before = elector_trace_list_fates (trace, writes[2].position);
   g_assert_cmpint (g_array_index (before, ElectorFateChange, 0).fate, ==, ELECTOR_FATE_UNCONFIRMED);
 }

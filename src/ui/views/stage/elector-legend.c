@@ -386,14 +386,32 @@ add_zones (AdwPreferencesGroup *group, const ElectorConfig *config)
 }
 
 static void
-add_times (AdwPreferencesGroup *group)
+add_operations (AdwPreferencesGroup *group)
 {
+  const char *const texts[ELECTOR_TIMELINE_N_CLIENT_SIGNS][2] = {
+    [ELECTOR_TIMELINE_SIGN_ANSWERED] = { _("Write or read of the client"), _("From its request to its answer") },
+    [ELECTOR_TIMELINE_SIGN_WAITING] = { _("Operation without an answer") },
+    [ELECTOR_TIMELINE_SIGN_REFUSED] = { _("Operation that was refused or not confirmed") },
+    [ELECTOR_TIMELINE_SIGN_CONFLICT] = { _("Two operations that conflict"), _("The history is not linearizable") },
+    [ELECTOR_TIMELINE_SIGN_FOLD] = { _("Folded operations"), _("The lane has no room for their bars") },
+  };
+
+  for (guint i = 0; i < ELECTOR_TIMELINE_N_CLIENT_SIGNS; i++)
+    add_row (group, new_sign (elector_timeline_get_client_sign (i)), texts[i][0], texts[i][1]);
+}
+
+static void
+add_times (AdwPreferencesGroup *group, const ElectorProtocol *protocol)
+{
+  if (elector_protocol_stores_x (protocol))
+    add_operations (group);
   add_row (group, new_sign (elector_timeline_get_wait_sign ()), _("Wait, with routine messages hidden"), NULL);
   add_row (group, new_sign (elector_timeline_get_wall_sign ()), _("Partition"), NULL);
   add_row (group, new_sign (elector_timeline_get_cut_sign ()), _("Nodes of a cut link"), NULL);
   add_row (group, new_sign (elector_timeline_get_timer_sign (TRUE)), _("Timer that expires"), NULL);
   add_row (group, new_sign (elector_timeline_get_timer_sign (FALSE)), _("Time that a timer had left"), NULL);
-  add_row (group, new_sign (elector_timeline_get_gap_sign ()), _("Time with no leader, or with several"), NULL);
+  if (!protocol->is_leaderless)
+    add_row (group, new_sign (elector_timeline_get_gap_sign ()), _("Time with no leader, or with several"), NULL);
   add_row (group, new_sign (elector_time_scale_get_fold_sign (SIGN_SIZE - 6)), _("Calm period, compressed"), NULL);
 }
 
@@ -412,7 +430,7 @@ fill_dialog (AdwPreferencesWindow *dialog, GParamSpec *pspec, ElectorSimulation 
   if (has_field (config, ELECTOR_FIELD_LOG_LENGTH))
     add_log_marks (add_group (page, _("Log Entries")), config);
   add_zones (add_group (page, _("Network")), config);
-  add_times (add_group (page, _("Diagram and Time Bar")));
+  add_times (add_group (page, _("Diagram and Time Bar")), config->protocol);
   if (old != NULL)
     adw_preferences_window_remove (dialog, old);
   adw_preferences_window_add (dialog, page);

@@ -306,7 +306,7 @@ reveal_cursor (ElectorTimeline *self)
     }
 }
 
-/* Tells screen readers of the gaps and timeouts in view. */
+/* Tells screen readers of the operations, gaps and timeouts in view. */
 static void
 describe (ElectorTimeline *self, ElectorTrace *trace)
 {
@@ -343,7 +343,7 @@ prepare_pen (ElectorTimeline *self, guint n_nodes, int width, int height)
 {
   ElectorPen *pen = elector_view_get_pen (self, NULL);
   GtkWidget *window = GTK_WIDGET (gtk_widget_get_root (GTK_WIDGET (self)));
-  double room = MIN (width / READABLE_WIDTH, height / elector_timeline_get_readable_height (n_nodes));
+  double room = MIN (width / READABLE_WIDTH, height / elector_timeline_scene_get_readable_height (&self->scene, n_nodes));
 
   if (pen->extents == NULL) /* It is new. */
     self->min_text_scale = pen->text_scale;
@@ -685,7 +685,7 @@ begin_cb (ElectorTimeline *self, double x, double y, GtkGesture *gesture)
   gtk_gesture_set_state (gesture, GTK_EVENT_SEQUENCE_CLAIMED);
   hit = elector_timeline_scene_hit (&self->scene, x, y);
   self->drag = DRAG_VIEW;
-  if (hit.kind != ELECTOR_TIMELINE_HIT_ARROW && hit.kind != ELECTOR_TIMELINE_HIT_MARK && is_at_cursor (self, x, y))
+  if (!elector_timeline_hit_is_event (&hit) && is_at_cursor (self, x, y))
     {
       self->drag = DRAG_CURSOR;
       self->dragging = TRUE;
@@ -720,8 +720,7 @@ go (ElectorTimeline *self, double x, double y)
   ElectorTimelineHit hit = elector_timeline_scene_hit (&self->scene, x, y);
   ElectorTrace *trace = elector_simulation_get_trace (self->simulation);
 
-  if ((hit.kind == ELECTOR_TIMELINE_HIT_ARROW || hit.kind == ELECTOR_TIMELINE_HIT_MARK)
-      && hit.position < elector_trace_get_length (trace))
+  if (elector_timeline_hit_is_event (&hit) && hit.position < elector_trace_get_length (trace))
     elector_simulation_seek (self->simulation, hit.position + 1);
   else if (x >= self->scene.left)
     drag_cursor (self, x);
@@ -778,7 +777,7 @@ motion_cb (ElectorTimeline *self, double x, double y)
   if (self->dragging || self->simulation == NULL)
     return;
   hit = elector_timeline_scene_hit (&self->scene, x, y);
-  if (hit.kind == ELECTOR_TIMELINE_HIT_ARROW || hit.kind == ELECTOR_TIMELINE_HIT_MARK)
+  if (elector_timeline_hit_is_event (&hit))
     shape = "pointer";
   else if (is_at_cursor (self, x, y))
     shape = "ew-resize";
