@@ -448,6 +448,29 @@ test_opens_on_election (void)
   g_assert_true (shows (self, 11 * ELECTOR_SEC));
 }
 
+/* Long after a stale read, the diagram opens on both operations, and a click on an end of a bar goes to its event. */
+static void
+test_opens_on_conflict (void)
+{
+  g_autoptr (Fixture) self =
+    fixture_new_unzoomed ("[run]\nalgorithm=raft\nseed=1\n[rules]\nlocal-reads=true\n[faults]\n1=1s write 5\n"
+                          "2=1.2s partition 1,5|2,3,4\n3=8s write 3\n4=8.5s read 5\n", 12 * ELECTOR_SEC);
+  ElectorTimelineBar write;
+  double y;
+
+  gtk_widget_set_visible (self->timeline, FALSE);
+  gtk_widget_set_visible (self->timeline, TRUE);
+  g_assert_true (shows (self, 8 * ELECTOR_SEC) && shows (self, 8500 * ELECTOR_MSEC));
+  g_assert_cmpuint (get_scene (self)->links->len, ==, 1);
+  write = g_array_index (get_scene (self)->bars, ElectorTimelineBar, 0);
+  y = elector_timeline_scene_get_bar_y (get_scene (self), write.track);
+  click (self, write.x + 2, y);
+  g_assert_cmpint (elector_simulation_get_time (self->simulation), ==, 8 * ELECTOR_SEC);
+  click (self, write.right - 2, y);
+  g_assert_cmpuint (elector_simulation_get_state (self->simulation)->safety.history.newest, ==, 2);
+  g_assert_cmpint (elector_simulation_get_time (self->simulation), <, 8200 * ELECTOR_MSEC);
+}
+
 static void
 test_hide_messages (void)
 {
@@ -577,6 +600,7 @@ main (int argc, char **argv)
   g_test_add_func ("/timeline/accessible", test_accessible);
   g_test_add_func ("/timeline/scale", test_scale);
   g_test_add_func ("/timeline/opens-on-election", test_opens_on_election);
+  g_test_add_func ("/timeline/opens-on-conflict", test_opens_on_conflict);
   g_test_add_func ("/timeline/hide-messages", test_hide_messages);
   g_test_add_func ("/timeline/span", test_span);
   g_test_add_func ("/timeline/by-event", test_by_event);

@@ -75,7 +75,7 @@ struct _ElectorTimeline
   double min_text_scale; /* the pen's own */
   guint tick_id;
 
-  /* The diagram opens on the last election, and rests there until the next key event or until the user moves on. */
+  /* The diagram opens on the last election or operation, and rests there until the next key event or the user's move. */
   gboolean opening; /* it was shown, and has not been drawn since */
   gboolean resting;
   guint resting_beats; /* how many key events preceded the cursor then */
@@ -181,6 +181,28 @@ find_election (ElectorTimeline *self, ElectorRange *election)
   return found;
 }
 
+/* Replaces the time of an election with that of the user's last operation before the cursor, if that is later. The time
+ * includes the operation with which it conflicts. */
+static gboolean
+find_operation (ElectorTimeline *self, ElectorRange *span)
+{
+  ElectorTrace *trace = get_trace (self);
+  guint n, position = elector_simulation_get_position (self->simulation);
+  ElectorNotableOperations notable = elector_trace_get_notable_operations (trace, position);
+  const ElectorOperation *operations = elector_trace_get_operations (trace, position, &n), *last;
+  guint n_singles = ELECTOR_BISECT (i, 0, notable.n_singles, notable.singles[i] < n), first;
+
+  if (n_singles == 0)
+    return FALSE;
+  last = &operations[notable.singles[n_singles - 1]];
+  if (elector_trace_get_record (trace, last->sent)->time < span->low)
+    return FALSE;
+  first = last->rival < n ? MIN (operations[last->rival].sent, last->sent) : last->sent;
+  span->low = elector_trace_get_record (trace, first)->time;
+  span->high = elector_trace_get_record (trace, last->ended < position ? last->ended : last->sent)->time;
+  return TRUE;
+}
+
 /* By event, an election begins with the faults and waits before it, and ends with room for the winner's words. */
 static ElectorRange
 place_election (ElectorTimeline *self, ElectorRange election)
@@ -201,17 +223,20 @@ place_election (ElectorTimeline *self, ElectorRange election)
   return (ElectorRange) { MAX (low, 0), steps[last].place + ELECTOR_STORY_STEP };
 }
 
-/* Shows the last election with the timeouts that led to it, if it is over. Of one that is too long, the end is shown. */
+/* Shows the last election with the timeouts that led to it, if it is over, or else a later operation of the user. Of
+ * what is too long, the end is shown. */
 static void
 show_election (ElectorTimeline *self)
 {
   ElectorRange election = { 0 };
   double zoom = self->scene.by_event ? ELECTOR_TIMELINE_STEP_WIDTH / ELECTOR_TIMELINE_MIN_STEP_WIDTH : ELECTION_ZOOM;
   gint64 span, needed;
+  gboolean is_found = find_election (self, &election);
 
-  if (!find_election (self, &election) || election.high >= elector_simulation_get_time (self->simulation))
-    return;
   elector_timeline_scene_read (&self->scene, get_trace (self));
+  is_found |= self->scene.has_client && find_operation (self, &election);
+  if (!is_found || election.high >= elector_simulation_get_time (self->simulation))
+    return;
   election = self->scene.by_event ? place_election (self, election) : elector_timeouts_widen (get_trace (self), election);
   choose_scale (self);
   span = elector_timeline_scene_get_span (&self->scene);
