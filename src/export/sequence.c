@@ -60,7 +60,7 @@ typedef struct
   const ElectorConfig *config;
   const ElectorStory *story;
   gboolean all;
-  const ElectorOperation *operations; /* those before the end; NULL if the client has no lane */
+  const ElectorClientOperation *operations; /* those before the end; NULL if the client has no lane */
   guint n_operations;
   GArray *messages;                   /* of ClientMessage, by position */
   GString *text;
@@ -189,7 +189,7 @@ list_client_messages (Sequence *self, guint start, guint stop)
   self->operations = elector_trace_get_operations (self->trace, stop, &self->n_operations);
   for (guint i = 0; i < self->n_operations; i++)
     {
-      const ElectorOperation *operation = &self->operations[i];
+      const ElectorClientOperation *operation = &self->operations[i];
       const guint positions[] = { operation->sent, operation->ended };
       gboolean is_step = steps[elector_story_find_step (self->story, operation->sent)].position == operation->sent;
       gboolean is_shown = self->all || operation->is_single || is_step || operation->conflicted < stop;
@@ -209,7 +209,7 @@ append_client_note (Sequence *self, const char *text)
 }
 
 static void
-append_request (Sequence *self, const ElectorOperation *operation)
+append_request (Sequence *self, const ElectorClientOperation *operation)
 {
   g_autofree char *name = elector_story_format_operation (operation, ELECTOR_STORY_WAITING, self->config, ELECTOR_STORY_FORM_PLAIN);
 
@@ -220,7 +220,7 @@ append_request (Sequence *self, const ElectorOperation *operation)
 
 /* Responses can cross, so each repeats the name of its operation. */
 static void
-append_response (Sequence *self, const ElectorOperation *operation)
+append_response (Sequence *self, const ElectorClientOperation *operation)
 {
   ElectorStoryOutcome outcome = elector_story_get_outcome (self->trace, operation);
   ElectorNodeId node = elector_trace_get_record (self->trace, operation->ended)->node;
@@ -245,7 +245,7 @@ append_waiting (Sequence *self, guint stop)
 {
   for (guint i = 0; i < self->messages->len; i++)
     {
-      ElectorOperation operation = self->operations[g_array_index (self->messages, ClientMessage, i).index];
+      ElectorClientOperation operation = self->operations[g_array_index (self->messages, ClientMessage, i).index];
       g_autofree char *text = NULL;
 
       if (operation.ended < stop)
@@ -319,7 +319,7 @@ append_events (Sequence *self, guint start, guint stop, ElectorTime since)
       append_record (self, i, &steps[step]);
       if (next < self->messages->len && g_array_index (self->messages, ClientMessage, next).position == i)
         {
-          const ElectorOperation *operation = &self->operations[g_array_index (self->messages, ClientMessage, next++).index];
+          const ElectorClientOperation *operation = &self->operations[g_array_index (self->messages, ClientMessage, next++).index];
 
           if (operation->sent == i)
             append_request (self, operation);

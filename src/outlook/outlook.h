@@ -31,9 +31,9 @@ typedef enum
 /* Other options or timeouts, with which the same run works. */
 typedef struct
 {
-  ElectorConfig config; /* the run's, with the changes; without a protocol if none are needed or known */
+  ElectorConfig config;  /* the run's, with the changes; without a protocol if none are needed or known */
   gboolean is_for_reads; /* The cluster works as it is, but with the changes, its reads are linearizable. */
-  guint factor;         /* by which timeouts were multiplied, or 0 */
+  guint factor;          /* by which timeouts were multiplied, or 0 */
 } ElectorOutlookSettings;
 
 typedef struct ElectorOutlook

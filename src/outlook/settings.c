@@ -349,7 +349,8 @@ static gboolean
 is_linearizable_with (const Search *self, const ElectorConfig *config)
 {
   ElectorSafety safety;
-  gboolean holds = monitor_replay (self->request, config, self->allowance, &safety) && !elector_safety_has_wrong_read (&safety);
+  gboolean holds =
+      monitor_replay (self->request, config, self->allowance, &safety) && !elector_safety_has_wrong_read (&safety);
 
   elector_safety_clear (&safety);
   return holds;

@@ -240,7 +240,7 @@ find_write (const ElectorLogGrid *self, ElectorEntries log)
 gboolean
 elector_log_grid_has_x (const ElectorLogGrid *self)
 {
-  return self->config != NULL && elector_protocol_stores_x (self->config->protocol);
+  return self->logs != NULL && elector_protocol_stores_x (self->config->protocol);
 }
 
 static guint32

@@ -38,7 +38,7 @@ typedef struct
 {
   ElectorTimelineScene *scene;
   ElectorTrace *trace;
-  const ElectorOperation *operations;
+  const ElectorClientOperation *operations;
   guint n_operations;
   guint limit;       /* The picture tells nothing of this record and later ones. */
   guint first;       /* the first operation that is sent in the picture */
@@ -92,10 +92,10 @@ look_back (guint first)
 }
 
 /* Returns an operation as it was known at the end of the picture. */
-static ElectorOperation
+static ElectorClientOperation
 get_known (const Layout *self, guint index)
 {
-  ElectorOperation operation = self->operations[index];
+  ElectorClientOperation operation = self->operations[index];
 
   if (operation.ended >= self->limit)
     operation.ended = ELECTOR_NO_RECORD;
@@ -243,9 +243,9 @@ add_link (Layout *self, guint read, guint rival)
 
 /* Returns the stretch that a conflict takes, with the labels of both operations. */
 static ElectorTimelineExtent
-get_conflict_extent (const Layout *self, const ElectorOperation *read)
+get_conflict_extent (const Layout *self, const ElectorClientOperation *read)
 {
-  const ElectorOperation *rival = read->rival != ELECTOR_NO_OPERATION ? &self->operations[read->rival] : read;
+  const ElectorClientOperation *rival = read->rival != ELECTOR_NO_OPERATION ? &self->operations[read->rival] : read;
 
   return (ElectorTimelineExtent) { get_record_x (self, MIN (read->sent, rival->sent)),
                                    get_record_x (self, read->ended) + CONFLICT_ROOM * self->scene->text_scale };
@@ -269,7 +269,7 @@ meets_conflict (const Layout *self, ElectorTimelineExtent extent)
 static void
 place_conflict (Layout *self, guint index, gboolean wants_single)
 {
-  ElectorOperation operation = get_known (self, index);
+  ElectorClientOperation operation = get_known (self, index);
   guint read = operation.conflict != ELECTOR_CONFLICT_NONE ? index : operation.rival;
   guint rival = ELECTOR_NO_OPERATION;
   gboolean is_in_view =
@@ -330,7 +330,7 @@ place_notable (Layout *self, const ElectorNotableOperations *notable)
 
 /* Conflicts come first. Unanswered operations come last, because a few that wait for long would take all tracks. */
 static guint
-get_round (const Layout *self, const ElectorOperation *operation)
+get_round (const Layout *self, const ElectorClientOperation *operation)
 {
   if (operation->conflicted < self->limit)
     return 0;

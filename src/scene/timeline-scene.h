@@ -168,7 +168,7 @@ typedef struct
 /* An operation in the client's lane, from its request to its answer. */
 typedef struct
 {
-  ElectorOperation operation; /* as it is known at the horizon */
+  ElectorClientOperation operation; /* as it is known at the horizon */
   guint index;                /* among the operations of the trace */
   ElectorStoryOutcome outcome;
   double x;                    /* This and right may lie outside the picture. */

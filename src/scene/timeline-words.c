@@ -183,7 +183,7 @@ add_folded_conflict (char *text, gboolean has_conflict)
 
 /* "Write x = 2, sent to node 3 at 2.400 s" */
 static char *
-format_request (const ElectorOperation *operation, ElectorTrace *trace)
+format_request (const ElectorClientOperation *operation, ElectorTrace *trace)
 {
   const char *node = elector_config_name_node (elector_trace_get_config (trace), operation->node);
   g_autofree char *sent = elector_format_seconds (elector_trace_get_record (trace, operation->sent)->time);
@@ -213,11 +213,11 @@ format_response (const ElectorTimelineBar *bar, ElectorTrace *trace)
 
 /* Returns the sentence about the conflict of an operation, or NULL if it has none or its rival is forgotten. */
 static char *
-format_rival (const ElectorOperation *operation, ElectorTrace *trace)
+format_rival (const ElectorClientOperation *operation, ElectorTrace *trace)
 {
   guint n;
-  const ElectorOperation *operations = elector_trace_get_operations (trace, elector_trace_get_length (trace), &n);
-  const ElectorOperation *rival = operation->rival < n ? &operations[operation->rival] : NULL;
+  const ElectorClientOperation *operations = elector_trace_get_operations (trace, elector_trace_get_length (trace), &n);
+  const ElectorClientOperation *rival = operation->rival < n ? &operations[operation->rival] : NULL;
   g_autofree char *sent = NULL;
   const char *node = NULL;
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* The outlook at the cursor. A worker thread makes it when a view asks, and again after each fault, change of leader,
- * or first wrong read. The worker shares nothing with the run: it gets a copy of the world, or the inputs from which to rebuild one. */
+ * or first wrong read. The worker shares nothing with the run: it gets a copy of the world, or the inputs from which to
+ * rebuild one. */
 
 #include "session/elector-simulation-private.h"
 
@@ -11,7 +12,7 @@ typedef struct
 {
   ElectorScenario *inputs; /* with the interventions up to the cursor among its faults */
   ElectorPlace cursor;
-  ElectorWorld world;  /* at the cursor; without a protocol if it has to be rebuilt */
+  ElectorWorld world; /* at the cursor; without a protocol if it has to be rebuilt */
   gboolean has_wrong_read;
   gboolean is_renewal; /* An outlook is shown meanwhile, which is better than a preliminary one. */
 } Job;

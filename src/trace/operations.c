@@ -26,7 +26,7 @@ typedef struct
   guint first; /* the trace's, when reading began */
   guint position;
   ElectorSafety safety;
-  GArray *operations; /* of ElectorOperation */
+  GArray *operations; /* of ElectorClientOperation */
   GArray *indices[2]; /* into operations, of the writes and of the reads; each has consecutive numbers */
   GArray *singles;    /* into operations, sorted */
   GArray *marked;     /* likewise: those that are in a conflict */
@@ -60,10 +60,10 @@ free_fates (gpointer data)
 
 /* --- Requests and answers --- */
 
-static ElectorOperation *
+static ElectorClientOperation *
 get_operation (const Fates *self, guint index)
 {
-  return index != ELECTOR_NO_OPERATION ? &g_array_index (self->operations, ElectorOperation, index) : NULL;
+  return index != ELECTOR_NO_OPERATION ? &g_array_index (self->operations, ElectorClientOperation, index) : NULL;
 }
 
 /* A trace that has dropped its oldest records lacks the first operations. */
@@ -78,20 +78,20 @@ find_operation (const Fates *self, gboolean is_read, guint32 number)
   return g_array_index (indices, guint, number - first);
 }
 
-static const ElectorOperation *
+static const ElectorClientOperation *
 add_operation (Fates *self, const ElectorRecord *record, guint position)
 {
   gboolean is_read = record->kind == ELECTOR_RECORD_READ;
   guint index = self->operations->len;
-  ElectorOperation operation = { .sent = position,
-                                 .ended = ELECTOR_NO_RECORD,
-                                 .number = record->a,
-                                 .value = is_read ? 0 : record->a,
-                                 .rival = ELECTOR_NO_OPERATION,
-                                 .conflicted = ELECTOR_NO_RECORD,
-                                 .node = record->node,
-                                 .is_read = (guint8) is_read,
-                                 .is_single = (record->code & ELECTOR_RECORD_BY_HAND) != 0 };
+  ElectorClientOperation operation = { .sent = position,
+                                       .ended = ELECTOR_NO_RECORD,
+                                       .number = record->a,
+                                       .value = is_read ? 0 : record->a,
+                                       .rival = ELECTOR_NO_OPERATION,
+                                       .conflicted = ELECTOR_NO_RECORD,
+                                       .node = record->node,
+                                       .is_read = (guint8) is_read,
+                                       .is_single = (record->code & ELECTOR_RECORD_BY_HAND) != 0 };
 
   g_array_append_val (self->operations, operation);
   g_array_append_val (self->indices[is_read], index);
@@ -102,7 +102,7 @@ add_operation (Fates *self, const ElectorRecord *record, guint position)
 
 /* One copy of a duplicated write can be refused before another is accepted. */
 static void
-end_operation (ElectorOperation *operation, const ElectorRecord *record, guint position)
+end_operation (ElectorClientOperation *operation, const ElectorRecord *record, guint position)
 {
   gboolean is_refusal = record->kind == ELECTOR_RECORD_REFUSE || record->kind == ELECTOR_RECORD_REFUSE_READ;
 
@@ -113,7 +113,7 @@ end_operation (ElectorOperation *operation, const ElectorRecord *record, guint p
 }
 
 static ElectorFateChange
-make_change (const ElectorOperation *operation, ElectorFate fate, guint head)
+make_change (const ElectorClientOperation *operation, ElectorFate fate, guint head)
 {
   return (ElectorFateChange) { .position = head,
                                .fate = fate,
@@ -130,7 +130,7 @@ make_change (const ElectorOperation *operation, ElectorFate fate, guint head)
 static void
 mark_conflict (Fates *self, guint index, guint rival, guint position)
 {
-  ElectorOperation *operation = get_operation (self, index);
+  ElectorClientOperation *operation = get_operation (self, index);
   guint slot = ELECTOR_BISECT (i, 0, self->marked->len, g_array_index (self->marked, guint, i) < index);
 
   if (operation == NULL || operation->conflicted != ELECTOR_NO_RECORD)
@@ -145,7 +145,7 @@ static ElectorFate
 judge_answer (Fates *self, guint index, guint position)
 {
   const ElectorConflict *verdict = &self->safety.last_answer;
-  ElectorOperation *read = get_operation (self, index);
+  ElectorClientOperation *read = get_operation (self, index);
   guint rival = ELECTOR_NO_OPERATION;
 
   read->value = verdict->value;
@@ -250,7 +250,7 @@ follow_write (Fates *self, const ElectorRecord *record)
   gboolean answers = record->kind == ELECTOR_RECORD_ACCEPT || record->kind == ELECTOR_RECORD_REFUSE;
   Write *write = forwards || answers ? find_write (self, forwards ? record->c : record->a) : NULL;
   Write *replaced = record->kind == ELECTOR_RECORD_ACCEPT ? find_write (self, record->b) : NULL;
-  ElectorOperation *answered = answers ? get_operation (self, find_operation (self, FALSE, record->a)) : NULL;
+  ElectorClientOperation *answered = answers ? get_operation (self, find_operation (self, FALSE, record->a)) : NULL;
 
   if (answered != NULL)
     end_operation (answered, record, self->position);
@@ -337,7 +337,7 @@ read_up_to (ElectorTrace *trace, guint position)
 
       self = g_new0 (Fates, 1);
       self->first = self->position = first;
-      self->operations = g_array_sized_new (FALSE, FALSE, sizeof (ElectorOperation), 1);
+      self->operations = g_array_sized_new (FALSE, FALSE, sizeof (ElectorClientOperation), 1);
       self->indices[FALSE] = g_array_new (FALSE, FALSE, sizeof (guint));
       self->indices[TRUE] = g_array_new (FALSE, FALSE, sizeof (guint));
       self->singles = g_array_sized_new (FALSE, FALSE, sizeof (guint), 1);
@@ -362,11 +362,11 @@ count_before (const GArray *changes, guint position)
   return ELECTOR_BISECT (i, 0, changes->len, g_array_index (changes, ElectorFateChange, i).position < position);
 }
 
-const ElectorOperation *
+const ElectorClientOperation *
 elector_trace_get_operations (ElectorTrace *trace, guint position, guint *n)
 {
   const Fates *self = read_up_to (trace, position);
-  const ElectorOperation *operations = (gpointer) self->operations->data;
+  const ElectorClientOperation *operations = (gpointer) self->operations->data;
 
   *n = ELECTOR_BISECT (i, 0, self->operations->len, operations[i].sent < position);
   return operations;

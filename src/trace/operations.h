@@ -31,7 +31,7 @@ typedef struct
   guint8 is_read;
   guint8 is_single;  /* It is not from a steady client. */
   guint8 is_refused; /* ended is a refusal */
-} ElectorOperation;
+} ElectorClientOperation;
 
 /* The sorted indices of the operations that a view keeps visible among those of a steady client. */
 typedef struct
@@ -83,7 +83,7 @@ elector_fate_is_conflict (ElectorFate fate)
 
 /* Returns the operations that were sent before position, in that order. Their other positions may lie after position,
  * and are known at least up to it. Borrowed until the next call of a function in this file. */
-const ElectorOperation *elector_trace_get_operations (ElectorTrace *trace, guint position, guint *n);
+const ElectorClientOperation *elector_trace_get_operations (ElectorTrace *trace, guint position, guint *n);
 
 /* They are known at least up to position, and may include later operations. Borrowed likewise. */
 ElectorNotableOperations elector_trace_get_notable_operations (ElectorTrace *trace, guint position);

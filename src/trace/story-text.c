@@ -175,7 +175,7 @@ elector_story_format_write (const ElectorStoryWrite *write, const ElectorProtoco
 
 /* node may be NULL. */
 static char *
-name_operation (const ElectorOperation *operation, ElectorStoryOutcome outcome, const char *node)
+name_operation (const ElectorClientOperation *operation, ElectorStoryOutcome outcome, const char *node)
 {
   if (!operation->is_read && node != NULL)
     /* Translators: the label of a bar in a diagram; keep it and the next five short */
@@ -191,7 +191,7 @@ name_operation (const ElectorOperation *operation, ElectorStoryOutcome outcome, 
 
 /* Returns NULL for an answer that needs no remark. */
 static const char *
-name_outcome (const ElectorOperation *operation, ElectorStoryOutcome outcome)
+name_outcome (const ElectorClientOperation *operation, ElectorStoryOutcome outcome)
 {
   if (outcome == ELECTOR_STORY_WAITING)
     return C_ ("operation", "waiting");
@@ -206,7 +206,7 @@ name_outcome (const ElectorOperation *operation, ElectorStoryOutcome outcome)
 }
 
 char *
-elector_story_format_operation (const ElectorOperation *operation, ElectorStoryOutcome outcome,
+elector_story_format_operation (const ElectorClientOperation *operation, ElectorStoryOutcome outcome,
                                 const ElectorConfig *config, ElectorStoryForm form)
 {
   const char *node = form == ELECTOR_STORY_FORM_WITH_NODE ? elector_config_name_node (config, operation->node) : NULL;
@@ -219,7 +219,7 @@ elector_story_format_operation (const ElectorOperation *operation, ElectorStoryO
 }
 
 char *
-elector_story_format_conflict (const ElectorOperation *earlier, const ElectorOperation *later)
+elector_story_format_conflict (const ElectorClientOperation *earlier, const ElectorClientOperation *later)
 {
   g_autofree char *one = name_operation (earlier, ELECTOR_STORY_ANSWERED, NULL);
   g_autofree char *other = name_operation (later, ELECTOR_STORY_ANSWERED, NULL);

@@ -986,7 +986,7 @@ elector_story_write_is_known_to_client (const ElectorStoryWrite *write)
 }
 
 ElectorStoryOutcome
-elector_story_get_outcome (ElectorTrace *trace, const ElectorOperation *operation)
+elector_story_get_outcome (ElectorTrace *trace, const ElectorClientOperation *operation)
 {
   gboolean is_deposed = FALSE;
 

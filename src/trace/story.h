@@ -125,7 +125,7 @@ gboolean elector_story_has_client (const ElectorStory *self);
 /* Whether the client's lane shows what happens to a write. It does not show what the client is never told. */
 gboolean elector_story_write_is_known_to_client (const ElectorStoryWrite *write);
 
-ElectorStoryOutcome elector_story_get_outcome (ElectorTrace *trace, const ElectorOperation *operation);
+ElectorStoryOutcome elector_story_get_outcome (ElectorTrace *trace, const ElectorClientOperation *operation);
 
 /* Lanes count from 0, in ring order. Except on a ring, the sides of the first partition are adjacent. */
 guint elector_story_get_lane (const ElectorStory *self, ElectorNodeId node);
@@ -172,8 +172,8 @@ char *elector_story_format_fault (const ElectorStory *story, ElectorTrace *trace
 char *elector_story_format_barrier (const ElectorStoryBarrier *barrier, const ElectorConfig *config);
 char *elector_story_format_timeout (const ElectorProtocol *protocol, guint timer);
 char *elector_story_format_write (const ElectorStoryWrite *write, const ElectorProtocol *protocol);
-char *elector_story_format_operation (const ElectorOperation *operation, ElectorStoryOutcome outcome,
+char *elector_story_format_operation (const ElectorClientOperation *operation, ElectorStoryOutcome outcome,
                                       const ElectorConfig *config, ElectorStoryForm form);
 
 /* Names two operations that conflict. Both have been sent, and each read among them has been answered. */
-char *elector_story_format_conflict (const ElectorOperation *earlier, const ElectorOperation *later);
+char *elector_story_format_conflict (const ElectorClientOperation *earlier, const ElectorClientOperation *later);

@@ -17,7 +17,7 @@
 #define N_FAULTS 40
 
 #define LOCAL_RAFT "algorithm=raft\n[rules]\nlocal-reads=true\n"
-#define STALE_READ                                                                                                     \
+#define STALE_READ \
   "[run]\nseed=1\n" LOCAL_RAFT "[faults]\n1=1s write 5\n2=1.2s partition 1,5|2,3,4\n3=3s write 3\n4=3.5s read 5\n"
 
 /* --- A pen that keeps its texts --- */

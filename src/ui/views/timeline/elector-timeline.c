@@ -189,7 +189,7 @@ find_operation (ElectorTimeline *self, ElectorRange *span)
   ElectorTrace *trace = get_trace (self);
   guint n, position = elector_simulation_get_position (self->simulation);
   ElectorNotableOperations notable = elector_trace_get_notable_operations (trace, position);
-  const ElectorOperation *operations = elector_trace_get_operations (trace, position, &n), *last;
+  const ElectorClientOperation *operations = elector_trace_get_operations (trace, position, &n), *last;
   guint n_singles = ELECTOR_BISECT (i, 0, notable.n_singles, notable.singles[i] < n), first;
 
   if (n_singles == 0)
