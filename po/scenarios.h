@@ -332,7 +332,8 @@ N_("A stale read")
 N_("Every node answers reads from its own copy. Write, partition the network, write to the new leader, "
    "and then read at the old leader.")
 /* Translators: point of the scenario stale-read */
-N_("Node 5 leads. Write, partition the network, write to the new leader, and then read at node 5.")
+N_("Node 5 leads. Write, partition the network, write to the new leader, and then read at the old "
+   "leader.")
 /* Translators: title of the scenario three-sites */
 N_("Three sites survive the loss of one")
 /* Translators: description of the scenario three-sites */
@@ -1481,6 +1482,122 @@ N_("A majority has elected a leader for a newer term, and no message has told th
 /* Translators: think of [challenge] in the lesson two-leaders */
 N_("How can you make two nodes of a Raft cluster lead at the same time? You may crash or pause nodes, "
    "cut links or partition the network, at most three times.")
+/* Translators: title of [elector] in the lesson up-to-date */
+N_("Is the answer up to date?")
+/* Translators: description of [elector] in the lesson up-to-date */
+N_("Without a leader, copies diverge. With a leader, a read can still be stale. What Raft, etcd and "
+   "MongoDB do about it.")
+/* Translators: title of [step 1] in the lesson up-to-date */
+N_("Two writes, and no leader")
+/* Translators: text of [step 1] in the lesson up-to-date */
+N_("Three nodes each keep a copy of a variable, x. There is no leader. At the same time, node 2 accepts "
+   "the write x = 1, and node 3 accepts x = 2. Each sends its value to the others in a SET.")
+/* Translators: title of [step 2] in the lesson up-to-date */
+N_("What the copies hold")
+/* Translators: text of [step 2] in the lesson up-to-date */
+N_("A node that receives a SET overwrites its copy. Once all messages have arrived, a client reads x at "
+   "node 3.")
+/* Translators: ask of [step 2] in the lesson up-to-date */
+N_("Which value will node 3 return?")
+/* Translators: choices of [step 2] in the lesson up-to-date */
+N_("The other write, x = 1")
+/* Translators: choices of [step 2] in the lesson up-to-date */
+N_("Its own write, x = 2")
+/* Translators: replies of [step 2] in the lesson up-to-date */
+N_("Node 3 cannot tell that the arriving write is the older one.")
+/* Translators: because of [step 2] in the lesson up-to-date */
+N_("each node keeps the write that reached it last. Node 3 ends with x = 1, and node 2 with x = 2. The "
+   "copies have diverged, and nothing repairs them.")
+/* Translators: title of [step 3] in the lesson up-to-date */
+N_("A leader puts the writes in order")
+/* Translators: text of [step 3] in the lesson up-to-date */
+N_("Now five nodes run Raft, and get the same two writes. Nodes 2 and 3 forward them to the leader, node"
+   " 5. It decides their order, so every node ends with x = 2.")
+/* Translators: title of [step 4] in the lesson up-to-date */
+N_("The leader is replaced without knowing it")
+/* Translators: text of [step 4] in the lesson up-to-date */
+N_("A partition leaves node 5 with only node 1. The other three nodes are a majority, and elect node 3. "
+   "No message tells node 5, so it still believes that it leads.")
+/* Translators: title of [step 5] in the lesson up-to-date */
+N_("The new leader accepts a write")
+/* Translators: text of [step 5] in the lesson up-to-date */
+N_("A client writes x = 3 at node 3. A majority stores the write, so the client is told that it has "
+   "succeeded. Nodes 1 and 5 hear nothing of it.")
+/* Translators: title of [step 6] in the lesson up-to-date */
+N_("A read at the old leader")
+/* Translators: text of [step 6] in the lesson up-to-date */
+N_("In this run, a node answers a read at once from its own copy. The write x = 3 has succeeded, and now"
+   " a client reads at node 5.")
+/* Translators: ask of [step 6] in the lesson up-to-date */
+N_("Which value will node 5 return?")
+/* Translators: choices of [step 6] in the lesson up-to-date */
+N_("The old value, x = 2")
+/* Translators: choices of [step 6] in the lesson up-to-date */
+N_("The new value, x = 3")
+/* Translators: replies of [step 6] in the lesson up-to-date */
+N_("That write never crossed the partition.")
+/* Translators: because of [step 6] in the lesson up-to-date */
+N_("node 5 has missed the newer write. This is a stale read. Reads are called linearizable if the "
+   "cluster behaves like a single copy, which is never stale.")
+/* Translators: title of [step 7] in the lesson up-to-date */
+N_("A read with ReadIndex")
+/* Translators: text of [step 7] in the lesson up-to-date */
+N_("The same run again, with Raft’s rule for reads. Before a leader answers, it sends ReadIndex, and "
+   "waits until a majority confirms that it still leads. The client reads at node 5.")
+/* Translators: ask of [step 7] in the lesson up-to-date */
+N_("Will node 5 answer?")
+/* Translators: replies of [step 7] in the lesson up-to-date */
+N_("Node 5 believes that it leads, but now it has to prove that.")
+/* Translators: because of [step 7] in the lesson up-to-date */
+N_("only node 1 confirms, and two of five is not a majority. The read waits. The client gets no answer "
+   "instead of a stale one.")
+/* Translators: title of [step 8] in the lesson up-to-date */
+N_("The new leader can answer")
+/* Translators: text of [step 8] in the lesson up-to-date */
+N_("The client reads at node 3 instead. Nodes 2 and 4 confirm its leadership, so it returns x = 3. The "
+   "answer is up to date, and has cost one round trip.")
+/* Translators: title of [step 9] in the lesson up-to-date */
+N_("etcd’s default read is linearizable")
+/* Translators: text of [step 9] in the lesson up-to-date */
+N_("etcd uses ReadIndex by default, so node 5, its old leader, gives no answer. A client can ask for a "
+   "serializable read instead. Node 5 then returns x = 1, although x = 2 has been accepted.")
+/* Translators: control of [step 9] in the lesson up-to-date */
+N_("Serializable read")
+/* Translators: outcome of [step 9] in the lesson up-to-date */
+N_("{value}: node 5 answers: {answer}.")
+/* Translators: title of [step 10] in the lesson up-to-date */
+N_("MongoDB’s default read")
+/* Translators: text of [step 10] in the lesson up-to-date */
+N_("By default, MongoDB’s primary answers at once from its own data. Node 5 committed x = 1, and was "
+   "then cut off. It has stored x = 2 too, but cannot commit that write.")
+/* Translators: ask of [step 10] in the lesson up-to-date */
+N_("Which value will a read at node 5 return?")
+/* Translators: choices of [step 10] in the lesson up-to-date */
+N_("The committed x = 1")
+/* Translators: choices of [step 10] in the lesson up-to-date */
+N_("The uncommitted x = 2")
+/* Translators: replies of [step 10] in the lesson up-to-date */
+N_("The default read does not wait until a write is committed.")
+/* Translators: because of [step 10] in the lesson up-to-date */
+N_("the default, readConcern=local, returns the primary’s last write, even if no majority has it.")
+/* Translators: title of [step 11] in the lesson up-to-date */
+N_("What becomes of that write")
+/* Translators: text of [step 11] in the lesson up-to-date */
+N_("A client has seen x = 2. Next, node 5 crashes, and the others elect a new primary. Node 5 then "
+   "returns, and the client reads at the new primary.")
+/* Translators: ask of [step 11] in the lesson up-to-date */
+N_("Will the client see x = 2 again?")
+/* Translators: replies of [step 11] in the lesson up-to-date */
+N_("Only node 5 ever had that write.")
+/* Translators: because of [step 11] in the lesson up-to-date */
+N_("the new primary never got that write, and returns x = 1. So MongoDB’s default read can return a "
+   "write that is later discarded.")
+/* Translators: title of [step 12] in the lesson up-to-date */
+N_("An up-to-date answer needs a majority")
+/* Translators: text of [step 12] in the lesson up-to-date */
+N_("A leader orders the writes, but an old leader can answer wrongly. etcd’s default read asks a "
+   "majority first. MongoDB’s default does not, and can return a write that is later discarded. With "
+   "readConcern=linearizable, its old primary gives no answer.")
 /* Translators: title of [elector] in the lesson what-breaks-bully */
 N_("What breaks bully")
 /* Translators: description of [elector] in the lesson what-breaks-bully */

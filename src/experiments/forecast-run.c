@@ -326,6 +326,9 @@ elector_forecast_run_init (ElectorForecastRun *self, const ElectorForecast *fore
     if (faults[i].kind == ELECTOR_FAULT_STALL)
       limit = MAX (limit, MIN (STALL_PATIENCE * faults[i].stalls.duration, ELECTOR_MAX_DURATION / 2));
   elector_rng_seed (&self->rng, healthy->world.seed, config->n_nodes + 1);
+  if (config->protocol->is_leaderless)
+    elector_refuse (&self->error, ELECTOR_ERROR_RANGE,
+                    _ ("the program elects no leader, so there is no failover to measure"));
   for (guint i = 0; self->error == NULL && (i < DRAWS_MIN || time < limit); i++)
     {
       time += elector_rng_range (&self->rng, window);

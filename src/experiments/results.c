@@ -178,6 +178,9 @@ check_quantity (const ElectorExperiment *experiment, GError **error)
 
       if (!elector_quantity_check (experiment->quantity, protocol, error))
         return FALSE;
+      if (protocol->is_leaderless && setting->crashes)
+        return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                               _("the program elects no leader, so there is no failover to measure"));
     }
   return TRUE;
 }

@@ -54,6 +54,12 @@ elector_gauge_parse (ElectorGauge *self, const char *text, const ElectorConfig *
   self->is_delays = g_str_equal (copy, "delays") && *part == '\0';
   if (self->is_delays)
     return TRUE;
+  if (g_str_equal (copy, "reads-answered") && *part == '\0')
+    self->reads = ELECTOR_READ_MEASURE_ANSWERED;
+  if (g_str_equal (copy, "returned") && *part == '\0')
+    self->reads = ELECTOR_READ_MEASURE_RETURNED;
+  if (self->reads != ELECTOR_READ_MEASURE_NONE)
+    return TRUE;
   if (elector_log_measure_find (copy, &self->log.kind))
     return elector_log_measure_parse_arguments (&self->log, part, config, error);
   self->quantity = elector_quantity_find (copy);
@@ -116,12 +122,35 @@ measure_quantity (const ElectorGauge *self, ElectorTrace *trace, const ElectorSt
                                  : elector_counts_get_part (&to, self->quantity, (guint) self->part));
 }
 
+static guint
+measure_reads (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
+{
+  guint n_answers = 0, returned = 0;
+
+  for (guint i = stretch->from; i < stretch->to; i++)
+    if (elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_ANSWER)
+      {
+        n_answers++;
+        returned = elector_trace_get_record (trace, i)->b;
+      }
+  return self->reads == ELECTOR_READ_MEASURE_ANSWERED ? n_answers : returned;
+}
+
+static guint
+measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
+{
+  if (self->is_delays)
+    return stretch->n_delays;
+  if (self->reads != ELECTOR_READ_MEASURE_NONE)
+    return measure_reads (self, trace, stretch);
+  return self->quantity != NULL ? measure_quantity (self, trace, stretch) : measure_logs (self, trace, stretch);
+}
+
 /* What it shows for a stretch of a trace. */
 guint
 elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
 {
-  guint value = self->is_delays ? stretch->n_delays
-                                : (self->quantity != NULL ? measure_quantity : measure_logs) (self, trace, stretch);
+  guint value = measure (self, trace, stretch);
 
   if (self->compare == '>')
     return value > self->limit;

@@ -7,6 +7,13 @@
 #include "trace/elector-trace.h"
 #include "trace/quantity.h"
 
+typedef enum
+{
+  ELECTOR_READ_MEASURE_NONE,
+  ELECTOR_READ_MEASURE_ANSWERED, /* "reads-answered": how many reads get a value */
+  ELECTOR_READ_MEASURE_RETURNED, /* "returned": the value that the last of them gets, or 0 */
+} ElectorReadMeasure;
+
 /* What a lesson measures in a stretch of a run, to judge an answer by it: a quantity, or a part of it, like
  * "elections", "messages ELECTION" or "breaks single-leader".
  *
@@ -14,11 +21,12 @@
  * < and =. */
 typedef struct
 {
-  const ElectorQuantity *quantity; /* or NULL: log or is_delays says what is measured */
+  const ElectorQuantity *quantity; /* or NULL: log, reads or is_delays says what is measured */
   int part;     /* of it, or -1 for all */
   char compare; /* '>', '<', '=', or 0 for the number itself */
   guint limit;
   ElectorLogMeasure log;
+  ElectorReadMeasure reads;
   gboolean is_delays; /* "delays": how many message delays a textbook election takes */
 } ElectorGauge;
 

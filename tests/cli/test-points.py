@@ -153,6 +153,8 @@ CLAIMS = {
         not run.find('commit', safe_entries=index) and all(run.has_overwritten(node, index) for node in nodes)),
     'overwritten entry N, which was committed': lambda run, index: (
         run.find('commit', safe_entries=index) and any(run.has_overwritten(i + 1, index) for i in range(run.size))),
+    'the copies of x differ': lambda run: (
+        len({run.last('value', node + 1)['value'] for node in range(run.size)}) > 1),
     'node N forwarded the WRITE': lambda run, node: run.find('send', node=node, message='WRITE'),
     'node N accepted it': lambda run, node: run.find('accept', node=node),
     'ELECTION that node N passes on is lost': lambda run, node: (

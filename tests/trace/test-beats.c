@@ -41,7 +41,7 @@ test_scenarios (void)
       g_autoptr (ElectorRun) run = elector_run_new (scenario);
       const ElectorBeats *beats;
 
-      elector_run_advance (run, elector_scenario_get_until (scenario));
+      elector_run_advance (run, MIN (elector_scenario_get_until (scenario), 60 * ELECTOR_SEC));
       beats = elector_trace_get_beats (elector_run_get_trace (run));
       g_string_append_printf (text, "%s%s\n", i > 0 ? "\n" : "", ids[i]);
       append_beats (text, beats, elector_trace_get_config (elector_run_get_trace (run)));

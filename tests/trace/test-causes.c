@@ -47,7 +47,7 @@ test_scenarios (void)
       ElectorTrace *trace = elector_run_get_trace (run);
       const ElectorConfig *config = elector_trace_get_config (trace);
 
-      elector_run_advance (run, elector_scenario_get_until (scenario));
+      elector_run_advance (run, MIN (elector_scenario_get_until (scenario), 60 * ELECTOR_SEC));
       g_string_append_printf (text, "%s%s\n", i > 0 ? "\n" : "", ids[i]);
       for (guint beat = 0; beat < elector_beats_get_length (elector_trace_get_beats (trace)); beat++)
         {

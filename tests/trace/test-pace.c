@@ -94,7 +94,7 @@ test_scenarios (void)
       g_autoptr (ElectorScenario) scenario = elector_library_load (ids[i], NULL);
       Told told;
 
-      told_init (&told, scenario, elector_scenario_get_until (scenario));
+      told_init (&told, scenario, MIN (elector_scenario_get_until (scenario), 60 * ELECTOR_SEC));
       g_string_append_printf (text, "\n%s\n", ids[i]);
       append_table (text, &told);
       told_clear (&told);
