@@ -1351,7 +1351,7 @@ N_("its AppendEntries reaches only node 1, and two of five is not a majority. An
 N_("The majority’s leader commits")
 /* Translators: text of [step 9] in the lesson split-brain-and-terms */
 N_("Node 3, the new leader, gets a write too. Its AppendEntries reaches nodes 2 and 4. That is a "
-   "majority, so it commits w3. No accepted write is lost.")
+   "majority, so it commits x=3. No accepted write is lost.")
 /* Translators: title of [step 10] in the lesson split-brain-and-terms */
 N_("A higher term deposes the old leader")
 /* Translators: text of [step 10] in the lesson split-brain-and-terms */
@@ -1542,8 +1542,8 @@ N_("node 5 has missed the newer write. This is a stale read. Reads are called li
 /* Translators: title of [step 7] in the lesson up-to-date */
 N_("A read with ReadIndex")
 /* Translators: text of [step 7] in the lesson up-to-date */
-N_("The same run again, with Raft’s rule for reads. Before a leader answers, it sends ReadIndex, and "
-   "waits until a majority confirms that it still leads. The client reads at node 5.")
+N_("The same writes and partition again, with Raft’s rule for reads. Before a leader answers, it sends "
+   "ReadIndex, and waits until a majority confirms that it still leads. The client reads at node 5.")
 /* Translators: ask of [step 7] in the lesson up-to-date */
 N_("Will node 5 answer?")
 /* Translators: replies of [step 7] in the lesson up-to-date */
@@ -1761,9 +1761,9 @@ N_("Each Raft node keeps a log of entries, numbered by index: one row of the gri
 /* Translators: title of [step 2] in the lesson who-may-lead */
 N_("The leader appends a write")
 /* Translators: text of [step 2] in the lesson who-may-lead */
-N_("A client sends a write to the leader, which appends it as entry 2. The small “w1” says that it holds"
-   " the first write. The cell is hollow: only node 1 has it, so it is not committed yet. AppendEntries "
-   "carries it to the followers.")
+N_("A client sends a write to the leader, which appends it as entry 2. This first write sets a variable,"
+   " x, so it shows “x=1”. The cell is hollow: only node 1 has it, so it is not committed yet. "
+   "AppendEntries carries it to the followers.")
 /* Translators: title of [step 3] in the lesson who-may-lead */
 N_("A majority commits the entry")
 /* Translators: text of [step 3] in the lesson who-may-lead */
