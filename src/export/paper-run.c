@@ -303,6 +303,34 @@ elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const Ele
                              height);
 }
 
+/* Paints a thumbnail of a small cluster whose only labels are the nodes' values of x. */
+void
+elector_paper_paint_copies (ElectorPen *pen, const ElectorState *state, gboolean has_messages, double width, double height)
+{
+  const ElectorFocus focus = { .hidden = ELECTOR_HIDE_TIMEOUTS | ELECTOR_HIDE_LABELS
+                                         | (has_messages ? 0 : ELECTOR_HIDE_FLIGHTS) };
+  const ElectorInk ink = { 0, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+  g_auto (ElectorStageCache) cache = { 0 };
+  double line;
+
+  elector_pen_measure (pen, "", &ink, &line);
+  elector_paper_paint_cluster (pen, &cache, state, &focus, state->time, (ElectorPoint) { width, height - line / 2 },
+                               ELECTOR_STAGE_ROOMY);
+  for (guint i = 0; i < cache.scene.n_nodes; i++)
+    {
+      guint32 x = elector_state_get_x (state, (ElectorNodeId) (i + 1));
+      g_autofree char *text = x != ELECTOR_VALUE_UNKNOWN ? g_strdup_printf ("x = %u", x) : g_strdup ("");
+      ElectorPoint node = cache.scene.nodes[i];
+      double distance = cache.scene.node_radius + line / 3;
+
+      /* The first node is at the top, with links below it and perhaps a crown above it. */
+      if (i == 0)
+        elector_pen_write (pen, text, &ink, node.x + distance, node.y, 0, width);
+      else
+        elector_pen_write (pen, text, &ink, node.x, node.y + distance + line / 3, 0.5, width);
+    }
+}
+
 /* --- The timeline --- */
 
 /* Returns the text alternative of the lanes: their key events, gaps and timeouts, and where things stand at their end.

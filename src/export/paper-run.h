@@ -44,6 +44,7 @@ void elector_paper_paint_focus (ElectorPen *pen, const ElectorState *state, cons
                                 const ElectorFocus *focus, ElectorTime time, double width, double height);
 void elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const ElectorLogGrid *grid,
                                 const ElectorBeat *beat, ElectorTime time, double width, double height);
+void elector_paper_paint_copies (ElectorPen *pen, const ElectorState *state, gboolean has_messages, double width, double height);
 
 /* The signs that the legend of a stage explains. It begins as all zeros. */
 typedef struct

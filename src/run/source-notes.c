@@ -54,6 +54,7 @@ static const struct
     N_ ("TOLERATES declares the faults under which the program must work: \"nothing\", \"crashes\" or \"partitions\".") },
   { "^STORES\\s*=", N_ ("STORES declares how many nodes store the lock: the lowest ids, or the highest if negative.") },
   { "^(FAIL|HAND)OVER_TIME\\s*=", N_ ("This declares how soon a new holder must follow a crash, or a graceful exit.") },
+  { "^LEADERLESS\\s*=", N_ ("LEADERLESS declares that the program elects no leader.") },
   { "^ROUTINE\\s*=", N_ ("ROUTINE names messages that the event log hides and election counts leave out.") },
 };
 

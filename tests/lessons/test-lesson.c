@@ -121,8 +121,8 @@ find_answer (const char *id, guint step)
 
 static const char *const lesson_ids[] = {
   "why-a-leader", "bully-step-by-step", "what-breaks-bully", "rings", "election-cost", "raft-election",
-  "split-brain-and-terms", "how-many-nodes", "who-may-lead", "repairing-logs", "figure-8", "timeouts-and-leases",
-  "real-systems", "kafka", "which-one",
+  "split-brain-and-terms", "how-many-nodes", "who-may-lead", "repairing-logs", "figure-8", "up-to-date",
+  "timeouts-and-leases", "real-systems", "kafka", "which-one",
 };
 
 /* --- Walking --- */
@@ -228,6 +228,11 @@ test_answers (void)
     { "figure-8", 10, FALSE },
     { "figure-8", 12, 3 },
     { "figure-8", 14, FALSE },
+    { "up-to-date", 2, 1 },
+    { "up-to-date", 6, 2 },
+    { "up-to-date", 7, FALSE },
+    { "up-to-date", 10, 2 },
+    { "up-to-date", 11, FALSE },
     { "timeouts-and-leases", 2, TRUE },
     { "timeouts-and-leases", 6, FALSE },
     { "timeouts-and-leases", 9, TRUE },

@@ -206,6 +206,33 @@ count_playing (GtkWidget *widget)
 }
 
 static gboolean
+is_playing (gpointer vignette)
+{
+  return elector_vignette_get_playing (vignette);
+}
+
+/* The Consistency card plays the writes without a leader, then with one, and then begins again. */
+static void
+test_copies_take_turns (void)
+{
+  ElectorWindow *window;
+  GtkWidget *page = open_page (&window), *card = ui_fixture_find (page, ELECTOR_TYPE_CARD);
+  GtkWidget *first = ui_fixture_find (card, ELECTOR_TYPE_VIGNETTE), *second = gtk_widget_get_next_sibling (first);
+
+  g_object_set (gtk_settings_get_default (), "gtk-enable-animations", TRUE, NULL);
+  gtk_widget_set_state_flags (card, GTK_STATE_FLAG_PRELIGHT, FALSE);
+  g_assert_true (is_playing (first));
+  g_assert_cmpuint (elector_simulation_get_state (elector_view_get_simulation (first))->client.asked, ==, 0);
+  ui_fixture_wait_until (is_playing, second);
+  g_assert_cmpuint (count_playing (page), ==, 1);
+  ui_fixture_wait_until (is_playing, first);
+  gtk_widget_unset_state_flags (card, GTK_STATE_FLAG_PRELIGHT);
+  g_assert_false (is_playing (first) || is_playing (second));
+  g_object_set (gtk_settings_get_default (), "gtk-enable-animations", FALSE, NULL);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+static gboolean
 is_unmapped (gpointer widget)
 {
   return !gtk_widget_get_mapped (widget);
@@ -511,17 +538,14 @@ test_reasons (void)
   ElectorSimulation *shown = elector_view_get_simulation (ui_fixture_find (card, ELECTOR_TYPE_VIGNETTE));
   const ElectorState *state = elector_simulation_get_state (shown);
 
-  g_assert_cmpstr (elector_beat_get_sentence (elector_simulation_get_beat (shown), state->config), ==,
-                   "A majority has stored a new write, so node 5 commits it.");
-  g_assert_true (elector_log_grid_is_wanted (elector_simulation_get_scenario (shown), elector_simulation_get_trace (shown),
-                                             elector_simulation_get_position (shown)));
-  for (ElectorNodeId id = 1; id <= 5; id++)
-    {
-      ElectorEntries log = state->safety.nodes[id - 1].log;
-
-      g_assert_cmpuint (log.length, ==, 5);
-      g_assert_cmpuint (elector_logs_count_committed (&state->safety.logs, log), ==, 5);
-    }
+  g_assert_cmpuint (state->client.accepted, ==, 2);
+  g_assert_cmpuint (elector_state_get_x (state, 2), !=, elector_state_get_x (state, 3));
+  g_assert_cmpuint (elector_state_get_x (state, 1), ==, 1);
+  shown = elector_view_get_simulation (gtk_widget_get_next_sibling (ui_fixture_find (card, ELECTOR_TYPE_VIGNETTE)));
+  state = elector_simulation_get_state (shown);
+  g_assert_cmpuint (state->client.accepted, ==, 2);
+  for (ElectorNodeId id = 1; id <= 3; id++)
+    g_assert_cmpuint (elector_state_get_x (state, id), ==, 1);
   shown = elector_view_get_simulation (ui_fixture_find (gtk_widget_get_next_sibling (card), ELECTOR_TYPE_VIGNETTE));
   state = elector_simulation_get_state (shown);
   g_assert_true (elector_resource_is_job_queue (state->config));
@@ -773,6 +797,7 @@ main (int argc, char **argv)
   g_test_add_func ("/learn/parts", test_parts);
   g_test_add_func ("/learn/next-lesson", test_next_lesson);
   g_test_add_func ("/learn/one-plays", test_one_plays);
+  g_test_add_func ("/learn/copies-take-turns", test_copies_take_turns);
   g_test_add_func ("/learn/pause-button", test_pause_button);
   g_test_add_func ("/learn/scrolled-away", test_scrolled_away);
   g_test_add_func ("/learn/no-frames", test_no_frames);

@@ -8,12 +8,17 @@
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/screen-pen.h"
 
+#include <glib/gi18n.h>
+
 /* From this height on there is room for a sentence above the nodes. */
 #define SENTENCE_HEIGHT 180
 #define SENTENCE_MARGIN 12.0
 
 /* So much of the run is played; then it begins again. */
 #define PLAYED (8 * ELECTOR_SEC)
+
+/* A picture of copies has no captions to pause for, so it plays at this steady speed. */
+#define COPIES_SPEED 0.06
 
 struct _ElectorVignette
 {
@@ -22,6 +27,11 @@ struct _ElectorVignette
   ElectorScenario *scenario;
   ElectorTime moment;
   gboolean hides_sentence;
+
+  /* A picture of copies */
+  const char *heading; /* NULL in any other picture */
+  ElectorTime start;
+  ElectorVignette *next; /* a weak pointer */
 };
 
 G_DEFINE_FINAL_TYPE (ElectorVignette, elector_vignette, ELECTOR_TYPE_VIEW)
@@ -29,12 +39,27 @@ G_DEFINE_FINAL_TYPE (ElectorVignette, elector_vignette, ELECTOR_TYPE_VIEW)
 /* The one that plays, or NULL. */
 static ElectorVignette *playing_one;
 
+/* Plays the next picture of copies, or this one again if there is no other to see. */
+static void
+pass_on (ElectorVignette *self)
+{
+  gboolean has_next = self->next != NULL && gtk_widget_get_mapped (GTK_WIDGET (self->next));
+
+  elector_vignette_set_playing (self, FALSE);
+  elector_vignette_set_playing (has_next ? self->next : self, TRUE);
+}
+
 static void
 elector_vignette_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorVignette *self = ELECTOR_VIGNETTE (view);
 
-  if (self == playing_one && (elector_simulation_get_time (simulation) > self->moment + PLAYED
+  if (self == playing_one && self->heading != NULL)
+    {
+      if (!elector_simulation_get_playing (simulation))
+        pass_on (self);
+    }
+  else if (self == playing_one && (elector_simulation_get_time (simulation) > self->moment + PLAYED
                               || !elector_simulation_get_playing (simulation)))
     {
       elector_simulation_seek_time (simulation, self->moment);
@@ -106,6 +131,27 @@ paint_point (ElectorVignette *self, ElectorPen *pen, double width, double height
   elector_paper_paint_focus (pen, state, read_grid (self, &grid), &focus, state->time, width, height);
 }
 
+/* The verdict waits for the moment, because copies differ briefly under a leader too. */
+static void
+paint_copies (ElectorVignette *self, ElectorPen *pen, double width, double height)
+{
+  const ElectorState *state = elector_simulation_get_state (elector_view_get_simulation (self));
+  ElectorInk ink = { 0, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+  gboolean is_over = state->time >= self->moment, are_equal = TRUE;
+  double line;
+
+  elector_pen_measure (pen, "", &ink, &line);
+  elector_pen_write (pen, self->heading, &ink, width / 2, SENTENCE_MARGIN + line / 2, 0.5, width);
+  for (ElectorNodeId node = 2; node <= state->config->n_nodes; node++)
+    are_equal &= elector_state_get_x (state, node) == elector_state_get_x (state, 1);
+  ink.color = are_equal ? ELECTOR_COLOR_ANSWER : ELECTOR_COLOR_CUT;
+  if (is_over)
+    elector_pen_write (pen, are_equal ? _ ("The copies agree") : _ ("The copies differ"), &ink, width / 2,
+                       height - line, 0.5, width);
+  cairo_translate (pen->cr, 0, SENTENCE_MARGIN + line);
+  elector_paper_paint_copies (pen, state, !is_over, width, height - SENTENCE_MARGIN - 2 * line);
+}
+
 static void
 elector_vignette_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 {
@@ -122,6 +168,12 @@ elector_vignette_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
   state = elector_simulation_get_state (simulation);
   beat = elector_simulation_get_beat (simulation);
   elector_drawing_begin_snapshot (&pen, widget, snapshot);
+  if (ELECTOR_VIGNETTE (widget)->heading != NULL)
+    {
+      paint_copies (ELECTOR_VIGNETTE (widget), &pen, width, height);
+      elector_drawing_end (&pen);
+      return;
+    }
   if (height >= SENTENCE_HEIGHT && elector_resource_is_job_queue (state->config))
     {
       /* The queue takes the place of the sentence. */
@@ -154,7 +206,10 @@ map_cb (ElectorVignette *self)
     {
       g_autoptr (ElectorSimulation) simulation = elector_simulation_new (self->scenario);
 
-      g_object_set (simulation, "pace", 1.0, NULL);
+      if (self->heading != NULL)
+        g_object_set (simulation, "pace", 0.0, "speed", COPIES_SPEED, NULL);
+      else
+        g_object_set (simulation, "pace", 1.0, NULL);
       elector_simulation_seek_time (simulation, self->moment);
       elector_view_set_simulation (self, simulation);
       gtk_widget_queue_resize (GTK_WIDGET (self));
@@ -174,6 +229,7 @@ elector_vignette_dispose (GObject *object)
 
   elector_vignette_set_playing (self, FALSE);
   g_clear_object (&self->scenario);
+  g_clear_weak_pointer (&self->next);
   G_OBJECT_CLASS (elector_vignette_parent_class)->dispose (object);
 }
 
@@ -218,6 +274,24 @@ elector_vignette_hide_sentence (ElectorVignette *self)
   self->hides_sentence = TRUE;
 }
 
+/* Shows each node's copy of x below a heading, which is static. The run then plays from start up to the moment, and
+ * next plays after it. */
+void
+elector_vignette_show_copies (ElectorVignette *self, const char *heading, ElectorTime start, ElectorVignette *next)
+{
+  g_return_if_fail (elector_view_get_simulation (self) == NULL);
+
+  self->heading = heading;
+  self->start = start;
+  g_set_weak_pointer (&self->next, next);
+}
+
+gboolean
+elector_vignette_get_playing (ElectorVignette *self)
+{
+  return self == playing_one;
+}
+
 /* Plays on, or goes back to the moment. */
 void
 elector_vignette_set_playing (ElectorVignette *self, gboolean playing)
@@ -229,6 +303,11 @@ elector_vignette_set_playing (ElectorVignette *self, gboolean playing)
     return;
   if (playing && playing_one != NULL)
     elector_vignette_set_playing (playing_one, FALSE);
+  if (playing && self->heading != NULL)
+    {
+      elector_simulation_seek_time (simulation, self->start);
+      elector_simulation_set_stop (simulation, self->moment);
+    }
   playing_one = playing ? self : NULL;
   if (playing)
     elector_simulation_set_playing (simulation, TRUE);

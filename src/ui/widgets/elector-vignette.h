@@ -16,3 +16,5 @@ G_DECLARE_FINAL_TYPE (ElectorVignette, elector_vignette, ELECTOR, VIGNETTE, Elec
 void elector_vignette_show_run (ElectorVignette *self, ElectorScenario *scenario, ElectorTime moment);
 void elector_vignette_set_playing (ElectorVignette *self, gboolean playing);
 void elector_vignette_hide_sentence (ElectorVignette *self);
+void elector_vignette_show_copies (ElectorVignette *self, const char *heading, ElectorTime start, ElectorVignette *next);
+gboolean elector_vignette_get_playing (ElectorVignette *self);

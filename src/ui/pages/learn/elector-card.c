@@ -2,6 +2,7 @@
 
 #include "elector-card.h"
 
+#include "protocols/registry.h"
 #include "run/elector-library.h"
 #include "ui/widgets/elector-vignette.h"
 #include "ui/widgets/helpers.h"
@@ -9,14 +10,24 @@
 
 #include <glib/gi18n.h>
 
+#define REASON_HEIGHT 220
+
+/* Times in the scenario "without-a-leader", in its twin with Raft, and in "same-order". */
+#define BEFORE_WRITES (460 * ELECTOR_MSEC)
+#define DIVERGED_MOMENT (600 * ELECTOR_MSEC)
+#define AGREED_MOMENT (810 * ELECTOR_MSEC)
+#define SAME_ORDER_MOMENT (2480 * ELECTOR_MSEC)
+
 struct _ElectorCard
 {
   GtkButton parent_instance;
 
   ElectorLesson *lesson; /* or NULL */
   const char *mark;      /* or NULL */
+  ElectorVignette *sequel; /* the picture beside the first, or NULL */
 
   /* Template children */
+  GtkBox *pictures;
   ElectorVignette *picture;
   GtkLabel *number;
   GtkWidget *done;
@@ -68,6 +79,7 @@ elector_card_dispose (GObject *object)
   ElectorCard *self = ELECTOR_CARD (object);
 
   g_clear_object (&self->lesson);
+  self->sequel = NULL;
   gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_CARD);
   G_OBJECT_CLASS (elector_card_parent_class)->dispose (object);
 }
@@ -80,7 +92,7 @@ elector_card_class_init (ElectorCardClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_card_dispose;
   g_type_ensure (ELECTOR_TYPE_VIGNETTE);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-card.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorCard, picture, number, done, title, text, state);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorCard, pictures, picture, number, done, title, text, state);
 }
 
 static ElectorCard *
@@ -100,7 +112,7 @@ GtkWidget *
 elector_card_new (const char *title, const char *text, const char *scenario, ElectorTime moment)
 {
   g_autoptr (ElectorScenario) run = elector_library_load (scenario, NULL);
-  ElectorCard *self = make_card (title, text, run, moment, 220);
+  ElectorCard *self = make_card (title, text, run, moment, REASON_HEIGHT);
 
   gtk_widget_set_visible (gtk_widget_get_parent (GTK_WIDGET (self->state)), FALSE);
   gtk_actionable_set_action_target (GTK_ACTIONABLE (self), "(sxb)", scenario, moment, FALSE);
@@ -108,11 +120,56 @@ elector_card_new (const char *title, const char *text, const char *scenario, Ele
   return GTK_WIDGET (self);
 }
 
+/* Returns a scenario with the same writes, in which node 1 leads a Raft cluster. */
+static ElectorScenario *
+add_leader (ElectorScenario *scenario)
+{
+  g_auto (ElectorScenarioParts) parts = { 0 };
+
+  elector_scenario_parts_copy (&parts, scenario);
+  elector_scenario_parts_drop_point (&parts);
+  elector_scenario_parts_set_protocol (&parts, elector_registry_find_protocol ("raft"));
+  elector_scenario_parts_add_fault (&parts, "0s campaign 1", NULL); /* cannot fail: every cluster has a node 1 */
+  return elector_scenario_new (&parts);
+}
+
+/* Without Python, the program without a leader cannot run. The card then shows and opens only Raft. */
+static void
+leaderless_map_cb (ElectorCard *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self->picture);
+
+  if (elector_simulation_get_error (simulation) == NULL)
+    return;
+  gtk_widget_set_visible (GTK_WIDGET (self->picture), FALSE);
+  gtk_actionable_set_action_target (GTK_ACTIONABLE (self), "(sxb)", "same-order", (gint64) SAME_ORDER_MOMENT, FALSE);
+}
+
+/* Shows the same writes without a leader and with one, side by side. They play one after the other. */
+GtkWidget *
+elector_card_new_for_copies (const char *title, const char *text)
+{
+  g_autoptr (ElectorScenario) leaderless = elector_library_load ("without-a-leader", NULL);
+  g_autoptr (ElectorScenario) led = leaderless != NULL ? add_leader (leaderless) : NULL;
+  ElectorCard *self = ELECTOR_CARD (elector_card_new (title, text, "without-a-leader", DIVERGED_MOMENT));
+
+  if (led == NULL)
+    return GTK_WIDGET (self);
+  self->sequel = g_object_new (ELECTOR_TYPE_VIGNETTE, "height-request", REASON_HEIGHT, NULL);
+  gtk_box_append (self->pictures, GTK_WIDGET (self->sequel));
+  elector_vignette_show_run (self->sequel, led, AGREED_MOMENT);
+  elector_vignette_show_copies (self->picture, _("Without a leader"), BEFORE_WRITES, self->sequel);
+  elector_vignette_show_copies (self->sequel, _("With a leader"), BEFORE_WRITES, self->picture);
+  g_signal_connect_object (self->picture, "map", G_CALLBACK (leaderless_map_cb), self,
+                           G_CONNECT_SWAPPED | G_CONNECT_AFTER);
+  return GTK_WIDGET (self);
+}
+
 /* Shows a story that a lesson tells, with the lesson's picture. */
 GtkWidget *
 elector_card_new_for_story (const char *title, const char *text, ElectorLesson *lesson)
 {
-  ElectorCard *self = make_card (title, text, lesson->picture, lesson->picture_time, 220);
+  ElectorCard *self = make_card (title, text, lesson->picture, lesson->picture_time, REASON_HEIGHT);
 
   gtk_widget_set_visible (gtk_widget_get_parent (GTK_WIDGET (self->state)), FALSE);
   gtk_actionable_set_action_target (GTK_ACTIONABLE (self), "s", lesson->id);
@@ -149,7 +206,12 @@ elector_card_get_lesson (ElectorCard *self)
 void
 elector_card_set_playing (ElectorCard *self, gboolean playing)
 {
-  if (self->picture != NULL) /* NULL once the card is disposed */
+  if (self->picture == NULL) /* The card has been disposed. */
+    return;
+  if (self->sequel != NULL
+      && (elector_vignette_get_playing (self->sequel) || !gtk_widget_get_visible (GTK_WIDGET (self->picture))))
+    elector_vignette_set_playing (self->sequel, playing);
+  else
     elector_vignette_set_playing (self->picture, playing);
 }
 

@@ -13,6 +13,7 @@
 G_DECLARE_FINAL_TYPE (ElectorCard, elector_card, ELECTOR, CARD, GtkButton)
 
 GtkWidget *elector_card_new (const char *title, const char *text, const char *scenario, ElectorTime moment);
+GtkWidget *elector_card_new_for_copies (const char *title, const char *text);
 GtkWidget *elector_card_new_for_story (const char *title, const char *text, ElectorLesson *lesson);
 GtkWidget *elector_card_new_for_lesson (ElectorLesson *lesson, guint number);
 ElectorLesson *elector_card_get_lesson (ElectorCard *self);

@@ -381,10 +381,9 @@ add_reasons (ElectorLearnPage *self)
   g_autoptr (ElectorLesson) leases = elector_lesson_load ("timeouts-and-leases", NULL);
 
   add_card (self, self->reasons,
-            elector_card_new (_("Consistency"),
-                              _("A write changes the data, and is final once it is committed. The leader orders all "
-                                "writes, so every node stores the same data."),
-                              "same-order", 2480 * ELECTOR_MSEC));
+            elector_card_new_for_copies (_("Consistency"),
+                                         _("Two clients write x = 1 and x = 2 at once. Without a leader, the copies "
+                                           "end up different. A leader puts the writes in one order for all nodes.")));
   if (leases != NULL)
     add_card (self, self->reasons,
               elector_card_new_for_story (_("Coordination"),
