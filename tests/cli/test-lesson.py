@@ -304,6 +304,13 @@ class Lesson(Case):
         self.assertEqual(call('draw', str(scenario), '-o', f'{self.folder}/out.svg')[0], 0)
         self.assertLess((self.folder / 'out.svg').read_text(encoding='utf-8').count('<use'), 100_000)
 
+    def test_a_leaderless_program_has_no_winner(self):
+        path = self.write('[elector]\nversion=1\ntitle=T\n[run]\nalgorithm=no-leader\n[lesson]\n[step 1]\ntext=A\n'
+                          'ask=Who?\nanswer=node\nuntil=after 1s\njudge=winner\nbecause=B\n')
+        status, _, errors = call('lesson', str(path))
+        self.assertEqual(status, 2)
+        self.assertIn(b'elects no leader', errors)
+
     def test_a_chart_has_its_values(self):
         *others, last = self.play('real-systems')
         self.assertFalse([step for step in others if 'chart' in step])

@@ -191,7 +191,8 @@ test_library (gconstpointer data)
       g_test_message ("%s", ids[i]);
       if (config->rules != 0)
         variant = twin_new (data, config->rules);
-      compare (scenario, config->rules != 0 ? variant : plain, MIN (elector_scenario_get_until (scenario), 60 * ELECTOR_SEC), NULL);
+      compare (scenario, config->rules != 0 ? variant : plain,
+               MIN (elector_scenario_get_until (scenario), 60 * ELECTOR_SEC), NULL);
       n_compared++;
     }
   g_assert_cmpuint (n_compared, >, 0);
