@@ -18,3 +18,4 @@ class Node:
 
 
 LEADERLESS = True
+BASED_ON = "no-leader"

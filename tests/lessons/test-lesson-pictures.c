@@ -327,7 +327,7 @@ test_reasons (void)
     { "timeouts-and-leases", 5, "|Store|" },
     { "timeouts-and-leases", 9, "|job 4, assigned twice|by node 3 and by node 2|" },
     { "timeouts-and-leases", 11, "|rejected: token 1 < 2|" },
-    { "who-may-lead", 2, "|w1|t1|" },
+    { "who-may-lead", 2, "|t1|x=1|" },
     { "who-may-lead", 5, "|Entry 3, current term: on 2 of 5 nodes|" },
     { "who-may-lead", 11, "|(t1)|" },
     { "repairing-logs", 2, "|no: my log is newer|" },

@@ -686,7 +686,7 @@ can_elect (const ElectorState *state)
 {
   ElectorTopology topology = elector_state_get_topology (state);
 
-  return elector_need_is_met (&topology);
+  return !state->config->protocol->is_leaderless && elector_need_is_met (&topology);
 }
 
 /* Crashes a node, watches what follows for at most a minute of real time, and comes back. Where a click means something

@@ -162,7 +162,7 @@ test_parts (void)
       }
   g_assert_cmpstr (part, ==, "In practice");
   g_assert_cmpuint (n_parts, ==, 4);
-  g_assert_cmpuint (n_cards, ==, 15);
+  g_assert_cmpuint (n_cards, ==, 16);
   ui_fixture_close (GTK_WINDOW (window));
 }
 

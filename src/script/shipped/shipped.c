@@ -23,7 +23,7 @@ load_text (const char *id, const char *suffix, GError **error)
   return bytes != NULL ? g_strdup (g_bytes_get_data (bytes, NULL)) : NULL;
 }
 
-/* An election is BASED_ON its own algorithm, so that an edited copy keeps the guarantees. The original has no base. */
+/* Each file is BASED_ON its own algorithm, so that an edited copy keeps the guarantees. The original has no base. */
 static char *
 load_description (const char *id, GError **error)
 {
