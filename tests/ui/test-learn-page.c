@@ -211,6 +211,13 @@ is_playing (gpointer vignette)
   return elector_vignette_get_playing (vignette);
 }
 
+static void
+play_to_end (GtkWidget *vignette)
+{
+  for (guint i = 0; i < 1000 && is_playing (vignette); i++)
+    ui_fixture_play_frame (elector_view_get_simulation (vignette), vignette);
+}
+
 /* The Consistency card plays the writes without a leader, then with one, and then begins again. */
 static void
 test_copies_take_turns (void)
@@ -219,13 +226,18 @@ test_copies_take_turns (void)
   GtkWidget *page = open_page (&window), *card = ui_fixture_find (page, ELECTOR_TYPE_CARD);
   GtkWidget *first = ui_fixture_find (card, ELECTOR_TYPE_VIGNETTE), *second = gtk_widget_get_next_sibling (first);
 
+  scroll_to (page, gtk_widget_get_height (page) / 2.0);
   g_object_set (gtk_settings_get_default (), "gtk-enable-animations", TRUE, NULL);
   gtk_widget_set_state_flags (card, GTK_STATE_FLAG_PRELIGHT, FALSE);
   g_assert_true (is_playing (first));
   g_assert_cmpuint (elector_simulation_get_state (elector_view_get_simulation (first))->client.asked, ==, 0);
-  ui_fixture_wait_until (is_playing, second);
+  play_to_end (first);
+  ui_fixture_wait_frame (page);
+  g_assert_true (is_playing (second));
   g_assert_cmpuint (count_playing (page), ==, 1);
-  ui_fixture_wait_until (is_playing, first);
+  play_to_end (second);
+  ui_fixture_wait_frame (page);
+  g_assert_true (is_playing (first));
   gtk_widget_unset_state_flags (card, GTK_STATE_FLAG_PRELIGHT);
   g_assert_false (is_playing (first) || is_playing (second));
   g_object_set (gtk_settings_get_default (), "gtk-enable-animations", FALSE, NULL);
