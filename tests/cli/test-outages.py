@@ -48,8 +48,9 @@ def join_faults(faults):
 
 class Oracles(Case):
     def test_all_systems_are_listed(self):
+        """An outage is a time without a working leader, so it means nothing for the program that has none."""
         for option, topic in ('-a', 'algorithms'), ('--preset', 'presets'):
-            self.assertEqual({item['id'] for item in json.loads(ask(f'list {topic} --json'))[topic]},
+            self.assertEqual({item['id'] for item in json.loads(ask(f'list {topic} --json'))[topic]} - {'no-leader'},
                              {system.split()[1] for system in SYSTEMS if system.split()[0] == option})
 
     def compare_with_writes(self, line, interval, end):

@@ -38,6 +38,7 @@ RUNS = [
     (0, 20, ["ring-list"], ["5s crash 3"]),
     (0, 20, ["hirschberg-sinclair"], []),
     (0, 20, ["zookeeper"], ["5s crash 3"]),
+    (0, 20, ["no-leader"], ["1s writes 1s", "5s crash 3"]),
     (0, 60, ["lease"], ["10s crash 2"]),
     (0, 60, [LISTINGS / "ttl_lock.py"], ["10s cut 1-2"]),
     (1, 130, ["lease", "--rule=release-on-cancel"], ["0s cut 1-3", "1s heal", "100s cut 1-2"]),

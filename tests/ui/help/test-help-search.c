@@ -243,7 +243,7 @@ test_questions (void)
   assert_finds ("how does a client find the leader", 3, "glossary.md#client");
   assert_finds ("is a redis lock safe", 3, "glossary.md#lease");
   assert_finds ("two candidates get the same number of votes", 3, "glossary.md#split-vote");
-  assert_finds ("linearizable", 1, "glossary.md#linearizability");
+  assert_finds ("linearizable", 1, "glossary.md#linearizable");
   assert_finds ("stale read", 3, "glossary.md#stale-read");
   assert_finds ("stale read", 3, "scenario stale-read");
   assert_finds ("primary backup", 1, "glossary.md#primary-backup-replication");

@@ -45,7 +45,6 @@ static const Entry algorithms[] = {
   { "hirschberg-sinclair", N_ ("two-way ring") },
   { "raft", N_ ("majority vote") },
   { "lease", N_ ("lock with a timeout") },
-  { "no-leader", N_ ("copies diverge") },
 };
 
 /* These are presets. An algorithm that models only a product is not listed by itself. */
@@ -211,6 +210,8 @@ fill_cb (GtkMenuButton *button, gpointer user_data)
       if (g_ptr_array_remove (protocols, (gpointer) protocol))
         add_protocol (self, protocol, algorithms[i].note);
     }
+  /* The program without a leader is no election to choose. Its scenario opens it. */
+  g_ptr_array_remove (protocols, (gpointer) elector_registry_find_protocol ("no-leader"));
   add_heading (self, _ ("Products"));
   for (gsize i = 0; i < G_N_ELEMENTS (products); i++)
     {
