@@ -303,7 +303,7 @@ test_small_client (void)
   for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
     if (gtk_widget_get_mapped (ui_fixture_get_child (troubles, ids[i])))
       {
-        GtkLabel *label = ui_fixture_find (ui_fixture_get_child (troubles, ids[i]), GTK_TYPE_LABEL);
+        GtkLabel *label = GTK_LABEL (ui_fixture_find (ui_fixture_get_child (troubles, ids[i]), GTK_TYPE_LABEL));
 
         g_assert_false (pango_layout_is_ellipsized (gtk_label_get_layout (label)));
         n_shown++;
