@@ -207,8 +207,8 @@ class Leaderless(WriteCase):
 
     def test_the_summary_does_not_miss_a_leader(self):
         status, text = self.print_run(GOSSIP, '1s write 1', '-u 60s')
-        self.assertEqual((status, [line[10:] for line in text.splitlines() if 'leader' in line.lower()]),
-                         (0, ['This program has no leader']))
+        self.assertEqual((status, [line for line in text.splitlines() if 'leader' in line.lower()]), (0, []))
+        self.assertIn('All nodes hold x = 1', text)
 
     def test_a_value_of_another_form_is_unknown(self):
         self.play(GOSSIP.replace('disk.value = value', 'value = (1, value)'), '1s write 1')

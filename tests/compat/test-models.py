@@ -90,7 +90,8 @@ class Models(command.Case):
                 result = json.loads(command.call('check', *line.split(), '--assume=sync', '--memory=96', '--json')[1])
                 self.assertEqual((result['outcome'], len(result['steps'])), expected)
         algorithms = {algorithm['id'] for algorithm in json.loads(command.call('list', '--json')[1])['algorithms']}
-        self.assertEqual(algorithms - set(VERDICTS | DEAR_VERDICTS), {'kafka-partition'})
+        self.assertEqual(algorithms - set(VERDICTS | DEAR_VERDICTS), {'kafka-partition', 'no-leader'})
+        self.assert_refused('check', 'no-leader', '--assume=sync', words=['leader'])
         self.assert_refused('check', 'kafka-partition', '--assume=sync', words=['clock'])
 
     def test_leadership_is_transferred_to_a_live_follower(self):

@@ -81,10 +81,10 @@ class Alternatives(Case):
         path = os.path.join(self.folder, 'write.elector')
         with open(path, 'w', encoding='utf-8') as stream:
             stream.write('[elector]\nversion=1\n[run]\nalgorithm=raft\n[faults]\n1=2s write 1\n')
-        self.assertNotIn('Writes', self.read_svg('draw', path, '--what=stage', '--at=1900ms')[1])
+        self.assertNotIn('Client', self.read_svg('draw', path, '--what=stage', '--at=1900ms')[1])
         alternatives = self.read_pdf('draw', path, '--what=stage', '--at=3s')[1]
-        self.assertRegex(alternatives[0], r'Writes: 1 sent; w1 to node \d: accepted')
-        self.assertRegex(self.pdfinfo('-struct-text'), r'w1 to node \d:\W*accepted')
+        self.assertRegex(alternatives[0], r'Client: 1 sent; write x=1 to node \d: accepted')
+        self.assertRegex(self.pdfinfo('-struct-text'), r'write x=1 to node \d:\W*accepted')
 
     def test_timeline_has_the_key_events(self):
         captions = call('run', 'leader-crash', '--beats')[1].decode().split('\n\n')[0]

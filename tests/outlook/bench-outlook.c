@@ -76,6 +76,8 @@ main (void)
       guint n = protocol->script != NULL ? 30 : 300;
       Times times = { protocol->script };
 
+      if (protocol->is_leaderless)
+        continue;
       for (guint64 seed = 1; seed <= n; seed++)
         elector_situations_draw (protocol, seed, measure, &times);
       g_print (

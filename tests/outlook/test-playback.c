@@ -390,7 +390,8 @@ main (int argc, char **argv)
     {
       g_autofree char *path = g_strconcat ("/playback/situations/", elector_registry_get_protocol (i)->id, NULL);
 
-      g_test_add_data_func (path, elector_registry_get_protocol (i), test_situations);
+      if (!elector_registry_get_protocol (i)->is_leaderless)
+        g_test_add_data_func (path, elector_registry_get_protocol (i), test_situations);
     }
   g_test_add_func ("/playback/write-outcomes", test_write_outcomes);
   g_test_add_func ("/playback/cursor", test_cursor);

@@ -1017,6 +1017,13 @@ test_sweep (gconstpointer protocol)
   check_shares ("plain", &tallies.plain);
 }
 
+/* A program without a leader has no outlook. */
+static gboolean
+is_drawn (const ElectorProtocol *protocol)
+{
+  return !is_kafka (protocol) && !protocol->is_leaderless;
+}
+
 static void
 test_random (void)
 {
@@ -1028,7 +1035,7 @@ test_random (void)
       guint n_sampled = elector_test_scale (protocol->script != NULL ? 4 : 90);
       guint n_all = protocol->script != NULL ? 25 : 585;
 
-      for (guint64 seed = 1; seed <= (g_test_thorough () ? n_all : n_sampled) && !is_kafka (protocol); seed++)
+      for (guint64 seed = 1; seed <= (g_test_thorough () ? n_all : n_sampled) && is_drawn (protocol); seed++)
         elector_situations_draw (protocol, seed, judge, &tallies);
     }
   check_shares ("plain", &tallies.plain);
@@ -1069,7 +1076,7 @@ test_kinds (void)
           guint n_sampled = elector_test_scale (protocol->script != NULL ? 0 : is_varied ? 120 : 8);
           guint n_all = protocol->script != NULL ? 2 : is_varied ? 100 : 20;
 
-          for (guint n = 0; n < (g_test_thorough () ? n_all : n_sampled) && !is_kafka (protocol); n++)
+          for (guint n = 0; n < (g_test_thorough () ? n_all : n_sampled) && is_drawn (protocol); n++)
             elector_situations_inject (protocol, kind, 100 * i + n, judge, &tallies);
         }
       if ((tallies.others.n_tried > n_before) == (elector_situations_get_exclusion (kind) != NULL))
@@ -1121,7 +1128,8 @@ main (int argc, char **argv)
     {
       g_autofree char *path = g_strconcat ("/sweep/", elector_registry_get_protocol (i)->id, NULL);
 
-      g_test_add_data_func (path, elector_registry_get_protocol (i), test_sweep);
+      if (!elector_registry_get_protocol (i)->is_leaderless)
+        g_test_add_data_func (path, elector_registry_get_protocol (i), test_sweep);
     }
   g_test_add_func ("/random", test_random);
   g_test_add_func ("/kinds", test_kinds);

@@ -434,7 +434,7 @@ test_refusal (void)
       assert_run (run, 420 * ELECTOR_MSEC, "index 1 2\n1: [1] [1#1]\n2: [1] [1#1]\n3: [1] -");
       assert_run (run, 250 * ELECTOR_MSEC, "index 1 2\n1: [1] (1#1)\n2: [1] -\n3: [1] -");
     }
-  g_assert_nonnull (strstr (shot->notes->words->str, "|w1|"));
+  g_assert_nonnull (strstr (shot->notes->words->str, "|x=1|"));
   g_assert_nonnull (strstr (shot->notes->words->str, "|compared for a vote|"));
   g_assert_cmpuint (shot->notes->n_red + shot->notes->n_slanted, ==, 0);
   g_assert_cmpstr (description, ==,

@@ -351,7 +351,8 @@ main (int argc, char **argv)
       const ElectorProtocol *protocol = elector_registry_get_protocol (i);
       g_autofree char *path = g_strconcat ("/one-story/agreement/", protocol->id, NULL);
 
-      g_test_add_data_func (path, protocol, test_agreement);
+      if (!protocol->is_leaderless) /* It has no failover. */
+        g_test_add_data_func (path, protocol, test_agreement);
     }
   g_test_add_data_func ("/one-story/room/bully", "bully", test_room);
   g_test_add_data_func ("/one-story/room/raft", "raft", test_room);
