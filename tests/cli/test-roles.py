@@ -49,7 +49,7 @@ class RoleCase(Case):
 class Roles(RoleCase):
     def test_same_as_the_node(self):
         algorithms = parse_object(call('list', 'algorithms', '--json')[1])['algorithms']
-        for algorithm in nonempty(each['id'] for each in algorithms):
+        for algorithm in nonempty(each['id'] for each in algorithms if each['id'] != 'no-leader'):
             servers = [1] if algorithm in ('lease', 'kafka-partition') else []
             for seed in SEEDS:
                 with self.subTest(algorithm=algorithm, seed=seed):

@@ -56,7 +56,7 @@ class HarmlessFaults(command.Case):
         self.assertEqual(errors, b"", arguments)
         summary = command.parse_object(output.splitlines()[-1])
         violated = [item["name"] for item in summary["properties"] if item["verdict"] == "broken-promise"]
-        return (status, violated, summary["outlook"]["state"]), output
+        return (status, violated, summary.get("outlook", {}).get("state")), output
 
     def list_faults(self, rng, form, undo, seconds, sends):
         """Yields the form once for good, if it may stay; and then again and again, each time for a millisecond."""
