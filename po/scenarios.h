@@ -1490,8 +1490,8 @@ N_("Without a leader, copies diverge. With a leader, a read can still be stale. 
 /* Translators: title of [step 1] in the lesson up-to-date */
 N_("Two writes, and no leader")
 /* Translators: text of [step 1] in the lesson up-to-date */
-N_("Three nodes each keep a copy of a variable, x. There is no leader. At the same time, node 2 accepts "
-   "the write x = 1, and node 3 accepts x = 2. Each sends its value to the others in a SET.")
+N_("Three nodes each keep a copy of a variable, x. There is no leader. Node 2 accepts the write x = 1, "
+   "and just afterwards node 3 accepts x = 2. Each sends its value to the others in a SET.")
 /* Translators: title of [step 2] in the lesson up-to-date */
 N_("What the copies hold")
 /* Translators: text of [step 2] in the lesson up-to-date */

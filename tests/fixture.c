@@ -255,8 +255,8 @@ elector_fixture_assert_same_nodes (const ElectorState *state, const ElectorState
       g_assert_cmpmem (node.started, size, other->nodes[i].started, size);
       node.deadlines = other->nodes[i].deadlines;
       node.started = other->nodes[i].started;
-      g_assert_cmpuint (node.committed.x, ==, other->nodes[i].committed.x);
-      memcpy (&node.committed, &other->nodes[i].committed, sizeof node.committed);
+      g_assert_cmpuint (node.applied.x, ==, other->nodes[i].applied.x);
+      memcpy (&node.applied, &other->nodes[i].applied, sizeof node.applied);
       g_assert_cmpmem (&node, sizeof node, &other->nodes[i], sizeof node);
     }
 }

@@ -116,10 +116,14 @@ run_fixture_do (ElectorFault *fault, const char *text, guint n_nodes)
 gboolean
 run_fixture_intervene (ElectorSimulation *simulation, const char *text)
 {
-  ElectorFault fault;
+  const ElectorConfig *config = elector_scenario_get_config (elector_simulation_get_scenario (simulation));
+  ElectorFault fault = { 0 };
   gboolean happened;
 
-  run_fixture_do (&fault, text, elector_scenario_get_config (elector_simulation_get_scenario (simulation))->n_nodes);
+  if (g_str_has_prefix (text, "read")) /* The first algorithm has no reads. */
+    g_assert_true (elector_fault_parse (&fault, text, config, NULL));
+  else
+    run_fixture_do (&fault, text, config->n_nodes);
   happened = elector_simulation_intervene (simulation, &fault);
   return happened;
 }

@@ -498,6 +498,7 @@ typedef struct
   ElectorRuleKind kind;
   gboolean is_for_shutdown; /* It changes no run without a shutdown, so the model checker saves the states it adds. */
   gboolean is_for_reads;    /* It changes no run without a read, and so no model check and no forecast. */
+  gboolean reads_uncommitted; /* A leader's x is the last write in its log, committed or not. */
 } ElectorRule;
 
 /* Whether an option takes something away from the algorithm, rather than adding to it. */

@@ -338,7 +338,17 @@ static gboolean
 may_change_x (const ElectorRecord *record)
 {
   return record->kind == ELECTOR_RECORD_COMMIT || record->kind == ELECTOR_RECORD_LOG
-         || record->kind == ELECTOR_RECORD_CRASH;
+         || record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_CRASH;
+}
+
+/* Returns how many entries of its log a node has applied to its x. */
+static guint32
+count_applied (const ElectorConfig *config, const ElectorNodeState *node)
+{
+  for (guint i = 0; i < config->protocol->n_rules && node->status.role == ELECTOR_ROLE_LEADER; i++)
+    if (config->protocol->rules[i].reads_uncommitted && elector_config_has_rule (config, i))
+      return node->log_length;
+  return node->commit;
 }
 
 static void
@@ -415,7 +425,7 @@ fold_node (ElectorState *self, const ElectorRecord *record)
       break;
     }
   if (self->client.asked > 0 && elector_protocol_stores_x (self->config->protocol) && may_change_x (record))
-    elector_safety_update_value (&self->safety, record->node, node->commit, &node->committed);
+    elector_safety_update_value (&self->safety, record->node, count_applied (self->config, node), &node->applied);
   self->n_leaders += elector_status_leads (&node->status);
 }
 
@@ -582,7 +592,7 @@ elector_state_get_newest_term (const ElectorState *self)
   return elector_topology_get_newest_term (&topology);
 }
 
-/* Returns the x that a node holds: the one that a program reports, or else the last write up to its commit index. It is
+/* Returns the x that a node holds: the one that a program reports, or else the last write that it has applied. It is
  * ELECTOR_VALUE_UNKNOWN if the node is crashed, if the client has not begun, or if the trace cannot tell. The model
  * checker's followers do not learn the commit index. */
 guint32
@@ -598,7 +608,7 @@ elector_state_get_x (const ElectorState *self, ElectorNodeId node)
     return ELECTOR_VALUE_UNKNOWN;
   if (elector_protocol_reports_x (protocol))
     return held->values[ELECTOR_PROGRAM_VALUE_X];
-  return has_commit && knows_log ? held->committed.x : ELECTOR_VALUE_UNKNOWN;
+  return has_commit && knows_log ? held->applied.x : ELECTOR_VALUE_UNKNOWN;
 }
 
 /* Returns an ElectorXCount for each value that a node holds, the highest first. */

@@ -35,7 +35,7 @@ typedef struct
   guint32 log_length;
   guint32 log_term;     /* of the last entry of its log */
   guint32 commit;       /* its commit index */
-  ElectorLogValue committed; /* its entries up to that index, if the algorithm stores x */
+  ElectorLogValue applied; /* the entries that give its x, if the algorithm stores one */
   guint32 values[ELECTOR_MAX_VALUES]; /* the protocol's own */
   ElectorNodeId vote;   /* for whom it did */
   guint8 forgot_vote;   /* it has crashed since it voted, and has not kept the vote */

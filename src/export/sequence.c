@@ -224,8 +224,9 @@ append_response (Sequence *self, const ElectorClientOperation *operation)
 {
   ElectorStoryOutcome outcome = elector_story_get_outcome (self->trace, operation);
   ElectorNodeId node = elector_trace_get_record (self->trace, operation->ended)->node;
-  g_autofree char *name = elector_story_format_operation (operation, outcome, self->config, ELECTOR_STORY_FORM_WITH_OUTCOME);
   gboolean is_accepted = outcome == ELECTOR_STORY_ANSWERED && !operation->is_read;
+  g_autofree char *name = elector_story_format_operation (
+      operation, outcome, self->config, is_accepted ? ELECTOR_STORY_FORM_PLAIN : ELECTOR_STORY_FORM_WITH_OUTCOME);
   g_autofree char *text = g_strjoin (", ", name, is_accepted ? C_("write", "accepted") : NULL, NULL);
 
   g_string_append_printf (self->text, "%sn%u%sclient", self->language->indent, elector_config_get_id (self->config, node),

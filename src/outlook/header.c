@@ -94,13 +94,28 @@ format_values (const ElectorState *state)
   return g_strdup_printf (_ ("The nodes disagree: %u values of x"), list->len);
 }
 
-/* Copies differ while a write spreads. Without a message in flight, nothing is about to reconcile them. */
+static gboolean
+is_at_rest (const ElectorState *state)
+{
+  for (guint i = 0; i < state->config->n_nodes; i++)
+    for (guint timer = 0; timer < state->config->protocol->timers.length; timer++)
+      if (state->nodes[i].deadlines[timer] != ELECTOR_NEVER)
+        return FALSE;
+  return elector_state_count_flights (state) == 0;
+}
+
+/* Copies differ while a write spreads, and a message or a timer may still reconcile them. A program that owes
+ * linearizable reads may leave a minority behind, as a quorum does, so only its reads can show a fault. */
 static gboolean
 have_copies_diverged (const ElectorState *state)
 {
-  g_autoptr (GArray) counts = state->config->protocol->is_leaderless ? elector_state_count_x (state) : NULL;
+  const ElectorConfig *config = state->config;
+  gboolean owes_reads =
+      config->protocol->has_reads
+      && elector_config_get_promise (config, ELECTOR_PROPERTY_LINEARIZABLE)->kind != ELECTOR_PROMISE_NEVER;
+  g_autoptr (GArray) counts = config->protocol->is_leaderless && !owes_reads ? elector_state_count_x (state) : NULL;
 
-  return counts != NULL && counts->len > 1 && elector_state_count_flights (state) == 0;
+  return counts != NULL && counts->len > 1 && is_at_rest (state);
 }
 
 static char *

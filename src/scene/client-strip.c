@@ -22,7 +22,7 @@
 #define MAX_DESCRIBED 12
 
 /* Without a log or with fencing, the resource decides the fate of a write. But it cannot show a read, or a write that
- * a program answers itself. */
+ * a program answers itself. A fence is worth more than reads, until one of them is wrong. */
 gboolean
 elector_client_strip_applies (const ElectorState *state, const ElectorFocus *focus)
 {
@@ -33,7 +33,9 @@ elector_client_strip_applies (const ElectorState *state, const ElectorFocus *foc
     return TRUE;
   if (focus != NULL && focus->has_resource)
     return FALSE;
-  return state->safety.history.n_reads > 0 || (has_log && !state->client.fencing);
+  if (state->client.fencing)
+    return elector_safety_has_wrong_read (&state->safety);
+  return has_log || state->safety.history.n_reads > 0;
 }
 
 static void

@@ -327,6 +327,22 @@ elector_log_grid_get_word (const ElectorLogGrid *self, const char *word)
   return self->config != NULL ? elector_vocabulary_get_word (self->config, word) : word;
 }
 
+/* The write is looked for among the last entries only, which are the ones that the grid shows. */
+static void
+describe_last_write (const ElectorLogGrid *self, ElectorEntries log, GString *text)
+{
+  for (guint32 back = 0; back < MIN (log.length, MAX_DESCRIBED) && elector_log_grid_has_x (self); back++)
+    {
+      guint32 x = elector_log_grid_get_entry (self, log, log.length - back).write;
+
+      if (x != 0)
+        {
+          g_string_append_printf (text, _ ("; entry %u sets x = %u"), log.length - back, x);
+          return;
+        }
+    }
+}
+
 /* Returns one node's log with its marks. */
 char *
 elector_log_grid_describe_row (const ElectorLogGrid *self, const ElectorLogGridRow *row)
@@ -341,6 +357,7 @@ elector_log_grid_describe_row (const ElectorLogGrid *self, const ElectorLogGridR
   else if (row->role != ELECTOR_ROLE_FOLLOWER)
     g_string_append_printf (text, " (%s)", elector_log_grid_get_word (self, elector_role_to_text (row->role)));
   g_string_append_printf (text, ": %s", terms);
+  describe_last_write (self, row->log, text);
   if (n_committed > 0)
     g_string_append_printf (text, _ ("; committed up to index %u"), n_committed);
   if (elector_log_grid_get_missing (self, row, row->log.length + 1) != 0)

@@ -86,7 +86,8 @@ write_x (ElectorPen *pen, const ElectorLogGridEntry *entry, const ElectorBox *bo
 {
   g_autofree char *value = g_strdup_printf (ELECTOR_X_PREFIX "%u", entry->write);
   g_autofree char *term = g_strdup_printf (ELECTOR_TERM_PREFIX "%u", entry->term);
-  ElectorInk ink = { fmin (fmin (size, box->height * 0.85), (box->width - 2) / (DIGIT_WIDTH * (double) strlen (value))),
+  ElectorInk ink = { fmin (fmin (size, box->height * 0.85),
+                           (box->width - 2) / (DIGIT_WIDTH * ((double) strlen (value) + 0.25))),
                      TRUE, color, 1 };
   ElectorInk small = { fmin (fmax (ink.size * 0.72, pen->min_text_size), ink.size * 0.95), FALSE, color, 1 };
   double x = box->x + box->width / 2;

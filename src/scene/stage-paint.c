@@ -103,6 +103,33 @@ is_crowded (const ElectorState *state)
   return state->config->n_nodes > ELECTOR_STAGE_MAX_LABELED_NODES;
 }
 
+/* Where nodes without roles disagree, each line of the counts has a color. rank 0 is the highest value. */
+static ElectorColor
+get_rank_color (guint rank)
+{
+  static const ElectorColor colors[MAX_X_COUNTS] = { ELECTOR_COLOR_PINK, ELECTOR_COLOR_TEAL, ELECTOR_COLOR_SLATE };
+
+  return colors[MIN (rank, MAX_X_COUNTS - 1)];
+}
+
+static gboolean
+has_x_colors (const ElectorState *state, const ElectorFocus *focus)
+{
+  return state->config->protocol->is_leaderless && state->config->n_nodes <= MAX_NODES_WITH_VALUES
+         && !elector_focus_hides (focus, ELECTOR_HIDE_VALUES);
+}
+
+static ElectorColor
+read_x_color (const ElectorState *state, const ElectorFocus *focus, ElectorNodeId id)
+{
+  g_autoptr (GArray) counts = has_x_colors (state, focus) ? elector_state_count_x (state) : NULL;
+
+  for (guint rank = 0; counts != NULL && counts->len > 1 && rank < counts->len; rank++)
+    if (g_array_index (counts, ElectorXCount, rank).x == elector_state_get_x (state, id))
+      return get_rank_color (rank);
+  return ELECTOR_COLOR_FOLLOWER;
+}
+
 static char *
 format_holder (const ElectorConfig *config, ElectorNodeId holder)
 {
@@ -156,10 +183,11 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
   read_lease (self, state, node);
   self->values = read_values (state, focus, id);
   self->x = ELECTOR_VALUE_UNKNOWN;
-  if (!hides_x (focus) && (!is_crowded (state) || leads || protocol->is_leaderless))
+  if (!hides_x (focus) && (!is_crowded (state) || leads))
     self->x = elector_state_get_x (state, id);
-  self->is_crowded = (guint16) is_crowded (state);
-  self->is_leaderless = (guint16) protocol->is_leaderless;
+  self->x_color = (guint16) read_x_color (state, focus, id);
+  self->is_crowded = (guint8) is_crowded (state);
+  self->is_leaderless = (guint8) protocol->is_leaderless;
   if (color == ELECTOR_COLOR_CANDIDATE && elector_status_is_up (&node->status)
       && has_field (protocol, ELECTOR_FIELD_VOTE) && state->config->n_nodes <= ELECTOR_STAGE_MAX_LABELS)
     {
@@ -423,9 +451,9 @@ typedef struct
   double last_height; /* in lines, of the ballot, the token or the vote */
 } Lines;
 
-/* A label that is too low leaves out the term first, then x, and the decisive value last. A term that is needed then
- * replaces the role, which the disc shows too; that of a leader also goes before its values. In a single line, x
- * replaces the role. */
+/* A label that is too low leaves out the term first, then x, and the decisive value last. Beside a vote, the term
+ * matters more than x. A term that is needed replaces the role, which the disc shows too; that of a leader also goes
+ * before its values. In a single line, x replaces the role. */
 static Lines
 choose_lines (const ElectorStageNode *node, const ElectorStageLabel *label)
 {
@@ -446,8 +474,9 @@ choose_lines (const ElectorStageNode *node, const ElectorStageLabel *label)
   if (node->x != ELECTOR_VALUE_UNKNOWN)
     {
       gboolean replaces_role = !has_lines (label, 2) && lines.has_role && is_up && !node->needs_term;
+      gboolean keeps_term = lines.last_height > 0 && node->term > 0;
 
-      lines.has_x = replaces_role || has_lines (label, n + 1 + lines.last_height);
+      lines.has_x = replaces_role || has_lines (label, n + 1 + keeps_term + lines.last_height);
       lines.has_role &= !replaces_role;
     }
   n = lines.has_role + lines.has_value + lines.has_x;
@@ -524,16 +553,6 @@ paint_edge (ElectorPen *pen, const ElectorStageNode *node, double radius)
     elector_pen_write_pill (pen, text, &ink, ELECTOR_COLOR_BACKGROUND, 0, (radius + size.y) / 2);
 }
 
-/* Consecutive values differ. The initial one keeps the usual color. */
-static ElectorColor
-get_x_color (guint32 x)
-{
-  static const ElectorColor colors[] = { ELECTOR_COLOR_FOLLOWER, ELECTOR_COLOR_TEAL, ELECTOR_COLOR_PINK,
-                                         ELECTOR_COLOR_SLATE };
-
-  return x != ELECTOR_VALUE_UNKNOWN ? colors[x % G_N_ELEMENTS (colors)] : ELECTOR_COLOR_FOLLOWER;
-}
-
 /* Paints a node. x and y are its middle; label may be NULL. Of a small node only what can be read is painted. */
 void
 elector_stage_paint_node (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label, double radius,
@@ -547,7 +566,7 @@ elector_stage_paint_node (ElectorPen *pen, const ElectorStageNode *node, const E
   ElectorMark mark = disc.mark;
 
   if (node->is_leaderless && condition == ELECTOR_CONDITION_UP && disc.color == ELECTOR_COLOR_FOLLOWER)
-    disc.color = get_x_color (node->x);
+    disc.color = (guint8) node->x_color;
   /* A node too small to wear its mark is covered by it. */
   if (radius < ELECTOR_STAGE_MARK_RADIUS && mark != ELECTOR_MARK_CROWN)
     disc.mark = ELECTOR_MARK_NONE;
@@ -607,7 +626,7 @@ void
 elector_stage_paint_x_counts (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
                               const ElectorFocus *focus)
 {
-  const ElectorInk ink = { 0, TRUE, ELECTOR_COLOR_ACCENT, 1 };
+  ElectorInk ink = { 0, TRUE, ELECTOR_COLOR_ACCENT, 1 };
   g_autoptr (GArray) counts = NULL;
   g_autofree char *nodes = NULL;
   g_autofree char *widest = NULL;
@@ -629,8 +648,14 @@ elector_stage_paint_x_counts (ElectorPen *pen, const ElectorStageScene *scene, c
     {
       g_autofree char *text = format_x_count (counts, i);
       double y = round (middle.y - size.y / 2 + i * line);
+      ElectorColor ground = ELECTOR_COLOR_BACKGROUND;
 
-      pen->box (pen, ELECTOR_COLOR_BACKGROUND, 1, round (middle.x - size.x / 2), y, size.x, ceil (line), 0, FALSE);
+      if (has_x_colors (state, focus) && counts->len > 1)
+        {
+          ground = get_rank_color (i);
+          ink.color = elector_color_for_text_on (ground);
+        }
+      pen->box (pen, ground, 1, round (middle.x - size.x / 2), y, size.x, ceil (line), 0, FALSE);
       elector_pen_write (pen, text, &ink, middle.x - (size.x - CLIENT_PADDING) / 2, y + line / 2, 0, size.x);
     }
 }

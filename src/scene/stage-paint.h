@@ -34,8 +34,9 @@ typedef struct
   ElectorLabelValues values;
   guint32 token;    /* its fencing token; 0: none is shown */
   guint32 x;        /* ELECTOR_VALUE_UNKNOWN: none is shown */
-  guint16 is_crowded;    /* It shows its x only in a label; see elector_stage_paint_x_counts(). */
-  guint16 is_leaderless; /* It has no role, and its disc has the color of its x. */
+  guint16 x_color;       /* an ElectorColor */
+  guint8 is_crowded;    /* It shows its x only in a label; see elector_stage_paint_x_counts(). */
+  guint8 is_leaderless; /* It has no role, and its disc has the color of its x. */
   guint32 is_stale; /* The resource has seen a higher one. */
   guint64 clock_rate; /* 0: its clock is right */
 } ElectorStageNode;

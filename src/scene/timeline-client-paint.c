@@ -17,6 +17,9 @@
 #define PADDING 3.0
 #define CLEARANCE 7.0
 
+/* A conflicting bar with this much room has a shorter label inside, where the line to its rival cannot cross it. */
+#define MIN_INSIDE 96.0
+
 /* A narrower fold has no room for its count. */
 #define MIN_COUNT_WIDTH 60.0
 
@@ -143,6 +146,8 @@ label_bar (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConf
       is_inside = label.box.width <= inside_end - inside;
       if (is_inside)
         label.box.x = inside;
+      else if (conflicts && form < ELECTOR_STORY_FORM_PLAIN && inside_end - inside >= MIN_INSIDE * scene->text_scale)
+        continue;
       else if (label.box.width <= room.right - after)
         label.box.x = after;
       else if (label.box.width <= room_before)

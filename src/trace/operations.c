@@ -161,6 +161,18 @@ judge_answer (Fates *self, guint index, guint position)
   return verdict->kind == ELECTOR_CONFLICT_STALE ? ELECTOR_FATE_STALE : ELECTOR_FATE_CONFLICTING;
 }
 
+/* Of two reads that cannot be ordered, the earlier one may be the wrong one, so both are marked. rival may be NULL. */
+static void
+blame_rival (Fates *self, const ElectorClientOperation *rival, guint head)
+{
+  if (rival != NULL && rival->is_read && rival->conflicted == self->position)
+    {
+      ElectorFateChange change = make_change (rival, ELECTOR_FATE_CONFLICTING, head);
+
+      g_array_append_val (self->changes, change);
+    }
+}
+
 static void
 follow_read (Fates *self, const ElectorRecord *record, guint head)
 {
@@ -178,6 +190,8 @@ follow_read (Fates *self, const ElectorRecord *record, guint head)
       end_operation (get_operation (self, index), record, self->position);
       fate = record->kind == ELECTOR_RECORD_ANSWER ? judge_answer (self, index, self->position) : ELECTOR_FATE_REFUSED;
     }
+  if (elector_fate_is_conflict (fate))
+    blame_rival (self, get_operation (self, get_operation (self, index)->rival), head);
   change = make_change (get_operation (self, index), fate, head);
   g_array_append_val (self->changes, change);
   if (elector_fate_is_conflict (fate) && (change.is_single || self->conflicts->len == 0))

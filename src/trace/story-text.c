@@ -199,6 +199,9 @@ name_outcome (const ElectorClientOperation *operation, ElectorStoryOutcome outco
     return C_ ("operation", "refused");
   if (outcome == ELECTOR_STORY_UNCONFIRMED)
     return C_ ("write", "not confirmed");
+  /* A write that is marked in a conflict must not look as if it had failed. */
+  if (!operation->is_read && operation->conflicted != ELECTOR_NO_RECORD)
+    return C_ ("write", "accepted");
   if (operation->conflict == ELECTOR_CONFLICT_UNWRITTEN)
     /* Translators: the value that a read has returned; likewise in the next */
     return C_ ("operation", "unwritten");

@@ -8,6 +8,7 @@
 #include "run-fixture.h"
 #include "scene/log-paint.h"
 #include "scene/stage-paint.h"
+#include "script/script.h"
 #include "script/shipped/shipped.h"
 
 #include <math.h>
@@ -150,7 +151,11 @@ compare_with_read (Reader *reader, const ElectorStageScene *scene, ElectorRun *r
       {
         g_autofree char *text = g_strdup_printf ("|x = %u|", elector_trace_get_record (trace, position)->b);
 
-        assert_reads (reader, text);
+        /* A candidate's ballot and term leave no line for it. */
+        if (get_end (run)->nodes[id - 1].status.role != ELECTOR_ROLE_CANDIDATE)
+          assert_reads (reader, text);
+        else
+          assert_reads (reader, "|Candidate|term ");
         return elector_trace_get_record (trace, position)->b;
       }
   g_assert_null (strstr (reader->texts->str, "|x"));
@@ -275,6 +280,32 @@ test_headline (void)
   assert_headline (run, "2 nodes hold x = 3", ELECTOR_VERDICT_WAITING);
 }
 
+/* The same copies are no fault in a program that owes linearizable reads, or that has a timer to repair them. */
+static void
+test_no_warning (void)
+{
+  static const char *const methods[] = {
+    "    def client_read(self, read): pass\n",
+    "    def start(self): self.after(9, self.repair)\n    def repair(self): pass\n", ""
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (methods); i++)
+    {
+      g_autofree char *source = g_strconcat ("LEADERLESS = True\nclass Node:\n    def client_write(self, value):\n"
+                                             "        self.value = value\n        self.accept_write(value)\n",
+                                             methods[i], NULL);
+      g_autoptr (ElectorScript) script = elector_script_new_python ("own.py", source, NULL, NULL);
+      g_autoptr (ElectorScenario) scenario = elector_scenario_new_standard (elector_script_get_protocol (script), 2, 1);
+      g_autoptr (ElectorRun) run = elector_run_new (scenario);
+
+      elector_run_advance (run, ELECTOR_SEC);
+      act (run, "write", 1);
+      act (run, "write", 2);
+      assert_headline (run, "The nodes disagree: x = 1 or x = 2",
+                       *methods[i] != '\0' ? ELECTOR_VERDICT_WAITING : ELECTOR_VERDICT_BROKEN);
+    }
+}
+
 /* --- The logs --- */
 
 static void
@@ -319,6 +350,31 @@ test_strip_words (void)
   g_assert_cmpstr (text, ==,
                    "Client: 5 sent; write x=1 to node 5: accepted; write x=2 to node 3: accepted; "
                    "read at node 5: x = 1, stale; read at node 3: x = 2; read at node 1: refused.");
+}
+
+/* The first read returns a write that the cluster then discards. */
+static void
+test_two_reads (void)
+{
+  g_autoptr (ElectorRun) run = play ("[run]\nseed=1\nalgorithm=raft\n[rules]\nuncommitted-reads=true\n[faults]\n"
+                                     "1=1s write 5\n2=1.5s isolate 5\n3=1.6s write 5\n4=1.7s read 5\n5=1.8s crash 5\n"
+                                     "6=5s read leader\n",
+                                     6);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  g_autofree char *text = elector_client_strip_describe (trace, elector_trace_get_length (trace), get_end (run));
+
+  g_assert_nonnull (strstr (text, "; read at node 5: x = 2, not linearizable; "));
+  g_assert_true (g_str_has_suffix (text, ": x = 1, not linearizable."));
+}
+
+static void
+test_fence (void)
+{
+  g_autoptr (ElectorRun) right = play (STALE_READ "5=0s fencing on\n6=2s read 5\n", 2.5);
+  g_autoptr (ElectorRun) wrong = play (STALE_READ "5=0s fencing on\n", 4);
+
+  g_assert_false (elector_client_strip_applies (get_end (right), NULL));
+  g_assert_true (elector_client_strip_applies (get_end (wrong), NULL));
 }
 
 /* The stale read keeps its name, and the newest operation has at least a sign. */
@@ -373,12 +429,17 @@ main (int argc, char *argv[])
   elector_shipped_register ();
   g_test_add_data_func ("/client-view/local-reads/raft", LOCAL_RAFT, test_local_reads);
   g_test_add_data_func ("/client-view/local-reads/log-repair", LOCAL_RAFT "log-repair=true\n", test_local_reads);
+  g_test_add_data_func ("/client-view/local-reads/uncommitted", LOCAL_RAFT "uncommitted-reads=true\n",
+                        test_local_reads);
   g_test_add_data_func ("/client-view/local-reads/no-leader", "algorithm=no-leader\n", test_local_reads);
   g_test_add_func ("/client-view/no-value", test_no_value);
   g_test_add_func ("/client-view/crowds", test_crowds);
   g_test_add_func ("/client-view/headline", test_headline);
+  g_test_add_func ("/client-view/no-warning", test_no_warning);
   g_test_add_func ("/client-view/cells", test_cells);
   g_test_add_func ("/client-view/strip-words", test_strip_words);
+  g_test_add_func ("/client-view/two-reads", test_two_reads);
+  g_test_add_func ("/client-view/fence", test_fence);
   g_test_add_func ("/client-view/strip-folds", test_strip_folds);
   return g_test_run ();
 }

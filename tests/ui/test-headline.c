@@ -424,7 +424,7 @@ test_whole (void)
       g_assert_true (g_str_has_suffix (gtk_label_get_label (get_part (headline, "words")), " writes lost."));
       g_assert_cmpstr (get_button_label (headline, "remedy"), ==, "Heal");
       g_assert_cmpstr (get_button_label (headline, "option"), ==,
-                       widths[i] < 390 ? "Replay with…" : "Replay with “Majority quorum”");
+                       widths[i] < 390 ? "Replay…" : "Replay with “Majority quorum”");
       g_assert_cmpstr (get_button_label (headline, "incident"), ==, "Show");
       ui_fixture_assert_whole_status (ui_fixture_get_child (headline, "status"));
       gtk_label_set_label (get_part (headline, "words"), endless->str);

@@ -424,8 +424,7 @@ elector_caption_no_leader (const ElectorShippedEvent *event)
   if (sent != NULL)
     caption = FORMAT_ONE (_ ("{Nodes} sets x = %u and broadcasts the value."), get_number (sent, "value"));
   else if (received != NULL)
-    caption = FORMAT (_ ("{Nodes} receives x = %u and overwrites its copy."),
-                      _ ("{Nodes} receive x = %u and overwrite their copies."), get_number (received, "value"));
+    caption = FORMAT_ONE (_ ("{Nodes} receives x = %u and overwrites its copy."), get_number (received, "value"));
   caption.keeps_order = TRUE;
   return caption;
 }

@@ -41,7 +41,7 @@ static const struct
   { NC_ ("shortcuts", "Pause or resume the node"), "p" },
   { NC_ ("shortcuts", "Start an election at the node"), "c" },
   { NC_ ("shortcuts", "Send a write to the node"), "w" },
-  { NC_ ("shortcuts", "Read from the node"), "r" },
+  { NC_ ("shortcuts", "Read from the node"), "x" },
   { NC_ ("shortcuts", "Isolate the node"), "i" },
   { NC_ ("shortcuts", "Cut or restore the node’s links"), "l" },
   { NC_ ("shortcuts", "Inspect the node"), "n" },

@@ -130,6 +130,8 @@ add_leader (ElectorScenario *scenario)
   elector_scenario_parts_drop_point (&parts);
   elector_scenario_parts_set_protocol (&parts, elector_registry_find_protocol ("raft"));
   elector_scenario_parts_add_fault (&parts, "0s campaign 1", NULL); /* cannot fail: every cluster has a node 1 */
+  /* With equal delays the writes keep their order, so the nodes end with the value that a reader expects. */
+  parts.network.delay.high = parts.network.delay.low;
   return elector_scenario_new (&parts);
 }
 

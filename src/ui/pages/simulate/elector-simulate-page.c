@@ -388,6 +388,9 @@ fold_tools (ElectorSimulatePage *self)
       gtk_widget_measure (GTK_WIDGET (self->legend), GTK_ORIENTATION_HORIZONTAL, -1, NULL, &legend_wanted, NULL, NULL);
       gives_way = legend_wanted > left && elector_legend_measure (self->legend, TRUE) <= left;
     }
+  /* Two lines of entries are higher than the buttons, and the nodes must not move when those go. */
+  gtk_widget_set_size_request (GTK_WIDGET (self->legend), -1,
+                               gives_way ? gtk_widget_get_allocated_height (GTK_WIDGET (self->legend)) : -1);
   elector_legend_set_folded (self->legend, widths.legend > room || gives_way);
   self->tool_widths = measure_tools (self);
 }

@@ -89,6 +89,17 @@ write_cb (ElectorClientBox *self)
   elector_tools_request (elector_view_get_simulation (self), ELECTOR_FAULT_WRITE);
 }
 
+/* Most algorithms have no reads, and Raft's are never stale by default, so this is the way to both. */
+static void
+scenario_cb (ElectorClientBox *self)
+{
+  GtkWidget *popover = gtk_widget_get_ancestor (GTK_WIDGET (self), GTK_TYPE_POPOVER);
+
+  for (; popover != NULL; popover = gtk_widget_get_ancestor (gtk_widget_get_parent (popover), GTK_TYPE_POPOVER))
+    gtk_popover_popdown (GTK_POPOVER (popover));
+  gtk_widget_activate_action (GTK_WIDGET (self), "win.show-scenario", "s", "stale-read");
+}
+
 static void
 elector_client_box_class_init (ElectorClientBoxClass *klass)
 {
@@ -97,7 +108,7 @@ elector_client_box_class_init (ElectorClientBoxClass *klass)
   ELECTOR_VIEW_CLASS (klass)->update = elector_client_box_update;
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-client-box.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorClientBox, writes, reads, interval, fencing);
-  ELECTOR_BIND_CALLBACKS (widget_class, switch_cb, interval_cb, fencing_cb, write_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, switch_cb, interval_cb, fencing_cb, write_cb, scenario_cb);
 }
 
 /* Fencing compares terms, so it has no effect on an algorithm without them. */

@@ -75,7 +75,7 @@ label_buttons (ElectorStatusView *self)
   set_label (self->option, gtk_widget_get_tooltip_text (GTK_WIDGET (self->option)));
   set_label (self->incident, _ ("Show"));
   if (!buttons_fit (self))
-    set_label (self->option, _ ("Replay with…"));
+    set_label (self->option, _ ("Replay…"));
   if (!buttons_fit (self))
     set_label (self->remedy, _ ("Undo Faults"));
 }

@@ -268,7 +268,7 @@ add_nodes (AdwPreferencesGroup *group, const ElectorConfig *config)
   gboolean has_controller = elector_config_has_controller (config);
 
   if (config->protocol->is_leaderless)
-    add_role (group, config, ELECTOR_ROLE_FOLLOWER, _("Its color changes with its value of x"));
+    add_role (group, config, ELECTOR_ROLE_FOLLOWER, _("While the nodes disagree, colors set their values of x apart"));
   else
     add_roles (group, config);
   if (elector_protocol_has_tokens (config->protocol))

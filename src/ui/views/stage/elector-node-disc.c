@@ -225,7 +225,7 @@ install_keys (GtkWidgetClass *klass)
     { GDK_KEY_p, 0, "toggle-pause" },
     { GDK_KEY_c, 0, "campaign" },
     { GDK_KEY_w, 0, "write" },
-    { GDK_KEY_r, 0, "read" },
+    { GDK_KEY_x, 0, "read" },
     { GDK_KEY_i, 0, "isolate" },
     { GDK_KEY_l, 0, "links" },
     { GDK_KEY_n, 0, "inspect" },
