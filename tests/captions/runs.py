@@ -18,7 +18,7 @@ sys.path.append(str(Path(__file__).resolve().parents[1] / 'cli'))
 import size  # noqa: E402
 
 # Their captions carry no assertions. tests/script/test-captions.py checks their sentences instead.
-PYTHON_ALGORITHMS = 'ring-list', 'hirschberg-sinclair', 'zookeeper'
+PYTHON_ALGORITHMS = 'ring-list', 'hirschberg-sinclair', 'zookeeper', 'no-leader'
 
 # By how much the timers of an algorithm are longer than those of bully.
 SLOWNESS = {'lease': 8, 'kraft': 2, 'ring': 2, 'kafka-partition': 20}

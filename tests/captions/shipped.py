@@ -103,6 +103,8 @@ CLAIMS = {
     r'a quorum has (?:already )?chosen': lambda e: has_quorum(e, e.leader),
     r'waiting for a better vote': lambda e: e.head['timer'] == 'decide',
     r'without a quorum': lambda e: 2 * len(e.voters) <= e.size and e.sent['vote'] == e.old['vote'],
+    r'sets x = (\d+) and broadcasts': lambda e, x: e.head['write'] == e.sent['value'] == x,
+    r'receives x = (\d+)': lambda e, x: e.got['value'] == x,
 }
 
 

@@ -113,7 +113,8 @@ test_logs (void)
     g_assert_cmpint (g_array_index (few.grids[i].rows, ElectorLogGridRow, 2).is_compared, ==, i == 4);
   page = elector_hand_out_make_page (&few, NULL);
   g_assert_nonnull (g_strstr_len (g_bytes_get_data (page, NULL), (gssize) g_bytes_get_size (page),
-                                  "Node 2: entries 1 to 2 of term 1; committed up to index 2; compared for a vote."));
+                                  "Node 2: entries 1 to 2 of term 1; entry 2 sets x = 1; committed up to index 2; "
+                                  "compared for a vote."));
   elector_hand_out_clear (&few);
   g_assert_true (init (&few, without_log, 0, UNTIL, 5, NULL));
   g_assert_null (few.grids);

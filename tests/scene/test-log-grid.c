@@ -439,8 +439,9 @@ test_refusal (void)
   g_assert_cmpuint (shot->notes->n_red + shot->notes->n_slanted, ==, 0);
   g_assert_cmpstr (description, ==,
                    "The terms of the entries in each log. Node 1 (Down): entries 1 to 2 of term 1; "
-                   "committed up to index 2. "
-                   "Node 2: entries 1 to 2 of term 1; committed up to index 2; compared for a vote. "
+                   "entry 2 sets x = 1; committed up to index 2. "
+                   "Node 2: entries 1 to 2 of term 1; entry 2 sets x = 1; committed up to index 2; "
+                   "compared for a vote. "
                    "Node 3 (Candidate): entry 1 of term 1; committed up to index 1; compared for a vote.");
 }
 
@@ -498,7 +499,7 @@ test_overwritten (void)
   g_assert_cmpuint (shot->notes->n_slanted, ==, 3); /* one is in the key */
   g_assert_cmpuint (shot->notes->n_red, ==, 0);
   assert_tooltip (&shot->layout, 0, 1,
-                  "Node 1, index 2: term 2, committed\nOverwritten: term 1, write 1, not committed");
+                  "Node 1, index 2: term 2, committed\nOverwritten: term 1, sets x = 1, not committed");
   assert_run (run, 5 * ELECTOR_SEC, "index 1 2\n1: [1] [2]\n2: [1] [2]\n3: [1] [2]");
 }
 
@@ -532,7 +533,7 @@ test_lost (void)
   assert_layout (&shot->layout, "index 1 2\n1: [1] !1#1!\n2: [1] [2]~!1#1!\n3: [1] [2]\nlost: - !1#1!");
   g_assert_cmpuint (shot->notes->n_red, >=, 3);
   assert_tooltip (&shot->layout, 3, 1,
-                  "Index 2: term 1, write 1, committed, but lost\n"
+                  "Index 2: term 1, sets x = 1, committed, but lost\n"
                   "A later leader took over without this entry.");
   assert_run (run, 420 * ELECTOR_MSEC, "index 1 2\n1: [1] [1#1]\n2: [1] [1#1]\n3: [1] -");
   assert_run (run, 5 * ELECTOR_SEC, "index 1 2\n1: [1] !1#1!\n2: [1] [2]\n3: [1] [2]\nlost: - !1#1!");

@@ -400,7 +400,7 @@ test_stale_read (void)
       watch (&scene, trace, axis, 0.4, 285);
       g_array_unref (paint (&scene, trace));
       g_assert_cmpuint (count_texts ("Client"), ==, 1);
-      g_assert_cmpuint (count_texts ("write x = 2 at node 3"), ==, 1);
+      g_assert_cmpuint (count_texts ("write x = 2*"), ==, 1);
       g_assert_cmpuint (count_texts ("read at node 5: x = 1, stale"), ==, 1);
       g_assert_cmpuint (count_texts ("*conflict*"), ==, 1);
       g_assert_cmpuint (count_texts ("Write*"), ==, 0);

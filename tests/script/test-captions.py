@@ -145,6 +145,7 @@ class Captions(Case):
                                   '-f', '1s fire 5 timeout', '-f', '1.2s fire 3 timeout'])
         phrases += self.check_run(['--preset=zookeeper', '-u', '2s', '-f', '1s kill 3', '-f', '1.5s pause 1',
                                    '-f', '1.6s kill 1'])
+        phrases += self.check_run(['without-a-leader'])
         for algorithm in PYTHON_ALGORITHMS:
             for seed in range(RUNS):
                 phrases += self.check_run(make_arguments(algorithm, None, seed))

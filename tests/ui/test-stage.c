@@ -469,7 +469,7 @@ test_log_grid (void)
   ui_fixture_wait_frame (self->stage);
   grid = ELECTOR_LOG_GRID_VIEW (ui_fixture_find (self->stage, ELECTOR_TYPE_LOG_GRID_VIEW));
   assert_move (self, GTK_DIR_TAB_BACKWARD, GTK_ACCESSIBLE_ROLE_ROW_HEADER,
-               "Node 1 (Leader): entries 1 to 2 of term 1; committed up to index 2.");
+               "Node 1 (Leader): entries 1 to 2 of term 1; entry 2 sets x = 1; committed up to index 2.");
   g_assert_true (gtk_widget_compute_bounds (GTK_WIDGET (grid), self->stage, &area));
   g_assert_true (is_at (self, 2, before));
   g_assert_cmpfloat (area.origin.x + area.size.width, ==, gtk_widget_get_width (self->stage));
@@ -506,7 +506,7 @@ test_log_grid_on_request (void)
   g_signal_emit_by_name (button, "clicked");
   ui_fixture_wait_frame (self->stage);
   assert_move (self, GTK_DIR_TAB_FORWARD, GTK_ACCESSIBLE_ROLE_ROW_HEADER,
-               "Node 1 (Leader): entries 1 to 2 of term 1; committed up to index 2.");
+               "Node 1 (Leader): entries 1 to 2 of term 1; entry 2 sets x = 1; committed up to index 2.");
   g_assert_true (gtk_widget_child_focus (self->stage, GTK_DIR_TAB_BACKWARD));
   g_assert_true (gtk_widget_is_focus (button));
   g_signal_emit_by_name (button, "clicked");

@@ -274,7 +274,7 @@ test_partial_titles (void)
       g_assert_null (strstr (list, "stale-leader"));
     }
   assert_finds ("can the leader read without a majority", 1, "option local-reads");
-  assert_finds ("can the leader read without a majority", 5, "glossary.md#(stale-read|readindex)");
+  assert_finds ("can the leader read without a majority", 5, "(glossary.md#stale-read|raft.md#reads)");
   assert_finds ("leader disk is slow", 1, "scenario etcd-slow-disk");
   assert_finds ("can an old leader still write", 1, "glossary.md#stale-leader");
 }

@@ -88,7 +88,7 @@ show_this_step (ElectorWindow *window)
 static void
 show_stale_read (ElectorWindow *window)
 {
-  static const char *const actions[] = { "write 5", "partition 1,5|2,3,4", "write 4", "read 5" };
+  static const char *const actions[] = { "write 5", "partition 1,5|2,3,4", "write 3", "read 5" };
   static const ElectorTime times[] = { 1400, 3200, 3700, 3730 };
   ElectorSimulation *simulation = ui_fixture_get_simulation (window);
 
