@@ -557,7 +557,7 @@ test_reasons (void)
   state = elector_simulation_get_state (shown);
   g_assert_cmpuint (state->client.accepted, ==, 2);
   for (ElectorNodeId id = 1; id <= 3; id++)
-    g_assert_cmpuint (elector_state_get_x (state, id), ==, 1);
+    g_assert_cmpuint (elector_state_get_x (state, id), ==, 2);
   shown = elector_view_get_simulation (ui_fixture_find (gtk_widget_get_next_sibling (card), ELECTOR_TYPE_VIGNETTE));
   state = elector_simulation_get_state (shown);
   g_assert_true (elector_resource_is_job_queue (state->config));

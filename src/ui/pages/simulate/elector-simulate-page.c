@@ -101,6 +101,7 @@ struct _ElectorSimulatePage
   guint panes_idle;             /* gives them their sizes once they know how much there is */
   gint64 placed_frame;          /* the last frame in whose layout they were placed */
   ToolWidths tool_widths;       /* for which the row below the stage was folded */
+  int legend_height; /* while the buttons name no leaders */
 
   /* Template children */
   ElectorFold *fold;
@@ -373,6 +374,8 @@ fold_tools (ElectorSimulatePage *self)
   int room = widths.row, spacing = 0, legend_wanted = 0;
   gboolean gives_way = FALSE;
 
+  if (widths.wanted == widths.buttons)
+    self->legend_height = gtk_widget_get_allocated_height (GTK_WIDGET (self->legend));
   if (widths.row == 0 || memcmp (&widths, &self->tool_widths, sizeof widths) == 0)
     return;
   if (widths.buttons > 0 && widths.legend > 0)
@@ -389,8 +392,7 @@ fold_tools (ElectorSimulatePage *self)
       gives_way = legend_wanted > left && elector_legend_measure (self->legend, TRUE) <= left;
     }
   /* Two lines of entries are higher than the buttons, and the nodes must not move when those go. */
-  gtk_widget_set_size_request (GTK_WIDGET (self->legend), -1,
-                               gives_way ? gtk_widget_get_allocated_height (GTK_WIDGET (self->legend)) : -1);
+  gtk_widget_set_size_request (GTK_WIDGET (self->legend), -1, gives_way ? self->legend_height : -1);
   elector_legend_set_folded (self->legend, widths.legend > room || gives_way);
   self->tool_widths = measure_tools (self);
 }

@@ -152,7 +152,9 @@ elector_legend_init (ElectorLegend *self)
   gtk_widget_set_parent (self->more, entries);
   gtk_box_append (GTK_BOX (self), self->signs);
   self->link = g_object_new (GTK_TYPE_BUTTON, "label", _("Legend"), "halign", GTK_ALIGN_END, "action-name", "win.signs",
-                             "tooltip-text", _("Show the Full Legend"), "has-frame", FALSE, "visible", FALSE, NULL);
+                             "tooltip-text", _("Show the Full Legend"), "has-frame", FALSE, "visible", FALSE,
+                             "vexpand", TRUE, "valign", GTK_ALIGN_CENTER, NULL);
+  gtk_widget_set_vexpand (GTK_WIDGET (self), FALSE);
   gtk_widget_add_css_class (gtk_button_get_child (GTK_BUTTON (self->link)), "legend-more");
   gtk_box_append (GTK_BOX (self), self->link);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Legend"), -1);
