@@ -419,6 +419,7 @@ lay_out_columns (ElectorLogLayout *self, const ElectorLogGrid *grid, const Group
 {
   Choice choice = { .last = get_last_index (grid) };
   double min_pitch = get_min_column_pitch (grid, self->text_size);
+  double plain_pitch = self->has_x ? MIN_X_COLUMN_PITCH : MIN_COLUMN_PITCH;
   double head = 0;
   double room;
 
@@ -437,7 +438,7 @@ lay_out_columns (ElectorLogLayout *self, const ElectorLogGrid *grid, const Group
   self->n_columns = list_columns (&choice, self->indices);
   self->column_pitch =
       room / MIN (choice.capacity, MAX (choice.last, self->is_plain ? 1 : count_reserved_columns (grid->focus)));
-  if (room < MIN_COLUMNS * MIN_COLUMN_PITCH * self->text_size && grid->focus == NULL && !self->is_plain)
+  if (room < MIN_COLUMNS * plain_pitch * self->text_size && grid->focus == NULL && !self->is_plain)
     self->column_pitch = room / MIN (choice.capacity, MAX (choice.last, MIN_LESSON_COLUMNS));
   self->column_pitch = floor (fmin (self->column_pitch, fmax (self->line_pitch * 1.2, FULL_PITCH * self->text_size)));
   self->table.width = self->n_columns * self->column_pitch;
