@@ -2,7 +2,6 @@
 
 #include "elector-client-box.h"
 
-#include "session/fault-tools.h"
 #include "ui/widgets/template.h"
 
 #include <math.h>
@@ -83,12 +82,6 @@ fencing_cb (ElectorClientBox *self)
   elector_simulation_intervene (simulation, &fault);
 }
 
-static void
-write_cb (ElectorClientBox *self)
-{
-  elector_tools_request (elector_view_get_simulation (self), ELECTOR_FAULT_WRITE);
-}
-
 /* Most algorithms have no reads, and Raft's are never stale by default, so this is the way to both. */
 static void
 scenario_cb (ElectorClientBox *self)
@@ -108,7 +101,7 @@ elector_client_box_class_init (ElectorClientBoxClass *klass)
   ELECTOR_VIEW_CLASS (klass)->update = elector_client_box_update;
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-client-box.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorClientBox, writes, reads, interval, fencing);
-  ELECTOR_BIND_CALLBACKS (widget_class, switch_cb, interval_cb, fencing_cb, write_cb, scenario_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, switch_cb, interval_cb, fencing_cb, scenario_cb);
 }
 
 /* Fencing compares terms, so it has no effect on an algorithm without them. */
