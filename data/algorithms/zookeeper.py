@@ -63,7 +63,7 @@ class Node:
         if self.leader == self.id:
             self.state = "LEADING"  # It has won.
             self.heard = {self.id}
-            self.stored = {}
+            self.stored = {n: 0 for n in self.ring}
             self.committed = self.own_vote()[1]
             self.after(0, self.tick, routine=True)
         else:
@@ -157,7 +157,7 @@ class Node:
             self.commit(sender, zxid)
 
     def commit(self, node, zxid):
-        if zxid > self.stored.get(node, 0):
+        if zxid > self.stored[node]:
             self.stored[node] = zxid
         for _ in range(100):
             ahead = [z for z in self.stored.values()

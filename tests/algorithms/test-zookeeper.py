@@ -186,6 +186,17 @@ class Elected(unittest.TestCase):
             server.fire('tick')
             self.assertEqual(server.disk['epoch'], epoch)
 
+    def test_order_of_acks_leaves_no_trace(self):
+        """Steps are cached by state, and a dict's order is part of the state. With a state for each order of the
+        followers' first ACKs, the time of a forecast would grow with the factorial of their number."""
+        states = []
+        for peers in (1, 2, 3), (3, 2, 1):
+            server = make_elected(5, 5)
+            for peer in peers:
+                server.receive(peer, 'ACK', zxid=1)
+            states.append(json.dumps(server.state))
+        self.assertEqual(*states)
+
     def test_crash_keeps_the_history_but_not_the_round(self):
         server = make_elected(2, 4)
         server.receive(4, 'HEARTBEAT', epoch=1, zxid=8)
