@@ -136,7 +136,8 @@ elector_queue_clear (ElectorQueue *self)
 {
   g_free (self->near.events);
   for (guint i = 0; i < G_N_ELEMENTS (self->buckets); i++)
-    g_free (self->buckets[i].events);
+    if (self->buckets[i].events != NULL) /* Most buckets of a short-lived copy are never used. */
+      g_free (self->buckets[i].events);
   memset (self, 0, sizeof *self);
 }
 
@@ -145,6 +146,8 @@ copy_bucket (const ElectorBucket *other)
 {
   guint length = other->length - other->head;
 
+  if (length == 0)
+    return (ElectorBucket) { 0 };
   return (ElectorBucket) { .events = g_memdup2 (other->events + other->head, length * sizeof *other->events),
                            .length = length,
                            .capacity = length };
@@ -160,33 +163,44 @@ elector_queue_copy (ElectorQueue *self, const ElectorQueue *other)
     self->buckets[i] = copy_bucket (&other->buckets[i]);
 }
 
+/* Most new events come sooner than the timers and retransmissions that are already queued. Such an event takes the free
+ * place before the head and moves back from there, so that it passes fewer others. */
+static inline void
+insert_near (ElectorBucket *near, ElectorEvent event)
+{
+  guint middle = (near->head + near->length) / 2;
+  gboolean is_in_front_half = middle < near->length && event.time < near->events[middle].time;
+
+  if (is_in_front_half && near->head > 0)
+    {
+      ElectorEvent *place = &near->events[--near->head];
+
+      /* The middle event ends this loop at the latest. */
+      for (; sorts_before (place + 1, &event); place++)
+        place[0] = place[1];
+      *place = event;
+      return;
+    }
+  *append (near) = event;
+  sort_last (near->events, near->head, near->length - 1);
+}
+
 /* Schedules an event. Returns its order, by which it can be recognized when it is popped. */
 guint64
 elector_queue_push (ElectorQueue *self, ElectorTime time, ElectorPriority priority, ElectorNodeId node, guint32 slot)
 {
   guint64 order = ((guint64) priority << ELECTOR_EVENT_PRIORITY_SHIFT) | ++self->sequence;
-  gboolean is_near = time < self->near_end;
+  ElectorEvent event = { .time = time, .order = order, .slot = slot, .node = node };
 
-  *append (is_near ? &self->near : choose (self, time))
-    = (ElectorEvent) { .time = time, .order = order, .slot = slot, .node = node };
-  if (is_near)
+  if (time >= self->near_end)
+    *append (choose (self, time)) = event;
+  else
     {
-      sort_last (self->near.events, self->near.head, self->near.length - 1);
+      insert_near (&self->near, event);
       if (G_UNLIKELY (self->near.length - self->near.head > FULL)
           && self->near_end - self->near.events[self->near.head].time > 2)
         refine (self);
     }
   self->length++;
   return order;
-}
-
-/* Takes the next event. The queue must not be empty. */
-ElectorEvent
-elector_queue_pop (ElectorQueue *self)
-{
-  ElectorEvent event = *elector_queue_peek (self);
-
-  self->near.head++;
-  self->length--;
-  return event;
 }

@@ -54,7 +54,6 @@ void elector_queue_clear (ElectorQueue *self);
 void elector_queue_copy (ElectorQueue *self, const ElectorQueue *other);
 guint64 elector_queue_push (ElectorQueue *self, ElectorTime time, ElectorPriority priority, ElectorNodeId node,
                             guint32 slot);
-ElectorEvent elector_queue_pop (ElectorQueue *self);
 void elector_queue_refill (ElectorQueue *self);
 
 /* These are asked for every event: no calls. */
@@ -70,6 +69,17 @@ elector_queue_peek (ElectorQueue *self)
       elector_queue_refill (self);
     }
   return &self->near.events[self->near.head];
+}
+
+/* Takes the next event. The queue must not be empty. */
+static inline ElectorEvent
+elector_queue_pop (ElectorQueue *self)
+{
+  ElectorEvent event = *elector_queue_peek (self);
+
+  self->near.head++;
+  self->length--;
+  return event;
 }
 
 static inline guint64
