@@ -51,6 +51,24 @@ elector_fault_kind_for_kill (const ElectorProtocol *protocol)
   return protocol->kill_is_shutdown ? ELECTOR_FAULT_SHUTDOWN : ELECTOR_FAULT_CRASH;
 }
 
+/* Compares what two faults do, and not when they strike or where they were written. Words, groups and texts are static
+ * or interned, so their addresses identify them. */
+gboolean
+elector_fault_equal (const ElectorFault *self, const ElectorFault *other)
+{
+  gboolean same_action = self->kind == other->kind && self->kills == other->kills && self->on == other->on
+                         && self->duration == other->duration;
+  gboolean same_nodes = self->node == other->node && self->peer == other->peer && self->one_way == other->one_way
+                        && self->groups == other->groups && self->isolates == other->isolates
+                        && self->roles == other->roles && self->text == other->text;
+  gboolean same_operands = self->word == other->word && self->ordinal == other->ordinal
+                           && self->per_million == other->per_million && self->delay.low == other->delay.low
+                           && self->delay.high == other->delay.high && self->stalls.duration == other->stalls.duration
+                           && self->stalls.interval == other->stalls.interval;
+
+  return same_action && same_nodes && same_operands;
+}
+
 const char *
 elector_fault_kind_get_word (ElectorFaultKind kind)
 {

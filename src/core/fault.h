@@ -120,6 +120,7 @@ gboolean elector_fault_parse_timed (ElectorFault *fault, const char *text, const
 int elector_fault_find_timer (const ElectorProtocol *protocol, const char *word);
 gboolean elector_fault_is_known_to (const ElectorFault *self, const ElectorProtocol *protocol);
 void elector_fault_settle_isolation (ElectorFault *self, const ElectorNetwork *network);
+gboolean elector_fault_equal (const ElectorFault *self, const ElectorFault *other);
 char *elector_fault_format (const ElectorFault *self, const ElectorConfig *config);
 
 ElectorFaultKind elector_fault_kind_for_kill (const ElectorProtocol *protocol);

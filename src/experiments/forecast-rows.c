@@ -44,7 +44,8 @@ typedef struct
   guint8 has_one_outage;
   guint8 has_error;     /* of the program */
   guint8 uncertainties; /* of its outages: bits of ElectorUncertainty */
-  guint8 causes;        /* likewise, of ElectorCause */
+  guint8 causes;        /* likewise, of ElectorCause; valid only if it is not shared */
+  guint8 is_shared;     /* It is a copy of an earlier row's sample. */
 } Sample;
 
 typedef struct
@@ -200,32 +201,86 @@ take_sample (const ElectorForecastTable *self, const ElectorForecastFailure *fai
 }
 
 /* A program that raises an error after one failure still gets the other rows. */
+static void
+simulate_row (ElectorForecastTable *self, guint row, ElectorForecastRun *run, guint index, const GArray *faults)
+{
+  g_auto (ElectorForecastBranch) branch = { 0 };
+
+  self->rows[row].samples[index] =
+      take_sample (self, &self->failures[row], self->rows[row].is_brief, run, faults, &branch);
+  if (branch.world.error != NULL)
+    g_clear_error (&run->error);
+}
+
+/* Simulates a row that has runs of its own. An error ends the forecast's run as well. */
+static void
+simulate_hardest_hit (ElectorForecastTable *self, guint row, ElectorForecastRun *run, guint index)
+{
+  const ElectorForecastFailure *failure = &self->failures[row];
+  g_auto (ElectorForecastRun) own = { 0 };
+  g_autoptr (GArray) faults = NULL;
+
+  elector_forecast_run_init (&own, failure->hardest_hit, index, run->cancellable);
+  if (own.error == NULL)
+    {
+      faults = elector_forecast_failure_draw (failure, &self->forecast->rows[row], &own);
+      simulate_row (self, row, &own, index, faults);
+    }
+  run->error = g_steal_pointer (&own.error);
+}
+
+/* Whether play() ends the runs of two rows by the same rules. */
+static gboolean
+end_alike (const ElectorForecastTable *self, guint row, guint other)
+{
+  const ElectorForecastFailure *one = &self->failures[row], *two = &self->failures[other];
+
+  return one->span.low == two->span.low && one->span.high == two->span.high && one->recurs == two->recurs
+         && self->rows[row].is_brief == self->rows[other].is_brief;
+}
+
+/* Copies the sample of an earlier row that has made the same run, and returns whether there is one. drawn has each
+ * row's faults in this run, or NULL. Rows are compared in each run, because their faults depend on who leads. */
+static gboolean
+share_sample (ElectorForecastTable *self, guint row, const ElectorForecastRun *run, guint index, GArray *const *drawn)
+{
+  Sample *sample = &self->rows[row].samples[index];
+
+  for (guint other = 0; other < row; other++)
+    if (drawn[other] != NULL && end_alike (self, row, other)
+        && elector_world_faults_are_equivalent (&run->healthy.world, drawn[row], drawn[other]))
+      {
+        /* Equivalent faults can have different causes. Only the asked row reads those, and it is the first. */
+        g_assert (self->forecast->rows[row].kind != ELECTOR_LOSS_ASKED);
+        *sample = self->rows[other].samples[index];
+        sample->is_shared = TRUE;
+        return TRUE;
+      }
+  return FALSE;
+}
+
 void
 elector_forecast_table_try (ElectorForecastTable *self, ElectorForecastRun *run, guint index)
 {
-  for (guint i = 0; i < self->forecast->n_rows && run->error == NULL; i++)
+  g_autofree GArray **drawn = g_new0 (GArray *, self->n_rows);
+
+  for (guint i = 0; i < self->n_rows && run->error == NULL; i++)
     {
       const ElectorForecastFailure *failure = &self->failures[i];
-      Samples *row = &self->rows[i];
-      g_autoptr (GArray) faults = NULL;
-      g_auto (ElectorForecastRun) own = { 0 };
-      g_auto (ElectorForecastBranch) branch = { 0 };
-      ElectorForecastRun *used = failure->hardest_hit != NULL ? &own : run;
 
-      if (failure->faults == NULL || row->n_made > 0)
+      if (failure->faults == NULL || self->rows[i].n_made > 0)
         continue;
-      if (used == &own)
-        elector_forecast_run_init (&own, failure->hardest_hit, index, run->cancellable);
-      if (used->error == NULL)
+      if (failure->hardest_hit != NULL)
         {
-          faults = elector_forecast_failure_draw (failure, &self->forecast->rows[i], used);
-          row->samples[index] = take_sample (self, failure, row->is_brief, used, faults, &branch);
+          simulate_hardest_hit (self, i, run, index);
+          continue;
         }
-      if (branch.world.error != NULL)
-        g_clear_error (&used->error);
-      if (own.error != NULL)
-        run->error = g_steal_pointer (&own.error);
+      drawn[i] = elector_forecast_failure_draw (failure, &self->forecast->rows[i], run);
+      if (self->plan->is_exhaustive || !share_sample (self, i, run, index, drawn))
+        simulate_row (self, i, run, index, drawn[i]);
     }
+  for (guint i = 0; i < self->n_rows; i++)
+    g_clear_pointer (&drawn[i], g_array_unref);
 }
 
 /* --- All runs --- */
@@ -645,6 +700,8 @@ conclude (const ElectorForecastTable *self, guint index, GCancellable *cancellab
   gboolean is_suspected = FALSE;
 
   row->n_runs = self->rows[index].n_made > 0 ? self->rows[index].n_made : self->forecast->n_runs;
+  for (guint i = 0; i < row->n_runs; i++)
+    row->n_shared += samples[i].is_shared;
   count_outages (self, row, samples);
   elector_forecast_run_init (&run, get_source (self, failure), find_example (row, samples, row->n_runs), cancellable);
   faults = run.error == NULL ? elector_forecast_failure_draw (failure, row, &run)

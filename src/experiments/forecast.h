@@ -39,7 +39,7 @@ typedef struct
                         * is G_IO_ERROR_TIMED_OUT */
   const ElectorDeployment *deployment; /* from which the scenario was made, or NULL */
   gboolean only_counts;                /* simulates nothing; for a deployment with roles and without servers */
-  gboolean is_exhaustive;              /* takes no shortcuts after the pilot runs */
+  gboolean is_exhaustive;              /* takes no shortcuts after the pilot runs, and shares no runs */
   const ElectorDistances *distances;   /* or NULL */
 } ElectorForecastPlan;
 
@@ -108,7 +108,8 @@ typedef struct
   const ElectorPresetRole *role; /* of a lost follower, if roles were stated; else NULL */
   ElectorRoleCounts lost;        /* Without a deployment, all members have the first role. */
 
-  guint n_runs; /* that were made; 0 if it was counted. The numbers below are relative to the forecast's runs. */
+  guint n_runs;   /* that were made; 0 if it was counted. The numbers below are relative to the forecast's runs. */
+  guint n_shared; /* of those runs: the ones that an earlier row had already simulated */
   ElectorForecastOutcome outcome; /* of the worst run */
   guint n_interrupted;            /* runs with an outage */
   guint n_unrecovered;            /* runs that end without a working leader */

@@ -386,6 +386,52 @@ elector_world_apply_plain (ElectorWorld *self, const ElectorFault *fault, guint 
   return TRUE;
 }
 
+/* Returns the plainest fault that makes the nodes take the same steps. A kill is a crash or a shutdown, and a shutdown
+ * is a crash if the node takes no last step. That holds only for a node that is up, because a paused one ignores a
+ * shutdown. */
+static ElectorFault
+simplify_stop (const ElectorWorld *self, const ElectorFault *fault)
+{
+  ElectorFault plain = *fault;
+  gboolean is_stop = fault->kind == ELECTOR_FAULT_CRASH || fault->kind == ELECTOR_FAULT_SHUTDOWN;
+  gboolean has_node = fault->roles == 0 && fault->node != ELECTOR_NO_NODE && fault->node <= self->config.n_nodes;
+
+  if (!is_stop || !has_node || elector_world_get_condition (self, fault->node) != ELECTOR_CONDITION_UP)
+    return plain;
+  if (fault->kills)
+    plain.kind = elector_fault_kind_for_kill (self->config.protocol);
+  if (!elector_config_handles_shutdown (&self->config))
+    plain.kind = ELECTOR_FAULT_CRASH;
+  plain.kills = FALSE;
+  return plain;
+}
+
+/* Whether two arrays of ElectorFault lead to the same steps and uncertainties if they strike now. The records of the
+ * faults may differ, and so may the ElectorCause of an outage. */
+gboolean
+elector_world_faults_are_equivalent (const ElectorWorld *self, const GArray *faults, const GArray *others)
+{
+  /* A further shutdown can tell a crashed node from a killed one; see is_silent(). */
+  gboolean is_last = faults->len == 1 && !elector_world_expects_faults (self, self->n_faults, ELECTOR_NEVER);
+
+  if (faults->len != others->len)
+    return FALSE;
+  for (guint i = 0; i < faults->len; i++)
+    {
+      ElectorFault fault = g_array_index (faults, ElectorFault, i);
+      ElectorFault other = g_array_index (others, ElectorFault, i);
+
+      if (is_last)
+        {
+          fault = simplify_stop (self, &fault);
+          other = simplify_stop (self, &other);
+        }
+      if (!elector_fault_equal (&fault, &other))
+        return FALSE;
+    }
+  return TRUE;
+}
+
 /* Whether a fault would change a network; TRUE for one that is done to something else. */
 gboolean
 elector_network_would_change (const ElectorNetwork *self, const ElectorFault *fault)

@@ -196,6 +196,7 @@ ElectorTime elector_world_get_next_time (ElectorWorld *self);
 ElectorTime elector_world_read_clock (const ElectorWorld *self, ElectorNodeId id);
 ElectorTime elector_world_stretch (const ElectorWorld *self, ElectorTime duration);
 gboolean elector_world_apply (ElectorWorld *self, const ElectorFault *fault);
+gboolean elector_world_faults_are_equivalent (const ElectorWorld *self, const GArray *faults, const GArray *others);
 ElectorRoles elector_world_find_roles (const ElectorWorld *self);
 gboolean elector_world_is_waiting (const ElectorWorld *self, guint index);
 gboolean elector_world_has_struck (const ElectorWorld *self, guint index);

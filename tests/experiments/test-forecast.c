@@ -105,6 +105,17 @@ assert_same_sweep (const ElectorForecastSweep *one, const ElectorForecastSweep *
 }
 
 static void
+assert_same_row (const ElectorForecastRow *row, const ElectorForecastRow *other)
+{
+  g_assert_cmpint (row->outcome, ==, other->outcome);
+  g_assert_cmpuint (row->n_interrupted, ==, other->n_interrupted);
+  g_assert_cmpint (row->p50, ==, other->p50);
+  g_assert_cmpint (row->p99, ==, other->p99);
+  g_assert_cmpstr (row->reason, ==, other->reason);
+  g_assert_cmpstr (row->limit, ==, other->limit);
+}
+
+static void
 test_shortcuts (gconstpointer data)
 {
   guint n_runs = 35 + elector_test_scale (200);
@@ -118,12 +129,69 @@ test_shortcuts (gconstpointer data)
   for (const ElectorForecastRow *row = quick->rows, *other = full->rows; row < quick->rows + quick->n_rows;
        row++, other++)
     {
-      g_assert_cmpint (row->outcome, ==, other->outcome);
-      g_assert_cmpuint (row->n_interrupted, ==, other->n_interrupted);
-      g_assert_cmpint (row->p50, ==, other->p50);
-      g_assert_cmpint (row->p99, ==, other->p99);
+      assert_same_row (row, other);
+      g_assert_cmpuint (other->n_shared, ==, 0);
       g_assert_cmpuint (row->n_runs, ==, row->outcome == ELECTOR_FORECAST_RECOVERS ? n_runs : 30);
       g_assert_cmpuint (other->n_runs, ==, n_runs);
+    }
+}
+
+/* Returns the rows that share runs, like "leader-lost 3". They must be as if each had made its own runs. */
+static char *
+list_shared (const char *preset_id, const char *members, const char *asked, ElectorTime until)
+{
+  const ElectorSystemPreset *preset = elector_preset_find (preset_id, NULL);
+  g_autoptr (ElectorScenario) cluster = make_cluster (preset, 3, NULL, 1);
+  ElectorForecastPlan plan = { .n_runs = 3, .skips_pauses = TRUE, .until = until };
+  g_autoptr (ElectorForecast) shared = NULL;
+  g_autoptr (ElectorForecast) separate = NULL;
+  GString *list = g_string_new (NULL);
+  ElectorFault fault = { 0 };
+
+  if (asked != NULL)
+    {
+      g_assert_true (elector_fault_parse_open (&fault, asked, elector_scenario_get_config (cluster), NULL));
+      plan.fault = &fault;
+    }
+  shared = forecast_members (preset, members, plan);
+  plan.is_exhaustive = TRUE;
+  separate = forecast_members (preset, members, plan);
+  for (guint i = 0; i < shared->n_rows; i++)
+    {
+      const ElectorForecastRow *row = &shared->rows[i];
+
+      assert_same_row (row, &separate->rows[i]);
+      if (row->n_shared > 0)
+        g_string_append_printf (list, "%s%s %u", list->len > 0 ? ", " : "", elector_loss_kind_to_id (row->kind),
+                                row->n_shared);
+    }
+  return g_string_free (list, FALSE);
+}
+
+static void
+test_sharing (void)
+{
+  static const struct
+  {
+    const char *preset, *members, *asked;
+    ElectorTime until;
+    const char *shared;
+  } cases[] = {
+    /* A killed etcd takes no last step, but the connections of a killed ZooKeeper close as if it had been stopped. */
+    { "etcd", "3", NULL, 0, "leader-lost 3" },
+    { "zookeeper", "3", NULL, 0, "leader-killed 3" },
+    /* A site with one member is the leader in one run. In the others, it is the follower that was drawn. */
+    { "etcd", "2+1", NULL, 0, "leader-lost 3, site-lost 3, site-isolated 1" },
+    /* An asked fault is watched for longer than the other rows, unless all have a set time. */
+    { "etcd", "3", "crash leader", 0, "leader-lost 3" },
+    { "etcd", "3", "crash leader", 10 * ELECTOR_SEC, "leader-killed 3, leader-lost 3" },
+  };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *shared = list_shared (cases[i].preset, cases[i].members, cases[i].asked, cases[i].until);
+
+      g_assert_cmpstr (shared, ==, cases[i].shared);
     }
 }
 
@@ -170,6 +238,7 @@ main (int argc, char **argv)
       g_test_add_data_func (path, elector_preset_get (i), test_examples);
       g_test_add_data_func (rows, elector_preset_get (i), test_rows);
     }
+  g_test_add_func ("/forecast/sharing", test_sharing);
   g_test_add_func ("/forecast/cancel", test_cancel);
   return g_test_run ();
 }

@@ -435,6 +435,59 @@ test_would_change (void)
     }
 }
 
+static GArray *
+parse_faults (ElectorFixture *fixture, const char *text)
+{
+  g_auto (GStrv) texts = g_strsplit (text, "; ", 0);
+  GArray *faults = g_array_new (FALSE, TRUE, sizeof (ElectorFault));
+
+  for (guint i = 0; texts[i] != NULL; i++)
+    g_assert_true (elector_faults_parse (faults, texts[i], FALSE, &fixture->world.config, NULL));
+  return faults;
+}
+
+static gboolean
+are_equivalent (ElectorFixture *fixture, const char *text, const char *other_text)
+{
+  g_autoptr (GArray) faults = parse_faults (fixture, text);
+  g_autoptr (GArray) others = parse_faults (fixture, other_text);
+
+  return elector_world_faults_are_equivalent (&fixture->world, faults, others);
+}
+
+static void
+test_different_faults (void)
+{
+  static const char *const faults[] = {
+    "crash 1",   "crash 2",   "crash 1 for 1s", "crash 1; crash 2", "crash leader",  "crash follower",
+    "pause 1",   "cut 1-2",   "cut 1>2",        "cut 1>3",          "isolate 1",     "isolate 2",
+    "loss 5%",   "loss 6%",   "delay 1ms..5ms", "delay 2ms..5ms",   "delay 1ms..6ms", "partition 1|2,3",
+  };
+  g_autoptr (ElectorFixture) fixture = new_probe (3, "20ms", 0, 0);
+
+  for (gsize i = 0; i < G_N_ELEMENTS (faults); i++)
+    for (gsize k = 0; k < G_N_ELEMENTS (faults); k++)
+      {
+        g_test_message ("%s, %s", faults[i], faults[k]);
+        g_assert_cmpint (are_equivalent (fixture, faults[i], faults[k]), ==, i == k);
+      }
+}
+
+/* The probe takes no last step, so it stops in one way only. */
+static void
+test_equivalent_stops (void)
+{
+  g_autoptr (ElectorFixture) fixture = new_probe (3, "20ms", 0, 0);
+
+  g_assert_true (are_equivalent (fixture, "kill 1", "crash 1"));
+  g_assert_true (are_equivalent (fixture, "shutdown 1", "crash 1"));
+  g_assert_false (are_equivalent (fixture, "kill 1; shutdown 2", "crash 1; shutdown 2"));
+  elector_fixture_do (fixture, "pause 3");
+  g_assert_false (are_equivalent (fixture, "shutdown 3", "crash 3"));
+  elector_fixture_schedule (fixture, (const char *const[]) { "1s shutdown 2", NULL });
+  g_assert_false (are_equivalent (fixture, "kill 1", "crash 1"));
+}
+
 /* What has come due meanwhile happens when the world is let go. */
 static void
 test_hold (void)
@@ -817,6 +870,8 @@ main (int argc, char *argv[])
   g_test_add_func ("/world/drop-held-message", test_drop_held_message);
   g_test_add_func ("/world/fire", test_fire);
   g_test_add_func ("/world/would-change", test_would_change);
+  g_test_add_func ("/world/different-faults", test_different_faults);
+  g_test_add_func ("/world/equivalent-stops", test_equivalent_stops);
   g_test_add_func ("/world/hold", test_hold);
   g_test_add_func ("/world/link-quality", test_link_quality);
   g_test_add_func ("/world/idle-faults", test_idle_faults);
