@@ -6,7 +6,8 @@ Prints the CPU time and peak memory of each preset's forecast with five members 
 rounds. The targets are 3 s and 100 MB for etcd, and 30 s for any preset. Beside 1.9.0 as the other program,
 they are 0.4 of its time for MongoDB and Kubernetes, and no more than its time for kafka-partition.
 
-The last line is etcd with three members and packet loss, for the first program only. Its target is 3 s."""
+Two more forecasts follow. ZooKeeper with seven members shows whether the states of its Python program multiply; its
+target is a quarter of the time of 1.11.0. The target for etcd with three members and packet loss is 3 s."""
 
 import os
 import statistics
@@ -14,9 +15,13 @@ import subprocess
 import sys
 
 PRESETS = "etcd", "mongodb", "zookeeper", "kafka", "kafka-partition", "kubernetes"
+FORECASTS = [(preset, preset, "--nodes=5") for preset in PRESETS] + [
+    ("zookeeper, 7", "zookeeper", "--nodes=7"),
+    ("etcd, packet loss", "etcd", "--fault=packet-loss 30%"),
+]
 
 
-def measure(cli, preset, option="--nodes=5"):
+def measure(cli, preset, option):
     with subprocess.Popen([cli, "forecast", preset, option], stdout=subprocess.DEVNULL) as process:
         _, status, usage = os.wait4(process.pid, 0)
     assert status == 0, preset
@@ -24,12 +29,10 @@ def measure(cli, preset, option="--nodes=5"):
 
 
 def main():
-    for preset in PRESETS:
-        medians = [[statistics.median(values) for values in zip(*(measure(cli, preset) for _ in range(3)))]
+    for name, preset, option in FORECASTS:
+        medians = [[statistics.median(values) for values in zip(*(measure(cli, preset, option) for _ in range(3)))]
                    for cli in sys.argv[1:]]
-        print(f"{preset:18}", *(f"{seconds:6.2f} s {megabytes:4.0f} MB" for seconds, megabytes in medians), flush=True)
-    seconds = statistics.median(measure(sys.argv[1], "etcd", "--fault=packet-loss 30%")[0] for _ in range(3))
-    print(f"{'etcd, packet loss':18} {seconds:6.2f} s")
+        print(f"{name:18}", *(f"{seconds:6.2f} s {megabytes:4.0f} MB" for seconds, megabytes in medians), flush=True)
 
 
 if __name__ == "__main__":
