@@ -15,11 +15,15 @@ _RUNS_MAX = 500  # ELECTOR_REPLY_RUNS_MAX
 
 def to_count(value: object) -> int | None:
     """A count beyond Elector's limit is reported too. If it were left out, it would be read as 0."""
-    return min(value, _INTEGER_MAX) if type(value) is int and value >= 0 else None
+    if type(value) is not int or value < 0:
+        return None
+    return value if value < _INTEGER_MAX else _INTEGER_MAX
 
 
 def _find_term(entry: Any) -> Any:
     """An entry is a term, or has one as its attribute `term`, under the key "term", or as its first item."""
+    if type(entry) is int:
+        return entry
     if isinstance(entry, dict):
         entry = entry.get('term')
     elif hasattr(entry, 'term'):

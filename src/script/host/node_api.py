@@ -153,9 +153,11 @@ class Step:
         if name not in (node_class.slot_names if arguments or keywords else node_class.timers):
             raise Problem(f'Elector cannot tell that `{name}` is a timer. Name it in the call, like '
                           f'`self.after(0.5, self.{name}{", …" if arguments or keywords else ""})`.')
+        if not (arguments or keywords):
+            return None
         try:
             call = {'arguments': list(arguments), 'keywords': dict(sorted(keywords.items()))}
-            return Encoder(self.evaluation.definitions, node).encode_fields(call) if arguments or keywords else None
+            return Encoder(self.evaluation.definitions, node).encode_fields(call)
         except NotPlain as error:
             raise error.problem(f'An argument of this timer cannot be kept: {error.reason}') from None
 

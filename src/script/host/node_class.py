@@ -67,6 +67,8 @@ class Method:
         return fits and count >= len(self.required) and not self.required_keywords and not self.lacks_self
 
     def check_timer_arguments(self, count: int, keywords: dict[str, Any]) -> None:
+        if count == 0 and not (keywords or self.required or self.required_keywords):
+            return
         free = (*self.positional[count:], *self.keywords)
         missing = [name for name in (*self.required[count:], *self.required_keywords) if name not in keywords]
         unknown = [name for name in keywords if name not in free and not self.takes_any_field]

@@ -8,7 +8,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
     from typing import Any
 
-_NATURAL_ORDERS: tuple[set[type], ...] = ({int}, {str}, set())
+_NATURAL_ORDERS: tuple[set[type], ...] = ({int}, {str})
 
 
 def attributes_of(value: object) -> dict[str, Any]:
@@ -42,9 +42,12 @@ def _order_key(value: Any) -> tuple[Any, ...]:
     return (8, type(value).__name__, sorted(_order_key(item) for item in fields.items()))
 
 
-def _ascending(items: list[Any]) -> Iterator[Any]:
-    items.sort(key=None if set(map(type, items)) in _NATURAL_ORDERS else _order_key)
-    return iter(items)
+def list_ascending(values: Any) -> list[Any]:
+    """Lists a set or a frozenset of any class, without calling its own __iter__."""
+    items = list(set.__iter__(values) if isinstance(values, set) else frozenset.__iter__(values))
+    if len(items) > 1:
+        items.sort(key=None if set(map(type, items)) in _NATURAL_ORDERS else _order_key)
+    return items
 
 
 class Set(set):  # type: ignore[type-arg]
@@ -52,7 +55,7 @@ class Set(set):  # type: ignore[type-arg]
 
     def __iter__(self) -> Iterator[Any]:
         size = len(self)
-        for item in _ascending(list(set.__iter__(self))):
+        for item in list_ascending(self):
             yield item
             if len(self) != size:
                 raise RuntimeError('Set changed size during iteration')
@@ -71,7 +74,7 @@ class FrozenSet(frozenset):  # type: ignore[type-arg]
     __slots__ = ()
 
     def __iter__(self) -> Iterator[Any]:
-        return _ascending(list(frozenset.__iter__(self)))
+        return iter(list_ascending(self))
 
     def __repr__(self) -> str:
         return 'frozenset({' + ', '.join(map(repr, self)) + '})' if self else 'frozenset()'

@@ -4,6 +4,10 @@
 None, booleans, lists and ordinary numbers and strings stand for themselves. Any other value is an object with one key,
 its tag, like {"$tuple": [1, 2]}. No meaning depends on the order of an object's keys, or on how a JSON library treats
 unusual numbers and characters. A mutable value that occurs again is written as {"$same": its number}.
+
+This code runs several times in every step, and its containers are mostly short and hold small integers, like ids and
+terms. A call costs more than such an item, so the loops handle those items themselves. They are no comprehensions,
+which are calls before Python 3.12.
 """
 
 from __future__ import annotations
@@ -13,7 +17,7 @@ import sys
 import randomness
 from event_logging import Logger
 from node_lists import FixedList
-from ordered_sets import FrozenSet, Set, attributes_of, ordered
+from ordered_sets import FrozenSet, Set, attributes_of, list_ascending, ordered
 from problems import MODULE_NAME, Limit, Problem
 from refused_modules import Refused
 
@@ -24,6 +28,8 @@ if TYPE_CHECKING:
 
 DEPTH_MAX = 20
 _EXACT_INT_MAX = 2 ** 53
+_SMALL_INT_MAX = 2 ** 30 - 1  # Python compares integers of one machine digit fastest.
+_SCALARS: frozenset[type] = frozenset((type(None), bool, int, float, str))
 _FACTORIES = {'int': int, 'float': float, 'bool': bool, 'str': str, 'list': list, 'tuple': tuple, 'dict': dict,
               'set': Set, 'frozenset': FrozenSet}
 _DECODED: frozenset[type] = frozenset((str, list, dict))  # A JSON value of another type is used as it is.
@@ -85,8 +91,22 @@ def _explain(value: object) -> str:
     return f'{what} is not plain data. Use None, booleans, numbers, strings, lists, tuples, sets and dicts.'
 
 
+def _encode_scalar(value: Any) -> Any:
+    kind = type(value)
+    if kind is str:
+        return value if value.isprintable() else {'$str': value.encode('unicode_escape').decode()}
+    if kind is float:
+        text = repr(value)
+        return value if '.' in text and 'e' not in text and text != '-0.0' else {'$float': text}
+    if kind is int and not -_EXACT_INT_MAX < value < _EXACT_INT_MAX:
+        return {'$int': hex(value)}
+    return value
+
+
 class Encoder:
     """Encodes one group of attributes or fields. With a node, they may refer to that node and its methods."""
+
+    __slots__ = '_definitions', '_node', '_numbers'
 
     def __init__(self, definitions: Definitions, node: object = None) -> None:
         self._definitions = definitions
@@ -95,63 +115,61 @@ class Encoder:
 
     def encode_fields(self, fields: dict[str, Any], depth: int = 0) -> dict[str, Any]:
         encoded = {}
-        for name in sorted(fields):
-            try:
+        try:
+            for name in sorted(fields):
                 if not name.isprintable():
                     raise NotPlain('its name has control characters. Rename it.')
                 value = fields[name]
-                is_plain = value is None or type(value) is bool or (type(value) is int and 0 <= value < _EXACT_INT_MAX)
-                encoded[name] = value if is_plain else self._encode(value, depth)
-            except NotPlain as error:
-                error.name = name
-                raise
+                kind = type(value)
+                if (kind is int and 0 <= value < _SMALL_INT_MAX) or value is None or kind is bool:
+                    encoded[name] = value
+                else:
+                    encoded[name] = self._encode(value, depth)
+        except NotPlain as error:
+            error.name = name
+            raise
         return encoded
 
     def _encode(self, value: Any, depth: int) -> Any:
         kind = type(value)
-        if value is None or kind is bool:
-            return value
-        if kind is int:
-            return value if -_EXACT_INT_MAX < value < _EXACT_INT_MAX else {'$int': hex(value)}
-        if kind is str:
-            return value if value.isprintable() else {'$str': value.encode('unicode_escape').decode()}
-        if kind is float:
-            text = repr(value)
-            return value if '.' in text and 'e' not in text and text != '-0.0' else {'$float': text}
+        if kind in _SCALARS:
+            return _encode_scalar(value)
         if depth >= DEPTH_MAX:
             raise NotPlain(f'it is nested more than {DEPTH_MAX} levels deep. Use a flat list.', Limit)
-        depth += 1
         if kind is tuple:
-            return {'$tuple': self._encode_items(value, depth)}
+            return {'$tuple': self._encode_items(value, depth + 1)}
+        numbers, identity = self._numbers, id(value)
         if kind is FixedList:
-            self._numbers[-1 - len(self._numbers)] = 0  # It is decoded as a list of its own, which takes a number.
+            numbers[-1 - len(numbers)] = 0  # It is decoded as a list of its own, which takes a number.
             return list(value)
-        if id(value) in self._numbers:
-            return {'$same': self._numbers[id(value)]}
+        if identity in numbers:
+            return {'$same': numbers[identity]}
         if kind is list:
-            self._remember(value)
-            return self._encode_items(value, depth)
-        if kind is Set or kind is set:
-            self._remember(value)
-            return {'$set': self._encode_items(ordered(value), depth)}
+            numbers[identity] = len(numbers)
+            return self._encode_items(value, depth + 1) if value else []
         if kind is dict:
-            self._remember(value)
-            return {'$dict': self._encode_pairs(value, depth)}
-        return self._encode_rare(value, depth)
+            numbers[identity] = len(numbers)
+            return {'$dict': self._encode_pairs(value, depth + 1) if value else []}
+        if kind is Set or kind is set:
+            numbers[identity] = len(numbers)
+            return {'$set': self._encode_items(list_ascending(value), depth + 1) if value else []}
+        return self._encode_rare(value, depth + 1)
 
     def _remember(self, value: object) -> None:
         self._numbers[id(value)] = len(self._numbers)
 
     def _encode_items(self, items: Any, depth: int) -> list[Any]:
-        # Most items are small integers, like ids and terms, and a call for each would cost more than the rest.
-        encode = self._encode
-        return [item if type(item) is int and abs(item) < _EXACT_INT_MAX else encode(item, depth) for item in items]
+        encoded = []
+        for item in items:
+            encoded.append(item if type(item) is int and 0 <= item < _SMALL_INT_MAX else self._encode(item, depth))
+        return encoded
 
     def _encode_pairs(self, mapping: Any, depth: int) -> list[Any]:
-        encode = self._encode
-        return [[key if type(key) is int and 0 <= key < _EXACT_INT_MAX else encode(key, depth),
-                 item if type(item) is int and 0 <= item < _EXACT_INT_MAX else encode(item, depth)]
-                for key, item in mapping.items()]
+        encoded = []
+        for key, item in mapping.items():
+            encoded.append([key if type(key) is int and 0 <= key < _SMALL_INT_MAX else self._encode(key, depth),
+                            item if type(item) is int and 0 <= item < _SMALL_INT_MAX else self._encode(item, depth)])
+        return encoded
 
     def _encode_rare(self, value: Any, depth: int) -> Any:
         kind = type(value)
@@ -220,14 +238,19 @@ class Encoder:
 class Decoder:
     """Reverses an Encoder. Both number the mutable values in the same order."""
 
+    __slots__ = '_definitions', '_node', '_mutables'
+
     def __init__(self, definitions: Definitions, node: object = None) -> None:
         self._definitions = definitions
         self._node = node
         self._mutables: list[Any] = []
 
     def decode_fields(self, fields: dict[str, Any]) -> dict[str, Any]:
-        decode = self._decode
-        return {name: decode(value) if type(value) in _DECODED else value for name, value in sorted(fields.items())}
+        decoded = {}
+        for name in sorted(fields):
+            value = fields[name]
+            decoded[name] = self._decode(value) if type(value) in _DECODED else value
+        return decoded
 
     def _remember(self, value: Any) -> Any:
         self._mutables.append(value)
@@ -235,28 +258,33 @@ class Decoder:
 
     def _decode(self, value: Any) -> Any:
         kind = type(value)
+        if kind is list:
+            items: Any = []
+            self._mutables.append(items)
+            for item in value:
+                items.append(self._decode(item) if type(item) in _DECODED else item)
+            return items
         if kind is str:
             # Programs that compare with a string constant by `is` work in ordinary Python, so they should here.
             return sys.intern(value)
-        if kind is list:
-            items = self._remember([])
-            items += value if _DECODED.isdisjoint(map(type, value)) else map(self._decode, value)
-            return items
         if kind is not dict:
             return value
-        (tag, content), = value.items()
-        if tag == '$tuple':
-            return tuple(map(self._decode, content))
-        if tag == '$set':
-            items = self._remember(Set())
-            items.update(map(self._decode, content))
+        if '$dict' in value:
+            return self._fill({}, value['$dict'])
+        if '$set' in value:
+            items = Set()
+            self._mutables.append(items)
+            for item in value['$set']:
+                items.add(self._decode(item) if type(item) in _DECODED else item)
             return items
-        if tag == '$dict':
-            return self._fill({}, content)
+        if '$tuple' in value:
+            content = value['$tuple']
+            return tuple(content if _DECODED.isdisjoint(map(type, content)) else map(self._decode, content))
+        (tag, content), = value.items()
         return self._decode_rare(tag, content)
 
     def _fill(self, mapping: Any, pairs: list[Any]) -> Any:
-        self._remember(mapping)
+        self._mutables.append(mapping)
         for key, item in pairs:
             key = self._decode(key) if type(key) in _DECODED else key
             mapping[key] = self._decode(item) if type(item) in _DECODED else item

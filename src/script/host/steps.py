@@ -24,9 +24,6 @@ if TYPE_CHECKING:
 
     from program import Evaluation, Program
 
-_SHOWN_ATTRIBUTES = ('term', 'voted_for', 'log', 'commit_index', 'votes')
-_PERSISTENT_ATTRIBUTES = ('term', 'voted_for', 'log')
-
 
 def _dispatch(node: Any, event: dict[str, Any], evaluation: Evaluation) -> object:
     methods = evaluation.node_class.methods
@@ -102,9 +99,11 @@ def _add_shown_values(reply: dict[str, Any], node: object, step: node_api.Step, 
     candidate = getattr(node, 'candidate', False)
     reply['candidate'] = 'pre' if candidate == 'pre' else candidate is True
     disk = vars(step.disk)
-    term, vote, log, commit, votes = [
-        None if name in only_on_disk and name in _PERSISTENT_ATTRIBUTES else getattr(node, name, None)
-        for name in _SHOWN_ATTRIBUTES]
+    term = None if 'term' in only_on_disk else getattr(node, 'term', None)
+    vote = None if 'voted_for' in only_on_disk else getattr(node, 'voted_for', None)
+    log = None if 'log' in only_on_disk else getattr(node, 'log', None)
+    commit = getattr(node, 'commit_index', None)
+    votes = getattr(node, 'votes', None)
     if (count := to_count(term)) is not None or (count := to_count(disk.get('term'))) is not None:
         reply['term'] = count
     if step.is_id(vote) or step.is_id(vote := disk.get('voted_for')):
@@ -114,8 +113,8 @@ def _add_shown_values(reply: dict[str, Any], node: object, step: node_api.Step, 
     if (count := to_count(commit)) is not None:
         reply['commit'] = count
     if reply['leader'] == step.id and isinstance(indexes := getattr(node, 'next_index', None), dict):
-        reply['next_index'] = {str(peer): to_count(index) for peer, index in indexes.items()
-                               if step.is_id(peer) and to_count(index) is not None}
+        reply['next_index'] = {str(peer): count for peer, index in indexes.items()
+                               if step.is_id(peer) and (count := to_count(index)) is not None}
     if isinstance(votes, (set, frozenset, list, tuple, dict)):
         reply['votes'] = len(votes)
     elif (count := to_count(votes)) is not None:
@@ -212,9 +211,10 @@ class Stepper:
         elif given_state.PENDING in state:
             result = _dispatch_after_load(node, state[given_state.PENDING], event, evaluation)
         else:
-            step.slots.restore(state.get(timer_slots.KEY))
-            own = {name: value for name, value in state.items() if name != timer_slots.KEY}
-            vars(node).update(Decoder(definitions, node).decode_fields(own))
+            if timer_slots.KEY in state:
+                state = dict(state)
+                step.slots.restore(state.pop(timer_slots.KEY))
+            vars(node).update(Decoder(definitions, node).decode_fields(state))
             result = _dispatch(node, event, evaluation)
 
         leader = getattr(node, 'leader', None)
@@ -222,7 +222,10 @@ class Stepper:
             cure = 'To lead, write `self.leader = self.id`.' if leader is True else 'For no leader, use None.'
             raise Problem(f'`self.leader` must be the id of a node, not {show(leader)}. {cure}',
                           evaluation.index.last_line_with('leader', recorder.executed_lines()))
-        disk = {name: value for name, value in vars(step.disk).items() if value is not None}
+        disk = {}
+        for name, value in vars(step.disk).items():
+            if value is not None:
+                disk[name] = value
         reply: dict[str, Any] = {
             'state': _encode('self', vars(node), Encoder(definitions, node), evaluation),
             'disk': _encode('self.disk', disk, Encoder(definitions), evaluation) if disk else None,
@@ -232,7 +235,8 @@ class Stepper:
             **step.writes,
         }
         if step.slots.calls:
-            reply['state'][timer_slots.KEY] = step.slots.calls
+            # Elector need not parse a state whose members are sorted.
+            reply['state'] = {timer_slots.KEY: dict(sorted(step.slots.calls.items())), **reply['state']}
         if event['kind'] == 'load':
             reply.update(state={given_state.PENDING: event}, send=[], timers=[])
         _add_responses(reply, step, event, result)

@@ -24,8 +24,8 @@ class TimerSlots:
         self._names = names
         self.calls: dict[str, Any] = {}
 
-    def restore(self, calls: dict[str, Any] | None) -> None:
-        self.calls = dict(calls or ())
+    def restore(self, calls: dict[str, Any]) -> None:
+        self.calls = dict(calls)
 
     def assign(self, method: str, call: Any) -> str:
         """Returns the timer for a call. One that already has these arguments is restarted."""
