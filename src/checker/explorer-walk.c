@@ -3,6 +3,7 @@
 #include "explorer-walk.h"
 
 #include "base/explorer-crew.h"
+#include "platform/platform.h"
 
 #include <math.h>
 #include <string.h>
@@ -32,7 +33,7 @@ elector_walk_begin (ElectorWalk *self, const ElectorWalkKind *kind, gpointer dat
   self->stop = ELECTOR_OUTCOME_NONE;
   elector_store_init (&self->store, search->exact, state_size, &self->stop);
   self->store.limit = search->max_memory;
-  self->n_workers = search->n_threads > 0 ? search->n_threads : g_get_num_processors ();
+  self->n_workers = search->n_threads > 0 ? search->n_threads : elector_platform_count_cores ();
   self->looks_ahead = elector_search_looks_ahead (search);
   /* A fingerprint is not enough for an exact search, and in lockstep it is known too late. */
   if (!search->exact && search->assumption != ELECTOR_ASSUMPTION_LOCKSTEP

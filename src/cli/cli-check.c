@@ -246,7 +246,7 @@ parse_search (Options *options, ElectorSearch *search, GError **error)
     search->max_memory = (guint64) options->memory << 20;
   /* Half of the address space is left for threads and for memory that the search does not count. */
   search->max_memory = MIN (search->max_memory, elector_platform_get_memory_limit () / 2);
-  search->n_threads = MIN ((guint) options->threads, g_get_num_processors ());
+  search->n_threads = MIN ((guint) options->threads, elector_platform_count_cores ());
   return TRUE;
 }
 

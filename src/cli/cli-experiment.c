@@ -157,7 +157,7 @@ read_options (Options *self, ElectorExperiment *experiment, GError **error)
 {
   guint64 n_runs = experiment->n_runs, max_seed = G_MAXUINT64 - ELECTOR_EXPERIMENT_RUNS_MAX;
 
-  self->n_jobs = g_get_num_processors ();
+  self->n_jobs = elector_platform_count_cores ();
   self->part = self->n_parts = 1;
   if (!elector_cli_parse_number ("--runs", self->runs, 1, ELECTOR_EXPERIMENT_RUNS_MAX, &n_runs, error)
       || !elector_cli_parse_number ("--seed", self->seed, 0, max_seed, &experiment->seed, error)

@@ -1,6 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
+#define _GNU_SOURCE
+
 #include "platform/system.h"
+
+#include <sched.h>
+
+/* Before GLib 2.78, g_get_num_processors() ignores the affinity that taskset or a batch system has set. */
+guint
+elector_platform_count_cores (void)
+{
+  cpu_set_t allowed;
+
+  return sched_getaffinity (0, sizeof allowed, &allowed) == 0 ? (guint) CPU_COUNT (&allowed) : g_get_num_processors ();
+}
 
 char *
 elector_system_find_program (void)

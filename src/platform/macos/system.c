@@ -8,6 +8,12 @@
 /* Without the developer tools, this program only offers to install them. */
 #define PYTHON_STUB "/usr/bin/python3"
 
+guint
+elector_platform_count_cores (void)
+{
+  return g_get_num_processors ();
+}
+
 char *
 elector_system_find_program (void)
 {

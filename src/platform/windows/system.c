@@ -120,6 +120,12 @@ elector_platform_get_memory_limit (void)
   return G_MAXUINT64;
 }
 
+guint
+elector_platform_count_cores (void)
+{
+  return g_get_num_processors ();
+}
+
 gint64
 elector_platform_get_thread_time (void)
 {

@@ -13,6 +13,7 @@
 #include "ui/widgets/elector-plot.h"
 #include "experiment-form.h"
 #include "lab-table.h"
+#include "platform/platform.h"
 
 #include <adwaita.h>
 #include <glib/gi18n.h>
@@ -265,7 +266,7 @@ show_progress (gpointer owner, gpointer results, const char *report, double frac
 static void
 run_job (gpointer results, GCancellable *cancellable, ElectorBackgroundJob *job)
 {
-  elector_results_run (results, g_get_num_processors (), cancellable);
+  elector_results_run (results, elector_platform_count_cores (), cancellable);
 }
 
 static void

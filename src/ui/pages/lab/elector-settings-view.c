@@ -6,6 +6,7 @@
 #include "core/lease.h"
 #include "elector-forecast-view.h"
 #include "elector-member-grid.h"
+#include "platform/platform.h"
 #include "ui/widgets/background-job.h"
 #include "ui/widgets/elector-preset-form.h"
 #include "ui/widgets/elector-wrap.h"
@@ -154,7 +155,7 @@ request (ElectorSettingsView *self, ElectorScenario *scenario, gboolean of_pause
   result = g_atomic_rc_box_new0 (Result);
   result->plan = (ElectorForecastPlan) { .scenario = g_object_ref (scenario),
                                          .n_runs = count_runs (self, scenario),
-                                         .n_jobs = g_get_num_processors (),
+                                         .n_jobs = elector_platform_count_cores (),
                                          .skips_pauses = !of_pauses,
                                          .skips_failures = of_pauses,
                                          .progress = count_run,
