@@ -17,6 +17,7 @@
 #include "script/script.h"
 #include "run/scenario-preset.h"
 #include "search/conditions.h"
+#include "search/scouts.h"
 
 #include <errno.h>
 #include <glib/gi18n.h>
@@ -55,6 +56,10 @@ typedef struct
   ElectorScenario *start; /* the options as a scenario */
   ElectorPlan plan;
   ElectorTime cpu_limit;
+  guint n_threads;       /* as the user has asked, or 0 */
+  ElectorScouts *scouts; /* during the search; may be NULL */
+  gboolean must_repeat;  /* see search/scouts.h */
+  GHashTable *printed;   /* the failures that the text has shown, also before a repetition; borrowed */
   GCancellable *cancellable;
   GMainLoop *loop;
   gint64 shown_at; /* when the progress was last shown */
@@ -143,15 +148,14 @@ parse_node_range (ElectorCliScenario *options, guint64 *min_nodes, GError **erro
   for (guint part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
     is_fixed |= options->given[part] != NULL;
   if (options->nodes == NULL && !is_fixed)
-    options->nodes = g_strdup (DEFAULT_NODES);
+    options->nodes = (char *) DEFAULT_NODES;
   if (options->nodes == NULL || strstr (options->nodes, "..") == NULL)
     return TRUE;
   bounds = g_strsplit (options->nodes, "..", 2);
   if (!elector_cli_parse_number ("--nodes", bounds[0], 1, ELECTOR_PLAN_MAX_NODES, min_nodes, error)
       || !elector_cli_parse_number ("--nodes", bounds[1], *min_nodes, ELECTOR_PLAN_MAX_NODES, &max_nodes, error))
     return FALSE;
-  g_free (options->nodes);
-  options->nodes = g_strdup (bounds[1]);
+  options->nodes = strstr (options->nodes, "..") + strlen ("..");
   return TRUE;
 }
 
@@ -183,6 +187,7 @@ check_properties (const ElectorProtocol *protocol, guint32 properties, GError **
 static gboolean
 make_plan (Job *self, Options *options, GError **error)
 {
+  ElectorCliScenario scenario = options->scenario; /* It gets the largest size of a range. */
   const ElectorConfig *config = NULL;
   guint64 min_nodes = 0;
   guint64 n_runs = 0;
@@ -195,12 +200,12 @@ make_plan (Job *self, Options *options, GError **error)
       || !elector_cli_parse_properties (options->properties, ELECTOR_N_PROPERTIES, &properties, error)
       || !elector_cli_parse_number ("--runs", options->runs, 1, MAX_RUNS, &n_runs, error)
       || !elector_cli_parse_number ("--threads", options->threads, 0, MAX_THREADS, &n_threads, error)
-      || (!self->only_shrinks && !parse_node_range (&options->scenario, &min_nodes, error)))
+      || (!self->only_shrinks && !parse_node_range (&scenario, &min_nodes, error)))
     return FALSE;
   if (options->time != NULL && !elector_parse_duration (options->time, &self->cpu_limit, error))
     return elector_cli_blame ("--time", error);
   self->cpu_limit = options->time != NULL ? MAX (self->cpu_limit, 1) : 0;
-  self->start = make_start (&options->scenario, error);
+  self->start = make_start (&scenario, error);
   if (self->start == NULL)
     return FALSE;
   config = elector_scenario_get_config (self->start);
@@ -229,7 +234,8 @@ make_plan (Job *self, Options *options, GError **error)
   self->plan.excuses_limits = TRUE;
   self->plan.stops_at_first = options->stops_at_first;
   self->plan.seed = elector_scenario_get_seed (self->start);
-  self->plan.n_threads = MIN ((guint) n_threads, g_get_num_processors ());
+  self->n_threads = (guint) n_threads;
+  self->plan.n_threads = MIN (self->n_threads, elector_platform_count_cores ());
   if (elector_cli_scenario_has_run (&options->scenario))
     self->plan.given_run = self->start;
   if (self->only_shrinks)
@@ -609,10 +615,18 @@ print_json (const Job *self)
 
 /* --- Searching --- */
 
+static char *
+format_identity (const ElectorFailure *failure)
+{
+  return g_strdup_printf ("%u %s", failure->criterion, failure->reason);
+}
+
 /* Explains, saves and prints the failures that are new. One that cannot be saved is still printed. */
 static void
 report_failures (Job *self, const ElectorFuzzResult *result)
 {
+  if (elector_scouts_demand_repeat (self->scouts))
+    return;
   for (guint i = self->accounts->len; i < result->failures->len; i++)
     {
       const ElectorFailure *failure = result->failures->pdata[i];
@@ -620,10 +634,10 @@ report_failures (Job *self, const ElectorFuzzResult *result)
       g_ptr_array_add (self->accounts,
                        elector_failure_explain (failure, elector_protocol_is_raft (self->plan.config.protocol)));
       g_ptr_array_add (self->paths, save (self, failure));
-      if (self->format != ELECTOR_CLI_TEXT)
+      if (self->format != ELECTOR_CLI_TEXT || !g_hash_table_add (self->printed, format_identity (failure)))
         continue;
       elector_cli_show_status ("");
-      if (i == 0)
+      if (g_hash_table_size (self->printed) == 1)
         print_heading (self);
       print_failure (self, failure, self->accounts->pdata[i], self->paths->pdata[i]);
       (void) fflush (stdout);
@@ -659,6 +673,7 @@ find_warnings (Job *self)
   if (self->only_shrinks || !elector_protocol_is_users (protocol))
     return;
   elector_effort_init (&effort, protocol, cpu_limit, self->cancellable);
+  effort.scouts = self->scouts;
   self->mild = elector_find_warnings (&self->plan, self->result, &effort);
   for (guint i = 0; i < self->mild->findings->len; i++)
     {
@@ -697,6 +712,7 @@ search_thread (gpointer data)
   if (elector_plan_list_unconditional (&plan) == 0)
     elector_plan_limit_faults (&plan, plan.tolerance);
   elector_effort_init (&effort, plan.config.protocol, self->cpu_limit, self->cancellable);
+  effort.scouts = self->scouts;
   self->result = elector_fuzz (&plan, &effort, show_progress, self);
   report_failures (self, self->result);
   self->cpu_time = elector_effort_get_cpu_time (&effort);
@@ -723,12 +739,30 @@ search (Job *self)
   self->cancellable = cancellable;
   self->loop = loop;
   self->shown_at = g_get_monotonic_time ();
+  self->scouts = elector_scouts_new (self->plan.config.protocol, self->n_threads);
   thread = g_thread_new ("search", search_thread, self);
   g_main_loop_run (loop);
   g_thread_join (thread);
+  self->must_repeat = elector_scouts_demand_repeat (self->scouts);
+  g_clear_pointer (&self->scouts, elector_scouts_free);
   g_source_remove (signal);
   g_source_remove (termination);
   elector_cli_show_status ("");
+}
+
+/* The new plan loads the program again. */
+static gboolean
+repeat_search (Job *self, Options *options, GError **error)
+{
+  Job fresh = { .only_shrinks = self->only_shrinks, .output = self->output, .printed = self->printed };
+
+  job_clear (self);
+  *self = fresh;
+  if (!make_plan (self, options, error))
+    return FALSE;
+  self->n_threads = 1;
+  search (self);
+  return TRUE;
 }
 
 /* A folder that cannot be made is refused before the search. */
@@ -744,7 +778,8 @@ static int
 run_command (gboolean only_shrinks, int argc, char **argv, GError **error)
 {
   static Options options; /* Its texts are needed to the end. */
-  g_auto (Job) self = { .only_shrinks = only_shrinks };
+  g_autoptr (GHashTable) printed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_auto (Job) self = { .only_shrinks = only_shrinks, .printed = printed };
 
   elector_cli_reset (&options, sizeof options);
   if (!parse_options (&options, only_shrinks, argc, argv, error) || !make_plan (&self, &options, error))
@@ -756,6 +791,8 @@ run_command (gboolean only_shrinks, int argc, char **argv, GError **error)
   self.output = options.output;
   check_paths (&self);
   search (&self);
+  if (self.must_repeat && !repeat_search (&self, &options, error))
+    return ELECTOR_CLI_USAGE;
   if (only_shrinks && self.result->failures->len == 0 && !self.result->is_cut_short && self.result->limit == NULL)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _ ("the run violates no guarantee, so there is nothing to shrink; "

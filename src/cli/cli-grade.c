@@ -251,7 +251,7 @@ parse_options (Class *self, const Arguments *arguments, GError **error)
   self->options.timeout = (guint) timeout;
   self->options.isolates = !arguments->no_sandbox;
   self->options.keeps_runs = arguments->folder != NULL;
-  self->n_threads = n_threads > 0 ? (guint) n_threads : g_get_num_processors ();
+  self->n_threads = n_threads > 0 ? (guint) n_threads : elector_platform_count_cores ();
   return TRUE;
 }
 
@@ -451,7 +451,7 @@ keep_finished_checks (const ElectorGrade *finished, gpointer data)
   g_mutex_lock (&self->mutex);
   elector_cli_show_status ("");
   elector_cli_grade_print_checks (finished, self->n_printed);
-  self->n_printed = finished->results->len;
+  self->n_printed = MAX (self->n_printed, finished->results->len);
   (void) fflush (stdout);
   g_mutex_unlock (&self->mutex);
 }
@@ -511,6 +511,15 @@ watch_signals (gpointer is_done)
   return NULL;
 }
 
+/* Programs are graded side by side, so only the threads that a small class leaves over become scouts. */
+static guint
+count_threads_per_program (const Class *self)
+{
+  guint n_programs = self->roster->students->len - self->n_graded + (self->is_trusted ? 0 : 1);
+
+  return MAX (self->n_threads / MAX (n_programs, 1), 1);
+}
+
 /* After an interruption, the students who have no grade yet are marked as not graded. */
 static gboolean
 grade_class (Class *self, GError **error)
@@ -530,6 +539,7 @@ grade_class (Class *self, GError **error)
   self->options.progress = students->len == 1 ? keep_finished_checks : NULL;
   self->options.user_data = self;
   self->is_trusted = self->assignment != NULL && (self->assignment->is_shipped || self->assignment->reference == NULL);
+  self->options.n_threads = count_threads_per_program (self);
   self->grader = elector_class_grader_new (self->assignment, self->challenge, students, &self->options);
   show_progress (self);
   elector_share_out (self->challenge != NULL ? 1 : self->n_threads, grade_item, self, students->len + 1);

@@ -10,6 +10,7 @@
 #include "script/inference.h"
 #include "search/repetition.h"
 #include "search/guarantees.h"
+#include "search/scouts.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -386,21 +387,22 @@ report_result (const Grader *self)
 
   mark_repetitions (self->grade, index, &g_array_index (self->grade->results, ElectorCheckResult, index));
   if (self->options->progress != NULL && !g_cancellable_is_cancelled (self->effort.cancellable)
+      && !elector_scouts_demand_repeat (self->effort.scouts)
       && (self->assignment->winner == NULL || elector_winner_check (self->assignment->winner, NULL)))
     self->options->progress (self->grade, self->options->user_data);
 }
 
 static ElectorGrade *
-grade_script (const ElectorAssignment *assignment, ElectorScript *script, const ElectorGraderOptions *options,
-              GCancellable *cancellable, GError **error)
+run_checks (const ElectorAssignment *assignment, ElectorScript *script, ElectorScouts *scouts,
+            const ElectorGraderOptions *options, GCancellable *cancellable, GError **error)
 {
   g_autoptr (ElectorGrade) grade = elector_grade_new ();
   g_autofree char *reason = NULL;
   guint n_graded = 0;
   Grader self = { .assignment = assignment, .options = options, .script = script, .grade = grade };
 
-  elector_grader_ignore_free_names (assignment, script);
   elector_effort_init (&self.effort, elector_script_get_protocol (script), options->timeout * ELECTOR_SEC, cancellable);
+  self.effort.scouts = scouts;
   for (guint i = 0; i < assignment->checks->len; i++)
     {
       const ElectorCheck *check = elector_assignment_get_check (assignment, i);
@@ -431,6 +433,30 @@ grade_script (const ElectorAssignment *assignment, ElectorScript *script, const 
     g_array_index (grade->results, ElectorCheckResult, i).points_undecided =
         elector_grade_get_result (grade, i)->max_points > 0;
   return g_steal_pointer (&grade);
+}
+
+/* A winner function remembers its first failure, which a scout must not cause. */
+static ElectorGrade *
+grade_script (const ElectorAssignment *assignment, ElectorScript *script, const ElectorGraderOptions *options,
+              GCancellable *cancellable, GError **error)
+{
+  const ElectorProtocol *protocol = elector_script_get_protocol (script);
+  g_autoptr (ElectorScouts) scouts = NULL;
+  g_autoptr (ElectorScript) reloaded = NULL;
+  g_autoptr (ElectorGrade) grade = NULL;
+
+  elector_grader_ignore_free_names (assignment, script);
+  if (assignment->winner == NULL)
+    scouts = elector_scouts_new (protocol, options->n_threads);
+  grade = run_checks (assignment, script, scouts, options, cancellable, error);
+  if (grade == NULL || !elector_scouts_demand_repeat (scouts))
+    return g_steal_pointer (&grade);
+  g_clear_pointer (&scouts, elector_scouts_free);
+  reloaded = elector_script_new_python (elector_script_get_file_name (script), protocol->source, NULL, error);
+  if (reloaded == NULL)
+    return NULL;
+  elector_grader_ignore_free_names (assignment, reloaded);
+  return run_checks (assignment, reloaded, NULL, options, cancellable, error);
 }
 
 /* Takes over script, or problem if the program has not loaded. */

@@ -29,13 +29,17 @@ typedef struct
 
   const struct ElectorSecrets *secrets; /* What the sandbox of a command must not hold; may be NULL. */
 
-  /* Called on the grading thread when a check has ended, unless it is NULL. The conditions are not applied yet. */
+  /* Called on the grading thread when a check has ended, unless it is NULL. The conditions are not applied yet. If
+   * grading must be repeated without scouts, the calls begin again with the first check. */
   void (*progress) (const ElectorGrade *finished, gpointer user_data);
   gpointer user_data;
+
+  /* For one Python program and its scouts (search/scouts.h); 0: one for each core. No grade depends on it. */
+  guint n_threads;
 } ElectorGraderOptions;
 
 #define ELECTOR_GRADER_OPTIONS_INIT \
-  { .seed = 1, .effort = 100, .timeout = ELECTOR_GRADER_TIMEOUT, .keeps_runs = TRUE, .isolates = TRUE }
+  { .seed = 1, .effort = 100, .timeout = ELECTOR_GRADER_TIMEOUT, .keeps_runs = TRUE, .isolates = TRUE, .n_threads = 1 }
 
 ElectorGrade *elector_grader_grade_source (const ElectorAssignment *assignment, const char *file_name,
                                            const char *source, const ElectorGraderOptions *options,

@@ -2,6 +2,7 @@
 
 #include "script/canonical.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -64,18 +65,16 @@ elector_canonical_append_string (GString *text, const char *string)
   g_string_append_c (text, '"');
 }
 
-/* Appends the shortest usual spelling that reads back as the same double, and not as an integer. */
-static void
-append_double (GString *text, double value)
+/* Writes the shortest usual spelling that reads back as the same double, and not as an integer. */
+static char *
+spell_double (char buffer[G_ASCII_DTOSTR_BUF_SIZE], double value)
 {
-  char buffer[G_ASCII_DTOSTR_BUF_SIZE];
-
-  g_ascii_formatd (buffer, sizeof buffer, "%.15g", value);
+  g_ascii_formatd (buffer, G_ASCII_DTOSTR_BUF_SIZE, "%.15g", value);
   if (g_ascii_strtod (buffer, NULL) != value)
-    g_ascii_dtostr (buffer, sizeof buffer, value);
-  g_string_append (text, buffer);
+    g_ascii_dtostr (buffer, G_ASCII_DTOSTR_BUF_SIZE, value);
   if (strpbrk (buffer, ".e") == NULL)
-    g_string_append (text, ".0");
+    g_strlcat (buffer, ".0", G_ASCII_DTOSTR_BUF_SIZE);
+  return buffer;
 }
 
 /* NOLINTBEGIN(misc-no-recursion): the parser limits the depth. */
@@ -115,7 +114,7 @@ elector_canonical_append (GString *text, json_t *value)
   else if (json_is_integer (value))
     elector_canonical_append_integer (text, json_integer_value (value));
   else if (json_is_real (value))
-    append_double (text, json_real_value (value));
+    g_string_append (text, spell_double ((char[G_ASCII_DTOSTR_BUF_SIZE]) { 0 }, json_real_value (value)));
   else
     g_string_append (text, json_is_true (value) ? "true" : json_is_false (value) ? "false" : "null");
 }
@@ -129,6 +128,127 @@ elector_canonical_format (json_t *value)
 
   elector_canonical_append (text, value);
   return g_string_free (text, FALSE);
+}
+
+/* --- Recognizing canonical text --- */
+
+/* A value beyond these bounds is left to the parser, which knows the real limits. */
+#define SKIPPED_DEPTH_MAX 100
+#define SKIPPED_DIGITS_MAX 18
+
+/* Accepts only printable ASCII without escapes. */
+static const char *
+skip_string (const char *at)
+{
+  if (*at++ != '"')
+    return NULL;
+  while (*at >= ' ' && *at <= '~' && *at != '"' && *at != '\\')
+    at++;
+  return *at == '"' ? at + 1 : NULL;
+}
+
+static const char *
+skip_word (const char *at, const char *word)
+{
+  return g_str_has_prefix (at, word) ? at + strlen (word) : NULL;
+}
+
+static const char *
+skip_number (const char *start)
+{
+  const char *digits = *start == '-' ? start + 1 : start;
+  const char *end = digits;
+  char buffer[G_ASCII_DTOSTR_BUF_SIZE];
+
+  while (g_ascii_isdigit (*end))
+    end++;
+  if (end == digits || end - digits > SKIPPED_DIGITS_MAX)
+    return NULL;
+  if (*end == '.')
+    {
+      double value = g_ascii_strtod (start, NULL);
+
+      return isfinite (value) ? skip_word (start, spell_double (buffer, value)) : NULL;
+    }
+
+  /* Only 0 itself begins with a zero. */
+  return *digits != '0' || end == start + 1 ? end : NULL;
+}
+
+/* Compares two strings that skip_string() has accepted, as strcmp() compares their contents. */
+static gboolean
+sorts_before (const char *name, const char *other)
+{
+  for (name++, other++; *name == *other && *name != '"'; name++)
+    other++;
+  return *other != '"' && (*name == '"' || *name < *other);
+}
+
+/* Skips a name and its colon. *previous is the name of the member before it, or NULL, and becomes this one. */
+static const char *
+skip_name (const char *at, const char **previous)
+{
+  const char *end = skip_string (at);
+
+  if (end == NULL || *end != ':' || (*previous != NULL && !sorts_before (*previous, at)))
+    return NULL;
+  *previous = at;
+  return end + 1;
+}
+
+/* NOLINTBEGIN(misc-no-recursion): the recursion is bounded by depth. */
+
+static const char *skip_value (const char *at, guint depth);
+
+static const char *
+skip_container (const char *at, char closer, guint depth)
+{
+  const char *name = NULL;
+
+  if (at[1] == closer)
+    return at + 2;
+  if (depth == SKIPPED_DEPTH_MAX)
+    return NULL;
+  do
+    {
+      at = closer == '}' ? skip_name (at + 1, &name) : at + 1;
+      if (at != NULL)
+        at = skip_value (at, depth + 1);
+    }
+  while (at != NULL && *at == ',');
+  return at != NULL && *at == closer ? at + 1 : NULL;
+}
+
+static const char *
+skip_value (const char *at, guint depth)
+{
+  switch (*at)
+    {
+    case '{':
+      return skip_container (at, '}', depth);
+    case '[':
+      return skip_container (at, ']', depth);
+    case '"':
+      return skip_string (at);
+    case 'n':
+      return skip_word (at, "null");
+    case 't':
+      return skip_word (at, "true");
+    case 'f':
+      return skip_word (at, "false");
+    default:
+      return skip_number (at);
+    }
+}
+
+/* NOLINTEND(misc-no-recursion) */
+
+const char *
+elector_canonical_skip (const char *text)
+{
+  const char *end = skip_value (text, 0);
+
+  return end != NULL && (*end == ',' || *end == ']' || *end == '}') ? end : NULL;
 }
 
 /* --- Hashes --- */

@@ -26,6 +26,10 @@ void elector_canonical_append_string (GString *text, const char *string);
 void elector_canonical_append_integer (GString *text, gint64 value);
 char *elector_canonical_format (json_t *value);
 
+/* Returns the end of the value with which a text begins if that value is surely canonical, and otherwise NULL. A comma
+ * or a closing bracket must follow the value. */
+const char *elector_canonical_skip (const char *text);
+
 /* Saved runs of stateful programs depend on these two functions, so their results must never change. */
 static inline guint64
 elector_canonical_mix (guint64 hash, guint64 value)

@@ -20,6 +20,10 @@
 #define HANG_TIME_MIN (2 * G_TIME_SPAN_SECOND)
 #define HANG_FACTOR 4
 
+/* Reading a child's CPU time takes about as long as a step, so the costs of replies are sampled, as in a profiler: the
+ * step that ends such an interval bears all time since the last reading. A slow step therefore bears its own. */
+#define COST_INTERVAL (20 * G_TIME_SPAN_MILLISECOND)
+
 struct ElectorConnection
 {
   char *source;   /* Python, or NULL */
@@ -42,10 +46,15 @@ struct ElectorConnection
   ElectorReplyCache cache;
 
   ElectorChild *child;
-  gint64 cpu_time; /* of earlier children */
+  gint64 cpu_time; /* of earlier children, and of replies from a pool */
   guint64 n_steps;
   char *sample_request; /* an earlier step, to be asked again */
   guint64 sample_essence;
+
+  ElectorReplyPool *pool; /* borrowed, or NULL */
+  ElectorPoolUse pool_use;
+  gint64 time_since_reading; /* that the child has spent on steps, in real time */
+  gint64 last_reading;       /* of the child's CPU time */
 };
 
 ElectorConnection *
@@ -146,10 +155,44 @@ elector_connection_set_stateful (ElectorConnection *self, gboolean is_stateful)
   elector_connection_clear_cache (self);
 }
 
+static void
+restart_costs (ElectorConnection *self)
+{
+  self->time_since_reading = 0;
+  if (self->pool != NULL && self->child != NULL)
+    self->last_reading = elector_child_get_cpu_time (self->child);
+}
+
+void
+elector_connection_set_pool (ElectorConnection *self, ElectorReplyPool *pool)
+{
+  self->pool = pool;
+  self->pool_use = (ElectorPoolUse) { 0 };
+  restart_costs (self);
+}
+
+ElectorPoolUse
+elector_connection_get_pool_use (ElectorConnection *self)
+{
+  return self->pool_use;
+}
+
+gboolean
+elector_connection_has_discarded_pool (ElectorConnection *self)
+{
+  return self->pool != NULL && elector_reply_pool_is_discarded (self->pool);
+}
+
 ElectorReply *
 elector_connection_parse (ElectorConnection *self, const char *line, GError **error)
 {
   return elector_reply_cache_parse (&self->cache, line, self->is_stateful, error);
+}
+
+const json_t *
+elector_connection_parse_attributes (ElectorConnection *self, const char *text)
+{
+  return elector_reply_cache_parse_attributes (&self->cache, text);
 }
 
 void
@@ -204,6 +247,7 @@ ask_timed (ElectorConnection *self, const char *request, gint64 *longest, GError
 
   if (line != NULL)
     *longest = MAX (*longest, time);
+  self->time_since_reading += time;
   return line;
 }
 
@@ -236,6 +280,7 @@ elector_connection_open (ElectorConnection *self, GError **error)
     elector_connection_close (self);
   else
     g_free (elector_child_take_remarks (self->child));
+  restart_costs (self);
   return root;
 }
 
@@ -294,7 +339,7 @@ add_remarks (const ElectorReply *reply, char *errors)
 {
   g_auto (GStrv) lines = g_strsplit (g_strchomp (errors), "\n", -1);
   g_autoptr (json_t) added = elector_json_strings (lines);
-  g_autoptr (json_t) amended = json_copy (reply->root);
+  g_autoptr (json_t) amended = elector_wire_parse_object (reply->text, NULL);
   json_t *log = json_array ();
 
   json_array_extend (log, json_object_get (reply->root, "log"));
@@ -314,7 +359,47 @@ ask_child (ElectorConnection *self, const char *request, GError **error)
   return amended != NULL ? elector_connection_parse (self, amended, error) : g_steal_pointer (&reply);
 }
 
-/* Asks the sampled step again, now that other steps have run in between. */
+/* Returns the CPU time that the step which has just ended stands for. */
+static gint64
+sample_cost (ElectorConnection *self)
+{
+  gint64 earlier_reading = self->last_reading;
+
+  if (self->time_since_reading < COST_INTERVAL)
+    return 0;
+  restart_costs (self);
+  return MAX (self->last_reading - earlier_reading, 0);
+}
+
+/* A reply with an error is not shared, because a lack of memory may depend on the process. */
+static ElectorReply *
+ask_with_pool (ElectorConnection *self, const char *request, GError **error)
+{
+  gint64 cost = 0;
+  g_autofree char *line = elector_reply_pool_find (self->pool, request, self->is_for_trials, &cost);
+  ElectorReply *reply = NULL;
+
+  if (line != NULL)
+    {
+      self->cpu_time += cost;
+      self->pool_use.n_taken++;
+      return elector_connection_parse (self, line, error);
+    }
+  reply = ask_child (self, request, error);
+  if (reply == NULL)
+    return NULL;
+  cost = sample_cost (self);
+  if (reply->error.is_impure)
+    elector_reply_pool_discard (self->pool);
+  else if (reply->error.text == NULL)
+    {
+      elector_reply_pool_add (self->pool, request, reply->text, cost, self->is_for_trials);
+      self->pool_use.n_added++;
+    }
+  return reply;
+}
+
+/* Asks the sampled step again, now that other steps have run in between. Its first reply may have come from a pool. */
 static gboolean
 repeat_sample (ElectorConnection *self, GError **error)
 {
@@ -324,6 +409,8 @@ repeat_sample (ElectorConnection *self, GError **error)
     return FALSE;
   if (elector_reply_hash_essence (reply) == self->sample_essence)
     return TRUE;
+  if (self->pool != NULL)
+    elector_reply_pool_discard (self->pool);
   g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_IMPURE,
                _ ("the program is not pure: it gave two different replies to the same step. A step may depend only on "
                   "the node’s state, its disk and the event, and not on a clock, random numbers or global variables"));
@@ -354,7 +441,7 @@ elector_connection_ask (ElectorConnection *self, const char *request, GError **e
   if (self->replies != NULL)
     return look_up (self, request, error);
   if (ensure_child (self, error))
-    reply = ask_child (self, request, error);
+    reply = (self->pool != NULL ? ask_with_pool : ask_child) (self, request, error);
   if (reply != NULL && (self->is_stateful || self->is_for_trials || check_purity (self, request, reply, error)))
     return g_steal_pointer (&reply);
   elector_connection_close (self);

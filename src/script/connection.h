@@ -6,6 +6,7 @@
 #pragma once
 
 #include "script/host/child.h"
+#include "script/reply-pool.h"
 #include "script/reply.h"
 
 typedef struct ElectorConnection ElectorConnection;
@@ -18,8 +19,8 @@ ElectorConnection *elector_connection_new_command (const char *const *argv, cons
 ElectorConnection *elector_connection_new_transcript (const char *command, const char *transcript);
 const char *elector_connection_get_transcript (ElectorConnection *self);
 
-/* A connection to the same program for trials. It asks no step twice, gives up on a hang sooner, and reports a child
- * that does not start as ELECTOR_SCRIPT_ERROR_UNAVAILABLE. */
+/* A connection to the same program for trials, or for a scout. It asks no step twice, gives up on a hang sooner, and
+ * reports a child that does not start as ELECTOR_SCRIPT_ERROR_UNAVAILABLE. */
 ElectorConnection *elector_connection_new_for_trials (ElectorConnection *origin);
 
 /* Adapts the time limits to how long the child of origin has taken so far. */
@@ -41,7 +42,12 @@ gboolean elector_connection_is_open (ElectorConnection *self);
 /* A stateful program has other replies, and is never asked a step twice. */
 void elector_connection_set_stateful (ElectorConnection *self, gboolean is_stateful);
 
-/* Of all children so far, in microseconds. */
+/* pool is borrowed, and may be NULL. The connection discards it when the program turns out not to be pure. */
+void elector_connection_set_pool (ElectorConnection *self, ElectorReplyPool *pool);
+ElectorPoolUse elector_connection_get_pool_use (ElectorConnection *self);
+gboolean elector_connection_has_discarded_pool (ElectorConnection *self);
+
+/* Of all children so far, and of the replies from a pool, in microseconds. */
 gint64 elector_connection_get_cpu_time (ElectorConnection *self);
 
 /* Asks one step. What the program writes to standard error is added to the remarks of the reply. */
@@ -49,6 +55,9 @@ ElectorReply *elector_connection_ask (ElectorConnection *self, const char *reque
 
 /* Parses a line of this program, unless it is among the recent ones. */
 ElectorReply *elector_connection_parse (ElectorConnection *self, const char *line, GError **error);
+
+/* See elector_reply_cache_parse_attributes(). */
+const json_t *elector_connection_parse_attributes (ElectorConnection *self, const char *text);
 void elector_connection_clear_cache (ElectorConnection *self);
 
 /* See elector_child_ask_batch(). What the program writes to standard error meanwhile is dropped. */

@@ -18,6 +18,7 @@ script_sources = files(
   'python-attributes.c',
   'python-lines.c',
   'reply-cache.c',
+  'reply-pool.c',
   'reply.c',
   'request.c',
   'responses.c',

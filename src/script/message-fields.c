@@ -69,26 +69,41 @@ append_fields (ElectorScript *self, GString *text, json_t *object)
 
 /* Returns a number for the text "term 2, granted true". */
 static guint32
-add_fields (ElectorScript *self, const ElectorReplySend *send)
+add_text (ElectorScript *self, json_t *fields, const char *json)
 {
-  gsize n_fields = json_object_size (send->fields);
-  g_autoptr (GString) text = g_string_new (n_fields > 0 ? NULL : "payload");
-  g_autoptr (GString) json = g_string_new (n_fields > 0 ? NULL : "{}");
-
-  if (n_fields > 0)
-    elector_canonical_append (json, send->fields);
-  if (send->payload != NULL)
-    elector_canonical_append (g_string_append (json, ",\"payload\":"), send->payload);
+  g_autoptr (GString) text = g_string_new (json_object_size (fields) > 0 ? NULL : "payload");
 
   /* A grade quotes values as the student's language prints them. An instance of a class has no short form. */
-  if (self->source == NULL || self->inference.is_active || strstr (json->str, "{\"$object\":") != NULL)
-    append_fields (self, text, send->fields);
+  if (self->source == NULL || self->inference.is_active || strstr (json, "{\"$object\":") != NULL)
+    append_fields (self, text, fields);
   else
-    append_short_fields (text, send->fields);
+    append_short_fields (text, fields);
   if (text->len > SHOWN_LENGTH_MAX && g_utf8_strlen (text->str, -1) > SHOWN_LENGTH_MAX)
     g_string_append (
         g_string_truncate (text, (gsize) (g_utf8_offset_to_pointer (text->str, SHOWN_LENGTH_MAX) - text->str)), "…");
-  return elector_text_table_add_with_data (self->texts, g_strdelimit (text->str, "\t\r\n", ' '), json->str);
+  return elector_text_table_add_with_data (self->texts, g_strdelimit (text->str, "\t\r\n", ' '), json);
+}
+
+/* Many steps send the same fields, and writing their text costs more than looking it up. */
+static guint32
+add_fields (ElectorScript *self, const ElectorReplySend *send)
+{
+  g_autoptr (GString) json = g_string_sized_new (128);
+  guint32 number = 0;
+
+  if (json_object_size (send->fields) > 0)
+    elector_canonical_append (json, send->fields);
+  else
+    g_string_append (json, "{}");
+  if (send->payload != NULL)
+    elector_canonical_append (g_string_append (json, ",\"payload\":"), send->payload);
+  number = GPOINTER_TO_UINT (g_hash_table_lookup (self->field_numbers, json->str));
+  if (number != 0)
+    return number;
+  number = add_text (self, send->fields, json->str);
+  g_hash_table_insert (self->field_numbers, g_strdup (json->str), GUINT_TO_POINTER (number));
+  self->cache_size += json->len;
+  return number;
 }
 
 static gint64

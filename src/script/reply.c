@@ -510,13 +510,15 @@ guint64
 elector_reply_hash_essence (ElectorReply *self)
 {
   static const char *const members[] = {
-    "state",  "disk", "leader", "candidate", "term",      "vote",       "votes",       "log_length", "log_term",
-    "commit", "send", "timers", "accept",    "log_terms", "next_index", "fingerprint", "seed_used",  "responses",
+    "leader", "candidate", "term",   "vote",      "votes",      "log_length",  "log_term",  "commit",
+    "send",   "timers",    "accept", "log_terms", "next_index", "fingerprint", "seed_used", "responses",
   };
 
   if (self->essence != 0)
     return self->essence;
-  self->essence = self->error.text != NULL;
+  self->essence = (guint64) (self->error.text != NULL);
+  self->essence = elector_canonical_hash_text (self->essence, self->state != NULL ? self->state : "");
+  self->essence = elector_canonical_hash_text (self->essence, self->disk != NULL ? self->disk : "");
   for (gsize i = 0; i < G_N_ELEMENTS (members); i++)
     self->essence =
         elector_canonical_mix (self->essence, elector_canonical_hash (json_object_get (self->root, members[i])));

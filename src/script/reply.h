@@ -84,9 +84,9 @@ typedef struct
 {
   char *text;      /* the line that was parsed */
   guint64 essence; /* 0 until elector_reply_hash_essence() is called */
-  json_t *root;
-  guint32 fields; /* bit i: it states ElectorField i */
-  guint32 excess; /* bit i: its number for ElectorField i exceeds ELECTOR_REPLY_TERM_MAX, and is cut down to that */
+  json_t *root;    /* It may have null in place of the state and the disk. */
+  guint32 fields;  /* bit i: it states ElectorField i */
+  guint32 excess;  /* bit i: its number for ElectorField i exceeds ELECTOR_REPLY_TERM_MAX, and is cut down to that */
   ElectorReplyError error;
   GArray *lines;      /* of guint32 */
   GPtrArray *remarks; /* of const char * */

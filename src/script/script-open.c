@@ -47,7 +47,8 @@ keep (ElectorScript *script, GError **error)
   return &script->protocol;
 }
 
-/* Returns the registered script that has this name and source, or NULL. */
+/* Returns the registered script that has this name and source, or NULL. A search that is repeated because of hidden
+ * state needs a newly loaded one. */
 static const ElectorProtocol *
 find_python (const char *file_name, const char *source)
 {
@@ -57,7 +58,7 @@ find_python (const char *file_name, const char *source)
     {
       const ElectorProtocol *protocol = elector_registry_get_protocol (i);
 
-      if (g_strcmp0 (protocol->source, source) == 0 && !protocol->script->is_shipped
+      if (g_strcmp0 (protocol->source, source) == 0 && !protocol->script->is_shipped && !protocol->script->is_impure
           && strcmp (protocol->script->file_name, base_name) == 0)
         return protocol;
     }

@@ -2,8 +2,8 @@
 
 /* What the files of this folder share. script.c creates scripts, script-protocol.c fills in their ElectorProtocol, and
  * script-step.c is its step(). For a step that is not in the cache, request.c writes the request and transition.c turns
- * the reply into effects. stateful.c asks the programs that keep their state. stand-in.c makes the copy of a script
- * that trials use.
+ * the reply into effects. stateful.c asks the programs that keep their state. stand-in.c makes the copies of a
+ * script that trials and scouts use.
  *
  * A node stores only the number of its state's text (text-table.h), so its state is a few plain bytes. The cache holds
  * a random timeout as its range, from which each use draws again. If a step reads the seed or the clock, that value is
@@ -164,11 +164,14 @@ struct ElectorScript
   GMutex mutex; /* for the rest, and for learning names; a stand-in begins as a copy of what is above */
   ElectorConnection *connection;
   GError *failure;
+  gboolean is_impure;              /* Hidden state has made a search with scouts discard their replies. */
   guint32 seen_fields;             /* what replies have shown, like shows in ElectorDescription */
   gboolean has_hidden_entry_terms; /* atomic; see appends_other_term() */
   gboolean has_hidden_log;         /* atomic; see omits_log() */
   GHashTable *transitions;         /* a set of ElectorTransition */
+  GHashTable *field_numbers;       /* the texts of messages' fields, by their JSON; a part of the cache */
   gsize cache_size;                /* in bytes */
+  gsize cache_size_limit;          /* A cache that exceeds it is emptied. */
   GHashTable *setups;              /* numbers by GBytes */
   ElectorConfig last_config;
   guint32 last_setup;

@@ -44,6 +44,8 @@ elector_script_init_cache (ElectorScript *self)
 {
   self->transitions = g_hash_table_new_full (hash_key, equal_keys, elector_transition_free, NULL);
   self->setups = g_hash_table_new_full (g_bytes_hash, g_bytes_equal, (GDestroyNotify) g_bytes_unref, NULL);
+  self->field_numbers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->cache_size_limit = CACHE_SIZE_MAX;
   self->hangs = g_hash_table_new_full (hash_key, equal_keys, g_free, NULL);
 }
 
@@ -51,6 +53,7 @@ void
 elector_script_clear_cache (ElectorScript *self)
 {
   g_hash_table_remove_all (self->transitions);
+  g_hash_table_remove_all (self->field_numbers);
   self->cache_size = 0;
   elector_connection_clear_cache (self->connection);
 }
@@ -297,7 +300,7 @@ remember (ElectorScript *self, ElectorTransition *transition)
   ElectorScriptKey general = reduce_key (&transition->key, NULL);
   ElectorTransition *uses = NULL;
 
-  if (self->cache_size > CACHE_SIZE_MAX)
+  if (self->cache_size > self->cache_size_limit)
     elector_script_clear_cache (self);
   if (transition->seed_line != 0 || transition->clock_line != 0)
     {

@@ -94,6 +94,7 @@ elector_script_clear_process (ElectorScript *self)
 {
   elector_connection_free (self->connection);
   g_hash_table_unref (self->transitions);
+  g_hash_table_unref (self->field_numbers);
   g_hash_table_unref (self->setups);
   g_hash_table_unref (self->hangs);
   elector_input_histories_free (self->histories);

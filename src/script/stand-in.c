@@ -3,9 +3,11 @@
 /* The stand-in of a script, which takes the steps of trials. It borrows the description and the table of texts, and has
  * its own child, cache, input histories, names and failure. All of these are kept for the next trials.
  *
- * A trial can therefore neither delay nor change the run. */
+ * A trial can therefore neither delay nor change the run. The script of a scout is a similar copy, which also has its
+ * own texts. */
 
 #include "script/script-private.h"
+#include "script/script-scout.h"
 
 #include <string.h>
 
@@ -13,12 +15,11 @@
 #define HISTORIES_KEPT 500000
 
 static ElectorScript *
-stand_in_new (ElectorScript *origin)
+copy_script (ElectorScript *origin)
 {
   ElectorScript *self = g_new0 (ElectorScript, 1);
 
   memcpy (self, origin, G_STRUCT_OFFSET (ElectorScript, mutex));
-  self->origin = origin;
   self->protocol.script = self;
   self->protocol.messages.ids = self->messages;
   self->protocol.message_names = self->message_names;
@@ -26,6 +27,15 @@ stand_in_new (ElectorScript *origin)
   self->protocol.contents = (const ElectorValue (*)[ELECTOR_MAX_VALUES]) self->contents;
   self->protocol.timers.ids = self->timers;
   elector_script_init_process (self, elector_connection_new_for_trials (origin->connection));
+  return self;
+}
+
+static ElectorScript *
+stand_in_new (ElectorScript *origin)
+{
+  ElectorScript *self = copy_script (origin);
+
+  self->origin = origin;
   return self;
 }
 
@@ -120,4 +130,63 @@ elector_script_end_trials (ElectorScript *self)
   self->n_borrowers--;
   g_cond_broadcast (&self->returned);
   g_mutex_unlock (&self->mutex);
+}
+
+/* --- Scouts --- */
+
+void
+elector_script_set_pool (ElectorScript *self, ElectorReplyPool *pool)
+{
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
+
+  self->is_impure |= elector_connection_has_discarded_pool (self->connection);
+  elector_connection_set_pool (self->connection, pool);
+}
+
+ElectorPoolUse
+elector_script_get_pool_use (ElectorScript *self)
+{
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
+
+  return elector_connection_get_pool_use (self->connection);
+}
+
+gsize
+elector_script_measure_cache (ElectorScript *self)
+{
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
+
+  return self->cache_size + elector_text_table_get_size (self->texts);
+}
+
+ElectorScript *
+elector_script_new_scout (ElectorScript *origin, ElectorReplyPool *pool, GCancellable *cancellable)
+{
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&origin->mutex);
+  ElectorScript *self = copy_script (origin);
+
+  g_assert (origin->source != NULL);
+  self->texts = elector_text_table_new ();
+  self->seen_fields = origin->seen_fields;
+  elector_connection_set_pool (self->connection, pool);
+  elector_connection_set_cancellable (self->connection, cancellable);
+  return self;
+}
+
+void
+elector_script_free_scout (ElectorScript *self)
+{
+  elector_text_table_free (self->texts);
+  stand_in_free (self);
+}
+
+void
+elector_script_prepare_scout (ElectorScript *self, gsize size)
+{
+  g_clear_error (&self->failure);
+  self->cache_size_limit = size;
+  if (elector_text_table_get_size (self->texts) <= size / 2)
+    return;
+  elector_script_clear_cache (self);
+  elector_text_table_clear (self->texts);
 }

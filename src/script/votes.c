@@ -516,14 +516,18 @@ changes_state (ElectorScript *script, const ElectorScriptKey *key, const Elector
   return g_strcmp0 (reply->state, elector_text_table_get (script->texts, key->node.state)) != 0;
 }
 
+static const json_t *
+get_attributes (ElectorScript *script, const ElectorReply *reply, gboolean is_on_disk)
+{
+  return elector_connection_parse_attributes (script->connection, is_on_disk ? reply->disk : reply->state);
+}
+
 /* Whether a step changes an attribute on disk, or else in memory, that holds the vote. */
 static gboolean
 changes_vote (ElectorScript *script, const ElectorScriptKey *key, const ElectorReply *reply, gboolean is_on_disk)
 {
   const ElectorVoting *voting = &script->inference.voting;
   const char *text = elector_text_table_get (script->texts, is_on_disk ? key->node.disk : key->node.state);
-  const json_t *after = json_object_get (reply->root, is_on_disk ? "disk" : "state");
-  g_autoptr (json_t) before = NULL;
 
   for (const ElectorVoteAttribute *it = voting->attributes; it < voting->attributes + voting->n_attributes; it++)
     {
@@ -532,10 +536,8 @@ changes_vote (ElectorScript *script, const ElectorScriptKey *key, const ElectorR
 
       if (it->is_on_disk != is_on_disk || !changes_state (script, key, reply, is_on_disk))
         continue;
-      if (before == NULL && text != NULL)
-        before = elector_wire_parse_object (text, NULL);
-      old = format_attribute (before, it->name);
-      now = format_attribute (after, it->name);
+      old = format_attribute (elector_connection_parse_attributes (script->connection, text), it->name);
+      now = format_attribute (get_attributes (script, reply, is_on_disk), it->name);
       if (strcmp (old, now) != 0)
         return TRUE;
     }
@@ -595,12 +597,14 @@ sends_request (ElectorScript *script, const ElectorReply *reply)
 /* Whether an attribute that holds the vote is blank again, or has stopped naming a node. A candidate may mark its own
  * vote in any way. */
 static gboolean
-has_no_vote (const ElectorVoting *voting, const ElectorConfig *config, const ElectorReply *reply, gboolean is_own)
+has_no_vote (ElectorScript *script, const ElectorConfig *config, const ElectorReply *reply, gboolean is_own)
 {
+  const ElectorVoting *voting = &script->inference.voting;
+
   for (guint i = 0; i < voting->n_attributes; i++)
     {
       const ElectorVoteAttribute *attribute = &voting->attributes[i];
-      json_t *attributes = json_object_get (reply->root, attribute->is_on_disk ? "disk" : "state");
+      const json_t *attributes = get_attributes (script, reply, attribute->is_on_disk);
       json_t *value = json_object_get (attributes, attribute->name);
       g_autofree char *text = format_attribute (attributes, attribute->name);
 
@@ -620,11 +624,9 @@ static gboolean
 stores_vote_in_term (ElectorScript *script, const ElectorConfig *config, const ElectorScriptKey *key,
                      const ElectorReply *reply)
 {
-  const ElectorVoting *voting = &script->inference.voting;
-
   return key->kind == ELECTOR_INPUT_MESSAGE && reply->term == key->node.term
          && (changes_vote (script, key, reply, TRUE) || changes_vote (script, key, reply, FALSE))
-         && !has_no_vote (voting, config, reply, FALSE);
+         && !has_no_vote (script, config, reply, FALSE);
 }
 
 /* A node votes for a candidate when it answers its request with a grant, and for itself when it requests votes in a new
@@ -648,7 +650,7 @@ elector_script_infer_vote (ElectorScript *self, const ElectorConfig *config, con
       && sends_request (self, reply))
     vote = key->id;
   if (vote == ELECTOR_NO_NODE || (key->kind == ELECTOR_INPUT_RECOVER && voting->is_lost_in_crash)
-      || has_no_vote (voting, config, reply, vote == key->id))
+      || has_no_vote (self, config, reply, vote == key->id))
     return ELECTOR_NO_NODE;
   return vote;
 }

@@ -7,7 +7,6 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-#define DEPTH_MAX 200
 #define ESCAPE_LENGTH 6
 
 /* NOLINTBEGIN(misc-no-recursion): the recursion is bounded by depth. */
@@ -63,7 +62,8 @@ parse (const char *text)
     root = json_loads (completed, 0, NULL);
 
   /* Counting the brackets is quicker than walking the tree. */
-  if (count_character (text, '{') + count_character (text, '[') > DEPTH_MAX && is_deeper_than (root, DEPTH_MAX))
+  if (count_character (text, '{') + count_character (text, '[') > ELECTOR_WIRE_DEPTH_MAX
+      && is_deeper_than (root, ELECTOR_WIRE_DEPTH_MAX))
     return NULL;
   return g_steal_pointer (&root);
 }
@@ -134,7 +134,7 @@ elector_wire_parse_object (const char *text, GError **error)
   else if (is_reply)
     g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_REPLY,
                  _ ("the reply “%s” is not one JSON object on one line, with 64-bit numbers and at most %d levels"),
-                 start, DEPTH_MAX);
+                 start, ELECTOR_WIRE_DEPTH_MAX);
   else
     g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_REPLY,
                  _ ("the program wrote a stray line to standard output: “%s”. Standard output is reserved for "

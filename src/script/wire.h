@@ -6,6 +6,8 @@
 
 #include "base/json.h"
 
+#define ELECTOR_WIRE_DEPTH_MAX 200
+
 /* Parses one JSON object of limited depth, whose strings hold no NUL. If a name is repeated, the last value counts. */
 json_t *elector_wire_parse_object (const char *text, GError **error);
 

@@ -4,6 +4,7 @@
 
 #include "platform/platform.h"
 #include "script/script.h"
+#include "search/scouts.h"
 
 #include <string.h>
 
@@ -154,6 +155,8 @@ elector_effort_add (const ElectorEffort *self, ElectorWork allowance)
 gboolean
 elector_effort_is_below (const ElectorEffort *self, ElectorWork limit)
 {
+  if (self->scout != NULL)
+    return TRUE;
   return self->spent.n_events < limit.n_events && self->spent.n_new_steps < limit.n_new_steps;
 }
 
@@ -167,6 +170,7 @@ gboolean
 elector_effort_is_over (ElectorEffort *self)
 {
   self->is_over = self->is_over || g_cancellable_is_cancelled (self->cancellable)
+                  || elector_scouts_demand_repeat (self->scouts)
                   || (self->cpu_limit > 0 && elector_effort_get_cpu_time (self) > self->cpu_limit);
   return self->is_over;
 }

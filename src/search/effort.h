@@ -17,6 +17,8 @@ typedef struct
   gint64 n_new_steps; /* Distinct steps of a program. It must compute these, which costs hundreds of times more. */
 } ElectorWork;
 
+typedef struct ElectorScout ElectorScout;
+
 /* It belongs to the thread that has initialized it. */
 typedef struct
 {
@@ -44,6 +46,9 @@ typedef struct
   GCancellable *cancellable;    /* Borrowed; may be NULL. */
   guint n_polls;
   gboolean is_over;
+
+  struct ElectorScouts *scouts; /* Those that help this search, or NULL; borrowed. See search/scouts.h. */
+  ElectorScout *scout;          /* The one whose effort this is, or NULL. A scout has no budget. */
 } ElectorEffort;
 
 void elector_effort_init (ElectorEffort *self, const ElectorProtocol *protocol, ElectorTime cpu_limit,
@@ -71,6 +76,7 @@ gboolean elector_effort_is_mostly_new_steps (const ElectorEffort *self);
 
 ElectorTime elector_effort_get_cpu_time (const ElectorEffort *self);
 
-/* Whether the search was cancelled or has used up its time. The second reads the clocks only now and then. */
+/* Whether the search was cancelled, has used up its time, or must be repeated without scouts. The second looks only now
+ * and then. */
 gboolean elector_effort_is_over (ElectorEffort *self);
 gboolean elector_effort_poll (ElectorEffort *self);

@@ -14,6 +14,7 @@
 #include "search/read-runs.h"
 #include "search/repetition.h"
 #include "search/schedules.h"
+#include "search/scouts.h"
 #include "search/setups.h"
 #include "search/shrink.h"
 #include "search/walk.h"
@@ -24,6 +25,9 @@
  * A job of walks has an archive of its own. */
 #define JOBS_PER_ROUND 8
 #define TIMED_RUNS_PER_JOB 16
+
+/* Schedules are short, so a scout leaves several to the search when it jumps ahead. */
+#define SCHEDULES_PER_JUMP 8
 
 /* A program's search reports its progress after so many runs. */
 #define RUNS_PER_REPORT 8
@@ -84,9 +88,9 @@ goes_on (Fuzzer *self)
 /* The leader checks apply only to their own runs, and to a given run. A partition at any other moment can meet an
  * election that is already decided. */
 static guint32
-get_common_criteria (const Fuzzer *self)
+get_common_criteria (guint32 criteria)
 {
-  return self->criteria & ~ELECTOR_LEADER_CHECKS;
+  return criteria & ~ELECTOR_LEADER_CHECKS;
 }
 
 static void
@@ -171,8 +175,6 @@ try_given_run (Fuzzer *self)
 
 /* --- Schedules --- */
 
-typedef ElectorExecution *(*SystematicRuns) (const ElectorPlan *plan, guint32 criteria, ElectorEffort *effort);
-
 static gboolean
 checks_only_reads (const ElectorPlan *plan)
 {
@@ -180,7 +182,7 @@ checks_only_reads (const ElectorPlan *plan)
 }
 
 static void
-try_schedules (Fuzzer *self, const ElectorPlan *plan, SystematicRuns try_runs)
+try_schedules (Fuzzer *self, const ElectorPlan *plan, ElectorRunsFunc try_runs)
 {
   ElectorExecution *failure = NULL;
 
@@ -189,10 +191,20 @@ try_schedules (Fuzzer *self, const ElectorPlan *plan, SystematicRuns try_runs)
   do
     {
       guint64 n_runs = self->effort->n_runs;
+      ElectorScoutTask task = { try_runs, plan, get_common_criteria (self->criteria), .lead = SCHEDULES_PER_JUMP };
 
+      if (try_runs == elector_leader_checks_try)
+        {
+          task.criteria = self->criteria;
+          task.lead = 1;
+        }
       self->effort->shortens_runs = self->has_new_steps;
-      failure = try_runs (plan, try_runs == elector_leader_checks_try ? self->criteria : get_common_criteria (self),
-                          self->effort);
+
+      /* The runs of a lock's gaps are derived from each other, so they have no units. */
+      if (try_runs != elector_lock_gaps_try)
+        elector_scouts_begin_task (self->effort, task);
+      failure = try_runs (plan, task.criteria, self->effort);
+      elector_scouts_end_task (self->effort);
       self->effort->shortens_runs &= plan->saves_steps;
       self->result->n_runs[ELECTOR_STAGE_SCHEDULES] += self->effort->n_runs - n_runs + (failure != NULL);
     }
@@ -280,7 +292,10 @@ run_timed (const ElectorPlan *plan, guint32 criteria, guint64 index, ElectorEffo
 /* Runs that are made one after the other, up to the first that fails. */
 typedef struct
 {
-  Fuzzer *fuzzer;
+  Fuzzer *fuzzer; /* NULL in a scout */
+  const ElectorPlan *plan;
+  ElectorFuzzStage stage;
+  guint32 criteria;
   guint64 index;
   guint n_runs;
   guint n_done;
@@ -304,32 +319,82 @@ has_steps_left (const Fuzzer *self)
          || (guint64) (self->effort->spent.n_new_steps - self->n_earlier_steps) < MAX (limit, MIN_STEPS);
 }
 
-/* Makes the next run of a job that has no walks. */
-static ElectorExecution *
-run_next (const Job *self, ElectorEffort *effort)
+static guint
+get_job_size (ElectorFuzzStage stage)
 {
-  const Fuzzer *fuzzer = self->fuzzer;
+  return stage == ELECTOR_STAGE_WALKS ? ELECTOR_WALKS_PER_ARCHIVE : TIMED_RUNS_PER_JOB;
+}
+
+/* Returns NULL for a job that has no walks. */
+static ElectorArchive *
+make_archive (const Job *self, ElectorEffort *effort)
+{
+  const ElectorPlan *plan = self->plan;
+
+  if (self->stage != ELECTOR_STAGE_WALKS)
+    return NULL;
+  return elector_archive_new (plan, self->criteria & (~plan->monitored | plan->untimed), self->index, effort);
+}
+
+static ElectorExecution *
+run_next (const Job *self, ElectorArchive *archive, ElectorEffort *effort)
+{
   guint64 index = self->index * TIMED_RUNS_PER_JOB + self->n_done;
 
-  if (fuzzer->result->stage == ELECTOR_STAGE_READS)
-    return elector_read_run_try (fuzzer->plan, get_common_criteria (fuzzer), index, effort);
-  return run_timed (fuzzer->plan, get_common_criteria (fuzzer), index, effort);
+  if (archive != NULL)
+    return elector_archive_walk (archive);
+  if (self->stage == ELECTOR_STAGE_READS)
+    return elector_read_run_try (self->plan, get_common_criteria (self->criteria), index, effort);
+  return run_timed (self->plan, get_common_criteria (self->criteria), index, effort);
+}
+
+/* A scout's unit is a job. It goes on beyond the present part of an interleaved stage, whose next part will follow. */
+static void
+scout_jobs (Job job, guint64 n_runs, ElectorEffort *effort)
+{
+  for (; job.index * get_job_size (job.stage) < n_runs && !elector_scouts_is_recalled (effort); job.index++)
+    if (elector_scouts_enter_unit (effort, job.index))
+      {
+        g_autoptr (ElectorArchive) archive = make_archive (&job, effort);
+        g_autoptr (ElectorExecution) failure = NULL;
+
+        for (job.n_done = 0; job.n_done < get_job_size (job.stage) && failure == NULL; job.n_done++)
+          failure = run_next (&job, archive, effort);
+      }
+}
+
+static ElectorExecution *
+scout_timed_runs (const ElectorPlan *plan, guint32 criteria, ElectorEffort *effort)
+{
+  scout_jobs ((Job) { NULL, plan, ELECTOR_STAGE_TIMED_RUNS, criteria }, plan->n_timed_runs, effort);
+  return NULL;
+}
+
+static ElectorExecution *
+scout_walks (const ElectorPlan *plan, guint32 criteria, ElectorEffort *effort)
+{
+  scout_jobs ((Job) { NULL, plan, ELECTOR_STAGE_WALKS, criteria }, plan->n_walks, effort);
+  return NULL;
+}
+
+static ElectorExecution *
+scout_reads (const ElectorPlan *plan, guint32 criteria, ElectorEffort *effort)
+{
+  scout_jobs ((Job) { NULL, plan, ELECTOR_STAGE_READS, criteria }, plan->n_read_runs, effort);
+  return NULL;
 }
 
 static void
 run_job (Job *self, ElectorEffort *effort)
 {
   Fuzzer *fuzzer = self->fuzzer;
-  const ElectorPlan *plan = fuzzer->plan;
   gboolean is_shared = effort != fuzzer->effort;
-  g_autoptr (ElectorArchive) archive = NULL;
+  g_autoptr (ElectorArchive) archive = make_archive (self, effort);
 
-  if (fuzzer->result->stage == ELECTOR_STAGE_WALKS)
-    archive = elector_archive_new (plan, fuzzer->criteria & (~plan->monitored | plan->untimed), self->index, effort);
   while (self->n_done < self->n_runs && self->failure == NULL && has_steps_left (fuzzer)
          && (is_shared || self->n_done % RUNS_PER_REPORT != 0 || goes_on (fuzzer)))
     {
-      self->failure = archive != NULL ? elector_archive_walk (archive) : run_next (self, effort);
+      self->failure = run_next (self, archive, effort);
       self->n_done++;
       if (!is_shared)
         fuzzer->result->n_runs[fuzzer->result->stage]++;
@@ -349,7 +414,7 @@ run_shared_job (gpointer data, guint worker, guint item)
 static void
 share_out_jobs (Fuzzer *self, Job *jobs, guint n_jobs)
 {
-  guint n_threads = self->plan->n_threads > 0 ? self->plan->n_threads : g_get_num_processors ();
+  guint n_threads = self->plan->n_threads > 0 ? self->plan->n_threads : elector_platform_count_cores ();
   ElectorTime start = elector_platform_get_thread_time ();
 
   elector_share_out (MIN (n_threads, n_jobs), run_shared_job, jobs, n_jobs);
@@ -388,12 +453,31 @@ has_aim (const Fuzzer *self)
   return TRUE;
 }
 
+/* A program's jobs run one at a time. The scouts keep their task from one job to the next, until a run fails. */
+static void
+run_job_of_program (Fuzzer *self, Job *job)
+{
+  static const ElectorRunsFunc scout_functions[ELECTOR_N_FUZZ_STAGES] = {
+    [ELECTOR_STAGE_TIMED_RUNS] = scout_timed_runs,
+    [ELECTOR_STAGE_WALKS] = scout_walks,
+    [ELECTOR_STAGE_READS] = scout_reads,
+  };
+  ElectorScoutTask task = { scout_functions[job->stage], self->plan, self->criteria, job->index, .lead = 1 };
+
+  if (self->plan->owns_script)
+    elector_script_trim (self->plan->config.protocol->script);
+  elector_scouts_begin_task (self->effort, task);
+  elector_scouts_enter_unit (self->effort, job->index);
+  run_job (job, self->effort);
+  if (job->failure != NULL)
+    elector_scouts_end_task (self->effort);
+}
+
 static void
 try_random_runs (Fuzzer *self, guint64 n_runs)
 {
   ElectorFuzzStage stage = self->result->stage;
-  ElectorScript *script = self->plan->config.protocol->script;
-  guint job_size = stage == ELECTOR_STAGE_WALKS ? ELECTOR_WALKS_PER_ARCHIVE : TIMED_RUNS_PER_JOB;
+  gboolean is_program = self->plan->config.protocol->script != NULL;
 
   self->n_earlier_steps = self->effort->spent.n_new_steps;
   while (self->result->n_runs[stage] < n_runs && has_steps_left (self) && has_aim (self) && goes_on (self))
@@ -404,15 +488,13 @@ try_random_runs (Fuzzer *self, guint64 n_runs)
 
       do
         {
-          jobs[n_jobs] =
-              (Job) { .fuzzer = self, .index = self->n_jobs[stage]++, .n_runs = (guint) MIN (n_left, job_size) };
+          jobs[n_jobs] = (Job) { self, self->plan, stage, self->criteria, self->n_jobs[stage]++ };
+          jobs[n_jobs].n_runs = (guint) MIN (n_left, get_job_size (stage));
           n_left -= jobs[n_jobs++].n_runs;
         }
-      while (n_left > 0 && script == NULL && n_jobs < JOBS_PER_ROUND);
-      if (script != NULL && self->plan->owns_script)
-        elector_script_trim (script);
-      if (script != NULL)
-        run_job (&jobs[0], self->effort);
+      while (n_left > 0 && !is_program && n_jobs < JOBS_PER_ROUND);
+      if (is_program)
+        run_job_of_program (self, &jobs[0]);
       else
         share_out_jobs (self, jobs, n_jobs);
       g_qsort_with_data (jobs, (int) n_jobs, sizeof *jobs, compare_jobs, NULL);
@@ -424,6 +506,7 @@ try_random_runs (Fuzzer *self, guint64 n_runs)
         else
           g_clear_pointer (&job->failure, elector_execution_free);
     }
+  elector_scouts_end_task (self->effort);
   self->effort->is_reduced |= self->result->n_runs[stage] < n_runs && !self->is_done && !has_steps_left (self);
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/node-ids.h"
 #include "search/faults.h"
+#include "search/scouts.h"
 #include "search/setups.h"
 
 #include <glib/gi18n-lib.h>
@@ -216,6 +217,7 @@ typedef struct
   guint32 criteria;
   ElectorEffort *effort;
   ElectorExecution *final; /* the run that has failed or was aborted, or NULL */
+  guint64 n_units;         /* see search/scouts.h */
 } Runs;
 
 /* Takes over an execution, and runs it to a time. */
@@ -225,7 +227,7 @@ finish (Runs *self, ElectorExecution *execution, ElectorTime until)
   g_autoptr (ElectorExecution) owned = execution;
 
   elector_execution_run_to (owned, until);
-  if (elector_execution_is_final (owned))
+  if (elector_scouts_is_last_run (owned))
     self->final = g_steal_pointer (&owned);
   else
     self->effort->n_runs += !elector_execution_has_ended (owned);
@@ -301,17 +303,17 @@ elector_leader_checks_try (const ElectorPlan *plan, guint32 criteria, ElectorEff
 
   for (guint variant = 0; variant < MIN (STEADY_VARIANTS, plan->n_variants) && is_steady; variant++)
     for (guint n_nodes = plan->min_nodes; n_nodes <= plan->max_nodes && runs.final == NULL; n_nodes++)
-      if (elector_effort_is_below (effort, limit))
-        run_steady (&runs, n_nodes, variant);
-      else
+      if (!elector_effort_is_below (effort, limit))
         effort->is_reduced = TRUE;
+      else if (elector_scouts_enter_unit (effort, runs.n_units++))
+        run_steady (&runs, n_nodes, variant);
 
   /* Each size up to five has a kind of split of its own, so the budget spares only larger clusters. */
   for (guint n_nodes = MAX (plan->min_nodes, ELECTOR_SMALL_CLUSTER);
        splits && n_nodes <= plan->max_nodes && runs.final == NULL; n_nodes++)
-    if (n_nodes <= MAX (plan->min_nodes, ELECTOR_SMALL_CLUSTER + 2) || elector_effort_is_below (effort, limit))
-      run_splits (&runs, n_nodes);
-    else
+    if (n_nodes > MAX (plan->min_nodes, ELECTOR_SMALL_CLUSTER + 2) && !elector_effort_is_below (effort, limit))
       effort->is_reduced = TRUE;
+    else if (elector_scouts_enter_unit (effort, runs.n_units++))
+      run_splits (&runs, n_nodes);
   return runs.final;
 }

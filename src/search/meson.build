@@ -16,6 +16,7 @@ search_sources = files(
   'read-runs.c',
   'repetition.c',
   'schedules.c',
+  'scouts.c',
   'setups.c',
   'shrink.c',
   'walk.c',

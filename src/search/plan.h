@@ -171,7 +171,7 @@ typedef struct
   gboolean stops_at_first; /* Otherwise the search goes on for the other criteria. */
   gboolean skips_shrinking; /* The caller only asks whether there is a failure. */
   gboolean excuses_limits;  /* A run in which a program exceeds a limit of Elector is undecided, and no failure. */
-  guint n_threads;          /* 0: one for each core. A program always gets one. */
+  guint n_threads;          /* 0: one for each core. A program gets one, and its effort may have scouts. */
 } ElectorPlan;
 
 /* Plans the search of "elector-cli fuzz". properties are those to check, or 0 for all that the algorithm guarantees

@@ -12,6 +12,7 @@
 #include "search/schedules.h"
 
 #include "search/faults.h"
+#include "search/scouts.h"
 #include "search/setups.h"
 
 /* The length of the prefix at the default effort, and at the lowest. */
@@ -538,6 +539,7 @@ elector_schedules_try (const ElectorPlan *plan, guint32 criteria, ElectorEffort 
   Run run = { .plan = plan, .effort = effort, .limit = elector_effort_add (effort, allowance) };
   Cursor cursors[G_N_ELEMENTS (rows)] = { 0 };
   guint64 first = effort->n_runs;
+  guint64 unit = 0;
 
   for (guint64 round = 0; round < n_rounds; round++)
     for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
@@ -553,11 +555,13 @@ elector_schedules_try (const ElectorPlan *plan, guint32 criteria, ElectorEffort 
           continue;
         if (!has_budget (&run))
           return NULL;
+        if (!elector_scouts_enter_unit (effort, unit++))
+          continue;
         elector_rng_seed (&run.rng, ~plan->seed, (guint64) run.index << 16 | i << 8 | run.n_nodes);
         run.execution = elector_setups_boot (plan, run.n_nodes, get_variant (&run), criteria, effort);
         row->run (&run);
         finish (&run, effort->n_runs == first);
-        if (elector_execution_is_final (run.execution))
+        if (elector_scouts_is_last_run (run.execution))
           return run.execution;
         effort->n_runs += !elector_execution_has_ended (run.execution);
         elector_execution_free (run.execution);

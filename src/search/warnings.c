@@ -92,6 +92,7 @@ inspect_traffic (gpointer data, ElectorExecution *execution)
   Traffic *self = data;
   const ElectorConfig *config = &execution->world.config;
   ElectorWarningWatch *watch = (gpointer) execution->plan->monitor_data;
+  const char *endless = NULL;
   g_autofree char *elapsed = NULL;
   g_autofree char *text = NULL;
   guint n_leaders = 0;
@@ -105,12 +106,14 @@ inspect_traffic (gpointer data, ElectorExecution *execution)
       || (config->protocol->tolerance >= ELECTOR_TOLERANCE_NOTHING
           && self->last.time - self->last_origin <= execution->within))
     return;
-  watch->endless = config->protocol->messages.ids[self->last.detail];
+  endless = config->protocol->messages.ids[self->last.detail];
+  if (execution->effort->scout == NULL)
+    watch->endless = endless;
   elapsed = elector_execution_format_time (self->last.time - execution->fault.time);
   /* Translators: a duration, an id, and the name of a message */
   text = g_strdup_printf (execution->n_faults > 0 ? _ ("%s after the crash, node %u still sends %s.")
                                                   : _ ("%s after the start, node %u still sends %s."),
-                          elapsed, elector_config_get_id (config, self->last.node), watch->endless);
+                          elapsed, elector_config_get_id (config, self->last.node), endless);
   elector_execution_fail (execution, ELECTOR_CRITERION_CUSTOM,
                           g_strjoin (" ", text, n_leaders == 0 ? _ ("No node leads.") : NULL, NULL));
 }

@@ -15,8 +15,8 @@ ROUNDS = 5
 
 def measure(cli, data, assignment):
     before = os.times()
-    subprocess.run([cli, "grade", assignment, f"{data}/assignments/{assignment}-reference.py"], check=True,
-                   stdout=subprocess.DEVNULL, env={**os.environ, "ELECTOR_DATADIR": data})
+    subprocess.run([cli, "grade", assignment, f"{data}/assignments/{assignment}-reference.py", "--threads=1"],
+                   check=True, stdout=subprocess.DEVNULL, env={**os.environ, "ELECTOR_DATADIR": data})
     after = os.times()
     return after.children_user + after.children_system - before.children_user - before.children_system
 

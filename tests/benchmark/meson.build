@@ -31,6 +31,8 @@ benchmark('checks', python, args: [files('checks.py'), elector_cli], timeout: 60
 
 benchmark('find-bugs', python, args: [files('find-bugs.py'), find_bugs], timeout: 600)
 
+benchmark('scouts', python, args: [files('scouts.py'), elector_cli], timeout: 3600)
+
 benchmark('walks', executable('bench-walks', 'bench-walks.c', dependencies: search_dep), timeout: 600)
 
 benchmark('pipe', python,

@@ -120,7 +120,19 @@ check_cache (ElectorReplyCache *cache, const char *line)
   g_autoptr (ElectorReply) whole = root != NULL ? elector_reply_new (line, root, FALSE, NULL) : NULL;
   g_autoptr (ElectorReply) cached = elector_reply_cache_parse (cache, line, FALSE, NULL);
 
-  g_assert_true (whole == NULL ? cached == NULL : cached != NULL && json_equal (cached->root, root));
+  g_assert_cmpint (cached != NULL, ==, whole != NULL);
+  if (whole == NULL)
+    return;
+  g_assert_cmpstr (cached->state, ==, whole->state);
+  g_assert_cmpstr (cached->disk, ==, whole->disk);
+
+  /* The cache need not parse these two. */
+  if (json_is_null (json_object_get (cached->root, "state")) && json_is_null (json_object_get (cached->root, "disk")))
+    {
+      json_object_set_new (root, "state", json_null ());
+      json_object_set_new (root, "disk", json_null ());
+    }
+  g_assert_true (json_equal (cached->root, root));
 }
 
 static void

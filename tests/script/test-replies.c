@@ -5,6 +5,7 @@
 #include "script/canonical.h"
 #include "script/reply-cache.h"
 #include "script/script-error.h"
+#include "script/wire.h"
 
 static ElectorReply *
 parse_state (ElectorReplyCache *cache, const char *state, GError **error)
@@ -42,6 +43,102 @@ test_spelling (void)
       g_assert_no_error (error);
       g_assert_cmpstr (reply->state, ==, cases[i % G_N_ELEMENTS (cases)][1]);
     }
+  elector_reply_cache_clear (&cache);
+}
+
+static void
+append_random_value (GString *text, GRand *random, guint depth) /* NOLINT(misc-no-recursion) */
+{
+  static const char *const atoms[] = {
+    "0",
+    "7",
+    "-7",
+    "null",
+    "true",
+    "false",
+    "1.5",
+    "\"\"",
+    "\"a\"",
+    "\"],\"",
+    "{}",
+    "[]",
+    "0.30000000000000004",
+    /* These are not canonical, or not JSON. */
+    "-0",
+    "07",
+    "1.50",
+    "1.5e0",
+    "1e2",
+    "1.",
+    "0.3333333333333333",
+    "0.00001",
+    "1.5e999",
+    "9223372036854775808",
+    " 1",
+    "\"\\u0061\"",
+    "\"ä\"",
+    "nul",
+    "nullx",
+    "-",
+    "",
+  };
+  static const char *const names[] = { "\"\"", "\"a\"", "\"a \"", "\"a#\"", "\"ab\"", "\"b\"" };
+  gboolean is_object = g_rand_boolean (random);
+  int n_atoms = g_rand_int_range (random, 0, 4) == 0 ? (int) G_N_ELEMENTS (atoms) : 13;
+
+  if (depth == 0 || g_rand_boolean (random))
+    {
+      g_string_append (text, atoms[g_rand_int_range (random, 0, n_atoms)]);
+      return;
+    }
+  g_string_append_c (text, is_object ? '{' : '[');
+  for (int n = g_rand_int_range (random, 1, 4); n > 0; n--)
+    {
+      if (is_object)
+        g_string_append_printf (text, "%s:", names[g_rand_int_range (random, 0, G_N_ELEMENTS (names))]);
+      append_random_value (text, random, depth - 1);
+      g_string_append (text, n > 1 ? "," : "");
+    }
+  g_string_append_c (text, is_object ? '}' : ']');
+}
+
+/* The cache skips a canonical state, and parses each message alone. The oracle is the parser on the whole line. */
+static void
+test_shortcuts (void)
+{
+  static const char *const texts[] = {
+    "{\"state\":",
+    ",\"disk\":",
+    ",\"leader\":1,\"send\":[{\"to\":1,\"name\":\"A\",\"payload\":",
+    "},{\"to\":2,\"name\":\"B\",\"payload\":",
+  };
+  g_autoptr (GRand) random = g_rand_new_with_seed (1);
+  ElectorReplyCache cache = { 0 };
+  guint n_skipped = 0;
+
+  for (guint i = 0; i < 10000; i++)
+    {
+      g_autoptr (GString) line = g_string_new (NULL);
+      g_autoptr (json_t) root = NULL;
+      g_autoptr (ElectorReply) whole = NULL;
+      g_autoptr (ElectorReply) cached = NULL;
+
+      for (gsize k = 0; k < G_N_ELEMENTS (texts); k++)
+        append_random_value (g_string_append (line, texts[k]), random, 2);
+      g_string_append (line, i % 16 == 0 ? "}],\"state\":1}" : "}],\"timers\":[]}");
+      root = elector_wire_parse_object (line->str, NULL);
+      whole = root != NULL ? elector_reply_new (line->str, root, FALSE, NULL) : NULL;
+      cached = elector_reply_cache_parse (&cache, line->str, FALSE, NULL);
+      g_assert_cmpint (cached != NULL, ==, whole != NULL);
+      if (whole == NULL)
+        continue;
+      g_assert_cmpstr (cached->state, ==, whole->state);
+      g_assert_cmpstr (cached->disk, ==, whole->disk);
+      g_assert_true (json_equal (json_object_get (cached->root, "send"), json_object_get (root, "send")));
+      g_assert_cmpuint (elector_reply_hash_essence (cached), ==, elector_reply_hash_essence (whole));
+      n_skipped += cached->state != NULL && json_is_null (json_object_get (cached->root, "state"));
+    }
+  g_assert_cmpuint (n_skipped, >, 1000);
   elector_reply_cache_clear (&cache);
 }
 
@@ -179,6 +276,7 @@ main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/replies/spelling", test_spelling);
+  g_test_add_func ("/replies/shortcuts", test_shortcuts);
   g_test_add_func ("/replies/refusals", test_refusals);
   g_test_add_func ("/replies/bad-characters", test_bad_characters);
   g_test_add_func ("/replies/depth", test_depth);

@@ -58,6 +58,26 @@ test('read-searches', python,
 # meson compile fuzz-reads: the same test with the whole default search, which takes minutes.
 run_target('fuzz-reads', command: [python, read_searches, 'Programs'], env: {'ELECTOR_TEST_ALL': '1'})
 
+test('scouts', executable('test-scouts', 'test-scouts.c', dependencies: search_dep),
+  env: run_env,
+  protocol: 'tap',
+  suite: ['search', 'ci', 'sanitized-ci'],
+  timeout: test_timeout,
+)
+
+scouted_searches = [files('test-scouted-searches.py'), elector_cli]
+
+test('scouted-searches', python,
+  args: [scouted_searches, 'Outputs', 'Threads'],
+  env: run_env,
+  protocol: 'tap',
+  suite: ['search', 'ci'],
+  timeout: test_timeout,
+)
+
+# meson compile fuzz-scouts: the same for every program of the tests. See tsan-glib.c for ThreadSanitizer.
+run_target('fuzz-scouts', command: [python, scouted_searches], env: {'ELECTOR_TEST_ALL': '1'})
+
 rare_mistakes = [files('test-rare-mistakes.py'), elector_cli]
 
 test('rare-mistakes', python,

@@ -32,7 +32,9 @@
 #pragma GCC diagnostic push
 #pragma GCC diagnostic error "-Wmissing-field-initializers"
 G_GNUC_UNUSED static const ElectorCheckResult all_result_fields = { RESULT_FIELDS (ZERO) };
-G_GNUC_UNUSED static const ElectorGraderOptions all_option_fields = { OPTION_FIELDS (ZERO) NULL, NULL /* progress */ };
+G_GNUC_UNUSED static const ElectorGraderOptions all_option_fields = {
+  OPTION_FIELDS (ZERO) NULL, NULL /* progress */, 0 /* n_threads */
+};
 #pragma GCC diagnostic pop
 G_STATIC_ASSERT (sizeof (ElectorGrade) == sizeof (GArray *) + sizeof (ElectorCheckResult *));
 

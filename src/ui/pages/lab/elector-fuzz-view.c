@@ -9,6 +9,7 @@
 #include "run/scenario-program.h"
 #include "script/script.h"
 #include "search/guarantees.h"
+#include "search/scouts.h"
 #include "ui/widgets/elector-job-bar.h"
 #include "ui/widgets/elector-picture-strip.h"
 #include "ui/widgets/elector-wrap.h"
@@ -52,15 +53,21 @@ ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorFuzzView, elector_fuzz_view, ADW_TYPE_BIN)
 /* --- The search --- */
 
 static void
+clear_search (FuzzJob *self)
+{
+  g_clear_pointer (&self->result, elector_fuzz_result_free);
+  g_clear_pointer (&self->account, elector_account_unref);
+  g_clear_object (&self->plan.given_run);
+  g_clear_pointer (&self->script, elector_script_free);
+}
+
+static void
 fuzz_job_free (gpointer data)
 {
   FuzzJob *self = data;
 
-  g_clear_pointer (&self->result, elector_fuzz_result_free);
-  g_clear_pointer (&self->account, elector_account_unref);
-  g_clear_object (&self->plan.given_run);
+  clear_search (self);
   g_clear_object (&self->question.start);
-  g_clear_pointer (&self->script, elector_script_free);
   g_clear_error (&self->error);
   g_free (self);
 }
@@ -119,12 +126,13 @@ progress_cb (const ElectorFuzzResult *result, gpointer job)
     elector_background_job_report (text, result->fraction, job);
 }
 
-/* A program gets a child process of its own, so that the stage never waits for a step of the search. */
-static void
-run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *job)
+/* A program gets a child process of its own, so that the stage never waits for a step of the search. Returns FALSE if
+ * the search must be repeated with one thread. */
+static gboolean
+search (FuzzJob *self, guint n_threads, GCancellable *cancellable, ElectorBackgroundJob *job)
 {
-  FuzzJob *self = data;
   const ElectorProtocol *protocol = self->question.config.protocol;
+  g_autoptr (ElectorScouts) scouts = NULL;
   g_auto (ElectorEffort) effort = { 0 };
 
   if (elector_config_check_lock (&self->question.config, &self->error)
@@ -132,12 +140,27 @@ run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *job)
     self->script = elector_script_new_python (elector_script_get_file_name (protocol->script), protocol->source, NULL,
                                               &self->error);
   if (self->error != NULL)
-    return;
+    return TRUE;
   make_plan (self);
   elector_effort_init (&effort, self->plan.config.protocol, 0, cancellable);
+  effort.scouts = scouts = elector_scouts_new (self->plan.config.protocol, n_threads);
   self->result = elector_fuzz (&self->plan, &effort, progress_cb, job);
-  if (self->result->outcome == ELECTOR_FUZZ_VIOLATED)
-    self->account = elector_failure_explain (self->result->failures->pdata[0], elector_protocol_is_raft (protocol));
+  return !elector_scouts_demand_repeat (scouts);
+}
+
+static void
+run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *job)
+{
+  FuzzJob *self = data;
+
+  if (!search (self, 0, cancellable, job))
+    {
+      clear_search (self);
+      search (self, 1, cancellable, job);
+    }
+  if (self->result != NULL && self->result->outcome == ELECTOR_FUZZ_VIOLATED)
+    self->account = elector_failure_explain (self->result->failures->pdata[0],
+                                             elector_protocol_is_raft (self->question.config.protocol));
   if (self->script != NULL)
     elector_script_sleep (self->script);
 }

@@ -66,6 +66,7 @@ run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *backgro
   ElectorGraderOptions options = ELECTOR_GRADER_OPTIONS_INIT;
 
   options.keeps_runs = FALSE;
+  options.n_threads = 0;
   options.progress = report_checks;
   options.user_data = job;
   if (job->is_trusted || elector_grader_check_reference (job->assignment, &options, cancellable, &job->error))

@@ -5,6 +5,7 @@
 #include "checker/verdicts.h"
 #include "elector-failure-view.h"
 #include "script/python-lines.h"
+#include "search/scouts.h"
 #include "ui/widgets/elector-job-bar.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
@@ -27,9 +28,11 @@ typedef struct
   ElectorBugTest first;
   gboolean is_automatic; /* It follows an edit after which first passes, and ends with the condition of that run. */
   ElectorBackgroundJob *background;
+  ElectorScouts *scouts; /* during the search; may be NULL */
 
   /* The card reads these once the thread has ended. */
   ElectorScript *script;
+  ElectorScript *first_script; /* of a search that had to be repeated; the card may still show one of its reports */
   ElectorMutation *mutation;
   ElectorLineTrial *trial;
   GError *error;
@@ -92,6 +95,7 @@ clear_job (gpointer data)
   g_clear_pointer (&self->trial, elector_line_trial_free);
   g_clear_pointer (&self->mutation, elector_mutation_free);
   g_clear_pointer (&self->script, elector_script_free);
+  g_clear_pointer (&self->first_script, elector_script_free);
   g_clear_error (&self->error);
   g_clear_object (&self->first.run);
   g_mutex_clear (&self->lock);
@@ -111,6 +115,8 @@ publish (const ElectorBugReport *report, double fraction, gpointer data)
 {
   Job *self = data;
 
+  if (elector_scouts_demand_repeat (self->scouts))
+    return;
   g_mutex_lock (&self->lock);
   elector_bug_report_free (self->report);
   self->report = elector_bug_report_copy (report);
@@ -131,32 +137,54 @@ compare (Job *self, const ElectorProtocol *protocol, GCancellable *cancellable)
       elector_mutation_try (self->mutation, cancellable, elector_background_job_report, self->background, &self->error);
 }
 
-static void
-run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *background)
+/* Loads the program, and searches it. Returns NULL after an error, or if the search must be repeated with one thread.
+ */
+static ElectorBugReport *
+search (Job *self, guint n_threads, GCancellable *cancellable)
 {
-  Job *self = data;
   g_autoptr (ElectorBugReport) report = NULL;
   g_auto (ElectorEffort) effort = { 0 };
-  gboolean goes_on = self->original != NULL && !self->is_automatic;
   ElectorPlan plan;
 
-  self->background = background;
   self->script = elector_script_new_python (self->file_name, self->source, NULL, &self->error);
   if (self->script != NULL
       && !elector_protocol_check_declarations (elector_script_get_protocol (self->script), &self->error))
     g_clear_pointer (&self->script, elector_script_free);
   if (self->script == NULL)
-    return;
+    return NULL;
   elector_plan_init_for_bugs (&plan, elector_script_get_protocol (self->script));
   elector_effort_init (&effort, plan.config.protocol, self->is_automatic ? AUTOMATIC_EFFORT : 0, cancellable);
+  effort.scouts = self->scouts = elector_scouts_new (plan.config.protocol, n_threads);
   report = self->is_automatic ? elector_find_bugs (&plan, self->first.found_in + 1, NULL, &effort, publish, self)
                               : elector_find_bugs (&plan, ELECTOR_BUG_ROWS, &self->first, &effort, publish, self);
-  publish (report, 1, self);
+  if (elector_scouts_demand_repeat (self->scouts))
+    g_clear_pointer (&report, elector_bug_report_free);
+  g_clear_pointer (&self->scouts, elector_scouts_free);
   elector_script_sleep (self->script);
+  return g_steal_pointer (&report);
+}
+
+static void
+run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *background)
+{
+  Job *self = data;
+  g_autoptr (ElectorBugReport) report = NULL;
+  gboolean goes_on = self->original != NULL && !self->is_automatic;
+
+  self->background = background;
+  report = search (self, 0, cancellable);
+  if (report == NULL && self->error == NULL)
+    {
+      self->first_script = g_steal_pointer (&self->script);
+      report = search (self, 1, cancellable);
+    }
+  if (report == NULL)
+    return;
+  publish (report, 1, self);
   for (guint i = 0; i < ELECTOR_BUG_ROWS; i++)
     goes_on &= report->rows[i].status != ELECTOR_BUGS_VIOLATED;
   if (goes_on && !g_cancellable_is_cancelled (cancellable))
-    compare (self, plan.config.protocol, cancellable);
+    compare (self, elector_script_get_protocol (self->script), cancellable);
 }
 
 /* --- Rows --- */
