@@ -304,21 +304,22 @@ list_assignments (const ElectorProtocol *protocol, ElectorScriptSnapshot before,
   return (char **) g_ptr_array_free (words, FALSE);
 }
 
-/* No record tells of a program's own attributes. Only the account of a lock uses them. snapshots is by node. */
+/* No record tells of a program's own attributes. Only the account of a lock names them. snapshots is by node. */
 static void
 keep_assignments (ElectorRun *run, GHashTable *assignments, ElectorScriptSnapshot *snapshots)
 {
   const ElectorWorld *world = elector_run_get_world (run);
   const ElectorProtocol *protocol = world->config.protocol;
+  gboolean names_them = !elector_protocol_elects (protocol);
 
-  for (guint i = 0; i < world->config.n_nodes && protocol->script != NULL && !elector_protocol_elects (protocol); i++)
+  for (guint i = 0; i < world->config.n_nodes && protocol->script != NULL; i++)
     {
       ElectorScriptSnapshot now =
           elector_script_take_snapshot (elector_world_get_state (world, (ElectorNodeId) (i + 1)));
 
       if (now.state != snapshots[i].state || now.disk != snapshots[i].disk)
         g_hash_table_insert (assignments, GUINT_TO_POINTER (elector_trace_get_length (elector_run_get_trace (run)) - 1),
-                             list_assignments (protocol, snapshots[i], now));
+                             names_them ? list_assignments (protocol, snapshots[i], now) : NULL);
       snapshots[i] = now;
     }
 }
@@ -327,6 +328,7 @@ static void
 clear_program_line (gpointer data)
 {
   g_free (((ElectorProgramLine *) data)->code);
+  g_free (((ElectorProgramLine *) data)->text);
   g_free (((ElectorProgramLine *) data)->function);
 }
 
@@ -344,9 +346,13 @@ list_program_lines (const char *source)
     {
       const ElectorPythonLine *first = &g_array_index (split, ElectorPythonLine, i);
       GString *code = g_string_new (NULL);
+      GString *text = g_string_new (NULL);
 
       for (guint k = i; k < split->len && first[k - i].statement == i; k++)
-        g_string_append_printf (code, "%s%s", k > i ? " " : "", first[k - i].bare);
+        {
+          g_string_append_printf (code, "%s%s", k > i ? " " : "", first[k - i].bare);
+          g_string_append_printf (text, "%s%s", k > i ? " " : "", first[k - i].code);
+        }
       if (first->function != NULL && g_strcmp0 (first->function, line.function) != 0)
         {
           line.is_in_method = first->indentation > 0;
@@ -355,6 +361,7 @@ list_program_lines (const char *source)
       if (code->len > 0)
         follows_decorator = g_str_equal (code->str, "@property");
       line.code = g_string_free (code, FALSE);
+      line.text = g_string_free (text, FALSE);
       line.function = g_strdup (first->function);
       g_array_append_val (lines, line);
     }
@@ -390,6 +397,47 @@ step (ElectorRun *run, ElectorTime until)
   return TRUE;
 }
 
+static ElectorSymptom
+get_symptom (guint criterion)
+{
+  switch (criterion)
+    {
+    case ELECTOR_PROPERTY_AGREEMENT:
+    case ELECTOR_PROPERTY_AVAILABILITY:
+    case ELECTOR_CRITERION_PROGRESS:
+    case ELECTOR_CRITERION_MAJORITY_AGREEMENT:
+      return ELECTOR_SYMPTOM_STALL;
+    case ELECTOR_CRITERION_NO_FLOOD:
+      return ELECTOR_SYMPTOM_FLOOD;
+    default:
+      return criterion >= ELECTOR_CRITERION_CUSTOM ? ELECTOR_SYMPTOM_UNKNOWN : ELECTOR_SYMPTOM_EVENT;
+    }
+}
+
+/* Two holders of a lease become a violation only after a while, but the mistake lies before the second one gets the
+ * lock. Returns the time of that, or else until. An overlap that begins as a holder resumes is different: the mistake
+ * is what that holder does next. */
+static ElectorTime
+find_second_holder (ElectorScenario *scenario, ElectorTime until)
+{
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  ElectorTime since = 0;
+
+  while (!has_violated (run, ELECTOR_PROPERTY_SINGLE_LEADER))
+    if (!step (run, until))
+      return until;
+  since = elector_trace_get_end (trace)->judge.worst[ELECTOR_PROPERTY_SINGLE_LEADER].since;
+  for (guint i = elector_trace_get_length (trace); i-- > elector_trace_get_first (trace);)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+
+      if (record->time == since && record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER)
+        return since;
+    }
+  return until;
+}
+
 ElectorAccount *
 elector_scenario_explain (ElectorScenario *scenario, guint criterion, ElectorTime until, gboolean is_raft)
 {
@@ -407,6 +455,9 @@ elector_scenario_explain (ElectorScenario *scenario, guint criterion, ElectorTim
   ElectorTrace *trace = elector_run_get_trace (run);
   guint position = 0;
 
+  if (criterion == ELECTOR_PROPERTY_SINGLE_LEADER
+      && elector_protocol_is_lease (elector_scenario_get_config (scenario)->protocol))
+    until = find_second_holder (scenario, until);
   do
     {
       keep_messages (run, messages, &position);
@@ -416,14 +467,15 @@ elector_scenario_explain (ElectorScenario *scenario, guint criterion, ElectorTim
   while (!has_violated (run, criterion) && elector_trace_get_first (trace) == 0 && step (run, until));
   if (elector_run_get_error (run) != NULL || elector_trace_get_first (trace) > 0)
     return NULL;
-  return elector_account_new (trace, &details, (ElectorProperty) MIN (criterion, ELECTOR_N_PROPERTIES), is_raft);
+  return elector_account_new (trace, &details, (ElectorProperty) MIN (criterion, ELECTOR_N_PROPERTIES),
+                              get_symptom (criterion), is_raft);
 }
 
 ElectorAccount *
 elector_failure_explain (const ElectorFailure *self, gboolean is_raft)
 {
-  /* A program that hangs or exits would do so again, and a flood has too many steps to tell. */
-  if (self->status == ELECTOR_EXECUTION_BROKEN || self->status == ELECTOR_EXECUTION_FLOOD)
+  /* A program that hangs or exits would do so again. */
+  if (self->status == ELECTOR_EXECUTION_BROKEN)
     return NULL;
   return elector_scenario_explain (self->scenario, self->criterion, self->time, is_raft);
 }

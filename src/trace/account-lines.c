@@ -9,6 +9,9 @@
 
 #include <string.h>
 
+/* More lines of code would bury the step that quotes them. */
+#define MAX_QUOTED_LINES 3
+
 typedef ElectorProgramLine Line;
 
 /* Returns the attribute that a rule is about, or NULL. */
@@ -192,6 +195,115 @@ is_in_setter (const GPtrArray *lines, guint index)
         && g_regex_match_simple ("^if\\b", get_line (lines, i)->code, 0, 0))
       return FALSE;
   return g_regex_match_simple ("=\\s*(?!None$)[^\\W\\d]\\w*$", line->code, 0, 0);
+}
+
+static gboolean
+matches (const Line *line, const char *pattern)
+{
+  return g_regex_match_simple (pattern, line->code, 0, 0);
+}
+
+static gboolean
+sends (const Line *line)
+{
+  return matches (line, "\\.(send|broadcast)\\(");
+}
+
+/* A helper that sends is used by correct handlers too, so the handler's line that has led to it takes its place. */
+GPtrArray *
+elector_account_list_sending_lines (const Teller *self, const ElectorRunStep *step)
+{
+  g_autoptr (GPtrArray) lines = elector_account_list_lines (self, step);
+  const char *handler = find_handler (lines);
+  GPtrArray *sending = g_ptr_array_new ();
+
+  for (guint i = 0; i < lines->len && sending->len < MAX_QUOTED_LINES; i++)
+    {
+      const Line *line = find_last_line (lines, i + 1, handler);
+
+      if (sends (get_line (lines, i)) && !g_ptr_array_find (sending, line, NULL))
+        g_ptr_array_add (sending, (gpointer) line);
+    }
+  return sending;
+}
+
+/* Whether a line branches, or computes a truth value for a local variable, a result or a message. */
+static gboolean
+is_condition (const Line *line)
+{
+  gboolean has_test = matches (line, "[=!]=|[<>]|\\b(and|or|not|is|in)\\b") && !matches (line, "\\bfor\\b");
+
+  return matches (line, "^(if|elif|while)\\b")
+         || (has_test && (matches (line, "^(\\w+\\s*=|return\\b)") || sends (line)));
+}
+
+/* Returns the index of a function's last condition among the first n lines, or n. A statement that only calls a helper
+ * leaves the decision to that helper, whereas a helper within an expression merely supplies a value. */
+static guint
+find_last_condition (const GPtrArray *lines, guint n, const char *function, guint first)
+{
+  for (guint i = n; i-- > first;)
+    {
+      const Line *line = get_line (lines, i);
+      const Line *next = i + 1 < n ? get_line (lines, i + 1) : NULL;
+      gboolean delegates = FALSE;
+      guint found = n;
+
+      if (function != NULL && !g_str_equal (line->function, function))
+        continue;
+      if (is_condition (line))
+        return i;
+      delegates = next != NULL && !sends (line) && matches (line, "^(return )?[\\w.]+\\(")
+                  && calls (line->code, next->function);
+      if (delegates)
+        found = find_last_condition (lines, n, next->function, i + 1);
+      if (found < n)
+        return found;
+    }
+  return n;
+}
+
+/* Whether a line assigns a condition, or the result of a method, to a local variable that a later line reads. */
+static gboolean
+feeds (const Line *line, const Line *reader)
+{
+  g_autofree char *name = g_strndup (line->code, strcspn (line->code, " ="));
+  g_autofree char *escaped = g_regex_escape_string (name, -1);
+  g_autofree char *use = g_strdup_printf ("(?<![\\w.])%s\\b(?!=[^=])", escaped);
+
+  return g_str_equal (line->function, reader->function) && matches (line, "^\\w+\\s*=[^=]")
+         && (is_condition (line) || matches (line, "^\\w+\\s*=\\s*self\\.\\w+\\(")) && matches (reader, use);
+}
+
+/* The deciding line is the last condition of the handler, as in This Step. If the node answers, the condition must
+ * precede the answer. The conditions that the line reads from local variables come before it in the array. */
+GPtrArray *
+elector_account_list_deciding_lines (const Teller *self, const ElectorRunStep *step)
+{
+  g_autoptr (GPtrArray) lines = elector_account_list_lines (self, step);
+  GPtrArray *deciding = g_ptr_array_new ();
+  guint n = lines->len;
+  guint last = 0;
+
+  for (guint i = 0; i < lines->len && step->has_sent; i++)
+    if (sends (get_line (lines, i)))
+      n = i + 1;
+  last = find_last_condition (lines, n, find_handler (lines), 0);
+  if (last == n)
+    last = find_last_condition (lines, n, NULL, 0);
+  if (last == n)
+    return deciding;
+  g_ptr_array_add (deciding, lines->pdata[last]);
+  for (guint i = last; i-- > 0 && deciding->len < MAX_QUOTED_LINES;)
+    {
+      gboolean is_read = FALSE;
+
+      for (guint k = 0; k < deciding->len; k++)
+        is_read |= feeds (get_line (lines, i), deciding->pdata[k]);
+      if (is_read)
+        g_ptr_array_insert (deciding, 0, lines->pdata[i]);
+    }
+  return deciding;
 }
 
 /* An error has its own line. A step that breaks a rule gets the assignment that breaks it, unless that is in a setter.

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "core/needs.h"
-#include "trace/raft-rules.h"
+#include "trace/account.h"
 
 /* How much a step tells. */
 typedef enum
@@ -17,6 +17,22 @@ typedef enum
   MAJOR, /* a fault, or a change of the leader */
   KEY,   /* the marked step, its evidence, and the last step */
 } Weight;
+
+/* A step's part in what repeats at the end of a run. */
+typedef enum
+{
+  CYCLE_NONE,
+  CYCLE_RECURS, /* Steps like it go on until the end. */
+  CYCLE_ROUND,  /* It belongs to the one round that is shown. */
+} Cycle;
+
+/* The first step of a flood in which one message becomes several. */
+typedef struct
+{
+  const ElectorRunStep *step; /* or NULL */
+  guint n_messages;
+  guint n_later; /* like steps that follow */
+} ElectorFork;
 
 /* A write or a read of the client. */
 typedef struct
@@ -40,6 +56,11 @@ typedef struct
   gboolean lacks_holder;      /* The violation is that no candidate holds a lock. */
   GPtrArray *silent_timeouts; /* the steps that show_silent_timeouts() has chosen */
   GArray *operations;         /* of ElectorOperationSteps: those that conflict; empty for another kind of violation */
+  ElectorSymptom symptom;
+  guint8 *cycles;   /* by step */
+  ElectorFork fork; /* of a flood */
+  guint start_up;   /* The steps before this one are folded, apart from the important ones. */
+  guint wait;       /* From this step on, ignored and refused messages explain a stall; or G_MAXUINT. */
 } Teller;
 
 static inline gboolean
@@ -76,8 +97,17 @@ const ElectorRunStep *elector_account_find_loss_of_timers (const Teller *self, E
 void elector_account_list_conflict (const ElectorSteps *steps, GArray *operations);
 char *elector_account_format_operation (const Teller *self, const ElectorOperationSteps *operation);
 
-/* account-lines.c. The array borrows each ElectorProgramLine that the step has run. rule is the one that the step
+/* account-cycles.c. Two steps share a class if they are the same kind of event with the same kinds of effects. The calm
+ * is the index of the first step after the last fault. The round is written to cycles. */
+char *elector_account_classify_step (const Teller *self, const ElectorRunStep *step);
+guint elector_account_find_calm (const Teller *self);
+void elector_account_find_round (Teller *self);
+ElectorFork elector_account_find_fork (const Teller *self);
+
+/* account-lines.c. The arrays borrow ElectorProgramLines that the step has run. rule is the one that the step
  * breaks, if any. */
 GPtrArray *elector_account_list_lines (const Teller *self, const ElectorRunStep *step);
+GPtrArray *elector_account_list_deciding_lines (const Teller *self, const ElectorRunStep *step);
+GPtrArray *elector_account_list_sending_lines (const Teller *self, const ElectorRunStep *step);
 guint elector_account_get_line_number (const Teller *self, const ElectorProgramLine *line);
 guint elector_account_find_line (const Teller *self, const ElectorRunStep *step, ElectorRaftRule rule);

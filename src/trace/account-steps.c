@@ -20,6 +20,9 @@
 /* How many steps a chain of messages is followed back from a step that is shown for its own sake. */
 #define MAX_SENDERS 4
 
+/* How many messages of a flood's fork are shown to arrive. */
+#define MAX_ARRIVALS 4
+
 typedef ElectorRunStep Step;
 
 /* Returns the last record by which a step sets a value that is a set of replicas, or NULL. */
@@ -100,6 +103,12 @@ is_disturbance (const Step *step)
 
   return elector_record_is_fault (&step->head) && kind != ELECTOR_RECORD_DELIVER && kind != ELECTOR_RECORD_FIRE
          && kind != ELECTOR_RECORD_HOLD;
+}
+
+static gboolean
+is_lock (const Teller *self)
+{
+  return elector_protocol_is_lease (self->config->protocol);
 }
 
 static void
@@ -268,14 +277,14 @@ add_last_receipts (Teller *self)
     }
 }
 
-/* Whether a step only goes round in a cycle, as that of a candidate who times out again. The safety of a run depends on
- * each of its messages, so there only a timeout can be idle, and only if no step that is shown receives what it sends.
- */
+/* Whether a step only goes round in a cycle, as that of a candidate who times out again, or a store that renews a
+ * lease. The safety of an election depends on each of its messages, so there only a timeout can be idle, and only if no
+ * step that is shown receives what it sends. */
 static gboolean
 may_be_idle (const Teller *self, const Step *step, const gboolean *is_source)
 {
   return self->weights[step->index] == MINOR && !elector_run_step_changes_data (step) && !changes_sets (self, step)
-         && (!self->is_safety || (step->source == NULL && !is_source[step->index]));
+         && (!self->is_safety || is_lock (self) || (step->source == NULL && !is_source[step->index]));
 }
 
 /* Of the idle steps of one kind between two important steps, keeps the first and the last. */
@@ -305,6 +314,70 @@ fold_repetitions (Teller *self)
       if (previous != NULL)
         self->weights[((const Step *) previous)->index] = REPEATED;
       g_hash_table_insert (latest, g_memdup2 (&kind, sizeof kind), is_repeated ? (gpointer) step : NULL);
+    }
+}
+
+/* Whether exactly one node leads after some steps, and all others follow it. The candidates of a lock need not know. */
+static gboolean
+has_settled (const Teller *self, guint n_steps)
+{
+  g_autofree ElectorStatus *statuses = g_new0 (ElectorStatus, self->config->n_nodes + 1);
+  guint n_leaders = 0;
+  gboolean agrees = TRUE;
+
+  for (guint i = 0; i < n_steps; i++)
+    statuses[elector_steps_get (self->steps, i)->node] = elector_steps_get (self->steps, i)->after.status;
+  for (guint node = 1; node <= self->config->n_nodes; node++)
+    {
+      n_leaders += statuses[node].role == ELECTOR_ROLE_LEADER;
+      agrees &= statuses[statuses[node].leader].role == ELECTOR_ROLE_LEADER;
+    }
+  return n_leaders == 1 && (agrees || is_lock (self));
+}
+
+/* Returns the index of the first step after the start-up, or 0. If the cluster works at the first fault, the start-up
+ * lasts until then. Otherwise it ends with the first leader, provided that another fault follows. A fault at the time 0
+ * is part of the setup, like the delay of a link. */
+static guint
+find_end_of_start_up (const Teller *self)
+{
+  guint after_win = 0;
+  guint n_faults = 0;
+
+  for (guint i = 0; i < self->steps->items->len; i++)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+
+      if (after_win == 0 && elector_run_step_wins (step))
+        after_win = i + 1;
+      if (!is_disturbance (step) || step->head.time == 0)
+        continue;
+      if (n_faults++ == 0 && has_settled (self, i))
+        return i;
+      if (n_faults > 1 && after_win > 0)
+        return after_win;
+    }
+  return 0;
+}
+
+/* All that matters of the start-up is its faults, and who leads after it. That does not hold for the safety of an
+ * election, which depends on old votes and entries, nor for the history of a waiting candidate. */
+static void
+fold_start_up (Teller *self)
+{
+  gboolean has_leader = FALSE;
+
+  if (self->is_safety ? !is_lock (self) : self->lacks_holder)
+    return;
+  self->start_up = find_end_of_start_up (self);
+  for (guint i = self->start_up; i-- > 0;)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+      gboolean is_last_win = !has_leader && elector_run_step_wins (step);
+
+      has_leader |= is_last_win;
+      if (self->weights[i] < KEY && !is_last_win && !is_disturbance (step))
+        self->weights[i] = UNRELATED;
     }
 }
 
@@ -442,22 +515,6 @@ show_last_exchange (Teller *self, ElectorNodeId candidate, gboolean *is_omitted)
     show (self, last.request, is_omitted);
 }
 
-/* Returns a text that two steps share if they are the same kind of event with the same kinds of effects. */
-static char *
-classify_step (const Teller *self, const Step *step)
-{
-  GString *text = g_string_new (NULL);
-
-  g_string_printf (text, "%u %u %u %u %u %d", step->node, step->head.kind, step->head.detail, step->before.status.role,
-                   step->after.status.role, step->source != NULL && elector_steps_is_rejection (self->steps, step));
-  for (char **name = step->assignments; name != NULL && *name != NULL; name += 2)
-    g_string_append_printf (text, " %s", *name);
-  for (guint i = step->position; i < step->end; i++)
-    if (elector_trace_get_record (self->steps->trace, i)->kind == ELECTOR_RECORD_SEND)
-      g_string_append_printf (text, " %u", elector_trace_get_record (self->steps->trace, i)->detail);
-  return g_string_free (text, FALSE);
-}
-
 /* Returns these steps since a candidate last started:
  *   each message that it got from a store, even if it ignored it;
  *   each of its requests that a store did not answer;
@@ -506,7 +563,7 @@ show_history (Teller *self, ElectorNodeId candidate, gboolean *is_omitted)
           const Step *step = history->pdata[pass == 0 ? i : history->len - 1 - i];
 
           add (self, step, REPEATED);
-          if (!g_hash_table_add (seen, classify_step (self, step)))
+          if (!g_hash_table_add (seen, elector_account_classify_step (self, step)))
             continue;
           show (self, step, is_omitted);
           if (step->node == candidate && step->source != NULL)
@@ -678,17 +735,24 @@ show_silent_timeouts (Teller *self, ElectorNodeId node, gboolean *is_omitted)
     }
 }
 
+static gboolean
+ends_without_leader (const Teller *self, guint node)
+{
+  const ElectorNodeView *nodes = self->steps->final.nodes;
+  ElectorNodeId leader = nodes[node - 1].status.leader;
+
+  return elector_status_is_up (&nodes[node - 1].status)
+         && (leader == ELECTOR_NO_NODE || !elector_status_leads (&nodes[leader - 1].status));
+}
+
 /* For a node that ends without a live leader, shows its last change, and the faults of the run. */
 static void
 show_start_of_wait (Teller *self, ElectorNodeId node, gboolean *is_omitted)
 {
-  const ElectorNodeView *nodes = self->steps->final.nodes;
-  ElectorNodeId leader = nodes[node - 1].status.leader;
   gboolean has_change = FALSE;
   guint n_faults = 0;
 
-  if (!elector_status_is_up (&nodes[node - 1].status)
-      || (leader != ELECTOR_NO_NODE && elector_status_leads (&nodes[leader - 1].status)))
+  if (!ends_without_leader (self, node))
     return;
   for (guint i = self->steps->items->len; i-- > 0;)
     {
@@ -785,7 +849,8 @@ is_shown (const Teller *self, guint index, const gboolean *is_omitted)
  * be the bug. That step may have received a message itself. Two bounds keep the account short, and a sender beyond them
  * is counted as left out:
  *   a chain can be as long as the run, like that of a token on a ring, so it is followed for MAX_SENDERS steps;
- *   at most room steps are added, the latest first. */
+ *   at most room steps are added, the latest first.
+ * The chains of the start-up and of the round stay folded. */
 static void
 show_senders (Teller *self, guint room, gboolean *is_omitted)
 {
@@ -795,6 +860,7 @@ show_senders (Teller *self, guint room, gboolean *is_omitted)
   for (guint i = n_steps; i-- > 0;)
     {
       const Step *step = elector_steps_get (self->steps, i);
+      gboolean is_folded = i < self->start_up || self->cycles[i] == CYCLE_ROUND;
 
       if (is_shown (self, i, is_omitted))
         hops[i] = 0;
@@ -808,21 +874,128 @@ show_senders (Teller *self, guint room, gboolean *is_omitted)
           add (self, step, MINOR);
           is_omitted[i] = TRUE;
         }
-      if (is_shown (self, i, is_omitted) && step->source != NULL
+      if (is_shown (self, i, is_omitted) && step->source != NULL && !is_folded
           && (hops[step->source->index] == 0 || hops[step->source->index] > hops[i]))
         hops[step->source->index] = hops[i] + 1;
     }
 }
 
-/* Numbers the steps that are shown. */
-void
-elector_account_choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *breach)
+/* --- Stalls and floods --- */
+
+/* Whether the nodes lack a leader at the end, or keep refusing a message. */
+static gboolean
+seems_stalled (const Teller *self)
+{
+  for (guint node = 1; node <= self->config->n_nodes; node++)
+    if (ends_without_leader (self, node))
+      return TRUE;
+  for (guint i = 0; i < self->steps->items->len; i++)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+
+      if (self->cycles[i] == CYCLE_ROUND && step->source != NULL && elector_steps_is_rejection (self->steps, step))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether the round has the same timer or the same type of message, at any node. */
+static gboolean
+is_like_round (const Teller *self, const Step *step)
+{
+  for (guint i = self->wait; i < self->steps->items->len; i++)
+    {
+      const ElectorRecord *head = &elector_steps_get (self->steps, i)->head;
+
+      if (self->cycles[i] == CYCLE_ROUND && head->kind == step->head.kind && head->detail == step->head.detail)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Folds the steps before the round that the round stands for, back to the last fault or progress. */
+static void
+fold_earlier_rounds (Teller *self, guint calm)
+{
+  for (guint i = self->wait; i-- > calm;)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+      gboolean changes_leader = step->before.status.leader != step->after.status.leader;
+
+      if (self->cycles[i] == CYCLE_NONE && (changes_leader || elector_run_step_changes_data (step)))
+        return;
+      if (self->weights[i] > REPEATED && is_like_round (self, step))
+        self->weights[i] = REPEATED;
+    }
+}
+
+/* Ends the account with the round, if there is one. Of the steps in between, only silent timeouts repeat with it. */
+static void
+show_round (Teller *self, gboolean *is_omitted)
 {
   guint n_steps = self->steps->items->len;
-  g_autofree gboolean *is_omitted = g_new0 (gboolean, n_steps);
-  guint limit = self->is_safety ? MAX_STEPS : MAX_STEPS_OF_LIVENESS;
-  guint n_shown = 0;
+  const guint8 *first = memchr (self->cycles, CYCLE_ROUND, n_steps);
+  guint calm = self->wait;
 
+  if (first == NULL)
+    return;
+  self->wait = (guint) (first - self->cycles);
+  fold_earlier_rounds (self, calm);
+  for (guint i = self->wait; i < n_steps; i++)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+
+      if (self->cycles[i] == CYCLE_ROUND
+          || (self->cycles[i] == CYCLE_RECURS && g_ptr_array_find (self->silent_timeouts, step, NULL)))
+        show (self, step, is_omitted);
+      else
+        self->weights[i] = UNRELATED;
+    }
+}
+
+/* The steps of a stuck cluster change nothing, so no chain of causes leads to them. Yet they show why it stays stuck.
+ * The candidates of a lock poll even while it works, so show_history() chooses their steps instead. */
+static void
+show_stall (Teller *self, gboolean *is_omitted)
+{
+  if (!self->lacks_holder)
+    elector_account_find_round (self);
+  if (self->symptom == ELECTOR_SYMPTOM_UNKNOWN && !seems_stalled (self))
+    {
+      memset (self->cycles, CYCLE_NONE, self->steps->items->len);
+      return;
+    }
+  self->wait = self->lacks_holder ? find_gap (self) : elector_account_find_calm (self);
+  show_round (self, is_omitted);
+}
+
+/* Adds the fork of a flood, the faults before it, and the arrival of the first messages that it sends. */
+static void
+add_fork (Teller *self)
+{
+  const Step *fork = self->fork.step;
+  guint n_arrivals = 0;
+
+  add (self, fork, KEY);
+  for (guint i = 0; i < self->steps->items->len && n_arrivals < MAX_ARRIVALS; i++)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+
+      if (i < fork->index && is_disturbance (step))
+        add (self, step, MAJOR);
+      if (step->source != fork)
+        continue;
+      add (self, step, KEY);
+      n_arrivals++;
+    }
+}
+
+/* --- The choice --- */
+
+/* Adds the steps that the violation consists of. */
+static void
+add_subjects (Teller *self, ElectorProperty property, const ElectorRaftBreach *breach)
+{
   add_witnesses (self, property);
   if (!self->is_safety && !self->is_raft && elector_protocol_elects (self->config->protocol))
     add_last_receipts (self);
@@ -833,18 +1006,12 @@ elector_account_choose_steps (Teller *self, ElectorProperty property, const Elec
   add (self, breach->step, KEY);
   for (guint i = 0; breach->step != NULL && i < breach->evidence->len; i++)
     add (self, breach->evidence->pdata[i], KEY);
-  for (guint i = n_steps; i-- > 0;)
-    if (self->weights[i] != UNRELATED)
-      add_causes (self, elector_steps_get (self->steps, i));
-  fold_repetitions (self);
-  n_shown = count_shown (self);
-  for (Weight weight = MINOR; weight < KEY; weight++)
-    for (guint i = 0; i < n_steps && n_shown > limit; i++)
-      if (self->weights[i] == weight)
-        {
-          is_omitted[i] = TRUE;
-          n_shown--;
-        }
+}
+
+/* Shows what the nodes without a leader, or the candidates of a lock without a holder, are waiting for. */
+static void
+show_waits (Teller *self, const ElectorRaftBreach *breach, gboolean *is_omitted)
+{
   for (guint node = 1; node <= self->config->n_nodes; node++)
     if (elector_account_is_waiting_candidate (self, node))
       {
@@ -860,6 +1027,39 @@ elector_account_choose_steps (Teller *self, ElectorProperty property, const Elec
         show_silent_timeouts (self, (ElectorNodeId) node, is_omitted);
       }
   show_losses (self, is_omitted);
+}
+
+/* Numbers the steps that are shown. */
+void
+elector_account_choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *breach)
+{
+  guint n_steps = self->steps->items->len;
+  g_autofree gboolean *is_omitted = g_new0 (gboolean, n_steps);
+  guint limit = self->is_safety ? MAX_STEPS : MAX_STEPS_OF_LIVENESS;
+  guint n_shown = 0;
+
+  if (self->fork.step != NULL)
+    add_fork (self);
+  else
+    add_subjects (self, property, breach);
+  for (guint i = n_steps; i-- > 0;)
+    if (self->weights[i] != UNRELATED)
+      add_causes (self, elector_steps_get (self->steps, i));
+  if (breach->step == NULL)
+    fold_start_up (self);
+  fold_repetitions (self);
+  n_shown = count_shown (self);
+  for (Weight weight = MINOR; weight < KEY; weight++)
+    for (guint i = 0; i < n_steps && n_shown > limit; i++)
+      if (self->weights[i] == weight)
+        {
+          is_omitted[i] = TRUE;
+          n_shown--;
+        }
+  if (self->fork.step == NULL)
+    show_waits (self, breach, is_omitted);
+  if (self->fork.step == NULL && self->symptom != ELECTOR_SYMPTOM_EVENT && breach->step == NULL)
+    show_stall (self, is_omitted);
   show_senders (self, limit + limit / 2 - MIN (n_shown, limit), is_omitted);
   for (guint i = 0, number = 0; i < n_steps; i++)
     if (is_shown (self, i, is_omitted))

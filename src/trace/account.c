@@ -2,6 +2,7 @@
 
 #include "trace/account.h"
 
+#include "base/units.h"
 #include "core/needs.h"
 #include "core/node-text.h"
 #include "core/stores.h"
@@ -14,6 +15,9 @@
 
 /* A longer value of an attribute is cut short. In characters. */
 #define MAX_VALUE_LENGTH 40
+
+/* Likewise for a line of code. */
+#define MAX_CODE_LENGTH 120
 
 /* If one step sends more different messages of one type, their fields are left out. */
 #define MAX_VARIANTS 6
@@ -409,6 +413,17 @@ add_send_clauses (const Teller *self, const Step *step, GString *text)
     }
 }
 
+static char *
+shorten (const char *text, glong max_length)
+{
+  g_autofree char *start = NULL;
+
+  if (g_utf8_strlen (text, -1) <= max_length)
+    return g_strdup (text);
+  start = g_utf8_substring (text, 0, max_length);
+  return g_strconcat (start, "…", NULL);
+}
+
 /* What a candidate of a lock without a holder notes for itself, and what it prints. */
 static void
 add_private_clauses (const Teller *self, const Step *step, GString *text)
@@ -417,9 +432,7 @@ add_private_clauses (const Teller *self, const Step *step, GString *text)
 
   for (char **name = step->assignments; name != NULL && *name != NULL; name += 2)
     {
-      gboolean is_long = g_utf8_strlen (name[1], -1) > MAX_VALUE_LENGTH;
-      g_autofree char *start = is_long ? g_utf8_substring (name[1], 0, MAX_VALUE_LENGTH) : g_strdup (name[1]);
-      g_autofree char *value = g_strconcat (start, is_long ? "…" : "", NULL);
+      g_autofree char *value = shorten (name[1], MAX_VALUE_LENGTH);
 
       /* Translators: an attribute of a program, and its value */
       add_clause (text, _ ("sets %s to %s"), name[0], value);
@@ -458,6 +471,45 @@ add_silence_clauses (const Teller *self, const Step *step, GString *text)
     add_clause (text, "%s", _ ("sends nothing"));
 }
 
+/* Whether a step receives a message while the cluster is stuck, and does not help. Outside the round, the node must
+ * refuse the message, or neither answer nor change. In the round of a flood, a timeout is futile too. */
+static gboolean
+is_futile (const Teller *self, const Step *step)
+{
+  gboolean is_in_round = self->cycles[step->index] == CYCLE_ROUND;
+  gboolean has_changed = elector_run_step_changes_status (step) || elector_run_step_changes_data (step);
+
+  if (step->index < self->wait || self->config->protocol->script == NULL || step->has_failed)
+    return FALSE;
+  if (step->head.kind == ELECTOR_RECORD_TIMER)
+    return is_in_round && self->symptom == ELECTOR_SYMPTOM_FLOOD;
+  if (step->head.kind != ELECTOR_RECORD_DELIVER || step->source == NULL)
+    return FALSE;
+  if (sends_rejection (self, step))
+    return TRUE;
+  return is_in_round ? !(has_changed && step->has_sent) : !(has_changed || step->has_sent);
+}
+
+/* A futile message may still keep a timer from firing, and so keep the node from acting. */
+static void
+add_futility_clauses (const Teller *self, const Step *step, GString *text)
+{
+  gboolean has_effect = step->source == NULL || step->has_assigned;
+
+  for (guint i = step->position; i < step->end; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->steps->trace, i);
+
+      has_effect |= record->kind == ELECTOR_RECORD_STOP_TIMER || record->kind == ELECTOR_RECORD_REFUSE
+                    || record->kind == ELECTOR_RECORD_REFUSE_READ;
+      if (record->kind == ELECTOR_RECORD_SET_TIMER)
+        add_clause (text, _ ("sets the timer “%s”"),
+                    elector_protocol_get_timer_name (self->config->protocol, record->detail));
+    }
+  if (text->len == 0 && !step->has_sent)
+    add_clause (text, "%s", has_effect ? _ ("sends nothing") : _ ("ignores the message"));
+}
+
 static char *
 format_step (const Teller *self, const Step *step)
 {
@@ -483,6 +535,8 @@ format_step (const Teller *self, const Step *step)
         add_silence_clauses (self, step, clauses);
       if (elector_account_is_waiting_candidate (self, step->node))
         add_private_clauses (self, step, clauses);
+      if (is_futile (self, step))
+        add_futility_clauses (self, step, clauses);
     }
   if (clauses->len == 0)
     return g_steal_pointer (&event);
@@ -490,6 +544,66 @@ format_step (const Teller *self, const Step *step)
     /* Translators: a sentence about a node, and a list like "enters term 2, votes for node 1" */
     return g_strdup_printf (_ ("%s It %s."), event, clauses->str);
   return g_strdup_printf (_ ("%s The node %s."), event, clauses->str);
+}
+
+/* Returns the numbers of some lines, like "44, 45". */
+static char *
+format_line_numbers (const Teller *self, const GPtrArray *lines)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < lines->len; i++)
+    add_clause (text, "%u", elector_account_get_line_number (self, lines->pdata[i]));
+  return g_string_free (text, FALSE);
+}
+
+/* Ends a sentence with the code of some lines, or with a period if the account has quoted them all before. */
+static void
+append_code (GString *text, const GPtrArray *lines, GHashTable *quoted)
+{
+  gboolean is_new = FALSE;
+
+  for (guint i = 0; i < lines->len; i++)
+    is_new |= g_hash_table_add (quoted, lines->pdata[i]);
+  for (guint i = 0; i < lines->len && is_new; i++)
+    {
+      g_autofree char *code = shorten (((const ElectorProgramLine *) lines->pdata[i])->text, MAX_CODE_LENGTH);
+
+      g_string_append_printf (text, "%s`%s`", i == 0 ? ": " : ", ", code);
+    }
+  g_string_append_c (text, '.');
+}
+
+/* Adds the lines that explain a futile step or the fork of a flood to a step's text. The step then leads to the last of
+ * them. */
+static void
+add_explanation (const Teller *self, const Step *step, GHashTable *quoted, ElectorAccountStep *entry)
+{
+  gboolean is_fork = step == self->fork.step;
+  g_autoptr (GPtrArray) lines = NULL;
+  g_autofree char *numbers = NULL;
+  GString *text = NULL;
+
+  if (!is_fork && !is_futile (self, step))
+    return;
+  lines = is_fork ? elector_account_list_sending_lines (self, step) : elector_account_list_deciding_lines (self, step);
+  numbers = format_line_numbers (self, lines);
+  text = g_string_new (entry->text);
+  if (is_fork)
+    g_string_append_printf (g_string_append_c (text, ' '), _ ("Here one message becomes %u."), self->fork.n_messages);
+  if (lines->len > 0)
+    {
+      g_string_append_printf (
+          g_string_append_c (text, ' '),
+          /* Translators: %s is a list of line numbers. A period follows, or a colon and the code. */
+          is_fork ? g_dngettext (GETTEXT_PACKAGE, "Line %s sends them", "Lines %s send them", lines->len)
+                  : g_dngettext (GETTEXT_PACKAGE, "Line %s decides", "Lines %s decide", lines->len),
+          numbers);
+      append_code (text, lines, quoted);
+      entry->line = elector_account_get_line_number (self, lines->pdata[lines->len - 1]);
+    }
+  g_free (entry->text);
+  entry->text = g_string_free (text, FALSE);
 }
 
 static gboolean
@@ -632,22 +746,39 @@ is_tick (const Step *step)
          && !elector_run_step_changes_data (step) && !step->has_sent_news;
 }
 
+static gboolean
+hides_start_up (const Teller *self)
+{
+  for (guint i = 0; i < self->start_up; i++)
+    if (self->numbers[i] == 0 && elector_steps_get (self->steps, i)->node != ELECTOR_NO_NODE)
+      return TRUE;
+  return FALSE;
+}
+
 static void
 add_steps (const Teller *self, ElectorAccount *account, const Step *marked)
 {
+  g_autoptr (GHashTable) quoted = g_hash_table_new (NULL, NULL);
   guint n_omitted = 0;
   guint n_repeated = 0;
 
+  if (hides_start_up (self))
+    g_array_append_vals (account->steps,
+                         &(ElectorAccountStep) { .text = g_strdup (_ ("(The start-up is shown only in part.)")) }, 1);
   for (guint i = 0; i < self->steps->items->len; i++)
     {
       const Step *step = elector_steps_get (self->steps, i);
       ElectorAccountStep line = { .position = step->position, .time = step->head.time };
+      gboolean begins_round = i == self->wait && self->cycles[i] == CYCLE_ROUND;
 
       account->n_ticks += is_tick (step);
       n_omitted += self->weights[i] > ROUTINE && self->numbers[i] == 0;
       n_repeated += self->weights[i] == REPEATED;
       if (self->numbers[i] == 0)
         continue;
+      /* The remark on the round also stands for the earlier rounds. */
+      if (begins_round && n_repeated == n_omitted)
+        n_omitted = n_repeated = 0;
       if (n_omitted > 0)
         {
           line.text = g_strdup_printf (
@@ -658,10 +789,16 @@ add_steps (const Teller *self, ElectorAccount *account, const Step *marked)
           g_array_append_val (account->steps, line);
           n_omitted = n_repeated = 0;
         }
+      if (begins_round)
+        {
+          line.text = g_strdup (_ ("Steps like the following repeat until the run ends:"));
+          g_array_append_val (account->steps, line);
+        }
       line.number = self->numbers[i];
       line.text = format_step (self, step);
       line.is_marked = step == marked;
       line.line = elector_account_find_line (self, step, line.is_marked ? account->rule : ELECTOR_RAFT_NO_RULE);
+      add_explanation (self, step, quoted, &line);
       g_array_append_val (account->steps, line);
     }
 }
@@ -685,24 +822,49 @@ add_conflict (const Teller *self, ElectorAccount *account)
                 elector_account_format_operation (self, &g_array_index (self->operations, ElectorOperationSteps, i)));
 }
 
+static void
+add_flood (const Teller *self, ElectorAccount *account)
+{
+  g_autofree char *count = elector_format_count (self->fork.n_later);
+
+  if (self->fork.step != NULL)
+    add_remark (account, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s more step like step %u follows.",
+                                                       "%s more steps like step %u follow.", self->fork.n_later),
+                                          count, self->numbers[self->fork.step->index]));
+}
+
 ElectorAccount *
-elector_account_new (ElectorTrace *trace, const ElectorRunDetails *details, ElectorProperty property, gboolean is_raft)
+elector_account_new (ElectorTrace *trace, const ElectorRunDetails *details, ElectorProperty property,
+                     ElectorSymptom symptom, gboolean is_raft)
 {
   g_autoptr (ElectorSteps) steps = elector_steps_new (trace, details);
   g_autofree guint8 *weights = g_new0 (guint8, steps->items->len);
   g_autofree guint *numbers = g_new0 (guint, steps->items->len);
+  g_autofree guint8 *cycles = g_new0 (guint8, steps->items->len);
   g_autoptr (GPtrArray) silent_timeouts = g_ptr_array_new ();
   g_autoptr (GArray) operations = g_array_new (FALSE, FALSE, sizeof (ElectorOperationSteps));
   g_auto (ElectorRaftBreach) breach = { 0 };
   gboolean is_safety = property < ELECTOR_N_PROPERTIES && (ELECTOR_SAFETY_PROPERTIES >> property & 1) != 0;
   ElectorAccount *self = new_account ();
   Teller teller = {
-    steps, steps->config, is_raft, is_safety, TRUE, weights, numbers, FALSE, silent_timeouts, operations
+    .steps = steps,
+    .config = steps->config,
+    .is_raft = is_raft,
+    .is_safety = is_safety,
+    .weights = weights,
+    .numbers = numbers,
+    .silent_timeouts = silent_timeouts,
+    .operations = operations,
+    .symptom = symptom,
+    .cycles = cycles,
+    .wait = G_MAXUINT,
   };
 
   if (property == ELECTOR_PROPERTY_LINEARIZABLE)
     elector_account_list_conflict (steps, operations);
-  if (is_raft)
+  if (symptom == ELECTOR_SYMPTOM_FLOOD)
+    teller.fork = elector_account_find_fork (&teller);
+  else if (is_raft)
     elector_raft_breach_find (&breach, steps, is_safety);
   teller.tells_logs = (property != ELECTOR_PROPERTY_TERM_LEADER && property != ELECTOR_PROPERTY_TERM_VOTE)
                       || breach.rule == ELECTOR_RAFT_UP_TO_DATE;
@@ -712,6 +874,7 @@ elector_account_new (ElectorTrace *trace, const ElectorRunDetails *details, Elec
   self->rule = breach.rule;
   add_steps (&teller, self, breach.step);
   add_conflict (&teller, self);
+  add_flood (&teller, self);
   self->has_logs = knows_logs (&teller);
   reword_heading (&teller, self);
   self->breach = g_steal_pointer (&breach.text);

@@ -32,10 +32,19 @@ typedef struct
   char *heading;        /* above the steps, if the algorithm has its own words for it; or NULL */
 } ElectorAccount;
 
+/* What kind of failure a run shows. */
+typedef enum
+{
+  ELECTOR_SYMPTOM_EVENT,   /* Something happens that must not. */
+  ELECTOR_SYMPTOM_STALL,   /* Something fails to happen in time. */
+  ELECTOR_SYMPTOM_FLOOD,   /* Messages or steps multiply. */
+  ELECTOR_SYMPTOM_UNKNOWN, /* an event or a stall, which the end of the run tells apart */
+} ElectorSymptom;
+
 /* The trace ends with the violation. property is ELECTOR_N_PROPERTIES if something else is violated, like progress.
  * is_raft says whether the rules of Raft apply. */
 ElectorAccount *elector_account_new (ElectorTrace *trace, const ElectorRunDetails *details, ElectorProperty property,
-                                     gboolean is_raft);
+                                     ElectorSymptom symptom, gboolean is_raft);
 
 ElectorAccount *elector_account_ref (ElectorAccount *self);
 void elector_account_unref (ElectorAccount *self);

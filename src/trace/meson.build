@@ -1,5 +1,6 @@
 trace_sources = files(
   'account-conflict.c',
+  'account-cycles.c',
   'account-lines.c',
   'account-steps.c',
   'account.c',

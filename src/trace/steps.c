@@ -92,6 +92,7 @@ fold_records (ElectorSteps *self, const ElectorRunDetails *details, ElectorRunSt
       elector_safety_fold (&self->final, record);
       step->has_voted |= record->kind == ELECTOR_RECORD_VOTE;
       step->clears_vote |= g_hash_table_contains (details->cleared_votes, GUINT_TO_POINTER (i));
+      step->has_assigned |= g_hash_table_contains (details->assignments, GUINT_TO_POINTER (i));
       if (step->assignments == NULL)
         step->assignments = g_hash_table_lookup (details->assignments, GUINT_TO_POINTER (i));
       step->has_accepted |= record->kind == ELECTOR_RECORD_ACCEPT;

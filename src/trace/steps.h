@@ -11,6 +11,7 @@
 typedef struct
 {
   char *code;     /* the whole statement that begins there, without comments and the contents of strings */
+  char *text;     /* likewise, but with those contents */
   char *function; /* the name of the enclosing method or top-level function, or NULL */
   gboolean is_in_method;
   gboolean is_in_getter; /* of a property */
@@ -21,7 +22,7 @@ typedef struct
 {
   GHashTable *messages;      /* the ElectorMessage of each SEND and DUPLICATE record, by position, with all values */
   GHashTable *cleared_votes; /* the position of a record of each event after which a program has lost its vote */
-  GHashTable *assignments;   /* by such a position: the name and the value of each attribute that changed */
+  GHashTable *assignments;   /* by such a position: if attributes changed, their names and values, or NULL */
   guint64 opaque_types;      /* as bits: the messages in which a grant cannot be told from a rejection */
   const GArray *lines;       /* of ElectorProgramLine; empty if the algorithm has no Python source */
 } ElectorRunDetails;
@@ -43,6 +44,7 @@ typedef struct ElectorRunStep
 
   char **assignments; /* Borrowed from the details; or NULL. */
 
+  gboolean has_assigned;             /* A program has changed an attribute. */
   gboolean has_voted;                /* It has a VOTE record. */
   gboolean clears_vote;              /* The node held a vote before, and holds none after. */
   gboolean has_accepted;             /* It has an ACCEPT record. */

@@ -490,7 +490,7 @@ class Accounts(Case):
     def test_a_valid_timeout_is_not_marked_and_repetition_is_folded(self):
         text = self.tell(READS_CLOCK, ["0.1s campaign 3", "5s crash 3"], "40s")
         self.assertNotIn("→", text)
-        self.assertRegex(text, r"(?s)becomes the leader.*crashes.*similar steps follow")
+        self.assertRegex(text, r"(?s)becomes the leader.*crashes.*repeat until the run ends")
 
     def test_a_counterexample_has_an_account(self):
         path = str(self.folder / "found.elector")
