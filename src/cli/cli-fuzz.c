@@ -65,12 +65,14 @@ typedef struct
   gint64 shown_at; /* when the progress was last shown */
   ElectorFuzzResult *result;
   ElectorTime cpu_time;
-  const char *output;     /* or NULL */
-  GError *save_error;     /* the first one */
-  GPtrArray *paths;       /* where each failure was saved, or NULL */
-  GPtrArray *accounts;    /* the ElectorAccount of each failure, or NULL */
-  ElectorBugReport *mild; /* of the search for warnings, or NULL */
-  GPtrArray *warnings;    /* of its ElectorBugFinding items that are no failures */
+  const char *output;      /* or NULL */
+  GError *save_error;      /* the first one */
+  GPtrArray *paths;        /* where each failure was saved, or NULL */
+  GPtrArray *accounts;     /* the ElectorAccount of each failure, or NULL */
+  gboolean awaits_summary; /* The failures are printed only after the search for warnings. */
+  guint n_printed;         /* of the failures */
+  ElectorBugReport *mild;  /* of the search for warnings, or NULL */
+  GPtrArray *warnings;     /* of its ElectorBugFinding items that are no failures */
 } Job;
 
 static void
@@ -454,7 +456,9 @@ print_warning (const Job *self, const char *label, const ElectorBugFinding *find
 {
   g_autofree char *line =
       g_strdup_printf ("%s %s. %s. %s", label, finding->kind, self->mild->rows[finding->condition].name, finding->text);
-  gboolean has_steps = finding->account != NULL && finding->failure.criterion == ELECTOR_PROPERTY_SINGLE_LEADER;
+  guint32 explained = ELECTOR_PROPERTY_BIT (SINGLE_LEADER) | ELECTOR_CRITERION_BIT (MAJORITY_AGREEMENT)
+                      | ELECTOR_CRITERION_BIT (NO_FLOOD);
+  gboolean has_steps = finding->account != NULL && (explained >> finding->failure.criterion & 1) != 0;
   g_auto (GStrv) steps = has_steps ? elector_account_format (finding->account) : list_faults (&finding->failure);
 
   g_print ("\n");
@@ -485,6 +489,38 @@ get_advice (const Job *self)
 }
 
 static void
+print_headline (gboolean has_failed, const char *text)
+{
+  elector_cli_print_line (has_failed ? ELECTOR_CLI_BAD : ELECTOR_CLI_HEADLINE, "", text);
+}
+
+/* Prints what precedes the first failure. Returns FALSE if the summary is not known yet. */
+static gboolean
+print_opening (const Job *self, const ElectorFailure *first)
+{
+  gboolean has_summary =
+      !self->only_shrinks && elector_protocol_is_users (self->plan.config.protocol) && self->plan.demanded == 0;
+  g_autofree char *summary = format_summary (self);
+
+  if (has_summary && self->mild == NULL)
+    {
+      g_autoptr (ElectorBugReport) report = elector_bug_report_new_for_failure (&self->plan, first);
+
+      if (report == NULL)
+        return FALSE;
+      summary = elector_bug_report_format_verdict (report);
+    }
+  if (summary != NULL)
+    {
+      print_headline (TRUE, summary);
+      g_print ("\n");
+    }
+  print_heading (self);
+  return TRUE;
+}
+
+/* The summary comes first. If there are failures, print_opening() has printed it. */
+static void
 print_verdict (const Job *self)
 {
   const ElectorFuzzResult *result = self->result;
@@ -494,10 +530,12 @@ print_verdict (const Job *self)
   g_autofree char *verdict = format_verdict (self, summary != NULL);
 
   if (result->failures->len == 0)
-    print_heading (self);
+    print_headline (FALSE, summary != NULL ? summary : verdict);
   g_print ("\n");
-  elector_cli_print_line (result->outcome == ELECTOR_FUZZ_VIOLATED ? ELECTOR_CLI_BAD : ELECTOR_CLI_HEADLINE, "",
-                          summary != NULL ? summary : verdict);
+  if (result->failures->len == 0)
+    print_heading (self);
+  else if (summary == NULL)
+    print_headline (TRUE, verdict);
   if (get_advice (self) != NULL)
     print_line ("%s", get_advice (self));
   if (summary != NULL)
@@ -506,9 +544,12 @@ print_verdict (const Job *self)
     print_line (_ ("Not tested, because no run came to a point where it could violate them: %s."), unexercised);
   for (guint i = 0; i < result->queries->len; i++)
     {
-      g_autofree char *text = elector_query_report_format (&g_array_index (result->queries, ElectorQueryReport, i));
+      const ElectorQueryReport *report = &g_array_index (result->queries, ElectorQueryReport, i);
+      g_autofree char *text = elector_query_report_format (report);
 
-      print_line ("%s", text);
+      /* A search without states has covered nothing. */
+      if (report->n_states > 0)
+        print_line ("%s", text);
     }
   print_warnings (self);
 }
@@ -634,12 +675,22 @@ report_failures (Job *self, const ElectorFuzzResult *result)
       g_ptr_array_add (self->accounts,
                        elector_failure_explain (failure, elector_protocol_is_raft (self->plan.config.protocol)));
       g_ptr_array_add (self->paths, save (self, failure));
-      if (self->format != ELECTOR_CLI_TEXT || !g_hash_table_add (self->printed, format_identity (failure)))
+    }
+  for (; self->format == ELECTOR_CLI_TEXT && self->n_printed < result->failures->len; self->n_printed++)
+    {
+      guint i = self->n_printed;
+      g_autofree char *identity = format_identity (result->failures->pdata[i]);
+
+      if (g_hash_table_contains (self->printed, identity))
         continue;
+      if (self->awaits_summary && self->mild == NULL)
+        return;
       elector_cli_show_status ("");
-      if (g_hash_table_size (self->printed) == 1)
-        print_heading (self);
-      print_failure (self, failure, self->accounts->pdata[i], self->paths->pdata[i]);
+      self->awaits_summary = g_hash_table_size (self->printed) == 0 && !print_opening (self, result->failures->pdata[i]);
+      if (self->awaits_summary)
+        return;
+      print_failure (self, result->failures->pdata[i], self->accounts->pdata[i], self->paths->pdata[i]);
+      g_hash_table_add (self->printed, g_steal_pointer (&identity));
       (void) fflush (stdout);
     }
 }

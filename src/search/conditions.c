@@ -688,6 +688,32 @@ elector_find_bugs (const ElectorPlan *plan, guint n_rows, const ElectorBugTest *
   return self.report;
 }
 
+/* Adds the failure of another search, which has tried all conditions at once. */
+static void
+add_given_failure (Search *self, const ElectorFailure *failure)
+{
+  ElectorBugFinding *finding = NULL;
+
+  self->row = ELECTOR_BUG_ROWS - 1;
+  finding = new_finding (self, ELECTOR_BUG_SEARCH_GUARANTEES, failure);
+  finding->status = ELECTOR_BUGS_VIOLATED;
+  add_finding (self, finding);
+}
+
+ElectorBugReport *
+elector_bug_report_new_for_failure (const ElectorPlan *plan, const ElectorFailure *failure)
+{
+  Search self = { plan, .only_warns = TRUE };
+  gboolean may_offer_partitions = failure->criterion == ELECTOR_PROPERTY_AGREEMENT
+                                  && plan->tolerance == ELECTOR_TOLERANCE_CRASHES && find_ending (failure).is_minority;
+
+  if (may_offer_partitions)
+    return NULL;
+  self.report = begin_report (&self);
+  add_given_failure (&self, failure);
+  return self.report;
+}
+
 /* A program that has failed gets only the warnings that can explain a failure: those of search/warnings.h. They come
  * first, because they are the cheapest, and the effort may be short. */
 ElectorBugReport *
@@ -706,14 +732,7 @@ elector_find_warnings (const ElectorPlan *plan, const ElectorFuzzResult *result,
   for (self.row = 0; self.row < ELECTOR_BUG_ROWS && !self.is_done && !self.has_failed; self.row++)
     try_row (&self);
   if (self.has_failed && plan->demanded == 0)
-    {
-      ElectorBugFinding *finding = NULL;
-
-      self.row = ELECTOR_BUG_ROWS - 1;
-      finding = new_finding (&self, ELECTOR_BUG_SEARCH_GUARANTEES, result->failures->pdata[0]);
-      finding->status = ELECTOR_BUGS_VIOLATED;
-      add_finding (&self, finding);
-    }
+    add_given_failure (&self, result->failures->pdata[0]);
   self.report->notes = g_strdup (elector_plan_describe_single_leader (plan, has_warned));
   return self.report;
 }

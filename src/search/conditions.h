@@ -115,6 +115,10 @@ ElectorRetest elector_bug_test_run (const ElectorBugTest *self, const ElectorPla
 ElectorBugReport *elector_find_warnings (const ElectorPlan *plan, const ElectorFuzzResult *result,
                                          ElectorEffort *effort);
 
+/* Returns a report with only the first failure of a search that is still running, or NULL if describing that failure
+ * takes a search of its own. elector_find_warnings() later gives the same verdict. */
+ElectorBugReport *elector_bug_report_new_for_failure (const ElectorPlan *plan, const ElectorFailure *failure);
+
 /* Returns the first of the worst findings, or NULL. Split brain is worse than a minority without a leader. */
 const ElectorBugFinding *elector_bug_report_find_worst (const ElectorBugReport *self);
 
