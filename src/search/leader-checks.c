@@ -2,6 +2,7 @@
 
 #include "search/leader-checks.h"
 
+#include "core/lease.h"
 #include "core/node-ids.h"
 #include "search/faults.h"
 #include "search/scouts.h"
@@ -31,20 +32,45 @@ get_status (const ElectorState *state, guint node)
 
 /* --- Watching --- */
 
+/* Whether the leader that has just stepped down has done so on purpose. A timer must have made it do so.
+ *
+ * Without faults, a holder whose renewals fail loses its lock after about the time that it may lead without one. So any
+ * other time is the holder's own choice. An elected leader states no such time. It must tell the others, which one that
+ * misses its quorum does not, and its timer must not be the election timeout, which followers have too. */
+static gboolean
+has_resigned (const ElectorLeaderChecks *self, const ElectorState *state)
+{
+  ElectorTime tenure = state->time - self->newest_since;
+  ElectorLease lease;
+
+  if (self->timer == 0)
+    return FALSE;
+  if (!elector_protocol_is_lease (state->config->protocol))
+    return self->has_sent && (self->timer & self->follower_timers) == 0;
+  lease = elector_config_get_lease (state->config);
+  return tenure < lease.hold / 2 || tenure > lease.hold;
+}
+
 static void
 note_new_leader (ElectorLeaderChecks *self, const ElectorState *state, guint node)
 {
   ElectorTime period = state->time / state->judge.settle_time;
   guint32 term = get_status (state, node)->term;
 
+  /* A lock is meant to pass from one holder to the next. */
+  gboolean is_release = self->has_resigned && elector_protocol_is_lease (state->config->protocol);
+
   if (self->newest != ELECTOR_NO_NODE && (node != self->newest || term != self->newest_term) && period > 0
-      && period < STEADY_END)
+      && period < STEADY_END && !is_release)
     {
       self->n_changes++;
+      self->n_resignations += self->has_resigned;
       self->periods |= 1U << period;
     }
   self->newest = (ElectorNodeId) node;
   self->newest_term = term;
+  self->newest_since = state->time;
+  self->has_resigned = FALSE;
 }
 
 /* Until S after a partition, the present state is all that counts, because it may last into the time that is watched.
@@ -59,6 +85,9 @@ note_leaders (ElectorLeaderChecks *self, const ElectorState *state)
       elector_state_count_up (state) == state->config->n_nodes && elector_network_is_whole (&state->network);
   ElectorNodeSet leaders = { 0 };
 
+  if (self->newest != ELECTOR_NO_NODE && elector_node_set_has (&self->leaders, self->newest)
+      && !elector_status_leads (get_status (state, self->newest)))
+    self->has_resigned = has_resigned (self, state);
   for (guint node = 1; node <= state->config->n_nodes; node++)
     if (elector_status_leads (get_status (state, node)))
       {
@@ -91,6 +120,15 @@ inspect_changes (const ElectorLeaderChecks *self, const ElectorState *state, gui
   *criterion = keeps_changing ? ELECTOR_CRITERION_STEADY_LEADER : ELECTOR_CRITERION_LEADER_CHANGES;
   if (self->n_changes == 0 || (criteria >> *criterion & 1) == 0)
     return NULL;
+  if (self->n_resignations == self->n_changes)
+    /* Translators: two times, and a number */
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                         "Nothing fails, but between %s and %s a new leader takes over %u time, after "
+                                         "the old leader has stepped down by itself.",
+                                         "Nothing fails, but between %s and %s a new leader takes over %u times, after "
+                                         "the old leader has stepped down by itself.",
+                                         self->n_changes),
+                            from, to, self->n_changes);
   /* Translators: two times, and a number */
   return g_strdup_printf (
       g_dngettext (GETTEXT_PACKAGE,

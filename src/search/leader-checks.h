@@ -46,6 +46,14 @@ typedef struct
   guint n_changes; /* from S on */
   guint periods;   /* bit i: the leader has changed between i·S and (i + 1)·S */
 
+  /* A leader may give up its role on purpose; see has_resigned(). */
+  ElectorTime newest_since;
+  gboolean has_resigned;   /* The newest leader has done so. */
+  guint n_resignations;    /* among the changes */
+  guint64 timer;           /* as a bit: the one that has fired in the present event; or 0 */
+  gboolean has_sent;       /* in the present event */
+  guint64 follower_timers; /* as bits: those that have fired at a node that did not lead */
+
   ElectorNodeId old_leader; /* at the partition or cut that is being watched; or 0 if none is */
   ElectorTime split_at;
   ElectorNodeSet lasting; /* the nodes that have led at all times since S after it */
@@ -56,6 +64,13 @@ static inline void
 elector_leader_checks_fold (ElectorLeaderChecks *self, const ElectorRecord *record)
 {
   self->has_changed |= record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_LEADER;
+  self->has_sent |= record->kind == ELECTOR_RECORD_SEND;
+  if (record->kind != ELECTOR_RECORD_TIMER && record->kind != ELECTOR_RECORD_DELIVER)
+    return;
+  self->has_sent = FALSE;
+  self->timer = record->kind == ELECTOR_RECORD_TIMER ? G_GUINT64_CONSTANT (1) << record->detail % 64 : 0;
+  if (!elector_node_set_has (&self->leaders, record->node))
+    self->follower_timers |= self->timer;
 }
 
 /* Call it between events. Returns a sentence if one of the criteria is violated; or NULL. */
