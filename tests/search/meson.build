@@ -35,6 +35,15 @@ test('find-bugs', python,
   timeout: test_timeout,
 )
 
+test('fuzz-steps', python,
+  args: [files('test-fuzz-steps.py'), elector_cli],
+  depends: find_bugs,
+  env: run_env,
+  protocol: 'tap',
+  suite: ['search', 'ci'],
+  timeout: test_timeout,
+)
+
 test('tolerates', python,
   args: [files('test-tolerates.py'), elector_cli, get_option('b_sanitize') == 'none' ? [] : 'Edits.test_a_declaration_keeps_the_run'],
   depends: find_bugs,
