@@ -26,7 +26,7 @@ BUGS = {
     "reuses a dead session": Bug("availability", r"receives CREATE .* sends EXPIRED", EXPIRY, {
         FORGET_SESSION: "self.cancel(self.poll)\n            self.after(RETRY_PERIOD, self.retry)\n\n"
                         f"    def retry(self):\n        {CREATE}\n        self.after(RETRY_PERIOD, self.retry)"}),
-    "ignores the notice of expiry": Bug("availability", r"receives EXPIRED [^.]*\.$", EXPIRY, {
+    "ignores the notice of expiry": Bug("availability", r"receives EXPIRED [^.]*\. It ignores the message", EXPIRY, {
         f"self.disconnect()\n            self.queued = self.first = False\n            {FORGET_SESSION}": "pass"}),
     "never notices a lost connection": Bug("single-leader", r"timer “expire”.* gives the lease", CUT_OFF, {
         "self.after(left, self.disconnect)": "pass"}),
