@@ -285,7 +285,7 @@ take_verdict (ElectorFailureView *self, ElectorRetest verdict, const ElectorBugF
       self->reason = g_utf8_make_valid (finding->failure.reason, -1);
       self->time = finding->failure.time;
       self->status = finding->status;
-      self->can_play = finding->account != NULL;
+      self->can_play = finding->account != NULL && finding->failure.status != ELECTOR_EXECUTION_FLOOD;
       add_steps (self, finding);
       gtk_widget_add_tick_callback (GTK_WIDGET (self), reveal_cb, NULL, NULL);
     }
