@@ -337,7 +337,7 @@ has_settled (const Teller *self, guint n_steps)
 
 /* Returns the index of the first step after the start-up, or 0. If the cluster works at the first fault, the start-up
  * lasts until then. Otherwise it ends with the first leader, provided that another fault follows. A fault at the time 0
- * is part of the setup, like the delay of a link. */
+ * is part of the setup, like the delay of a link. A client's write counts as a fault, because it is no routine. */
 static guint
 find_end_of_start_up (const Teller *self)
 {
@@ -350,7 +350,7 @@ find_end_of_start_up (const Teller *self)
 
       if (after_win == 0 && elector_run_step_wins (step))
         after_win = i + 1;
-      if (!is_disturbance (step) || step->head.time == 0)
+      if (!(is_disturbance (step) || step->head.kind == ELECTOR_RECORD_WRITE) || step->head.time == 0)
         continue;
       if (n_faults++ == 0 && has_settled (self, i))
         return i;
