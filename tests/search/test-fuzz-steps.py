@@ -33,6 +33,19 @@ class Node:
             self.send(self.next, "TOKEN", best=max(best, self.id))
 """
 
+GIVES_UP = """\
+class Node:
+    def start(self):
+        self.tries = getattr(self, "tries", 0) + 1
+        if self.id == 1 and self.tries < 6:
+            self.send(2, "ASK")
+            self.after(0.2, self.start)
+
+    def on_ask(self, sender):
+        if sender < 0:
+            self.leader = sender
+"""
+
 RESTLESS_TIMER = """\
 class Node:
     def start(self):
@@ -116,11 +129,9 @@ class Stalls(Case):
         self.assertCountEqual(re.findall(r"Node (\d) receives TOKEN .* Line 7 decides", last_round), "123")
 
     def test_what_has_stopped_is_no_round(self):
-        source = edit(ENDLESS_TOKEN, "max(best, self.id)", "best + 1")
-        source = edit(source, "max(self.ring):\n            self.leader = self.id", "20:\n            pass")
-        steps = self.play(source, "11s")
+        steps = self.play(GIVES_UP, "11s")
         self.assertNotIn(ROUND, steps)
-        self.assertRegex(steps, r"It ignores the message\. Line 7 decides: `if best > 20:`\.$")
+        self.assertRegex(steps, r"It ignores the message\. Line 9 decides: `if sender < 0:`")
 
 
 class Overlaps(Case):
