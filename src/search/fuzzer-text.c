@@ -465,6 +465,10 @@ elector_scenario_explain (ElectorScenario *scenario, guint criterion, ElectorTim
       keep_assignments (run, assignments, snapshots);
     }
   while (!has_violated (run, criterion) && elector_trace_get_first (trace) == 0 && step (run, until));
+
+  /* Whether steps still repeat depends on the time without events at the end. */
+  if (get_symptom (criterion) != ELECTOR_SYMPTOM_EVENT && until != ELECTOR_NEVER && !has_violated (run, criterion))
+    elector_trace_advance (trace, until);
   if (elector_run_get_error (run) != NULL || elector_trace_get_first (trace) > 0)
     return NULL;
   return elector_account_new (trace, &details, (ElectorProperty) MIN (criterion, ELECTOR_N_PROPERTIES),
