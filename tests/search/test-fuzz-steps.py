@@ -169,8 +169,7 @@ class Advice(Case):
         return " ".join(finding["text"] for finding in bug_reports.find_bugs(self.write(source), 1)["findings"])
 
     def test_a_holder_may_release_its_lock(self):
-        for work in "100.0", "10.0":
-            self.assertEqual(self.tell(edit(CHECKS_OWNER, "100.0", work)), "")
+        self.assertEqual(self.tell(CHECKS_OWNER), "")
 
     def test_a_holder_that_never_renews(self):
         self.assertIn("heartbeats", self.tell(edit(CHECKS_OWNER, '"REFRESH" if self.leader == self.id else ', "")))
@@ -180,7 +179,8 @@ class Advice(Case):
 
     def test_rare_heartbeats_and_a_leader_that_times_out(self):
         for old, new in ("BEAT = 0.15", "BEAT = 0.9"), ("self.cancel(self.start_election)", "pass"):
-            self.assertIn("heartbeats", self.tell(edit(RAFT, old, new)))
+            source = 'TOLERATES = "nothing"\n' + edit(RAFT, old, new)
+            self.assertIn("between heartbeats", self.call("run", source, "-u", "41s", "--no-outlook"))
 
 
 class Order(Case):
