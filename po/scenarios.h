@@ -5979,7 +5979,7 @@ N_("The node has won: none of its voters had a better epoch, zxid and id. A real
 /* Translators: line-65 of the listing zookeeper */
 N_("The leader begins to count the nodes that follow it, starting with itself.")
 /* Translators: line-66 of the listing zookeeper */
-N_("Empties the record of which writes each node has stored, because the leader does not know that yet.")
+N_("Sets each node’s stored zxid to 0, because the leader does not know yet which writes the nodes have.")
 /* Translators: line-67 of the listing zookeeper */
 N_("Starts the count of committed writes at this node’s own zxid. Only writes after this zxid have a "
    "client that waits for this leader.")
