@@ -13,9 +13,10 @@
 #include <dlfcn.h>
 #include <glib.h>
 
-/* NOLINTBEGIN(bugprone-reserved-identifier): the sanitizer's runtime defines them. */
+/* NOLINTBEGIN(bugprone-reserved-identifier): the sanitizer's runtime has these names. */
 void __tsan_acquire (void *address);
 void __tsan_release (void *address);
+const char *__tsan_default_suppressions (void);
 /* NOLINTEND(bugprone-reserved-identifier) */
 
 /* Each function looks up its original once, and returns it with the type of that function. */
@@ -27,6 +28,13 @@ find_original (const char *name, gpointer *original)
   if (g_atomic_pointer_get (original) == NULL)
     g_atomic_pointer_set (original, dlsym (RTLD_NEXT, name));
   return g_atomic_pointer_get (original);
+}
+
+/* GLib frees the link of a queued item under a lock that it takes internally. */
+const char *
+__tsan_default_suppressions (void)
+{
+  return "race:g_queue_pop_tail\n";
 }
 
 void
