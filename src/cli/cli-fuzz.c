@@ -16,6 +16,7 @@
 #include "run/run-file.h"
 #include "script/script.h"
 #include "run/scenario-preset.h"
+#include "run/scenario-program.h"
 #include "search/conditions.h"
 #include "search/scouts.h"
 
@@ -54,6 +55,7 @@ typedef struct
   gboolean only_shrinks;
   ElectorCliFormat format;
   ElectorScenario *start; /* the options as a scenario */
+  ElectorScript *copy;    /* of the program, if the search is repeated */
   ElectorPlan plan;
   ElectorTime cpu_limit;
   guint n_threads;       /* as the user has asked, or 0 */
@@ -84,7 +86,9 @@ job_clear (Job *self)
   g_clear_pointer (&self->mild, elector_bug_report_free);
   g_clear_pointer (&self->warnings, g_ptr_array_unref);
   g_clear_object (&self->start);
+  g_clear_object (&self->cancellable);
   g_clear_error (&self->save_error);
+  g_clear_pointer (&self->copy, elector_script_free);
 }
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Job, job_clear)
@@ -207,7 +211,8 @@ make_plan (Job *self, Options *options, GError **error)
   if (options->time != NULL && !elector_parse_duration (options->time, &self->cpu_limit, error))
     return elector_cli_blame ("--time", error);
   self->cpu_limit = options->time != NULL ? MAX (self->cpu_limit, 1) : 0;
-  self->start = make_start (&scenario, error);
+  if (self->start == NULL)
+    self->start = make_start (&scenario, error);
   if (self->start == NULL)
     return FALSE;
   config = elector_scenario_get_config (self->start);
@@ -686,7 +691,8 @@ report_failures (Job *self, const ElectorFuzzResult *result)
       if (self->awaits_summary && self->mild == NULL)
         return;
       elector_cli_show_status ("");
-      self->awaits_summary = g_hash_table_size (self->printed) == 0 && !print_opening (self, result->failures->pdata[i]);
+      self->awaits_summary =
+          g_hash_table_size (self->printed) == 0 && !print_opening (self, result->failures->pdata[i]);
       if (self->awaits_summary)
         return;
       print_failure (self, result->failures->pdata[i], self->accounts->pdata[i], self->paths->pdata[i]);
@@ -778,16 +784,14 @@ search_thread (gpointer data)
 static void
 search (Job *self)
 {
-  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
   g_autoptr (GMainLoop) loop = g_main_loop_new (NULL, FALSE);
-  guint signal = elector_cli_cancel_on (ELECTOR_STOP_INTERRUPT, cancellable);
-  guint termination = elector_cli_cancel_on (ELECTOR_STOP_TERMINATE, cancellable);
+  guint signal = elector_cli_cancel_on (ELECTOR_STOP_INTERRUPT, self->cancellable);
+  guint termination = elector_cli_cancel_on (ELECTOR_STOP_TERMINATE, self->cancellable);
   GThread *thread = NULL;
 
   self->warnings = g_ptr_array_new ();
   self->accounts = g_ptr_array_new_with_free_func (free_account);
   self->paths = g_ptr_array_new_with_free_func (g_free);
-  self->cancellable = cancellable;
   self->loop = loop;
   self->shown_at = g_get_monotonic_time ();
   self->scouts = elector_scouts_new (self->plan.config.protocol, self->n_threads);
@@ -801,12 +805,22 @@ search (Job *self)
   elector_cli_show_status ("");
 }
 
-/* The new plan loads the program again. */
+/* Searches a new copy of the program. The user may have edited its file since, so the source is not read again. */
 static gboolean
 repeat_search (Job *self, Options *options, GError **error)
 {
+  const ElectorProtocol *protocol = self->plan.config.protocol;
   Job fresh = { .only_shrinks = self->only_shrinks, .output = self->output, .printed = self->printed };
+  ElectorScenarioParts parts;
 
+  fresh.copy =
+      elector_script_new_python (elector_script_get_file_name (protocol->script), protocol->source, NULL, error);
+  if (fresh.copy == NULL)
+    return FALSE;
+  elector_scenario_parts_copy (&parts, self->start);
+  elector_scenario_parts_use_copy (&parts, elector_script_get_protocol (fresh.copy));
+  fresh.start = elector_scenario_new (&parts);
+  fresh.cancellable = g_steal_pointer (&self->cancellable);
   job_clear (self);
   *self = fresh;
   if (!make_plan (self, options, error))
@@ -830,7 +844,7 @@ run_command (gboolean only_shrinks, int argc, char **argv, GError **error)
 {
   static Options options; /* Its texts are needed to the end. */
   g_autoptr (GHashTable) printed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_auto (Job) self = { .only_shrinks = only_shrinks, .printed = printed };
+  g_auto (Job) self = { .only_shrinks = only_shrinks, .printed = printed, .cancellable = g_cancellable_new () };
 
   elector_cli_reset (&options, sizeof options);
   if (!parse_options (&options, only_shrinks, argc, argv, error) || !make_plan (&self, &options, error))

@@ -52,6 +52,7 @@ struct ElectorConnection
   guint64 sample_essence;
 
   ElectorReplyPool *pool; /* borrowed, or NULL */
+  gboolean is_scout;
   ElectorPoolUse pool_use;
   gint64 time_since_reading; /* that the child has spent on steps, in real time */
   gint64 last_reading;       /* of the child's CPU time */
@@ -164,9 +165,10 @@ restart_costs (ElectorConnection *self)
 }
 
 void
-elector_connection_set_pool (ElectorConnection *self, ElectorReplyPool *pool)
+elector_connection_set_pool (ElectorConnection *self, ElectorReplyPool *pool, gboolean is_scout)
 {
   self->pool = pool;
+  self->is_scout = is_scout;
   self->pool_use = (ElectorPoolUse) { 0 };
   restart_costs (self);
 }
@@ -175,12 +177,6 @@ ElectorPoolUse
 elector_connection_get_pool_use (ElectorConnection *self)
 {
   return self->pool_use;
-}
-
-gboolean
-elector_connection_has_discarded_pool (ElectorConnection *self)
-{
-  return self->pool != NULL && elector_reply_pool_is_discarded (self->pool);
 }
 
 ElectorReply *
@@ -376,7 +372,7 @@ static ElectorReply *
 ask_with_pool (ElectorConnection *self, const char *request, GError **error)
 {
   gint64 cost = 0;
-  g_autofree char *line = elector_reply_pool_find (self->pool, request, self->is_for_trials, &cost);
+  g_autofree char *line = elector_reply_pool_find (self->pool, request, self->is_scout, &cost);
   ElectorReply *reply = NULL;
 
   if (line != NULL)
@@ -393,7 +389,7 @@ ask_with_pool (ElectorConnection *self, const char *request, GError **error)
     elector_reply_pool_discard (self->pool);
   else if (reply->error.text == NULL)
     {
-      elector_reply_pool_add (self->pool, request, reply->text, cost, self->is_for_trials);
+      elector_reply_pool_add (self->pool, request, reply->text, cost, self->is_scout);
       self->pool_use.n_added++;
     }
   return reply;

@@ -43,9 +43,8 @@ gboolean elector_connection_is_open (ElectorConnection *self);
 void elector_connection_set_stateful (ElectorConnection *self, gboolean is_stateful);
 
 /* pool is borrowed, and may be NULL. The connection discards it when the program turns out not to be pure. */
-void elector_connection_set_pool (ElectorConnection *self, ElectorReplyPool *pool);
+void elector_connection_set_pool (ElectorConnection *self, ElectorReplyPool *pool, gboolean is_scout);
 ElectorPoolUse elector_connection_get_pool_use (ElectorConnection *self);
-gboolean elector_connection_has_discarded_pool (ElectorConnection *self);
 
 /* Of all children so far, and of the replies from a pool, in microseconds. */
 gint64 elector_connection_get_cpu_time (ElectorConnection *self);

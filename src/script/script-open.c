@@ -47,8 +47,7 @@ keep (ElectorScript *script, GError **error)
   return &script->protocol;
 }
 
-/* Returns the registered script that has this name and source, or NULL. A search that is repeated because of hidden
- * state needs a newly loaded one. */
+/* Returns the registered script that has this name and source, or NULL. */
 static const ElectorProtocol *
 find_python (const char *file_name, const char *source)
 {
@@ -58,7 +57,7 @@ find_python (const char *file_name, const char *source)
     {
       const ElectorProtocol *protocol = elector_registry_get_protocol (i);
 
-      if (g_strcmp0 (protocol->source, source) == 0 && !protocol->script->is_shipped && !protocol->script->is_impure
+      if (g_strcmp0 (protocol->source, source) == 0 && !protocol->script->is_shipped
           && strcmp (protocol->script->file_name, base_name) == 0)
         return protocol;
     }

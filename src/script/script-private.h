@@ -164,7 +164,6 @@ struct ElectorScript
   GMutex mutex; /* for the rest, and for learning names; a stand-in begins as a copy of what is above */
   ElectorConnection *connection;
   GError *failure;
-  gboolean is_impure;              /* Hidden state has made a search with scouts discard their replies. */
   guint32 seen_fields;             /* what replies have shown, like shows in ElectorDescription */
   gboolean has_hidden_entry_terms; /* atomic; see appends_other_term() */
   gboolean has_hidden_log;         /* atomic; see omits_log() */

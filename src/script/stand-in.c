@@ -139,8 +139,7 @@ elector_script_set_pool (ElectorScript *self, ElectorReplyPool *pool)
 {
   g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
 
-  self->is_impure |= elector_connection_has_discarded_pool (self->connection);
-  elector_connection_set_pool (self->connection, pool);
+  elector_connection_set_pool (self->connection, pool, FALSE);
 }
 
 ElectorPoolUse
@@ -168,7 +167,7 @@ elector_script_new_scout (ElectorScript *origin, ElectorReplyPool *pool, GCancel
   g_assert (origin->source != NULL);
   self->texts = elector_text_table_new ();
   self->seen_fields = origin->seen_fields;
-  elector_connection_set_pool (self->connection, pool);
+  elector_connection_set_pool (self->connection, pool, TRUE);
   elector_connection_set_cancellable (self->connection, cancellable);
   return self;
 }

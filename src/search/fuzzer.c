@@ -26,9 +26,6 @@
 #define JOBS_PER_ROUND 8
 #define TIMED_RUNS_PER_JOB 16
 
-/* Schedules are short, so a scout leaves several to the search when it jumps ahead. */
-#define SCHEDULES_PER_JUMP 8
-
 /* A program's search reports its progress after so many runs. */
 #define RUNS_PER_REPORT 8
 
@@ -181,8 +178,21 @@ checks_only_reads (const ElectorPlan *plan)
   return plan->n_read_runs > 0 && (plan->invariants | plan->monitored) == ELECTOR_PROPERTY_BIT (LINEARIZABLE);
 }
 
+/* A kind of systematic runs. */
+typedef struct
+{
+  ElectorRunsFunc try_runs;
+  gboolean has_leader_checks;
+  guint gap; /* see ElectorScoutTask; 0: the runs are derived from each other, so scouts cannot take any */
+} SystematicRuns;
+
+/* A schedule is short, so a scout leaves several to the search. */
+static const SystematicRuns schedules = { elector_schedules_try, .gap = 8 };
+static const SystematicRuns leader_checks = { elector_leader_checks_try, .has_leader_checks = TRUE, .gap = 1 };
+static const SystematicRuns lock_gaps = { elector_lock_gaps_try };
+
 static void
-try_schedules (Fuzzer *self, const ElectorPlan *plan, ElectorRunsFunc try_runs)
+try_schedules (Fuzzer *self, const ElectorPlan *plan, const SystematicRuns *runs)
 {
   ElectorExecution *failure = NULL;
 
@@ -191,19 +201,13 @@ try_schedules (Fuzzer *self, const ElectorPlan *plan, ElectorRunsFunc try_runs)
   do
     {
       guint64 n_runs = self->effort->n_runs;
-      ElectorScoutTask task = { try_runs, plan, get_common_criteria (self->criteria), .lead = SCHEDULES_PER_JUMP };
+      guint32 criteria = runs->has_leader_checks ? self->criteria : get_common_criteria (self->criteria);
 
-      if (try_runs == elector_leader_checks_try)
-        {
-          task.criteria = self->criteria;
-          task.lead = 1;
-        }
       self->effort->shortens_runs = self->has_new_steps;
-
-      /* The runs of a lock's gaps are derived from each other, so they have no units. */
-      if (try_runs != elector_lock_gaps_try)
-        elector_scouts_begin_task (self->effort, task);
-      failure = try_runs (plan, task.criteria, self->effort);
+      if (runs->gap > 0)
+        elector_scouts_begin_task (self->effort,
+                                   (ElectorScoutTask) { runs->try_runs, plan, criteria, .gap = runs->gap });
+      failure = runs->try_runs (plan, criteria, self->effort);
       elector_scouts_end_task (self->effort);
       self->effort->shortens_runs &= plan->saves_steps;
       self->result->n_runs[ELECTOR_STAGE_SCHEDULES] += self->effort->n_runs - n_runs + (failure != NULL);
@@ -217,7 +221,7 @@ try_without_faults (Fuzzer *self)
   ElectorPlan plan = *self->plan;
 
   plan.schedules &= 1U << ELECTOR_SCHEDULE_NONE;
-  try_schedules (self, &plan, elector_schedules_try);
+  try_schedules (self, &plan, &schedules);
 }
 
 static void
@@ -229,7 +233,7 @@ try_leader_checks (Fuzzer *self)
   /* These checks assume that messages arrive in time. */
   plan.network.loss = plan.network.packet_loss = plan.network.duplicate = 0;
   self->leader_schedules = 0;
-  try_schedules (self, &plan, elector_leader_checks_try);
+  try_schedules (self, &plan, &leader_checks);
 }
 
 /* All runs without faults come first. Otherwise a program that tolerates no crash would hide a bug behind that.
@@ -240,14 +244,14 @@ sample_schedules (Fuzzer *self, gboolean is_lock)
   ElectorPlan plan = *self->plan;
 
   if (is_lock)
-    try_schedules (self, &plan, elector_lock_gaps_try);
+    try_schedules (self, &plan, &lock_gaps);
   else
     try_without_faults (self);
   plan.schedules = self->plan->schedules & 1U << ELECTOR_SCHEDULE_SINGLE;
   plan.effort /= FIRST_PART;
   plan.max_nodes = plan.min_nodes;
   plan.n_variants = 1;
-  try_schedules (self, &plan, elector_schedules_try);
+  try_schedules (self, &plan, &schedules);
   try_leader_checks (self);
 }
 
@@ -462,7 +466,7 @@ run_job_of_program (Fuzzer *self, Job *job)
     [ELECTOR_STAGE_WALKS] = scout_walks,
     [ELECTOR_STAGE_READS] = scout_reads,
   };
-  ElectorScoutTask task = { scout_functions[job->stage], self->plan, self->criteria, job->index, .lead = 1 };
+  ElectorScoutTask task = { scout_functions[job->stage], self->plan, self->criteria, job->index, .gap = 1 };
 
   if (self->plan->owns_script)
     elector_script_trim (self->plan->config.protocol->script);
@@ -676,7 +680,7 @@ run_stages (Fuzzer *self)
       if (part == 1 && is_lock && plan->is_interleaved && begin_stage (self, ELECTOR_STAGE_SCHEDULES))
         try_without_faults (self);
       if (part == 1 && begin_stage (self, ELECTOR_STAGE_SCHEDULES))
-        try_schedules (self, plan, elector_schedules_try);
+        try_schedules (self, plan, &schedules);
       if (part == 1 && begin_stage (self, ELECTOR_STAGE_SCHEDULES))
         try_leader_checks (self);
       if (begin_stage (self, ELECTOR_STAGE_TIMED_RUNS))

@@ -11,8 +11,9 @@
 /* A search that ends sooner starts no process. */
 #define START_DELAY (100 * G_TIME_SPAN_MILLISECOND)
 
-/* A scout waits if it is so many jumps ahead for each thread, because the pool would drop its replies unused. */
-#define JUMPS_AHEAD_MAX 2
+/* The largest distance of a scout from the search, in gaps of its task for each thread. The pool would drop the replies
+ * of further units before they are used. */
+#define GAPS_AHEAD_MAX 2
 
 /* A step that is not cached costs as much as some hundred events. While the search meets fewer such steps than this,
  * the scouts could save it little, and leave their cores idle. */
@@ -130,12 +131,12 @@ take_unit (ElectorScout *self, ElectorEffort *effort, guint64 unit)
 {
   ElectorScouts *team = self->team;
   g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&team->mutex);
-  guint64 lead_max = (guint64) team->task.lead * JUMPS_AHEAD_MAX * (team->n_scouts + 1);
+  guint64 distance_max = (guint64) team->task.gap * GAPS_AHEAD_MAX * (team->n_scouts + 1);
   gsize memory = team->cache_size / 100 * SCOUTS_PERCENT / team->n_scouts;
 
   if (elector_reply_pool_is_discarded (team->pool))
     recall (self);
-  while (!self->is_leaving && unit >= team->first_free && (team->is_idle || unit > team->position + lead_max))
+  while (!self->is_leaving && unit >= team->first_free && (team->is_idle || unit > team->position + distance_max))
     g_cond_wait (&team->changed, &team->mutex);
   if (self->is_leaving)
     return TRUE;
@@ -201,7 +202,7 @@ elector_scouts_new (const ElectorProtocol *protocol, guint n_threads)
   elector_reply_pool_set_size (self->pool, self->cache_size / 100 * POOL_PERCENT);
   elector_script_set_pool (self->script, self->pool);
 
-  /* Without a further thread, the search only takes longer. */
+  /* If a thread cannot be created, the search goes on with fewer scouts. */
   while (self->n_scouts < MIN (n_scouts, SCOUTS_MAX))
     {
       ElectorScout *scout = &self->scouts[self->n_scouts];
@@ -266,7 +267,7 @@ elector_scouts_begin_task (ElectorEffort *effort, ElectorScoutTask task)
 
   if (self == NULL || self->task.plan != NULL || elector_reply_pool_is_discarded (self->pool))
     return;
-  g_assert (task.lead > 0 && task.plan->config.protocol->script == self->script);
+  g_assert (task.gap > 0 && task.plan->config.protocol->script == self->script);
   n_steps = count_uncached_steps (self);
   locker = g_mutex_locker_new (&self->mutex);
   self->task = task;
@@ -277,7 +278,7 @@ elector_scouts_begin_task (ElectorEffort *effort, ElectorScoutTask task)
   self->n_reviewed_events = effort->spent.n_events;
   self->n_reviewed_steps = n_steps;
   self->position = task.first_unit;
-  self->first_free = task.first_unit + task.lead;
+  self->first_free = task.first_unit + task.gap;
   for (ElectorScout *scout = self->scouts; scout < self->scouts + self->n_scouts; scout++)
     {
       scout->has_task = TRUE;
@@ -339,10 +340,10 @@ advance_search (ElectorScouts *self, const ElectorEffort *effort, guint64 unit)
     if (scout->unit == unit)
       {
         g_cancellable_cancel (scout->cancellable);
-        self->first_free = MAX (self->first_free, unit + self->task.lead);
+        self->first_free = MAX (self->first_free, unit + self->task.gap);
       }
   if (unit >= self->first_free)
-    self->first_free = unit + self->task.lead;
+    self->first_free = unit + self->task.gap;
   g_cond_broadcast (&self->changed);
 }
 

@@ -9,7 +9,7 @@
  *
  * All this relies on a program that gives the same reply in each process. If any process detects hidden state, the
  * pool is discarded. A search that has used the pool then ends as if it had run out of time, and its caller repeats
- * everything with a newly loaded program and one thread. */
+ * everything with a newly loaded program, one thread, and its full limit on CPU time. */
 
 #pragma once
 
@@ -40,7 +40,7 @@ typedef struct
   const ElectorPlan *plan; /* It must not change before the task ends. */
   guint32 criteria;
   guint64 first_unit; /* with which the search begins */
-  guint lead;         /* how many units a scout leaves to the search when it jumps ahead; at least 1 */
+  guint gap;          /* how many units a scout leaves to the search when it jumps ahead; at least 1 */
 } ElectorScoutTask;
 
 /* Beginning does nothing while a task is running. Ending waits until no scout uses the plan any longer. */

@@ -65,8 +65,12 @@ class Outputs(Case):
         self.assertIn("Hidden state", self.assert_same("fuzz", "-a", path, *SHORT_SEARCH))
         self.assertIn("Hidden state", self.assert_same("grade", "raft", path, "--effort=10%"))
 
+    def test_state_in_a_class_of_the_host(self):
+        path = self.write(plant("type(self.disk).n = 1", "self.disk.term == 9"))
+        self.assertIn("`Disk.n`", self.assert_same("fuzz", "-a", path, *SHORT_SEARCH))
+
     def test_state_that_only_a_repeated_step_shows(self):
-        path = self.write(plant("type(self.disk).n = self.n = (self.disk.n or 0) + 1", "self.disk.term > 3"))
+        path = self.write(plant("f = self.send.__func__; f.n = self.n = vars(f).get('n', 0) + 1", "self.disk.term > 3"))
         self.assertIn("not pure", self.assert_same("fuzz", "-a", path, *SHORT_SEARCH))
 
 

@@ -59,7 +59,7 @@ begin_search (Search *self, const char *statement)
   elector_effort_init (&self->effort, config.protocol, 0, NULL);
   self->effort.scouts = elector_scouts_new (config.protocol, 2);
   progress = g_async_queue_new ();
-  elector_scouts_begin_task (&self->effort, (ElectorScoutTask) { scout_units, &self->plan, .lead = 1 });
+  elector_scouts_begin_task (&self->effort, (ElectorScoutTask) { scout_units, &self->plan, .gap = 1 });
   g_async_queue_pop (progress);
 }
 
@@ -99,22 +99,26 @@ test_replies_are_used (void)
   end_search (&search);
 }
 
-/* Only the five steps of the last unit are slow. The scout's process has computed them, and the search's own repeats
- * none, because it samples only its first steps and then every 32nd. */
+/* Only the five steps of the last unit are slow, and the scout's process has computed them. The search's own process
+ * repeats none of them, because it samples only its first steps and then every 32nd. A sixth slow step is its own. */
 static void
 test_cost_is_charged (void)
 {
   Search search;
-  gint64 before = 0;
+  gint64 before = 0, charged = 0, own = 0;
 
-  begin_search (&search, "self.total = sum(range(8_000_000 if len(self.ring) == 5 else 0))");
+  begin_search (&search, "self.total = sum(range(8_000_000 if len(self.ring) in (1, 5) else 0))");
   g_async_queue_pop (progress);
   for (guint unit = 0; unit < N_UNITS - 1; unit++)
     search_unit (&search, unit);
   before = elector_script_get_cpu_time (search.script);
   search_unit (&search, N_UNITS - 1);
+  charged = elector_script_get_cpu_time (search.script) - before;
+  elector_execution_free (elector_setups_boot (&search.plan, 1, 0, 0, &search.effort));
+  own = elector_script_get_cpu_time (search.script) - before - charged;
   g_assert_cmpuint (elector_script_get_pool_use (search.script).n_taken, ==, STEPS_OF_OTHER_UNITS);
-  g_assert_cmpint (elector_script_get_cpu_time (search.script), >, before);
+  g_assert_cmpint (charged, >, own);
+  g_assert_cmpint (charged, <, 25 * own);
   end_search (&search);
 }
 
@@ -133,13 +137,14 @@ test_hidden_state_before_use (void)
   end_search (&search);
 }
 
-/* The host does not watch its own classes, so only a repeated step shows that the two processes differ. */
+/* The host does not watch its own functions, so only a repeated step shows that the two processes differ. */
 static void
 test_hidden_state_after_use (void)
 {
   Search search;
 
-  begin_search (&search, "type(self.disk).used = self.used = len(self.ring) == 2 or bool(self.disk.used)");
+  begin_search (&search,
+                "f = self.send.__func__; f.used = self.used = len(self.ring) == 2 or hasattr(f, 'used') and f.used");
   g_async_queue_pop (progress);
   search_unit (&search, 0);
   g_assert_false (elector_scouts_demand_repeat (search.effort.scouts));

@@ -50,7 +50,8 @@ def _are_equal(first: object, second: object) -> bool:
 class Watch:
     """Keeps a shallow copy of each mutable object that a program can reach, so that one comparison checks them all."""
 
-    def __init__(self, namespace: dict[str, Any], node_class: type, modules: dict[str, Any]) -> None:
+    def __init__(self, namespace: dict[str, Any], node_class: type, modules: dict[str, Any],
+                 host_classes: tuple[type, ...]) -> None:
         self._live: list[Any] = []
         self._copies: list[Any] = []
         # For a scope, the label has "{}" in the place of the name that changed.
@@ -62,6 +63,8 @@ class Watch:
 
         self._add_scope(namespace, 'the global variable `{}`')
         self._add_scope(vars(node_class), 'the class attribute `Node.{}`')
+        for cls in host_classes:
+            self._add(vars(cls), dict(vars(cls)), f'the class attribute `{cls.__name__}.{{}}`')
         for name, module in modules.items():
             self._add(vars(module), dict(vars(module)), f'`{name}.{{}}`')
         for value, label, name in self._pending:

@@ -6,8 +6,8 @@ its tag, like {"$tuple": [1, 2]}. No meaning depends on the order of an object's
 unusual numbers and characters. A mutable value that occurs again is written as {"$same": its number}.
 
 This code runs several times in every step, and its containers are mostly short and hold small integers, like ids and
-terms. A call costs more than such an item, so the loops handle those items themselves. They are no comprehensions,
-which are calls before Python 3.12.
+terms. A call costs more than such an item, so the loops handle those items themselves. They are not comprehensions,
+because each of those is a call before Python 3.12.
 """
 
 from __future__ import annotations

@@ -13,7 +13,7 @@ from hidden_state import HiddenIterator, Watch
 from import_uses import computes_timeouts, find_optional_imports, find_uses, replace_uniform_timeouts
 from instrument import instrument
 from libraries import ALLOWED, Importer, ModuleClass
-from node_api import ClientApi, NodeApi
+from node_api import ClientApi, Disk, NodeApi
 from node_class import NodeClass, find_class
 from parameters import DurationFlow, find_parameters
 from plain_data import Definitions
@@ -63,7 +63,7 @@ class Evaluation(Module):
         for name in sorted(getattr(self.cls, '__abstractmethods__', ())):
             raise Problem(f'`{name}` is abstract. Define it in `Node`.', self.index.line_of_definition(name))
         try:
-            self.watch = Watch(self.namespace, self.cls, self.importer.modules)
+            self.watch = Watch(self.namespace, self.cls, self.importer.modules, (Disk, *apis))
         except HiddenIterator as problem:
             problem.line = self.index.line_of_definition(problem.name)
             raise
