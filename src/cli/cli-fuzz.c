@@ -811,15 +811,12 @@ repeat_search (Job *self, Options *options, GError **error)
 {
   const ElectorProtocol *protocol = self->plan.config.protocol;
   Job fresh = { .only_shrinks = self->only_shrinks, .output = self->output, .printed = self->printed };
-  ElectorScenarioParts parts;
 
   fresh.copy =
       elector_script_new_python (elector_script_get_file_name (protocol->script), protocol->source, NULL, error);
   if (fresh.copy == NULL)
     return FALSE;
-  elector_scenario_parts_copy (&parts, self->start);
-  elector_scenario_parts_use_copy (&parts, elector_script_get_protocol (fresh.copy));
-  fresh.start = elector_scenario_new (&parts);
+  fresh.start = elector_scenario_new_for_copy (self->start, elector_script_get_protocol (fresh.copy));
   fresh.cancellable = g_steal_pointer (&self->cancellable);
   job_clear (self);
   *self = fresh;

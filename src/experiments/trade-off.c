@@ -43,16 +43,6 @@ get_calm_span (ElectorScenario *scenario)
   return span;
 }
 
-static ElectorScenario *
-copy_with_protocol (ElectorScenario *scenario, const ElectorProtocol *protocol)
-{
-  ElectorScenarioParts parts;
-
-  elector_scenario_parts_copy (&parts, scenario);
-  elector_scenario_parts_use_copy (&parts, protocol);
-  return elector_scenario_new (&parts);
-}
-
 /* scenario is that of self, but may have the protocol of a stand-in. */
 static void
 measure (ElectorTradeOff *self, ElectorScenario *scenario, GCancellable *cancellable)
@@ -78,8 +68,8 @@ measure (ElectorTradeOff *self, ElectorScenario *scenario, GCancellable *cancell
   row = &self->forecast->rows[0];
   self->failover = row->n_errors == 0 ? row->p50 : ELECTOR_NEVER;
   self->has_two_leaders = row->n_errors == 0 && row->n_split > 0;
-  self->example =
-      copy_with_protocol (row->warning_example != NULL ? row->warning_example : row->example, config->protocol);
+  self->example = elector_scenario_new_for_copy (row->warning_example != NULL ? row->warning_example : row->example,
+                                                 config->protocol);
 }
 
 ElectorTradeOff *
@@ -92,8 +82,8 @@ elector_trade_off_new (ElectorScenario *scenario, GCancellable *cancellable)
   self->scenario = g_object_ref (scenario);
   self->failover = ELECTOR_NEVER;
   if (script != NULL)
-    apart =
-        copy_with_protocol (scenario, elector_script_get_protocol (elector_script_begin_trials (script, cancellable)));
+    apart = elector_scenario_new_for_copy (
+        scenario, elector_script_get_protocol (elector_script_begin_trials (script, cancellable)));
   measure (self, script != NULL ? apart : scenario, cancellable);
   if (script != NULL)
     elector_script_end_trials (script);

@@ -49,6 +49,16 @@ elector_scenario_parts_use_copy (ElectorScenarioParts *self, const ElectorProtoc
     }
 }
 
+ElectorScenario *
+elector_scenario_new_for_copy (ElectorScenario *scenario, const ElectorProtocol *protocol)
+{
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, scenario);
+  elector_scenario_parts_use_copy (&parts, protocol);
+  return elector_scenario_new (&parts);
+}
+
 void
 elector_scenario_parts_adopt_protocol (ElectorScenarioParts *self, const ElectorProtocol *protocol)
 {

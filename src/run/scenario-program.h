@@ -15,6 +15,9 @@ void elector_scenario_parts_adopt_protocol (ElectorScenarioParts *self, const El
 /* Changes the algorithm to another copy of the same program. Nothing is then borrowed from the first. */
 void elector_scenario_parts_use_copy (ElectorScenarioParts *self, const ElectorProtocol *protocol);
 
+/* Returns the same scenario for another copy of its program. */
+ElectorScenario *elector_scenario_new_for_copy (ElectorScenario *scenario, const ElectorProtocol *protocol);
+
 /* Gives another version of a program the parameters that were set for the old one. */
 void elector_config_carry_parameters (ElectorConfig *self, const ElectorConfig *old);
 

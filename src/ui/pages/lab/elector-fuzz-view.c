@@ -72,17 +72,6 @@ fuzz_job_free (gpointer data)
   g_free (self);
 }
 
-/* Returns the run for another instance of the same program. */
-static ElectorScenario *
-carry_run (ElectorScenario *run, const ElectorProtocol *protocol)
-{
-  ElectorScenarioParts parts;
-
-  elector_scenario_parts_copy (&parts, run);
-  elector_scenario_parts_use_copy (&parts, protocol);
-  return elector_scenario_new (&parts);
-}
-
 /* Walks and the plan's model checker searches are asynchronous, and so is a network that delays or loses messages. */
 static void
 keep_to_assumption (ElectorPlan *plan, const ElectorSearch *question)
@@ -112,7 +101,7 @@ make_plan (FuzzJob *self)
   self->plan.monitored &= question->properties;
   self->plan.stops_at_first = self->plan.owns_script = self->plan.excuses_limits = TRUE;
   if (question->start != NULL)
-    self->plan.given_run = carry_run (question->start, config.protocol);
+    self->plan.given_run = elector_scenario_new_for_copy (question->start, config.protocol);
   keep_to_assumption (&self->plan, question);
 }
 
@@ -174,7 +163,7 @@ take_run (FuzzJob *job, const ElectorFailure *failure)
   static GSList *scripts; /* The undo history may refer to them until the process ends. */
 
   if (failure->status != ELECTOR_EXECUTION_BROKEN || job->script == NULL)
-    return carry_run (failure->scenario, job->question.config.protocol);
+    return elector_scenario_new_for_copy (failure->scenario, job->question.config.protocol);
   scripts = g_slist_prepend (scripts, g_steal_pointer (&job->script));
   return g_object_ref (failure->scenario);
 }
