@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Prints a diagnosis as one JSON object. elector-cli(1) lists its fields. */
+/* Prints a diagnosis as one JSON object. elector-json(5) lists its fields. */
 
 #pragma once
 

@@ -37,7 +37,7 @@
   [ELECTOR_OBSERVED_## \
       name] = { id, ELECTOR_WEIGHT_##weight, supports, (excludes) & ~(guint32) (supports), sentence, __VA_ARGS__ }
 
-/* What each observation supports, and what it rules out. elector-cli(1) lists the observations. Of two statements,
+/* What each observation supports, and what it rules out. elector-json(5) lists the observations. Of two statements,
  * the earlier row is the reason for the later one: a leader that is told to stop also hands over. */
 static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
   ROW (REMOVED, "removed", STATES, REMOVAL, OTHERS, N_ ("{leader} was removed from the cluster.")),

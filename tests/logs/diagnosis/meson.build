@@ -8,7 +8,7 @@ test('fault-model',
 
 test('diagnosis-table',
   executable('test-table', 'test-table.c', dependencies: [diagnosis_dep, test_dep]),
-  env: {'ELECTOR_MANUAL_PAGE': meson.project_source_root() / 'data' / 'man' / 'elector-cli.1'},
+  env: {'ELECTOR_MANUAL_PAGE': meson.project_source_root() / 'data' / 'man' / 'elector-json.5'},
   protocol: 'tap',
   suite: ['diagnosis', 'quick', 'sanitized-ci'],
   timeout: test_timeout,
