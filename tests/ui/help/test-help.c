@@ -86,6 +86,25 @@ test_algorithms (void)
     }
 }
 
+/* The help's search leads to this table for each option. */
+static void
+test_options (void)
+{
+  const ElectorProtocol *raft = elector_registry_find_protocol ("raft");
+  const ElectorHelpPage *page = elector_help_find_algorithm (raft);
+  const ElectorHelpBlock *table = get_block (page, page->blocks->len - 1);
+  g_auto (GStrv) rows = g_strsplit (table->text, "\n", -1);
+
+  g_assert_true (get_block (page, page->blocks->len - 3) == elector_help_page_find_heading (page, "options-and-bugs"));
+  g_assert_cmpint (table->kind, ==, ELECTOR_HELP_BLOCK_TABLE);
+  g_assert_cmpuint (g_strv_length (rows), >, raft->n_rules);
+  for (guint i = 0; i < raft->n_rules; i++)
+    {
+      g_assert_true (g_str_has_prefix (rows[i + 1], raft->rules[i].id));
+      g_assert_true (g_str_has_suffix (rows[i + 1], raft->rules[i].effect));
+    }
+}
+
 static void
 test_links (void)
 {
@@ -207,8 +226,8 @@ test_window (gconstpointer data)
   assert_at (help, ELECTOR_HELP_GLOSSARY, "term");
   elector_help_window_present (owner, elector_registry_find_protocol ("ring"));
   assert_at (help, "help/algorithms/ring.md", NULL);
-  elector_help_window_present_link (owner, "../user-guide.md#simulate");
-  assert_at (help, "user-guide.md", "simulate");
+  elector_help_window_present_link (owner, "../your-work.md#visits");
+  assert_at (help, "your-work.md", "visits");
 
   /* The owner does not keep a help window that has been destroyed. */
   ui_fixture_close (GTK_WINDOW (help));
@@ -344,6 +363,7 @@ main (int argc, char **argv)
   g_test_add_func ("/help/for-users", test_for_users);
   g_test_add_func ("/help/wheel", test_wheel);
   g_test_add_func ("/help/algorithms", test_algorithms);
+  g_test_add_func ("/help/options", test_options);
   g_test_add_func ("/help/render", test_render);
   g_test_add_data_func ("/help/window/wide", GINT_TO_POINTER (1000), test_window);
   g_test_add_data_func ("/help/window/narrow", GINT_TO_POINTER (360), test_window);

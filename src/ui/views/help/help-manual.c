@@ -2,10 +2,49 @@
 
 #include "help-manual.h"
 
+#include "protocols/registry.h"
+
 #include <gio/gio.h>
 #include <string.h>
 
 #define RESOURCE_ROOT "/org/elector/Elector/docs/"
+
+static char *
+make_algorithm_path (const ElectorProtocol *protocol)
+{
+  return g_strdup_printf ("help/algorithms/%s.md", protocol->id);
+}
+
+/* An algorithm's page ends with the section on its options and bugs. The table comes from the algorithm's declaration,
+ * so that each option is described only once. Like the rest of the manual, it is in English. */
+static void
+append_options (GString *markdown, const ElectorProtocol *protocol)
+{
+  if (protocol->n_rules > 0)
+    g_string_append (markdown, "\n| Name | Behavior | Effect |\n|---|---|---|\n");
+  for (guint i = 0; i < protocol->n_rules; i++)
+    {
+      const ElectorRule *rule = &protocol->rules[i];
+
+      g_string_append_printf (markdown, "| `%s` | %s | %s |\n", rule->id, rule->summary, rule->effect);
+    }
+}
+
+static ElectorHelpPage *
+parse_page (const char *path, const char *text)
+{
+  g_autoptr (GString) markdown = g_string_new (text);
+
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    {
+      const ElectorProtocol *protocol = elector_registry_get_protocol (i);
+      g_autofree char *algorithm_path = make_algorithm_path (protocol);
+
+      if (g_str_equal (path, algorithm_path))
+        append_options (markdown, protocol);
+    }
+  return elector_help_page_parse (path, markdown->str);
+}
 
 /* Adds the pages of a folder and its subfolders. The folder is empty or ends with a slash. */
 static void
@@ -24,7 +63,7 @@ load_folder (GPtrArray *pages, const char *folder)
       if (g_str_has_suffix (path, "/"))
         load_folder (pages, path);
       else if (bytes != NULL && g_bytes_get_size (bytes) > 0)
-        g_ptr_array_add (pages, elector_help_page_parse (path, g_bytes_get_data (bytes, NULL)));
+        g_ptr_array_add (pages, parse_page (path, g_bytes_get_data (bytes, NULL)));
     }
 }
 
@@ -69,7 +108,7 @@ elector_help_find_page (const char *path)
 const ElectorHelpPage *
 elector_help_find_algorithm (const ElectorProtocol *protocol)
 {
-  g_autofree char *path = g_strdup_printf ("help/algorithms/%s.md", protocol->id);
+  g_autofree char *path = make_algorithm_path (protocol);
 
   return elector_help_find_page (path);
 }
