@@ -9,7 +9,8 @@
 
 #include <string.h>
 
-/* Of the 64 positions that the model knows, the run that a search begins with takes up at most these. */
+/* Of the 64 positions that the model knows, the run that a search begins with takes up at most these. So the
+ * leader's log may be up to 48 entries shorter than the accepted writes, or up to 16 entries longer. */
 #define N_PAST_POSITIONS 48
 
 static guint64

@@ -21,7 +21,13 @@
  *   fencing on · fencing off (see core/client.h)
  *   hold on (nothing happens by itself any more: all waits until a fault lets it happen) · hold off
  *
- * core/fault-roles.h adds roles and durations. */
+ * core/fault-roles.h adds roles and durations.
+ *
+ * A new kind of fault needs a row in ELECTOR_FAULTS, and these other parts:
+ *   - its effect, in sim/world-faults.c, where the compiler reports a missing case;
+ *   - its record, text and caption, in core/record.h, core/record-text.c, trace/beats.c and cli/cli-print.c;
+ *   - when it violates timing assumptions, in core/judge-disturbances.c, and for a lock in core/lease.c;
+ *   - its repair, in outlook/remedy.c, with a case in tests/outlook/situations.c. */
 
 #pragma once
 

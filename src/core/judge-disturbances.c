@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What disturbs a cluster, and so restarts the time in which it must settle. core/judge.h has the rules. */
+/* What disturbs a cluster, and so restarts the time in which it must settle. core/judge.h has the rules.
+ *
+ * These things disturb a run:
+ *   - its start, and a fault that has an effect. A write, a read and a fault that only changes a setting do not;
+ *   - a pause or a stall that lasts longer than the delay bound;
+ *   - a lost message, and a message that takes longer than the delay bound, until it arrives;
+ *   - a message that a cut or a partition stops, unless the algorithm needs only a majority or its servers;
+ *   - setting a clock to run more than 1% too fast or too slow;
+ *   - the fault "hold on", for as long as it lasts. */
 
 #include "core/fault.h"
 #include "core/state.h"

@@ -5,7 +5,13 @@
  *
  * A LOG record may give only a length and a last term. The log is then a prefix of the log of that term's leader. If
  * there is no such log, and the record is no plain append, the entries are unknown, and so is whether the log
- * properties hold. */
+ * properties hold.
+ *
+ * An entry is identified by its index and its term. If two leaders share a term, their entries at one index count as
+ * the same entry, although the property "writes" still reports both writes. A read then gets the right write only
+ * while the node's log ends in that term.
+ *
+ * A commit index beyond the end of a log commits the whole log, and is no violation by itself. */
 
 #pragma once
 

@@ -4,7 +4,10 @@
  *
  * The monitor, the model checker and the grader supply that view. They decide when to ask, and they define the
  * properties that depend on time: agreement, availability and stability. The log properties are those of figure 3 in
- * Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014. */
+ * Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014.
+ *
+ * For leader-completeness, an entry is committed in the current term of the node that commits it. That term may be
+ * later than the term in which the entry was written. */
 
 #pragma once
 

@@ -5,7 +5,8 @@
  * "raft-timeouts" is figure 16 of the Raft paper: the leader sends all followers its last heartbeat at once, and
  * crashes at a random time before the next, which would come after half the shortest election timeout. What counts is
  * the time until the first heartbeat of a new leader is received. "raft-wan" is the wide-area setting of the author's
- * dissertation, which the paper does not have. */
+ * dissertation, which the paper does not have. There, all election timers have just been restarted when the leader
+ * crashes. The delay of "raft-timeouts" is fitted to the figures in the paper's text. */
 
 #include "experiments/experiment.h"
 

@@ -1,7 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* The trade-off of a timeout: how soon a crashed leader is replaced, how often a live one is suspected, and how many
- * messages that takes. The work is bounded in events and done on the caller's thread, so results repeat. */
+ * messages that takes. The work is bounded in events and done on the caller's thread, so results repeat.
+ *
+ * The failover is the median of CRASHES runs in which the leader crashes; later outages of a run do not count.
+ * Needless elections and messages are counted in CALM_RUNS runs without a crash, once the first election has
+ * settled. All runs have the network as it is at the cursor, but begin with all nodes up and connected. Large
+ * clusters and programs get fewer runs. */
 
 #pragma once
 

@@ -8,7 +8,14 @@
  *
  * Work is counted in events, so the result does not depend on the machine. After only crashes and partitions, one
  * future decides the state. With loss, late messages, cut links, frequent stalls or a skewed clock, three futures
- * do. */
+ * do.
+ *
+ * With Raft's default timeouts, one change of leader a minute counts as unstable, but one in ten minutes does not.
+ * Repeated changes that stalls cause count however rare they are. However, a change that fewer than one stall in 20
+ * causes may be missed.
+ *
+ * A user's program is stuck in only three cases: it lacks the nodes that its BASED_ON algorithm needs, no timer is
+ * running, or it only repeats earlier states. */
 
 #pragma once
 

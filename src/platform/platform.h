@@ -1,7 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Everything that differs between Linux, macOS and Windows. No other folder includes a header of the system. Paths are
- * in GLib's file name encoding, and times are in microseconds. */
+ * in GLib's file name encoding, and times are in microseconds.
+ *
+ * The functions for child processes never block. Buffering and time limits are built on them once, in script/host.
+ * The systems differ as follows:
+ *   - Linux (posix, linux): a process group holds a child and its descendants. A parent-death signal ends the child
+ *     if Elector crashes. /proc gives its CPU time and memory. Seccomp and bubblewrap are the sandbox.
+ *   - macOS (posix, macos): a process group, a shell that waits for a pipe to close, and libproc. There is no
+ *     sandbox.
+ *   - Windows (windows): a job object does all three jobs. There is no sandbox.
+ *
+ * An installation can be moved, because PREFIX/bin/elector looks for its data below PREFIX first. Only the tests in
+ * tests/platform are built on every system; build-aux/check-macos type-checks src against the headers of macOS. */
 
 #pragma once
 

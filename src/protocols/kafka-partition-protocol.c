@@ -1,6 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The names, settings, captions and guarantees of a Kafka partition. */
+/* The names, settings, captions and guarantees of a Kafka partition.
+ *
+ * Besides the differences in kafka-partition.h and in the manual, the model differs from Kafka in these ways:
+ *   - A crash loses no unflushed writes, so appointing the last leader is clean. In Kafka it counts as unclean.
+ *   - A broker keeps its interval after a failed heartbeat. In Kafka it backs off, and exits after 60 s without
+ *     registering.
+ *   - A follower joins the ISR once it has caught up. In Kafka it joins at the high watermark.
+ *   - Each write asks the next broker who leads. Kafka's client keeps the newest metadata that it has seen.
+ *
+ * TCP needs both directions, so a one-way cut ends the other direction too, after one heartbeat interval. A value of
+ * min-insync-replicas above the number of brokers counts as that number. */
 
 #include "protocols/kafka-partition.h"
 

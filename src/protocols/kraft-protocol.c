@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What KRaft's election is called, what can be set, and what it promises. */
+/* What KRaft's election is called, what can be set, and what it promises.
+ *
+ * Besides the differences in kraft.h and in the manual, the model differs from Kafka in these ways:
+ *   - A node without a leader restarts its election timer when it learns of a higher epoch. Kafka keeps it running.
+ *   - Replies do not name the leader, so a node that returns waits for the next BeginQuorumEpoch.
+ *   - Kafka 3 has no pre-vote, so the replay of 3.9 grants all pre-votes, and skips a former leader's extra epoch. */
 
 #include "protocols/kraft.h"
 

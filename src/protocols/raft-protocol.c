@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What Raft's election is called, what can be set, and what it promises. */
+/* What Raft's election is called, what can be set, and what it promises.
+ *
+ * With keeps-timeout, a simulated node keeps its random timeout when it restarts its timer. The model checker lets
+ * the node draw a new timeout each time, and does the same for self.after_same in Python.
+ *
+ * With quorum-timeout, the leader counts replies until a majority has answered, and does not record when each reply
+ * came. It can therefore step down later than a MongoDB primary, by less than one timeout. */
 
 #include "protocols/raft.h"
 

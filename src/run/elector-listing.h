@@ -9,7 +9,11 @@
  * on, and "#+rule code" is one that is there only then; "#+rule|other code" needs one of the two, and
  * "#+rule&other code" both. All lines of a statement have the same label.
  *
- * The listing of a Python script is its source, byte for byte and without labels. */
+ * The listing of a Python script is its source, byte for byte and without labels.
+ *
+ * A listing keeps each line within 52 characters. It defines its timer methods in the order of the C timers, because
+ * timers that expire together fire in that order. The tests in tests/listings check that it behaves like the C code.
+ * Each note on a line says first what the line does, and then why. */
 
 #pragma once
 

@@ -4,7 +4,9 @@
  *
  * Gold leads, blue follows, and violet wants to lead. A message has the color of what it is about. In every theme, text
  * has a contrast of at least 4.5:1 and graphics of at least 3:1, as WCAG 2.1 AA requires; tests/scene/test-contrast.c
- * lists the pairs. Gold is too light for a light background, so it is only a fill, and has an edge. */
+ * lists the pairs. Gold is too light for a light background, so it is only a fill, and has an edge.
+ *
+ * Elector keeps its own blue instead of the desktop's accent color, whose contrast can be too low. */
 
 #pragma once
 

@@ -4,7 +4,15 @@
  *
  * It takes the node's state from node-steps.h, and has a Python process of its own repeat that one step with probes.
  * The run's own process never sees a probe. The process starts with the first event that needs it, in a worker thread.
- */
+ *
+ * A trace holds neither values nor states, because that would slow down every run. Replaying the whole run in Python
+ * would need no converters for algorithms in C, but each jump would then take longer the longer the run is.
+ *
+ * The rows are shown only if the probed step had the expected effects. Otherwise the view lists the labeled lines
+ * from the trace, so a difference between C and its listing cannot show wrong values.
+ *
+ * No mechanical rule finds the line that a teacher would point at, so the notes of a listing rank its lines
+ * (run/step-reasons.h). A user's program has no notes, so probe_rows.py chooses a condition by its position. */
 
 #pragma once
 

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Chooses between This Step and All Code, and gives both the lines that the current event ran. */
+/* Chooses between This Step and All Code, and gives both the lines that the current event ran.
+ *
+ * The view begins as All Code. It switches to This Step when the user steps, clicks an event, or pauses during an
+ * election. Once the user has pressed the button of a view, that view stays. While the user edits code, only Show It
+ * and its steps switch to This Step. */
 
 #include "code-view-private.h"
 
