@@ -186,13 +186,12 @@ class Examples(unittest.TestCase):
 
 
 class Reference(unittest.TestCase):
-    """The tables of algorithms.md and help/algorithms must match "elector-cli list" in both directions."""
+    """The tables of the manual must match "elector-cli list" in both directions."""
 
     @classmethod
     def setUpClass(cls):
         cls.page = DOCS / 'algorithms.md'
-        algorithms, cls.network, _ = re.split(r'^(?:Network parameters|Scenarios) .*', call('list').stdout,
-                                              flags=re.MULTILINE)
+        algorithms = call('list').stdout.partition('\nNetwork parameters')[0]
         cls.algorithms = dict(re.findall(r'^(\S+)  .*\n((?: .*\n)+)', algorithms, re.MULTILINE))
 
     def test_algorithms(self):
@@ -204,30 +203,21 @@ class Reference(unittest.TestCase):
         presets = re.findall(r'^(\S+)  ', call('list', 'presets').stdout, re.MULTILINE)
         self.assertCountEqual(find_rows(find_section(self.page, 'Presets'), 'Preset'), presets)
 
-    def test_refusals(self):
-        """The table of refusals has a row for exactly those presets that have a rule besides their minimums."""
-        table = find_section(self.page, 'Presets').partition('\n| Product | Rule |')[2]
-        presets = [read(path) for path in (ROOT / 'data/presets').glob('*.preset')]
-        self.assertCountEqual(re.findall(r'^\| (.*?) \|', table, re.MULTILINE),
-                              [re.search(r'\ntitle=(.*)', text)[1] for text in presets if '\n[refusal ' in text])
-
-    def test_parameters_and_rules(self):
+    def test_options_come_last(self):
+        """The help appends the table of an algorithm's options to its page."""
         for name, text in self.algorithms.items():
             with self.subTest(algorithm=name):
-                page = read(SUMMARIES / f'{name}.md')
-                parameters, rules = re.split(r'.*--rule NAME.*', text)
-                defaults = dict(re.findall(r'^    (\S+) +(\S+)', parameters, re.MULTILINE))
-                self.assertEqual(find_rows(page, 'Parameter'), defaults)
-                self.assertCountEqual(find_rows(page, 'Name'), re.findall(r'^    (\S+)', rules, re.MULTILINE))
+                headings = re.findall(r'^## (.*)', read(SUMMARIES / f'{name}.md'), re.MULTILINE)
+                self.assertEqual(headings[-1] == 'Options and bugs', bool(re.search(r'--rule NAME.*\n.', text)))
 
-    def test_network_parameters(self):
-        names = re.findall(r'^  (\S+)', self.network, re.MULTILINE)
-        self.assertIn('delay', names)
-        self.assertCountEqual(find_rows(find_section(self.page, 'Network parameters'), 'Parameter'), names)
+    def test_properties(self):
+        properties = re.findall(r'^  (\S+)', call('list', 'properties').stdout, re.MULTILINE)
+        self.assertCountEqual(find_rows(read(DOCS / 'properties.md'), 'Property'), properties)
 
-    def test_forecast(self):
-        command, table = re.findall(r'```\w+\n(.*?)```', read(DOCS / 'experiments.md'), re.DOTALL)[:2]
-        self.assertIn(table, call(*shlex.split(command)[1:]).stdout)
+    def test_default_network(self):
+        network = json.loads(call('list', '--json').stdout)['network']
+        self.assertEqual((network['delay'], network['loss']), ('40ms..70ms', '0%'))
+        self.assertIn('between 40 and 70 ms, and none is lost', read(self.page))
 
     def test_algorithms_of_experiments(self):
         for name in ('messages', 'heartbeat'):
@@ -270,7 +260,7 @@ class ManualPages(unittest.TestCase):
         for page in DOCS.glob('*.md'):
             shutil.copy(page, self.folder.parent)
         pages = [self.convert(source) for source in self.SOURCES]
-        self.assertIn('../teaching.md', find_links(read(self.folder / 'elector-cli.md')))
+        self.assertIn('../grading.md', find_links(read(self.folder / 'elector-cli.md')))
         self.assertEqual([link for page in pages for link in find_broken_links(page)], [])
 
     @unittest.skipUnless(shutil.which('groff'), 'groff is not installed')

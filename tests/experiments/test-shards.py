@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests the shard format, and the cluster recipes of docs/experiments.md: test-shards.py ELECTOR_CLI"""
+"""Tests the shard format, and the cluster recipes of the manual: test-shards.py ELECTOR_CLI"""
 
 import json
 import os
@@ -30,7 +30,9 @@ runs=7
 
 
 def find_code_block(start):
-    blocks = re.findall(r'^```sh\n(.*?)^```', (ROOT / 'docs/experiments.md').read_text(encoding='utf-8'), re.M | re.S)
+    pages = 'docs/experiments.md', 'data/man/elector-experiment.5'
+    text = ''.join((ROOT / page).read_text('utf-8') for page in pages)
+    blocks = re.findall(r'^(?:```sh|\.Bd [^\n]*)\n(.*?)^(?:```|\.Ed)', text, re.M | re.S)
     (block,) = [block for block in blocks if block.startswith(start)]
     return block
 
