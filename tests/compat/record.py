@@ -118,7 +118,7 @@ def write_files(program, source, writer, commands):
     shutil.copytree(HERE / 'inputs/programs', folder / 'programs')
     for name in 'assignments', 'adapters':
         shutil.copytree(source / 'data' / name, folder / name, ignore=shutil.ignore_patterns('meson.build'))
-    shutil.copytree(source / 'data/systems', folder / 'formats')
+    shutil.copytree(source / 'data/systems', folder / 'formats', ignore=shutil.ignore_patterns('README.md'))
     write_class(program)
     write_saved_grades(program)
     write_keys(program)

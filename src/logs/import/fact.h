@@ -6,7 +6,7 @@
 
 #include "base/types.h"
 
-/* docs/log-formats.md describes each kind under its name in a .format file. */
+/* data/systems/README.md describes each kind under its name in a .format file. */
 typedef enum
 {
   ELECTOR_FACT_NONE,    /* nothing beyond the member's identity and term */

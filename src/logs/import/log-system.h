@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* A system whose logs Elector reads, as a .format file describes it. docs/log-formats.md is the reference. */
+/* A system whose logs Elector reads, as a .format file describes it. data/systems/README.md is the reference. */
 
 #pragma once
 
