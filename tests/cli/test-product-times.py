@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A product's times are true, or are stated as bounds, or are left out: test-product-times.py ELECTOR_CLI
 
-docs/comparisons.md has the measurements behind these tests."""
+tests/logs/servers/README.md has the measurements behind these tests."""
 
 import csv
 import json
