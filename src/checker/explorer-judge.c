@@ -1,6 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Judges a state. */
+/* Judges a state.
+ *
+ * In lockstep, availability also requires a path to a leader from every state in which some node is connected with a
+ * live majority. The path has no further fault; explorer.h says how many terms it may use. If such a path always
+ * exists, and every random choice and every order of events can occur, a leader is elected with probability 1. This can
+ * be decided only after all states have been searched. The states of the last terms cannot be checked, because their
+ * paths would exceed the bound on terms.
+ *
+ * In an algorithm with votes, a node must get its turn to campaign within one longest election timeout after it last
+ * heard its leader, voted or campaigned. A node misses its turn if it restarts its timer whenever it rejects a
+ * candidate. */
 
 #include "explorer-logs.h"
 #include "explorer-store.h"
