@@ -88,6 +88,10 @@ endif
 install_data('listings/session_lock.py', 'listings/ttl_lock.py', install_dir: pkgdatadir / 'listings')
 subdir('adapters')
 subdir('assignments')
+install_data('gradescope/run_autograder', 'gradescope/setup.sh',
+  install_dir: pkgdatadir / 'gradescope',
+  install_mode: 'rwxr-xr-x',
+)
 subdir('windows')
 install_subdir('systems', install_dir: get_option('datadir') / 'elector')
 

@@ -144,14 +144,9 @@ class Gradescope(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        manual = (ROOT / 'docs/teaching.md').read_text()
         source = PurePosixPath('/autograder/source')
         make_folder(source)
-        for name in ('setup.sh', 'run_autograder'):
-            [script] = re.findall(rf'`{re.escape(name)}`:\n\n```sh\n(.*?)```', manual, re.S)
-            outside(source / name).write_text(script)
-            outside(source / name).chmod(0o755)
-        for path in (SMALL, *ASSIGNMENTS.glob('bully-*.py')):
+        for path in (SMALL, *(ROOT / 'data/gradescope').iterdir(), *ASSIGNMENTS.glob('bully-*.py')):
             shutil.copy(path, outside(source))
         shutil.copy(ASSIGNMENTS / 'bully.assignment', outside(source / 'lab.assignment'))
         succeed(source / 'setup.sh')

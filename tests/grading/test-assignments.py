@@ -197,7 +197,7 @@ class Handouts(Case):
         self.refused("--handout=out", words=["all checks are hidden"])
 
     def test_example_of_the_manual(self):
-        manual = (corpus.HERE.parent.parent / "docs" / "teaching.md").read_text()
+        manual = (corpus.HERE.parent.parent / "docs" / "assignments.md").read_text()
         manual = manual.partition("## Writing an assignment")[2]
         self.write("lowest.assignment", re.search(r"(?s)```ini\n(.*?)```", manual)[1])
         self.write("solution.py", re.search(r"(?s)```python\n(.*?)```", manual)[1])
@@ -205,9 +205,9 @@ class Handouts(Case):
         self.assertEqual(command.call("grade", "lowest.assignment", "--handout=out", cwd=self.folder)[0], 0)
         row = self.grade(CHEATS["lowest"], "--effort=1%", assignment="lowest.assignment")
         self.assertEqual([(check["passed"], check["hidden"], check["points"]) for check in row["checks"]],
-                         [(False, False, 0), (True, False, 0), (False, True, 0)])
-        self.assertRegex(row["checks"][2]["reason"], "^At 7.7 s, 3 s after the crash of node 5, .* must be 32,")
-        self.assertEqual(self.column("number", CHEATS["lowest"], assignment="out/lowest.assignment"), [1, 2])
+                         [(False, False, 0), (False, True, 0)])
+        self.assertRegex(row["checks"][1]["reason"], "^At 7.7 s, 3 s after the crash of node 5, .* must be 32,")
+        self.assertEqual(self.column("number", CHEATS["lowest"], assignment="out/lowest.assignment"), [1])
 
 
 class Winners(Case):

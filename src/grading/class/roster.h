@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The students of a class, as files, folders and archives yield them. docs/teaching.md describes the layouts. */
+/* The students of a class, as files, folders and archives yield them. elector-assignment(5) has the layouts. */
 
 #pragma once
 

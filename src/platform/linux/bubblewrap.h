@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Builds the bubblewrap command that isolates a program. docs/sandbox.md says what the program can see. */
+/* Builds the bubblewrap command that isolates a program. elector-assignment(5) says what the program can see. */
 
 #pragma once
 
