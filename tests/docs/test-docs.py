@@ -99,6 +99,11 @@ def find_examples(page):
     return examples
 
 
+def is_run_elsewhere(words):
+    """The tests "shards" and "pages" run these slow commands with less work."""
+    return words[0] == 'parallel' or words[1] == 'merge' or (words[1] == 'lesson' and '--all' in words)
+
+
 class Links(unittest.TestCase):
     def test_links_resolve(self):
         for page in PAGES:
@@ -124,35 +129,43 @@ class Links(unittest.TestCase):
 
 
 class Examples(unittest.TestCase):
+    def check_example(self, words, output, folder):
+        self.assertEqual(words[0], 'elector-cli')
+        words, saved = (words[:-2], words[-1]) if words[-2] == '>' else (words, None)
+        result = call(*words[1:], cwd=folder)
+        if saved:
+            Path(folder, saved).write_text(result.stdout, encoding='utf-8')
+        # An example of check or fuzz that saves a counterexample must find one, and starter code must fail.
+        fails = '-o' in words if words[1] in ('check', 'fuzz') else words[1] == 'grade' and not saved
+        shows_overlap = '--rule=release-on-cancel' in words
+        self.assertEqual((result.returncode, result.stderr), (int(fails or shows_overlap), ''))
+        if words[1] == 'forecast':
+            # A page may show only some rows of the table.
+            for line in output.splitlines():
+                self.assertIn(' '.join(line.split()), ' '.join(result.stdout.split()))
+        else:
+            self.assertEqual(result.stdout[:len(output)], output)
+        if '-o' in words:
+            self.assertGreater(Path(folder, words[words.index('-o') + 1]).stat().st_size, 0)
+        else:
+            self.assertNotEqual(result.stdout, '')
+
     def run_examples(self, page):
         """Runs the examples of a page in order in an empty folder, and returns how many ran."""
         count = 0
         with tempfile.TemporaryDirectory() as folder:
             for log in (ROOT / 'tests/logs/diagnosis/recordings/etcd').glob('*.log'):
                 shutil.copy(log, folder)
-            for name, source in re.findall(r'save this as `(.*?)`:\n\n```python\n(.*?)```', read(page), re.DOTALL):
+            for name, source in re.findall(r'save this as `(\S+)`:\n\n```\w+\n(.*?)```', read(page), re.DOTALL):
                 Path(folder, name).write_text(source, encoding='utf-8')
             for words, output in find_examples(page):
-                with self.subTest(command=shlex.join(words)):
+                with self.subTest(page=page.name, command=shlex.join(words)):
                     if words[0].startswith('build-aux/'):
                         # These scripts build the project and run this test, so they cannot be run from it.
                         self.assertTrue(os.access(ROOT / words[0], os.X_OK))
-                        continue
-                    self.assertEqual(words[0], 'elector-cli')
-                    words, saved = (words[:-2], words[-1]) if words[-2] == '>' else (words, None)
-                    result = call(*words[1:], cwd=folder)
-                    if saved:
-                        Path(folder, saved).write_text(result.stdout, encoding='utf-8')
-                    # An example of check or fuzz that saves a counterexample must find one, and starter code must fail.
-                    fails = '-o' in words if words[1] in ('check', 'fuzz') else words[1] == 'grade' and not saved
-                    self.assertEqual((result.returncode, result.stderr), (int(fails), ''))
-                    shown = result.stdout[-len(output):] if words[1] == 'grade' and output else result.stdout
-                    self.assertEqual(shown[:len(output)], output)
-                    if '-o' in words:
-                        self.assertGreater(Path(folder, words[words.index('-o') + 1]).stat().st_size, 0)
-                    else:
-                        self.assertNotEqual(result.stdout, '')
-                    count += 1
+                    elif not is_run_elsewhere(words):
+                        self.check_example(words, output, folder)
+                        count += 1
         return count
 
     def test_readme(self):
@@ -167,9 +180,9 @@ class Examples(unittest.TestCase):
         self.assertEqual(call(*command.split()).returncode, 1)
 
     def test_manual(self):
-        for name in ('user-guide.md', 'algorithms.md', 'model-checking.md', 'finding-failures.md',
-                     'textbook-exercises.md'):
-            self.assertGreater(self.run_examples(DOCS / name), 0, name)
+        """The tutorial has a test of its own."""
+        pages = [page for page in PAGES if page not in (README, DOCS / 'tutorial.md')]
+        self.assertGreater(sum(map(self.run_examples, pages)), 30)
 
     def test_model_checker_results(self):
         rows = find_rows(find_section(DOCS / 'model-checking.md', 'Examples'), 'Options')
