@@ -123,7 +123,10 @@ insert (const ElectorModel *self, guint16 *messages, guint n, const guint16 *sen
     }
 }
 
-/* --- Time, in lockstep: whole units, of which each is the longest time that the algorithm lets a message take --- */
+/* --- Time, in lockstep: whole units, of which each is the longest time that the algorithm lets a message take ---
+ *
+ * A random duration takes every possible number of units. Within one instant, the due messages arrive in any order, and
+ * then the due timers fire in any order. */
 
 static gboolean
 has_due_message (const ElectorModel *self, const guint16 *words)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The error that the host raises for a mistake in the user's program, and helpers for its text."""
+"""The error that the host raises for a mistake in the user's program, and helpers for its English-only text."""
 
 from __future__ import annotations
 

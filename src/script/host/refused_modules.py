@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Stands in for the modules that a program cannot have. Importing one is harmless; using it is an error with a cure."""
+"""Stands in for the modules that a program cannot have. Importing one is harmless; using it is an error with a cure.
+
+These refusals only give clear errors. Security depends on the seccomp filter alone.
+"""
 
 from __future__ import annotations
 
