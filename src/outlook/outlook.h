@@ -11,8 +11,8 @@
  * do.
  *
  * With Raft's default timeouts, one change of leader a minute counts as unstable, but one in ten minutes does not.
- * Repeated changes that stalls cause count however rare they are. However, a change that fewer than one stall in 20
- * causes may be missed.
+ * If stalls repeatedly depose the leader, the cluster is unstable even if that is rare. The outlook may miss this if
+ * fewer than one stall in 20 deposes the leader.
  *
  * A user's program is stuck in only three cases: it lacks the nodes that its BASED_ON algorithm needs, no timer is
  * running, or it only repeats earlier states. */

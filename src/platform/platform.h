@@ -4,12 +4,11 @@
  * in GLib's file name encoding, and times are in microseconds.
  *
  * The functions for child processes never block. Buffering and time limits are built on them once, in script/host.
- * The systems differ as follows:
- *   - Linux (posix, linux): a process group holds a child and its descendants. A parent-death signal ends the child
- *     if Elector crashes. /proc gives its CPU time and memory. Seccomp and bubblewrap are the sandbox.
- *   - macOS (posix, macos): a process group, a shell that waits for a pipe to close, and libproc. There is no
- *     sandbox.
- *   - Windows (windows): a job object does all three jobs. There is no sandbox.
+ * Each system must group a child with its descendants, end the child if Elector crashes, and measure its CPU time
+ * and memory:
+ *   - Linux (posix, linux) uses a process group, a parent-death signal and /proc. Only Linux has a sandbox.
+ *   - macOS (posix, macos) uses a process group, a shell that waits for a pipe to close, and libproc.
+ *   - Windows (windows) uses a job object for all three tasks.
  *
  * An installation can be moved, because PREFIX/bin/elector looks for its data below PREFIX first. Only the tests in
  * tests/platform are built on every system; build-aux/check-macos type-checks src against the headers of macOS. */

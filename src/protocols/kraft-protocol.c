@@ -5,7 +5,8 @@
  * Besides the differences in kraft.h and in the manual, the model differs from Kafka in these ways:
  *   - A node without a leader restarts its election timer when it learns of a higher epoch. Kafka keeps it running.
  *   - Replies do not name the leader, so a node that returns waits for the next BeginQuorumEpoch.
- *   - Kafka 3 has no pre-vote, so the replay of 3.9 grants all pre-votes, and skips a former leader's extra epoch. */
+ *   - Kafka 3 has no pre-vote, and its former leader enters no extra epoch. To replay 3.9, test-kraft-recordings.c
+ *     grants all pre-votes and skips that epoch. */
 
 #include "protocols/kraft.h"
 

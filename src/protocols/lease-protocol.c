@@ -2,13 +2,15 @@
 
 /* What the lease is called, what can be set, and what it promises.
  *
- * The renew deadline starts one retry period after the last renewal. client-go does not check that, so it accepts a
- * duration of 11 s with the other defaults, although two nodes can then lead at once. The model differs from
- * client-go in these ways:
+ * The renew deadline starts one retry period after the last renewal. client-go's validation ignores that period, so
+ * it accepts a duration of 11 s with the other defaults, although two nodes can then lead at once. The model differs
+ * from client-go in these ways:
  *   - client-go rounds the lease duration down to whole seconds, and the model does not. With a duration of 2.9 s, a
  *     deadline of 2 s and a retry period of 0.5 s, its margin is -0.5 s; lease-duration=2s shows that overlap.
- *   - Its standbys notice only one renewal a second, so a shorter retry period needs a margin of at least 1 s.
- *   - Its users give up on a request after half the renew deadline, which shortens the overlap of release-on-cancel.
+ *   - client-go's standbys notice only one renewal a second, so a shorter retry period needs a margin of at least
+ *     one second.
+ *   - Kubernetes' components give up on a request after half the renew deadline, which shortens the overlap of
+ *     release-on-cancel.
  *   - The model never releases a lease that names another holder. */
 
 #include "protocols/lease.h"

@@ -11,9 +11,9 @@
  *
  * The listing of a Python script is its source, byte for byte and without labels.
  *
- * A listing keeps each line within 52 characters. It defines its timer methods in the order of the C timers, because
- * timers that expire together fire in that order. The tests in tests/listings check that it behaves like the C code.
- * Each note on a line says first what the line does, and then why. */
+ * The listing of an algorithm in C keeps each line within 52 characters. It defines its timer methods in the order
+ * of the C timers, because timers that expire together fire in that order. The tests in tests/listings check that it
+ * behaves like the C code. Each note on a line says first what the line does, and then why. */
 
 #pragma once
 

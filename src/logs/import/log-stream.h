@@ -7,7 +7,7 @@
 #include "logs/import/log-system.h"
 #include "logs/import/text-store.h"
 
-/* Limits that docs/limits.md lists for users. */
+/* docs/limits.md lists the main limits for users. */
 #define ELECTOR_LOG_MAX_FACTS 8000000
 #define ELECTOR_LOG_MAX_IDENTIFIERS 20000
 #define ELECTOR_LOG_MAX_STREAMS 20000

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Limits on log input. docs/limits.md lists them for users. */
+/* Limits on log input. docs/limits.md lists the main ones for users. */
 
 #pragma once
 
