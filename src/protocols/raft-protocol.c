@@ -263,7 +263,7 @@ static const ElectorPromise stability_with_switches = {
   ELECTOR_PROMISE_MAJORITY,
   N_("With pre-vote and leader stickiness, Raft guarantees that a leader stays in office while it can reach a majority "
      "and messages arrive in time."),
-  BREAKS_TERMS | 1u << RAFT_RULE_EQUAL_TIMEOUTS
+  BREAKS_TERMS | 1u << RAFT_RULE_EQUAL_TIMEOUTS | 1u << RAFT_RULE_PRIORITIES
 };
 
 static const ElectorPromise *

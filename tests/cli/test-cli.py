@@ -355,6 +355,12 @@ class Verdicts(Case):
         _, summary = self.run_json(*arguments, '--rule=pre-vote', '--rule=leader-stickiness')
         self.assertEqual(self.find(summary, 'stability')['verdict'], 'holds')
 
+    def test_priorities_give_up_stability(self):
+        """A takeover is the purpose of priorities, so it violates no guarantee."""
+        _, summary = self.run_json('raft', '--rule=pre-vote', '--rule=leader-stickiness', '--rule=priorities',
+                                   '--fault=0s crash 5', '--fault=20s recover 5', '--until=40s')
+        self.assertEqual(self.find(summary, 'stability')['verdict'], 'broken')
+
     def test_hasty_timeouts(self):
         """A leader that is suspected between two heartbeats: the algorithm never promised anything for that."""
         _, summary = self.run_json('--nodes=9', '--set=heartbeat=1s', '--set=leader-timeout=10ms', '--until=10s')
