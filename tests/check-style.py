@@ -44,7 +44,7 @@ ISO_HEADERS = ('assert ctype errno float inttypes limits locale math setjmp stda
                'stdint stdio stdlib string time')
 LIBRARY_HEADERS = ('adwaita archive archive_entry cairo cairo-pdf cairo-svg gdk/gdk gio/gio glib glib-object glib/gi18n '
                    'glib/gi18n-lib glib/gprintf glib/gstdio graphene gsk/gsk gtk/gtk gtksourceview/gtksource jansson md4c '
-                   'gif_lib libimagequant pango/pango pango/pangocairo')
+                   'gif_lib libimagequant pango/pango pango/pangocairo sqlite3')
 PORTABLE_HEADERS = {name + '.h' for name in f'{ISO_HEADERS} {LIBRARY_HEADERS}'.split()}
 CONDITION = re.compile(r'^[ \t]*#[ \t]*(?:if|ifdef|ifndef|elif|elifdef|elifndef)\b((?:[^\n]*\\\n)*[^\n]*)', re.MULTILINE)
 PORTABLE_MACRO = re.compile(r'defined|ELECTOR_\w+|\w+_CHECK_VERSION')

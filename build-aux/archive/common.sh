@@ -16,7 +16,7 @@ werror=false
 conda_packages=(
   gcc_linux-64 sysroot_linux-64=2.28 patchelf pkg-config
   glib expat zlib libxml2-devel jansson libarchive libseccomp giflib libimagequant python=3.13
-  gtk4 libadwaita gtksourceview adwaita-icon-theme
+  gtk4 libadwaita gtksourceview libsqlite adwaita-icon-theme
 )
 
 die () { printf '%s\n' "${0##*/}: $*" >&2; exit 1; }

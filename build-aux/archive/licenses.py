@@ -33,6 +33,9 @@ def find_texts(conda: Path, record: dict[str, Any]) -> tuple[Path, ...]:
     """The license in a package's metadata may only refer to one among its files."""
     if record['license'] == 'GPL-3.0-only WITH GCC-exception-3.1':
         return Path('/usr/share/common-licenses/GPL-3'), conda / 'share/licenses/gcc-libs/RUNTIME.LIBRARY.EXCEPTION'
+    if record['name'] == 'libsqlite':
+        # The package has no notice. Debian's quotes SQLite's dedication to the public domain.
+        return find_debian_package(Path('/usr/share/doc/libsqlite3-0/copyright')).texts
     installed = [conda / name for name in record['files'] if LICENSE_FILE.fullmatch(name)]
     declared = Path(record['extracted_package_dir'], 'info', 'licenses').glob('*')
     return tuple({path.name: path for path in (*installed, *declared)}.values())

@@ -61,6 +61,8 @@ def read_conda_files() -> dict[Path, Package]:
             licenses.append(Path('/usr/share/common-licenses/LGPL-2.1'))
         if record['name'] == 'pcre2':
             licenses = list(from_tree('libpcre2-8-0').licenses)
+        if record['name'] == 'libsqlite':
+            licenses = list(from_tree('libsqlite3-0').licenses)
         source = f'conda-forge, package {path.stem} for win-64; its recipe names the source archive'
         if record['name'] == 'vc14_runtime':
             source = f"conda-forge, package {path.stem} for win-64; Microsoft's redistributable, without source"

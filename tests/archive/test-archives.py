@@ -132,8 +132,8 @@ class CommandLine(unittest.TestCase):
     def test_licenses(self):
         folder = outside(PREFIX / 'licenses')
         rows = re.findall(r'^(\S+) +\d\S* +(?:conda-forge|Debian) ', (folder / 'README').read_text(), re.M)
-        self.assertLessEqual({'gtk4', 'python', 'libmd4c0', 'giflib', 'libimagequant', 'fonts-dejavu-core',
-                              'adwaita-icon-theme'}, set(rows))
+        self.assertLessEqual({'gtk4', 'python', 'libmd4c0', 'giflib', 'libimagequant', 'libsqlite',
+                              'fonts-dejavu-core', 'adwaita-icon-theme'}, set(rows))
         for name in rows:
             self.assertGreater(max(path.stat().st_size for path in (folder / name).rglob('*') if path.is_file()), 900,
                                name)

@@ -98,11 +98,12 @@ class MacOS(System):
     def test_run(self):
         output = self.succeed('run', 'a file.elector')
         [installed] = self.calls('brew install')
-        self.assertLessEqual(LIBRARIES, set(installed.split()))
+        self.assertLessEqual(LIBRARIES | {'sqlite'}, set(installed.split()))
         self.assertNotIn('seccomp', installed)
         self.assertEqual(self.calls('sudo'), [])
         self.assertEqual(self.calls('meson setup'), ['_build --buildtype=debugoptimized -Dtests=false'])
-        self.assertEqual(set(self.calls('meson sees')), {f'{self.state}/brew/opt/libarchive/lib/pkgconfig'})
+        folders = [f'{self.state}/brew/opt/{name}/lib/pkgconfig' for name in ('sqlite', 'libarchive')]
+        self.assertEqual(set(self.calls('meson sees')), {':'.join(folders)})
         self.assertEqual(self.calls('elector '), ['a file.elector'])
         self.assertIn(f'elector reads {self.source}/data and {self.source}/_build/data', output)
 
@@ -145,7 +146,7 @@ class Msys2(System):
     def test_run(self):
         output = self.succeed('run')
         [installed] = self.calls('pacman -S --noconfirm --needed')
-        self.assertLessEqual({UCRT + name for name in LIBRARIES}, set(installed.split()))
+        self.assertLessEqual({UCRT + name for name in LIBRARIES | {'sqlite3'}}, set(installed.split()))
         self.assertEqual([name for name in installed.split() if not name.startswith(UCRT)], [])
         self.assertEqual(self.calls('sudo'), [])
         self.assertEqual(self.calls('meson setup'), ['_build --buildtype=debugoptimized -Dtests=false'])
@@ -178,7 +179,7 @@ class ArchLinux(System):
         self.assertLessEqual(len(preface.partition('Configuring')[2].splitlines()), 4)
         self.assertTrue(self.calls('elector-cli run')[0].endswith('--beats'))
         [installed] = self.calls('sudo env DEBIAN_FRONTEND=noninteractive pacman -S --noconfirm --needed')
-        self.assertLessEqual(LIBRARIES | {'libseccomp'}, set(installed.split()))
+        self.assertLessEqual(LIBRARIES | {'libseccomp', 'sqlite'}, set(installed.split()))
         self.assertEqual(self.calls('meson setup'), ['_build --buildtype=debugoptimized'])
         self.variables['WAYLAND_DISPLAY'] = 'wayland-0'
         self.assertIn('elector reads', self.succeed('run'))
