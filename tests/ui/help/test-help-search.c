@@ -9,7 +9,6 @@
 #include "textbook/exercise.h"
 #include "ui/views/help/help-search.h"
 #include "ui/views/help/text-index.h"
-#include "ui/views/help/text-words.h"
 
 #include <glib/gi18n.h>
 #include <locale.h>
@@ -17,8 +16,32 @@
 
 /* --- Words and ranking --- */
 
+static ElectorTextIndex *
+create_index (const char *stop_words)
+{
+  g_autoptr (GError) error = NULL;
+  ElectorTextIndex *index = elector_text_index_new (stop_words, &error);
+
+  g_assert_no_error (error);
+  return index;
+}
+
+/* The order is a string of the documents' numbers, the best first. */
 static void
-test_stems (void)
+assert_order (ElectorTextIndex *index, const char *query, const char *expected)
+{
+  g_autoptr (GArray) results = elector_text_index_search (index, query, 9);
+  g_autoptr (GString) order = g_string_new (NULL);
+
+  for (guint i = 0; i < results->len; i++)
+    g_string_append_printf (order, "%u", g_array_index (results, guint, i));
+  if (!g_str_equal (order->str, expected))
+    g_test_fail_printf ("“%s” finds “%s” instead of “%s”", query, order->str, expected);
+}
+
+/* Each form of a word finds the document that has only the first form, and no other document. */
+static void
+test_word_forms (void)
 {
   static const char *const families[] = {
     "elect elects elected electing election elections",
@@ -26,29 +49,38 @@ test_stems (void)
     "commit commits committed committing",
     "partition partitions partitioned",
     "entry entries",
-    "fail failed failure failures",
-    "recover recovers recovered recovery",
-    "lead leads led leader leaders leadership",
-    "forget forgets forgot forgotten",
+    "fail failed",
+    "failure failures",
+    "recover recovers recovered",
+    "leader leaders",
     "crash crashes crashed",
-    "random randomly randomized randomness",
+    "random randomized randomness",
     "transfer transfers transferred transferring",
     "node nodes",
-    "no",
+    "größe GRÖSSE grosse",
+    "wahlen Wahl wählen",
   };
-  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (ElectorTextIndex) index = create_index ("");
 
   for (gsize i = 0; i < G_N_ELEMENTS (families); i++)
     {
       g_auto (GStrv) words = g_strsplit (families[i], " ", -1);
-      char *first = elector_word_stem (words[0]);
 
-      g_assert_true (g_hash_table_add (seen, first));
-      for (guint k = 1; words[k] != NULL; k++)
+      elector_text_index_add_document (index, (ElectorTextDocument) { .weight = 1 });
+      elector_text_index_add_text (index, ELECTOR_TEXT_BODY, words[0], NULL);
+    }
+  elector_text_index_finish (index);
+  for (guint i = 0; i < G_N_ELEMENTS (families); i++)
+    {
+      g_auto (GStrv) words = g_strsplit (families[i], " ", -1);
+      g_autofree char *number = g_strdup_printf ("%u", i);
+
+      for (guint k = 0; words[k] != NULL; k++)
         {
-          g_autofree char *stem = elector_word_stem (words[k]);
+          /* The last word of a query would also match as a prefix. */
+          g_autofree char *query = g_strconcat (words[k], " xyzzy", NULL);
 
-          g_assert_cmpstr (stem, ==, first);
+          assert_order (index, query, number);
         }
     }
 }
@@ -61,6 +93,11 @@ test_ranking (void)
     { "Pears", "A green orchard has pears.", NULL },
     { "Storage", "Set shelfLife and cold_room for the harvest.", NULL },
     { "Cherries", "Birds steal cherries.", "Vögel stehlen Kirschen." },
+    /* BM25 gives no weight to a word that half of the documents have. */
+    { "Bees", "Bees visit blossoms in spring.", NULL },
+    { "Frost", "Late frost kills blossoms.", NULL },
+    { "Ladders", "Tall trees need ladders.", NULL },
+    { "Cider", "Juice ferments in barrels.", NULL },
   };
   static const char *const cases[][2] = {
     { "pear", "10" },
@@ -81,8 +118,14 @@ test_ranking (void)
     { "KIRSCHE", "3" },
     { "an", "" },
     { "plum", "" },
+    { "cherries NOT birds", "3" },
+    { "cherries -birds", "3" },
+    { "title:birds", "3" },
+    { "\"birds steal\" AND plum", "3" },
+    { "NEAR(birds plum, 1)", "3" },
+    { "^steal", "3" },
   };
-  g_autoptr (ElectorTextIndex) index = elector_text_index_new ("a an and is what");
+  g_autoptr (ElectorTextIndex) index = create_index ("a an and is what");
 
   for (gsize i = 0; i < G_N_ELEMENTS (documents); i++)
     {
@@ -91,16 +134,9 @@ test_ranking (void)
       elector_text_index_add_text (index, ELECTOR_TEXT_BODY, documents[i][1], documents[i][2]);
     }
   elector_text_index_add_synonym (index, "crops", "harvest");
+  elector_text_index_finish (index);
   for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
-    {
-      g_autoptr (GArray) results = elector_text_index_search (index, cases[i][0], 9);
-      g_autoptr (GString) order = g_string_new (NULL);
-
-      for (guint k = 0; k < results->len; k++)
-        g_string_append_printf (order, "%u", g_array_index (results, guint, k));
-      if (!g_str_equal (order->str, cases[i][1]))
-        g_test_fail_printf ("“%s” finds “%s” instead of “%s”", cases[i][0], order->str, cases[i][1]);
-    }
+    assert_order (index, cases[i][0], cases[i][1]);
 }
 
 /* --- The manual, the lessons and the scenarios --- */
@@ -251,6 +287,71 @@ test_questions (void)
   assert_finds ("etcd default read", 3, "lesson up-to-date (9|12)");
 }
 
+/* Does all that the window does with a query. An error of SQLite is a critical warning, which fails the test. */
+static void
+show_results (const char *query)
+{
+  g_autoptr (GPtrArray) topics = elector_help_search (query, 5);
+  g_autofree char *unmatched = elector_help_format_unmatched (query);
+
+  g_assert_true (unmatched == NULL || g_utf8_validate (unmatched, -1, NULL));
+  for (guint i = 0; i < topics->len; i++)
+    {
+      g_autofree char *excerpt = elector_help_topic_make_excerpt (g_ptr_array_index (topics, i), query);
+
+      g_assert_true (g_utf8_validate (excerpt, -1, NULL));
+    }
+}
+
+/* The operators of FTS5 and SQL are text, and so are invalid bytes. */
+static void
+test_syntax (void)
+{
+  static const char *const signs[] = { "\"", "\"\"", "'",     "*",    "-",    "+",    "^",       ":",
+                                       "(",  ")",    "{",     "}",    ",",    ";",    "%",       "\\",
+                                       "_",  "\n",   " AND ", " OR ", "\xff", "\xc3", "\xcc\x81" };
+  static const char *const operators[] = { "NOT",
+                                           "NOT quorum",
+                                           "quorum NOT",
+                                           "NEAR",
+                                           "NEAR(",
+                                           "NEAR(a b, x)",
+                                           "body: quorum",
+                                           "nowhere : quorum",
+                                           "'); DROP TABLE stems; --" };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (signs); i++)
+    {
+      g_autofree char *before = g_strconcat (signs[i], "quorum", NULL);
+      g_autofree char *after = g_strconcat ("quorum", signs[i], NULL);
+      g_autofree char *between = g_strconcat ("split", signs[i], "brain", NULL);
+
+      show_results (signs[i]);
+      show_results (between);
+      assert_finds (before, 1, "glossary.md#quorum");
+      assert_finds (after, 1, "glossary.md#quorum");
+    }
+  for (gsize i = 0; i < G_N_ELEMENTS (operators); i++)
+    show_results (operators[i]);
+  assert_finds ("quorum", 1, "glossary.md#quorum");
+}
+
+static void
+test_long_input (void)
+{
+  static const char *const units[] = { "q", "ä", "quorum ", "a-", "aB", "\"(" };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (units); i++)
+    {
+      g_autoptr (GString) query = g_string_new ("quorum ");
+
+      while (query->len < 200000)
+        g_string_append (query, units[i]);
+      show_results (query->str);
+      assert_finds (query->str, 30, "glossary.md#quorum");
+    }
+}
+
 static void
 test_excerpt (void)
 {
@@ -394,10 +495,12 @@ main (int argc, char **argv)
       return 0;
     }
   g_test_init (&argc, &argv, NULL);
-  g_test_add_func ("/help-search/stems", test_stems);
+  g_test_add_func ("/help-search/word-forms", test_word_forms);
   g_test_add_func ("/help-search/ranking", test_ranking);
   g_test_add_func ("/help-search/terms", test_terms);
   g_test_add_func ("/help-search/questions", test_questions);
+  g_test_add_func ("/help-search/syntax", test_syntax);
+  g_test_add_func ("/help-search/long-input", test_long_input);
   g_test_add_func ("/help-search/excerpt", test_excerpt);
   g_test_add_func ("/help-search/partial-titles", test_partial_titles);
   g_test_add_func ("/help-search/table-row", test_table_row);

@@ -9,6 +9,7 @@
 #include "ui/pages/simulate/elector-side-panel.h"
 #include "ui/widgets/speech.h"
 
+#include <sqlite3.h>
 #include <string.h>
 
 static const ElectorHelpBlock *
@@ -271,6 +272,39 @@ test_results_spoken (void)
   ui_fixture_close (owner);
 }
 
+static int
+drop_modules_cb (sqlite3 *database, char **message, const sqlite3_api_routines *routines)
+{
+  return sqlite3_drop_modules (database, NULL);
+}
+
+/* The index is built only once, so this test needs a process of its own. */
+static void
+test_without_fts5 (void)
+{
+  GtkWindow *owner;
+  GtkWidget *search;
+  g_autofree char *said = NULL;
+
+  if (!g_test_subprocess ())
+    {
+      g_test_trap_subprocess (NULL, 0, G_TEST_SUBPROCESS_INHERIT_STDERR);
+      g_test_trap_assert_passed ();
+      return;
+    }
+  sqlite3_auto_extension (G_CALLBACK (drop_modules_cb));
+  owner = GTK_WINDOW (gtk_widget_get_root (ui_fixture_show (gtk_label_new (NULL), 1000, 600)));
+  search =
+      ui_fixture_get_child (elector_help_window_present (owner, elector_registry_find_protocol ("bully")), "search");
+  g_signal_connect_swapped (elector_speech_get (), "said", G_CALLBACK (said_cb), &said);
+  ui_fixture_wait_mapped (search);
+  gtk_editable_set_text (GTK_EDITABLE (search), "quorum");
+  ui_fixture_wait_until (is_set, &said);
+  g_assert_cmpstr (said, ==, "The search needs SQLite with the extension FTS5. SQLite reports: no such module: fts5");
+  g_signal_handlers_disconnect_by_data (elector_speech_get (), &said);
+  ui_fixture_close (owner);
+}
+
 static gboolean
 is_folded (gpointer help)
 {
@@ -368,6 +402,7 @@ main (int argc, char **argv)
   g_test_add_data_func ("/help/window/wide", GINT_TO_POINTER (1000), test_window);
   g_test_add_data_func ("/help/window/narrow", GINT_TO_POINTER (360), test_window);
   g_test_add_func ("/help/results-spoken", test_results_spoken);
+  g_test_add_func ("/help/without-fts5", test_without_fts5);
   g_test_add_func ("/help/resized", test_resized);
   g_test_add_func ("/help/main-window", test_main_window);
   g_test_add_func ("/help/links", test_links);

@@ -17,6 +17,7 @@ struct _ElectorSearchResults
 
   GtkListBox *list;
   GtkLabel *unmatched;
+  GtkLabel *empty;   /* Shown in place of the rows if there are none. */
   GPtrArray *topics; /* One for each row. */
   guint limit;
 };
@@ -58,8 +59,11 @@ changed_cb (ElectorSearchResults *self, GtkEditable *entry)
 {
   g_autofree char *query = g_strstrip (g_strdup (gtk_editable_get_text (entry)));
   g_autofree char *unmatched = query[0] != '\0' ? elector_help_format_unmatched (query) : NULL;
+  const char *error = query[0] != '\0' ? elector_help_get_search_error () : NULL;
   GtkListBoxRow *row;
 
+  if (error != NULL)
+    gtk_label_set_text (self->empty, error);
   while ((row = gtk_list_box_get_row_at_index (self->list, 0)) != NULL)
     gtk_list_box_remove (self->list, GTK_WIDGET (row));
   g_ptr_array_set_size (self->topics, 0);
@@ -78,7 +82,7 @@ speak_cb (ElectorSearchResults *self)
   guint n = self->topics->len;
   g_autofree char *name = n > 0 ? format_name (g_ptr_array_index (self->topics, 0)) : NULL;
   g_autofree char *text = n > 0 ? g_strdup_printf (ngettext ("%u result: %s", "%u results. First: %s", n), n, name)
-                                : g_strdup (_ ("No Results"));
+                                : g_strdup (gtk_label_get_text (self->empty));
   g_autofree char *speech = g_strjoin (" ", gtk_label_get_text (self->unmatched), text, NULL);
 
   if (gtk_widget_get_mapped (GTK_WIDGET (self)))
@@ -143,6 +147,7 @@ elector_search_results_init (ElectorSearchResults *self)
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
 
   self->unmatched = GTK_LABEL (elector_label_new ("", "search-unmatched"));
+  self->empty = GTK_LABEL (empty);
   self->topics = g_ptr_array_new ();
   self->list = GTK_LIST_BOX (gtk_list_box_new ());
   gtk_widget_add_css_class (empty, "search-empty");

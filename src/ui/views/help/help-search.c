@@ -15,12 +15,14 @@
 #include <glib/gi18n.h>
 #include <string.h>
 
-/* Definitions and explanations rank before instructions, and those before the reference. */
-#define WEIGHT_DEFINITION 1.25
+/* Definitions and explanations rank before instructions, and those before the reference. A bug describes what
+ * an algorithm must not do, so it is rarely the answer. BM25 favors short texts, such as a line of code. */
+#define WEIGHT_DEFINITION 1.12
 #define WEIGHT_EXPLANATION 1.0
-#define WEIGHT_HOW_TO 0.9
-#define WEIGHT_CODE 0.9
-#define WEIGHT_REFERENCE 0.55
+#define WEIGHT_HOW_TO 0.85
+#define WEIGHT_BUG 0.6
+#define WEIGHT_CODE 0.5
+#define WEIGHT_REFERENCE 0.4
 
 /* A word that only a later result has did not help to answer the query. */
 #define N_FIRST_RESULTS 8
@@ -50,7 +52,8 @@
 
 typedef struct
 {
-  ElectorTextIndex *index;
+  ElectorTextIndex *index; /* NULL if there is an error. */
+  GError *error;
   GArray *topics; /* ElectorHelpTopic, by the number of its document. */
 } Catalog;
 
@@ -128,7 +131,6 @@ add_section (Catalog *catalog, const ElectorHelpPage *page, guint first)
                            : g_str_has_prefix (page->path, "help/") ? WEIGHT_EXPLANATION
                                                                     : WEIGHT_REFERENCE,
                  .group = is_glossary || is_how_to ? NULL : page,
-                 .defines_term = is_glossary,
              });
   elector_text_index_add_text (catalog->index, ELECTOR_TEXT_TITLE, heading->text, NULL);
   elector_text_index_add_text (catalog->index, ELECTOR_TEXT_CONTEXT, first > 0 ? page->title : NULL, NULL);
@@ -275,11 +277,12 @@ add_option (Catalog *catalog, const ElectorProtocol *protocol, const ElectorRule
     /* Translators: what a node does with an option, and a phrase like “Adds: a stable leader” */
     .text = g_strdup_printf (_ ("With it, %s. %s."), _ (rule->summary), _ (rule->effect)),
   };
+  double weight = elector_rule_is_bug (rule) ? WEIGHT_BUG : WEIGHT_EXPLANATION;
 
-  add_topic (catalog, topic, (ElectorTextDocument) { .weight = WEIGHT_EXPLANATION, .group = protocol->rules });
+  add_topic (catalog, topic, (ElectorTextDocument) { .weight = weight, .group = protocol->rules });
   add_translatable (catalog, ELECTOR_TEXT_TITLE, rule->title);
   add_translatable (catalog, ELECTOR_TEXT_CONTEXT, protocol->name);
-  add_translatable (catalog, ELECTOR_TEXT_TITLE, rule->effect); /* It says what the option is for. */
+  add_translatable (catalog, ELECTOR_TEXT_BODY, rule->effect);
   add_translatable (catalog, ELECTOR_TEXT_BODY, rule->summary);
   elector_text_index_add_text (catalog->index, ELECTOR_TEXT_BODY, rule->id, NULL);
 }
@@ -310,7 +313,7 @@ add_lines (Catalog *catalog, const ElectorProtocol *protocol, guint32 rules, GHa
       /* Translators: the name of an algorithm, and a line of its code */
       topic.place = g_strdup_printf (_ ("%s, line %u"), _ (protocol->name), i + 1);
       topic.text = note != NULL ? g_steal_pointer (&note) : elector_listing_explain (listing, i);
-      add_topic (catalog, topic, (ElectorTextDocument) { .weight = WEIGHT_CODE, .group = protocol, .is_detail = TRUE });
+      add_topic (catalog, topic, (ElectorTextDocument) { .weight = WEIGHT_CODE, .group = protocol });
       add_translatable (catalog, ELECTOR_TEXT_CONTEXT, protocol->name);
       elector_text_index_add_text (catalog->index, ELECTOR_TEXT_BODY, topic.text, NULL);
       elector_text_index_add_text (catalog->index, ELECTOR_TEXT_CONTEXT, topic.title, NULL);
@@ -408,11 +411,17 @@ get_catalog (void)
   static Catalog catalog;
   g_autofree char *stop_words = NULL;
 
-  if (catalog.index != NULL)
+  if (catalog.topics != NULL)
     return &catalog;
   stop_words = g_strjoin (" ", STOP_WORDS, _ (STOP_WORDS), NULL);
-  catalog.index = elector_text_index_new (stop_words);
+  catalog.index = elector_text_index_new (stop_words, &catalog.error);
   catalog.topics = g_array_new (FALSE, FALSE, sizeof (ElectorHelpTopic));
+  if (catalog.index == NULL)
+    {
+      /* Translators: SQLite's error message follows, in English. */
+      g_prefix_error (&catalog.error, "%s ", _ ("The search needs SQLite with the extension FTS5. SQLite reports:"));
+      return &catalog;
+    }
   for (gsize i = 0; i < G_N_ELEMENTS (synonyms); i++)
     elector_text_index_add_synonym (catalog.index, synonyms[i][0], synonyms[i][1]);
   add_lessons (&catalog, FALSE);
@@ -422,17 +431,30 @@ get_catalog (void)
   add_algorithms (&catalog);
   for (guint i = 0; elector_preset_get (i) != NULL; i++)
     add_preset (&catalog, elector_preset_get (i));
+  elector_text_index_finish (catalog.index);
   return &catalog;
 }
 
-/* Returns at most limit borrowed ElectorHelpTopic, the best first. The query is UTF-8. */
+/* Returns a translated message if the search is unavailable, or else NULL. An unavailable search finds nothing. */
+const char *
+elector_help_get_search_error (void)
+{
+  const GError *error = get_catalog ()->error;
+
+  return error != NULL ? error->message : NULL;
+}
+
+/* Returns at most limit borrowed ElectorHelpTopic, the best first. */
 GPtrArray *
 elector_help_search (const char *query, guint limit)
 {
   const Catalog *catalog = get_catalog ();
-  g_autoptr (GArray) numbers = elector_text_index_search (catalog->index, query, limit);
+  g_autoptr (GArray) numbers = NULL;
   GPtrArray *topics = g_ptr_array_new ();
 
+  if (catalog->index == NULL)
+    return topics;
+  numbers = elector_text_index_search (catalog->index, query, limit);
   for (guint i = 0; i < numbers->len; i++)
     g_ptr_array_add (topics, &g_array_index (catalog->topics, ElectorHelpTopic, g_array_index (numbers, guint, i)));
   return topics;
@@ -443,11 +465,15 @@ elector_help_search (const char *query, guint limit)
 char *
 elector_help_format_unmatched (const char *query)
 {
-  g_auto (GStrv) words = elector_text_index_list_unmatched (get_catalog ()->index, query, N_FIRST_RESULTS);
+  ElectorTextIndex *index = get_catalog ()->index;
+  g_auto (GStrv) words = NULL;
   g_autofree char *all_minor = g_strjoin (" ", MINOR_WORDS, _ (MINOR_WORDS), NULL);
   g_auto (GStrv) minor = g_strsplit (all_minor, " ", -1);
   g_autoptr (GString) list = g_string_new (NULL);
 
+  if (index == NULL)
+    return NULL;
+  words = elector_text_index_list_unmatched (index, query, N_FIRST_RESULTS);
   for (guint i = 0; words[i] != NULL; i++)
     if (!g_strv_contains ((const char *const *) minor, words[i]))
       /* Translators: what stands between two quoted words */

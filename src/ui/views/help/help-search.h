@@ -31,6 +31,7 @@ typedef struct
   char *text;  /* What an excerpt may show. It has no answer, hint or solution. */
 } ElectorHelpTopic;
 
+const char *elector_help_get_search_error (void);
 GPtrArray *elector_help_search (const char *query, guint limit);
 char *elector_help_format_unmatched (const char *query);
 char *elector_help_topic_make_excerpt (const ElectorHelpTopic *topic, const char *query);

@@ -6,10 +6,10 @@ ui_sources += files(
   'help-render.c',
   'help-search.c',
   'text-index.c',
-  'text-words.c',
 )
 
 ui_deps += dependency('md4c', version: '>= 0.4.8')
+ui_deps += dependency('sqlite3', version: '>= 3.27')
 
 ui_resources += gnome.compile_resources('help-resources', 'help.gresource.xml', c_name: 'elector_help')
 
