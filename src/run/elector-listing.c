@@ -505,7 +505,7 @@ get_comment (ElectorListing *self, guint line)
 static char *
 find_program_note (ElectorListing *self, const ElectorProtocol *base, guint line)
 {
-  g_autoptr (ElectorListing) shipped = create_from_source (base);
+  g_autoptr (ElectorListing) shipped = self->protocol == base ? g_object_ref (self) : create_from_source (base);
   guint subject = elector_source_notes_find_subject (self->source, line);
   int original = elector_source_notes_find_original (self->source, subject, shipped->source);
   g_autofree char *label = elector_listing_dup_key (shipped, (guint) original), *note = NULL;
