@@ -17,9 +17,10 @@
 
 /* Definitions and explanations rank before instructions, and those before the reference. A bug describes what
  * an algorithm must not do, so it is rarely the answer. BM25 favors short texts, such as a line of code. */
-#define WEIGHT_DEFINITION 1.12
+#define WEIGHT_DEFINITION 1.2
 #define WEIGHT_EXPLANATION 1.0
 #define WEIGHT_HOW_TO 0.85
+#define WEIGHT_GUIDE 0.7
 #define WEIGHT_BUG 0.6
 #define WEIGHT_CODE 0.5
 #define WEIGHT_REFERENCE 0.4
@@ -35,9 +36,9 @@
 #define STOP_WORDS \
   N_ ("a about am an and any anyone are as at be been being but by can could did do does doing don doesn didn else " \
       "exactly explain for from get gets had happen happens has have how i if in into is isn it its just me mean " \
-      "means my of on or our please question really s should so some such t than that the their them then there " \
-      "these they this those to understand understanding us use used using versus vs was way we were what when where " \
-      "whether which while who why will with would you your")
+      "means my of on or our please possible question really s should so some such t than that the their them then " \
+      "there these they this those to understand understanding us use used using versus vs was way we were what when " \
+      "where whether which while who why will with would you your")
 
 /* Translators: words that help to rank results, but are never reported as unmatched. List the remaining prepositions,
  * conjunctions and common adverbs of your language, separated by spaces and without accents, instead of translating
@@ -98,6 +99,20 @@ append_block (GString *text, const ElectorHelpBlock *block)
     g_string_append_printf (text, "%s ", g_strdelimit (copy, "\n", ' '));
 }
 
+static double
+get_page_weight (const ElectorHelpPage *page)
+{
+  if (g_str_equal (page->path, ELECTOR_HELP_GLOSSARY))
+    return WEIGHT_DEFINITION;
+  if (g_str_equal (page->path, ELECTOR_HELP_HOW_TO))
+    return WEIGHT_HOW_TO;
+  if (g_str_has_prefix (page->path, "help/"))
+    return WEIGHT_EXPLANATION;
+  if (g_str_has_prefix (page->path, "reference/"))
+    return WEIGHT_REFERENCE;
+  return WEIGHT_GUIDE;
+}
+
 static void
 add_section (Catalog *catalog, const ElectorHelpPage *page, guint first)
 {
@@ -126,10 +141,7 @@ add_section (Catalog *catalog, const ElectorHelpPage *page, guint first)
   topic.text = g_strstrip (g_strdup (text->str));
   add_topic (catalog, topic,
              (ElectorTextDocument) {
-                 .weight = is_glossary                              ? WEIGHT_DEFINITION
-                           : is_how_to                              ? WEIGHT_HOW_TO
-                           : g_str_has_prefix (page->path, "help/") ? WEIGHT_EXPLANATION
-                                                                    : WEIGHT_REFERENCE,
+                 .weight = get_page_weight (page),
                  .group = is_glossary || is_how_to ? NULL : page,
              });
   elector_text_index_add_text (catalog->index, ELECTOR_TEXT_TITLE, heading->text, NULL);
@@ -404,9 +416,22 @@ add_preset (Catalog *catalog, const ElectorSystemPreset *preset)
 static const Catalog *
 get_catalog (void)
 {
+  /* The Porter stemmer keeps the words of the last pairs apart. */
   static const char *const synonyms[][2] = {
-    { "2", "two" }, { "3", "three" }, { "4", "four" },          { "5", "five" },
-    { "6", "six" }, { "7", "seven" }, { "quorum", "majority" },
+    { "2", "two" },
+    { "3", "three" },
+    { "4", "four" },
+    { "5", "five" },
+    { "6", "six" },
+    { "7", "seven" },
+    { "quorum", "majority" },
+    { "lead", "leader" },
+    { "leadership", "leader" },
+    { "fail", "failure" },
+    { "failure", "fail" },
+    { "recover", "recovery" },
+    { "recovery", "recover" },
+    { "forgot", "forget" },
   };
   static Catalog catalog;
   g_autofree char *stop_words = NULL;

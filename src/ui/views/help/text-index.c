@@ -70,6 +70,7 @@ static const char ranking[] =
 struct _ElectorTextIndex
 {
   sqlite3 *database;
+  GHashTable *statements; /* By the address of their SQL. */
   fts5_tokenizer tokenizer_class;
   Fts5Tokenizer *tokenizer;
   GRegex *camel_case;
@@ -85,7 +86,14 @@ struct _ElectorTextIndex
 
 /* --- Statements --- */
 
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (sqlite3_stmt, sqlite3_finalize)
+/* The index owns each statement, so its user only resets it. */
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (sqlite3_stmt, sqlite3_reset)
+
+static void
+free_statement (gpointer statement)
+{
+  sqlite3_finalize (statement);
+}
 
 /* No statement depends on the user's input, so a failure is a bug. */
 static void
@@ -95,14 +103,19 @@ check (ElectorTextIndex *self, int status)
     g_critical ("SQLite: %s", sqlite3_errmsg (self->database));
 }
 
-/* Each letter of types announces an argument for the next parameter: "s" a string, "u" a guint, and "d" a double. */
+/* The SQL must be static, because it is compiled only once. Each letter of types announces an argument for the next
+ * parameter: "s" a string, "u" a guint, and "d" a double. */
 static sqlite3_stmt *
 prepare (ElectorTextIndex *self, const char *sql, const char *types, ...)
 {
-  sqlite3_stmt *statement = NULL;
+  sqlite3_stmt *statement = g_hash_table_lookup (self->statements, sql);
   va_list arguments;
 
-  check (self, sqlite3_prepare_v2 (self->database, sql, -1, &statement, NULL));
+  if (statement == NULL)
+    {
+      check (self, sqlite3_prepare_v2 (self->database, sql, -1, &statement, NULL));
+      g_hash_table_insert (self->statements, (gpointer) sql, statement);
+    }
   va_start (arguments, types);
   for (int i = 0; types[i] != '\0'; i++)
     if (types[i] == 's')
@@ -124,13 +137,13 @@ next_row (ElectorTextIndex *self, sqlite3_stmt *statement)
   return status == SQLITE_ROW;
 }
 
-/* Runs a statement and frees it. Returns whether it has found a row. */
+/* Runs a statement and resets it. Returns whether it has found a row. */
 static gboolean
 run (ElectorTextIndex *self, sqlite3_stmt *statement)
 {
   gboolean has_row = next_row (self, statement);
 
-  sqlite3_finalize (statement);
+  sqlite3_reset (statement);
   return has_row;
 }
 
@@ -219,7 +232,7 @@ split_query (ElectorTextIndex *self, const char *query)
 static gboolean
 create_tokenizer (ElectorTextIndex *self)
 {
-  g_autoptr (sqlite3_stmt) statement = NULL;
+  sqlite3_stmt *statement = NULL;
   fts5_api *api = NULL;
   void *context = NULL;
 
@@ -227,6 +240,7 @@ create_tokenizer (ElectorTextIndex *self)
     return FALSE;
   sqlite3_bind_pointer (statement, 1, &api, "fts5_api_ptr", NULL);
   sqlite3_step (statement);
+  sqlite3_finalize (statement);
   return api != NULL && api->xFindTokenizer (api, "unicode61", &context, &self->tokenizer_class) == SQLITE_OK
          && self->tokenizer_class.xCreate (context, NULL, 0, &self->tokenizer) == SQLITE_OK;
 }
@@ -251,6 +265,7 @@ elector_text_index_new (const char *stop_words, GError **error)
   g_autofree char *joined = NULL;
   g_autofree GStrv words = NULL;
 
+  self->statements = g_hash_table_new_full (NULL, NULL, NULL, free_statement);
   self->camel_case = g_regex_new ("(?<=\\p{Ll})(?=\\p{Lu})", G_REGEX_OPTIMIZE, 0, NULL);
   self->stop_words = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   if (!open_database (self, error))
@@ -277,6 +292,7 @@ elector_text_index_free (ElectorTextIndex *self)
   clear_query (self);
   if (self->tokenizer != NULL)
     self->tokenizer_class.xDelete (self->tokenizer);
+  g_hash_table_unref (self->statements);
   sqlite3_close (self->database);
   g_regex_unref (self->camel_case);
   g_hash_table_unref (self->stop_words);
@@ -581,7 +597,7 @@ find_sentence (ElectorTextIndex *self, const char *title, const char *text)
   add_sentences (self, title, text);
   best = prepare (self, "SELECT rowid FROM sentences (?) ORDER BY bm25 (sentences), rowid", "s", expression->str);
   offset = next_row (self, best) ? sqlite3_column_int (best, 0) : 0;
-  sqlite3_finalize (best);
+  sqlite3_reset (best);
   run_script (self, "ROLLBACK");
   return text + offset;
 }
