@@ -333,7 +333,7 @@ class Outcomes(Case):
     @unittest.skipUnless(shutil.which("parallel"), "GNU parallel is not installed")
     def test_gnu_parallel_as_in_the_manual(self):
         page = pathlib.Path(command.DATA, "..", "docs", "finding-failures.md").read_text()
-        line = re.search(r"^\$ (parallel .*)$", page, re.MULTILINE)[1]
+        line = re.search(r"^(parallel .*)$", page, re.MULTILINE)[1]
         line = line.replace("elector-cli", shlex.quote(command.CLI))
         line = line.replace("mine.py", "raft --rule=forgets-vote -p term-vote")
         environment = {**os.environ, "HOME": str(self.folder)}
