@@ -234,7 +234,7 @@ gboolean elector_process_restrict (ElectorProcess *self, guint64 memory, GError 
 
 /* --- The sandbox ---
  *
- * docs/sandbox.md says what a program can see. Without a sandbox, the functions that take an error fail. */
+ * elector-assignment(5) says what a program can see. Without a sandbox, the functions that take an error fail. */
 
 /* Where an isolated compiler finds its two folders. */
 #define ELECTOR_SANDBOX_BUILD_FOLDER "/build"

@@ -181,8 +181,22 @@ class Examples(unittest.TestCase):
 
     def test_manual(self):
         """The tutorial has a test of its own."""
-        pages = [page for page in PAGES if page not in (README, DOCS / 'tutorial.md')]
-        self.assertGreater(sum(map(self.run_examples, pages)), 30)
+        counts = {page.stem: self.run_examples(page) for page in PAGES if page not in (README, DOCS / 'tutorial.md')}
+        for name in ('algorithms', 'model-checking', 'finding-failures', 'textbook-exercises', 'forecast',
+                     'experiments', 'python-api', 'log-diagnosis'):
+            self.assertGreater(counts[name], 0, name)
+
+    def test_log_format(self):
+        page = read(DOCS / 'log-formats.md')
+        line, command = re.findall(r'^    (\S.*)', page, re.MULTILINE)
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, 'toy.format').write_text(FENCE.search(page)[2], encoding='utf-8')
+            for number, name in enumerate('abc'):
+                won = line.replace(' a ', f' {name} ').replace('round 3', f'round {3 + number}')
+                Path(folder, f'{name}.log').write_text(won.replace('10:00', f'10:0{number}') + '\n', encoding='utf-8')
+            result = call(*shlex.split(command)[1:], cwd=folder)
+        self.assertEqual((result.returncode, result.stderr), (0, ''))
+        self.assertIn('b → c', result.stdout)
 
     def test_model_checker_results(self):
         rows = find_rows(find_section(DOCS / 'model-checking.md', 'Examples'), 'Options')

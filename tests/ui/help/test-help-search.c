@@ -227,6 +227,7 @@ test_terms (void)
     { "What is a term?", "glossary.md#term" },
     { "term xyzzy", "glossary.md#term" },
     { "split-brain", "glossary.md#split-brain" },
+    { "leade", "glossary.md#leader" },
     { "fenc", "glossary.md#fencing-token" },
     { "ballot", "glossary.md#term" },
     { "master", "glossary.md#leader" },
@@ -350,6 +351,32 @@ test_long_input (void)
       show_results (query->str);
       assert_finds (query->str, 30, "glossary.md#quorum");
     }
+}
+
+static void
+test_option_ids (void)
+{
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    {
+      const ElectorProtocol *protocol = elector_registry_get_protocol (i);
+
+      for (guint k = 0; k < protocol->n_rules; k++)
+        {
+          g_autofree char *result = g_strconcat ("option ", protocol->rules[k].id, NULL);
+
+          assert_finds (protocol->rules[k].id, 3, result);
+        }
+    }
+}
+
+/* The stemmer does not relate these words to those of the results. */
+static void
+test_irregular_forms (void)
+{
+  assert_finds ("forgot", 5, "(scenario double-vote|option forgets-vote)");
+  assert_finds ("randomly", 10, "option equal-timeouts");
+  assert_finds ("leadership completeness", 1, "glossary.md#leader-completeness");
+  assert_finds ("byzantine fail xyzzy", 1, "glossary.md#byzantine-failure");
 }
 
 static void
@@ -501,6 +528,8 @@ main (int argc, char **argv)
   g_test_add_func ("/help-search/questions", test_questions);
   g_test_add_func ("/help-search/syntax", test_syntax);
   g_test_add_func ("/help-search/long-input", test_long_input);
+  g_test_add_func ("/help-search/option-ids", test_option_ids);
+  g_test_add_func ("/help-search/irregular-forms", test_irregular_forms);
   g_test_add_func ("/help-search/excerpt", test_excerpt);
   g_test_add_func ("/help-search/partial-titles", test_partial_titles);
   g_test_add_func ("/help-search/table-row", test_table_row);

@@ -296,7 +296,7 @@ add_option (Catalog *catalog, const ElectorProtocol *protocol, const ElectorRule
   add_translatable (catalog, ELECTOR_TEXT_CONTEXT, protocol->name);
   add_translatable (catalog, ELECTOR_TEXT_BODY, rule->effect);
   add_translatable (catalog, ELECTOR_TEXT_BODY, rule->summary);
-  elector_text_index_add_text (catalog->index, ELECTOR_TEXT_BODY, rule->id, NULL);
+  elector_text_index_add_text (catalog->index, ELECTOR_TEXT_TITLE, rule->id, NULL);
 }
 
 /* Adds the first line of each label that is not in the set yet. A label and a function's name are words about the line
@@ -413,26 +413,29 @@ add_preset (Catalog *catalog, const ElectorSystemPreset *preset)
 
 /* --- Searching --- */
 
+/* Each string has a word, and the word that a query for it also finds. */
+static void
+add_common_synonyms (Catalog *catalog)
+{
+  static const char *const pairs[] = { "2 two", "3 three", "4 four", "5 five", "6 six", "7 seven", "quorum majority",
+                                       /* The Porter stemmer keeps these forms apart. */
+                                       "lead leader", "led lead", "leadership leader", "fail failure", "failure fail",
+                                       "recover recovery", "recovery recover", "randomly random", "forgot forget",
+                                       "forgotten forget", "chose choose", "chosen choose", "won win", "wrote write",
+                                       "written write", "lost lose", "sent send", "held hold", "kept keep",
+                                       "broken break" };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (pairs); i++)
+    {
+      g_auto (GStrv) words = g_strsplit (pairs[i], " ", 2);
+
+      elector_text_index_add_synonym (catalog->index, words[0], words[1]);
+    }
+}
+
 static const Catalog *
 get_catalog (void)
 {
-  /* The Porter stemmer keeps the words of the last pairs apart. */
-  static const char *const synonyms[][2] = {
-    { "2", "two" },
-    { "3", "three" },
-    { "4", "four" },
-    { "5", "five" },
-    { "6", "six" },
-    { "7", "seven" },
-    { "quorum", "majority" },
-    { "lead", "leader" },
-    { "leadership", "leader" },
-    { "fail", "failure" },
-    { "failure", "fail" },
-    { "recover", "recovery" },
-    { "recovery", "recover" },
-    { "forgot", "forget" },
-  };
   static Catalog catalog;
   g_autofree char *stop_words = NULL;
 
@@ -447,8 +450,7 @@ get_catalog (void)
       g_prefix_error (&catalog.error, "%s ", _ ("The search needs SQLite with the extension FTS5. SQLite reports:"));
       return &catalog;
     }
-  for (gsize i = 0; i < G_N_ELEMENTS (synonyms); i++)
-    elector_text_index_add_synonym (catalog.index, synonyms[i][0], synonyms[i][1]);
+  add_common_synonyms (&catalog);
   add_lessons (&catalog, FALSE);
   add_lessons (&catalog, TRUE);
   add_scenarios (&catalog);

@@ -407,14 +407,26 @@ guess_word (ElectorTextIndex *self, const char *typed)
   return guess;
 }
 
+/* "leade" has the stem of "lead", but no text spells a word like that. */
+static gboolean
+is_unfinished (ElectorTextIndex *self, const char *typed)
+{
+  static const char sql[] = "SELECT 1 FROM spellings (?)";
+  g_autofree char *word = g_strdup_printf ("\"%s\"", typed);
+  g_autofree char *prefix = g_strconcat (word, " *", NULL);
+
+  return !run (self, prepare (self, sql, "s", word)) && run (self, prepare (self, sql, "s", prefix));
+}
+
 static char *
-correct_word (ElectorTextIndex *self, const char *typed)
+correct_word (ElectorTextIndex *self, const char *typed, gboolean is_last)
 {
   g_autofree char *phrase = g_strdup_printf ("\"%s\"", typed);
   gboolean is_known =
       run (self, prepare (self, "SELECT 1 FROM stems (?1) UNION ALL SELECT 1 FROM synonyms (?1)", "s", phrase));
+  gboolean needs_guess = !is_known || (is_last && is_unfinished (self, typed));
 
-  if (is_known || strlen (typed) < MIN_PREFIX_LENGTH)
+  if (!needs_guess || strlen (typed) < MIN_PREFIX_LENGTH)
     return g_strdup (typed);
   return guess_word (self, typed);
 }
@@ -506,7 +518,7 @@ set_query (ElectorTextIndex *self, const char *query)
   self->typed = split_query (self, query);
   self->words = g_new0 (char *, g_strv_length (self->typed) + 1);
   for (guint i = 0; self->typed[i] != NULL; i++)
-    self->words[i] = correct_word (self, self->typed[i]);
+    self->words[i] = correct_word (self, self->typed[i], self->typed[i + 1] == NULL);
   rank_documents (self);
 }
 
