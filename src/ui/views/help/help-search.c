@@ -413,24 +413,25 @@ add_preset (Catalog *catalog, const ElectorSystemPreset *preset)
 
 /* --- Searching --- */
 
-/* Each string has a word, and the word that a query for it also finds. */
+/* A query for the first word of a pair also finds the second. */
 static void
 add_common_synonyms (Catalog *catalog)
 {
-  static const char *const pairs[] = { "2 two", "3 three", "4 four", "5 five", "6 six", "7 seven", "quorum majority",
-                                       /* The Porter stemmer keeps these forms apart. */
-                                       "lead leader", "led lead", "leadership leader", "fail failure", "failure fail",
-                                       "recover recovery", "recovery recover", "randomly random", "forgot forget",
-                                       "forgotten forget", "chose choose", "chosen choose", "won win", "wrote write",
-                                       "written write", "lost lose", "sent send", "held hold", "kept keep",
-                                       "broken break" };
+  /* clang-format off */
+  static const char *const pairs[][2] = {
+    { "2", "two" }, { "3", "three" }, { "4", "four" }, { "5", "five" }, { "6", "six" }, { "7", "seven" },
+    { "quorum", "majority" },
+    /* The Porter stemmer keeps these forms apart. */
+    { "lead", "leader" }, { "led", "lead" }, { "leadership", "leader" }, { "fail", "failure" }, { "failure", "fail" },
+    { "recover", "recovery" }, { "recovery", "recover" }, { "randomly", "random" }, { "forgot", "forget" },
+    { "forgotten", "forget" }, { "chose", "choose" }, { "chosen", "choose" }, { "won", "win" }, { "wrote", "write" },
+    { "written", "write" }, { "lost", "lose" }, { "sent", "send" }, { "held", "hold" }, { "kept", "keep" },
+    { "broken", "break" },
+  };
+  /* clang-format on */
 
   for (gsize i = 0; i < G_N_ELEMENTS (pairs); i++)
-    {
-      g_auto (GStrv) words = g_strsplit (pairs[i], " ", 2);
-
-      elector_text_index_add_synonym (catalog->index, words[0], words[1]);
-    }
+    elector_text_index_add_synonym (catalog->index, pairs[i][0], pairs[i][1]);
 }
 
 static const Catalog *
