@@ -53,8 +53,9 @@ test_word_forms (void)
     "failure failures",
     "recover recovers recovered",
     "leader leaders",
+    "forget forgets forgot forgotten",
     "crash crashes crashed",
-    "random randomized randomness",
+    "random randomly randomized randomness",
     "transfer transfers transferred transferring",
     "node nodes",
     "größe GRÖSSE grosse",
@@ -373,6 +374,7 @@ test_option_ids (void)
 static void
 test_irregular_forms (void)
 {
+  assert_finds ("why did my cluster lose its leader", 3, "how-do-i.md#find-out-why-my-real-cluster-lost-its-leader");
   assert_finds ("forgot", 5, "(scenario double-vote|option forgets-vote)");
   assert_finds ("randomly", 10, "option equal-timeouts");
   assert_finds ("leadership completeness", 1, "glossary.md#leader-completeness");

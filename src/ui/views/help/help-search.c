@@ -417,18 +417,22 @@ add_preset (Catalog *catalog, const ElectorSystemPreset *preset)
 static void
 add_common_synonyms (Catalog *catalog)
 {
-  /* clang-format off */
   static const char *const pairs[][2] = {
-    { "2", "two" }, { "3", "three" }, { "4", "four" }, { "5", "five" }, { "6", "six" }, { "7", "seven" },
+    { "2", "two" },
+    { "3", "three" },
+    { "4", "four" },
+    { "5", "five" },
+    { "6", "six" },
+    { "7", "seven" },
     { "quorum", "majority" },
-    /* The Porter stemmer keeps these forms apart. */
-    { "lead", "leader" }, { "led", "lead" }, { "leadership", "leader" }, { "fail", "failure" }, { "failure", "fail" },
-    { "recover", "recovery" }, { "recovery", "recover" }, { "randomly", "random" }, { "forgot", "forget" },
-    { "forgotten", "forget" }, { "chose", "choose" }, { "chosen", "choose" }, { "won", "win" }, { "wrote", "write" },
-    { "written", "write" }, { "lost", "lose" }, { "sent", "send" }, { "held", "hold" }, { "kept", "keep" },
-    { "broken", "break" },
+    { "lead", "leader" },
+    { "leadership", "leader" },
+    { "fail", "failure" },
+    { "failure", "fail" },
+    { "recover", "recovery" },
+    { "recovery", "recover" },
+    { "won", "win" },
   };
-  /* clang-format on */
 
   for (gsize i = 0; i < G_N_ELEMENTS (pairs); i++)
     elector_text_index_add_synonym (catalog->index, pairs[i][0], pairs[i][1]);

@@ -173,6 +173,24 @@ append_word (GString *words, const char *word)
   g_string_append (words, word);
 }
 
+/* The Porter stemmer does not know these forms. Documents and queries both get the base form, so either finds both.
+ * "won" is left out, because it is also the first word of "won't". */
+static const char *
+get_base_form (const char *word)
+{
+  static const char *const forms[][2] = {
+    { "broken", "break" },     { "chose", "choose" },    { "chosen", "choose" }, { "forgot", "forget" },
+    { "forgotten", "forget" }, { "held", "hold" },       { "kept", "keep" },     { "led", "lead" },
+    { "lost", "lose" },        { "randomly", "random" }, { "sent", "send" },     { "written", "write" },
+    { "wrote", "write" },
+  };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (forms); i++)
+    if (g_str_equal (word, forms[i][0]))
+      return forms[i][1];
+  return word;
+}
+
 static int
 token_cb (void *data, int flags, const char *token, int length, int start, int end)
 {
@@ -188,7 +206,7 @@ token_cb (void *data, int flags, const char *token, int length, int start, int e
 
   /* Without its stop word, "votedFor" would be just "vote". */
   if (continues_identifier || !g_hash_table_contains (splitter->stop_words, word))
-    append_word (splitter->words, word);
+    append_word (splitter->words, get_base_form (word));
   splitter->previous_end = end;
   return SQLITE_OK;
 }
