@@ -167,12 +167,31 @@ elector_names_find_preset (const char *algorithm)
   return elector_names_find_protocol (algorithm, NULL) == NULL ? elector_preset_find (algorithm, NULL) : NULL;
 }
 
+/* Whether a shipped algorithm has this id, but a user's program could have it in an earlier release. */
+static gboolean
+was_free (const char *id)
+{
+  /* The algorithms of the first release that ran programs. This list never grows. */
+  static const char *const always_taken[] = {
+    "bully", "raft", "ring", "lease", "kraft", "ring-list", "hirschberg-sinclair", "zookeeper", NULL,
+  };
+  const ElectorProtocol *owner = elector_registry_find_protocol (id);
+  gboolean is_shipped = owner != NULL && (owner->script == NULL || elector_script_is_shipped (owner->script));
+
+  return is_shipped && !g_strv_contains (always_taken, id);
+}
+
 /* A program with the name of a shipped algorithm gets the prefix "my-". Returns the id that it has in the files of
- * releases without that algorithm, or NULL. Up to 1.5.0, a program could have the id "kafka-partition". */
+ * releases without that algorithm, or NULL. */
 const char *
 elector_names_get_former_id (const ElectorProtocol *protocol)
 {
-  return protocol->script != NULL && g_str_equal (protocol->id, "my-kafka-partition") ? "kafka-partition" : NULL;
+  const char *id = NULL;
+
+  if (protocol->script == NULL || !g_str_has_prefix (protocol->id, "my-"))
+    return NULL;
+  id = protocol->id + strlen ("my-");
+  return was_free (id) ? id : NULL;
 }
 
 gboolean

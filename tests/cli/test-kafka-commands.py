@@ -196,7 +196,7 @@ class Experiments(Case):
 
 
 class Namesake(Case):
-    """Up to 1.5.0, a user's program could have the id kafka-partition."""
+    """In an earlier release, a user's program could have the id of an algorithm that was added later."""
 
     SOURCE = 'HEARTBEAT = 0.2\nclass Node:\n    def start(self):\n        self.leader = max(self.ring)\n'
     PARAMETERS = '[kafka-partition]\nheartbeat=300ms\n'
@@ -208,6 +208,20 @@ class Namesake(Case):
 
     def test_program_in_the_file(self):
         self.assert_runs_program(self.write(self.PARAMETERS + self.PROGRAM))
+
+    def test_every_later_algorithm(self):
+        first = {'bully', 'raft', 'ring', 'lease', 'kraft', 'ring-list', 'hirschberg-sinclair', 'zookeeper'}
+        later = {item['id'] for item in parse_object(self.output('list', '--format=json'))['algorithms']} - first
+        self.assertIn('no-leader', later)
+        for name in sorted(later):
+            with self.subTest(name):
+                text = f'[{name}]\nheartbeat=300ms\n' + self.PROGRAM.replace('kafka_partition', name)
+                self.assert_runs_program(self.write(text, name))
+
+    def test_a_first_algorithm_is_never_the_program(self):
+        text = self.PROGRAM.replace('kafka_partition', 'bully') + '[experiment]\nruns=2\nmeasure=first-leader\n'
+        rows = self.measure(self.write(text + 'algorithms=bully', 'bully'), '--trust')
+        self.assertEqual([row['algorithm'] for row in rows], ['bully'])
 
     def test_program_beside_the_file(self):
         path = self.folder / 'kafka-partition.py'
