@@ -32,23 +32,33 @@ get_status (const ElectorState *state, guint node)
 
 /* --- Watching --- */
 
+/* Whether the holder that has just stepped down on a timer did so because its renewals had stopped.
+ *
+ * A holder may lead for the time "hold" after its last renewal. It either restarts a timer of about that length with
+ * each renewal, or polls its clock. A poll does not show which renewal was the last, but a holder that has received
+ * nothing for long has had none. Half of that time leaves room for the delay of an answer. */
+static gboolean
+has_missed_deadline (const ElectorLeaderChecks *self, const ElectorState *state)
+{
+  ElectorTime hold = elector_config_get_lease (state->config).hold;
+  ElectorTime timer_length = state->time - state->nodes[self->newest - 1].started[self->timer];
+  ElectorTime silence = state->time - self->newest_heard;
+
+  return (timer_length >= hold / 2 && timer_length <= hold) || silence >= hold / 2;
+}
+
 /* Whether the leader that has just stepped down has done so on purpose. A timer must have made it do so.
  *
- * Without faults, a holder whose renewals fail loses its lock after about the time that it may lead without one. So any
- * other time is the holder's own choice. An elected leader states no such time. It must tell the others, which one that
- * misses its quorum does not, and its timer must not be the election timeout, which followers have too. */
+ * An elected leader states no deadline. It must tell the others, which one that misses its quorum does not, and its
+ * timer must not be the election timeout, which followers have too. */
 static gboolean
 has_resigned (const ElectorLeaderChecks *self, const ElectorState *state)
 {
-  ElectorTime tenure = state->time - self->newest_since;
-  ElectorLease lease;
-
-  if (self->timer == 0)
+  if (!self->is_timeout)
     return FALSE;
-  if (!elector_protocol_is_lease (state->config->protocol))
-    return self->has_sent && (self->timer & self->follower_timers) == 0;
-  lease = elector_config_get_lease (state->config);
-  return tenure < lease.hold / 2 || tenure > lease.hold;
+  if (elector_protocol_is_lease (state->config->protocol))
+    return !has_missed_deadline (self, state);
+  return self->has_sent && (self->follower_timers >> self->timer & 1) == 0;
 }
 
 static void
@@ -69,7 +79,7 @@ note_new_leader (ElectorLeaderChecks *self, const ElectorState *state, guint nod
     }
   self->newest = (ElectorNodeId) node;
   self->newest_term = term;
-  self->newest_since = state->time;
+  self->newest_heard = state->time;
   self->has_resigned = FALSE;
 }
 

@@ -47,12 +47,13 @@ typedef struct
   guint periods;   /* bit i: the leader has changed between i·S and (i + 1)·S */
 
   /* A leader may give up its role on purpose; see has_resigned(). */
-  ElectorTime newest_since;
-  gboolean has_resigned;   /* The newest leader has done so. */
-  guint n_resignations;    /* among the changes */
-  guint64 timer;           /* as a bit: the one that has fired in the present event; or 0 */
-  gboolean has_sent;       /* in the present event */
-  guint64 follower_timers; /* as bits: those that have fired at a node that did not lead */
+  gboolean has_resigned;    /* The newest leader has done so. */
+  ElectorTime newest_heard; /* when it last received a message, or began to lead */
+  guint n_resignations;     /* among the changes */
+  gboolean is_timeout;      /* A timer has fired in the present event. */
+  guint timer;              /* that timer */
+  gboolean has_sent;        /* in the present event */
+  guint64 follower_timers;  /* as bits: those that have fired at a node that did not lead */
 
   ElectorNodeId old_leader; /* at the partition or cut that is being watched; or 0 if none is */
   ElectorTime split_at;
@@ -68,9 +69,12 @@ elector_leader_checks_fold (ElectorLeaderChecks *self, const ElectorRecord *reco
   if (record->kind != ELECTOR_RECORD_TIMER && record->kind != ELECTOR_RECORD_DELIVER)
     return;
   self->has_sent = FALSE;
-  self->timer = record->kind == ELECTOR_RECORD_TIMER ? G_GUINT64_CONSTANT (1) << record->detail % 64 : 0;
-  if (!elector_node_set_has (&self->leaders, record->node))
-    self->follower_timers |= self->timer;
+  self->is_timeout = record->kind == ELECTOR_RECORD_TIMER;
+  self->timer = record->detail;
+  if (self->is_timeout && !elector_node_set_has (&self->leaders, record->node))
+    self->follower_timers |= G_GUINT64_CONSTANT (1) << self->timer;
+  if (!self->is_timeout && record->node == self->newest)
+    self->newest_heard = record->time;
 }
 
 /* Call it between events. Returns a sentence if one of the criteria is violated; or NULL. */

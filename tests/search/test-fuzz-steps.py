@@ -174,6 +174,23 @@ class Advice(Case):
     def test_a_holder_that_never_renews(self):
         self.assertIn("heartbeats", self.tell(edit(CHECKS_OWNER, '"REFRESH" if self.leader == self.id else ', "")))
 
+    def test_a_holder_that_renews_only_once(self):
+        once = edit(CHECKS_OWNER, "        if self.disk.owner != sender:\n            return\n",
+                    "        if self.disk.owner != sender or self.renewed == sender:\n"
+                    "            return self.refuse(sender)\n        self.renewed = sender\n")
+        once = edit(once, "    def expire(self):\n", "    def expire(self):\n        self.renewed = None\n")
+        once += "\n    renewed = None\n\n    def on_refused(self, sender):\n        pass\n"
+        for refusal in "pass", 'self.send(sender, "REFUSED")':
+            with self.subTest(refusal):
+                self.assertIn("heartbeats", self.tell(f"{once}\n    def refuse(self, sender):\n        {refusal}\n"))
+
+    def test_a_holder_that_polls_its_deadline(self):
+        polls = edit(CHECKS_OWNER, "self.after(left, self.give_up)", "self.until = sent + RENEW_DEADLINE")
+        polls = edit(polls, "    def tick(self):\n", "    def tick(self):\n        if self.leader == self.id "
+                     "and time.monotonic() > self.until:\n            self.finish()\n")
+        self.assertEqual(self.tell(polls), "")
+        self.assertIn("heartbeats", self.tell(edit(polls, '"REFRESH" if self.leader == self.id else ', "")))
+
     def test_a_leader_that_resigns(self):
         self.assertRegex(self.tell(ROTATION), r"stepped down by itself\. \(Run")
 
