@@ -249,6 +249,21 @@ redirect_forecast (char **words, char **reason)
   return nearest != NULL ? format_command (nearest) : NULL;
 }
 
+/* Returns the first word that begins with a typographic dash and that the correction has replaced, or NULL. The command
+ * took that word for an operand, so its own error names the wrong cause. */
+static const char *
+find_dashed_option (char **words, char **corrected)
+{
+  for (guint i = 0; corrected != NULL && words[i] != NULL; i++)
+    {
+      gboolean has_dash = g_unichar_type (g_utf8_get_char_validated (words[i], -1)) == G_UNICODE_DASH_PUNCTUATION;
+
+      if (has_dash && words[i][0] != '-' && !g_strv_contains ((const char *const *) corrected, words[i]))
+        return words[i];
+    }
+  return NULL;
+}
+
 /* words begin with the command, and were refused with error. Returns the corrected command line, or NULL. Sets *reason
  * to what was wrong. */
 char *
@@ -262,6 +277,7 @@ elector_cli_correct (char **words, const GError *error, char **reason)
   gboolean is_in_file = g_regex_match_simple ("^\\S+:\\d+: ", error->message, G_REGEX_RAW, 0);
   g_auto (GStrv) corrected = !is_in_file && strlen (line) <= LENGTH_MAX ? respell (words, &mending) : NULL;
   g_autoptr (GPtrArray) choices = mending.choices;
+  const char *dashed = find_dashed_option (words, corrected);
   char *redirected = NULL;
 
   *reason = NULL;
@@ -269,7 +285,9 @@ elector_cli_correct (char **words, const GError *error, char **reason)
     redirected = redirect_forecast (words, reason);
   if (*reason != NULL)
     return redirected;
-  if (corrected != NULL && notes->len > 0 && error->domain == G_OPTION_ERROR)
+  if (dashed != NULL)
+    *reason = g_strdup_printf (_ ("“%s” begins with a typographic dash instead of a hyphen"), dashed);
+  else if (corrected != NULL && notes->len > 0 && error->domain == G_OPTION_ERROR)
     /* Translators: it joins statements like “loss” is a parameter */
     *reason = g_strjoinv (_ (", and "), (char **) notes->pdata);
   else
