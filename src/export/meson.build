@@ -13,6 +13,7 @@ export_sources = files(
   'sheet-candidates.c',
   'sheet.c',
   'showdown-shot.c',
+  'slides-draft.c',
   'slides-questions.c',
   'slides-story.c',
   'slides.c',

@@ -4,6 +4,24 @@
 
 #include "export/slides.h"
 
+extern const char *const elector_slide_wording_keys[ELECTOR_N_SLIDE_WORDINGS];
+
+void elector_slide_clear_texts (ElectorSlide *slide);
+
+/* Takes data over. file may be NULL. */
+ElectorSlides *elector_slides_parse (GBytes *data, GFile *file, GError **error);
+
+/* What follows the last slide of a file whose key event was found: an item, and a number in the file. */
+typedef struct
+{
+  guint next_item;
+  guint next_number;
+} ElectorSlideMatch;
+
+/* Returns the item for the next slide of a file, which ends at a time; or G_MAXUINT. Another release may list other key
+ * events, so the slide's number alone does not identify one. */
+guint elector_slides_find_event (const ElectorSlides *self, ElectorSlideMatch previous, guint number, ElectorTime time);
+
 /* Lists the key events of self->run, each with its caption and the time at which its slide ends. */
 void elector_slides_list_events (ElectorSlides *self);
 ElectorTime elector_slide_find_end (ElectorTrace *trace, const ElectorBeat *beat, ElectorTime limit, guint *overtaken);

@@ -17,10 +17,10 @@
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorKeyReader, elector_key_reader_clear)
 
-static const char *const wording_keys[ELECTOR_N_SLIDE_WORDINGS] = { "ask", "because" };
+const char *const elector_slide_wording_keys[ELECTOR_N_SLIDE_WORDINGS] = { "ask", "because" };
 
-static void
-clear_texts (ElectorSlide *slide)
+void
+elector_slide_clear_texts (ElectorSlide *slide)
 {
   g_clear_pointer (&slide->title, g_free);
   g_clear_pointer (&slide->text, g_free);
@@ -33,7 +33,7 @@ static void
 clear_items (ElectorSlides *self)
 {
   for (guint i = 0; i < self->n_items; i++)
-    clear_texts (&self->items[i]);
+    elector_slide_clear_texts (&self->items[i]);
   g_clear_pointer (&self->items, g_free);
   g_clear_object (&self->run);
   g_clear_object (&self->asked);
@@ -48,6 +48,7 @@ elector_slides_free (ElectorSlides *self)
   g_clear_pointer (&self->loaded, g_bytes_unref);
   g_clear_object (&self->file);
   g_free (self->title);
+  g_free (self->notice);
   g_free (self->kept);
   g_free (self);
 }
@@ -472,7 +473,7 @@ set_texts (GPtrArray *lines, const ElectorKeyReader *reader, const ElectorSlide 
   set_key (lines, reader, "text", elector_slide_get_text (slide));
   for (guint i = 0; i < ELECTOR_N_SLIDE_WORDINGS; i++)
     if (get_wording (slide, i, NULL) != NULL)
-      set_key (lines, reader, wording_keys[i], get_wording (slide, i, NULL));
+      set_key (lines, reader, elector_slide_wording_keys[i], get_wording (slide, i, NULL));
 }
 
 static gboolean
@@ -543,7 +544,7 @@ read_slide (ElectorSlide *slide, const ElectorKeyReader *reader)
   if (elector_key_reader_get (reader, "ask") != NULL)
     slide->question = elector_slide_question_find (elector_key_reader_get (reader, "judge"));
   for (guint i = 0; i < ELECTOR_N_SLIDE_WORDINGS; i++)
-    slide->wording[slide->question][i] = g_strdup (elector_key_reader_get (reader, wording_keys[i]));
+    slide->wording[slide->question][i] = g_strdup (elector_key_reader_get (reader, elector_slide_wording_keys[i]));
   if (g_strcmp0 (text, elector_slide_get_text (slide)) != 0)
     slide->text = g_strdup (text);
 }
@@ -619,24 +620,53 @@ list_marked_events (ElectorSlides *self, ElectorLesson *lesson, char *steps)
          && list_events (self, lesson->scenario, end, NULL);
 }
 
+guint
+elector_slides_find_event (const ElectorSlides *self, ElectorSlideMatch previous, guint number, ElectorTime time)
+{
+  /* Of several events in one instant, the one that keeps its distance to the previous match is meant. */
+  guint64 expected = (guint64) previous.next_item + number - previous.next_number;
+
+  if (number >= previous.next_number && expected < self->n_items && self->items[expected].time == time)
+    return (guint) expected;
+  for (guint i = previous.next_item; i < self->n_items; i++)
+    if (self->items[i].time == time)
+      return i;
+  return G_MAXUINT;
+}
+
+/* Moves *mark to the next step's comment. Returns the number of its key event, or G_MAXUINT if there is none. */
+static guint
+read_number (char **mark)
+{
+  if (*mark != NULL)
+    *mark = find_mark (*mark, EVENT_MARK);
+  return *mark != NULL ? (guint) MIN (g_ascii_strtoull (*mark + strlen (EVENT_MARK), NULL, 10), G_MAXUINT) : G_MAXUINT;
+}
+
 static gboolean
 read_events (ElectorSlides *self, ElectorLesson *lesson, ElectorKeyReader *reader)
 {
   char *mark = find_mark (self->kept, END_MARK);
   g_autofree char *found = mark != NULL ? strip_wording (mark) : NULL;
-  guint next = 0;
+  ElectorSlideMatch match = { 0 };
+  ElectorTime end = 0;
 
   if (mark == NULL || !list_marked_events (self, lesson, mark))
     return FALSE;
   for (guint i = 0; i < lesson->steps->len; i++)
     {
-      guint64 item = 0;
+      const ElectorLessonStep *step = elector_lesson_get_step (lesson, i);
+      guint number = read_number (&mark);
+      guint item = 0;
 
-      mark = find_mark (mark, EVENT_MARK);
-      item = mark != NULL ? g_ascii_strtoull (mark + strlen (EVENT_MARK), NULL, 10) : G_MAXUINT64;
-      if (item >= self->n_items || item < next)
+      end = MAX (end, step->start) + step->until.duration;
+      item = elector_slides_find_event (self, match, number, end);
+      if (item == G_MAXUINT) /* The step was timed by hand. */
+        item = number;
+      if (item >= self->n_items || item < match.next_item)
         return FALSE;
-      next = (guint) item + 1;
+      match = (ElectorSlideMatch) { item + 1, number + 1 };
+      self->items[item].number = number;
       enter_step (reader, i);
       read_slide (&self->items[item], reader);
       if (elector_key_reader_get (reader, "ask") != NULL && self->items[item].question == ELECTOR_SLIDE_NO_QUESTION)
@@ -649,6 +679,8 @@ read_events (ElectorSlides *self, ElectorLesson *lesson, ElectorKeyReader *reade
 static void
 read_steps (ElectorSlides *self, ElectorLesson *lesson)
 {
+  char *mark = find_mark (self->kept, END_MARK);
+
   clear_items (self);
   self->transcript = elector_transcript_new (lesson);
   self->n_items = lesson->steps->len;
@@ -658,14 +690,14 @@ read_steps (ElectorSlides *self, ElectorLesson *lesson)
       const ElectorLessonStep *step = elector_lesson_get_step (lesson, i);
 
       self->items[i] = (ElectorSlide) { .caption = step->text, .is_chosen = TRUE, .title = g_strdup (step->title) };
+      self->items[i].number = read_number (&mark);
       self->items[i].wording[ELECTOR_SLIDE_NO_QUESTION][ELECTOR_SLIDE_ASK] = g_strdup (step->question);
       self->items[i].wording[ELECTOR_SLIDE_NO_QUESTION][ELECTOR_SLIDE_BECAUSE] = g_strdup (step->because);
     }
 }
 
-/* Takes data over. file may be NULL. */
-static ElectorSlides *
-parse (GBytes *data, GFile *file, GError **error)
+ElectorSlides *
+elector_slides_parse (GBytes *data, GFile *file, GError **error)
 {
   g_autoptr (ElectorSlides) self = g_new0 (ElectorSlides, 1);
   g_autofree char *name = file != NULL ? g_file_get_parse_name (file) : g_strdup (_ ("Slides"));
@@ -693,7 +725,7 @@ parse (GBytes *data, GFile *file, GError **error)
 ElectorSlides *
 elector_slides_load (GFile *file, GError **error)
 {
-  return parse (elector_scenario_load_bytes (file, error), file, error);
+  return elector_slides_parse (elector_scenario_load_bytes (file, error), file, error);
 }
 
 gboolean
@@ -722,7 +754,7 @@ differs_only_in_numbers (const char *one, const char *other)
  * another node or term. Any other text is the author's, or of another language or release: then the slide must still
  * play the key event that its comment names. */
 static gboolean
-shows_its_event (const ElectorSlides *self, const ElectorLessonStep *step, guint64 item, ElectorRange span)
+shows_its_event (const ElectorSlides *self, const ElectorLessonStep *step, guint item, ElectorRange span)
 {
   gboolean is_played = item == 0;
   gboolean is_contradicted = FALSE;
@@ -768,115 +800,10 @@ elector_slides_format_notice (ElectorLesson *lesson)
   for (guint i = 0; holds && i < transcript->steps->len && mark != NULL; i++)
     {
       const ElectorTranscriptStep *step = &g_array_index (transcript->steps, ElectorTranscriptStep, i);
+      guint number = read_number (&mark);
 
-      mark = find_mark (mark, EVENT_MARK);
       span = (ElectorRange) { MAX (span.high, step->step->start), step->end.state.time };
-      holds = mark == NULL
-              || shows_its_event (self, step->step, g_ascii_strtoull (mark + strlen (EVENT_MARK), NULL, 10), span);
+      holds = mark == NULL || shows_its_event (self, step->step, number, span);
     }
   return holds ? NULL : elector_scenario_format_correction (lesson->scenario);
-}
-
-/* --- Drafts --- */
-
-/* A draft has the slides as they were loaded or made, and a group for each item. The key of a wording has the number of
- * its question, as in "ask-1". */
-
-static void
-set_optional (GKeyFile *keys, const char *group, const char *key, const char *value)
-{
-  if (value != NULL)
-    g_key_file_set_string (keys, group, key, value);
-}
-
-static void
-write_draft_item (GKeyFile *keys, const char *group, const ElectorSlide *slide)
-{
-  set_optional (keys, group, "chosen", slide->is_chosen ? "true" : NULL);
-  set_optional (keys, group, "title", slide->title);
-  set_optional (keys, group, "text", slide->text);
-  if (slide->question != ELECTOR_SLIDE_NO_QUESTION)
-    g_key_file_set_integer (keys, group, "question", (int) slide->question);
-  for (guint i = 0; i < ELECTOR_N_SLIDE_QUESTIONS; i++)
-    for (guint k = 0; k < ELECTOR_N_SLIDE_WORDINGS; k++)
-      {
-        char key[16];
-
-        g_snprintf (key, sizeof key, "%s-%u", wording_keys[k], i);
-        set_optional (keys, group, key, slide->wording[i][k]);
-      }
-}
-
-char *
-elector_slides_format_draft (const ElectorSlides *self)
-{
-  g_autoptr (GKeyFile) keys = g_key_file_new ();
-  g_autofree char *base = g_base64_encode (g_bytes_get_data (self->loaded, NULL), g_bytes_get_size (self->loaded));
-  g_autofree char *uri = self->file != NULL ? g_file_get_uri (self->file) : NULL;
-
-  set_optional (keys, ELECTOR_SLIDES_DRAFT_GROUP, "title", self->title);
-  set_optional (keys, ELECTOR_SLIDES_DRAFT_GROUP, "file", uri);
-  set_optional (keys, ELECTOR_SLIDES_DRAFT_GROUP, "base", base);
-  g_key_file_set_boolean (keys, ELECTOR_SLIDES_DRAFT_GROUP, "keeps-steps", self->transcript != NULL);
-  for (guint i = 0; i < self->n_items; i++)
-    {
-      g_autofree char *group = g_strdup_printf ("item %u", i);
-
-      write_draft_item (keys, group, &self->items[i]);
-    }
-  return g_key_file_to_data (keys, NULL, NULL);
-}
-
-static void
-read_draft_item (const ElectorSlides *self, GKeyFile *keys, const char *group, ElectorSlide *slide)
-{
-  clear_texts (slide);
-  slide->title = g_key_file_get_string (keys, group, "title", NULL);
-  slide->text = g_key_file_get_string (keys, group, "text", NULL);
-  if (self->transcript == NULL)
-    {
-      slide->is_chosen = g_key_file_get_boolean (keys, group, "chosen", NULL);
-      slide->question = (guint) g_key_file_get_integer (keys, group, "question", NULL) % ELECTOR_N_SLIDE_QUESTIONS;
-    }
-  for (guint i = 0; i < ELECTOR_N_SLIDE_QUESTIONS; i++)
-    for (guint k = 0; k < ELECTOR_N_SLIDE_WORDINGS; k++)
-      {
-        char key[16];
-
-        g_snprintf (key, sizeof key, "%s-%u", wording_keys[k], i);
-        slide->wording[i][k] = g_key_file_get_string (keys, group, key, NULL);
-      }
-}
-
-ElectorSlides *
-elector_slides_load_draft (GFile *file, GError **error)
-{
-  g_autoptr (GKeyFile) keys = g_key_file_new ();
-  g_autofree char *base = NULL, *uri = NULL, *title = NULL;
-  g_autoptr (GFile) origin = NULL;
-  ElectorSlides *self = NULL;
-  gsize length = 0;
-
-  if (!g_key_file_load_from_file (keys, g_file_peek_path (file), G_KEY_FILE_NONE, error)
-      || (title = g_key_file_get_string (keys, ELECTOR_SLIDES_DRAFT_GROUP, "title", error)) == NULL
-      || (base = g_key_file_get_string (keys, ELECTOR_SLIDES_DRAFT_GROUP, "base", error)) == NULL)
-    return NULL;
-  uri = g_key_file_get_string (keys, ELECTOR_SLIDES_DRAFT_GROUP, "file", NULL);
-  origin = uri != NULL ? g_file_new_for_uri (uri) : NULL;
-  if (strlen (base) > 1)
-    g_base64_decode_inplace (base, &length);
-  self = parse (g_bytes_new_take (g_steal_pointer (&base), length), origin, error);
-  if (self == NULL)
-    return NULL;
-  g_free (self->title);
-  self->title = g_steal_pointer (&title);
-  if (!g_key_file_get_boolean (keys, ELECTOR_SLIDES_DRAFT_GROUP, "keeps-steps", NULL))
-    elector_slides_release_steps (self);
-  for (guint i = 0; i < self->n_items; i++)
-    {
-      g_autofree char *group = g_strdup_printf ("item %u", i);
-
-      read_draft_item (self, keys, group, &self->items[i]);
-    }
-  return self;
 }

@@ -34,6 +34,7 @@ typedef struct
   const char *caption;     /* borrowed */
   ElectorTime time;        /* at which it ends; never before the previous slide does */
   gboolean is_overtaken;   /* Another event outdates it in the same instant. The caption reports both. */
+  guint number;            /* of its key event in the file that was loaded, if that has a step for it */
 
   /* The caller may change these. */
   gboolean is_chosen;
@@ -49,6 +50,7 @@ typedef struct
   ElectorSlide *items; /* the start, and key event n at [n]; without a run, the lesson's steps */
   guint n_items;
   guint n_dropped;   /* slides at the beginning for which the default choice had no room */
+  char *notice;      /* for a draft whose run has changed since it was written; or NULL */
   ElectorRun *run;   /* NULL: only the wording can change */
   ElectorRun *asked; /* a copy of it, played up to the question that was last examined; or NULL */
 
@@ -103,7 +105,8 @@ gboolean elector_slides_make_prompt (ElectorSlides *self, guint item, ElectorSli
 /* Returns the text of a valid lesson file. */
 char *elector_slides_format (ElectorSlides *self, GError **error);
 
-/* A draft has all that was chosen and typed, even if that is not yet a valid lesson. */
+/* A draft has all that was chosen and typed, even if that is not yet a valid lesson. If a key event no longer exists,
+ * the last slide gets what was typed for it. */
 #define ELECTOR_SLIDES_DRAFT_GROUP "slides-draft"
 char *elector_slides_format_draft (const ElectorSlides *self);
 ElectorSlides *elector_slides_load_draft (GFile *file, GError **error);

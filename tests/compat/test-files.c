@@ -348,12 +348,16 @@ test_slides_draft (gconstpointer release)
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorSlides) slides = elector_slides_load_draft (file, &error);
   g_autofree char *original = read_text (g_file_peek_path (file));
+  g_autoptr (GRegex) times = g_regex_new ("^time=\\d+\n", G_REGEX_MULTILINE, 0, NULL);
   g_autofree char *saved = NULL;
+  g_autofree char *without_times = NULL;
 
   g_assert_no_error (error);
   g_assert_cmpstr (slides->items[0].text, ==, "Three nodes start.\nWatch their timers. ");
   saved = elector_slides_format_draft (slides);
-  g_assert_cmpstr (saved, ==, original);
+  without_times = g_regex_replace_literal (times, saved, -1, 0, "", 0, NULL);
+  g_assert_cmpstr (strstr (original, "\ntime=") != NULL ? saved : without_times, ==, original);
+  g_assert_null (slides->notice);
 }
 
 static void

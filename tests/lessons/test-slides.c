@@ -523,6 +523,80 @@ test_draft (void)
     g_assert_cmpstr (restored->items[i % 2].wording[i / 2][ELECTOR_SLIDE_BECAUSE], ==, typed[i]);
 }
 
+static gboolean
+add_to_number (const GMatchInfo *match, GString *result, gpointer offset)
+{
+  g_autofree char *words = g_match_info_fetch (match, 1);
+  g_autofree char *number = g_match_info_fetch (match, 2);
+
+  g_string_append_printf (result, "%s%d", words, (int) g_ascii_strtoll (number, NULL, 10) + GPOINTER_TO_INT (offset));
+  return FALSE;
+}
+
+/* Returns slides or a draft as a release would have written them that lists further key events after the start. */
+static char *
+renumber (const char *text, int offset)
+{
+  g_autoptr (GRegex) regex = g_regex_new ("^(# Key event |\\[item )([1-9]\\d*)", G_REGEX_MULTILINE, 0, NULL);
+
+  return g_regex_replace_eval (regex, text, -1, 0, 0, add_to_number, GINT_TO_POINTER (offset), NULL);
+}
+
+static ElectorSlides *
+restore_renumbered (ElectorSlides *slides, int offset, gboolean has_times)
+{
+  g_autoptr (GRegex) times = g_regex_new ("^time=", G_REGEX_MULTILINE, 0, NULL);
+  g_autoptr (GBytes) loaded = slides->loaded;
+  g_autofree char *text = g_strndup (g_bytes_get_data (loaded, NULL), g_bytes_get_size (loaded));
+  g_autofree char *base = renumber (text, offset);
+  g_autofree char *draft = NULL, *shifted = NULL, *written = NULL;
+
+  slides->loaded = g_bytes_new (base, strlen (base));
+  draft = elector_slides_format_draft (slides);
+  shifted = renumber (draft, offset);
+  written = g_regex_replace_literal (times, shifted, -1, 0, has_times ? "time=" : "#", 0, NULL);
+  g_assert_true (g_file_set_contents (g_file_peek_path (file), written, -1, NULL));
+  g_bytes_unref (slides->loaded);
+  slides->loaded = g_steal_pointer (&loaded);
+  return elector_slides_load_draft (file, NULL);
+}
+
+/* A slide keeps its event, and a draft all that was typed, although the events have other numbers. */
+static void
+test_renumbered (gconstpointer offset)
+{
+  g_autoptr (ElectorSlides) made = make (RAFT, 6 * ELECTOR_SEC, NULL);
+  g_autofree char *text = format (made);
+  g_autofree char *shifted = renumber (text, GPOINTER_TO_INT (offset));
+  g_autoptr (ElectorSlides) loaded = load (shifted);
+  guint chosen = 1;
+  guint added = 1;
+
+  g_assert_cmpuint (loaded->n_items, ==, made->n_items);
+  for (guint i = 0; i < made->n_items; i++)
+    g_assert_cmpint (loaded->items[i].is_chosen, ==, made->items[i].is_chosen);
+  while (!made->items[chosen].is_chosen)
+    chosen++;
+  while (made->items[added].is_chosen)
+    added++;
+  set_text (&made->items[chosen].title, "Kept");
+  set_text (&made->items[added].title, "Added");
+  made->items[added].is_chosen = TRUE;
+  for (int has_times = 0; has_times <= 1; has_times++)
+    {
+      g_autoptr (ElectorSlides) restored = restore_renumbered (made, GPOINTER_TO_INT (offset), has_times);
+      g_autofree char *saved = format (restored);
+      g_autofree char *expected = format (made);
+
+      g_assert_cmpstr (restored->items[chosen].title, ==, "Kept");
+      g_assert_cmpint (restored->notice == NULL, ==, has_times);
+      if (has_times)
+        g_assert_cmpstr (saved, ==, expected);
+      else
+        g_assert_nonnull (strstr (saved, "\\nAdded\n"));
+    }
+}
+
 static void
 assert_refused (gconstpointer result, GError **error, const char *words)
 {
@@ -591,6 +665,8 @@ main (int argc, char **argv)
   g_test_add_func ("/slides/decided-races", test_decided_races);
   g_test_add_func ("/slides/switched-votes", test_switched_votes);
   g_test_add_func ("/slides/draft", test_draft);
+  g_test_add_data_func ("/slides/renumbered/by-one", GINT_TO_POINTER (1), test_renumbered);
+  g_test_add_data_func ("/slides/renumbered/past-the-end", GINT_TO_POINTER (100), test_renumbered);
   g_test_add_func ("/slides/program", test_program);
   g_test_add_func ("/slides/refusals", test_refusals);
   status = g_test_run ();

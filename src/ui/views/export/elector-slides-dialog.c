@@ -273,6 +273,8 @@ update_count (ElectorSlidesDialog *self)
   else if (self->slides->transcript != NULL)
     g_string_append (g_string_append_c (text, '\n'),
                      _ ("Choosing other key events or questions resets the timing and the marks of all slides."));
+  if (self->slides->notice != NULL)
+    g_string_append (g_string_append_c (text, '\n'), self->slides->notice);
   if (dropped != NULL)
     g_string_append (g_string_append_c (text, '\n'), dropped);
   if (self->slides->n_items > ELECTOR_EVENT_LIST_MAX + 1)
