@@ -735,6 +735,8 @@ elector_scenario_differs_only_at_shutdown (ElectorScenario *self)
 char *
 elector_scenario_format_correction (ElectorScenario *self)
 {
+  if (!elector_scenario_has_other_revision (self))
+    return g_strdup (_("The simulation model was corrected: faults keep their times, but the run may differ"));
   /* Translators: %s is the name of an algorithm */
   return g_strdup_printf (_("The %s model was corrected: faults keep their times, but the run may differ"),
                           _(self->parts.config.protocol->name));
