@@ -999,7 +999,7 @@ add_subjects (Teller *self, ElectorProperty property, const ElectorRaftBreach *b
   add_witnesses (self, property);
   if (!self->is_safety && !self->is_raft && elector_protocol_elects (self->config->protocol))
     add_last_receipts (self);
-  for (guint node = 1; node <= self->config->n_nodes && self->is_raft; node++)
+  for (guint node = 1; node <= self->config->n_nodes; node++)
     add (self, elector_account_find_loss_of_timers (self, (ElectorNodeId) node), MAJOR);
   for (guint i = 0; i < self->operations->len; i++)
     add_operation (self, &g_array_index (self->operations, ElectorOperationSteps, i));

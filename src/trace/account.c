@@ -490,6 +490,19 @@ is_futile (const Teller *self, const Step *step)
   return is_in_round ? !(has_changed && step->has_sent) : !(has_changed || step->has_sent);
 }
 
+static void
+add_stop_clauses (const Teller *self, const Step *step, GString *text)
+{
+  for (guint i = step->position; i < step->end; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->steps->trace, i);
+
+      if (record->kind == ELECTOR_RECORD_STOP_TIMER)
+        add_clause (text, _ ("stops the timer “%s”"),
+                    elector_protocol_get_timer_name (self->config->protocol, record->detail));
+    }
+}
+
 /* A futile message may still keep a timer from firing, and so keep the node from acting. */
 static void
 add_futility_clauses (const Teller *self, const Step *step, GString *text)
@@ -500,8 +513,7 @@ add_futility_clauses (const Teller *self, const Step *step, GString *text)
     {
       const ElectorRecord *record = elector_trace_get_record (self->steps->trace, i);
 
-      has_effect |= record->kind == ELECTOR_RECORD_STOP_TIMER || record->kind == ELECTOR_RECORD_REFUSE
-                    || record->kind == ELECTOR_RECORD_REFUSE_READ;
+      has_effect |= record->kind == ELECTOR_RECORD_REFUSE || record->kind == ELECTOR_RECORD_REFUSE_READ;
       if (record->kind == ELECTOR_RECORD_SET_TIMER)
         add_clause (text, _ ("sets the timer “%s”"),
                     elector_protocol_get_timer_name (self->config->protocol, record->detail));
@@ -535,6 +547,8 @@ format_step (const Teller *self, const Step *step)
         add_silence_clauses (self, step, clauses);
       if (elector_account_is_waiting_candidate (self, step->node))
         add_private_clauses (self, step, clauses);
+      if (is_futile (self, step) || step == elector_account_find_loss_of_timers (self, step->node))
+        add_stop_clauses (self, step, clauses);
       if (is_futile (self, step))
         add_futility_clauses (self, step, clauses);
     }

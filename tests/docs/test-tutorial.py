@@ -57,6 +57,19 @@ class Tutorial(unittest.TestCase):
             self.assertTrue(any(line.startswith(expected) for line in lines),
                             f'{expected!r} is not in the output, which ends with:\n{result.stdout[-1500:]}')
 
+    def test_the_failure_of_step_3_shows_where_each_timer_stops(self):
+        methods = {}
+        for listing in [text for language, text in BLOCKS if language == 'python'][:4]:
+            methods = edit(methods, listing)
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, 'mine.py').write_text(CLASS + '\n\n'.join(methods.values()) + '\n', encoding='utf-8')
+            output = subprocess.run([CLI, 'fuzz', 'mine.py', '--first', '--nodes=5'], cwd=folder, capture_output=True,
+                                    encoding='utf-8', check=False).stdout
+        stuck = re.findall(r'Node (\d): .*has had no timer since ([\d.]+) s', output)
+        self.assertGreater(len(stuck), 1, output)
+        for node, time in stuck:
+            self.assertRegex(output, rf'{time}\D+Node {node} receives OK .* stops the timer “win”')
+
     def test_first_program_is_the_template(self):
         self.assertEqual(BLOCKS[0], ('python', (ROOT / 'data/listings/template.py').read_text(encoding='utf-8')))
 
