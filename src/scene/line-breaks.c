@@ -14,12 +14,15 @@ starts_with_unit (const char *text)
   return *text == '%' || elector_is_time_unit (word);
 }
 
-/* Whether a space in a text joins a number to the word before it or the unit after it, as in "node 3" and "0.15 s". */
+/* Whether a space in a text joins a number to the word before it or the unit after it, as in "node 3" and "0.15 s", or
+ * lies within an equation like "x = 1". */
 gboolean
 elector_line_breaks_is_kept (const char *text, const char *space)
 {
   gunichar before = space > text ? g_utf8_get_char (g_utf8_prev_char (space)) : 0;
 
+  if (before == '=' || space[1] == '=')
+    return TRUE;
   return (g_unichar_isalpha (before) && g_ascii_isdigit (space[1]))
          || (g_unichar_isdigit (before) && starts_with_unit (space + 1));
 }

@@ -301,13 +301,34 @@ elector_pen_write_lines (ElectorPen *self, const char *text, const ElectorInk *i
   return height;
 }
 
-/* Lays out a text. Returns the size of its pill. */
+/* Unlike other text, that of a pill begins a new line at each line feed. */
+static void
+allow_lines (ElectorPen *self, const char *text, gboolean allows)
+{
+  if (strchr (text, '\n') != NULL)
+    pango_layout_set_single_paragraph_mode (self->layout, !allows);
+}
+
+static guint
+count_lines (const char *text)
+{
+  guint n = 1;
+
+  for (const char *at = text; *at != '\0'; at++)
+    n += *at == '\n';
+  return n;
+}
+
+/* Returns the size of a text's pill. */
 ElectorPoint
 elector_pen_measure_pill (ElectorPen *self, const char *text, const ElectorInk *ink)
 {
-  double height, width = elector_pen_measure (self, text, ink, &height);
+  double height, width;
 
-  return (ElectorPoint) { width + height / pango_layout_get_line_count (self->layout) * 0.7, height };
+  allow_lines (self, text, TRUE);
+  width = elector_pen_measure (self, text, ink, &height);
+  allow_lines (self, text, FALSE);
+  return (ElectorPoint) { width + height / count_lines (text) * 0.7, height };
 }
 
 /* Writes a text on a pill. x and y are the middle of both. */
@@ -317,13 +338,15 @@ elector_pen_write_pill (ElectorPen *self, const char *text, const ElectorInk *in
 {
   ElectorPoint size = elector_pen_measure_pill (self, text, ink);
   double width = size.x, height = size.y, left, top;
-  double corner = height / pango_layout_get_line_count (self->layout) / 2;
+  double corner = height / count_lines (text) / 2;
 
   left = elector_pen_snap (self, x - width / 2);
   top = elector_pen_snap (self, y - height / 2);
   self->box (self, ground, 1, left, top, width, height, corner, FALSE);
   self->box (self, ELECTOR_COLOR_FOREGROUND, 0.35, left, top, width, height, corner, TRUE);
+  allow_lines (self, text, TRUE);
   elector_pen_write (self, text, ink, x, y, 0.5, G_MAXDOUBLE);
+  allow_lines (self, text, FALSE);
 }
 
 static ElectorInk

@@ -243,6 +243,23 @@ covers_other (const ElectorStageTag *self, const Room *room, ElectorPoint middle
                      (ElectorPoint) { taken->end.x - taken->start.x, taken->end.y - taken->start.y });
 }
 
+/* Whether a tag is nearer to the arrow of the opposite direction than to its own, so that it seems to label that one.
+ */
+static gboolean
+is_beside_opposite (const ElectorStageTag *self, const Room *room)
+{
+  double own = elector_segment_get_distance (&self->way, self->middle.x, self->middle.y);
+
+  for (const ElectorStageTag *other = room->tags; room->is_step && other < room->tags + room->n_tags; other++)
+    {
+      gboolean is_opposite = other->flight->from == self->flight->to && other->flight->to == self->flight->from;
+
+      if (is_opposite && elector_segment_get_distance (&other->way, self->middle.x, self->middle.y) < own)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Whether a tag reaches into the halo of a node, or its line from the sign crosses a node or another sign. */
 static gboolean
 is_misleading (const ElectorStageTag *self, const Room *room)
@@ -302,7 +319,7 @@ put_beside (ElectorStageTag *self, const Room *room, double angle, double gap)
   return !covers_other (self, room, self->middle, self->size) && count_lines (self, room, self->middle, self->size) == 0
          && (self->arrow == NULL || !overlap (self->middle, self->size, self->way.end, (ElectorPoint) { 8, 8 }))
          && elector_stage_labels_is_free (room->scene, room->state, self->middle, self->size)
-         && !is_misleading (self, room);
+         && !is_misleading (self, room) && (self->is_far || !is_beside_opposite (self, room));
 }
 
 /* Tries the outer side of the message's lane, the inner one, and then left or right; in a lesson also the directions in

@@ -99,7 +99,7 @@ test_table (void)
 static void
 test_line_breaks (void)
 {
-  static const char text[] = "Für node 12 waits 0.15 s, at 50 % of 3 votes";
+  static const char text[] = "Für node 12 waits 0.15 s, at 50 % of 3 votes for x = 1";
   PangoContext *context = pango_font_map_create_context (pango_cairo_font_map_get_default ());
   g_autoptr (PangoLayout) layout = pango_layout_new (context);
   g_autoptr (PangoAttrList) attributes = pango_attr_list_new ();
@@ -116,7 +116,7 @@ test_line_breaks (void)
 
       g_string_append_printf (lines, "%.*s|", line->length, text + line->start_index);
     }
-  g_assert_cmpstr (lines->str, ==, "Für |node 12 |waits 0.15 s, |at 50 % |of 3 |votes|");
+  g_assert_cmpstr (lines->str, ==, "Für |node 12 |waits 0.15 s, |at 50 % |of 3 |votes |for |x = 1|");
 }
 
 int

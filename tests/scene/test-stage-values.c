@@ -115,6 +115,7 @@ typedef struct
   ElectorPen pen;
   ElectorStageScene scene;
   GString *texts;
+  ElectorPoint *middles; /* of the texts, or NULL */
 } Reader;
 
 static void
@@ -124,7 +125,10 @@ read_text (ElectorPen *pen, PangoLayout *layout, ElectorColor color, double alph
   int width = 0;
   int height = 0;
 
+  g_assert_cmpint (pango_layout_get_line_count (layout), ==, strchr (pango_layout_get_text (layout), '\n') ? 2 : 1);
   pango_layout_get_pixel_size (layout, &width, &height);
+  if (self->middles != NULL)
+    *self->middles++ = (ElectorPoint) { x + width / 2.0, y + height / 2.0 };
   for (const ElectorPoint *node = self->scene.nodes; node < self->scene.nodes + self->scene.n_nodes; node++)
     g_assert_cmpfloat (hypot (CLAMP (node->x, x, x + width) - node->x, CLAMP (node->y, y, y + height) - node->y), >,
                        self->scene.node_radius);
@@ -133,12 +137,12 @@ read_text (ElectorPen *pen, PangoLayout *layout, ElectorColor color, double alph
 
 /* Returns the texts of the messages between bars, and checks that none covers a node. */
 static char *
-paint_messages (const ElectorState *state, const ElectorFocus *focus, double width)
+locate_texts (const ElectorState *state, const ElectorFocus *focus, double width, ElectorPoint *middles)
 {
   PangoContext *context = pango_font_map_create_context (pango_cairo_font_map_get_default ());
   cairo_surface_t *surface = cairo_image_surface_create (CAIRO_FORMAT_A8, 1, 1);
   cairo_t *cr = cairo_create (surface);
-  Reader self = { .texts = g_string_new ("|") };
+  Reader self = { .texts = g_string_new ("|"), .middles = middles };
 
   elector_pen_init_cairo (&self.pen, cr, context, elector_palette_get (ELECTOR_THEME_LIGHT));
   self.pen.text = read_text;
@@ -150,6 +154,12 @@ paint_messages (const ElectorState *state, const ElectorFocus *focus, double wid
   cairo_destroy (cr);
   cairo_surface_destroy (surface);
   return g_string_free (self.texts, FALSE);
+}
+
+static char *
+paint_messages (const ElectorState *state, const ElectorFocus *focus, double width)
+{
+  return locate_texts (state, focus, width, NULL);
 }
 
 /* --- Deciding values --- */
@@ -481,6 +491,30 @@ test_fields_of_a_program (void)
   g_assert_cmpstr (texts, ==, "|ELECTION\nids [\"<b>%s\", \"<b>%s\", \"<b>%s\", …|");
 }
 
+/* Nodes 2 and 3 of three stand side by side. A message keeps to the right, so that of node 3 runs below the other. */
+static void
+test_opposite_arrows (void)
+{
+  g_autoptr (ElectorScenario) scenario =
+      run_fixture_make ("[run]\nalgorithm=no-leader\nnodes=3\n[faults]\n1=1s write 2\n2=1s write 3");
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  ElectorFocus focus = { .is_step = TRUE, .n_messages = 2, .messages = { { 0, 2, 3 }, { 0, 3, 2 } } };
+
+  elector_run_advance (run, 2 * ELECTOR_SEC);
+  elector_focus_follow_messages (&focus, trace, elector_trace_get_end (trace), 0, elector_trace_get_length (trace));
+  for (guint width = 600; width <= 1400; width += 100)
+    {
+      ElectorPoint middles[2];
+      g_autofree char *texts = locate_texts (elector_trace_get_end (trace), &focus, width, middles);
+      gboolean begins_with_first = g_str_equal (texts, "|SET\nvalue 1|SET\nvalue 2|");
+
+      if (!begins_with_first)
+        g_assert_cmpstr (texts, ==, "|SET\nvalue 2|SET\nvalue 1|");
+      g_assert_cmpfloat (middles[!begins_with_first].y, <, middles[begins_with_first].y);
+    }
+}
+
 static void
 test_priority (void)
 {
@@ -667,6 +701,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/stage-values/leaderless-follower", test_leaderless_follower);
   g_test_add_func ("/stage-values/list-leaves-its-hops", test_list_leaves_its_hops);
   g_test_add_func ("/stage-values/fields-of-a-program", test_fields_of_a_program);
+  g_test_add_func ("/stage-values/opposite-arrows", test_opposite_arrows);
   g_test_add_func ("/stage-values/priority", test_priority);
   g_test_add_func ("/stage-values/appointments", test_appointments);
   g_test_add_func ("/stage-values/early-write", test_early_write);
