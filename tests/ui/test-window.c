@@ -445,6 +445,23 @@ test_show_scenario (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* The second scenario opens at its point, which emphasizes nothing. */
+static void
+test_point_after_point (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  ElectorStage *stage = ELECTOR_STAGE (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_STAGE));
+
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.show-scenario", "s", "stale-log");
+  ui_fixture_play_to_pause (ui_fixture_get_simulation (window), GTK_WIDGET (window));
+  g_assert_nonnull (elector_stage_get_focus (stage));
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.show-scenario", "s", "stale-read");
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  g_assert_true (elector_simulation_is_at_point (ui_fixture_get_simulation (window)));
+  g_assert_null (elector_stage_get_focus (stage));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 static ElectorExportDialog *
 find_export (void)
 {
@@ -1231,6 +1248,7 @@ main (int argc, char **argv)
   g_test_add_data_func ("/window/bad-file/negative-delay", negative_delay, test_bad_file);
   g_test_add_data_func ("/window/bad-file/rubbish", rubbish, test_bad_file);
   g_test_add_func ("/window/show-scenario", test_show_scenario);
+  g_test_add_func ("/window/point-after-point", test_point_after_point);
   g_test_add_func ("/window/export", test_export);
   g_test_add_func ("/window/compare-gone", test_compare_gone);
   g_test_add_func ("/window/close-while-saving", test_close_while_saving);

@@ -692,6 +692,7 @@ scenario_cb (ElectorSimulatePage *self, GParamSpec *pspec, ElectorSimulation *si
   g_autoptr (GError) missed = NULL;
 
   update_tools (self);
+  update_focus (self); /* follow_point() sees no change from the point of one scenario to that of another. */
   elector_scenario_find_point (elector_simulation_get_scenario (simulation), &missed);
   if (missed != NULL)
     gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s", missed->message);
