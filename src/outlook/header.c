@@ -298,9 +298,10 @@ elector_header_init (ElectorHeader *self, const ElectorState *state, const Elect
     self->tone = ELECTOR_VERDICT_BROKEN_PROMISE;
 
   /* Beside an incident there is no tick, so words have to say that the cluster works. They follow the incident, which
-   * gives the banner its color. */
+   * gives the banner its color. After a wrong read, those words would sound like a denial. */
   if (outlook != NULL && outlook->state == ELECTOR_OUTLOOK_WORKING && incident != ELECTOR_N_PROPERTIES)
-    afterword = self->tone == ELECTOR_VERDICT_HOLDS ? outlook->text : outlook->detail;
+    afterword = self->tone == ELECTOR_VERDICT_HOLDS && incident != ELECTOR_PROPERTY_LINEARIZABLE ? outlook->text
+                                                                                                 : outlook->detail;
   else if (outlook != NULL)
     elector_outlook_append_sentence (status, outlook->detail);
   else if (!is_monitored && list_in_charge (state, NULL).n > 1)

@@ -308,6 +308,21 @@ test_no_tick_beside_two_leaders (void)
   g_assert_cmpint (header.tone, !=, ELECTOR_VERDICT_HOLDS);
 }
 
+static void
+test_no_reassurance_after_a_stale_read (void)
+{
+  g_autoptr (ElectorSimulation) simulation =
+      simulate ("[run]\nalgorithm=raft\n[rules]\nlocal-reads=true\n[faults]\n1=0s campaign 5\n2=1s write 5\n"
+                "3=2s partition 1,5|2,3,4\n4=5s write 3\n5=6s read 5\n",
+                7 * ELECTOR_SEC);
+  const ElectorOutlook *outlook = wait_for_outlook (simulation);
+  g_auto (ElectorHeader) header = { 0 };
+
+  elector_header_init (&header, elector_simulation_get_state (simulation), outlook, FALSE);
+  g_assert_true (g_str_has_prefix (outlook->text, "The cluster works."));
+  g_assert_true (g_str_has_prefix (header.status, "At 6.000 s: A stale read. Node 5 is connected"));
+}
+
 /* The headline, and the labels of the sides of the controller and of node 2. */
 static void
 test_replica_labels (void)
@@ -403,6 +418,7 @@ main (int argc, char **argv)
   g_test_add_func ("/playback/forecast", test_forecast);
   g_test_add_func ("/playback/progress-and-cancellation", test_progress_and_cancellation);
   g_test_add_func ("/playback/no-tick-beside-two-leaders", test_no_tick_beside_two_leaders);
+  g_test_add_func ("/playback/no-reassurance-after-a-stale-read", test_no_reassurance_after_a_stale_read);
   g_test_add_func ("/playback/replica-labels", test_replica_labels);
   g_test_add_func ("/playback/isr-shrinks", test_isr_shrinks);
   g_test_add_func ("/playback/doze", test_doze);
