@@ -1590,8 +1590,8 @@ N_("Will the client see x = 2 again?")
 /* Translators: replies of [step 11] in the lesson up-to-date */
 N_("Only node 5 ever had that write.")
 /* Translators: because of [step 11] in the lesson up-to-date */
-N_("the new primary never got that write, and returns x = 1. So MongoDB’s default read can return a "
-   "write that is later discarded.")
+N_("the new primary never got that write, and returns x = 1. Together, the two reads are not "
+   "linearizable. So MongoDB’s default read can return a write that is later discarded.")
 /* Translators: title of [step 12] in the lesson up-to-date */
 N_("An up-to-date answer needs a majority")
 /* Translators: text of [step 12] in the lesson up-to-date */
