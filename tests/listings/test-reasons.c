@@ -449,12 +449,14 @@ static void
 learn (Oracle *self, const ElectorRecord *head, Knowledge *knowledge)
 {
   gboolean counts_stale = elector_config_has_rule (self->config, RAFT_RULE_COUNTS_STALE_VOTES);
+  gboolean counts_rejections = elector_config_has_rule (self->config, RAFT_RULE_COUNTS_REJECTIONS);
 
   if (is_true (self, "VOTE-REPLY") && is_true (self, "granted") && (counts_stale || is_true (self, "term=old-term")))
     knowledge->votes[head->peer] = TRUE;
   if (is_true (self, "READ-INDEX-REPLY") && is_true (self, "leads-term"))
     knowledge->confirmed[head->peer] = TRUE;
-  if (is_true (self, "APPEND-REPLY") && is_true (self, "leads-term") && is_true (self, "granted"))
+  if (is_true (self, "APPEND-REPLY") && is_true (self, "leads-term")
+      && (counts_rejections || is_true (self, "granted")))
     {
       set (self, "old-match", knowledge->match[head->peer]);
       set (self, "match", MIN (get (self, "length"), get (self, "own-length")));
