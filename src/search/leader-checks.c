@@ -32,19 +32,27 @@ get_status (const ElectorState *state, guint node)
 
 /* --- Watching --- */
 
-/* Whether the holder that has just stepped down on a timer did so because its renewals had stopped.
+/* Half of a holding time leaves room for the delay of an answer. */
+static gboolean
+is_about (ElectorTime time, ElectorTime hold)
+{
+  return time >= hold / 2 && time <= hold;
+}
+
+/* Whether the holder that has just stepped down on a timer seems to have done so because its renewals had stopped.
  *
- * A holder may lead for the time "hold" after its last renewal. It either restarts a timer of about that length with
- * each renewal, or polls its clock. A poll does not show which renewal was the last, but a holder that has received
- * nothing for long has had none. Half of that time leaves room for the delay of an answer. */
+ * A holder may lead for the time "hold" after its last renewal. It either lets each answer start a timer of about that
+ * length, or polls its clock. A poll does not show which renewal was the last. There was none if the holder has led for
+ * only that time, and no recent one if it has long received nothing. */
 static gboolean
 has_missed_deadline (const ElectorLeaderChecks *self, const ElectorState *state)
 {
   ElectorTime hold = elector_config_get_lease (state->config).hold;
   ElectorTime timer_length = state->time - state->nodes[self->newest - 1].started[self->timer];
-  ElectorTime silence = state->time - self->newest_heard;
+  gboolean is_deadline = (self->answer_timers >> self->timer & 1) != 0 && is_about (timer_length, hold);
 
-  return (timer_length >= hold / 2 && timer_length <= hold) || silence >= hold / 2;
+  return is_deadline || is_about (state->time - self->newest_since, hold)
+         || state->time - self->newest_heard >= hold / 2;
 }
 
 /* Whether the leader that has just stepped down has done so on purpose. A timer must have made it do so.
@@ -79,7 +87,7 @@ note_new_leader (ElectorLeaderChecks *self, const ElectorState *state, guint nod
     }
   self->newest = (ElectorNodeId) node;
   self->newest_term = term;
-  self->newest_heard = state->time;
+  self->newest_since = self->newest_heard = state->time;
   self->has_resigned = FALSE;
 }
 

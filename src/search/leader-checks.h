@@ -48,12 +48,14 @@ typedef struct
 
   /* A leader may give up its role on purpose; see has_resigned(). */
   gboolean has_resigned;    /* The newest leader has done so. */
+  ElectorTime newest_since; /* when it began to lead */
   ElectorTime newest_heard; /* when it last received a message, or began to lead */
   guint n_resignations;     /* among the changes */
   gboolean is_timeout;      /* A timer has fired in the present event. */
   guint timer;              /* that timer */
   gboolean has_sent;        /* in the present event */
   guint64 follower_timers;  /* as bits: those that have fired at a node that did not lead */
+  guint64 answer_timers;    /* as bits: those that were last started by a message, and not by a timer */
 
   ElectorNodeId old_leader; /* at the partition or cut that is being watched; or 0 if none is */
   ElectorTime split_at;
@@ -66,6 +68,10 @@ elector_leader_checks_fold (ElectorLeaderChecks *self, const ElectorRecord *reco
 {
   self->has_changed |= record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_LEADER;
   self->has_sent |= record->kind == ELECTOR_RECORD_SEND;
+  if (record->kind == ELECTOR_RECORD_SET_TIMER && self->is_timeout)
+    self->answer_timers &= ~(G_GUINT64_CONSTANT (1) << record->detail);
+  else if (record->kind == ELECTOR_RECORD_SET_TIMER)
+    self->answer_timers |= G_GUINT64_CONSTANT (1) << record->detail;
   if (record->kind != ELECTOR_RECORD_TIMER && record->kind != ELECTOR_RECORD_DELIVER)
     return;
   self->has_sent = FALSE;

@@ -190,6 +190,13 @@ class Advice(Case):
                      "and time.monotonic() > self.until:\n            self.finish()\n")
         self.assertEqual(self.tell(polls), "")
         self.assertIn("heartbeats", self.tell(edit(polls, '"REFRESH" if self.leader == self.id else ', "")))
+        refused = edit(polls, "!= sender:\n            return\n", '!= 0:\n            return self.send(sender, "NO")\n')
+        refused = edit(refused, "sent + RENEW_DEADLINE\n", "sent + RENEW_DEADLINE - 10\n")
+        self.assertIn("heartbeats", self.tell(refused + "\n    def on_no(self, sender):\n        pass\n"))
+
+    def test_a_holder_whose_last_job_is_as_long_as_a_deadline(self):
+        jobs = edit(CHECKS_OWNER, "self.after(WORK, self.finish)", "self.after(WORK, self.last_job)")
+        self.assertEqual(self.tell(jobs + "\n    def last_job(self):\n        self.after(30, self.finish)\n"), "")
 
     def test_a_leader_that_resigns(self):
         self.assertRegex(self.tell(ROTATION), r"stepped down by itself\. \(Run")
