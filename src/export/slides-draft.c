@@ -49,6 +49,8 @@ elector_slides_format_draft (const ElectorSlides *self)
       g_autofree char *group = g_strdup_printf ("item %u", i);
 
       write_draft_item (keys, group, &self->items[i]);
+      if (self->transcript != NULL && self->items[i].is_chosen)
+        g_key_file_set_string (keys, group, "text", elector_slide_get_text (&self->items[i]));
       if (self->run != NULL && g_key_file_has_group (keys, group))
         g_key_file_set_int64 (keys, group, "time", self->items[i].time);
     }
@@ -58,14 +60,21 @@ elector_slides_format_draft (const ElectorSlides *self)
 static void
 read_draft_item (const ElectorSlides *self, GKeyFile *keys, const char *group, ElectorSlide *slide)
 {
+  g_autofree char *loaded_text = g_steal_pointer (&slide->text);
+  g_autofree char *text = g_key_file_get_string (keys, group, "text", NULL);
+
   elector_slide_clear_texts (slide);
   slide->title = g_key_file_get_string (keys, group, "title", NULL);
-  slide->text = g_key_file_get_string (keys, group, "text", NULL);
   if (self->transcript == NULL)
     {
+      slide->text = g_steal_pointer (&text);
       slide->is_chosen = g_key_file_get_boolean (keys, group, "chosen", NULL);
       slide->question = (guint) g_key_file_get_integer (keys, group, "question", NULL) % ELECTOR_N_SLIDE_QUESTIONS;
     }
+  else if (text == NULL) /* A kept step does not follow the caption of its event, which may have changed. */
+    slide->text = g_steal_pointer (&loaded_text);
+  else if (g_strcmp0 (text, elector_slide_get_text (slide)) != 0)
+    slide->text = g_steal_pointer (&text);
   for (guint i = 0; i < ELECTOR_N_SLIDE_QUESTIONS; i++)
     for (guint k = 0; k < ELECTOR_N_SLIDE_WORDINGS; k++)
       {
@@ -76,39 +85,75 @@ read_draft_item (const ElectorSlides *self, GKeyFile *keys, const char *group, E
       }
 }
 
-/* Whether the groups of a draft count the steps of its slides, because it was written without their key events. */
-static gboolean
-counts_steps (const ElectorSlides *self, GKeyFile *keys)
+/* Returns the first item from first on that is a slide, or G_MAXUINT. */
+static guint
+find_next_slide (const ElectorSlides *self, guint first)
 {
-  guint n_steps = elector_slides_count_before (self, self->n_items);
-  gboolean has_all = g_key_file_get_boolean (keys, ELECTOR_SLIDES_DRAFT_GROUP, "keeps-steps", NULL);
-
-  for (guint i = 0; i < n_steps && has_all; i++)
-    {
-      g_autofree char *group = g_strdup_printf ("item %u", i);
-
-      has_all = g_key_file_get_boolean (keys, group, "chosen", NULL);
-    }
-  return has_all;
+  for (guint i = first; i < self->n_items; i++)
+    if (self->items[i].is_chosen)
+      return i;
+  return G_MAXUINT;
 }
 
-/* Returns the item for a group without a time, or G_MAXUINT. self still has the slides as they were loaded. The number
- * of any other event than theirs counts only if none of them shows that the numbers have changed. */
+/* Returns the item for a group without a time, or G_MAXUINT. The number of an event without a slide counts only if no
+ * slide shows that the numbers have changed. */
 static guint
-find_numbered_item (const ElectorSlides *self, guint number, gboolean is_by_step)
+find_numbered_item (const ElectorSlides *self, guint number)
 {
   gboolean numbers_hold = self->run != NULL;
 
-  for (guint i = 0, step = 0; i < self->n_items; i++)
+  for (guint i = find_next_slide (self, 0); i != G_MAXUINT; i = find_next_slide (self, i + 1))
     {
-      if (!self->items[i].is_chosen)
-        continue;
-      if (number == (is_by_step ? step : self->items[i].number))
+      if (self->items[i].number == number)
         return i;
       numbers_hold &= self->items[i].number == i;
-      step++;
     }
   return numbers_hold && number < self->n_items ? number : G_MAXUINT;
+}
+
+static gboolean
+keeps_steps (GKeyFile *keys)
+{
+  return g_key_file_get_boolean (keys, ELECTOR_SLIDES_DRAFT_GROUP, "keeps-steps", NULL);
+}
+
+/* Returns the item that a group is about, or G_MAXUINT. self still has the slides as they were loaded. A draft that
+ * keeps their steps has a chosen group for each of them, in order. */
+static guint
+find_item (const ElectorSlides *self, GKeyFile *keys, const char *group, guint number, ElectorSlideMatch previous)
+{
+  ElectorTime time = g_key_file_get_int64 (keys, group, "time", NULL);
+  guint next_slide = find_next_slide (self, previous.next_item);
+  guint item = 0;
+
+  if (keeps_steps (keys) && g_key_file_get_boolean (keys, group, "chosen", NULL))
+    return next_slide;
+  if (self->run != NULL && g_key_file_has_key (keys, group, "time", NULL))
+    item = elector_slides_find_event (self, previous, number, (ElectorRange) { time, time });
+  else
+    item = find_numbered_item (self, number);
+  if (item < previous.next_item || (keeps_steps (keys) && item >= next_slide))
+    return G_MAXUINT;
+  return item;
+}
+
+/* Reads the group of an item. A kept step also keeps its question, but another release may tell its kind differently.
+ * Returns FALSE if the step has no place for the group's question. */
+static gboolean
+restore_item (const ElectorSlides *self, GKeyFile *keys, const char *group, ElectorSlide *slide)
+{
+  guint question = (guint) g_key_file_get_integer (keys, group, "question", NULL) % ELECTOR_N_SLIDE_QUESTIONS;
+  gboolean asks = slide->wording[slide->question][ELECTOR_SLIDE_ASK] != NULL;
+
+  read_draft_item (self, keys, group, slide);
+  if (question == slide->question || !asks)
+    return question == slide->question || question == ELECTOR_SLIDE_NO_QUESTION;
+  for (guint k = 0; k < ELECTOR_N_SLIDE_WORDINGS; k++)
+    {
+      g_free (slide->wording[slide->question][k]);
+      slide->wording[slide->question][k] = g_steal_pointer (&slide->wording[question][k]);
+    }
+  return TRUE;
 }
 
 static void
@@ -147,7 +192,6 @@ read_draft_items (ElectorSlides *self, GKeyFile *keys)
   g_auto (GStrv) groups = g_key_file_get_groups (keys, NULL);
   g_autofree const char **found = g_new0 (const char *, self->n_items);
   g_autoptr (GPtrArray) lost = g_ptr_array_new ();
-  gboolean is_by_step = counts_steps (self, keys);
   ElectorSlideMatch match = { 0 };
 
   for (char **group = groups; *group != NULL; group++)
@@ -158,11 +202,8 @@ read_draft_items (ElectorSlides *self, GKeyFile *keys)
       if (!g_str_has_prefix (*group, "item "))
         continue;
       number = (guint) g_ascii_strtoull (*group + strlen ("item "), NULL, 10);
-      if (self->run != NULL && g_key_file_has_key (keys, *group, "time", NULL))
-        item = elector_slides_find_event (self, match, number, g_key_file_get_int64 (keys, *group, "time", NULL));
-      else
-        item = find_numbered_item (self, number, is_by_step);
-      if (item == G_MAXUINT || item < match.next_item)
+      item = find_item (self, keys, *group, number, match);
+      if (item == G_MAXUINT)
         {
           g_ptr_array_add (lost, *group);
           continue;
@@ -170,10 +211,11 @@ read_draft_items (ElectorSlides *self, GKeyFile *keys)
       found[item] = *group;
       match = (ElectorSlideMatch) { item + 1, number + 1 };
     }
-  if (!g_key_file_get_boolean (keys, ELECTOR_SLIDES_DRAFT_GROUP, "keeps-steps", NULL))
+  if (!keeps_steps (keys))
     elector_slides_release_steps (self);
   for (guint i = 0; i < self->n_items; i++)
-    read_draft_item (self, keys, found[i] != NULL ? found[i] : "absent", &self->items[i]);
+    if (!restore_item (self, keys, found[i] != NULL ? found[i] : "absent", &self->items[i]))
+      g_ptr_array_add (lost, (gpointer) found[i]);
   for (guint i = 0; i < lost->len; i++)
     keep_lost_item (self, keys, lost->pdata[i]);
   if (lost->len > 0)

@@ -18,9 +18,10 @@ typedef struct
   guint next_number;
 } ElectorSlideMatch;
 
-/* Returns the item for the next slide of a file, which ends at a time; or G_MAXUINT. Another release may list other key
+/* Returns the item for the next slide of a file, which plays a span; or G_MAXUINT. Another release may list other key
  * events, so the slide's number alone does not identify one. */
-guint elector_slides_find_event (const ElectorSlides *self, ElectorSlideMatch previous, guint number, ElectorTime time);
+guint elector_slides_find_event (const ElectorSlides *self, ElectorSlideMatch previous, guint number,
+                                 ElectorRange span);
 
 /* Lists the key events of self->run, each with its caption and the time at which its slide ends. */
 void elector_slides_list_events (ElectorSlides *self);

@@ -621,15 +621,17 @@ list_marked_events (ElectorSlides *self, ElectorLesson *lesson, char *steps)
 }
 
 guint
-elector_slides_find_event (const ElectorSlides *self, ElectorSlideMatch previous, guint number, ElectorTime time)
+elector_slides_find_event (const ElectorSlides *self, ElectorSlideMatch previous, guint number, ElectorRange span)
 {
-  /* Of several events in one instant, the one that keeps its distance to the previous match is meant. */
+  /* The event that keeps its distance to the previous match goes first. There may be others in its instant, and a step
+   * that was lengthened by hand may end with a later one. */
   guint64 expected = (guint64) previous.next_item + number - previous.next_number;
+  ElectorTime time = number >= previous.next_number && expected < self->n_items ? self->items[expected].time : -1;
 
-  if (number >= previous.next_number && expected < self->n_items && self->items[expected].time == time)
+  if (time == span.high || (time > span.low && time < span.high))
     return (guint) expected;
   for (guint i = previous.next_item; i < self->n_items; i++)
-    if (self->items[i].time == time)
+    if (self->items[i].time == span.high)
       return i;
   return G_MAXUINT;
 }
@@ -649,7 +651,7 @@ read_events (ElectorSlides *self, ElectorLesson *lesson, ElectorKeyReader *reade
   char *mark = find_mark (self->kept, END_MARK);
   g_autofree char *found = mark != NULL ? strip_wording (mark) : NULL;
   ElectorSlideMatch match = { 0 };
-  ElectorTime end = 0;
+  ElectorRange span = { 0 };
 
   if (mark == NULL || !list_marked_events (self, lesson, mark))
     return FALSE;
@@ -659,8 +661,9 @@ read_events (ElectorSlides *self, ElectorLesson *lesson, ElectorKeyReader *reade
       guint number = read_number (&mark);
       guint item = 0;
 
-      end = MAX (end, step->start) + step->until.duration;
-      item = elector_slides_find_event (self, match, number, end);
+      span.low = MAX (span.high, step->start);
+      span.high = span.low + step->until.duration;
+      item = elector_slides_find_event (self, match, number, span);
       if (item == G_MAXUINT) /* The step was timed by hand. */
         item = number;
       if (item >= self->n_items || item < match.next_item)

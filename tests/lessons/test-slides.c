@@ -597,6 +597,61 @@ test_renumbered (gconstpointer offset)
     }
 }
 
+/* Returns slides of a failover, one of which asks a question, after a replacement in their text. */
+static ElectorSlides *
+load_changed (const char *pattern, const char *replacement)
+{
+  g_autoptr (ElectorSlides) made = make (FAILOVER, 3 * ELECTOR_SEC, NULL);
+  g_autoptr (GRegex) regex = g_regex_new (pattern, 0, 0, NULL);
+  g_autofree char *text = NULL, *changed = NULL;
+  guint asking = 1;
+
+  while (!made->items[asking].is_chosen || !can_ask (made, asking, ELECTOR_SLIDE_ASKS_WINNER))
+    g_assert_cmpuint (++asking, <, made->n_items);
+  made->items[asking].question = ELECTOR_SLIDE_ASKS_WINNER;
+  text = format (made);
+  changed = g_regex_replace (regex, text, -1, 0, replacement, 0, NULL);
+  g_assert_cmpstr (changed, !=, text);
+  return load (changed);
+}
+
+static void
+type_everywhere (ElectorSlides *slides)
+{
+  for (guint i = 0; i < slides->n_items; i++)
+    {
+      ElectorSlide *slide = &slides->items[i];
+      g_autofree char *title = g_strdup_printf ("Title %u", elector_slides_count_before (slides, i));
+
+      if (slide->is_chosen)
+        set_text (&slide->title, title);
+      if (slide->question != ELECTOR_SLIDE_NO_QUESTION)
+        set_text (&slide->wording[slide->question][ELECTOR_SLIDE_ASK], "Typed question?");
+    }
+}
+
+/* No step is at its event's time, so after the renumbering they fall to other events, or to none. */
+static void
+test_renumbered_kept_steps (gconstpointer offset)
+{
+  g_autoptr (ElectorSlides) slides = load_changed ("until=after [^\n]+", "until=after 7ms");
+  g_autoptr (ElectorSlides) restored = NULL;
+  g_autoptr (ElectorSlides) again = NULL;
+  g_autofree char *expected = NULL, *shifted = NULL, *saved = NULL, *saved_again = NULL;
+
+  g_assert_nonnull (slides->transcript);
+  type_everywhere (slides);
+  expected = format (slides);
+  shifted = renumber (expected, GPOINTER_TO_INT (offset));
+  restored = restore_renumbered (slides, GPOINTER_TO_INT (offset), TRUE);
+  saved = format (restored);
+  g_assert_nonnull (strstr (saved, "ask=Typed question?"));
+  g_assert_cmpstr (saved, ==, shifted);
+  again = restore_renumbered (restored, 0, TRUE);
+  saved_again = format (again);
+  g_assert_cmpstr (saved_again, ==, shifted);
+}
+
 static void
 assert_refused (gconstpointer result, GError **error, const char *words)
 {
@@ -667,6 +722,8 @@ main (int argc, char **argv)
   g_test_add_func ("/slides/draft", test_draft);
   g_test_add_data_func ("/slides/renumbered/by-one", GINT_TO_POINTER (1), test_renumbered);
   g_test_add_data_func ("/slides/renumbered/past-the-end", GINT_TO_POINTER (100), test_renumbered);
+  g_test_add_data_func ("/slides/renumbered/kept/earlier", GINT_TO_POINTER (-1), test_renumbered_kept_steps);
+  g_test_add_data_func ("/slides/renumbered/kept/past-the-end", GINT_TO_POINTER (100), test_renumbered_kept_steps);
   g_test_add_func ("/slides/program", test_program);
   g_test_add_func ("/slides/refusals", test_refusals);
   status = g_test_run ();
