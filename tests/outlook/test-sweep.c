@@ -877,11 +877,17 @@ judge_header (const ElectorHeader *header, const Future *future, ElectorTrace *t
   g_autofree char *present = g_strdup (text);
   gboolean is_alarmed = header->tone >= ELECTOR_VERDICT_BROKEN;
   char *incident = strstr (present, strstr (present, " At ") != NULL ? " At " : " Since ");
+  gboolean is_reported = FALSE;
   guint leaders = 0;
 
   for (guint i = 1; i <= future->world->config.n_nodes; i++)
     leaders |= (guint) elector_status_leads (&future->world->nodes[i - 1].status) << i;
-  if ((incident != NULL) != has_incident (trace) || (incident != NULL) != (header->incident != ELECTOR_NEVER))
+  /* Two leaders of one term are not reported twice while the headline names them. */
+  is_reported = incident != NULL
+                || (says (text, "^(Two|\\d+) leaders") && header->incident != ELECTOR_NEVER
+                    && elector_state_get_worst (elector_trace_get_end (trace), ELECTOR_PROPERTY_TERM_LEADER).since
+                           == header->incident);
+  if (is_reported != has_incident (trace) || is_reported != (header->incident != ELECTOR_NEVER))
     return "the header misses an incident, or invents one";
   if (incident != NULL)
     *incident = '\0';
