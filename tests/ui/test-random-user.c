@@ -962,7 +962,7 @@ assert_controls_uncovered (void)
 }
 
 static void
-assert_rules (ElectorSimulation *simulation)
+assert_status (ElectorSimulation *simulation)
 {
   GtkWidget *status = find_in_page (ELECTOR_TYPE_STATUS_VIEW);
 
@@ -974,6 +974,16 @@ assert_rules (ElectorSimulation *simulation)
                                    elector_simulation_get_outlook (simulation)->detail)
                  || g_str_has_prefix (gtk_label_get_label (ui_fixture_get_child (status, "words")), "The cluster works."));
   ui_fixture_assert_whole_status (status);
+}
+
+static void
+assert_rules (ElectorSimulation *simulation)
+{
+  if (elector_run_has_outlook (elector_simulation_get_run (simulation)))
+    assert_status (simulation);
+  else
+    for (guint i = 0; i < 2; i++) /* as many as the status takes */
+      ui_fixture_wait_frame (GTK_WIDGET (window));
   stage_fixture_assert_clear (elector_stage_get_scene (ELECTOR_STAGE (find_in_page (ELECTOR_TYPE_STAGE))));
   assert_labels_inside ();
   assert_log_tells_the_past (simulation);

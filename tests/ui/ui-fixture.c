@@ -271,6 +271,7 @@ ui_fixture_play_to_pause (ElectorSimulation *simulation, GtkWidget *widget)
 void
 ui_fixture_wait_outlook (ElectorSimulation *simulation, GtkWidget *widget)
 {
+  g_assert_true (elector_run_has_outlook (elector_simulation_get_run (simulation)));
   while (elector_simulation_get_outlook (simulation) == NULL
          || elector_simulation_get_outlook (simulation)->is_preliminary)
     g_main_context_iteration (NULL, TRUE);
