@@ -253,6 +253,13 @@ def check_portability(file, siblings, report):
         report_at(code, match.start(), f'{match.group(1)}() is not portable')
 
 
+def check_nested_appends(file, report):
+    """From GLib 2.76 on, g_string_append() is a macro whose variable would shadow itself."""
+    code = file.code()
+    for match in re.finditer(r'g_string_append\s*\(\s*g_string_append\s*\(', code):
+        report(file.path, code.count('\n', 0, match.start()) + 1, 'nested g_string_append(): use g_string_append_printf()')
+
+
 def check_pragma_once(file, report):
     """Headers are read once."""
     if not re.search(r'^#pragma once$', file.code(), re.MULTILINE):
@@ -412,6 +419,7 @@ def check(root):
             check_includes(file, siblings, report)
         if file.is_c and file.top == 'src' and file.folder != 'platform':
             check_portability(file, siblings, report)
+            check_nested_appends(file, report)
         if file.is_header and '/pch/' not in file.path:  # GCC refuses the pragma in a precompiled header.
             check_pragma_once(file, report)
             if file.top == 'src':

@@ -228,6 +228,11 @@ class CheckStyle(unittest.TestCase):
         self.assert_good({'src/core/a.c': source('#include "platform/platform.h"\n#include <stdio.h>\n'
                                                  '#ifndef ELECTOR_RUNS\nint n = self->read (g_close (fd)); /* open () */\n')})
 
+    def test_nested_appends(self):
+        self.assert_broken({'src/core/a.c': source('g_string_append (g_string_append (s, a), b);\n')},
+                           ('src/core/a.c:3', 'nested'))
+        self.assert_good({'src/core/a.c': source('g_string_append (g_string_append_c (s, c), b);\n')})
+
     def test_include_paths(self):
         self.assert_broken({'src/run/a.c': source('#include "elector-thing.h"\n')},
                            ('src/run/a.c:3', 'write "core/elector-thing.h"'))

@@ -99,7 +99,7 @@ append_items (GString *text, const json_t *items)
   gsize last = json_array_size (items) - 1;
 
   for (gsize i = 0; i < last; i++)
-    g_string_append (g_string_append (others, i > 0 ? ", " : ""), json_string_value (json_array_get (items, i)));
+    g_string_append_printf (others, "%s%s", i > 0 ? ", " : "", json_string_value (json_array_get (items, i)));
   g_string_append_printf (text, _ ("%s and %s"), others->str, json_string_value (json_array_get (items, last)));
 }
 
@@ -160,7 +160,7 @@ elector_step_reasons_format (ElectorListing *listing, guint line, const json_t *
       g_autofree char *sentence = values != NULL ? fill_sentence (listing, key, outcomes[i], values) : NULL;
 
       if (sentence != NULL)
-        g_string_append (g_string_append (text, text->len > 0 ? " " : ""), sentence);
+        g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", sentence);
     }
   return text->len > 0 ? g_strdup (text->str) : NULL;
 }

@@ -113,7 +113,7 @@ elector_step_text_format_output (ElectorTrace *trace, guint event)
       if (record->kind != ELECTOR_RECORD_REMARK && record->kind != ELECTOR_RECORD_ERROR)
         continue;
       line = elector_record_format (record, elector_trace_get_config (trace));
-      g_string_append (g_string_append (text, text->len > 0 ? "\n" : ""), line);
+      g_string_append_printf (text, "%s%s", text->len > 0 ? "\n" : "", line);
     }
   return g_string_free (text, FALSE);
 }

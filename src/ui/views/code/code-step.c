@@ -196,7 +196,7 @@ static void
 append_line (GString *text, char *part)
 {
   if (part != NULL && *part != '\0')
-    g_string_append (g_string_append (text, text->len > 0 ? "\n" : ""), part);
+    g_string_append_printf (text, "%s%s", text->len > 0 ? "\n" : "", part);
   g_free (part);
 }
 

@@ -124,7 +124,7 @@ format_speech (const ElectorStepRow *row, gboolean decides)
   g_string_printf (text, row->kind == ELECTOR_STEP_ROW_SKIPPED ? _ ("Line %u did not run: %s") : _ ("Line %u: %s"),
                    row->line + 1, row->code);
   for (char **value = values->texts; *value != NULL; value++)
-    g_string_append (g_string_append (text, "; "), *value);
+    g_string_append_printf (text, "; %s", *value);
   /* Translators: an arrow, as a screen reader speaks it: "leader: 5 to None", "OK to node 2" */
   g_string_replace (text, "→", C_ ("arrow", "to"), 0);
   if (decides)
