@@ -28,7 +28,7 @@ foreach name, tiers : {
   'cuts': ['ci'],
   'failures': ['ci', 'sanitized-release'],
   'guesses': ['ci'],
-  'input': ['ci', 'sanitized-ci'],
+  'input': ['release', 'sanitized-ci'],
   'kafka-commands': ['ci', 'sanitized-release'],
   'members': ['ci', 'sanitized-release'],
   'lesson-elections': ['quick', 'sanitized-release'],

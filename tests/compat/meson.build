@@ -55,7 +55,7 @@ test('compat-files', executable('test-files', 'test-files.c', 'lesson-walk.c', d
   depends: unpacked_releases,
   env: run_env,
   protocol: 'tap',
-  suite: ['compat', 'quick', 'sanitized-ci'],
+  suite: ['compat', 'quick', 'sanitized-release'],
   timeout: test_timeout,
 )
 

@@ -15,7 +15,7 @@ foreach name : [
     ),
     env: run_env,
     protocol: 'tap',
-    # The test "setup-panel" takes the same measurements under the sanitizers.
+    # The test "random-user" takes the same measurements under the sanitizers.
     suite: ['experiments', 'quick', name == 'trade-off' ? 'sanitized-release' : 'sanitized-ci'],
     timeout: test_timeout,
   )

@@ -3,7 +3,7 @@ test_fuzzer = executable('test-fuzzer', 'test-fuzzer.c', dependencies: [search_d
 test('fuzzer', test_fuzzer,
   env: run_env,
   protocol: 'tap',
-  suite: ['search', 'release', 'sanitized-ci'],
+  suite: ['search', 'ci', 'sanitized-release'],
   timeout: test_timeout,
 )
 

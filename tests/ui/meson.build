@@ -45,7 +45,7 @@ foreach name, tiers : {
   'preset-settings': ['quick', 'sanitized-release'],
   'question-view': ['release', 'sanitized-ci'],
   'setup': ['ci'],
-  'setup-panel': ['release', 'sanitized-ci'],
+  'setup-panel': ['ci', 'sanitized-release'],
   'showdown-numbers': ['ci'],
   'showdown-page': ['ci'],
   'slides-dialog': ['quick', 'sanitized-ci'],

@@ -20,7 +20,7 @@ test('workbench', xrun,
   env: ui_test_env,
   priority: 1,
   protocol: 'tap',
-  suite: ['ui', 'release', 'sanitized-ci'],
+  suite: ['ui', 'ci', 'sanitized-release'],
   timeout: test_timeout,
 )
 
