@@ -20,7 +20,7 @@ class Window(unittest.TestCase):
             with tour.Program([ELECTOR], PICTURES, label, env={**os.environ, 'XDG_STATE_HOME': state, **variables}
                               ) as program:
                 program.arrange(size)
-                self.assertIn(program.visit_all(), range(400, 450))
+                self.assertIn(program.visit_all(), range(900, 950) if size == tour.LARGE else range(400, 450))
                 self.assertEqual(program.quit(), (0, ''))
 
     def test_light(self):

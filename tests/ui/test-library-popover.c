@@ -23,7 +23,7 @@ show_cb (GSimpleAction *action, GVariant *parameter, Fixture *self)
 }
 
 static Fixture *
-fixture_new (void)
+fixture_new_for (int width)
 {
   Fixture *self = g_new0 (Fixture, 1);
   g_autoptr (GSimpleActionGroup) group = g_simple_action_group_new ();
@@ -35,10 +35,16 @@ fixture_new (void)
   self->popover = g_object_new (ELECTOR_TYPE_LIBRARY_POPOVER, NULL);
   gtk_menu_button_set_popover (GTK_MENU_BUTTON (button), self->popover);
   gtk_widget_insert_action_group (button, "win", G_ACTION_GROUP (group));
-  self->window = ui_fixture_show (button, 600, 600);
+  self->window = ui_fixture_show (button, width, 600);
   gtk_menu_button_popup (GTK_MENU_BUTTON (button));
   ui_fixture_wait_mapped (self->popover);
   return self;
+}
+
+static Fixture *
+fixture_new (void)
+{
+  return fixture_new_for (600);
 }
 
 static void
@@ -161,6 +167,23 @@ test_choose (void)
   g_assert_cmpstr (fixture->shown, ==, "leader-crash");
 }
 
+/* The picture of this scenario has logs. */
+static void
+test_steady_width (void)
+{
+  g_autoptr (Fixture) self = fixture_new_for (1100);
+  int before = 0;
+  int after = 0;
+
+  gtk_widget_measure (self->popover, GTK_ORIENTATION_HORIZONTAL, -1, NULL, &before, NULL, NULL);
+  search (self, "stale log cannot");
+  g_assert_cmpuint (count_shown (self), ==, 1);
+  ui_fixture_wait_frame (self->popover);
+  gtk_widget_measure (self->popover, GTK_ORIENTATION_HORIZONTAL, -1, NULL, &after, NULL, NULL);
+  g_assert_cmpint (before, >=, 900);
+  g_assert_cmpint (after, ==, before);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -169,5 +192,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/library-popover/rows", test_rows);
   g_test_add_func ("/library-popover/search", test_search);
   g_test_add_func ("/library-popover/choose", test_choose);
+  g_test_add_func ("/library-popover/steady-width", test_steady_width);
   return g_test_run ();
 }

@@ -222,7 +222,9 @@ elector_library_popover_show (GtkWidget *widget)
 
   gtk_orientable_set_orientation (self->panes, is_wide ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL);
   g_object_set (self->clamp, "maximum-size", width, "tightening-threshold", width, NULL);
-  gtk_widget_set_size_request (GTK_WIDGET (self->picture), is_wide ? PICTURE_WIDTH : -1, PICTURE_HEIGHT);
+  /* The picture takes what the list leaves. With a width of its own, it would double that for a scenario with logs. */
+  gtk_widget_set_size_request (GTK_WIDGET (self->panes), is_wide ? width : -1, -1);
+  gtk_widget_set_size_request (GTK_WIDGET (self->picture), -1, PICTURE_HEIGHT);
   gtk_widget_set_size_request (GTK_WIDGET (self->scrolled), is_wide ? LIST_WIDTH : -1, -1);
   gtk_scrolled_window_set_max_content_height (self->scrolled, MAX (height - (is_wide ? 0 : PICTURE_HEIGHT), MIN_LIST_HEIGHT));
   GTK_WIDGET_CLASS (elector_library_popover_parent_class)->show (widget);
