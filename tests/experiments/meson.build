@@ -15,8 +15,8 @@ foreach name : [
     ),
     env: run_env,
     protocol: 'tap',
-    # The test "random-user" takes the same measurements under the sanitizers.
-    suite: ['experiments', 'quick', name == 'trade-off' ? 'sanitized-release' : 'sanitized-ci'],
+    # In CI, "experiment" and "random-user" take measurements under the sanitizers.
+    suite: ['experiments', 'quick', name in ['forecast', 'results', 'trade-off'] ? 'sanitized-release' : 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach

@@ -22,7 +22,7 @@ foreach name, tiers : {
   'resume': ['ci', 'sanitized-release'],
   'identity': ['ci', 'sanitized-release'],
   'random-classes': ['ci'],
-  'compiled': ['ci'],
+  'compiled': ['release'],
   'encodings': ['quick', 'sanitized-ci'],
   'secrets': ['ci', 'sanitized-release'],
 }
@@ -76,7 +76,7 @@ test('grade-names-sample', python,
   env: grading_env,
   priority: 1,
   protocol: 'tap',
-  suite: ['grading', 'ci'],
+  suite: ['grading', 'release'],
   timeout: test_timeout,
 )
 

@@ -9,7 +9,7 @@ foreach name : [
     ),
     env: run_env,
     protocol: 'tap',
-    suite: ['lessons', 'quick', 'sanitized-ci'],
+    suite: ['lessons', 'quick', name == 'lesson' ? 'sanitized-release' : 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach

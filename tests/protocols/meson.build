@@ -10,7 +10,7 @@ protocols_tests = {
   'kraft': ['quick', 'sanitized-ci'],
   'lease': ['quick', 'sanitized-ci'],
   'raft': ['quick', 'sanitized-ci'],
-  'raft-random': ['release', 'sanitized-ci'],
+  'raft-random': ['ci', 'sanitized-release'],
   'raft-reads': ['quick', 'sanitized-release'],
   'registry': ['quick', 'sanitized-ci'],
   'ring': ['quick', 'sanitized-ci'],

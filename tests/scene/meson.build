@@ -7,7 +7,7 @@ foreach name : ['client-view', 'log-grid', 'plot-scene', 'resource-scene', 'sign
     ),
     env: run_env,
     protocol: 'tap',
-    suite: ['scene', 'quick', 'sanitized-ci'],
+    suite: ['scene', 'quick', name == 'stage-zones' ? 'sanitized-release' : 'sanitized-ci'],
     timeout: test_timeout,
   )
 endforeach
