@@ -511,7 +511,8 @@ test_opposite_arrows (void)
 
       if (!begins_with_first)
         g_assert_cmpstr (texts, ==, "|SET\nvalue 2|SET\nvalue 1|");
-      g_assert_cmpfloat (middles[!begins_with_first].y, <, middles[begins_with_first].y);
+      /* On the same side of both arrows, the tags would be only as far apart as the arrows. */
+      g_assert_cmpfloat (middles[begins_with_first].y - middles[!begins_with_first].y, >, 40);
     }
 }
 
