@@ -96,11 +96,11 @@ find_next_slide (const ElectorSlides *self, guint first)
 }
 
 /* Returns the item for a group without a time, or G_MAXUINT. The number of an event without a slide counts only if no
- * slide shows that the numbers have changed. */
+ * correction concerns the run, and no slide shows that the numbers have changed. */
 static guint
 find_numbered_item (const ElectorSlides *self, guint number)
 {
-  gboolean numbers_hold = self->run != NULL;
+  gboolean numbers_hold = self->run != NULL && !elector_slides_may_be_outdated (elector_run_get_scenario (self->run));
 
   for (guint i = find_next_slide (self, 0); i != G_MAXUINT; i = find_next_slide (self, i + 1))
     {
@@ -219,8 +219,8 @@ read_draft_items (ElectorSlides *self, GKeyFile *keys)
   for (guint i = 0; i < lost->len; i++)
     keep_lost_item (self, keys, lost->pdata[i]);
   if (lost->len > 0)
-    self->notice = g_strdup (_ ("The run has changed since this draft was written, so some slides have lost their key "
-                                "events. Whatever you typed on them is now on the last slide."));
+    self->notice = g_strdup (_ ("The run may have changed since this draft was written, so some slides have lost their "
+                                "key events. Whatever you typed on them is now on the last slide."));
 }
 
 /* Returns the notice for the slides that the draft began with, or NULL. */

@@ -23,6 +23,9 @@ typedef struct
 guint elector_slides_find_event (const ElectorSlides *self, ElectorSlideMatch previous, guint number,
                                  ElectorRange span);
 
+/* Whether a correction since the scenario was written may have changed its run. */
+gboolean elector_slides_may_be_outdated (ElectorScenario *scenario);
+
 /* Lists the key events of self->run, each with its caption and the time at which its slide ends. */
 void elector_slides_list_events (ElectorSlides *self);
 ElectorTime elector_slide_find_end (ElectorTrace *trace, const ElectorBeat *beat, ElectorTime limit, guint *overtaken);

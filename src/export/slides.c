@@ -773,8 +773,8 @@ shows_its_event (const ElectorSlides *self, const ElectorLessonStep *step, guint
   return is_played && !is_contradicted;
 }
 
-static gboolean
-may_be_outdated (ElectorScenario *scenario)
+gboolean
+elector_slides_may_be_outdated (ElectorScenario *scenario)
 {
   return elector_scenario_has_other_revision (scenario)
          || (elector_scenario_has_older_simulator (scenario)
@@ -792,7 +792,7 @@ elector_slides_format_notice (ElectorLesson *lesson)
 
   self->kept = g_strdup (lesson->source);
   mark = find_mark (self->kept, END_MARK);
-  if (mark == NULL || !may_be_outdated (lesson->scenario))
+  if (mark == NULL || !elector_slides_may_be_outdated (lesson->scenario))
     return NULL;
   transcript = elector_transcript_new (lesson);
   holds = !elector_transcript_has_problem (transcript);

@@ -597,6 +597,34 @@ test_renumbered (gconstpointer offset)
     }
 }
 
+/* A correction may change a run only after its last slide. A number alone then identifies no later event. */
+static void
+test_draft_without_times (gconstpointer is_outdated)
+{
+  g_autoptr (ElectorSlides) made = make (FAILOVER "2=2s packet-loss 60%\n3=2.5s crash 4\n", 4 * ELECTOR_SEC, NULL);
+  g_autoptr (ElectorSlides) slides = NULL;
+  g_autoptr (ElectorSlides) restored = NULL;
+  g_autoptr (GString) text = NULL;
+  g_autofree char *saved = NULL;
+  guint added = made->n_items - 1;
+
+  for (guint i = 0; i < made->n_items; i++)
+    made->items[i].is_chosen &= made->items[i].time < 2 * ELECTOR_SEC;
+  text = g_string_new (saved = format (made));
+  if (is_outdated != NULL)
+    g_assert_cmpuint (g_string_replace (text, "simulator-revision=", "#", 0), ==, 1);
+  slides = load (text->str);
+  g_assert_false (slides->items[added].is_chosen);
+  slides->items[added].is_chosen = TRUE;
+  set_text (&slides->items[added].title, "Added");
+  restored = restore_renumbered (slides, 0, FALSE);
+  g_free (saved);
+  saved = format (restored);
+  g_assert_cmpint (restored->items[added].is_chosen, ==, is_outdated == NULL);
+  g_assert_cmpint (restored->notice == NULL, ==, is_outdated == NULL);
+  g_assert_nonnull (strstr (saved, is_outdated != NULL ? "\\nAdded\n" : "title=Added\n"));
+}
+
 /* Returns slides of a failover, one of which asks a question, after a replacement in their text. */
 static ElectorSlides *
 load_changed (const char *pattern, const char *replacement)
@@ -722,6 +750,8 @@ main (int argc, char **argv)
   g_test_add_func ("/slides/draft", test_draft);
   g_test_add_data_func ("/slides/renumbered/by-one", GINT_TO_POINTER (1), test_renumbered);
   g_test_add_data_func ("/slides/renumbered/past-the-end", GINT_TO_POINTER (100), test_renumbered);
+  g_test_add_data_func ("/slides/without-times/current", NULL, test_draft_without_times);
+  g_test_add_data_func ("/slides/without-times/outdated", "", test_draft_without_times);
   g_test_add_data_func ("/slides/renumbered/kept/earlier", GINT_TO_POINTER (-1), test_renumbered_kept_steps);
   g_test_add_data_func ("/slides/renumbered/kept/past-the-end", GINT_TO_POINTER (100), test_renumbered_kept_steps);
   g_test_add_func ("/slides/program", test_program);
