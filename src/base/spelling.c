@@ -70,6 +70,13 @@ elector_spelling_unquote (char *text)
   return g_strstrip (text);
 }
 
+/* Whether c is a hyphen, or what a word processor makes of one. */
+gboolean
+elector_spelling_is_dash (gunichar c)
+{
+  return c == MINUS_SIGN || g_unichar_type (c) == G_UNICODE_DASH_PUNCTUATION;
+}
+
 /* Returns text with single ASCII spaces, ASCII for typographic signs, and no quotation marks around it. Case is kept.
  */
 char *
@@ -87,7 +94,7 @@ elector_spelling_normalize (const char *text)
           if (plain->len > 0 && plain->str[plain->len - 1] != ' ')
             g_string_append_c (plain, ' ');
         }
-      else if (c == MINUS_SIGN || g_unichar_type (c) == G_UNICODE_DASH_PUNCTUATION)
+      else if (elector_spelling_is_dash (c))
         g_string_append_c (plain, '-');
       else if (c >= FULL_WIDTH_FIRST && c <= FULL_WIDTH_LAST)
         g_string_append_c (plain, (char) (c - FULL_WIDTH_FIRST + '!'));

@@ -9,6 +9,7 @@
 
 char *elector_spelling_trim (char *text);
 char *elector_spelling_unquote (char *text);
+gboolean elector_spelling_is_dash (gunichar c);
 char *elector_spelling_normalize (const char *text);
 char *elector_spelling_normalize_name (const char *text);
 char *elector_spelling_normalize_fault (const char *text);

@@ -6,6 +6,7 @@
 #include "cli/cli-mend.h"
 #include "cli/cli-words.h"
 #include "cli/cli.h"
+#include "base/spelling.h"
 #include "base/units.h"
 #include "logs/import/log-system.h"
 #include "script/script.h"
@@ -256,7 +257,7 @@ find_dashed_option (char **words, char **corrected)
 {
   for (guint i = 0; corrected != NULL && words[i] != NULL; i++)
     {
-      gboolean has_dash = g_unichar_type (g_utf8_get_char_validated (words[i], -1)) == G_UNICODE_DASH_PUNCTUATION;
+      gboolean has_dash = elector_spelling_is_dash (g_utf8_get_char_validated (words[i], -1));
 
       if (has_dash && words[i][0] != '-' && !g_strv_contains ((const char *const *) corrected, words[i]))
         return words[i];

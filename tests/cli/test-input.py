@@ -228,6 +228,7 @@ class Conventions(FileCase):
                 (['list', 'faults', '–json'], ['–json', 'list faults --json']),
                 (['experiment', 'raft', '–json'], ['–json', 'experiment raft --json']),
                 (['run', 'raft', '–n', '3'], ['“–n” begins with a typographic dash', 'run raft -n 3']),
+                (['run', 'raft', '−n', '3'], ['“−n” begins with a typographic dash', 'run raft -n 3']),
                 (['forecast', 'etcd', '—nodes', '3'], ['“—nodes” begins with a typographic dash', 'etcd --nodes 3']),
                 (['run', '–nodes=3'], ['–nodes=3', 'run --nodes=3'])):
             with self.subTest(arguments=arguments):
