@@ -176,7 +176,7 @@ was_free (const char *id)
     "bully", "raft", "ring", "lease", "kraft", "ring-list", "hirschberg-sinclair", "zookeeper", NULL,
   };
   const ElectorProtocol *owner = elector_registry_find_protocol (id);
-  gboolean is_shipped = owner != NULL && (owner->script == NULL || elector_script_is_shipped (owner->script));
+  gboolean is_shipped = owner != NULL && !elector_protocol_is_users (owner);
 
   return is_shipped && !g_strv_contains (always_taken, id);
 }

@@ -34,7 +34,7 @@ is_taken (const char *id)
   };
   const ElectorProtocol *other = elector_registry_find_protocol (id);
 
-  return g_strv_contains (groups, id) || (other != NULL && (other->script == NULL || other->script->is_shipped));
+  return g_strv_contains (groups, id) || (other != NULL && !elector_protocol_is_users (other));
 }
 
 /* Turns "Ada_Bully" into "ada-bully". */
