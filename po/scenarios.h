@@ -5239,6 +5239,12 @@ N_("{holders:count} of {nodes:count} nodes have entry {index}, which is a majori
 N_("Node {peer} is the chosen successor and has the whole log, so it gets TimeoutNow.")
 /* Translators: answer-reads [ran] (keep each placeholder in braces as it is) of the listing raft_election */
 N_("A majority has confirmed that node {node} still leads, so it answers from entry {index}.")
+/* Translators: refuse-read [ran] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} does not lead, so it refuses the read.")
+/* Translators: read-uncommitted [ran] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} believes that it leads, so it answers from the end of its log, and asks no other node.")
+/* Translators: read-locally [ran] (keep each placeholder in braces as it is) of the listing raft_election */
+N_("Node {node} answers from its own commit index, {commit_index}, and asks no other node.")
 /* Translators: class of the listing ring_election */
 N_("Every node runs this same program, and sends only to its successor on the ring. The highest id "
    "should win.")

@@ -132,6 +132,10 @@ static const Claim raft_claims[] = {
   { "{n-stored} of {n-nodes} nodes have entry {stored}, which is a majority, so node {node} commits it.",
     "n-stored>half stored>commit new-commit=stored" },
   { "Node {node} does not lead, so it does not answer the read itself.", "!led !answers" },
+  { "Node {node} does not lead, so it refuses the read.", "!led refuses-read !answers !n-sent" },
+  { "Node {node} believes that it leads, so it answers from the end of its log, and asks no other node.",
+    "led answer-index=own-length !n-sent" },
+  { "Node {node} answers from its own commit index, {commit}, and asks no other node.", "answer-index=commit !n-sent" },
   { "Node {node} believes that it leads, so it asks a majority to confirm that before it answers.",
     "led to-READ-INDEX=n-peers" },
   { "Node {sender} led term {term}, but node {node} is already in term {old-term}, so it confirms nothing.",
@@ -311,7 +315,12 @@ read_effects (Oracle *self, guint event, guint *receivers)
       if (record->kind == ELECTOR_RECORD_SET_TIMER && record->detail == 0) /* Both algorithms wait for a leader. */
         set (self, "restarts", TRUE);
       if (record->kind == ELECTOR_RECORD_ANSWER)
-        set (self, "answers", TRUE);
+        {
+          set (self, "answers", TRUE);
+          set (self, "answer-index", record->c);
+        }
+      if (record->kind == ELECTOR_RECORD_REFUSE_READ)
+        set (self, "refuses-read", TRUE);
       if (record->kind != ELECTOR_RECORD_STEP && record->kind != ELECTOR_RECORD_VERDICT)
         set (self, "changes", TRUE);
     }
@@ -677,11 +686,14 @@ static void
 judge_event (Campaign *self, Oracle *oracle, ElectorRun *run, guint event)
 {
   ElectorStepOutline *outline = find_outline (self->probe, run, event);
+  gboolean is_read = elector_trace_get_record (oracle->trace, event)->kind == ELECTOR_RECORD_READ;
 
   for (guint i = 0; i < outline->rows->len; i++)
     judge_row (self, oracle, event, elector_step_outline_get_row (outline, i));
   if (oracle->config->rules == 0 && outline->rows->len > 0 && !self->swaps)
     judge_line (self, oracle, event, outline);
+  if (is_read && outline->rows->len > 0 && outline->deciding < 0)
+    fail (oracle, event, "no line decides", "a read");
 }
 
 static void
@@ -723,7 +735,8 @@ judge_run (Campaign *self, ElectorScenario *scenario)
 }
 
 /* Random runs rarely have these events. In bully, node 1 wins unnoticed, and its heartbeat then reaches node 2, which
- * still waits for its first leader. In Raft, an entry of an old term reaches a majority before the leader's own. */
+ * still waits for its first leader. In Raft, an entry of an old term reaches a majority before the leader's own, and
+ * a read returns an uncommitted write. */
 static void
 judge_rare_run (Campaign *self, const ElectorProtocol *protocol)
 {
@@ -737,9 +750,11 @@ judge_rare_run (Campaign *self, const ElectorProtocol *protocol)
     g_assert_true (elector_scenario_parts_add_fault (&parts, faults[i], NULL));
   if (protocol == &elector_raft)
     {
-      parts.config.rules = 1U << RAFT_RULE_LOG_REPAIR;
+      parts.config.rules = 1U << RAFT_RULE_LOG_REPAIR | 1U << RAFT_RULE_UNCOMMITTED_READS;
       g_assert_true (elector_scenario_parts_set_given (&parts, ELECTOR_GIVEN_LOGS, "1 1 | - | -", FALSE, NULL));
       g_assert_true (elector_scenario_parts_add_fault (&parts, "10ms campaign 1", NULL));
+      g_assert_true (elector_scenario_parts_add_fault (&parts, "900ms write 1", NULL));
+      g_assert_true (elector_scenario_parts_add_fault (&parts, "901ms read 1", NULL));
     }
   scenario = elector_scenario_new (&parts);
   judge_run (self, scenario);
