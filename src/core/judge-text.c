@@ -35,7 +35,7 @@ name_conflict (ElectorConflictKind kind)
   if (kind == ELECTOR_CONFLICT_STALE)
     return _("A stale read");
   if (kind == ELECTOR_CONFLICT_DISCARDED)
-    return _("A read of a discarded write");
+    return _("An earlier read returned a discarded write");
   return kind == ELECTOR_CONFLICT_UNWRITTEN ? _("A read of an unwritten value") : _("Two reads conflict");
 }
 

@@ -156,6 +156,8 @@ class Raft(ReadCase):
         self.assertEqual(self.play('raft -n 3 -u 6s --rule=uncommitted-reads', faults), [2, 1])
         self.assert_verdict('broken', 'node 1 returned x = 2, but the cluster discarded that write, and node 3 then '
                             'returned x = 1.')
+        # The verdict has the time of the second read, which returned no discarded write.
+        self.assert_verdict('broken', 'An earlier read returned a discarded write')
         self.assertNotIn('stale', self.finding['why'])
 
     def test_a_write_that_is_committed_later_is_not_called_discarded(self):
