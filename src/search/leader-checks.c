@@ -32,27 +32,18 @@ get_status (const ElectorState *state, guint node)
 
 /* --- Watching --- */
 
-/* Half of a holding time leaves room for the delay of an answer. */
-static gboolean
-is_about (ElectorTime time, ElectorTime hold)
-{
-  return time >= hold / 2 && time <= hold;
-}
-
 /* Whether the holder that has just stepped down on a timer seems to have done so because its renewals had stopped.
  *
- * A holder may lead for the time "hold" after its last renewal. It either lets each answer start a timer of about that
- * length, or polls its clock. A poll does not show which renewal was the last. There was none if the holder has led for
- * only that time, and no recent one if it has long received nothing. */
+ * A holder may lead for the time "hold" after its last renewal. If a renewal has started a timer of about that length,
+ * the last such timer is the deadline. Otherwise the holder has had no renewal, or it polls its clock. There was no
+ * renewal if it has led for only that time, and no recent one if it has long received nothing. */
 static gboolean
 has_missed_deadline (const ElectorLeaderChecks *self, const ElectorState *state)
 {
-  ElectorTime hold = elector_config_get_lease (state->config).hold;
-  ElectorTime timer_length = state->time - state->nodes[self->newest - 1].started[self->timer];
-  gboolean is_deadline = (self->answer_timers >> self->timer & 1) != 0 && is_about (timer_length, hold);
-
-  return is_deadline || is_about (state->time - self->newest_since, hold)
-         || state->time - self->newest_heard >= hold / 2;
+  if (self->renewed_until != 0)
+    return state->time >= self->renewed_until;
+  return elector_leader_checks_is_about_hold (self, state->time - self->newest_since)
+         || state->time - self->newest_heard >= self->hold / 2;
 }
 
 /* Whether the leader that has just stepped down has done so on purpose. A timer must have made it do so.
@@ -89,6 +80,9 @@ note_new_leader (ElectorLeaderChecks *self, const ElectorState *state, guint nod
   self->newest_term = term;
   self->newest_since = self->newest_heard = state->time;
   self->has_resigned = FALSE;
+  self->renewed_until = 0;
+  if (elector_protocol_is_lease (state->config->protocol))
+    self->hold = elector_config_get_lease (state->config).hold;
 }
 
 /* Until S after a partition, the present state is all that counts, because it may last into the time that is watched.

@@ -47,15 +47,16 @@ typedef struct
   guint periods;   /* bit i: the leader has changed between i·S and (i + 1)·S */
 
   /* A leader may give up its role on purpose; see has_resigned(). */
-  gboolean has_resigned;    /* The newest leader has done so. */
-  ElectorTime newest_since; /* when it began to lead */
-  ElectorTime newest_heard; /* when it last received a message, or began to lead */
-  guint n_resignations;     /* among the changes */
-  gboolean is_timeout;      /* A timer has fired in the present event. */
-  guint timer;              /* that timer */
-  gboolean has_sent;        /* in the present event */
-  guint64 follower_timers;  /* as bits: those that have fired at a node that did not lead */
-  guint64 answer_timers;    /* as bits: those that were last started by a message, and not by a timer */
+  gboolean has_resigned;     /* The newest leader has done so. */
+  ElectorTime newest_since;  /* when it began to lead */
+  ElectorTime newest_heard;  /* when it last received a message, or began to lead */
+  guint n_resignations;      /* among the changes */
+  gboolean is_timeout;       /* A timer has fired in the present event. */
+  guint timer;               /* that timer */
+  gboolean has_sent;         /* in the present event */
+  guint64 follower_timers;   /* as bits: those that have fired at a node that did not lead */
+  ElectorTime hold;          /* how long the newest leader may hold its lock after a renewal; 0 if it is elected */
+  ElectorTime renewed_until; /* the end of the timer that its last renewal has started, or 0 */
 
   ElectorNodeId old_leader; /* at the partition or cut that is being watched; or 0 if none is */
   ElectorTime split_at;
@@ -63,15 +64,21 @@ typedef struct
   gboolean has_agreed;    /* The majority has agreed at some time since then. */
 } ElectorLeaderChecks;
 
+/* Half of a holding time leaves room for the delay of an answer. */
+static inline gboolean
+elector_leader_checks_is_about_hold (const ElectorLeaderChecks *self, ElectorTime time)
+{
+  return time >= self->hold / 2 && time <= self->hold;
+}
+
 static inline void
 elector_leader_checks_fold (ElectorLeaderChecks *self, const ElectorRecord *record)
 {
   self->has_changed |= record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_LEADER;
   self->has_sent |= record->kind == ELECTOR_RECORD_SEND;
-  if (record->kind == ELECTOR_RECORD_SET_TIMER && self->is_timeout)
-    self->answer_timers &= ~(G_GUINT64_CONSTANT (1) << record->detail);
-  else if (record->kind == ELECTOR_RECORD_SET_TIMER)
-    self->answer_timers |= G_GUINT64_CONSTANT (1) << record->detail;
+  if (record->kind == ELECTOR_RECORD_SET_TIMER && !self->is_timeout && record->node == self->newest
+      && elector_leader_checks_is_about_hold (self, record->a))
+    self->renewed_until = record->time + record->a;
   if (record->kind != ELECTOR_RECORD_TIMER && record->kind != ELECTOR_RECORD_DELIVER)
     return;
   self->has_sent = FALSE;

@@ -198,6 +198,13 @@ class Advice(Case):
         jobs = edit(CHECKS_OWNER, "self.after(WORK, self.finish)", "self.after(WORK, self.last_job)")
         self.assertEqual(self.tell(jobs + "\n    def last_job(self):\n        self.after(30, self.finish)\n"), "")
 
+    def test_a_holder_that_renews_during_a_job_as_long_as_a_deadline(self):
+        short = edit(CHECKS_OWNER, "WORK = 100.0", "WORK = 30.0")
+        late = edit(short, "            if self.leader != self.id:\n",
+                    "            self.renewals = self.renewals + 1 if self.leader == self.id else 0\n"
+                    "            if self.renewals == 4:\n")
+        self.assertEqual((self.tell(short), self.tell(late + "\n    renewals = 0\n")), ("", ""))
+
     def test_a_leader_that_resigns(self):
         self.assertRegex(self.tell(ROTATION), r"stepped down by itself\. \(Run")
 
