@@ -34,9 +34,10 @@ get_status (const ElectorState *state, guint node)
 
 /* Whether the holder that has just stepped down on a timer seems to have done so because its renewals had stopped.
  *
- * A holder may lead for the time "hold" after its last renewal. If a renewal has started a timer of about that length,
- * the last such timer is the deadline. Otherwise the holder has had no renewal, or it polls its clock. There was no
- * renewal if it has led for only that time, and no recent one if it has long received nothing. */
+ * A holder may lead for the time "hold" after its last renewal. The grant usually starts a timer of about that
+ * length, which each renewal restarts; a refusal may start other timers. Without such a restart, the holder has had no
+ * renewal, or it polls its clock. There was no renewal if it has led for only that time, and no recent one if it has
+ * long received nothing. */
 static gboolean
 has_missed_deadline (const ElectorLeaderChecks *self, const ElectorState *state)
 {
@@ -80,6 +81,7 @@ note_new_leader (ElectorLeaderChecks *self, const ElectorState *state, guint nod
   self->newest_term = term;
   self->newest_since = self->newest_heard = state->time;
   self->has_resigned = FALSE;
+  self->grant_timers = self->started_timers;
   self->renewed_until = 0;
   if (elector_protocol_is_lease (state->config->protocol))
     self->hold = elector_config_get_lease (state->config).hold;

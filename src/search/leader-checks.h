@@ -55,8 +55,10 @@ typedef struct
   guint timer;               /* that timer */
   gboolean has_sent;         /* in the present event */
   guint64 follower_timers;   /* as bits: those that have fired at a node that did not lead */
+  guint64 started_timers;    /* as bits: those that the present event has started */
+  guint64 grant_timers;      /* as bits: those that the newest leader started when it began to lead */
   ElectorTime hold;          /* how long the newest leader may hold its lock after a renewal; 0 if it is elected */
-  ElectorTime renewed_until; /* the end of the timer that its last renewal has started, or 0 */
+  ElectorTime renewed_until; /* the end of the timer that its last renewal has restarted, or 0 */
 
   ElectorNodeId old_leader; /* at the partition or cut that is being watched; or 0 if none is */
   ElectorTime split_at;
@@ -76,12 +78,20 @@ elector_leader_checks_fold (ElectorLeaderChecks *self, const ElectorRecord *reco
 {
   self->has_changed |= record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_LEADER;
   self->has_sent |= record->kind == ELECTOR_RECORD_SEND;
-  if (record->kind == ELECTOR_RECORD_SET_TIMER && !self->is_timeout && record->node == self->newest
-      && elector_leader_checks_is_about_hold (self, record->a))
-    self->renewed_until = record->time + record->a;
+  if (record->kind == ELECTOR_RECORD_SET_TIMER)
+    {
+      guint64 timer = G_GUINT64_CONSTANT (1) << record->detail;
+      gboolean is_answer_to_holder = !self->is_timeout && record->node == self->newest;
+
+      self->started_timers |= timer;
+      if (is_answer_to_holder && (self->grant_timers & timer) != 0
+          && elector_leader_checks_is_about_hold (self, record->a))
+        self->renewed_until = record->time + record->a;
+    }
   if (record->kind != ELECTOR_RECORD_TIMER && record->kind != ELECTOR_RECORD_DELIVER)
     return;
   self->has_sent = FALSE;
+  self->started_timers = 0;
   self->is_timeout = record->kind == ELECTOR_RECORD_TIMER;
   self->timer = record->detail;
   if (self->is_timeout && !elector_node_set_has (&self->leaders, record->node))

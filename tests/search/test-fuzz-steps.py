@@ -184,6 +184,12 @@ class Advice(Case):
             with self.subTest(refusal):
                 self.assertIn("heartbeats", self.tell(f"{once}\n    def refuse(self, sender):\n        {refusal}\n"))
 
+    def test_a_refusal_that_starts_a_timer_is_no_renewal(self):
+        refused = edit(CHECKS_OWNER, "!= sender:\n            return\n",
+                       '!= 0:\n            return self.send(sender, "NO")\n')
+        refused += "\n    def on_no(self, sender):\n        self.after(30, self.calm)\n"
+        self.assertIn("heartbeats", self.tell(refused + "\n    def calm(self):\n        pass\n"))
+
     def test_a_holder_that_polls_its_deadline(self):
         polls = edit(CHECKS_OWNER, "self.after(left, self.give_up)", "self.until = sent + RENEW_DEADLINE")
         polls = edit(polls, "    def tick(self):\n", "    def tick(self):\n        if self.leader == self.id "
