@@ -1,5 +1,5 @@
 project('elector', 'c',
-  version: '1.12.0',
+  version: '1.13.0',
   license: 'GPL-3.0-or-later',
   meson_version: '>= 1.0.0',
   default_options: [

@@ -92,6 +92,9 @@ def write_keys(program):
     assert contract.read_keys(folder / 'fail-on.elector').has_option('run', 'fail-on')
     program.output('run', 'keys/preset.elector', '-o', 'keys/saved-preset.elector')
     program.output('run', '-a', 'raft', '-o', 'keys/calm.elector')
+    program.output('run', 'keys/reads.elector', '-o', 'keys/saved-reads.elector')
+    program.output('run', 'keys/copies.py', '-f', '1s writes 200ms', '-f', '1s reads 200ms', '-u', '4s',
+                   '-o', 'keys/saved-streams.elector')
 
 
 def write_decks(program):
@@ -189,7 +192,7 @@ def record_runs(program):
             runs[shlex.join(arguments)] = program.play(*arguments)
     for line in ('keys/epochs.elector', 'keys/stalls.elector', 'scenarios/etcd-slow-disk.elector',
                  'scenarios/mongodb.elector --nodes=3', 'keys/preset.elector', 'keys/saved-preset.elector',
-                 'keys/packet-loss.elector'):
+                 'keys/packet-loss.elector', 'keys/reads.elector', 'keys/saved-reads.elector'):
         runs[line] = program.play(*line.split())
     return runs
 
@@ -199,7 +202,8 @@ def record_programs(program):
     lines += [['-a', name, *GIVEN_ARGUMENTS] for name in ('programs/library.py', 'exec:python3 programs/stateful.py')]
     lines += [['keys/ordered-links.elector', '-a', 'keys/sequence.py'],
               ['-a', 'keys/ordered-sequence.py', '-n', '2', '-u', '2s', '--set=delay=1ms..500ms'],
-              ['keys/clock.elector', '-a', 'programs/api.py', '--set=beat=400ms']]
+              ['keys/clock.elector', '-a', 'programs/api.py', '--set=beat=400ms'],
+              ['keys/copies.py', '-n', '3', '-f', '1s write 1', '-f', '2s read 2', '-f', '2s read 3', '-u', '3s']]
     return {shlex.join(arguments): program.follow(*arguments) for arguments in lines}
 
 

@@ -30,18 +30,11 @@ INTERFACE = json.loads(fixtures.list_files(LAST)['interface.json'].read_text(enc
 # The commands whose recorded command lines take longest. The class Sample runs those of all others.
 SLOW_COMMANDS = {'check', 'draw', 'experiment', 'fuzz', 'grade', 'lesson', 'shrink', 'solve'}
 
-# Recorded command lines whose corrected result no longer has some JSON fields, and a line whose result has them. No row
-# of etcd has a limit any more.
-ETCD_PAUSE = ("experiment --json --preset=etcd --set=election-timeout=2000 --set=snapshot-count=5 --runs=3 "
-              "-f 'pause leader for 2s'")
-CORRECTED_FIELDS = {ETCD_PAUSE: 'experiment --json --preset=mongodb --runs=1'}
+# Recorded command lines whose corrected result no longer has some JSON fields, and a line whose result has them.
+CORRECTED_FIELDS = {}
 
 # Recorded command lines that an upgrade step of NEWS changes: their beginning, and what replaces it.
-UPGRADE_STEPS = {'run --format=json zookeeper': 'run --format=json scenarios/zookeeper',
-                 'experiment zookeeper ': 'experiment scenarios/zookeeper ',
-                 "forecast --csv kubernetes --members='3 stacked' -n3":
-                     "forecast --csv kubernetes --members='3 stacked' -n 3",
-                 'check raft -n2': 'check raft -n 2'}
+UPGRADE_STEPS = {}
 
 # The decks that a corrected model has changed. Raft now transfers leadership to the follower that answered last.
 CORRECTED_DECKS = {('b3c08633', 'etcd')}

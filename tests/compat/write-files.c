@@ -120,6 +120,18 @@ write_stalled_run (const char *id, const char *path)
 }
 
 static void
+write_run_with_reads (void)
+{
+  g_autoptr (ElectorSimulation) simulation = simulate ("raft", ELECTOR_GIVEN_LOGS, NULL);
+
+  intervene (simulation, 2 * ELECTOR_SEC, "write 1");
+  intervene (simulation, 3 * ELECTOR_SEC, "read 2");
+  intervene (simulation, 4 * ELECTOR_SEC, "reads 300ms");
+  intervene (simulation, 3500 * ELECTOR_MSEC, "read");
+  save (simulation, "runs/reads.elector");
+}
+
+static void
 write_drafts (void)
 {
   static const char *const ids[] = { "bully", "ring", "raft", "lease", "kraft", "zookeeper", "kafka-partition" };
@@ -277,6 +289,7 @@ main (void)
   write_run_from ("zookeeper", ELECTOR_GIVEN_ZXIDS, "8,0x100000002,7,7,8", "runs/zxids.elector");
   write_stalled_run ("etcd", "runs/etcd.elector");
   write_stalled_run ("three-sites", "runs/sites.elector");
+  write_run_with_reads ();
   write_experiment ();
   write_slides ();
   write_answers ("lessons");
