@@ -715,11 +715,12 @@ elector_scenario_has_other_revision (ElectorScenario *self)
   return self->parts.revision != self->parts.config.protocol->revision;
 }
 
-/* Whether its file may have been written before the last ELECTOR_SIMULATOR_REVISION. */
+/* Whether its file may have been written before that ELECTOR_SIMULATOR_REVISION. */
 gboolean
-elector_scenario_has_older_simulator (ElectorScenario *self)
+elector_scenario_has_older_simulator (ElectorScenario *self, guint revision)
 {
-  return self->parts.simulator_revision < ELECTOR_SIMULATOR_REVISION;
+  g_assert (revision <= ELECTOR_SIMULATOR_REVISION);
+  return self->parts.simulator_revision < revision;
 }
 
 /* Whether the one correction since its file was written concerns only the shutdown of a leader. */

@@ -309,7 +309,7 @@ add_preset_rules (Reader *self)
   guint32 rules = config->rules;
   ElectorScenarioParts parts;
 
-  if (preset == NULL || !elector_scenario_has_older_simulator (self->scenario) || !is_saved_run (self))
+  if (preset == NULL || !elector_scenario_has_older_simulator (self->scenario, 1) || !is_saved_run (self))
     return FALSE;
   for (char **id = preset->added_rules; *id != NULL; id++)
     {
@@ -333,7 +333,7 @@ is_outdated (Reader *self)
 {
   if (!is_saved_run (self))
     return FALSE;
-  for (guint i = 0; i < self->branches->len && elector_scenario_has_older_simulator (self->scenario); i++)
+  for (guint i = 0; i < self->branches->len && elector_scenario_has_older_simulator (self->scenario, 1); i++)
     if (has_long_stall (self->scenario, self->branches->pdata[i]))
       return TRUE;
   if (!elector_scenario_has_other_revision (self->scenario))
