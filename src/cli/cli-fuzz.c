@@ -181,13 +181,17 @@ make_start (const ElectorCliScenario *options, GError **error)
 }
 
 static gboolean
-check_properties (const ElectorProtocol *protocol, guint32 properties, GError **error)
+check_properties (const ElectorConfig *config, guint32 properties, GError **error)
 {
+  const ElectorProtocol *protocol = config->protocol;
+  gboolean needs_reads = (properties & ELECTOR_PROPERTY_BIT (LINEARIZABLE)) != 0;
+
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if ((properties >> i & 1) != 0 && !elector_protocol_knows (protocol, (ElectorProperty) i))
       return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("--property: “%s” does not apply to %s"),
                              elector_property_to_id ((ElectorProperty) i), protocol->id);
-  return TRUE;
+  return !needs_reads || elector_fault_check_support (&(ElectorFault) { .kind = ELECTOR_FAULT_READ }, config, error)
+         || elector_cli_blame ("--property", error);
 }
 
 static gboolean
@@ -247,7 +251,7 @@ make_plan (Job *self, Options *options, GError **error)
     self->plan.given_run = self->start;
   if (self->only_shrinks)
     elector_plan_keep_to_given_run (&self->plan);
-  return check_properties (config->protocol, properties, error);
+  return check_properties (config, properties, error);
 }
 
 /* --- Results --- */

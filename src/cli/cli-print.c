@@ -1313,7 +1313,7 @@ misses_steps (ElectorRun *run)
   if (protocol->script == NULL || n_faults == 0 || faults[0].kind != ELECTOR_FAULT_HOLD)
     return FALSE;
   for (guint i = 1; i < n_faults; i++)
-    if (faults[i].word != NULL && !elector_fault_is_known_to (&faults[i], protocol))
+    if (faults[i].word != NULL && elector_fault_is_skipped (&faults[i], elector_scenario_get_config (scenario)))
       {
         g_autofree char *word = elector_escape_terminal (faults[i].word);
 

@@ -3,12 +3,14 @@
 #include "cli/cli.h"
 
 #include "base/error.h"
+#include "base/escape.h"
 #include "base/units.h"
 #include "cli/cli-words.h"
 #include "core/node-ids.h"
 #include "core/parameter.h"
 #include "core/stores.h"
 #include "protocols/registry.h"
+#include "run/actions.h"
 #include "run/run-file.h"
 #include "run/scenario-names.h"
 #include "run/scenario-point.h"
@@ -313,12 +315,21 @@ begin_preset (const ElectorCliScenario *options, ElectorScenarioParts *parts, GE
          && elector_scenario_parts_init_preset (parts, preset, error);
 }
 
+static void
+print_notice (const char *notice)
+{
+  g_autofree char *text = elector_escape_terminal (notice);
+
+  g_printerr ("elector-cli: %s\n", text);
+}
+
 /* Where it all starts: a scenario, with what was done to it, or standard values. *run is NULL then. */
 static gboolean
 begin_parts (const ElectorCliScenario *options, ElectorScenarioParts *parts, ElectorRun **run, GError **error)
 {
   g_autoptr (ElectorBranches) branches = NULL;
   g_autofree char *notice = NULL;
+  g_autofree char *skipped = NULL;
   ElectorRun *chosen;
 
   if (names_preset (options))
@@ -336,7 +347,12 @@ begin_parts (const ElectorCliScenario *options, ElectorScenarioParts *parts, Ele
     return FALSE;
   notice = elector_found_run_format_notice (branches);
   if (notice != NULL)
-    g_printerr ("elector-cli: %s\n", notice);
+    print_notice (notice);
+  /* With another algorithm or option, the actions may happen after all. */
+  if (options->algorithm == NULL && options->no_rules == NULL)
+    skipped = elector_actions_describe_skipped (chosen);
+  if (skipped != NULL)
+    print_notice (skipped);
   elector_scenario_parts_copy (parts, elector_run_get_scenario (chosen));
   *run = g_object_ref (chosen);
   return TRUE;
@@ -499,6 +515,17 @@ count_late_faults (const ElectorScenarioParts *parts)
   return n;
 }
 
+/* Returns how many reads an option rules out. */
+static guint
+count_excluded_reads (const ElectorScenarioParts *parts)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < parts->faults->len && elector_config_find_read_exclusion (&parts->config) != NULL; i++)
+    n += elector_fault_kind_is_read (g_array_index (parts->faults, ElectorFault, i).kind);
+  return n;
+}
+
 static gboolean
 apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, GError **error)
 {
@@ -508,6 +535,7 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
   g_autoptr (GPtrArray) settings = g_ptr_array_new ();
   ElectorTime timeout;
   guint n_late_faults;
+  guint n_stored_reads = count_excluded_reads (parts);
 
   /* What an option replaces need not suit the new algorithm or the new nodes. */
   for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
@@ -537,6 +565,9 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
   for (guint i = 0; options->faults != NULL && options->faults[i] != NULL; i++)
     if (!elector_scenario_parts_add_fault (parts, options->faults[i], error))
       return elector_cli_blame ("--fault", error);
+  /* A file keeps such reads as skipped, but a command must not ask for both. */
+  if (count_excluded_reads (parts) > n_stored_reads)
+    return elector_fault_check_support (&(ElectorFault) { .kind = ELECTOR_FAULT_READ }, &parts->config, error);
   if (options->until != NULL && strcmp (options->until, "point") != 0
       && !elector_parse_duration (options->until, &parts->until, error))
     return elector_cli_blame ("--until", error);

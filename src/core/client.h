@@ -71,6 +71,7 @@ typedef struct
   guint64 order;
   guint32 n_sent;
   ElectorNodeId turn;
+  guint32 n_streamed; /* how many of those it has sent by itself */
   GArray *waiting; /* of ElectorWaitingRead, in the order in which they reached their nodes; NULL before the first read */
 } ElectorClientReads;
 

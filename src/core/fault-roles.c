@@ -149,7 +149,7 @@ elector_fault_parse_open (ElectorFault *fault, const char *text, const ElectorCo
       if (is_valid && named != 0)
         {
           fault->roles = named;
-          fault->text = elector_intern_string (text);
+          fault->text = elector_intern_string (elector_fault_text_skip_mark (text));
           fault->node = fault->peer = ELECTOR_NO_NODE;
         }
       if (is_valid)

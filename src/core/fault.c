@@ -33,6 +33,7 @@ typedef enum
 
 #define ISOLATE "isolate"
 #define KILL "kill"
+#define SKIPPED "skipped "
 
 #define GRAMMAR(name, word, operand, record, undo, disturbs, is_listable, harmless) \
   { word, OPERAND_##operand, ELECTOR_FAULT_##undo, is_listable },
@@ -211,9 +212,10 @@ elector_fault_find_timer (const ElectorProtocol *protocol, const char *word)
   return timer >= 0 ? timer : elector_words_find (&protocol->timers, method);
 }
 
-/* A timer or a type of message, taken over as the protocol's own id. */
+/* A timer or a type of message, taken over as the protocol's own id. A marked fault may name any. */
 static gboolean
-parse_word (ElectorFault *self, const char *text, const ElectorProtocol *protocol, gboolean is_timer, GError **error)
+parse_word (ElectorFault *self, const char *text, const ElectorProtocol *protocol, gboolean is_timer,
+            gboolean is_marked, GError **error)
 {
   const ElectorWords *words = is_timer ? &protocol->timers : &protocol->messages;
   g_autoptr (GString) known = g_string_new (NULL);
@@ -222,6 +224,11 @@ parse_word (ElectorFault *self, const char *text, const ElectorProtocol *protoco
   if (found >= 0)
     {
       self->word = words->ids[found];
+      return TRUE;
+    }
+  if (is_marked && *text != '\0')
+    {
+      self->word = g_intern_string (text);
       return TRUE;
     }
   for (guint i = 0; i < words->length; i++)
@@ -234,13 +241,13 @@ parse_word (ElectorFault *self, const char *text, const ElectorProtocol *protoco
 
 /* "1>3 OK", with a number like "#2" or without, and for a delay with a duration. */
 static gboolean
-parse_message (ElectorFault *self, char *text, gboolean takes_delay, const ElectorConfig *config, GError **error)
+parse_message (ElectorFault *self, char *text, gboolean is_marked, const ElectorConfig *config, GError **error)
 {
   char *type = elector_split_word (text), *rest = elector_split_word (type);
   guint64 ordinal;
 
   if (!parse_link (self, text, config, error)
-      || !parse_word (self, type, config->protocol, FALSE, error))
+      || !parse_word (self, type, config->protocol, FALSE, is_marked, error))
     return FALSE;
   if (!self->one_way)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("a message has one direction: write “%u>%u”"),
@@ -254,7 +261,7 @@ parse_message (ElectorFault *self, char *text, gboolean takes_delay, const Elect
         return FALSE;
       self->ordinal = (guint) ordinal;
     }
-  if (takes_delay)
+  if (grammar[self->kind].operand == OPERAND_LATER)
     {
       if (!elector_parse_duration (rest, &self->delay.low, error))
         return FALSE;
@@ -327,7 +334,7 @@ parse_stalls (ElectorFault *self, const char *text, const ElectorConfig *config,
 }
 
 static gboolean
-parse_operand (ElectorFault *self, char *text, const ElectorConfig *config, GError **error)
+parse_operand (ElectorFault *self, char *text, gboolean is_marked, const ElectorConfig *config, GError **error)
 {
   Operand operand = grammar[self->kind].operand;
   char *value = text;
@@ -347,7 +354,7 @@ parse_operand (ElectorFault *self, char *text, const ElectorConfig *config, GErr
     case OPERAND_TIMER:
       value = elector_split_word (text);
       return elector_config_parse_node (config, text, &self->node, error)
-             && parse_word (self, value, config->protocol, TRUE, error);
+             && parse_word (self, value, config->protocol, TRUE, is_marked, error);
     case OPERAND_RATE:
       value = elector_split_word (text);
       return elector_config_parse_node (config, text, &self->node, error) && parse_rate (self, value, error);
@@ -369,7 +376,7 @@ parse_operand (ElectorFault *self, char *text, const ElectorConfig *config, GErr
       return parse_switch (self, text, error);
     case OPERAND_MESSAGE:
     case OPERAND_LATER:
-      return parse_message (self, text, operand == OPERAND_LATER, config, error);
+      return parse_message (self, text, is_marked, config, error);
     case OPERAND_NONE:
     default:
       if (*text == '\0')
@@ -399,12 +406,28 @@ find_kind (const char *word, const char *rest)
   return found;
 }
 
+/* Returns the text of a fault without the mark “skipped”. */
+const char *
+elector_fault_text_skip_mark (const char *text)
+{
+  return g_str_has_prefix (text, SKIPPED) ? text + strlen (SKIPPED) : text;
+}
+
+/* Whether it depends on the algorithm's code that a fault of this kind can happen. */
+static gboolean
+needs_support (ElectorFaultKind kind)
+{
+  return grammar[kind].operand == OPERAND_TIMER || elector_fault_kind_names_message (kind)
+         || elector_fault_kind_is_read (kind) || kind == ELECTOR_FAULT_TRANSFER;
+}
+
 /* Reads "crash 5"; config says which nodes, messages and timers there are. fault->time stays as it is.
  * Errors: ELECTOR_ERROR. */
 gboolean
 elector_fault_parse (ElectorFault *fault, const char *text, const ElectorConfig *config, GError **error)
 {
-  g_autofree char *word = g_strstrip (g_strdup (text));
+  gboolean is_marked = elector_fault_text_skip_mark (text) != text;
+  g_autofree char *word = g_strstrip (g_strdup (elector_fault_text_skip_mark (text)));
   char *rest = elector_split_word (word);
   g_autofree char *operand = g_strdup (rest); /* Parsing splits rest. */
   ElectorTime time = fault->time;
@@ -419,12 +442,14 @@ elector_fault_parse (ElectorFault *fault, const char *text, const ElectorConfig 
   if (fault->kind == ELECTOR_N_FAULTS)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a known fault; “elector-cli list faults” names them"),
                            word);
-  if (elector_fault_kind_is_read (fault->kind) && !config->protocol->has_reads)
+  if (is_marked && !needs_support (fault->kind))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” cannot be skipped, because every algorithm takes it"), word);
+  if (elector_fault_kind_is_read (fault->kind) && !config->protocol->has_reads && !is_marked)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _("“%s” answers no reads, because its nodes store no value in Elector. Use raft, etcd, "
                              "mongodb, or a program with a method client_read(self, read)"),
                            config->protocol->id);
-  return parse_operand (fault, rest, config, error) || elector_config_blame_site (config, operand, error);
+  return parse_operand (fault, rest, is_marked, config, error) || elector_config_blame_site (config, operand, error);
 }
 
 /* Reads "2s crash 5" or "2s #118 crash 5", after 118 events. Errors: ELECTOR_ERROR. */
@@ -565,6 +590,8 @@ elector_fault_format (const ElectorFault *self, const ElectorConfig *config)
   g_autofree char *action = self->roles != 0 ? g_strdup (self->text) : format_action (self, config);
   g_autofree char *duration = self->duration > 0 ? elector_format_duration (self->duration) : NULL;
 
+  if (elector_fault_is_skipped (self, config))
+    return g_strconcat (SKIPPED, action, NULL);
   return duration != NULL ? g_strconcat (action, " for ", duration, NULL) : g_steal_pointer (&action);
 }
 
@@ -586,16 +613,39 @@ elector_fault_settle_isolation (ElectorFault *self, const ElectorNetwork *networ
   self->isolates = FALSE;
 }
 
-/* Whether it means anything to the protocol: it may not know the message or the timer, how to hand over,
- * or how to answer a read. */
-gboolean
-elector_fault_is_known_to (const ElectorFault *self, const ElectorProtocol *protocol)
+static gboolean
+check_reads (const ElectorConfig *config, GError **error)
 {
-  if (grammar[self->kind].operand == OPERAND_TIMER)
-    return elector_fault_find_timer (protocol, self->word) >= 0;
-  if (elector_fault_kind_names_message (self->kind))
-    return elector_words_find (&protocol->messages, self->word) >= 0;
-  if (elector_fault_kind_is_read (self->kind))
-    return protocol->has_reads;
-  return self->kind != ELECTOR_FAULT_TRANSFER || protocol->can_transfer;
+  const ElectorRule *exclusion = elector_config_find_read_exclusion (config);
+
+  if (exclusion != NULL)
+    /* Translators: the id of an option, and what a node does with it, like "a leader writes to a shared resource" */
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("the option “%s” allows no reads, because %s"), exclusion->id,
+                           _(exclusion->summary));
+  if (config->protocol->has_reads)
+    return TRUE;
+  if (config->protocol->script != NULL && config->protocol->source != NULL)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("the code has no method client_read(self, read)"));
+  return elector_refuse (error, ELECTOR_ERROR_RANGE, _("the algorithm answers no reads"));
+}
+
+/* Fails if the algorithm cannot take a fault, which is then skipped. The message is a clause. Errors: ELECTOR_ERROR. */
+gboolean
+elector_fault_check_support (const ElectorFault *self, const ElectorConfig *config, GError **error)
+{
+  const ElectorProtocol *protocol = config->protocol;
+
+  if (grammar[self->kind].operand == OPERAND_TIMER && elector_fault_find_timer (protocol, self->word) < 0)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("the algorithm has no timer “%s”"), self->word);
+  if (elector_fault_kind_names_message (self->kind) && elector_words_find (&protocol->messages, self->word) < 0)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("the algorithm has no message “%s”"), self->word);
+  if (self->kind == ELECTOR_FAULT_TRANSFER && !protocol->can_transfer)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("the algorithm cannot transfer leadership"));
+  return !elector_fault_kind_is_read (self->kind) || check_reads (config, error);
+}
+
+gboolean
+elector_fault_is_skipped (const ElectorFault *self, const ElectorConfig *config)
+{
+  return !elector_fault_check_support (self, config, NULL);
 }

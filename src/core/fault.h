@@ -21,6 +21,10 @@
  *   fencing on · fencing off (see core/client.h)
  *   hold on (nothing happens by itself any more: all waits until a fault lets it happen) · hold off
  *
+ * A fault is skipped while the algorithm cannot take it, as when an edit has removed its timer. It stays in the run, and
+ * is written with a mark: “skipped read 3”. The mark only makes the parser accept what the algorithm lacks, so the fault
+ * happens again once the algorithm can take it.
+ *
  * core/fault-roles.h adds roles and durations.
  *
  * A new kind of fault needs a row in ELECTOR_FAULTS, and these other parts:
@@ -124,7 +128,9 @@ gboolean elector_fault_parse (ElectorFault *fault, const char *text, const Elect
 gboolean elector_fault_parse_timed (ElectorFault *fault, const char *text, const ElectorConfig *config,
                                     GError **error);
 int elector_fault_find_timer (const ElectorProtocol *protocol, const char *word);
-gboolean elector_fault_is_known_to (const ElectorFault *self, const ElectorProtocol *protocol);
+const char *elector_fault_text_skip_mark (const char *text);
+gboolean elector_fault_check_support (const ElectorFault *self, const ElectorConfig *config, GError **error);
+gboolean elector_fault_is_skipped (const ElectorFault *self, const ElectorConfig *config);
 void elector_fault_settle_isolation (ElectorFault *self, const ElectorNetwork *network);
 gboolean elector_fault_equal (const ElectorFault *self, const ElectorFault *other);
 char *elector_fault_format (const ElectorFault *self, const ElectorConfig *config);

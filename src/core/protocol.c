@@ -161,6 +161,25 @@ elector_config_find_sacrifice (const ElectorConfig *self, ElectorProperty proper
   return rules != 0 ? &self->protocol->rules[g_bit_nth_lsf (rules, -1)] : NULL;
 }
 
+/* Returns the option that rules out reads, or NULL. A program has the options of the algorithm that it is based on. */
+const ElectorRule *
+elector_config_find_read_exclusion (const ElectorConfig *self)
+{
+  ElectorConfig base = self->protocol->get_base_config != NULL ? self->protocol->get_base_config (self) : *self;
+
+  for (guint i = 0; i < base.protocol->n_rules; i++)
+    if (base.protocol->rules[i].excludes_reads && elector_config_has_rule (&base, i))
+      return &base.protocol->rules[i];
+  return NULL;
+}
+
+/* Whether the client may send reads. */
+gboolean
+elector_config_takes_reads (const ElectorConfig *self)
+{
+  return self->protocol->has_reads && elector_config_find_read_exclusion (self) == NULL;
+}
+
 /* Whether the property is about something that the algorithm has: without terms, no term has two leaders. */
 gboolean
 elector_protocol_knows (const ElectorProtocol *self, ElectorProperty property)

@@ -499,6 +499,7 @@ typedef struct
   gboolean is_for_shutdown; /* It changes no run without a shutdown, so the model checker saves the states it adds. */
   gboolean is_for_reads;    /* It changes no run without a read, and so no model check and no forecast. */
   gboolean reads_uncommitted; /* A leader's x is the last write in its log, committed or not. */
+  gboolean excludes_reads;    /* Writes reach no node's x, so no answer to a read could be right. */
 } ElectorRule;
 
 /* Whether an option takes something away from the algorithm, rather than adding to it. */
@@ -824,6 +825,10 @@ struct _ElectorProtocol
 
   /* The faults under which its reads must be linearizable. Elector sets it for a user's program. */
   ElectorTolerance read_tolerance;
+
+  /* A user's program commits writes in a log that it does not report. So a write gets no response unless the program
+   * accepts it explicitly, and whether it is kept is unknown. */
+  gboolean has_unseen_log;
 };
 
 /* Whether the cluster stores the variable x, so that write n means x = n. */
@@ -901,6 +906,8 @@ const char *elector_config_name_node (const ElectorConfig *self, guint node);
 char *elector_config_title_node (const ElectorConfig *self, guint node);
 char *elector_config_format_clock (const ElectorConfig *self, ElectorTime time);
 char *elector_config_format_seconds (const ElectorConfig *self, ElectorTime time);
+const ElectorRule *elector_config_find_read_exclusion (const ElectorConfig *self);
+gboolean elector_config_takes_reads (const ElectorConfig *self);
 gboolean elector_protocol_knows (const ElectorProtocol *self, ElectorProperty property);
 int elector_protocol_find_parameter (const ElectorProtocol *self, const char *id);
 int elector_protocol_find_rule (const ElectorProtocol *self, const char *id);

@@ -27,21 +27,18 @@ copy_header (const ElectorExperiment *other)
   return self;
 }
 
-/* Whether the original's algorithm gets all of its settings and faults back from a scenario with another algorithm. */
+/* Whether the original's algorithm gets all of its settings back from a scenario with another algorithm. */
 static gboolean
 can_restore (ElectorScenario *original, ElectorScenario *adopted)
 {
   const ElectorConfig *config = elector_scenario_get_config (original);
   g_auto (ElectorScenarioParts) parts = { 0 };
-  guint n_faults = 0;
 
   if (elector_scenario_get_config (adopted)->protocol == config->protocol)
     return TRUE;
-  elector_scenario_get_faults (original, &n_faults);
   elector_scenario_parts_copy (&parts, adopted);
   elector_scenario_parts_set_protocol (&parts, config->protocol);
-  return elector_scenario_get_preset (original)->preset == NULL && parts.faults->len == n_faults
-         && parts.config.rules == config->rules
+  return elector_scenario_get_preset (original)->preset == NULL && parts.config.rules == config->rules
          && memcmp (parts.config.parameters, config->parameters, sizeof config->parameters) == 0;
 }
 

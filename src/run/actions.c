@@ -17,6 +17,9 @@
 #define WAITING_EVENTS_MAX 100000
 #define WAITING_TIMEOUTS 20
 
+/* A notice names at most so many causes of skipped actions. */
+#define CAUSES_MAX 2
+
 typedef struct
 {
   ElectorRun *run;
@@ -195,7 +198,7 @@ elector_actions_repeat (GArray *actions, const ElectorConfig *before, ElectorSce
       gboolean fits = TRUE;
 
       repeated[i] = action->fault;
-      if (action->fault.kind == ELECTOR_FAULT_NONE || !elector_fault_is_known_to (&action->fault, config->protocol))
+      if (action->fault.kind == ELECTOR_FAULT_NONE)
         continue;
       if (!advance (&self, action->fault.time + delay) && self.world->error == NULL)
         *notice = _ ("The run is too long to replay with these settings, so your last actions come earlier.");
@@ -208,7 +211,7 @@ elector_actions_repeat (GArray *actions, const ElectorConfig *before, ElectorSce
                                           groups);
         }
       delay = self.world->time - action->fault.time;
-      if (fits && elector_run_intervene (run, &repeated[i]))
+      if (fits && elector_run_repeat (run, &repeated[i]))
         action->done = elector_run_get_last (run);
       if (action->done != NULL && has_missed)
         {
@@ -218,6 +221,37 @@ elector_actions_repeat (GArray *actions, const ElectorConfig *before, ElectorSce
         }
     }
   return run;
+}
+
+/* --- Skipped actions --- */
+
+char *
+elector_actions_describe_skipped (ElectorRun *run)
+{
+  g_autoptr (ElectorScenario) inputs = elector_run_copy_inputs (run, &(ElectorPlace) { ELECTOR_NEVER, 0 });
+  g_autoptr (GPtrArray) causes = g_ptr_array_new_null_terminated (1, g_free, TRUE);
+  g_autofree char *text = NULL;
+  guint n_faults = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (inputs, &n_faults);
+  guint n_skipped = 0;
+
+  for (guint i = 0; i < n_faults; i++)
+    {
+      g_autoptr (GError) cause = NULL;
+
+      if (elector_fault_check_support (&faults[i], elector_scenario_get_config (inputs), &cause))
+        continue;
+      n_skipped++;
+      if (causes->len < CAUSES_MAX && !g_ptr_array_find_with_equal_func (causes, cause->message, g_str_equal, NULL))
+        g_ptr_array_add (causes, g_strdup (cause->message));
+    }
+  if (n_skipped == 0)
+    return NULL;
+  text = g_strjoinv ("; ", (char **) causes->pdata);
+  /* Translators: %s is the cause, like "the algorithm answers no reads" */
+  return g_strdup_printf (
+      g_dngettext (GETTEXT_PACKAGE, "%u action is skipped: %s", "%u actions are skipped: %s", n_skipped), n_skipped,
+      text);
 }
 
 /* --- Delay, loss and stalls --- */

@@ -20,11 +20,14 @@ typedef struct
 } ElectorAction;
 
 /* Returns a run that has been played up to the last action, and sets the field done of each action. before has the
- * nodes that the actions were made for. An action of the kind NONE is skipped.
+ * nodes that the actions were made for. An action of the kind NONE is left out.
  * With follows_leader, an action on the leader strikes whoever leads then; otherwise all keep their nodes and times.
  * *notice is set to a translated sentence if that has failed, and is otherwise left alone. */
 ElectorRun *elector_actions_repeat (GArray *actions, const ElectorConfig *before, ElectorScenario *scenario,
                                     gboolean follows_leader, const char **notice, GCancellable *cancellable);
+
+/* Says how many of a run's actions and planned faults are skipped, and why. Returns NULL if none is. */
+char *elector_actions_describe_skipped (ElectorRun *run);
 
 /* Replaces each node i of a fault by map[i], in a cluster that goes from n_before to n_after nodes. Returns FALSE if
  * its node or peer maps to none. In a partition, added nodes join the largest group. groups has room for

@@ -299,6 +299,8 @@ elector_branches_format_intervention (ElectorRun *run, const ElectorIntervention
   guint64 events = 0;
   char *text;
 
+  if (elector_fault_is_skipped (&intervention->fault, config))
+    return elector_fault_format (&intervention->fault, config);
   for (; position < elector_trace_get_length (trace); position++)
     {
       const ElectorRecord *record = elector_trace_get_record (trace, position);

@@ -509,7 +509,7 @@ do_planned (ElectorRun *self, ElectorIntervention *planned)
     planned->leader = find_leader (self, &planned->fault);
   self->n_done++;
   happened = elector_world_apply (&self->world, &planned->fault);
-  planned->unfit |= !happened;
+  planned->unfit |= !happened && !elector_fault_is_skipped (&planned->fault, &self->world.config);
   self->unfaithful |= planned->unfit;
   return happened;
 }
@@ -556,10 +556,8 @@ elector_run_advance (ElectorRun *self, ElectorTime until)
   elector_trace_advance (self->trace, self->world.time);
 }
 
-/* Lets the person do something, now: the fault's own time is not looked at. What is still planned is forgotten.
- * Returns FALSE when it changes nothing, like the crash of a node that is down. */
-gboolean
-elector_run_intervene (ElectorRun *self, const ElectorFault *fault)
+static gboolean
+intervene (ElectorRun *self, const ElectorFault *fault, gboolean is_skipped)
 {
   ElectorIntervention *last = self->last;
   ElectorFault now = *fault;
@@ -573,7 +571,7 @@ elector_run_intervene (ElectorRun *self, const ElectorFault *fault)
   settle (self);
   leader = find_leader (self, fault);
   if (!elector_fault_bind (&now, &self->world.config, elector_world_find_roles (&self->world))
-      || !elector_world_apply (&self->world, &now))
+      || !(is_skipped || elector_world_apply (&self->world, &now)))
     return FALSE;
   now.time = self->world.time;
   if (now.groups != NULL)
@@ -585,4 +583,19 @@ elector_run_intervene (ElectorRun *self, const ElectorFault *fault)
   g_ptr_array_add (self->interventions, self->last);
   elector_trace_advance (self->trace, self->world.time);
   return TRUE;
+}
+
+/* Lets the person do something, now: the fault's own time is not looked at. What is still planned is forgotten.
+ * Returns FALSE when it changes nothing, like the crash of a node that is down. */
+gboolean
+elector_run_intervene (ElectorRun *self, const ElectorFault *fault)
+{
+  return intervene (self, fault, FALSE);
+}
+
+/* The same for an action of an earlier run, which is kept as skipped if the algorithm cannot take it. */
+gboolean
+elector_run_repeat (ElectorRun *self, const ElectorFault *fault)
+{
+  return intervene (self, fault, elector_fault_is_skipped (fault, elector_scenario_get_config (self->scenario)));
 }

@@ -51,3 +51,4 @@ void elector_run_rewind (ElectorRun *self);
 gboolean elector_run_step (ElectorRun *self, ElectorTime until);
 void elector_run_advance (ElectorRun *self, ElectorTime until);
 gboolean elector_run_intervene (ElectorRun *self, const ElectorFault *fault);
+gboolean elector_run_repeat (ElectorRun *self, const ElectorFault *fault);

@@ -395,8 +395,8 @@ elector_scenario_parts_set_given (ElectorScenarioParts *self, ElectorGivenPart p
   return elector_config_parse_given (&self->config, part, text, error);
 }
 
-/* Changes the algorithm; another one than before gets its standard values. Faults that mean nothing to it are left
- * out, and so are logs and zxids that it cannot load. */
+/* Changes the algorithm; another one than before gets its standard values. Logs and zxids that it cannot load are left
+ * out. Faults that it cannot take stay, and are skipped. */
 void
 elector_scenario_parts_set_protocol (ElectorScenarioParts *self, const ElectorProtocol *protocol)
 {
@@ -407,9 +407,6 @@ elector_scenario_parts_set_protocol (ElectorScenarioParts *self, const ElectorPr
   elector_script_carry_options (&self->config, &old);
   self->config.ids = old.ids;
   elector_config_carry_given (&self->config, &old);
-  for (guint i = self->faults->len; i > 0; i--)
-    if (!elector_fault_is_known_to (&g_array_index (self->faults, ElectorFault, i - 1), protocol))
-      g_array_remove_index (self->faults, i - 1);
 }
 
 static gboolean

@@ -47,6 +47,8 @@ choose_criteria (ElectorPlan *self, guint32 properties)
       gboolean is_guaranteed = kind != ELECTOR_PROMISE_NONE && kind != ELECTOR_PROMISE_NEVER
                                && elector_config_find_sacrifice (&sound, (ElectorProperty) i) == NULL;
 
+      if (i == ELECTOR_PROPERTY_LINEARIZABLE && !elector_config_takes_reads (&self->config))
+        continue;
       if (properties != 0 ? (properties >> i & 1) == 0 : !is_guaranteed)
         continue;
       if ((ELECTOR_SAFETY_PROPERTIES >> i & 1) != 0 && (properties != 0 || kind == ELECTOR_PROMISE_ALWAYS))
@@ -91,7 +93,7 @@ plan_read_runs (ElectorPlan *self, guint64 n_runs)
 {
   guint period = self->config.protocol->script != NULL ? RUNS_OF_PROGRAM_PER_READ_RUN : RUNS_PER_READ_RUN;
 
-  if (!self->config.protocol->has_reads || (self->invariants & BIT (LINEARIZABLE)) == 0)
+  if (!elector_config_takes_reads (&self->config) || (self->invariants & BIT (LINEARIZABLE)) == 0)
     return;
   if ((self->invariants | self->monitored) == BIT (LINEARIZABLE))
     {

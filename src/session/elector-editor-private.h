@@ -25,10 +25,12 @@ struct _ElectorEditor
   ElectorTime same_until; /* before this time the run is known not to differ from the baseline's */
   gboolean is_applying;   /* the editor itself is changing the simulation */
 
-  /* The inputs of the last replay, as long as the user has not changed the run. A version that lacks a timer or a
-   * parameter then does not lose the interventions and settings that name it. */
-  ElectorRerun *inputs;
-  guint n_unfit; /* how many of these actions the running version cannot repeat */
+  ElectorRerun *inputs; /* of the last replay, as long as the user has not changed the run */
+
+  /* The last replay has made the scenario replayed from settings. The next one starts from settings again, so a version
+   * that lacks a parameter does not lose the parameter's value. */
+  ElectorScenario *settings;
+  ElectorScenario *replayed;
 
   ElectorContext *context; /* the simulation's, when the editor last followed it */
   ElectorRerun *left;      /* see elector_editor_get_left_run() */

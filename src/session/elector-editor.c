@@ -3,6 +3,7 @@
 #include "session/elector-editor-private.h"
 
 #include "protocols/registry.h"
+#include "run/actions.h"
 #include "run/scenario-preset.h"
 #include "session/program-job.h"
 
@@ -96,25 +97,26 @@ static void
 show_replay (ElectorEditor *self, ElectorRerun *inputs, ElectorBranches *branches)
 {
   ElectorPlace cursor = { elector_simulation_get_time (self->simulation), ELECTOR_ALL_EVENTS };
-  guint n_reported = self->n_unfit;
+  g_autofree char *reported = elector_actions_describe_skipped (elector_simulation_get_run (self->simulation));
   g_autofree char *notice = NULL;
 
   elector_branch_set_cursor (elector_branches_get_current (branches), cursor, ELECTOR_POSITION_UNKNOWN);
   elector_simulation_change (self->simulation, branches);
-  self->n_unfit = elector_rerun_count_unknown (inputs, self->running);
-  notice = elector_rerun_format_unfit (self->n_unfit, 0);
-  if (self->n_unfit > n_reported)
+  g_set_object (&self->settings, elector_rerun_get_scenario (inputs));
+  g_set_object (&self->replayed, elector_simulation_get_scenario (self->simulation));
+  notice = elector_actions_describe_skipped (elector_simulation_get_run (self->simulation));
+  if (notice != NULL && g_strcmp0 (notice, reported) != 0)
     g_signal_emit_by_name (self, "notice", notice);
 }
 
 static ElectorRerun *
 get_inputs (ElectorEditor *self)
 {
-  if (self->inputs == NULL)
-    {
-      self->inputs = elector_simulation_copy_inputs (self->simulation);
-      self->n_unfit = 0;
-    }
+  if (self->inputs != NULL)
+    return self->inputs;
+  self->inputs = elector_simulation_copy_inputs (self->simulation);
+  if (elector_rerun_get_scenario (self->inputs) == self->replayed)
+    elector_rerun_restore_scenario (self->inputs, self->settings);
   return self->inputs;
 }
 
@@ -614,6 +616,8 @@ elector_editor_finalize (GObject *object)
   retire (self, running);
   g_clear_pointer (&self->inputs, elector_rerun_unref);
   g_clear_pointer (&self->left, elector_rerun_unref);
+  g_clear_object (&self->settings);
+  g_clear_object (&self->replayed);
   g_clear_object (&self->context);
   g_clear_object (&self->reverted);
   g_ptr_array_unref (self->removed);

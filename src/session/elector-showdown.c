@@ -275,7 +275,7 @@ relay_cb (const ElectorFault *fault, gpointer user_data)
       ElectorSimulation *contestant = elector_showdown_get_contestant (self, i);
       ElectorScenario *part = elector_simulation_get_scenario (contestant);
 
-      if (elector_fault_is_known_to (fault, elector_scenario_get_config (part)->protocol))
+      if (!elector_fault_is_skipped (fault, elector_scenario_get_config (part)))
         changed |= elector_simulation_intervene_here (contestant, fault);
       if (i == 0)
         follow (self);

@@ -146,6 +146,14 @@ elector_rerun_get_scenario (ElectorRerun *self)
   return self->scenario;
 }
 
+/* Replaces the scenario by the one from which it was made for other code. No other thread may use self yet. */
+void
+elector_rerun_restore_scenario (ElectorRerun *self, ElectorScenario *scenario)
+{
+  g_assert (elector_scenario_get_config (scenario)->n_nodes == elector_scenario_get_config (self->scenario)->n_nodes);
+  g_set_object (&self->scenario, scenario);
+}
+
 /* --- What every change shares --- */
 
 /* Adds "(changed)" to a name, but only once. */
@@ -204,18 +212,6 @@ elector_rerun_make_tree (ElectorRerun *self, GPtrArray *branches)
 
 /* --- Applying them to another algorithm --- */
 
-/* Counts the interventions that name a message or a timer that protocol lacks. */
-guint
-elector_rerun_count_unknown (ElectorRerun *self, const ElectorProtocol *protocol)
-{
-  guint n = 0;
-
-  for (guint i = 0; i < self->interventions->len; i++)
-    n += !elector_fault_is_known_to (&g_array_index (self->interventions, ElectorRerunIntervention, i).action.fault,
-                                     protocol);
-  return n;
-}
-
 ElectorScenario *
 elector_rerun_make_scenario (ElectorRerun *self, const ElectorProtocol *protocol, guint32 rules)
 {
@@ -230,9 +226,9 @@ elector_rerun_make_scenario (ElectorRerun *self, const ElectorProtocol *protocol
   return elector_scenario_new (&parts);
 }
 
-/* Returns the new interventions by index. One that means nothing to protocol is skipped: its predecessor stands in. */
+/* Returns the new interventions by index. */
 static GPtrArray *
-make_interventions (ElectorRerun *self, const ElectorProtocol *protocol)
+make_interventions (ElectorRerun *self)
 {
   GPtrArray *made = g_ptr_array_new_with_free_func ((GDestroyNotify) elector_intervention_unref);
 
@@ -241,9 +237,7 @@ make_interventions (ElectorRerun *self, const ElectorProtocol *protocol)
       const ElectorRerunIntervention *input = &g_array_index (self->interventions, ElectorRerunIntervention, i);
       ElectorIntervention *before = input->before != ELECTOR_RERUN_NONE ? made->pdata[input->before] : NULL;
 
-      g_ptr_array_add (made, elector_fault_is_known_to (&input->action.fault, protocol)
-                                 ? elector_intervention_new (before, &input->action.fault, input->n_events)
-                                 : elector_intervention_ref (before));
+      g_ptr_array_add (made, elector_intervention_new (before, &input->action.fault, input->n_events));
     }
   return made;
 }
@@ -259,8 +253,7 @@ make_run (const ElectorRerunBranch *branch, ElectorScenario *scenario, GPtrArray
 ElectorRun *
 elector_rerun_make_original (ElectorRerun *self, const ElectorRerunBranch *branch)
 {
-  g_autoptr (GPtrArray) interventions =
-      make_interventions (self, elector_scenario_get_config (self->scenario)->protocol);
+  g_autoptr (GPtrArray) interventions = make_interventions (self);
 
   return make_run (branch, self->scenario, interventions);
 }
@@ -270,7 +263,7 @@ ElectorBranches *
 elector_rerun_make_branches (ElectorRerun *self, const ElectorProtocol *protocol, guint32 rules)
 {
   g_autoptr (ElectorScenario) scenario = elector_rerun_make_scenario (self, protocol, rules);
-  g_autoptr (GPtrArray) interventions = make_interventions (self, protocol);
+  g_autoptr (GPtrArray) interventions = make_interventions (self);
   g_autoptr (GPtrArray) branches = g_ptr_array_new_with_free_func (g_object_unref);
 
   for (guint i = 0; i < self->branches->len; i++)
@@ -340,7 +333,7 @@ elector_rerun_scout (ElectorRerun *self, const ElectorProtocol *protocol, guint3
                      GCancellable *cancellable, GError **error)
 {
   g_autoptr (ElectorScenario) scenario = elector_rerun_make_scenario (self, protocol, rules);
-  g_autoptr (GPtrArray) interventions = make_interventions (self, protocol);
+  g_autoptr (GPtrArray) interventions = make_interventions (self);
   g_autoptr (ElectorRun) run =
       make_run (&g_array_index (self->branches, ElectorRerunBranch, self->current), scenario, interventions);
 

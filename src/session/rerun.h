@@ -28,12 +28,12 @@ void elector_rerun_unref (ElectorRerun *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorRerun, elector_rerun_unref)
 
 ElectorScenario *elector_rerun_get_scenario (ElectorRerun *self);
+void elector_rerun_restore_scenario (ElectorRerun *self, ElectorScenario *scenario);
 char *elector_rerun_format_unfit (guint n_actions, guint n_planned);
 
 ElectorBranches *elector_rerun_with_settings (ElectorRerun *self, ElectorScenario *settings, ElectorRerunFlags flags,
                                               ElectorRerunReport *report, GCancellable *cancellable);
 
-guint elector_rerun_count_unknown (ElectorRerun *self, const ElectorProtocol *protocol);
 ElectorScenario *elector_rerun_make_scenario (ElectorRerun *self, const ElectorProtocol *protocol, guint32 rules);
 ElectorBranches *elector_rerun_make_branches (ElectorRerun *self, const ElectorProtocol *protocol, guint32 rules);
 ElectorRun *elector_rerun_scout (ElectorRerun *self, const ElectorProtocol *protocol, guint32 rules, ElectorTime time,

@@ -403,7 +403,7 @@ elector_world_apply_to_client (ElectorWorld *self, const ElectorFault *fault)
 {
   ElectorClient *client = &self->client;
 
-  if (!elector_fault_is_known_to (fault, self->config.protocol))
+  if (elector_fault_is_skipped (fault, &self->config))
     return FALSE;
   switch ((int) fault->kind)
     {

@@ -84,7 +84,7 @@ def _explain_name(name: str, frame: FrameType, index: SourceIndex) -> str:
 
 
 def _explain_attribute(name: str, node: NodeApi, index: SourceIndex) -> str:
-    if name in ('answer_read', 'refuse_read'):
+    if name in ('answer_read', 'refuse_read', 'gets_reads'):
         return f'`self.{name}` exists only beside the method that gets the reads. Add `def client_read(self, read)`.'
     if name == 'accept_write':
         return '`self.accept_write` needs the value of a write. Write `def client_write(self, value)`.'

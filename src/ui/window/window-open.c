@@ -2,6 +2,7 @@
 
 #include "window-open.h"
 
+#include "run/actions.h"
 #include "run/run-file.h"
 #include "search/fuzzer.h"
 #include "ui/window/window-assignment.h"
@@ -23,7 +24,10 @@
 void
 elector_files_tell_notice (ElectorFiles *self, ElectorBranches *branches)
 {
-  g_autofree char *notice = elector_found_run_format_notice (branches);
+  ElectorRun *run = elector_branch_get_run (elector_branches_get_current (branches));
+  g_autofree char *correction = elector_found_run_format_notice (branches);
+  g_autofree char *skipped = elector_actions_describe_skipped (run);
+  g_autofree char *notice = correction != NULL ? g_strjoin (". ", correction, skipped, NULL) : g_strdup (skipped);
 
   if (notice != NULL)
     elector_window_tell_for (self->window, notice, NOTICE_SECONDS);

@@ -29,7 +29,7 @@ elector_client_box_update (ElectorView *view, ElectorSimulation *simulation)
 
   gtk_switch_set_active (self->writes, client->interval > 0);
   gtk_switch_set_active (self->reads, client->read_interval > 0);
-  gtk_widget_set_visible (GTK_WIDGET (self->reads), state->config->protocol->has_reads);
+  gtk_widget_set_visible (GTK_WIDGET (self->reads), elector_config_takes_reads (state->config));
   if (interval > 0)
     gtk_spin_button_set_value (self->interval, (double) interval / ELECTOR_MSEC);
   gtk_switch_set_active (self->fencing, client->fencing);

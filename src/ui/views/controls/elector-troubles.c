@@ -197,7 +197,7 @@ static void
 show_requests (ElectorTroubles *self, const Requests *requests, const ElectorState *state)
 {
   const ElectorProtocol *protocol = state->config->protocol;
-  gboolean is_offered = requests->kind != ELECTOR_FAULT_READ || protocol->has_reads;
+  gboolean is_offered = requests->kind != ELECTOR_FAULT_READ || elector_config_takes_reads (state->config);
   gboolean has_pair = self->targets[0] != ELECTOR_NO_NODE;
   gboolean has_menu = protocol->is_leaderless || (state->n_leaders >= 2 && !has_pair);
 

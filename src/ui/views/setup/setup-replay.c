@@ -58,6 +58,8 @@ done_cb (gpointer owner, gpointer data)
   ElectorSimulation *simulation = elector_view_get_simulation (self);
   Job *job = data;
   g_autofree char *unfit = elector_rerun_format_unfit (job->report.n_unfit, job->n_lost_faults);
+  g_autofree char *reported = elector_actions_describe_skipped (elector_simulation_get_run (simulation));
+  g_autofree char *skipped = NULL;
 
   if (elector_branches_get_revision (get_branches (self)) != job->revision)
     {
@@ -70,8 +72,11 @@ done_cb (gpointer owner, gpointer data)
   elector_setup_finish_change (self);
   if (elector_run_get_last (elector_simulation_get_run (simulation)) != NULL)
     elector_simulation_set_playing (simulation, TRUE);
+  skipped = elector_actions_describe_skipped (elector_simulation_get_run (simulation));
   if (unfit != NULL)
     gtk_widget_activate_action (GTK_WIDGET (self), "win.offer-undo", "s", unfit);
+  else if (skipped != NULL && g_strcmp0 (skipped, reported) != 0)
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s", skipped);
   elector_label_tell (self->notice, job->report.notice);
   if (gtk_widget_get_mapped (GTK_WIDGET (self)))
     elector_speech_say (self, job->report.notice);

@@ -392,7 +392,7 @@ elector_stage_menu_popup_for_node (ElectorNodeDisc *view, ElectorSimulation *sim
   if (!state->config->protocol->is_leaderless)
     append_tool (sections[1], _("Start an Election"), "campaign", node, "c", up);
   append_tool (sections[1], _("Send a Write to This Node"), "write", node, "w", TRUE);
-  if (state->config->protocol->has_reads)
+  if (elector_config_takes_reads (state->config))
     append_tool (sections[1], _("Read from This Node"), "read", node, "x", TRUE);
   append (sections[2], _("Wh_y?"), why, NULL);
   append (sections[2], _("Inspect"), inspect, "n");
