@@ -541,6 +541,15 @@ add_leaders (json_t *object, const ElectorState *end)
   json_object_set_new (object, "leaders", ids);
 }
 
+/* An unknown number is null. */
+static json_t *
+quantity_to_json (const ElectorCounts *counts, const ElectorQuantity *quantity, int part)
+{
+  gint64 value = 0;
+
+  return elector_counts_get (counts, quantity, part, &value, NULL) ? json_integer (value) : json_null ();
+}
+
 /* The types of messages that an election uses, or that were sent. */
 static json_t *
 types_to_json (const ElectorCounts *counts, const ElectorQuantity *quantity, const ElectorState *end)
@@ -550,7 +559,7 @@ types_to_json (const ElectorCounts *counts, const ElectorQuantity *quantity, con
   for (guint i = 0; i < elector_quantity_get_n_parts (quantity, end->config); i++)
     if (elector_state_uses_message (end, i))
       json_object_set_new (types, elector_quantity_get_part_id (quantity, end->config, i),
-                           json_integer (elector_counts_get_part (counts, quantity, i)));
+                           quantity_to_json (counts, quantity, (int) i));
   return types;
 }
 
@@ -571,12 +580,12 @@ add_counts (json_t *object, const ElectorCounts *counts, const ElectorState *end
       if ((quantities[i].flags & ELECTOR_QUANTITY_BY_TYPE) != 0)
         json_object_set_new (object, name, types_to_json (counts, &quantities[i], end));
       else
-        json_object_set_new (object, name, json_integer (elector_counts_get (counts, &quantities[i])));
+        json_object_set_new (object, name, quantity_to_json (counts, &quantities[i], ELECTOR_ALL_PARTS));
     }
 }
 
 static json_t *
-writes_to_json (const ElectorCounts *counts, const ElectorState *end)
+writes_to_json (const ElectorCounts *counts)
 {
   guint n;
   const ElectorQuantity *quantities = elector_quantities_get (&n);
@@ -585,9 +594,7 @@ writes_to_json (const ElectorCounts *counts, const ElectorState *end)
   for (guint i = 0; i < n; i++)
     if ((quantities[i].flags & ELECTOR_QUANTITY_WRITES) != 0)
       json_object_set_new (writes, quantities[i].id + strlen ("writes-"),
-                           elector_quantity_is_known (&quantities[i], end)
-                             ? json_integer (elector_counts_get (counts, &quantities[i]))
-                             : json_null ());
+                           quantity_to_json (counts, &quantities[i], ELECTOR_ALL_PARTS));
   return writes;
 }
 
@@ -755,7 +762,7 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   add_counts (object, counts, end);
   add_leaders (object, end);
   if (end->client.asked > 0)
-    json_object_set_new (object, "writes", writes_to_json (counts, end));
+    json_object_set_new (object, "writes", writes_to_json (counts));
   if (end->safety.history.n_reads > 0)
     json_object_set_new (object, "reads",
                          json_pack ("{s:I, s:I, s:I}", "asked", (json_int_t) counts->reads_asked, "answered",
@@ -862,14 +869,15 @@ static void
 print_quantity (const ElectorCliPrinter *self, const ElectorQuantity *quantity, const ElectorCounts *counts,
                 const ElectorState *end, GString *stated)
 {
-  gint64 value = elector_counts_get (counts, quantity);
+  gint64 value = 0;
+  gboolean is_known = elector_counts_get (counts, quantity, ELECTOR_ALL_PARTS, &value, NULL);
   ElectorValidity validity = g_str_equal (quantity->id, "leaderless") ? qualify_leaderless (self) : (ElectorValidity) { 0 };
   g_autofree char *duration = format_time (value, validity);
 
   /* A program that reports no candidates may still hold elections. */
   if (value == 0 && end->config->protocol->script != NULL && g_str_equal (quantity->id, "elections"))
     return;
-  if (!elector_quantity_is_known (quantity, end))
+  if (!is_known)
     return;
   g_print ("%s:", get_quantity_name (self, quantity));
   if ((quantity->flags & ELECTOR_QUANTITY_BY_TYPE) == 0 && quantity->unit == ELECTOR_UNIT_TIME)
@@ -878,9 +886,8 @@ print_quantity (const ElectorCliPrinter *self, const ElectorQuantity *quantity, 
     g_print (" %" PRIi64, value);
   else
     for (guint i = 0; i < elector_quantity_get_n_parts (quantity, end->config); i++)
-      if (elector_state_uses_message (end, i))
-        g_print ("  %s %" PRIi64, elector_protocol_get_message_name (end->config->protocol, i),
-                 elector_counts_get_part (counts, quantity, i));
+      if (elector_state_uses_message (end, i) && elector_counts_get (counts, quantity, (int) i, &value, NULL))
+        g_print ("  %s %" PRIi64, elector_protocol_get_message_name (end->config->protocol, i), value);
   g_print ("\n");
   if (validity.is_unknown || validity.is_bound)
     print_note (stated, validity);

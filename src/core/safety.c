@@ -528,6 +528,8 @@ elector_safety_has_evidence (const ElectorSafety *self, ElectorProperty property
     return self->history.n_answers > 0;
   if (self->logs.is_unknown)
     return ((ELECTOR_LOG_PROPERTIES | BIT (WRITES)) >> property & 1) == 0;
+  if (property == ELECTOR_PROPERTY_WRITES && self->protocol->has_unseen_log)
+    return FALSE;
   if (property == ELECTOR_PROPERTY_WRITES)
     return !self->has_hidden_write && (!self->protocol->answers_writes || elector_protocol_shows_log (self->protocol));
   if (property == ELECTOR_PROPERTY_LOG_MATCHING)

@@ -133,7 +133,12 @@ find_writes (ElectorClaimEvidence *self, const Span *span)
   guint32 n_writes = span->state->client.asked;
   g_autofree ElectorNodeId *keepers = g_new0 (ElectorNodeId, n_writes + 1);
   guint32 first = 1;
+  ElectorCounts counts;
 
+  /* No write may be drawn as kept if Elector cannot tell. */
+  elector_counts_read (&counts, span->state);
+  if (!elector_counts_get (&counts, elector_quantity_find ("writes-lost"), ELECTOR_ALL_PARTS, &(gint64) { 0 }, NULL))
+    return;
   for (guint i = elector_trace_get_first (span->trace); i < span->end; i++)
     {
       const ElectorRecord *record = elector_trace_get_record (span->trace, i);
@@ -191,7 +196,11 @@ elector_claim_evidence_new (const ElectorShowdownClaim *claim, ElectorRun *run, 
     find_writes (self, &span);
   else
     for (guint seed = 1; seed <= ELECTOR_MEASURE_N_RUNS; seed++)
-      self->counts[elector_showdown_claim_play (claim, protocol, seed, NULL)][ELECTOR_EVIDENCE_WON]++;
+      {
+        gint64 winner = elector_showdown_claim_play (claim, protocol, seed, NULL);
+
+        self->counts[MAX (winner, ELECTOR_NO_NODE)][ELECTOR_EVIDENCE_WON]++;
+      }
   return self;
 }
 

@@ -63,7 +63,9 @@ append_range (GString *text, const ElectorMeasurement *measurement, const Electo
   const char *unit = _(claim->unit[tally->min != 1 || tally->max != 1]);
 
   begin_line (text, measurement);
-  if (tally->min == tally->max)
+  if (tally->min < 0)
+    g_string_append (text, _("unknown"));
+  else if (tally->min == tally->max)
     /* Translators: a number and its unit: “6 new leaders in every run” */
     g_string_append_printf (text, _("%u %s in every run"), (guint) tally->max, unit);
   else
@@ -598,23 +600,27 @@ count_deposed (ElectorTrace *trace, ElectorTime time, const ElectorState *state)
 }
 
 /* How much of what counts there has been up to a state of the run. Once all nodes agree, an election is over, and
- * heartbeats count no more, as in experiments. */
+ * heartbeats count no more, as in experiments. Returns -1 if the number is unknown. */
 gint64
 elector_showdown_claim_count (const ElectorShowdownClaim *self, ElectorTrace *trace, const ElectorState *state)
 {
   const ElectorQuantity *quantity = elector_quantity_find (self->quantity);
   const ElectorFinding *agreement = &state->judge.findings[ELECTOR_PROPERTY_AGREEMENT];
   ElectorCounts counts, later;
-  gint64 count;
+  gint64 count = 0;
+  gint64 count_later = 0;
 
   if (strcmp (self->quantity, ELECTOR_CLAIM_DEPOSED) == 0)
     return count_deposed (trace, MIN (self->since, state->time), state);
   count_since (trace, MIN (self->since, state->time), state, &counts);
-  count = elector_counts_get (&counts, quantity);
+  if (!elector_counts_get (&counts, quantity, ELECTOR_ALL_PARTS, &count, NULL))
+    return -1;
   if (!counts_election (self) || !is_election_over (self, state))
     return count;
   count_since (trace, agreement->since + 1, state, &later);
-  return count - elector_counts_get (&later, quantity) + later.election_messages;
+  if (!elector_counts_get (&later, quantity, ELECTOR_ALL_PARTS, &count_later, NULL))
+    return -1;
+  return count - count_later + later.election_messages;
 }
 
 /* Plays the claim's script with a seed to its end, as the stage does, and returns the score. counts, which may be NULL,

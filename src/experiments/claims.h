@@ -28,7 +28,7 @@ typedef enum
 /* A claim's script with the seeds 1 to ELECTOR_MEASURE_N_RUNS. The run on the stage is one of them. */
 typedef struct
 {
-  gint64 min;    /* of the claim's score */
+  gint64 min;    /* of the claim's score; -1 if that is unknown in some run */
   gint64 max;
   guint nonzero; /* runs whose score is not 0 */
   guint split;   /* runs in which two nodes led at once after the claim began to count */

@@ -18,7 +18,7 @@ tally (ElectorTally *self, const ElectorShowdownClaim *claim, const ElectorProto
 
       self->min = seed == 1 ? score : MIN (self->min, score);
       self->max = MAX (self->max, score);
-      self->nonzero += score != 0;
+      self->nonzero += score > 0;
       self->split += counts.breaks[ELECTOR_PROPERTY_SINGLE_LEADER] > 0;
       self->clashes += counts.breaks[ELECTOR_PROPERTY_TERM_LEADER] > 0;
     }
@@ -30,7 +30,11 @@ measure (ElectorMeasurement *self, GCancellable *cancellable)
   const ElectorShowdownClaim *predictable = elector_showdown_claims_find ("predictable");
 
   for (guint seed = 1; seed <= ELECTOR_MEASURE_N_RUNS; seed++)
-    self->wins[elector_showdown_claim_play (predictable, self->protocol, seed, NULL)]++;
+    {
+      gint64 winner = elector_showdown_claim_play (predictable, self->protocol, seed, NULL);
+
+      self->wins[MAX (winner, ELECTOR_NO_NODE)]++;
+    }
   tally (&self->flapping, elector_showdown_claims_find ("ping-pong"), self->protocol, cancellable);
   tally (&self->rough, elector_showdown_claims_find ("robust"), self->protocol, cancellable);
   tally (&self->lossy, elector_showdown_claims_get_loss (), self->protocol, cancellable);

@@ -147,6 +147,7 @@ add_count (const Trial *self, gboolean skips_quiet, ElectorTrial *trial)
 {
   guint64 skipped = skips_quiet ? self->world.config.protocol->quiet_messages : list_skipped (self);
   ElectorCounts counts = read_counts (self);
+  gint64 value = 0;
 
   elector_counts_subtract (&counts, &self->before);
   for (guint i = 0; i < ELECTOR_MAX_MESSAGE_TYPES; i++)
@@ -155,7 +156,9 @@ add_count (const Trial *self, gboolean skips_quiet, ElectorTrial *trial)
         counts.messages[i] = 0;
       trial->by_type[i] += counts.messages[i];
     }
-  trial->value += elector_counts_get (&counts, self->setting->quantity);
+  /* What can be unknown is refused before the run, or read from a trace. */
+  if (elector_counts_get (&counts, self->setting->quantity, ELECTOR_ALL_PARTS, &value, NULL))
+    trial->value += value;
 }
 
 /* --- Conditions --- */
@@ -564,7 +567,7 @@ elector_experiment_needs_trace (const ElectorQuantity *quantity)
 }
 
 /* What is known from a trace: only here one is kept. */
-static void
+static gboolean
 read_trace (const ElectorSetting *setting, guint64 seed, ElectorTrial *trial)
 {
   ElectorScenarioParts parts = write_parts (setting, seed, trial);
@@ -575,10 +578,8 @@ read_trace (const ElectorSetting *setting, guint64 seed, ElectorTrial *trial)
 
   elector_run_advance (run, trial->end);
   end = elector_trace_get_end (elector_run_get_trace (run));
-  if (!elector_quantity_is_known (setting->quantity, end))
-    elector_refuse (&trial->error, ELECTOR_ERROR_RANGE, "%s", elector_script_describe_hidden_write ());
   elector_counts_read (&counts, end);
-  trial->value = elector_counts_get (&counts, setting->quantity);
+  return elector_counts_get (&counts, setting->quantity, ELECTOR_ALL_PARTS, &trial->value, &trial->error);
 }
 
 /* Makes one run. The same seed gives the same one. Returns FALSE when it was canceled, a step failed, or the value is
@@ -622,9 +623,7 @@ elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *tri
   elector_world_clear (&state.world);
   if (trial->error != NULL || g_cancellable_is_cancelled (cancellable))
     return FALSE;
-  if (elector_experiment_needs_trace (self->quantity))
-    read_trace (self, seed, trial);
-  return trial->error == NULL;
+  return !elector_experiment_needs_trace (self->quantity) || read_trace (self, seed, trial);
 }
 
 /* The run that this seed gives, as a scenario that shows it: what the experiment did is a fault in it. */

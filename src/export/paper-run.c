@@ -631,7 +631,7 @@ paint_quantities (ElectorPen *pen, const Sheet *self, guint side, double x, doub
   for (guint i = 0; i < self->quantities->len; i++, y += QUANTITY_HEIGHT)
     {
       const ElectorQuantity *quantity = self->quantities->pdata[i];
-      g_autofree char *number = elector_counts_format (&self->counts[side], quantity, &self->states[side]);
+      g_autofree char *number = elector_counts_format (&self->counts[side], quantity);
       g_autofree char *detail = elector_counts_format_detail (&self->counts[side], quantity,
                                                               self->states[side].config);
 
@@ -741,7 +741,7 @@ format_quantities (const Sheet *self, guint side)
   for (guint i = 0; i < self->quantities->len; i++)
     {
       const ElectorQuantity *quantity = self->quantities->pdata[i];
-      g_autofree char *number = elector_counts_format (&self->counts[side], quantity, &self->states[side]);
+      g_autofree char *number = elector_counts_format (&self->counts[side], quantity);
 
       g_string_append_printf (text, "%s%s %s", text->len > 0 ? " · " : "", _(quantity->name), number);
     }

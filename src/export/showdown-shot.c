@@ -79,12 +79,13 @@ append_quantity (GString *text, const char *head, const ElectorQuantity *quantit
 {
   gboolean is_write = (quantity->flags & ELECTOR_QUANTITY_WRITES) != 0;
   g_autofree char *name = is_write ? g_strdup ("writes") : elector_quantity_format_member (quantity);
+  gint64 value = 0;
 
-  append_row (text, head, name, is_write ? quantity->id + strlen ("writes-") : "",
-              elector_counts_get (counts, quantity), config);
+  if (elector_counts_get (counts, quantity, ELECTOR_ALL_PARTS, &value, NULL))
+    append_row (text, head, name, is_write ? quantity->id + strlen ("writes-") : "", value, config);
   for (guint i = 0; i < elector_quantity_get_n_parts (quantity, config); i++)
-    append_row (text, head, name, elector_quantity_get_part_id (quantity, config, i),
-                elector_counts_get_part (counts, quantity, i), config);
+    if (elector_counts_get (counts, quantity, (int) i, &value, NULL))
+      append_row (text, head, name, elector_quantity_get_part_id (quantity, config, i), value, config);
 }
 
 static void
@@ -102,7 +103,7 @@ append_side (GString *text, const ElectorShowdownSide *self, ElectorTime time)
   g_string_append_printf (head, "%s,%" PRId64 ",", recipe, time);
   elector_csv_append_field (head, self->name);
   for (guint i = 0; i < n; i++)
-    if (elector_quantity_is_counted (&quantities[i]) && elector_quantity_is_known (&quantities[i], &state))
+    if (elector_quantity_is_counted (&quantities[i]))
       append_quantity (text, head->str, &quantities[i], &counts, state.config);
   elector_state_clear (&state);
 }

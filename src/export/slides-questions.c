@@ -188,15 +188,14 @@ find_win (const Span *self)
   return 0;
 }
 
-/* Returns 0 for a measure that a lesson cannot name. */
-static guint
-measure (const Span *self, const char *judge)
+/* Fails for a measure that a lesson cannot name, or that is unknown. */
+static gboolean
+measure (const Span *self, const char *judge, guint *answer, GError **error)
 {
   ElectorGauge gauge;
 
-  return elector_gauge_parse (&gauge, judge, self->config, NULL)
-             ? elector_gauge_measure (&gauge, self->trace, &self->stretch)
-             : 0;
+  return elector_gauge_parse (&gauge, judge, self->config, error)
+         && elector_gauge_measure (&gauge, self->trace, &self->stretch, answer, error);
 }
 
 /* Whether the picture of the question gives the winner away: a server has named it, or another node has voted for its
@@ -289,6 +288,7 @@ play_future (const Span *self, guint future, End end, ElectorSlideQuestion quest
   ElectorNodeId node = ELECTOR_NO_NODE;
   ElectorWorld world = { 0 };
   ElectorCounts before, since;
+  gint64 n_lost = 0;
 
   elector_counts_read (&before, state);
   elector_world_copy (&world, elector_run_get_world (self->slides->asked));
@@ -309,7 +309,11 @@ play_future (const Span *self, guint future, End end, ElectorSlideQuestion quest
     return G_MAXUINT;
   if (question == ELECTOR_SLIDE_ASKS_WINNER || question == ELECTOR_SLIDE_ASKS_LEADERS)
     return question == ELECTOR_SLIDE_ASKS_WINNER ? node : most_leaders;
-  return question == ELECTOR_SLIDE_ASKS_MESSAGES ? (guint) since.messages[type] : since.writes_lost > 0;
+  if (question == ELECTOR_SLIDE_ASKS_MESSAGES)
+    return (guint) since.messages[type];
+  if (!elector_counts_get (&since, elector_quantity_find ("writes-lost"), ELECTOR_ALL_PARTS, &n_lost, NULL))
+    return G_MAXUINT;
+  return n_lost > 0;
 }
 
 static gboolean
@@ -514,7 +518,7 @@ ask_messages (const Span *self, GString *judge, GString *because, GError **error
 
       g_string_append (g_string_truncate (judge, length), protocol->messages.ids[type]);
       if ((protocol->quiet_messages >> type & 1) != 0 || self->after.sent[type] == self->before.sent[type]
-          || (n = measure (self, judge->str)) == 0)
+          || !measure (self, judge->str, &n, NULL) || n == 0)
         continue;
       if (i == type && self->end != END_NONE && count_own (self, type) == 0 && !has_race (self)
           && check_futures (self, self->end, ELECTOR_SLIDE_ASKS_MESSAGES, type, n, NULL))
@@ -562,9 +566,13 @@ elector_slides_make_prompt (ElectorSlides *self, guint item, ElectorSlideQuestio
   span_init (&span, self, item);
   if (!check_span (&span, error))
     return FALSE;
-  if (question == ELECTOR_SLIDE_ASKS_MESSAGES)
-    ask = ask_messages (&span, judge, because, error);
-  answer = measure (&span, judge->str);
+  if (question == ELECTOR_SLIDE_ASKS_MESSAGES && (ask = ask_messages (&span, judge, because, error)) == NULL)
+    return FALSE;
+  if (!measure (&span, judge->str, &answer, error))
+    {
+      g_free (ask);
+      return FALSE;
+    }
   if (question == ELECTOR_SLIDE_ASKS_WINNER)
     ask = ask_winner (&span, answer, because, error);
   else if (question != ELECTOR_SLIDE_ASKS_MESSAGES)

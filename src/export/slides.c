@@ -777,6 +777,7 @@ gboolean
 elector_slides_may_be_outdated (ElectorScenario *scenario)
 {
   return elector_scenario_has_other_revision (scenario)
+         || (elector_scenario_has_older_simulator (scenario, 2) && elector_scenario_has_corrected_client (scenario))
          || (elector_scenario_has_older_simulator (scenario, 1)
              && elector_scenario_has_loss (scenario, ELECTOR_FAULT_PACKET_LOSS));
 }

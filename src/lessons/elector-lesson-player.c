@@ -146,25 +146,36 @@ get_elapsed (ElectorLessonPlayer *self)
                                          : (ElectorElapsed) { 0 };
 }
 
-static void
+/* Returns FALSE, and sets the failure, if the step's measure is unknown. */
+static gboolean
 judge (ElectorLessonPlayer *self)
 {
   const ElectorLessonStep *step = elector_lesson_player_get_step (self);
   const ElectorStretch stretch = { elector_lesson_player_get_count_start (self), elector_branch_get_position (self->end),
                                    self->from_time, elector_branch_get_time (self->end), get_elapsed (self).n_delays };
+  gboolean is_measured = step->has_measure || step->answer != ELECTOR_ANSWER_NONE;
+  g_autoptr (GError) error = NULL;
+  guint value = 0;
 
+  if (is_measured
+      && !elector_gauge_measure (&step->judge, elector_simulation_get_trace (self->simulation), &stretch, &value, &error))
+    {
+      g_free (self->failure);
+      self->failure = g_strdup (error->message);
+      return FALSE;
+    }
   self->tried |= 1u << self->value;
   if (step->has_measure)
-    self->outcomes[self->value] = elector_gauge_measure (&step->judge, elector_simulation_get_trace (self->simulation),
-                                                         &stretch);
+    self->outcomes[self->value] = value;
   if (step->answer == ELECTOR_ANSWER_NONE)
-    return;
-  self->answer.truth = elector_gauge_measure (&step->judge, elector_simulation_get_trace (self->simulation), &stretch);
+    return TRUE;
+  self->answer.truth = value;
   self->answer.is_right = self->answer.has_guess && self->answer.guess == self->answer.truth;
   self->answer.is_wrong = self->answer.has_guess && !self->answer.is_right;
   if (self->answer.is_right)
     self->right |= ~self->told & 1u << self->step;
   self->told |= 1u << self->step;
+  return TRUE;
 }
 
 /* The parts of the figure are those of the earlier steps, and that of this one once it has ended. */
@@ -193,11 +204,9 @@ finish_step (ElectorLessonPlayer *self)
 {
   note_place (self, &self->end);
   update_figure (self, TRUE);
-  if (self->lesson->steps->len > 0)
-    judge (self);
-  else
+  if (self->lesson->steps->len == 0)
     note_last (self, &self->winning);
-  set_state (self, ELECTOR_LESSON_DONE);
+  set_state (self, self->lesson->steps->len == 0 || judge (self) ? ELECTOR_LESSON_DONE : ELECTOR_LESSON_MISSED);
 }
 
 /* Whether the cursor is where what is waited for has happened. */

@@ -64,7 +64,7 @@ struct _ElectorLessonPlayer
   ElectorFault wait;     /* what the learner is to do, while the state is WAITING */
   ElectorFocus focus;    /* at the cursor; all zeros outside a step */
   const char *idle_act;  /* a fault of the step that has had no effect, or NULL */
-  char *failure;         /* why a fault of the step cannot be injected, or NULL */
+  char *failure;         /* why the step cannot be played or measured, or NULL */
   guint n_reached;       /* how many steps have been begun */
   guint value;           /* which of the step's values its control has */
   guint32 tried;         /* bit i: the step has ended with value i, */

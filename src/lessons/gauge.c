@@ -47,7 +47,7 @@ elector_gauge_parse (ElectorGauge *self, const char *text, const ElectorConfig *
   g_autofree char *copy = g_strstrip (g_strdup (text));
   char *part;
 
-  *self = (ElectorGauge) { .part = -1 };
+  *self = (ElectorGauge) { .part = ELECTOR_ALL_PARTS };
   if (!parse_comparison (self, copy, error))
     return FALSE;
   part = elector_split_word (copy);
@@ -97,33 +97,39 @@ read_counts (ElectorCounts *self, const ElectorCounts *before, ElectorTrace *tra
   elector_state_clear (&state);
 }
 
-static guint
-measure_logs (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
+static gboolean
+measure_logs (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch, guint *value, GError **error)
 {
   ElectorState state = { 0 };
-  guint state_position = G_MAXUINT, value;
+  guint state_position = G_MAXUINT;
+  gboolean is_known = FALSE;
 
   elector_trace_seek (trace, &state, &state_position, stretch->to, stretch->to_time);
-  value = elector_log_measure_read (&self->log, &state.safety);
+  is_known = elector_log_measure_check (&self->log, &state, error);
+  *value = elector_log_measure_read (&self->log, &state.safety);
   elector_state_clear (&state);
-  return value;
+  return is_known;
 }
 
-static guint
-measure_quantity (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
+static gboolean
+measure_quantity (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch, guint *value,
+                  GError **error)
 {
   ElectorCounts from, to;
+  gint64 count = 0;
 
   read_counts (&from, &(ElectorCounts) { 0 }, trace, stretch->from, stretch->from_time);
   read_counts (&to, &from, trace, stretch->to, stretch->to_time);
-  if (self->quantity->offset == G_STRUCT_OFFSET (ElectorCounts, leaders))
-    return find_most_leaders (trace, stretch);
-  return (guint) (self->part < 0 ? elector_counts_get (&to, self->quantity)
-                                 : elector_counts_get_part (&to, self->quantity, (guint) self->part));
+  if (!elector_counts_get (&to, self->quantity, self->part, &count, error))
+    return FALSE;
+  *value = self->quantity->offset == G_STRUCT_OFFSET (ElectorCounts, leaders) ? find_most_leaders (trace, stretch)
+                                                                              : (guint) count;
+  return TRUE;
 }
 
-static guint
-measure_reads (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
+static gboolean
+measure_reads (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch, guint *value,
+               GError **error)
 {
   guint n_answers = 0, returned = 0;
 
@@ -133,30 +139,45 @@ measure_reads (const ElectorGauge *self, ElectorTrace *trace, const ElectorStret
         n_answers++;
         returned = elector_trace_get_record (trace, i)->b;
       }
-  return self->reads == ELECTOR_READ_MEASURE_ANSWERED ? n_answers : returned;
+  *value = self->reads == ELECTOR_READ_MEASURE_ANSWERED ? n_answers : returned;
+  return elector_fault_check_support (&(ElectorFault) { .kind = ELECTOR_FAULT_READ }, elector_trace_get_config (trace),
+                                      error);
+}
+
+static gboolean
+measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch, guint *value, GError **error)
+{
+  if (self->reads != ELECTOR_READ_MEASURE_NONE)
+    return measure_reads (self, trace, stretch, value, error);
+  if (self->quantity != NULL)
+    return measure_quantity (self, trace, stretch, value, error);
+  if (!self->is_delays)
+    return measure_logs (self, trace, stretch, value, error);
+  *value = stretch->n_delays;
+  return TRUE;
 }
 
 static guint
-measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
+compare (const ElectorGauge *self, guint value)
 {
-  if (self->is_delays)
-    return stretch->n_delays;
-  if (self->reads != ELECTOR_READ_MEASURE_NONE)
-    return measure_reads (self, trace, stretch);
-  return self->quantity != NULL ? measure_quantity (self, trace, stretch) : measure_logs (self, trace, stretch);
-}
-
-/* What it shows for a stretch of a trace. */
-guint
-elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
-{
-  guint value = measure (self, trace, stretch);
-
   if (self->compare == '>')
     return value > self->limit;
   if (self->compare == '<')
     return value < self->limit;
   return self->compare == '=' ? value == self->limit : value;
+}
+
+/* Gets what it shows for a stretch of a trace. Fails with the cause if that is unknown. Errors: ELECTOR_ERROR. */
+gboolean
+elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch, guint *result,
+                       GError **error)
+{
+  guint value = 0;
+
+  if (!measure (self, trace, stretch, &value, error))
+    return FALSE;
+  *result = compare (self, value);
+  return TRUE;
 }
 
 static guint32

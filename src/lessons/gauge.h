@@ -22,7 +22,7 @@ typedef enum
 typedef struct
 {
   const ElectorQuantity *quantity; /* or NULL: log, reads or is_delays says what is measured */
-  int part;     /* of it, or -1 for all */
+  int part;     /* of it, or ELECTOR_ALL_PARTS */
   char compare; /* '>', '<', '=', or 0 for the number itself */
   guint limit;
   ElectorLogMeasure log;
@@ -41,5 +41,6 @@ typedef struct
 } ElectorStretch;
 
 gboolean elector_gauge_parse (ElectorGauge *self, const char *text, const ElectorConfig *config, GError **error);
-guint elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch);
+gboolean elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch,
+                                guint *result, GError **error) G_GNUC_WARN_UNUSED_RESULT;
 ElectorTime elector_gauge_measure_failover (ElectorScenario *scenario);

@@ -5,6 +5,7 @@
 #include "base/error.h"
 #include "base/units.h"
 #include "core/node-ids.h"
+#include "trace/quantity.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -69,6 +70,18 @@ count_down (const ElectorSafety *safety)
   for (guint i = 0; i < safety->n_nodes; i++)
     n += !elector_status_is_up (&safety->nodes[i].status);
   return n;
+}
+
+/* Fails if the measure is unknown in a state. Errors: ELECTOR_ERROR. */
+gboolean
+elector_log_measure_check (const ElectorLogMeasure *self, const ElectorState *state, GError **error)
+{
+  const char *cause = elector_state_explain_unknown_logs (state);
+
+  if (cause == NULL && !elector_protocol_shows_log (state->config->protocol))
+    cause = N_ ("the algorithm reports no log");
+  return self->kind == ELECTOR_LOG_MEASURE_DOWN || cause == NULL
+         || elector_refuse_measure (kinds[self->kind].id, cause, error);
 }
 
 guint

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "core/safety.h"
+#include "core/state.h"
 
 typedef enum
 {
@@ -28,4 +28,5 @@ gboolean elector_log_measure_find (const char *id, ElectorLogMeasureKind *kind);
 gboolean elector_log_measure_parse_arguments (ElectorLogMeasure *self, char *text, const ElectorConfig *config,
                                               GError **error);
 
+gboolean elector_log_measure_check (const ElectorLogMeasure *self, const ElectorState *state, GError **error);
 guint elector_log_measure_read (const ElectorLogMeasure *self, const ElectorSafety *safety);

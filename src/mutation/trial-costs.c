@@ -169,7 +169,10 @@ measure_take (Measure *self, ElectorScenario *scenario, guint64 max_records, GCa
 static gint64
 get_quantity (const Measure *self, const char *id)
 {
-  return elector_counts_get (&self->counts, elector_quantity_find (id));
+  gint64 value = 0;
+
+  /* A cost that is unknown with and without the line shows no difference. */
+  return elector_counts_get (&self->counts, elector_quantity_find (id), ELECTOR_ALL_PARTS, &value, NULL) ? value : 0;
 }
 
 static gint64

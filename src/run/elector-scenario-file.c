@@ -731,7 +731,7 @@ elector_scenario_write_revision (ElectorScenario *self, GKeyFile *keys)
 
   if (revision > 0)
     g_key_file_set_uint64 (keys, "model", "revision", revision);
-  if (elector_scenario_has_loss (self, ELECTOR_FAULT_PACKET_LOSS))
+  if (elector_scenario_has_loss (self, ELECTOR_FAULT_PACKET_LOSS) || elector_scenario_has_corrected_client (self))
     elector_scenario_write_simulator_revision (self, keys);
 }
 

@@ -720,6 +720,27 @@ elector_scenario_has_older_simulator (ElectorScenario *self, guint revision)
   return self->parts.simulator_revision < revision;
 }
 
+/* Whether ELECTOR_SIMULATOR_REVISION 2 has changed what its client does: a stream of reads beside writes that take turns,
+ * reads that an option excludes, or writes to an unseen log. */
+gboolean
+elector_scenario_has_corrected_client (ElectorScenario *self)
+{
+  const ElectorConfig *config = &self->parts.config;
+  gboolean has_reads = FALSE, has_read_stream = FALSE, has_turns = FALSE;
+
+  for (guint i = 0; i < self->parts.faults->len; i++)
+    {
+      const ElectorFault *fault = &g_array_index (self->parts.faults, ElectorFault, i);
+      gboolean is_write = fault->kind == ELECTOR_FAULT_WRITE || fault->kind == ELECTOR_FAULT_WRITES;
+
+      has_reads |= elector_fault_kind_is_read (fault->kind);
+      has_read_stream |= fault->kind == ELECTOR_FAULT_READS;
+      has_turns |= is_write && fault->node == ELECTOR_NO_NODE && fault->roles == 0;
+    }
+  return (has_read_stream && has_turns) || (has_reads && elector_config_find_read_exclusion (config) != NULL)
+         || (config->protocol->has_unseen_log && elector_scenario_plans_writes (self));
+}
+
 /* Whether the one correction since its file was written concerns only the shutdown of a leader. */
 gboolean
 elector_scenario_differs_only_at_shutdown (ElectorScenario *self)

@@ -45,7 +45,7 @@ typedef struct
 } ElectorScenarioParts;
 
 /* Counts the corrections that belong to no algorithm, and so raise no algorithm's revision. Revision 1 has changed the
- * long stalls of packet loss. A preset names the revision in which it has gained a rule. */
+ * long stalls of packet loss, and revision 2 the client. A preset names the revision in which it has gained a rule. */
 #define ELECTOR_SIMULATOR_REVISION 2
 
 /* The versions of the formats. A run is a scenario and branches of what was done to it. */
@@ -97,6 +97,7 @@ char *elector_scenario_format_found (ElectorScenario *self);
 guint elector_scenario_get_revision (ElectorScenario *self);
 gboolean elector_scenario_has_other_revision (ElectorScenario *self);
 gboolean elector_scenario_has_older_simulator (ElectorScenario *self, guint revision);
+gboolean elector_scenario_has_corrected_client (ElectorScenario *self);
 gboolean elector_scenario_differs_only_at_shutdown (ElectorScenario *self);
 char *elector_scenario_format_correction (ElectorScenario *self);
 gboolean elector_scenario_save (ElectorScenario *self, GFile *file, GError **error);

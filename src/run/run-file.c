@@ -288,6 +288,15 @@ has_long_stall (ElectorScenario *scenario, ElectorBranch *branch)
   return FALSE;
 }
 
+static gboolean
+has_corrected_client (ElectorBranch *branch)
+{
+  g_autoptr (ElectorScenario) inputs =
+    elector_run_copy_inputs (elector_branch_get_run (branch), &(ElectorPlace) { ELECTOR_NEVER, 0 });
+
+  return elector_scenario_has_corrected_client (inputs);
+}
+
 /* Unlike a scenario, a saved run makes claims about its events. */
 static gboolean
 is_saved_run (Reader *self)
@@ -333,6 +342,9 @@ is_outdated (Reader *self)
 {
   if (!is_saved_run (self))
     return FALSE;
+  for (guint i = 0; i < self->branches->len && elector_scenario_has_older_simulator (self->scenario, 2); i++)
+    if (has_corrected_client (self->branches->pdata[i]))
+      return TRUE;
   for (guint i = 0; i < self->branches->len && elector_scenario_has_older_simulator (self->scenario, 1); i++)
     if (has_long_stall (self->scenario, self->branches->pdata[i]))
       return TRUE;
@@ -524,7 +536,8 @@ elector_run_file_format (ElectorBranches *branches)
   if (preset != NULL && preset->added_rules[0] != NULL)
     elector_scenario_write_simulator_revision (scenario, keys);
   for (guint i = 0; i < elector_branches_get_n (branches); i++)
-    if (has_packet_loss (scenario, elector_branch_get_last (elector_branches_get (branches, i))))
+    if (has_packet_loss (scenario, elector_branch_get_last (elector_branches_get (branches, i)))
+        || has_corrected_client (elector_branches_get (branches, i)))
       elector_scenario_write_simulator_revision (scenario, keys);
   head = g_key_file_to_data (keys, NULL, NULL);
   text = g_string_new (head);

@@ -164,25 +164,19 @@ elector_protocol_check_declarations (const ElectorProtocol *protocol, GError **e
          && check_leaderless (self, error) && (self->ignores_tolerance || check_tolerance (self, error));
 }
 
-/* A program without a log accepts each write at once, so one with a misnamed log would seem to do that too. */
 gboolean
 elector_protocol_check_log_name (const ElectorProtocol *protocol, GError **error)
 {
-  const ElectorScript *self = protocol->script;
-  gboolean reports_log = (protocol->fields >> ELECTOR_FIELD_LOG_LENGTH & 1) != 0;
-  g_autofree char *name = NULL;
   g_autofree char *text = NULL;
   guint line = 0;
 
-  /* The summary of a run asks for each property, so the source is scanned only if a log can be missing. */
-  if (!elector_protocol_is_users (protocol) || self->inference.is_active || !protocol->has_log || reports_log
-      || protocol->answers_writes)
+  if (!protocol->has_unseen_log)
     return TRUE;
-  name = elector_python_attributes_find_misnamed_log (self->source, &line);
-  if (name == NULL)
-    return TRUE;
-  /* Translators: two attributes of a Python program */
-  text = g_strdup_printf (_ ("Elector cannot follow writes into self.%s. Name it self.%s."), name,
-                          g_str_has_prefix (name, "disk.") ? "disk.log" : "log");
-  return refuse_line (self, line + 1, text, error);
+  if (protocol->source == NULL)
+    return refuse_line (protocol->script, 0,
+                        _ ("The program reports “commit”, but no log, so Elector cannot follow its writes. Report "
+                           "“log_terms”, and list “log” in “shows”."),
+                        error);
+  text = elector_python_attributes_explain_unseen_log (protocol->source, &line);
+  return refuse_line (protocol->script, line + 1, text, error);
 }

@@ -4,7 +4,8 @@
  * and views need the names before the run begins. A name that first appears later is added then. For a stateful
  * program, the run also shows whether it has fingerprints, and whether they leave out a clock. For a Python
  * program whose log begins with a placeholder, another run shows whether the commit index counts it. For a lock that
- * does not declare its stores, a run shows to which nodes the candidates turn. */
+ * does not declare its stores, a run shows to which nodes the candidates turn. For a command that takes writes
+ * without a log, a run shows whether it has a commit index. */
 
 #include "core/lease.h"
 #include "core/node-set.h"
@@ -22,6 +23,20 @@
 /* The run of a lock has room for five stores and two candidates. */
 #define LOCK_NODES 7
 #define LOCK_TIME (60 * ELECTOR_SEC)
+
+/* Boots a world for a trial run. */
+static void
+begin_world (ElectorScript *self, ElectorWorld *world, guint n_nodes, ElectorSink sink, gpointer sink_data)
+{
+  ElectorNetworkConfig network;
+  ElectorConfig config;
+
+  elector_config_init (&config, &self->protocol, n_nodes);
+  config.rules = self->description.is_stateful ? 1U << ELECTOR_SCRIPT_RULE_SAME_SEED : 0;
+  elector_network_config_init (&network);
+  elector_world_init (world, &config, &network, 1, sink, sink_data);
+  elector_world_boot (world);
+}
 
 static void
 run_phase (ElectorWorld *world)
@@ -41,16 +56,10 @@ elector_script_discover (ElectorScript *self)
     { .kind = ELECTOR_FAULT_CAMPAIGN, .node = 1 },    { .kind = ELECTOR_FAULT_CRASH, .node = 1 },
     { .kind = ELECTOR_FAULT_RECOVER, .node = 1 },
   };
-  ElectorNetworkConfig network;
-  ElectorConfig config;
   ElectorWorld world;
   gboolean has_booted = FALSE;
 
-  elector_config_init (&config, &self->protocol, N_NODES);
-  config.rules = self->description.is_stateful ? 1U << ELECTOR_SCRIPT_RULE_SAME_SEED : 0;
-  elector_network_config_init (&network);
-  elector_world_init (&world, &config, &network, 1, NULL, NULL);
-  elector_world_boot (&world);
+  begin_world (self, &world, N_NODES, NULL, NULL);
   has_booted = self->failure == NULL;
   run_phase (&world);
   for (gsize i = 0; i < G_N_ELEMENTS (faults) && !self->description.lists_names; i++)
@@ -83,6 +92,26 @@ elector_script_forget_run (ElectorScript *self, ElectorScriptTraits traits, guin
   self->traits = traits;
   self->seen_fields = seen_fields;
   elector_script_clear_cache (self);
+}
+
+void
+elector_script_discover_commit (ElectorScript *self)
+{
+  ElectorScriptTraits traits = self->traits;
+  guint32 seen_fields = self->seen_fields;
+  ElectorWorld world;
+
+  if (!elector_script_takes_writes_without_log (self) || self->failure != NULL)
+    return;
+  begin_world (self, &world, N_NODES, NULL, NULL);
+  run_phase (&world);
+  elector_world_clear (&world);
+
+  /* A saved run of a command is replayed without the program. */
+  if (elector_script_has_reported_commit (self))
+    json_object_set_new (self->description.root, "observed_commit", json_true ());
+  elector_script_forget_run (self, traits, seen_fields);
+  elector_script_show_fields (self);
 }
 
 typedef struct
@@ -132,18 +161,12 @@ elector_script_discover_stores (ElectorScript *self)
   guint32 seen_fields = self->seen_fields;
   json_t *lock = json_object_get (self->description.root, "lock");
   Requests requests = { 0 };
-  ElectorNetworkConfig network;
-  ElectorConfig config;
   ElectorWorld world;
 
   if (elector_protocol_get_selection (&self->protocol) != ELECTOR_SELECTION_LOCK || self->lock.declares_stores
       || self->failure != NULL)
     return;
-  elector_config_init (&config, &self->protocol, LOCK_NODES);
-  config.rules = self->description.is_stateful ? 1U << ELECTOR_SCRIPT_RULE_SAME_SEED : 0;
-  elector_network_config_init (&network);
-  elector_world_init (&world, &config, &network, 1, note_request, &requests);
-  elector_world_boot (&world);
+  begin_world (self, &world, LOCK_NODES, note_request, &requests);
   for (guint i = 0; i < EVENTS_MAX && requests.leader == 0 && elector_world_step (&world, LOCK_TIME); i++)
     continue;
   elector_world_clear (&world);
@@ -202,14 +225,9 @@ elector_script_discover_placeholder (ElectorScript *self)
   const ElectorScriptNode *first = NULL;
   ElectorScriptTraits traits = self->traits;
   guint32 seen_fields = self->seen_fields;
-  ElectorNetworkConfig network;
-  ElectorConfig config;
   ElectorWorld world;
 
-  elector_config_init (&config, &self->protocol, N_NODES);
-  elector_network_config_init (&network);
-  elector_world_init (&world, &config, &network, 1, NULL, NULL);
-  elector_world_boot (&world);
+  begin_world (self, &world, N_NODES, NULL, NULL);
   first = &((const ElectorScriptState *) elector_world_get_state (&world, 1))->node;
   if (self->failure == NULL && first->log_length == 1 && first->log_term == 0)
     self->skips_placeholder = commits_one_short (&world);

@@ -40,6 +40,9 @@ const ElectorPythonMember elector_python_members[] = {
   { NULL },
 };
 
+/* Matches commit_index and its usual synonyms. */
+#define COMMIT_INDEX_PATTERN "^_*commit(ted)?_?(index|idx|length)$"
+
 /* A name is "votes" for self.votes, and "disk.term" for self.disk.term. */
 typedef struct
 {
@@ -386,7 +389,7 @@ check_synonym (const Names *names, const Mention *mention)
   } synonyms[] = {
     { "term", "^_*(cur|curr|current|my)?_?term(_?(no|num|number))?$" },
     { "voted_for", "^_*(last_?)?voted?_?for$" },
-    { "commit_index", "^_*commit(ted)?_?(index|idx|length)$" },
+    { "commit_index", COMMIT_INDEX_PATTERN },
     { "leader", "^_*(cur|curr|current)?_?leader(_?id)?$" },
   };
   const char *bare = strip_disk (mention->name);
@@ -500,21 +503,37 @@ elector_python_attributes_format_misnamed (const char *source)
   return g_string_free (text, text->len == 0);
 }
 
+static gboolean
+is_commit_index (gpointer name, gpointer unused_value, gpointer unused_data)
+{
+  return g_regex_match_simple (COMMIT_INDEX_PATTERN, strip_disk (name), G_REGEX_CASELESS, 0);
+}
+
+/* A commit index counts the entries of a log, however the code keeps those. If the editor's warning has found the log,
+ * the sentence names it; that also covers a program whose commit index has an unusual name. */
 char *
-elector_python_attributes_find_misnamed_log (const char *source, guint *line)
+elector_python_attributes_explain_unseen_log (const char *source, guint *line)
 {
   g_auto (Names) names = { 0 };
 
-  scan (&names, source != NULL ? source : "");
-  for (guint i = 0; i < names.mentions->len && !names.is_dynamic; i++)
+  scan (&names, source);
+  *line = 0;
+  for (guint i = 0; i < names.mentions->len; i++)
     {
       const Mention *mention = &g_array_index (names.mentions, Mention, i);
 
-      if (is_misnamed_log (&names, mention))
+      if (!names.is_dynamic && is_misnamed_log (&names, mention))
         {
           *line = mention->line;
-          return g_strdup (mention->name);
+          /* Translators: two attributes of a Python program */
+          return g_strdup_printf (_ ("Elector cannot follow writes into self.%s. Name it self.%s."), mention->name,
+                                  g_str_has_prefix (mention->name, DISK) ? DISK "log" : "log");
         }
+      if (*line == 0 && is_commit_index (mention->name, NULL, NULL))
+        *line = mention->line;
     }
-  return NULL;
+  if (g_hash_table_find (names.defined, is_commit_index, NULL) == NULL)
+    return NULL;
+  return g_strdup (_ ("The program has a commit index, but no self.log, so Elector cannot follow its writes. Name its "
+                      "log self.log or self.disk.log."));
 }

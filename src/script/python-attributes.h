@@ -38,6 +38,6 @@ GArray *elector_python_attributes_check (const char *source);
  * may be NULL. */
 char *elector_python_attributes_format_misnamed (const char *source);
 
-/* Returns the name under which client_write appends to what is clearly a log, like "disk.entries", and its line from 0;
- * or NULL. source may be NULL. */
-char *elector_python_attributes_find_misnamed_log (const char *source, guint *line);
+/* For a program that takes writes and has no attribute "log": if it keeps a log all the same, returns a sentence that
+ * says how to name it, and sets a line from 0. Otherwise returns NULL. */
+char *elector_python_attributes_explain_unseen_log (const char *source, guint *line);

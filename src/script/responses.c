@@ -100,7 +100,9 @@ accepts_at_once (const ElectorResponses *self)
     return FALSE;
   if (self->protocol->source != NULL && json_is_true (json_object_get (self->reply->root, "defer")))
     return FALSE;
-  return !elector_protocol_shows_log (self->protocol) || (self->reply->accepts && self->leads);
+  if (elector_protocol_shows_log (self->protocol) || self->protocol->has_unseen_log)
+    return self->reply->accepts && self->leads;
+  return TRUE;
 }
 
 static void

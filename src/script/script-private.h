@@ -231,6 +231,8 @@ void elector_script_describe_lease (const ElectorConfig *config, ElectorLease *l
 /* discovery.c */
 void elector_script_discover_stores (ElectorScript *self);
 void elector_script_discover (ElectorScript *self);
+void elector_script_discover_commit (ElectorScript *self);
+gboolean elector_script_takes_writes_without_log (const ElectorScript *self);
 void elector_script_discover_placeholder (ElectorScript *self);
 void elector_script_forget_run (ElectorScript *self, ElectorScriptTraits traits, guint32 seen_fields);
 

@@ -7,6 +7,7 @@
 #include "core/needs.h"
 #include "core/protocol-validate.h"
 #include "protocols/registry.h"
+#include "script/python-attributes.h"
 #include "script/script-private.h"
 
 #include <glib/gi18n-lib.h>
@@ -714,6 +715,28 @@ inherit_guarantees (ElectorScript *self)
     }
 }
 
+/* A program without a log accepts each write at once. One with an unreported log must not be taken for such a program,
+ * or it would seem to lose writes. A grade depends on the task alone. */
+static gboolean
+has_unseen_log (const ElectorScript *self)
+{
+  g_autofree char *explanation = NULL;
+
+  if (self->is_shipped || self->inference.is_active || !elector_script_takes_writes_without_log (self))
+    return FALSE;
+  if (self->source == NULL)
+    return json_is_true (json_object_get (self->description.root, "observed_commit"));
+  explanation = elector_python_attributes_explain_unseen_log (self->source, &(guint) { 0 });
+  return explanation != NULL;
+}
+
+/* Whether Elector answers the writes of a program that reports no log. */
+gboolean
+elector_script_takes_writes_without_log (const ElectorScript *self)
+{
+  return self->protocol.has_log && !self->protocol.answers_writes && !shows (self, ELECTOR_FIELD_LOG_LENGTH);
+}
+
 /* Updates all that depends on the fields that the program shows. */
 void
 elector_script_show_fields (ElectorScript *self)
@@ -723,6 +746,7 @@ elector_script_show_fields (ElectorScript *self)
   if (!shows (self, ELECTOR_FIELD_TERM))
     fields &= ~(1U << ELECTOR_FIELD_VOTE); /* A vote belongs to a term. */
   self->protocol.fields = fields | 1U << ELECTOR_FIELD_ROLE | 1U << ELECTOR_FIELD_LEADER;
+  self->protocol.has_unseen_log = has_unseen_log (self);
   self->protocol.loads_log = self->description.loads_log && shows (self, ELECTOR_FIELD_LOG_LENGTH);
   if (shows (self, ELECTOR_FIELD_VALUES) && (fields >> ELECTOR_FIELD_VOTE & 1) == 0
       && self->protocol.read_replicas == NULL)

@@ -280,6 +280,7 @@ elector_script_new_command (const char *command, const ElectorChildOptions *opti
     }
   if (!self->description.lists_names || self->description.is_stateful)
     elector_script_discover (self);
+  elector_script_discover_commit (self);
   elector_script_discover_stores (self);
   return g_steal_pointer (&self);
 }

@@ -75,7 +75,7 @@ ElectorTolerance elector_tolerance_from_word (const char *word);
  * otherwise. It accepts any other algorithm. Errors: ELECTOR_SCRIPT_ERROR, as "FILE:LINE: text". */
 gboolean elector_protocol_check_declarations (const ElectorProtocol *protocol, GError **error);
 
-/* Likewise refuses a log that has another name. Call it before any answer about the program's writes. */
+/* Likewise refuses a program with has_unseen_log. Call it before any answer about the program's writes. */
 gboolean elector_protocol_check_log_name (const ElectorProtocol *protocol, GError **error);
 
 /* While it ignores its tolerance, a program has the guarantees that its attributes suggest, under all faults. No other

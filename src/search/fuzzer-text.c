@@ -522,13 +522,17 @@ elector_found_run_format_notice (ElectorBranches *branches)
   ElectorScenario *scenario = elector_run_get_scenario (elector_branch_get_run (elector_branches_get (branches, 0)));
   guint property = find_named_property (elector_scenario_get_title (scenario));
   guint revision = elector_scenario_get_revision (scenario);
+  gboolean has_old_client =
+      elector_scenario_has_older_simulator (scenario, 2) && elector_scenario_has_corrected_client (scenario);
   gboolean is_outdated = FALSE;
 
-  if (elector_branches_get_notice (branches) != NULL || !elector_scenario_has_other_revision (scenario))
+  if (elector_branches_get_notice (branches) != NULL
+      || !(elector_scenario_has_other_revision (scenario) || has_old_client))
     return g_strdup (elector_branches_get_notice (branches));
   if (property < ELECTOR_N_PROPERTIES && elector_scenario_get_until (scenario) != ELECTOR_NEVER)
     is_outdated = !violates (scenario, property);
   else
-    is_outdated = revision != 0 && !elector_scenario_differs_only_at_shutdown (scenario);
+    is_outdated = elector_scenario_has_other_revision (scenario) && revision != 0
+                  && !elector_scenario_differs_only_at_shutdown (scenario);
   return is_outdated ? elector_scenario_format_correction (scenario) : NULL;
 }

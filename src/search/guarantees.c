@@ -111,7 +111,7 @@ elector_protocol_list_unreported (const ElectorProtocol *protocol)
   for (gsize i = 0; i < G_N_ELEMENTS (reports); i++)
     criteria |= (missing & reports[i].field) != 0 ? reports[i].criteria : 0;
 
-  if (!elector_protocol_check_log_name (protocol, NULL))
+  if (protocol->has_unseen_log)
     criteria |= BIT (WRITES) | ELECTOR_CRITERION_BIT (PROGRESS);
 
   /* Progress needs the length of the log, but not the terms of its entries. */

@@ -107,6 +107,11 @@ store (ElectorWorld *self, ElectorNodeId id, guint32 position, guint32 number, g
       return;
     }
   client->term = MAX (client->term, get_token (self, node));
+  if (self->config.protocol->has_unseen_log)
+    {
+      accept (self, id, number, by_hand, NULL, cause);
+      return;
+    }
   if (position == 0)
     position = ++node->n_seen;
   if (position > client->written->len)
@@ -141,7 +146,7 @@ take (ElectorWorld *self, ElectorNodeId node, guint32 number, gboolean by_hand, 
   if (elector_status_leads (&self->nodes[node - 1].status))
     self->write = (ElectorPendingWrite) { .number = number, .node = node, .by_hand = (guint8) by_hand };
   elector_world_run_step (self, &input, cause);
-  if (self->write.number != 0 && self->error == NULL && !answers)
+  if (self->write.number != 0 && self->error == NULL && !answers && !self->config.protocol->has_unseen_log)
     refuse (self, node, number, by_hand, ELECTOR_REFUSAL_BUSY, cause);
   self->write = (ElectorPendingWrite) { 0 };
 }
@@ -365,6 +370,21 @@ schedule (ElectorWorld *self, ElectorTime interval)
   return elector_queue_push (&self->queue, self->time + interval, ELECTOR_PRIORITY_TIMER, ELECTOR_NO_NODE, 0);
 }
 
+/* A stream of reads asks all nodes in turn, as a stream of writes does. At some intervals the two would move in step,
+ * and each read would visit the node of the last write. So each round of reads begins after that node, one place further
+ * on than the round before. */
+static void
+stream_read (ElectorWorld *self)
+{
+  ElectorClient *client = &self->client;
+  guint n = self->config.n_nodes;
+  guint32 number = client->reads.n_streamed++;
+
+  if (number % n == 0 && client->turn != ELECTOR_NO_NODE)
+    client->reads.turn = (ElectorNodeId) ((client->turn + number / n) % n);
+  elector_world_send_read (self, ELECTOR_NO_NODE, FALSE);
+}
+
 /* The client's time has come. Returns whether it writes or reads: it may have been told otherwise. */
 gboolean
 elector_world_wake_client (ElectorWorld *self, const ElectorEvent *event)
@@ -380,7 +400,7 @@ elector_world_wake_client (ElectorWorld *self, const ElectorEvent *event)
   if (event->order != client->reads.order || client->reads.interval == 0)
     return FALSE;
   client->reads.order = schedule (self, client->reads.interval);
-  elector_world_send_read (self, ELECTOR_NO_NODE, FALSE);
+  stream_read (self);
   return TRUE;
 }
 
@@ -416,6 +436,8 @@ elector_world_apply_to_client (ElectorWorld *self, const ElectorFault *fault)
       elector_world_send_read (self, fault->node, TRUE);
       return TRUE;
     case ELECTOR_FAULT_READS:
+      if (client->reads.interval != fault->delay.low)
+        client->reads.n_streamed = 0;
       return set_interval (self, ELECTOR_RECORD_READS, &client->reads.interval, &client->reads.order, fault->delay.low);
     default:
       if (client->fencing == fault->on)

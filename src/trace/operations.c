@@ -458,6 +458,8 @@ elector_fate_change_format_fate (const ElectorFateChange *self, const ElectorPro
     return g_strdup_printf (_ ("x = %u, not linearizable"), self->value);
   if (self->fate == ELECTOR_FATE_REFUSED)
     return g_strdup (C_ ("read", "refused"));
+  if (self->fate == ELECTOR_FATE_WAITING && !self->is_read && protocol->has_unseen_log)
+    return g_strdup (C_ ("write", "unknown"));
   if (is_failed && !elector_protocol_shows_log (protocol))
     return g_strdup (C_ ("write", "failed"));
   return g_strdup (g_dpgettext2 (GETTEXT_PACKAGE, "write", texts[self->fate]));

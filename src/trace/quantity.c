@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "core/node-text.h"
+#include "script/script.h"
 
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
@@ -64,36 +65,99 @@ elector_quantity_find (const char *id)
   return NULL;
 }
 
-static gboolean
-lacks_leaders (const ElectorQuantity *self, const ElectorProtocol *protocol)
+/* --- What is unknown --- */
+
+static const char no_leader[] = N_("the program elects no leader");
+static const char unseen_log[] = N_("the program commits writes in a log that it does not report");
+static const char answers_writes[] = N_("the program answers writes itself");
+
+/* Says that a measure is unknown. cause is a clause that is marked for translation. Returns FALSE. */
+gboolean
+elector_refuse_measure (const char *id, const char *cause, GError **error)
 {
-  return protocol->is_leaderless && (self->flags & OF_LEADERS) != 0;
+  /* Translators: a clause like "the program elects no leader", and the id of a measure */
+  return elector_refuse (error, ELECTOR_ERROR_RANGE, _("%s, so “%s” cannot be measured"), _(cause), id);
 }
 
 /* Fails if it is certain before a run that the quantity will be unknown. Errors: ELECTOR_ERROR. */
 gboolean
 elector_quantity_check (const ElectorQuantity *self, const ElectorProtocol *protocol, GError **error)
 {
-  if (lacks_leaders (self, protocol))
-    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("the program elects no leader, so “%s” cannot be measured"),
-                           self->id);
-  if (protocol->answers_writes && g_str_equal (self->id, "writes-lost"))
-    return elector_refuse (error, ELECTOR_ERROR_RANGE,
-                           _("the program answers writes itself, so “%s” cannot be measured"), self->id);
+  if (protocol->is_leaderless && (self->flags & OF_LEADERS) != 0)
+    return elector_refuse_measure (self->id, no_leader, error);
+  if (protocol->answers_writes && self->offset == G_STRUCT_OFFSET (ElectorCounts, writes_lost))
+    return elector_refuse_measure (self->id, answers_writes, error);
   return TRUE;
 }
 
-gboolean
-elector_quantity_is_known (const ElectorQuantity *self, const ElectorState *state)
+/* Returns why the entries of the logs are unknown, as a clause that is marked for translation; or NULL. */
+const char *
+elector_state_explain_unknown_logs (const ElectorState *self)
 {
-  if (lacks_leaders (self, state->config->protocol))
-    return FALSE;
-
-  /* Only its log entry shows whether a write that takes no position in the resource is lost. */
-  return !g_str_equal (self->id, "writes-lost")
-         || !(state->config->protocol->answers_writes || state->safety.has_hidden_write)
-         || elector_state_judges (state, ELECTOR_PROPERTY_WRITES);
+  if (self->config->protocol->has_unseen_log)
+    return unseen_log;
+  if (self->safety.logs.is_unknown || elector_protocol_misreads_log (self->config->protocol, ELECTOR_LOG_PROPERTIES))
+    return N_("Elector cannot read the terms of the log entries");
+  return NULL;
 }
+
+/* Only its log entry shows whether a write that takes no position in the resource is lost. */
+static const char *
+explain_unknown_losses (const ElectorState *state)
+{
+  const ElectorProtocol *protocol = state->config->protocol;
+
+  if (protocol->answers_writes && !elector_protocol_knows (protocol, ELECTOR_PROPERTY_WRITES))
+    return answers_writes;
+  if (state->client.asked == 0)
+    return NULL;
+  if (state->safety.has_hidden_write && !protocol->has_unseen_log)
+    return N_("Elector does not know the log entry of every accepted write");
+  return elector_state_explain_unknown_logs (state);
+}
+
+static void
+note_unknown (ElectorCounts *self, const ElectorState *state)
+{
+  const ElectorProtocol *protocol = state->config->protocol;
+
+  self->unknown_leaders = protocol->is_leaderless ? no_leader : NULL;
+  self->unknown_responses = protocol->has_unseen_log && state->client.asked > 0 ? unseen_log : NULL;
+  self->unknown_losses = explain_unknown_losses (state);
+  self->unknown_logs = elector_state_explain_unknown_logs (state);
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+    self->properties |= (guint32) elector_protocol_knows (protocol, (ElectorProperty) i) << i;
+}
+
+static const char *
+explain_unknown_violations (const ElectorCounts *self, guint32 properties)
+{
+  if ((properties & ELECTOR_PROPERTY_BIT (WRITES)) != 0 && self->unknown_losses != NULL)
+    return self->unknown_losses;
+  return (properties & ELECTOR_LOG_PROPERTIES) != 0 ? self->unknown_logs : NULL;
+}
+
+/* Returns why a quantity is unknown, or NULL. value is what was counted. */
+static const char *
+explain_unknown (const ElectorCounts *self, const ElectorQuantity *quantity, int part, gint64 value)
+{
+  if ((quantity->flags & OF_LEADERS) != 0)
+    return self->unknown_leaders;
+  if (quantity->offset == G_STRUCT_OFFSET (ElectorCounts, writes_accepted)
+      || quantity->offset == G_STRUCT_OFFSET (ElectorCounts, writes_refused))
+    return self->unknown_responses;
+
+  /* A loss or a violation that was seen is certain, but that none was seen says nothing about an undecided property. */
+  if (value > 0)
+    return NULL;
+  if (quantity->offset == G_STRUCT_OFFSET (ElectorCounts, writes_lost))
+    return self->unknown_losses;
+  if ((quantity->flags & BY_PROPERTY) == 0)
+    return NULL;
+  return explain_unknown_violations (self, part == ELECTOR_ALL_PARTS ? self->properties : 1U << part);
+}
+
+/* --- Counting --- */
 
 /* Whether it is a sum that grows while a run goes on. */
 gboolean
@@ -158,6 +222,7 @@ elector_counts_read (ElectorCounts *self, const ElectorState *state)
   self->winner = state->n_leaders == 1 ? leader : ELECTOR_NO_NODE;
   for (guint i = 0; i < state->config->n_nodes; i++)
     self->term = MAX (self->term, state->nodes[i].status.term);
+  note_unknown (self, state);
 }
 
 /* Leaves what was counted after an earlier time; how things are stays. */
@@ -195,14 +260,14 @@ elector_counts_uses (const ElectorCounts *self, const ElectorQuantity *quantity)
   return (quantity->flags & ELECTOR_QUANTITY_WRITES) == 0 || self->writes_asked > 0;
 }
 
-gint64
-elector_counts_get_part (const ElectorCounts *self, const ElectorQuantity *quantity, guint part)
+static gint64
+get_part (const ElectorCounts *self, const ElectorQuantity *quantity, guint part)
 {
   return ((const gint64 *) G_STRUCT_MEMBER_P (self, quantity->offset))[part];
 }
 
-gint64
-elector_counts_get (const ElectorCounts *self, const ElectorQuantity *quantity)
+static gint64
+get_sum (const ElectorCounts *self, const ElectorQuantity *quantity)
 {
   guint n = (quantity->flags & ELECTOR_QUANTITY_BY_TYPE) != 0       ? ELECTOR_MAX_MESSAGE_TYPES
             : (quantity->flags & ELECTOR_QUANTITY_BY_PROPERTY) != 0 ? ELECTOR_N_PROPERTIES
@@ -210,17 +275,30 @@ elector_counts_get (const ElectorCounts *self, const ElectorQuantity *quantity)
   gint64 sum = 0;
 
   for (guint i = 0; i < n; i++)
-    sum += elector_counts_get_part (self, quantity, i);
+    sum += get_part (self, quantity, i);
   return sum;
 }
 
-/* state is the one from which the counts were read. */
-char *
-elector_counts_format (const ElectorCounts *self, const ElectorQuantity *quantity, const ElectorState *state)
+/* Gets a quantity or one of its parts. If that is unknown, fails with the cause, and leaves value alone. This is the only
+ * way to a quantity's number, so that no caller can take an unknown one for 0. Errors: ELECTOR_ERROR. */
+gboolean
+elector_counts_get (const ElectorCounts *self, const ElectorQuantity *quantity, int part, gint64 *value, GError **error)
 {
-  gint64 value = elector_counts_get (self, quantity);
+  gint64 counted = part == ELECTOR_ALL_PARTS ? get_sum (self, quantity) : get_part (self, quantity, (guint) part);
+  const char *cause = explain_unknown (self, quantity, part, counted);
 
-  if (!elector_quantity_is_known (quantity, state))
+  if (cause != NULL)
+    return elector_refuse_measure (quantity->id, cause, error);
+  *value = counted;
+  return TRUE;
+}
+
+char *
+elector_counts_format (const ElectorCounts *self, const ElectorQuantity *quantity)
+{
+  gint64 value = 0;
+
+  if (!elector_counts_get (self, quantity, ELECTOR_ALL_PARTS, &value, NULL))
     return g_strdup ("–");
   if (quantity->unit != ELECTOR_UNIT_TIME)
     return g_strdup_printf ("%" PRIi64, value);
@@ -234,6 +312,9 @@ elector_counts_format_writes (const ElectorCounts *self)
 {
   guint asked = (guint) self->writes_asked, accepted = (guint) self->writes_accepted, lost = (guint) self->writes_lost;
 
+  if (self->unknown_responses != NULL)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The fate of %u write is unknown.",
+                                         "The fate of %u writes is unknown.", asked), asked);
   if (lost == 0)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Accepted %u of %u write.", "Accepted %u of %u writes.", asked),
                             accepted, asked);
@@ -251,6 +332,8 @@ elector_counts_format_detail (const ElectorCounts *self, const ElectorQuantity *
   gint64 quiet = 0;
   GString *text;
 
+  if (explain_unknown (self, quantity, ELECTOR_ALL_PARTS, get_sum (self, quantity)) != NULL)
+    return g_strdup (_("unknown"));
   if (quantity->offset == G_STRUCT_OFFSET (ElectorCounts, writes_accepted))
     return g_strdup_printf (_("of %u · %u unconfirmed"), (guint) self->writes_asked, (guint) self->writes_refused);
   if (n_parts == 0)
@@ -258,7 +341,7 @@ elector_counts_format_detail (const ElectorCounts *self, const ElectorQuantity *
   text = g_string_new (NULL);
   for (guint i = 0; i < n_parts; i++)
     {
-      gint64 value = elector_counts_get_part (self, quantity, i);
+      gint64 value = get_part (self, quantity, i);
 
       if (by_type && (config->protocol->quiet_messages >> i & 1) != 0)
         quiet += value;

@@ -7,8 +7,8 @@
 
 #include "core/state.h"
 
-/* Everything that is counted, from the start of a run up to a time. All members have one type: a row of the table names
- * its member by the offset. */
+/* Everything that is counted, from the start of a run up to a time. All numbers have one type: a row of the table names
+ * its member by the offset. Some may be unknown, so read them with elector_counts_get(). */
 typedef struct
 {
   gint64 messages[ELECTOR_MAX_MESSAGE_TYPES]; /* by type */
@@ -33,6 +33,13 @@ typedef struct
   gint64 term;
   gint64 n_losses; /* these two as in ElectorSafety */
   gint64 n_lost_entries;
+
+  /* Why some numbers are unknown: a clause that is marked for translation, or NULL if they are known. */
+  const char *unknown_leaders;
+  const char *unknown_responses; /* to writes */
+  const char *unknown_losses;
+  const char *unknown_logs;
+  guint32 properties; /* bit i: property i applies to the algorithm */
 } ElectorCounts;
 
 typedef enum
@@ -74,10 +81,15 @@ typedef struct
   const char *old_id; /* an older word that files may still have, or NULL */
 } ElectorQuantity;
 
+/* For the part of a quantity: the sum of all. */
+#define ELECTOR_ALL_PARTS (-1)
+
+const char *elector_state_explain_unknown_logs (const ElectorState *self);
+gboolean elector_refuse_measure (const char *id, const char *cause, GError **error);
+
 const ElectorQuantity *elector_quantities_get (guint *n_quantities);
 const ElectorQuantity *elector_quantity_find (const char *id);
 gboolean elector_quantity_check (const ElectorQuantity *self, const ElectorProtocol *protocol, GError **error);
-gboolean elector_quantity_is_known (const ElectorQuantity *self, const ElectorState *state);
 gboolean elector_quantity_is_counted (const ElectorQuantity *self);
 char *elector_quantity_format_member (const ElectorQuantity *self);
 guint elector_quantity_get_n_parts (const ElectorQuantity *self, const ElectorConfig *config);
@@ -87,9 +99,9 @@ void elector_counts_read (ElectorCounts *self, const ElectorState *state);
 void elector_counts_read_since (ElectorCounts *self, const ElectorState *state, const ElectorCounts *before);
 void elector_counts_subtract (ElectorCounts *self, const ElectorCounts *before);
 gboolean elector_counts_uses (const ElectorCounts *self, const ElectorQuantity *quantity);
-gint64 elector_counts_get (const ElectorCounts *self, const ElectorQuantity *quantity);
-gint64 elector_counts_get_part (const ElectorCounts *self, const ElectorQuantity *quantity, guint part);
-char *elector_counts_format (const ElectorCounts *self, const ElectorQuantity *quantity, const ElectorState *state);
+gboolean elector_counts_get (const ElectorCounts *self, const ElectorQuantity *quantity, int part, gint64 *value,
+                             GError **error) G_GNUC_WARN_UNUSED_RESULT;
+char *elector_counts_format (const ElectorCounts *self, const ElectorQuantity *quantity);
 char *elector_counts_format_writes (const ElectorCounts *self);
 char *elector_counts_format_detail (const ElectorCounts *self, const ElectorQuantity *quantity,
                                    const ElectorConfig *config);

@@ -33,7 +33,7 @@ format_counters (const ElectorCounts *counts, const ElectorState *state)
 
   for (guint i = 0; i < n; i++)
     {
-      g_autofree char *number = elector_counts_format (counts, &quantities[i], state);
+      g_autofree char *number = elector_counts_format (counts, &quantities[i]);
       g_autofree char *detail = elector_counts_format_detail (counts, &quantities[i], state->config);
 
       if ((quantities[i].flags & ELECTOR_QUANTITY_COMPARED) != 0 && elector_counts_uses (counts, &quantities[i]))
