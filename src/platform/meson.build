@@ -8,6 +8,7 @@ if host_machine.system() == 'linux'
   platform_deps += [dependency('gio-unix-2.0'), seccomp_dep]
   platform_sources = platform_posix + files(
     'linux/bubblewrap.c',
+    'linux/cgroup.c',
     'linux/command-files.c',
     'linux/limits.c',
     'linux/sandbox-view.c',

@@ -37,7 +37,7 @@ char *elector_platform_use_utf8_locale (void);
 /* The limit on the address space ("ulimit -v") in bytes, or G_MAXUINT64 if there is none. */
 guint64 elector_platform_get_memory_limit (void);
 
-/* The number of cores on which this process may run; at least 1. */
+/* The number of cores that this process can keep busy, given its affinity and its cgroup's CPU quota; at least 1. */
 guint elector_platform_count_cores (void);
 
 /* The CPU time of the calling thread. */

@@ -15,6 +15,10 @@ int elector_system_get_open_flags (void);
 /* Like g_rename(), which replaces the target. */
 int elector_system_rename (const char *from, const char *to);
 
+/* Linux only: the CPU quota of this process's cgroup in whole cores, at least 1; or G_MAXUINT if there is none. root is
+ * "/", except in tests. */
+guint elector_linux_read_cpu_quota (const char *root);
+
 /* --- Command lines of Windows, in UTF-8. They are declared here because the tests use them on every system. --- */
 
 /* Returns the line that a C program splits into program and arguments. */

@@ -6,7 +6,11 @@ platform_tests = {
   'platform-processes': files('test-processes.c', 'roles.c'),
 }
 
-# The same with the files of macOS that are plain POSIX. They take the place of Linux's in the library.
+if is_linux
+  platform_tests += {'platform-cgroup': files('test-cgroup.c')}
+endif
+
+# The test of processes with the files of macOS that are plain POSIX. They replace Linux's in the library.
 if is_linux
   platform_tests += {
     'platform-processes-without-sandbox':

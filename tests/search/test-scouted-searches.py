@@ -32,6 +32,12 @@ def plant(statement, condition):
     return "seen = []\n" + VOTE.replace(line, f"{line}        if {condition}:\n            {statement}\n")
 
 
+def has_cpu_quota():
+    """Whether this is a container with a CPU quota, which lowers the default number of threads."""
+    paths = pathlib.Path("/sys/fs/cgroup/cpu.max"), pathlib.Path("/sys/fs/cgroup/cpu/cpu.cfs_quota_us")
+    return any(path.exists() and path.read_text()[0].isdigit() for path in paths)
+
+
 def list_children(pid):
     paths = pathlib.Path(f"/proc/{pid}/task").glob("*/children")
     return [child for path in paths for child in path.read_text().split()]
@@ -93,7 +99,8 @@ class Threads(Case):
         path = self.write("class Node:\n    def start(self):\n        pass\n")
         cores = os.sched_getaffinity(0)
         self.addCleanup(os.sched_setaffinity, 0, cores)
-        self.assertEqual(self.count_scouts("grade", "bully", path), [min(len(cores) - 1, 3)][:len(cores) - 1])
+        if not has_cpu_quota():
+            self.assertEqual(self.count_scouts("grade", "bully", path), [min(len(cores) - 1, 3)][:len(cores) - 1])
         os.sched_setaffinity(0, [min(cores)])
         self.assertEqual(self.count_scouts("grade", "bully", path), [])
 

@@ -7,12 +7,29 @@
 #include <sched.h>
 
 /* Before GLib 2.78, g_get_num_processors() ignores the affinity that taskset or a batch system has set. */
-guint
-elector_platform_count_cores (void)
+static guint
+count_allowed_cores (void)
 {
   cpu_set_t allowed;
 
   return sched_getaffinity (0, sizeof allowed, &allowed) == 0 ? (guint) CPU_COUNT (&allowed) : g_get_num_processors ();
+}
+
+static gpointer
+read_cpu_quota (gpointer unused)
+{
+  return GUINT_TO_POINTER (elector_linux_read_cpu_quota ("/"));
+}
+
+/* The quota is read only once, because a search asks in each round. */
+guint
+elector_platform_count_cores (void)
+{
+  static GOnce once = G_ONCE_INIT;
+  guint quota = GPOINTER_TO_UINT (g_once (&once, read_cpu_quota, NULL));
+  guint n_allowed = count_allowed_cores ();
+
+  return MIN (n_allowed, quota);
 }
 
 char *
