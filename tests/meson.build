@@ -24,6 +24,8 @@ test_env = environment({
   'LANGUAGE': '',
   'LC_ALL': 'C.UTF-8',
   'MALLOC_CHECK_': '2',
+  # No test may write into the user's state folder. A test of that folder names one of its own.
+  'XDG_STATE_HOME': '/dev/null',
 })
 
 # What tests of more than one module do.

@@ -647,7 +647,7 @@ grade_and_print (Class *self, const Arguments *arguments, GError **error)
   students = self->roster->students;
   is_saved = arguments->folder == NULL || elector_cli_grade_save_runs (students, arguments->folder, error);
   print_grades (self);
-  if (!is_saved)
+  if (!is_saved || !elector_cli_finish_output (error))
     return ELECTOR_CLI_USAGE;
   if (self->is_interrupted)
     return ELECTOR_CLI_STOPPED;

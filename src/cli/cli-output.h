@@ -6,6 +6,8 @@
  *   2. that is a program or an assignment, and differs from what would be written;
  *   3. that another match of the same wildcard seems to follow, as in "-o *.log" after the shell has expanded it.
  *
+ * These rules cannot recognize every mistake, so cli-backup.h keeps a copy of the files that they let pass.
+ *
  * A violation ends the program with ELECTOR_CLI_USAGE instead of setting an error, because the reader of an input may
  * pass over errors, as the grader does for one submission. "option" is the option that the message blames. */
 

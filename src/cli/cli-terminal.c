@@ -10,28 +10,27 @@
 
 #include <errno.h>
 #include <glib/gi18n.h>
-#include <glib/gstdio.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 static gboolean is_silenced;
 
-/* The file that standard output goes to. It is opened with the first output, so that a refused command keeps it. */
-static const char *pending_path;
-static gboolean is_redirected;
+/* The file that takes the place of standard output, or NULL. The output is held until it is complete, so that the file
+ * is replaced like any other output, and a command that is refused or killed keeps it. */
+static const char *output_path;
+static GString *held_output;
 
-static FILE *
-get_output (void)
+static void
+write_output (const void *data, gsize size)
 {
-  const char *path = g_steal_pointer (&pending_path);
-
-  if (path != NULL && g_freopen (path, "wb", stdout) == NULL)
+  if (output_path == NULL)
     {
-      g_printerr (_ ("elector-cli: cannot write %s: %s\n"), path, g_strerror (errno));
-      _Exit (ELECTOR_CLI_USAGE);
+      (void) fwrite (data, 1, size, stdout); /* main() reports write errors at exit. */
+      return;
     }
-  return stdout;
+  if (held_output == NULL)
+    held_output = g_string_new (NULL);
+  g_string_append_len (held_output, data, (gssize) size);
 }
 
 /* Sends standard output to a file. path must last as long as the program. */
@@ -42,9 +41,34 @@ elector_cli_redirect (const char *path, GError **error)
 
   if (g_file_test (path, G_FILE_TEST_IS_DIR) || !g_file_test (folder, G_FILE_TEST_IS_DIR))
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("--output: %s is not a file in an existing folder"), path);
-  pending_path = path;
-  is_redirected = TRUE;
+  if (!elector_platform_can_write (g_file_test (path, G_FILE_TEST_EXISTS) ? path : folder))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("cannot write %s: %s"), path, g_strerror (errno));
+  output_path = path;
   return TRUE;
+}
+
+/* Writes the file of elector_cli_redirect(), if there was any output, and ends the redirection. */
+gboolean
+elector_cli_finish_output (GError **error)
+{
+  const char *path = g_steal_pointer (&output_path);
+  g_autoptr (GString) output = g_steal_pointer (&held_output);
+  g_autofree char *folder = NULL;
+  g_autofree char *real_folder = NULL;
+  g_autofree char *name = NULL;
+  g_autoptr (GFile) file = NULL;
+
+  if (output == NULL)
+    return TRUE;
+  /* GFile would take "link/.." for the folder of the link, unlike the system. */
+  folder = g_path_get_dirname (path);
+  real_folder = elector_platform_resolve_path (folder);
+  name = g_path_get_basename (path);
+  file = g_file_new_build_filename (real_folder, name, NULL);
+  if (elector_platform_replace_contents (file, output->str, output->len, error))
+    return TRUE;
+  g_prefix_error (error, _ ("cannot write %s: %s"), path, "");
+  return FALSE;
 }
 
 void
@@ -58,7 +82,7 @@ void
 elector_cli_write (const char *text)
 {
   if (!is_silenced)
-    (void) fputs (text, get_output ());
+    write_output (text, strlen (text));
 }
 
 /* The same for text in another encoding, whose control characters the caller has escaped. */
@@ -67,7 +91,7 @@ elector_cli_write_bytes (GBytes *bytes)
 {
   if (is_silenced)
     return;
-  (void) fwrite (g_bytes_get_data (bytes, NULL), 1, g_bytes_get_size (bytes), get_output ());
+  write_output (g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes));
   (void) fflush (stdout);
 }
 
@@ -101,15 +125,18 @@ elector_cli_escape_controls (const char *text)
   return g_string_free (escaped, FALSE);
 }
 
-/* main() reports write errors at exit. */
 static void
 write_text (FILE *stream, const char *text)
 {
   const char *charset = elector_platform_get_output_charset ();
   g_autofree char *converted =
       charset != NULL ? g_convert_with_fallback (text, -1, charset, "UTF-8", "?", NULL, NULL, NULL) : NULL;
+  const char *encoded = converted != NULL ? converted : text;
 
-  (void) fputs (converted != NULL ? converted : text, stream);
+  if (stream == stdout)
+    elector_cli_write (encoded);
+  else
+    (void) fputs (encoded, stream);
   (void) fflush (stream);
 }
 
@@ -125,7 +152,7 @@ static void
 print_output (const char *text)
 {
   if (!is_silenced)
-    print_to (get_output (), text);
+    print_to (stdout, text);
 }
 
 static void
@@ -148,7 +175,7 @@ elector_cli_print_data (const char *text)
 static gboolean
 is_terminal (void)
 {
-  return !is_redirected && !is_silenced && g_log_writer_supports_color (1);
+  return output_path == NULL && !is_silenced && g_log_writer_supports_color (1);
 }
 
 /* Returns the width at which prose is wrapped: that of the terminal, and 0 for a pipe or a file. */

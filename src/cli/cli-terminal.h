@@ -26,6 +26,7 @@ void elector_cli_print_row (const char *name, guint width, const char *text);
 void elector_cli_print_suggestion (const char *reason, const char *command);
 guint elector_cli_get_width (void);
 gboolean elector_cli_redirect (const char *path, GError **error);
+gboolean elector_cli_finish_output (GError **error);
 void elector_cli_set_silent (gboolean is_silent);
 gboolean elector_cli_can_show_status (void);
 void elector_cli_show_status (const char *text);

@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "cli/cli-commands.h"
+#include "cli/cli-backup.h"
 #include "cli/cli-complete.h"
 #include "cli/cli-output.h"
 #include "cli/cli-terminal.h"
@@ -80,7 +81,7 @@ gather_options (const GOptionEntry *const *tables, const ElectorCliCommand *comm
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &shared->output,
       N_ ("Save the output in this file; its extension sets the format"), N_ ("FILE") },
     { "force", 0, 0, G_OPTION_ARG_NONE, &shared->is_forced,
-      N_ ("Replace a file even if it is an input, a program or an assignment"), NULL },
+      N_ ("Replace even an input, a program or an assignment, and save no copy"), NULL },
     { "help", 'h', 0, G_OPTION_ARG_NONE, &shared->wants_help, N_ ("Show the options of this command"), NULL },
     G_OPTION_ENTRY_NULL,
   };
@@ -155,11 +156,14 @@ apply_shared (const Shared *shared, const GOptionEntry *options, const ElectorCl
   if (is_rehearsal)
     return TRUE;
   elector_cli_output_init (shared->is_forced);
+  elector_cli_backup_init (shared->is_forced);
   if (output == NULL || g_str_equal (output, "-"))
     return TRUE;
   elector_cli_output_check_words (output, options, words);
   if (!command->may_print_program)
     elector_cli_output_check_content ("--output", output, NULL);
+  if (!elector_cli_backup_check_size (output, error))
+    return FALSE;
   if (command->saves_run || shared->output != NULL)
     check_extension (output, command->saves_run ? "run" : is_shard ? "json" : *format != NULL ? *format : "text");
   return shared->output == NULL || elector_cli_redirect (output, error);

@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "base/escape.h"
+#include "cli/cli-backup.h"
 #include "cli/cli-commands.h"
 #include "cli/cli-complete.h"
 #include "cli/cli-correct.h"
@@ -68,6 +69,7 @@ static int
 run_command (int argc, char **argv)
 {
   g_autoptr (GError) error = NULL;
+  g_autoptr (GError) output_error = NULL;
   g_auto (GStrv) words = g_strdupv (argv);
   const ElectorCliCommand *command = elector_cli_find_command (argv[0]);
   int status = ELECTOR_CLI_USAGE;
@@ -76,6 +78,9 @@ run_command (int argc, char **argv)
     status = command->run (argc, argv, &error);
   else
     elector_refuse (&error, ELECTOR_ERROR_SYNTAX, _("there is no command “%s” (see “elector-cli --help”)"), argv[0]);
+  if (!elector_cli_finish_output (&output_error))
+    status = fail (output_error->message);
+  elector_cli_backup_prune ();
   if (command != NULL && g_error_matches (error, ELECTOR_CONSENT_ERROR, ELECTOR_CONSENT_ERROR_MISSING))
     return fail_for_consent (command, error);
   return error == NULL ? status : fail_for_words (words, error);

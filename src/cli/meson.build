@@ -1,5 +1,6 @@
 cli_sources = files(
   'cli-audit.c',
+  'cli-backup.c',
   'cli-beats.c',
   'cli-candidates.c',
   'cli-check.c',

@@ -5,10 +5,12 @@
 #include "base/encoding.h"
 #include "base/error.h"
 #include "base/key-reader.h"
+#include "platform/platform.h"
 
 #include <errno.h>
 #include <gio/gio.h>
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 /* A function that only hidden checks use is hidden with them. */
 static gboolean
@@ -113,6 +115,14 @@ check_source (const char *folder, const char *name, const char *source, ElectorH
     check (path, source);
 }
 
+static gboolean
+write_file (const char *path, const void *data, gsize size, GError **error)
+{
+  g_autoptr (GFile) file = g_file_new_for_path (path);
+
+  return elector_platform_replace_contents (file, data, size, error);
+}
+
 /* name may be NULL. */
 static gboolean
 write_source (const char *folder, const char *name, const char *source, GError **error)
@@ -123,8 +133,7 @@ write_source (const char *folder, const char *name, const char *source, GError *
   if (name == NULL)
     return TRUE;
   bytes = elector_encode_python (source, name, error);
-  return bytes != NULL
-         && g_file_set_contents (path, g_bytes_get_data (bytes, NULL), (gssize) g_bytes_get_size (bytes), error);
+  return bytes != NULL && write_file (path, g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes), error);
 }
 
 char *
@@ -142,7 +151,7 @@ elector_handout_write (const ElectorAssignment *assignment, const char *folder, 
   check_source (folder, winner_name, assignment->winner_source, check);
   if (!write_source (folder, assignment->starter_name, assignment->starter, error)
       || !write_source (folder, winner_name, assignment->winner_source, error)
-      || !g_file_set_contents (path, text, -1, error))
+      || !write_file (path, text, strlen (text), error))
     return NULL;
   return g_steal_pointer (&path);
 }

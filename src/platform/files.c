@@ -119,11 +119,42 @@ elector_platform_replace_file (const char *path, const char *text, gboolean is_d
   return FALSE;
 }
 
+static ElectorOutputWatcher output_watcher;
+
+void
+elector_platform_watch_outputs (ElectorOutputWatcher watcher)
+{
+  output_watcher = watcher;
+}
+
+static gboolean
+announce_output (GFile *file, const void *data, gsize size, GError **error)
+{
+  const char *path = g_file_peek_path (file);
+
+  return output_watcher == NULL || path == NULL || output_watcher (path, data, size, error);
+}
+
+static gboolean
+is_fifo_or_device (GFile *file)
+{
+  return g_file_query_file_type (file, G_FILE_QUERY_INFO_NONE, NULL) == G_FILE_TYPE_SPECIAL;
+}
+
+static GFileOutputStream *
+open_output (GFile *file, const void *data, gsize size, GError **error)
+{
+  if (is_fifo_or_device (file))
+    return g_file_append_to (file, G_FILE_CREATE_NONE, NULL, error);
+  if (!announce_output (file, data, size, error))
+    return NULL;
+  return g_file_replace (file, NULL, FALSE, G_FILE_CREATE_NONE, NULL, error);
+}
+
 gboolean
 elector_platform_replace_contents (GFile *file, const void *data, gsize size, GError **error)
 {
-  g_autoptr (GOutputStream) stream =
-      G_OUTPUT_STREAM (g_file_replace (file, NULL, FALSE, G_FILE_CREATE_NONE, NULL, error));
+  g_autoptr (GOutputStream) stream = G_OUTPUT_STREAM (open_output (file, data, size, error));
   g_autoptr (GCancellable) canceled = NULL;
 
   if (stream == NULL)
@@ -135,6 +166,25 @@ elector_platform_replace_contents (GFile *file, const void *data, gsize size, GE
   g_cancellable_cancel (canceled);
   g_output_stream_close (stream, canceled, NULL);
   return FALSE;
+}
+
+gboolean
+elector_platform_replace_durably (GFile *file, const char *text, GError **error)
+{
+  const char *path = g_file_peek_path (file);
+  g_autofree char *target = NULL;
+  GStatBuf old;
+  int mode = 0666;
+
+  if (path == NULL || is_fifo_or_device (file))
+    return elector_platform_replace_contents (file, text, strlen (text), error);
+  if (!announce_output (file, text, strlen (text), error))
+    return FALSE;
+  target = elector_platform_resolve_path (path); /* so that a symbolic link stays */
+  if (g_stat (target, &old) == 0)
+    mode = (int) (old.st_mode & 0777);
+  return g_file_set_contents_full (target, text, -1, G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE, mode,
+                                   error);
 }
 
 static void (*input_watcher) (const char *path);

@@ -100,12 +100,23 @@ gboolean elector_platform_is_code (const char *path);
 /* Creates an empty file. Fails with EEXIST if there is one. */
 gboolean elector_platform_create_file (const char *path);
 
-/* Replaces a file atomically. Unlike g_file_set_contents(), it waits for the disk only if is_durable. */
+/* Replaces one of Elector's own files atomically. Unlike g_file_set_contents(), it waits for the disk only if
+ * is_durable. */
 gboolean elector_platform_replace_file (const char *path, const char *text, gboolean is_durable);
 
 /* Like g_file_replace_contents(), but a failed write leaves the file as it was. That function closes its stream after
- * an error too, and so replaces the file with the part that fitted on the disk. Errors: G_IO_ERROR. */
+ * an error too, and so replaces the file with the part that fitted on the disk. A FIFO or a device is written to,
+ * and not replaced. Errors: G_IO_ERROR. */
 gboolean elector_platform_replace_contents (GFile *file, const void *data, gsize size, GError **error);
+
+/* The same, but a local file is never rewritten in place, so a crash cannot damage it either. Errors: G_IO_ERROR and
+ * G_FILE_ERROR. */
+gboolean elector_platform_replace_durably (GFile *file, const char *text, GError **error);
+
+/* Every output is written by one of the two functions above. They first tell the watcher of a local file's new content,
+ * and fail if the watcher does. Set the watcher before other threads start. */
+typedef gboolean (*ElectorOutputWatcher) (const char *path, const void *data, gsize size, GError **error);
+void elector_platform_watch_outputs (ElectorOutputWatcher watcher);
 
 /* Creates a file if needed, and locks it until the returned descriptor is closed or the process ends. The file can be
  * deleted meanwhile. On a file system without locks it stays unlocked. Returns -1 on failure. */

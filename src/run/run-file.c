@@ -12,7 +12,6 @@
 #include "run/scenario-program.h"
 
 #include <glib/gi18n-lib.h>
-#include <glib/gstdio.h>
 #include <inttypes.h>
 #include <string.h>
 
@@ -546,27 +545,15 @@ elector_run_file_format (ElectorBranches *branches)
   return g_string_free (text, FALSE);
 }
 
-static gboolean
-save_local (const char *path, const char *text, GError **error)
-{
-  g_autofree char *target = elector_platform_resolve_path (path); /* so that saving keeps a symbolic link */
-  GStatBuf old;
-  int mode = g_stat (target, &old) == 0 ? (int) (old.st_mode & 0777) : 0666;
-
-  return g_file_set_contents_full (target, text, -1, G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE,
-                                   mode, error);
-}
-
 /* Writes a file, so that at any time, whatever happens, it is either what it was or text. The message of an error,
  * G_FILE_ERROR or G_IO_ERROR, names the file. */
 gboolean
 elector_run_file_save (GFile *file, const char *text, GError **error)
 {
-  g_autofree char *name = g_file_get_parse_name (file), *path = g_file_get_path (file);
+  g_autofree char *name = g_file_get_parse_name (file);
   GError *problem = NULL;
 
-  if (path != NULL ? save_local (path, text, &problem)
-                   : elector_platform_replace_contents (file, text, strlen (text), &problem))
+  if (elector_platform_replace_durably (file, text, &problem))
     return TRUE;
   /* Translators: a file's name, and what went wrong */
   g_propagate_prefixed_error (error, problem, _("%s cannot be saved: "), name);

@@ -14,11 +14,12 @@ import size  # noqa: F401
 HERE = os.path.dirname(os.path.abspath(__file__))
 DATA = os.path.join(HERE, '..', '..', 'data')
 CLI = 'elector-cli'
+STATE = os.devnull  # the program's state folder, which must not be the user's
 
 
 def start(*arguments, cwd=None, stderr=subprocess.PIPE):
     """Starts the program."""
-    environment = {**os.environ, 'LC_ALL': 'C.UTF-8', 'ELECTOR_DATADIR': DATA}
+    environment = {**os.environ, 'LC_ALL': 'C.UTF-8', 'ELECTOR_DATADIR': DATA, 'XDG_STATE_HOME': str(STATE)}
     for name in 'LANGUAGE', 'DISPLAY', 'WAYLAND_DISPLAY':
         environment.pop(name, None)
     return subprocess.Popen([CLI, *arguments], stdout=subprocess.PIPE, stderr=stderr, env=environment, cwd=cwd)

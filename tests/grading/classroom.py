@@ -134,7 +134,7 @@ class Case(command.Case):
         self.saved = self.top / "cache/elector/grades"
         self.saved.mkdir(parents=True)
         self.environment = {"PATH": os.environ["PATH"], "ELECTOR_DATADIR": command.DATA, "TMPDIR": str(self.temporary),
-                            "XDG_CACHE_HOME": str(self.top / "cache"),
+                            "XDG_CACHE_HOME": str(self.top / "cache"), "XDG_STATE_HOME": os.devnull,
                             **{name: value for name, value in os.environ.items() if "SAN_" in name}}
         self.write({"a.assignment": ASSIGNMENT, "starter.py": STARTER})
 
