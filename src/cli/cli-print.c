@@ -638,6 +638,7 @@ add_faults (json_t *object, const char *key, ElectorRun *run, FaultFate fate)
 static ElectorOutlook *
 make_outlook (const ElectorCliPrinter *self)
 {
+  const ElectorState *state = elector_trace_get_end (elector_run_get_trace (self->run));
   g_autoptr (ElectorScenario) inputs = NULL;
   ElectorOutlookRequest request;
   ElectorPlace end;
@@ -647,7 +648,8 @@ make_outlook (const ElectorCliPrinter *self)
   end = elector_run_get_place (self->run);
   inputs = elector_run_copy_inputs (self->run, &end);
   request = elector_scenario_request_outlook (inputs, end.time, end.n_events, elector_run_get_world (self->run));
-  request.has_wrong_read = elector_safety_has_wrong_read (&elector_trace_get_end (elector_run_get_trace (self->run))->safety);
+  request.has_wrong_read = elector_safety_has_wrong_read (&state->safety);
+  request.has_wrong_result = elector_state_has_wrong_result (state);
   return elector_outlook_new (&request, NULL, NULL, NULL);
 }
 

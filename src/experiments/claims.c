@@ -262,7 +262,7 @@ judge_partitions (const ElectorMeasurements *m, GString *verdict, GString *measu
   for (guint i = 0; i < m->n_items; i++)
     tell_tally (&m->items[i], &m->items[i].cut, "partitions", measured);
   g_string_append (measured, _("\n"
-                               "An old Raft leader in the minority keeps leading but commits nothing. The option "
+                               "An old Raft leader in the minority keeps leading but commits no new write. The option "
                                "“check-quorum” makes it step down."));
   return raft->clashes == 0 && raft->max == 0 ? ELECTOR_CLAIM_TRUE : ELECTOR_CLAIM_FALSE;
 }
@@ -321,7 +321,7 @@ judge_few (const ElectorMeasurements *m, GString *verdict, GString *measured)
   for (guint i = 0; i < m->n_items; i++)
     append_range (measured, &m->items[i], &m->items[i].few, "few");
   g_string_append (measured, _("\n"
-                               "A Raft leader that survives keeps its role but commits nothing."));
+                               "A Raft leader that survives keeps its role but commits no new write."));
   g_string_append (measured, _("\n"
                                "If nodes can crash but the network is never partitioned, and two leaders would do no "
                                "harm, the bully algorithm is the better choice."));

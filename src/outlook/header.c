@@ -197,6 +197,12 @@ is_lasting (const ElectorState *state, ElectorProperty property)
          && elector_config_get_promise (state->config, property)->kind != ELECTOR_PROMISE_NEVER;
 }
 
+gboolean
+elector_state_has_wrong_result (const ElectorState *state)
+{
+  return is_lasting (state, ELECTOR_PROPERTY_WRITES) || is_lasting (state, ELECTOR_PROPERTY_LINEARIZABLE);
+}
+
 /* Returns the gravest lasting violation, a lost write before others; or ELECTOR_N_PROPERTIES. */
 static ElectorProperty
 find_incident (const ElectorState *state)
@@ -298,10 +304,10 @@ elector_header_init (ElectorHeader *self, const ElectorState *state, const Elect
     self->tone = ELECTOR_VERDICT_BROKEN_PROMISE;
 
   /* Beside an incident there is no tick, so words have to say that the cluster works. They follow the incident, which
-   * gives the banner its color. After a wrong read, those words would sound like a denial. */
+   * gives the banner its color. */
   if (outlook != NULL && outlook->state == ELECTOR_OUTLOOK_WORKING && incident != ELECTOR_N_PROPERTIES)
-    afterword = self->tone == ELECTOR_VERDICT_HOLDS && incident != ELECTOR_PROPERTY_LINEARIZABLE ? outlook->text
-                                                                                                 : outlook->detail;
+    afterword = self->tone == ELECTOR_VERDICT_HOLDS && !elector_state_has_wrong_result (state) ? outlook->text
+                                                                                               : outlook->detail;
   else if (outlook != NULL)
     elector_outlook_append_sentence (status, outlook->detail);
   else if (!is_monitored && list_in_charge (state, NULL).n > 1)

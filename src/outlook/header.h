@@ -30,6 +30,10 @@ char *elector_header_describe_status (const ElectorHeader *self, const ElectorOu
 /* Returns the headline of a state that has no outlook. */
 char *elector_state_format_headline (const ElectorState *state);
 
+/* Whether the run has lost an accepted write or answered a read wrongly. From then on, no text says that the cluster
+ * works, and the header has no tick. */
+gboolean elector_state_has_wrong_result (const ElectorState *state);
+
 /* Fills wrong, which has room for ELECTOR_N_PROPERTIES, with the properties that do not hold and are worth reporting,
  * the worst first. Returns their number. */
 guint elector_state_list_wrong (const ElectorState *state, ElectorProperty *wrong);

@@ -308,6 +308,7 @@ look_ahead (ElectorFindings *self, const ElectorOutlookRequest *request, Elector
   self->measurement = &measurement;
   elector_outlook_measurement_init (&measurement, self->world, &allowance);
   self->omits_rate = request->omits_rate;
+  self->has_wrong_result = request->has_wrong_result;
   self->has_hung = has_hung (allowance.script);
   /* The present is worth a look even if the future has taken the whole allowance. */
   allowance.n_events = MAX (allowance.n_events, elector_allowance_make (request->config, NULL).n_events / 16);

@@ -71,6 +71,7 @@ typedef struct ElectorOutlookRequest
   gboolean skips_remedies;   /* The outlook stays preliminary. */
   gboolean omits_rate;       /* The text does not say how often the leader changes. */
   gboolean has_wrong_read;   /* The run has violated the property "linearizable" by then. */
+  gboolean has_wrong_result; /* of the state at that place; see elector_state_has_wrong_result() */
   gboolean is_product;       /* The run models a real system, so a remedy must hold for that system too. */
 } ElectorOutlookRequest;
 

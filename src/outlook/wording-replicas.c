@@ -209,9 +209,9 @@ say_working (Writer *self)
   gboolean waits = say_waiting_writes (self, leader);
 
   if (!waits && !elector_need_is_met (self->settled))
-    SAY (self, _ ("The cluster works, but cannot replace its leader."));
+    SAY (self, "%s", elector_findings_describe_working (self->findings, ELECTOR_WORKS_BUT_CANNOT_APPOINT));
   else if (!waits && self->outlook->is_impaired)
-    SAY (self, _ ("The cluster works, but is at risk."));
+    SAY (self, "%s", elector_findings_describe_working (self->findings, ELECTOR_WORKS_AT_RISK));
   if (!waits && !say_old_leader (self, leader) && elector_need_is_met (self->settled) && !say_cut_off (self, leader))
     say_cut_off (self, ELECTOR_CONTROLLER);
   if (self->findings->is_takeover)

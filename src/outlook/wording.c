@@ -186,12 +186,12 @@ say_powerless_leader (Writer *self)
         guint reach = elector_topology_count_reach (&self->topology, node);
 
         if (count_open (self, node, FALSE) + 1 > reach && count_open (self, node, TRUE) == 0)
-          return say (self, _ ("Node %u hears no replies, so it can commit nothing."), get_id (self, node));
+          return say (self, _ ("Node %u hears no replies, so it can commit no new write."), get_id (self, node));
         if (lacks_nodes (self))
-          return say (self, _ ("Node %u can commit nothing."), get_id (self, node));
+          return say (self, _ ("Node %u can commit no new write."), get_id (self, node));
         if (reach == 1)
-          return say (self, _ ("Node %u is alone, so it can commit nothing."), get_id (self, node));
-        return say (self, _ ("Node %u is connected with only %u of %u nodes, so it can commit nothing."),
+          return say (self, _ ("Node %u is alone, so it can commit no new write."), get_id (self, node));
+        return say (self, _ ("Node %u is connected with only %u of %u nodes, so it can commit no new write."),
                     get_id (self, node), reach, self->config->n_nodes);
       }
   return FALSE;
@@ -585,6 +585,33 @@ say_few_rounds (Writer *self)
          n);
 }
 
+/* The outlook measures only whether a leader accepts writes. After a lost write or a wrong read, calling that a working
+ * cluster would deny what the run has shown. */
+const char *
+elector_findings_describe_working (const ElectorFindings *self, ElectorWorkingKind kind)
+{
+  static const struct
+  {
+    const char *usual;
+    const char *after_wrong_result;
+  } sentences[] = {
+    [ELECTOR_WORKS_NOW] = { N_ ("The cluster works."), N_ ("The leader accepts writes.") },
+    [ELECTOR_WORKS_BUT_CANNOT_ELECT] = { N_ ("The cluster works, but only as long as it keeps this leader."),
+                                         N_ ("The leader accepts writes, but could not be replaced.") },
+    [ELECTOR_WORKS_BUT_CANNOT_APPOINT] = { N_ ("The cluster works, but cannot replace its leader."),
+                                           N_ ("The leader accepts writes, but could not be replaced.") },
+    [ELECTOR_WORKS_AT_RISK] = { N_ ("The cluster works, but is at risk."),
+                                N_ ("The leader accepts writes, but the cluster is at risk.") },
+    [ELECTOR_WORKS_AFTER_ELECTION] = { N_ ("An election is coming. Then the cluster will work again."),
+                                       N_ ("An election is coming.") },
+    [ELECTOR_WORKS_AFTER_ACQUISITION] = { N_ ("The lease will be acquired anew. Then the cluster will work again."),
+                                          N_ ("The lease will be acquired anew.") },
+    [ELECTOR_WORKS_LATER] = { N_ ("The cluster will work again by itself."), N_ ("Writes will be accepted again.") },
+  };
+
+  return _ (self->has_wrong_result ? sentences[kind].after_wrong_result : sentences[kind].usual);
+}
+
 /* The one remark is about what looks most alarming on the stage. */
 static void
 say_working (Writer *self)
@@ -600,15 +627,16 @@ say_working (Writer *self)
     }
   if (self->outlook->is_impaired)
     {
-      say (self, reach == 1 && count_up (self) > 1
-                     ? _ ("The leader accepts writes, but no other node reaches it.")
-                     : _ ("The cluster works, but only as long as it keeps this leader."));
+      if (reach == 1 && count_up (self) > 1)
+        say (self, _ ("The leader accepts writes, but no other node reaches it."));
+      else
+        say (self, "%s", elector_findings_describe_working (self->findings, ELECTOR_WORKS_BUT_CANNOT_ELECT));
       if (!say_obstacle (self))
         say_cause (self);
       say_leaderless (self);
       return;
     }
-  say_either (self, _ ("The cluster works."), "");
+  say_either (self, elector_findings_describe_working (self->findings, ELECTOR_WORKS_NOW), "");
   say_few_rounds (self);
   if (say_long_stalls (self))
     return;
@@ -711,10 +739,10 @@ say_electing (Writer *self)
         say_by_kind (self, _ ("The nodes will elect a leader by themselves."), _ ("A node will acquire the lease."));
     }
   else if (next->successor != ELECTOR_NO_NODE)
-    say_by_kind (self, _ ("An election is coming. Then the cluster will work again."),
-                 _ ("The lease will be acquired anew. Then the cluster will work again."));
+    say_by_kind (self, elector_findings_describe_working (self->findings, ELECTOR_WORKS_AFTER_ELECTION),
+                 elector_findings_describe_working (self->findings, ELECTOR_WORKS_AFTER_ACQUISITION));
   else
-    say (self, _ ("The cluster will work again by itself."));
+    say (self, "%s", elector_findings_describe_working (self->findings, ELECTOR_WORKS_LATER));
   say_timing (self, NULL);
 }
 
@@ -1013,7 +1041,7 @@ say_replicas (Writer *self)
 
   if (outlook->state == ELECTOR_OUTLOOK_WORKING && !outlook->is_impaired
       && !elector_findings_delay_writes (self->findings))
-    say_either (self, _ ("The cluster works."), "");
+    say_either (self, elector_findings_describe_working (self->findings, ELECTOR_WORKS_NOW), "");
   else if (outlook->destination == ELECTOR_OUTLOOK_SPLIT)
     say_split (self);
   say (self, "%s", sentences);

@@ -18,9 +18,24 @@ typedef struct
   gboolean is_forecast;                /* The leader has yet to keep changing, or the followers to keep timing out. */
   gboolean has_had_holder;             /* It is a lease between two holders. */
   gboolean omits_rate;                 /* as in the request */
+  gboolean has_wrong_result;           /* likewise */
   gboolean has_hung;                   /* The program failed by not answering. */
   guint n_lost_by_settings;            /* see elector_settings_count_lost_writes() */
 } ElectorFindings;
+
+typedef enum
+{
+  ELECTOR_WORKS_NOW,
+  ELECTOR_WORKS_BUT_CANNOT_ELECT,
+  ELECTOR_WORKS_BUT_CANNOT_APPOINT,
+  ELECTOR_WORKS_AT_RISK,
+  ELECTOR_WORKS_AFTER_ELECTION,
+  ELECTOR_WORKS_AFTER_ACQUISITION,
+  ELECTOR_WORKS_LATER,
+} ElectorWorkingKind;
+
+/* Returns the sentence which says that the cluster works or will work, translated. No other sentence may say so. */
+const char *elector_findings_describe_working (const ElectorFindings *self, ElectorWorkingKind kind);
 
 /* Sets the outlook's text and detail. */
 void elector_findings_write (const ElectorFindings *self);

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* The outlook at the cursor. A worker thread makes it when a view asks, and again after each fault, change of leader,
- * or first wrong read. The worker shares nothing with the run: it gets a copy of the world, or the inputs from which to
- * rebuild one. */
+ * first lost write or first wrong read. The worker shares nothing with the run: it gets a copy of the world, or the
+ * inputs from which to rebuild one. */
 
 #include "session/elector-simulation-private.h"
 
 #include "base/task.h"
+#include "outlook/header.h"
 
 typedef struct
 {
@@ -14,6 +15,7 @@ typedef struct
   ElectorPlace cursor;
   ElectorWorld world; /* at the cursor; without a protocol if it has to be rebuilt */
   gboolean has_wrong_read;
+  gboolean has_wrong_result;
   gboolean is_renewal; /* An outlook is shown meanwhile, which is better than a preliminary one. */
 } Job;
 
@@ -37,6 +39,7 @@ job_new (ElectorSimulation *simulation)
       (ElectorPlace) { simulation->state.time, elector_run_count_events (simulation->run, simulation->state_position) };
   self->inputs = elector_run_copy_inputs (simulation->run, &self->cursor);
   self->has_wrong_read = simulation->forecast.has_wrong_read;
+  self->has_wrong_result = simulation->forecast.has_wrong_result;
   self->is_renewal = simulation->forecast.outlook != NULL;
   if (simulation->state_position == elector_trace_get_length (elector_run_get_trace (simulation->run)))
     {
@@ -85,6 +88,7 @@ work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
                                         self->world.config.protocol != NULL ? &self->world : NULL);
 
   request.has_wrong_read = self->has_wrong_read;
+  request.has_wrong_result = self->has_wrong_result;
   request.omits_rate = TRUE; /* Setup measures the rate in other runs, and two estimates would differ. */
   g_task_return_pointer (task, elector_outlook_new (&request, self->is_renewal ? NULL : progress_cb, task, cancellable),
                          (GDestroyNotify) elector_outlook_free);
@@ -103,7 +107,8 @@ begin (ElectorSimulation *self)
                                    .since = self->state.time,
                                    .leader_changes = self->state.leader_changes,
                                    .n_leaders = self->state.n_leaders,
-                                   .has_wrong_read = elector_safety_has_wrong_read (&self->state.safety) };
+                                   .has_wrong_read = elector_safety_has_wrong_read (&self->state.safety),
+                                   .has_wrong_result = elector_state_has_wrong_result (&self->state) };
   task = g_task_new (NULL, forecast->pending, done_cb, self);
   g_object_set_data (G_OBJECT (task), "simulation", self);
   elector_task_run (task, work, job_new (self), job_free);
@@ -160,7 +165,9 @@ elector_simulation_get_outlook (ElectorSimulation *self)
 
   if (!elector_run_has_outlook (self->run) || elector_simulation_get_verdict (self, NULL) != NULL)
     return NULL;
-  if (!follow_cursor (self) || !fits_leaders (self))
+  /* An outlook from before a wrong result may say that the cluster works, so it must not stay until it is renewed. */
+  if (!follow_cursor (self) || !fits_leaders (self)
+      || forecast->has_wrong_result != elector_state_has_wrong_result (&self->state))
     elector_simulation_forget_outlook (self);
   is_outdated = forecast->outlook == NULL || self->state.time >= forecast->outlook->expires
                 || forecast->has_wrong_read != elector_safety_has_wrong_read (&self->state.safety);

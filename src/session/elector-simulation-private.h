@@ -24,6 +24,7 @@ typedef struct
   guint64 leader_changes;
   guint n_leaders;
   gboolean has_wrong_read;
+  gboolean has_wrong_result;
 } ElectorLookahead;
 
 /* A routine message that the stage shows for longer than its flight lasts; see elector-simulation-pace.c. */

@@ -157,7 +157,8 @@ class Runs(Case):
                     self.assertEqual(len(found.get('failovers_us', [])), len(expected.get('failovers_us', [])))
         text = ask("run raft -f '8s loss 100%' -u 8.5s")
         self.assertRegex(text, r'(?s)Node \d leads without a majority.*still down at the end, since 0:08\.000')
-        self.assertIn('Node 5 is alone, so it can commit nothing.', ask("run raft -f '8s loss leader 100%' -u 20s"))
+        self.assertIn('Node 5 is alone, so it can commit no new write.',
+                      ask("run raft -f '8s loss leader 100%' -u 20s"))
 
     def test_zookeeper_needs_a_quorum_for_a_write(self):
         accepts, summary = play("--preset=zookeeper -f '1s writes 100ms' -f '5s isolate leader' -u 20s")

@@ -319,8 +319,51 @@ test_no_reassurance_after_a_stale_read (void)
   g_auto (ElectorHeader) header = { 0 };
 
   elector_header_init (&header, elector_simulation_get_state (simulation), outlook, FALSE);
-  g_assert_true (g_str_has_prefix (outlook->text, "The cluster works."));
+  g_assert_true (g_str_has_prefix (outlook->text, "The leader accepts writes."));
   g_assert_true (g_str_has_prefix (header.status, "At 6.000 s: A stale read. Node 5 is connected"));
+}
+
+/* Whether the banner, its tick or speech says that the cluster works. */
+static gboolean
+claims_to_work (const ElectorState *state, const ElectorOutlook *outlook)
+{
+  g_auto (ElectorHeader) header = { 0 };
+  g_autofree char *spoken = NULL;
+
+  elector_header_init (&header, state, outlook, TRUE);
+  spoken = elector_header_describe_status (&header, outlook, state->config);
+  return header.tone == ELECTOR_VERDICT_HOLDS || strstr (header.status, "cluster w") != NULL
+         || strstr (spoken, "cluster w") != NULL;
+}
+
+/* No fault and no change of leader outdates the outlook here: only the answer to the read does. */
+static void
+test_reassurance_ends_with_the_wrong_result (void)
+{
+  g_autoptr (ElectorSimulation) simulation =
+      simulate ("[run]\nalgorithm=raft\n[rules]\nlocal-reads=true\n[faults]\n1=0s campaign 5\n2=1s write 5\n"
+                "3=2s partition 1,5|2,3,4\n4=5s write 3\n5=8s read 5\n",
+                7 * ELECTOR_SEC);
+
+  g_assert_true (claims_to_work (elector_simulation_get_state (simulation), wait_for_outlook (simulation)));
+  elector_simulation_seek_time (simulation, 9 * ELECTOR_SEC);
+  g_assert_null (elector_simulation_get_outlook (simulation));
+  g_assert_false (claims_to_work (elector_simulation_get_state (simulation), wait_for_outlook (simulation)));
+  elector_simulation_seek_time (simulation, 7 * ELECTOR_SEC);
+  g_assert_true (claims_to_work (elector_simulation_get_state (simulation), wait_for_outlook (simulation)));
+}
+
+static void
+test_no_reassurance_after_a_lost_write (void)
+{
+  g_autoptr (ElectorSimulation) simulation =
+      simulate ("[run]\nalgorithm=bully\n[faults]\n1=600ms writes 50ms\n2=600ms partition 1,2|3,4,5\n3=3s heal\n",
+                6 * ELECTOR_SEC);
+  const ElectorOutlook *outlook = wait_for_outlook (simulation);
+
+  g_assert_cmpuint (elector_simulation_get_state (simulation)->client.lost, >, 0);
+  g_assert_cmpint (outlook->state, ==, ELECTOR_OUTLOOK_WORKING);
+  g_assert_false (claims_to_work (elector_simulation_get_state (simulation), outlook));
 }
 
 /* The headline, and the labels of the sides of the controller and of node 2. */
@@ -419,6 +462,8 @@ main (int argc, char **argv)
   g_test_add_func ("/playback/progress-and-cancellation", test_progress_and_cancellation);
   g_test_add_func ("/playback/no-tick-beside-two-leaders", test_no_tick_beside_two_leaders);
   g_test_add_func ("/playback/no-reassurance-after-a-stale-read", test_no_reassurance_after_a_stale_read);
+  g_test_add_func ("/playback/no-reassurance-after-a-lost-write", test_no_reassurance_after_a_lost_write);
+  g_test_add_func ("/playback/reassurance-ends-with-the-wrong-result", test_reassurance_ends_with_the_wrong_result);
   g_test_add_func ("/playback/replica-labels", test_replica_labels);
   g_test_add_func ("/playback/isr-shrinks", test_isr_shrinks);
   g_test_add_func ("/playback/doze", test_doze);

@@ -156,6 +156,35 @@ class Complaints(Case):
             self.assertIn(f' Add {settings}\n', call('run', *words)[1].decode())
         return outlook
 
+    def test_a_cluster_with_a_wrong_result_is_not_said_to_work(self):
+        """Each run is played with and without the requests that go wrong."""
+        stale = "-f '1s write 5' -f '5s write 3' -f '6s read 5'"
+        split = "raft --rule local-reads -f '0s campaign 5' -f '2s partition 1,5|2,3,4'"
+        lost = "-f '2s writes 100ms'"
+        kafka = "kafka-partition --rule acks-one -f '3s isolate 2' -f '30s heal' -u 60s"
+        for run, requests, usual, changed in [
+            (f'{split} -u 7s', stale, 'The cluster works.', 'The leader accepts writes.'),
+            (f"{split} -f '7s heal' -f '9s campaign 1' -u 9s", stale, 'Then the cluster will work again.',
+             'An election is coming.'),
+            ("bully -f '2s partition 1,2|3,4,5' -f '5s heal' -u 9s", lost, 'The cluster works.',
+             'The leader accepts writes.'),
+            (kafka, lost, 'The cluster works.', 'The leader accepts writes.'),
+            (f"{kafka} -f '59s crash 1'", lost, 'The cluster works, but cannot', 'but could not be replaced.'),
+        ]:
+            with self.subTest(run=run):
+                self.assertIn(usual, call('run', *shlex.split(run))[1].decode())
+                for option in '--format=text', '--format=json':
+                    output = call('run', *shlex.split(f'{run} {requests}'), option)[1].decode()
+                    self.assertIn(changed, output.splitlines()[-1] if 'json' in option else output[-400:])
+                    self.assertNotRegex(output, 'cluster (will )?work')
+
+    def test_an_old_leader_commits_an_earlier_write(self):
+        faults = ['0s campaign 1', '1s partition 1,2|3|4,5', '1.01s write 1', '1.08s partition 1|3|2,4,5',
+                  '1.1s campaign 2', '1.2s partition 1,3|2,4,5']
+        arguments = 'raft --set delay=20ms -u 1.6s ' + ' '.join(f"-f '{fault}'" for fault in faults)
+        self.assertIn('node 1 commits it', call('run', *shlex.split(arguments), '--beats')[1].decode())
+        self.check(arguments, 'working', 'Node 1 is connected with only 2 of 5 nodes, so it can commit no new write.')
+
     def test_a_ring_leader_that_is_alone(self):
         self.check('-a ring -n 3 -u 2.1s -f "2s partition 1,2|3"', 'working', 'no other node reaches it')
 
@@ -276,7 +305,7 @@ class Complaints(Case):
     def test_count_is_said_once(self):
         for rules in '', '--rule check-quorum':
             text = self.check(f"-a raft {rules} -f '0s campaign 1' -f '2s crash 3' -f '2s crash 4' -f '2s crash 5' "
-                              '-u 2.1s', 'stuck', 'Node 1 can commit nothing.', 'Only 2 of 5 nodes are up')['text']
+                              '-u 2.1s', 'stuck', 'Node 1 can commit no new write.', 'Only 2 of 5 nodes are up')['text']
             self.assertEqual(text.count('2 of 5'), 1, text)
 
     def measure_overlap(self, *arguments):

@@ -665,7 +665,7 @@ is_true (const char *sentence, const Future *future)
     return elector_status_leads (&future->world->nodes[NUMBER (1) - 1].status)
            && count (list_peers (self, NUMBER (1))) == 1
            && (future->writers[parts[2][0] == 'c' ? 0 : 1] >> NUMBER (1) & 1) == 0;
-  if (SAYS ("^Node (\\d+) (can commit nothing|will step down)"))
+  if (SAYS ("^Node (\\d+) (can commit no new write|will step down)"))
     return elector_status_leads (&future->world->nodes[NUMBER (1) - 1].status) && 2 * count (up) <= n;
   if (SAYS ("^The clock of node (\\d+) runs at (\\d+) ?%"))
     return self->clocks[NUMBER (1)] == NUMBER (2);

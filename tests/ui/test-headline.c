@@ -136,7 +136,7 @@ static const Case cases[] = {
     .scenario = "[run]\nalgorithm=raft\n[faults]\n1=0s campaign 1\n2=1s partition 1,2|3,4,5\n3=1s campaign 3\n",
     .time = 5 * ELECTOR_SEC,
     .answer = "Node 3 is in charge",
-    .status = "Node 1 is connected with only 2 of 5 nodes, so it can commit nothing.",
+    .status = "Node 1 is connected with only 2 of 5 nodes, so it can commit no new write.",
     .tone = "holds" },
   { .name = "own-words",
     .scenario = "[run]\nnodes=4\nseed=1\nalgorithm=lease\n",
@@ -320,7 +320,7 @@ test_incident (void)
 
   elector_headline_set_status (ELECTOR_HEADLINE (headline), ELECTOR_STATUS_REMEDIES);
   ui_fixture_wait_outlook (simulation, headline);
-  g_assert_true (g_pattern_match_simple ("Since 1.* s: * accepted writes lost. The cluster works.",
+  g_assert_true (g_pattern_match_simple ("Since 1.* s: * accepted writes lost.",
                                          gtk_label_get_label (get_part (headline, "words"))));
   g_assert_true (gtk_widget_has_css_class (headline, "broken"));
   g_assert_cmpstr (get_button_label (headline, "incident"), ==, "Show");

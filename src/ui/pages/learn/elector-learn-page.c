@@ -494,7 +494,7 @@ add_comparison (ElectorLearnPage *self)
   add_point (self->raft_card, TRUE, _("No committed write is lost in a partition. Uncommitted ones can be."));
   add_point (self->raft_card, TRUE, _("Widely used, for example by etcd, the store of Kubernetes."));
   add_point (self->raft_card, FALSE, _("More complex: each node must persist its term, vote and log."));
-  add_point (self->raft_card, FALSE, _("Without a majority, it elects no leader and commits nothing."));
+  add_point (self->raft_card, FALSE, _("Without a majority, it elects no leader and commits no new write."));
 }
 
 /* Adds what is below the first screen once that has been drawn. */
