@@ -310,7 +310,7 @@ inspect_progress (ElectorDeadlines *self, const ElectorState *state)
   g_autofree char *calm = NULL;
 
   if (self->is_held || !elector_tolerance_covers (state->judge.tolerance, state->judge.needed)
-      || elector_protocol_hides_log (state->config->protocol))
+      || elector_protocol_hides_log (state->config->protocol) || state->config->protocol->has_unseen_log)
     return NULL;
   if (self->n_faults != state->judge.n_faults)
     {

@@ -6,6 +6,7 @@
 #include "base/intern.h"
 #include "base/rng.h"
 #include "base/units.h"
+#include "core/fault-roles.h"
 
 #include "fixture.h"
 
@@ -300,23 +301,42 @@ static void
 test_known (void)
 {
   static const char *const words[] = { "ECHO" };
+  static const struct
+  {
+    const char *text, *marked;
+  } cases[] = {
+    { "drop 1>2 ECHO" },
+    { "crash 1" },
+    { "delay 1>2 PROBE #2 1s", "skipped delay 1>2 PROBE #2 1s" },
+    { "drop leader>2 PROBE", "skipped drop leader>2 PROBE" },
+    { "fire 1 A", "skipped fire 1 A" },
+    { "transfer 1", "skipped transfer 1" },
+  };
   ElectorProtocol other = elector_fixture_probe;
+  ElectorConfig lacking = five;
   ElectorFault fault = { 0 };
 
   other.messages = (ElectorWords) { words, G_N_ELEMENTS (words) };
   other.timers = (ElectorWords) { NULL, 0 };
-  elector_fault_parse (&fault, "drop 1>2 ECHO", &five, NULL);
-  g_assert_true (elector_fault_is_known_to (&fault, &elector_fixture_probe));
-  g_assert_true (elector_fault_is_known_to (&fault, &other));
-  elector_fault_parse (&fault, "delay 1>2 PROBE 1s", &five, NULL);
-  g_assert_true (elector_fault_is_known_to (&fault, &elector_fixture_probe));
-  g_assert_false (elector_fault_is_known_to (&fault, &other));
-  elector_fault_parse (&fault, "fire 1 A", &five, NULL);
-  g_assert_false (elector_fault_is_known_to (&fault, &other));
-  elector_fault_parse (&fault, "transfer 1", &five, NULL);
-  g_assert_false (elector_fault_is_known_to (&fault, &other));
-  elector_fault_parse (&fault, "crash 1", &five, NULL);
-  g_assert_true (elector_fault_is_known_to (&fault, &other));
+  lacking.protocol = &other;
+  for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = NULL;
+      g_autofree char *restored = NULL;
+
+      g_assert_true (elector_fault_parse_planned (&fault, cases[i].text, &five, NULL));
+      text = elector_fault_format (&fault, &lacking);
+      g_assert_cmpstr (text, ==, cases[i].marked != NULL ? cases[i].marked : cases[i].text);
+      g_assert_cmpint (elector_fault_is_skipped (&fault, &lacking), ==, cases[i].marked != NULL);
+
+      /* The marked text is read without the name, and means the same once the name is back. */
+      g_assert_true (elector_fault_parse_planned (&fault, text, &lacking, NULL));
+      restored = elector_fault_format (&fault, &five);
+      g_assert_cmpstr (restored, ==, elector_fault_is_skipped (&fault, &five) ? text : cases[i].text);
+    }
+  g_assert_false (elector_fault_parse (&fault, "fire 1 A", &lacking, NULL));
+  g_assert_false (elector_fault_parse (&fault, "skipped fire 1", &lacking, NULL));
+  g_assert_false (elector_fault_parse (&fault, "skipped crash 1", &lacking, NULL));
 }
 
 /* Anything at all: an error or a fault, and nothing else. */

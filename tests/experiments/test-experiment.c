@@ -350,12 +350,14 @@ test_counts (gconstpointer protocol)
           ElectorSetting setting = { .scenario = scenario, .quantity = &quantities[i],
                                      .starter = ELECTOR_STARTER_TIMEOUT };
           ElectorTrial trial;
+          gint64 count = 0;
 
           if (!elector_quantity_is_counted (&quantities[i]))
             continue;
           g_test_message ("seed %" G_GUINT64_FORMAT ", %s", seed, quantities[i].id);
           g_assert_true (elector_setting_run (&setting, elector_scenario_get_seed (scenario), &trial, NULL, NULL));
-          g_assert_cmpint (trial.value, ==, elector_counts_get (&counts, &quantities[i]));
+          g_assert_true (elector_counts_get (&counts, &quantities[i], ELECTOR_ALL_PARTS, &count, NULL));
+          g_assert_cmpint (trial.value, ==, count);
         }
     }
 }

@@ -192,10 +192,12 @@ measure (const char *text, ElectorRun *run, const ElectorStretch *stretch)
 {
   g_autoptr (GError) error = NULL;
   ElectorGauge gauge;
+  guint value = 0;
 
   elector_gauge_parse (&gauge, text, elector_trace_get_config (elector_run_get_trace (run)), &error);
   g_assert_no_error (error);
-  return elector_gauge_measure (&gauge, elector_run_get_trace (run), stretch);
+  g_assert_true (elector_gauge_measure (&gauge, elector_run_get_trace (run), stretch, &value, NULL));
+  return value;
 }
 
 static guint

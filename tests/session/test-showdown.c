@@ -406,7 +406,7 @@ format_quantity (ElectorShowdown *showdown, guint i, const char *id)
   ElectorCounts counts;
 
   elector_counts_read (&counts, get_state (showdown, i));
-  return elector_counts_format (&counts, elector_quantity_find (id), get_state (showdown, i));
+  return elector_counts_format (&counts, elector_quantity_find (id));
 }
 
 static char *
