@@ -157,6 +157,7 @@ explain (const ElectorClientHistory *self, guint32 rival, ElectorConflict *confl
   const Group *other = get_group (self, get_ranked_value (self, rival));
   gboolean is_other_newer = other->seen_by_write >= rank;
 
+  conflict->first_reads[0] = get_group (self, conflict->value)->first_read.number;
   if (get_group (self, newest)->seen_by_write >= rank)
     {
       conflict->kind = ELECTOR_CONFLICT_STALE;
@@ -166,6 +167,7 @@ explain (const ElectorClientHistory *self, guint32 rival, ElectorConflict *confl
   conflict->kind = is_other_newer ? ELECTOR_CONFLICT_REGRESSED : ELECTOR_CONFLICT_UNORDERED;
   conflict->other_value = get_ranked_value (self, rival);
   conflict->other_read = is_other_newer ? other->first_read : other->last_read;
+  conflict->first_reads[1] = other->first_read.number;
 }
 
 ElectorConflict
@@ -199,4 +201,24 @@ elector_client_history_answer_read (ElectorClientHistory *self, ElectorAnsweredR
       group->last_read = read;
     }
   return conflict;
+}
+
+guint
+elector_conflict_list_evidence (const ElectorConflict *self, ElectorOperationId evidence[ELECTOR_MAX_EVIDENCE])
+{
+  gboolean is_other_read_first = self->first_reads[1] == self->other_read.number;
+  const ElectorOperationId candidates[ELECTOR_MAX_EVIDENCE] = {
+    { FALSE, self->value },
+    { FALSE, self->other_value },
+    { TRUE, self->first_reads[0] },
+    { TRUE, is_other_read_first ? 0 : self->first_reads[1] },
+    { TRUE, self->other_read.number },
+    { TRUE, self->read.number },
+  };
+  guint n = 0;
+
+  for (guint i = 0; i < ELECTOR_MAX_EVIDENCE; i++)
+    if (candidates[i].number != 0)
+      evidence[n++] = candidates[i];
+  return n;
 }

@@ -42,7 +42,19 @@ typedef struct
   guint32 value;
   ElectorAnsweredRead other_read; /* that has returned the other value; zeros if the conflict is with its write */
   guint32 other_value;
+
+  /* The numbers of the reads that first returned the value and the other value; 0 if the write was accepted first. A
+   * write without an answer can take effect at any time, and only such a read shows that it already had. */
+  guint32 first_reads[2];
 } ElectorConflict;
+
+typedef struct
+{
+  gboolean is_read;
+  guint32 number;
+} ElectorOperationId;
+
+#define ELECTOR_MAX_EVIDENCE 6
 
 /* All zeros is an empty history. */
 typedef struct
@@ -68,3 +80,7 @@ void elector_client_history_accept_write (ElectorClientHistory *self, guint32 nu
 /* Call it at most once for each read. The result has the kind NONE if the history is still linearizable with it. */
 ElectorConflict elector_client_history_answer_read (ElectorClientHistory *self, ElectorAnsweredRead read,
                                                     guint32 value);
+
+/* Lists operations that are not linearizable even without all others, and returns their number. The list has the write
+ * of each of its reads, except that of the initial value. */
+guint elector_conflict_list_evidence (const ElectorConflict *self, ElectorOperationId evidence[ELECTOR_MAX_EVIDENCE]);

@@ -192,7 +192,7 @@ list_client_messages (Sequence *self, guint start, guint stop)
       const ElectorClientOperation *operation = &self->operations[i];
       const guint positions[] = { operation->sent, operation->ended };
       gboolean is_step = steps[elector_story_find_step (self->story, operation->sent)].position == operation->sent;
-      gboolean is_shown = self->all || operation->is_single || is_step || operation->conflicted < stop;
+      gboolean is_shown = self->all || operation->is_single || is_step || operation->cited < stop;
 
       for (guint k = 0; k < G_N_ELEMENTS (positions) && is_shown; k++)
         if (positions[k] >= start && positions[k] < stop)

@@ -9,10 +9,14 @@
 static gboolean
 takes_part (const ElectorConflict *conflict, const ElectorRecord *request)
 {
-  if (request->kind == ELECTOR_RECORD_WRITE)
-    return request->a == conflict->value || request->a == conflict->other_value;
-  return request->kind == ELECTOR_RECORD_READ
-         && (request->a == conflict->read.number || request->a == conflict->other_read.number);
+  ElectorOperationId evidence[ELECTOR_MAX_EVIDENCE];
+  guint n = elector_conflict_list_evidence (conflict, evidence);
+
+  for (guint i = 0; i < n; i++)
+    if (request->kind == (evidence[i].is_read ? ELECTOR_RECORD_READ : ELECTOR_RECORD_WRITE)
+        && request->a == evidence[i].number)
+      return TRUE;
+  return FALSE;
 }
 
 /* Only the first answer counts, if a duplicated write is accepted twice. */

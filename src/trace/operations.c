@@ -89,6 +89,7 @@ add_operation (Fates *self, const ElectorRecord *record, guint position)
                                        .value = is_read ? 0 : record->a,
                                        .rival = ELECTOR_NO_OPERATION,
                                        .conflicted = ELECTOR_NO_RECORD,
+                                       .cited = ELECTOR_NO_RECORD,
                                        .node = record->node,
                                        .is_read = (guint8) is_read,
                                        .is_single = (record->code & ELECTOR_RECORD_BY_HAND) != 0 };
@@ -140,6 +141,22 @@ mark_conflict (Fates *self, guint index, guint rival, guint position)
   g_array_insert_val (self->marked, slot, index);
 }
 
+static void
+cite_evidence (Fates *self, const ElectorConflict *conflict, guint position)
+{
+  ElectorOperationId evidence[ELECTOR_MAX_EVIDENCE];
+  guint n = elector_conflict_list_evidence (conflict, evidence);
+
+  for (guint i = 0; i < n; i++)
+    {
+      ElectorClientOperation *operation =
+          get_operation (self, find_operation (self, evidence[i].is_read, evidence[i].number));
+
+      if (operation != NULL && operation->cited == ELECTOR_NO_RECORD)
+        operation->cited = position;
+    }
+}
+
 /* The monitor has just judged the answer. */
 static ElectorFate
 judge_answer (Fates *self, guint index, guint position)
@@ -158,6 +175,7 @@ judge_answer (Fates *self, guint index, guint position)
     rival = find_operation (self, FALSE, verdict->other_value);
   mark_conflict (self, index, rival, position);
   mark_conflict (self, rival, index, position);
+  cite_evidence (self, verdict, position);
   return verdict->kind == ELECTOR_CONFLICT_STALE ? ELECTOR_FATE_STALE : ELECTOR_FATE_CONFLICTING;
 }
 

@@ -27,6 +27,10 @@ typedef struct
   guint conflicted;             /* position of the ANSWER that showed its first conflict, or ELECTOR_NO_RECORD */
   ElectorConflictKind conflict; /* NONE unless it is the read whose answer cannot be ordered */
 
+  /* Position of the first ANSWER whose conflict has it as evidence, or ELECTOR_NO_RECORD. A read and its rival conflict
+   * only together with the rest of that evidence, so a list of operations must not leave it out. */
+  guint cited;
+
   ElectorNodeId node; /* to which the client has sent it */
   guint8 is_read;
   guint8 is_single;  /* It is not from a steady client. */

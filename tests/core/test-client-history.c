@@ -116,6 +116,28 @@ check_evidence (const History *self, const Operation *read, const ElectorConflic
   g_assert_cmpuint (find_first_answer (self, other.value), <, read->sent);
 }
 
+/* The listed operations cannot be ordered even alone, and that is not for want of a write that one of them has read. */
+static void
+check_listed (const History *self, const ElectorConflict *conflict)
+{
+  ElectorOperationId evidence[ELECTOR_MAX_EVIDENCE];
+  History listed = { .length = elector_conflict_list_evidence (conflict, evidence) };
+
+  if (conflict->kind == ELECTOR_CONFLICT_UNWRITTEN)
+    return;
+  for (guint i = 0; i < listed.length; i++)
+    listed.operations[i] = find (self, !evidence[i].is_read, evidence[i].number);
+  for (guint i = 0; i < listed.length; i++)
+    {
+      const Operation *operation = &listed.operations[i];
+
+      g_assert_cmpuint (find (&listed, TRUE, operation->value).value, ==, operation->value);
+      for (guint k = 0; k < i; k++)
+        g_assert_cmpuint (listed.operations[k].sent, !=, operation->sent);
+    }
+  g_assert_false (can_order (&listed, (1U << listed.length) - 1, 0));
+}
+
 static void
 send (History *self, ElectorClientHistory *tested, gboolean is_write, guint place)
 {
@@ -151,6 +173,7 @@ answer (History *self, ElectorClientHistory *tested, Operation *operation, Elect
   if (conflict.kind != ELECTOR_CONFLICT_NONE)
     {
       check_evidence (self, operation, &conflict);
+      check_listed (self, &conflict);
       operation->answered = NEVER;
     }
   return conflict.kind;

@@ -160,6 +160,15 @@ class Claims(SearchCase):
         self.assertTrue(is_linearizable([("write", 1, 1, 3), ("read", 0, 2, 4), ("write", 2, 5, None)]))
         self.assertFalse(is_linearizable([("write", 1, 1, 2), ("read", 0, 3, 4)]))
 
+    def test_a_write_without_an_answer_is_listed_with_the_read_that_has_seen_it(self):
+        run = str(Path(__file__).parent / "retried-write.elector")
+        _, output, _ = command.call("fuzz", run, *READS_ONLY, "--first", "--format=json")
+        failure, = command.parse_object(output)["failures"]
+        texts = [line["text"] for line in failure["account"]["steps"]]
+        operations = [parse_operation(text) for text in texts[texts.index("These operations conflict:") + 1:]]
+        self.assertEqual([it[:2] for it in operations], [("write", 1), ("read", 1), ("write", 2), ("read", 1)])
+        self.assertFalse(is_linearizable(operations))
+
     def test_only_claimed_faults_count(self):
         result = self.assert_passes('TOLERATES = "nothing"\n' + VOLATILE, "--runs=96", "-n", "3")
         self.assertEqual(result["runs"]["reads"], 8)

@@ -4,6 +4,7 @@
 
 #include "run-fixture.h"
 #include "core/client.h"
+#include "trace/account-private.h"
 #include "trace/story.h"
 #include "trace/operations.h"
 
@@ -160,11 +161,159 @@ test_later_commit (void)
   g_assert_cmpint (g_array_index (before, ElectorFateChange, 0).fate, ==, ELECTOR_FATE_UNCONFIRMED);
 }
 
+/* --- The evidence of a conflict --- */
+
+#define N_CONFLICT_SEEDS 300
+
+/* The positions of an operation's records. answered is ELECTOR_NO_RECORD if the client got no positive answer. */
+typedef struct
+{
+  gboolean is_read;
+  guint32 value;
+  guint sent;
+  guint answered;
+} Listed;
+
+/* NOLINTBEGIN(misc-no-recursion): a list is short. */
+
+/* The definition of linearizability. left has a bit for each operation that is not yet ordered. */
+static gboolean
+can_order (const GArray *list, guint left, guint32 x)
+{
+  guint first_answer = ELECTOR_NO_RECORD;
+
+  for (guint i = 0; i < list->len; i++)
+    if ((left >> i & 1) != 0)
+      first_answer = MIN (first_answer, g_array_index (list, Listed, i).answered);
+  for (guint i = 0; i < list->len; i++)
+    {
+      const Listed *next = &g_array_index (list, Listed, i);
+      gboolean may_be_next = (left >> i & 1) != 0 && next->sent < first_answer && (!next->is_read || next->value == x);
+
+      if (may_be_next && can_order (list, left & ~(1U << i), next->value))
+        return TRUE;
+    }
+  return first_answer == ELECTOR_NO_RECORD;
+}
+
+/* NOLINTEND(misc-no-recursion) */
+
+static void
+assert_is_evidence (const GArray *list)
+{
+  for (guint i = 0; i < list->len; i++)
+    {
+      guint32 value = g_array_index (list, Listed, i).value;
+      gboolean has_write = value == 0;
+
+      for (guint k = 0; k < list->len; k++)
+        has_write |= !g_array_index (list, Listed, k).is_read && g_array_index (list, Listed, k).value == value;
+      g_assert_true (has_write);
+    }
+  g_assert_false (can_order (list, (1U << list->len) - 1, 0));
+}
+
+/* Returns the operations that the first conflict cites. */
+static GArray *
+list_cited (ElectorTrace *trace)
+{
+  guint n = 0;
+  const ElectorClientOperation *all = elector_trace_get_operations (trace, elector_trace_get_length (trace), &n);
+  GArray *list = g_array_new (FALSE, FALSE, sizeof (Listed));
+  guint first = ELECTOR_NO_RECORD;
+
+  for (guint i = 0; i < n; i++)
+    first = MIN (first, all[i].conflicted);
+  for (guint i = 0; i < n && first != ELECTOR_NO_RECORD; i++)
+    {
+      Listed listed = { all[i].is_read, all[i].value, all[i].sent, all[i].ended };
+
+      listed.answered = all[i].is_refused ? ELECTOR_NO_RECORD : listed.answered;
+      g_assert_cmpuint (all[i].cited, <=, all[i].conflicted);
+      if (all[i].cited == first)
+        g_array_append_val (list, listed);
+    }
+  return list;
+}
+
+/* Returns the operations with which the account of the run ends. */
+static GArray *
+list_told (ElectorTrace *trace)
+{
+  g_autoptr (GHashTable) none = g_hash_table_new (NULL, NULL);
+  const ElectorRunDetails details = { .messages = none, .cleared_votes = none, .assignments = none };
+  g_autoptr (ElectorSteps) steps = elector_steps_new (trace, &details);
+  g_autoptr (GArray) told = g_array_new (FALSE, FALSE, sizeof (ElectorOperationSteps));
+  GArray *list = g_array_new (FALSE, FALSE, sizeof (Listed));
+
+  elector_account_list_conflict (steps, told);
+  for (guint i = 0; i < told->len; i++)
+    {
+      const ElectorOperationSteps *it = &g_array_index (told, ElectorOperationSteps, i);
+      /* An operation can be answered in the step in which it is sent. */
+      Listed listed = { !it->is_write, it->value, it->request->position,
+                        it->answer != NULL ? it->answer->position + 1 : ELECTOR_NO_RECORD };
+
+      g_array_append_val (list, listed);
+    }
+  return list;
+}
+
+/* The leader returns writes that are pending, and may be refused and discarded later. Followers return old ones. */
+static ElectorRun *
+play_reads (guint seed)
+{
+  static const char *const words[] = { "write", "write", "read", "read", "read", "read", "isolate", "campaign" };
+  g_autofree char *text = g_strdup_printf ("[run]\nseed=%u\nnodes=3\nalgorithm=raft\n[rules]\nuncommitted-reads=true\n"
+                                           "local-reads=%s\n[faults]\n1=0s campaign 1\n",
+                                           seed, seed % 2 == 0 ? "true" : "false");
+  g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
+  ElectorRun *run = elector_run_new (scenario);
+  g_autoptr (GRand) rng = g_rand_new_with_seed (seed);
+  char fault[32];
+
+  for (guint i = 1; i <= N_FAULTS; i++)
+    {
+      const char *word = words[g_rand_int_range (rng, 0, G_N_ELEMENTS (words))];
+
+      elector_run_advance (run, elector_run_get_time (run) + g_rand_int_range (rng, 1, 100) * ELECTOR_MSEC);
+      g_snprintf (fault, sizeof fault, "%s %d", word, g_rand_int_range (rng, 1, 4));
+      act (run, i % 5 == 0 ? "heal" : fault);
+    }
+  return run;
+}
+
+static void
+test_evidence (void)
+{
+  guint n_conflicts = 0;
+  guint n_long = 0;
+
+  for (guint seed = 1; seed <= N_CONFLICT_SEEDS; seed++)
+    {
+      g_autoptr (ElectorRun) run = play_reads (seed);
+      g_autoptr (GArray) cited = list_cited (elector_run_get_trace (run));
+      g_autoptr (GArray) told = list_told (elector_run_get_trace (run));
+
+      g_assert_cmpuint (told->len, ==, cited->len);
+      if (cited->len == 0)
+        continue;
+      assert_is_evidence (cited);
+      assert_is_evidence (told);
+      n_conflicts++;
+      n_long += told->len > 3;
+    }
+  g_test_message ("%u conflicts, %u of them with more than three operations", n_conflicts, n_long);
+  g_assert_cmpuint (n_conflicts, >, N_CONFLICT_SEEDS / 4);
+  g_assert_cmpuint (n_long, >, 0);
+}
+
 int
 main (int argc, char *argv[])
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/operations/random-runs", test_random_runs);
   g_test_add_func ("/operations/later-commit", test_later_commit);
+  g_test_add_func ("/operations/evidence", test_evidence);
   return g_test_run ();
 }
