@@ -134,21 +134,26 @@ class Node:                                           #: class
 
     #+pre-vote # Pre-vote                             #: section-pre-vote
 
-    #+pre-vote def ask_pre_votes(self):               #: def-ask-pre-votes
+    #+pre-vote def ask_pre_votes(self):               #: def-ask-pre-votes -step-up
+    #+pre-vote&step-up def ask_pre_votes(self, requested=False):  #: def-ask-requested-pre-votes
         #+pre-vote self.leader, self.candidate = None, "pre"  #: become-pre-candidate
         #+pre-vote self.votes, self.lease = {self.id}, False  #: own-pre-vote
         #+pre-vote self.cancel(self.end_lease)        #: pre-vote-cancels-lease
         #+pre-vote self.reset_election_timer()        #: pre-vote-timer
         #+pre-vote self.broadcast("PreVote",          #: ask-pre-votes
                        #+pre-vote term=self.disk.term + 1,  #: ask-pre-votes
+                       #+pre-vote&step-up requested=requested,  #: ask-pre-votes
                        #+pre-vote tail=tail_of(self.disk.log))  #: ask-pre-votes
         #+pre-vote if self.is_majority(len(self.votes)):  #: if-alone-pre-vote
             #+pre-vote self.become_candidate()  # I am alone.  #: alone-starts
 
-    #+pre-vote def on_pre_vote(self, sender, term, tail):  #: def-on-pre-vote
+    #+pre-vote def on_pre_vote(self, sender, term, tail):  #: def-on-pre-vote -step-up
+    #+pre-vote&step-up def on_pre_vote(self, sender, term, tail,  #: def-on-requested-pre-vote
+                    #+pre-vote&step-up requested):    #: def-on-requested-pre-vote
         #+pre-vote disk, granted = self.disk, False   #: pre-vote-not-granted
         #+pre-vote loyal = self.has_leader()          #: loyal -priorities
         #+pre-vote&priorities loyal = False  # Priorities come first.  #: not-loyal
+        #+pre-vote&step-up loyal = loyal and not requested  #: loyal-unless-requested
         #+pre-vote if loyal:                          #: if-pre-vote-leader
             #+pre-vote pass  # I stand by my leader.  #: pre-vote-leader
         #+pre-vote elif term <= disk.term:            #: if-pre-vote-term
@@ -234,6 +239,7 @@ class Node:                                           #: class
             self.disk.log = log                       #: copy-log -log-repair
         if leader_commit > self.commit_index:         #: if-leader-commit -log-repair
             self.commit_index = leader_commit         #: learn-commit -log-repair
+        #+local-reads&reads-after-catch-up self.follow_catch_up()  #: call-follow-catch-up -log-repair
         self.acknowledge(sender, success=True)        #: acknowledge-log -log-repair
         #+log-repair log, prev = self.disk.log, prev_log_index  #: log-and-previous
         #+log-repair if prev > len(log):              #: if-missing-entry
@@ -244,6 +250,7 @@ class Node:                                           #: class
             #+log-repair self.acknowledge(sender, False, before)  #: wrong-term
         #+log-repair else:                            #: else-consistent
             #+log-repair self.store(prev, entries, leader_commit)  #: call-store
+            #+log-repair&local-reads&reads-after-catch-up self.follow_catch_up()  #: call-follow-catch-up
             #+log-repair self.acknowledge(sender, True,  #: acknowledge-entries
                              #+log-repair prev + len(entries))  #: acknowledge-entries
 
@@ -326,6 +333,7 @@ class Node:                                           #: class
             #+commits-old-terms pass  # Bug: any term will do.  #: commit-old
         self.commit_index = index                     #: commit
         self.answer_reads()                           #: commit-answers
+        #+local-reads&reads-after-catch-up self.follow_catch_up()  #: call-follow-catch-up
 
     #+check-quorum def watch_quorum(self):            #: def-watch-quorum
         #+check-quorum self.active = {self.id}        #: first-active
@@ -349,6 +357,10 @@ class Node:                                           #: class
             #+uncommitted-reads self.answer_read(     #: read-uncommitted
                 #+uncommitted-reads read, index=len(self.disk.log))  #: read-uncommitted
             #+uncommitted-reads return                #: return-uncommitted
+        #+local-reads&reads-after-catch-up if not self.has_caught_up():  #: if-not-caught-up
+            #+local-reads&reads-after-catch-up self.held.append(read)  #: await-catch-up
+            #+local-reads&reads-after-catch-up del self.held[:-1000]  #: limit-held
+            #+local-reads&reads-after-catch-up return  #: return-held
         #+local-reads self.answer_read(               #: read-locally
             #+local-reads read, index=self.commit_index)  #: read-locally
         if not leads:                                 #: if-follower-reads -local-reads
@@ -358,6 +370,21 @@ class Node:                                           #: class
         del self.reads[:-1000]                        #: limit-reads -local-reads
         self.ask_read_index()                         #: call-ask-read-index -local-reads
         self.answer_reads()                           #: answer-alone -local-reads
+
+    #+local-reads&reads-after-catch-up def has_caught_up(self):  #: def-has-caught-up
+        #+local-reads&reads-after-catch-up return 0 < self.awaited <= self.commit_index  #: return-caught-up
+
+    #+local-reads&reads-after-catch-up def follow_catch_up(self):  #: def-follow-catch-up
+        #+local-reads&reads-after-catch-up term, last = tail_of(self.disk.log)  #: own-tail
+        #+local-reads&reads-after-catch-up if term != self.disk.term:  #: if-old-tail
+            #+local-reads&reads-after-catch-up return  # I still lack entries.  #: return-old-tail
+        #+local-reads&reads-after-catch-up if self.gets_reads:  #: if-awaits
+            #+local-reads&reads-after-catch-up self.awaited = min(  #: set-awaited
+                #+local-reads&reads-after-catch-up self.awaited or last, last)  #: set-awaited
+        #+local-reads&reads-after-catch-up while self.held and self.has_caught_up():  #: while-held
+            #+local-reads&reads-after-catch-up self.answer_read(  #: answer-held-reads
+                #+local-reads&reads-after-catch-up self.held.pop(0),  #: answer-held-reads
+                #+local-reads&reads-after-catch-up index=self.commit_index)  #: answer-held-reads
 
     def ask_read_index(self):                         #: def-ask-read-index
         self.broadcast("ReadIndex",                   #: ask-read-index
@@ -473,6 +500,7 @@ class Node:                                           #: class
         self.match_index = {}                         #: no-match
         self.reads, self.confirmed = [], {}           #: no-reads
         self.request = 0                              #: no-request
+        #+local-reads&reads-after-catch-up self.held, self.awaited = [], 0  #: no-held-reads
         #+transfer-on-shutdown self.best = None  #: no-best
         #+log-repair self.next_index = {}             #: no-next
         #+pre-vote|leader-stickiness self.lease = False  #: first-lease
@@ -494,7 +522,8 @@ class Node:                                           #: class
             self.heartbeat()                          #: still-leading
         else:                                         #: else-campaign
             self.become_candidate()                   #: campaign -pre-vote
-            #+pre-vote self.ask_pre_votes()           #: campaign-pre-vote
+            #+pre-vote self.ask_pre_votes()           #: campaign-pre-vote -step-up
+            #+pre-vote&step-up self.ask_pre_votes(requested=True)  #: campaign-requested
 
 
 def tail_of(log):                                     #: def-tail-of
@@ -527,6 +556,8 @@ BASED_ON = "raft"                                     #: based-on
 #+uncommitted-reads BASED_ON += " uncommitted-reads"  #: based-on-option
 #+primary-reads BASED_ON += " primary-reads"          #: based-on-option
 #+reads-before-commit BASED_ON += " reads-before-commit"  #: based-on-option
+#+reads-after-catch-up BASED_ON += " reads-after-catch-up"  #: based-on-option
+#+step-up BASED_ON += " step-up"                      #: based-on-option
 HEARTBEAT = 0.1  # time between heartbeats            #: heartbeat-interval
 ELECTION_TIMEOUT = 0.6, 1.2  # wait for a leader      #: election-timeout
 

@@ -377,6 +377,9 @@ typedef enum
   ELECTOR_READ_ANSWER_DEFERRED, /* see elector_effects_answer_deferred() */
 } ElectorReadAction;
 
+/* The ticket of a deferred read that keeps waiting when its node does not lead. It is the highest ticket. */
+#define ELECTOR_TICKET_ANY_ROLE G_MAXUINT32
+
 /* Returns the effect, like elector_effects_write(). */
 static inline ElectorRecord *
 elector_effects_read (ElectorEffects *self, ElectorReadAction action, guint32 read, guint32 argument)

@@ -192,6 +192,17 @@ static const ElectorRule rules[RAFT_N_RULES] = {
     N_("A new leader answers reads only after it has committed an entry of its own term."),
     N_("Breaks: reads are linearizable"),
     .title = N_("Reads before the first commit"), .kind = ELECTOR_RULE_KIND_BUG, .is_for_reads = TRUE },
+  [RAFT_RULE_READS_AFTER_CATCH_UP] = { "reads-after-catch-up",
+    N_("with local-reads, a node that has started holds reads until it has caught up with a leader, as in etcd"),
+    N_("With local-reads, a node that has restarted answers from commit index 0 until it hears from a leader."),
+    N_("Adds: a restart does not make a node return an older value"),
+    .title = N_("Local reads only after catching up"), .kind = ELECTOR_RULE_KIND_FEATURE, .is_for_reads = TRUE },
+  [RAFT_RULE_STEP_UP] = { "step-up",
+    N_("having a leader is no reason to reject the pre-vote of a node that was told to start an election, as in "
+       "MongoDB"),
+    N_("A node that has a leader also rejects the pre-vote of a requested election."),
+    N_("Adds: a requested election can replace a working leader despite pre-vote"),
+    .title = N_("Step-up on request"), .kind = ELECTOR_RULE_KIND_FEATURE },
 };
 
 /* A heartbeat has to come before the shortest timeout runs out, and a question and its answer have to fit into what
@@ -263,7 +274,7 @@ static const ElectorPromise stability_with_switches = {
   ELECTOR_PROMISE_MAJORITY,
   N_("With pre-vote and leader stickiness, Raft guarantees that a leader stays in office while it can reach a majority "
      "and messages arrive in time."),
-  BREAKS_TERMS | 1u << RAFT_RULE_EQUAL_TIMEOUTS | 1u << RAFT_RULE_PRIORITIES
+  BREAKS_TERMS | 1u << RAFT_RULE_EQUAL_TIMEOUTS | 1u << RAFT_RULE_PRIORITIES | 1u << RAFT_RULE_STEP_UP
 };
 
 static const ElectorPromise *

@@ -288,6 +288,37 @@ answer_reads (RaftState *self, const ElectorInput *input, ElectorEffects *effect
   elector_effects_answer_deferred (effects, request, self->commit);
 }
 
+static gboolean
+awaits_catch_up (const ElectorInput *input)
+{
+  return elector_input_has_rule (input, RAFT_RULE_LOCAL_READS)
+         && elector_input_has_rule (input, RAFT_RULE_READS_AFTER_CATCH_UP) && !input->config->omits_reads;
+}
+
+static gboolean
+has_caught_up (const RaftState *self)
+{
+  return self->awaited != 0 && self->commit >= self->awaited;
+}
+
+/* etcd serves no client after a start until an entry that it has proposed is committed and applied (publishV3 in
+ * etcdserver/server.go). The end of the first log that the node shares with a leader stands for that entry. A heartbeat
+ * alone is not enough, because it may be old, or its sender may not know yet what is committed. */
+static void
+follow_catch_up (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  if (!awaits_catch_up (input) || self->log_term != self->term)
+    return;
+  /* A later leader can discard the awaited entry, but no committed one. */
+  if (self->awaited == 0 || self->log_length < self->awaited)
+    self->awaited = self->log_length;
+  if (!self->holds_reads || !has_caught_up (self))
+    return;
+  STEP (ANSWER_HELD_READS, self->commit, 0, 0);
+  self->holds_reads = FALSE;
+  elector_effects_answer_deferred (effects, ELECTOR_TICKET_ANY_ROLE, self->commit);
+}
+
 static void
 client_read (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 {
@@ -302,6 +333,12 @@ client_read (RaftState *self, const ElectorInput *input, ElectorEffects *effects
     {
       STEP (READ_UNCOMMITTED, input->operation, self->log_length, 0);
       elector_effects_read (effects, ELECTOR_READ_ANSWER_INDEX, input->operation, self->log_length);
+    }
+  else if (awaits_catch_up (input) && !has_caught_up (self))
+    {
+      STEP (AWAIT_CATCH_UP, input->operation, 0, 0);
+      self->holds_reads = TRUE;
+      elector_effects_read (effects, ELECTOR_READ_DEFER, input->operation, ELECTOR_TICKET_ANY_ROLE);
     }
   else if (elector_input_has_rule (input, RAFT_RULE_LOCAL_READS))
     {
@@ -461,6 +498,7 @@ commit (RaftState *self, const ElectorInput *input, ElectorEffects *effects, gui
           self->commit = index;
           elector_effects_commit (effects, index);
           answer_reads (self, input, effects);
+          follow_catch_up (self, input, effects);
           return;
         }
       index = lower;
@@ -513,7 +551,7 @@ start_election (RaftState *self, const ElectorInput *input, ElectorEffects *effe
 }
 
 static void
-ask_pre_votes (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+ask_pre_votes (RaftState *self, const ElectorInput *input, ElectorEffects *effects, guint flags)
 {
   STEP (ASK_PRE_VOTES, self->term + 1, input->node, 0);
   elector_effects_role (effects, &self->role, ELECTOR_ROLE_PRE_CANDIDATE);
@@ -521,18 +559,20 @@ ask_pre_votes (RaftState *self, const ElectorInput *input, ElectorEffects *effec
   forget_answers (self, input);
   self->peers[input->node - 1].granted = TRUE;
   start_timer (self, input, effects, RAFT_TIMER_ELECTION);
-  send_to_all (self, input, effects, RAFT_PRE_VOTE, self->term + 1, 0);
+  send_to_all (self, input, effects, RAFT_PRE_VOTE, self->term + 1, flags);
   if (is_majority (input, 1))
     start_election (self, input, effects, 0);
 }
 
 static void
-campaign (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+campaign (RaftState *self, const ElectorInput *input, ElectorEffects *effects, gboolean is_requested)
 {
+  gboolean steps_up = is_requested && elector_input_has_rule (input, RAFT_RULE_STEP_UP);
+
   if (self->role == ELECTOR_ROLE_LEADER)
     send_heartbeats (self, input, effects);
   else if (elector_input_has_rule (input, RAFT_RULE_PRE_VOTE))
-    ask_pre_votes (self, input, effects);
+    ask_pre_votes (self, input, effects, steps_up ? RAFT_FLAG_REQUESTED : 0);
   else
     start_election (self, input, effects, 0);
 }
@@ -554,7 +594,7 @@ election_timeout (RaftState *self, const ElectorInput *input, ElectorEffects *ef
     STEP (NO_LEADER, self->leader, self->term, 0);
   else
     STEP (NO_MAJORITY, granted, input->config->n_nodes, self->term);
-  campaign (self, input, effects);
+  campaign (self, input, effects, FALSE);
 }
 
 /* --- Giving a vote --- */
@@ -567,12 +607,24 @@ is_up_to_date (const RaftState *self, const ElectorMessage *message)
          || (message->values[RAFT_LOG_TERM] == self->log_term && message->values[RAFT_LOG_LENGTH] >= self->log_length);
 }
 
+/* A data member of MongoDB never rejects a dry run because it has a primary (processReplSetRequestVotes). After a
+ * timeout, that rejection stays in the model: a real secondary that reaches a member with a primary replicates from that
+ * member instead of timing out, and the model has no such chains. */
+static gboolean
+rejects_pre_vote_for_leader (const RaftState *self, const ElectorInput *input)
+{
+  gboolean has_leader = self->role == ELECTOR_ROLE_LEADER || self->lease;
+  gboolean is_requested = (input->message.flags & RAFT_FLAG_REQUESTED) != 0;
+
+  return has_leader && !is_requested && !elector_input_has_rule (input, RAFT_RULE_PRIORITIES);
+}
+
 static void
 receive_pre_vote (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 {
   const ElectorMessage *message = &input->message;
 
-  if (!elector_input_has_rule (input, RAFT_RULE_PRIORITIES) && (self->role == ELECTOR_ROLE_LEADER || self->lease))
+  if (rejects_pre_vote_for_leader (self, input))
     {
       STEP (PRE_VOTE_LEADER, message->from, self->leader, 0);
     }
@@ -813,6 +865,7 @@ receive_entries (RaftState *self, const ElectorInput *input, ElectorEffects *eff
       return;
     }
   learn_commit (self, input, effects, committed);
+  follow_catch_up (self, input, effects);
   reply_to_entries (self, input, effects, RAFT_FLAG_GRANTED, last);
 }
 
@@ -851,6 +904,7 @@ receive_append (RaftState *self, const ElectorInput *input, ElectorEffects *effe
     }
   copy_log (self, input, effects);
   learn_commit (self, input, effects, message->extra[RAFT_LEADER_COMMIT]);
+  follow_catch_up (self, input, effects);
   reply (self, input, effects, RAFT_APPEND_REPLY, TRUE);
 }
 
@@ -1062,7 +1116,7 @@ receive_timeout (RaftState *self, const ElectorInput *input, ElectorEffects *eff
       if (self->role != ELECTOR_ROLE_FOLLOWER || self->leader == ELECTOR_NO_NODE || self->leader > input->node)
         return;
       STEP (TAKE_OVER, self->leader, 0, 0);
-      campaign (self, input, effects);
+      campaign (self, input, effects, TRUE);
       break;
     case RAFT_N_TIMERS:
     default:
@@ -1170,7 +1224,7 @@ elector_raft_step (gpointer state, const ElectorInput *input, ElectorEffects *ef
       receive_timeout (self, input, effects);
       break;
     case ELECTOR_INPUT_CAMPAIGN:
-      campaign (self, input, effects);
+      campaign (self, input, effects, TRUE);
       break;
     case ELECTOR_INPUT_WRITE:
       write_entry (self, input, effects);

@@ -63,6 +63,7 @@ typedef enum
   RAFT_FLAG_GRANTED = 1 << 0,  /* a reply says yes */
   RAFT_FLAG_TRANSFER = 1 << 1, /* a request for a vote that the leader itself asked for */
   RAFT_FLAG_SNAPSHOT = 1 << 2, /* an AppendEntries includes all entries up to prevLogIndex; a reply asks for that */
+  RAFT_FLAG_REQUESTED = 1 << 3, /* step-up: a pre-vote that no timeout has caused */
 } RaftFlag;
 
 typedef enum
@@ -112,6 +113,8 @@ typedef enum
   RAFT_RULE_UNCOMMITTED_READS,
   RAFT_RULE_PRIMARY_READS,
   RAFT_RULE_READS_BEFORE_COMMIT,
+  RAFT_RULE_READS_AFTER_CATCH_UP,
+  RAFT_RULE_STEP_UP,
   RAFT_N_RULES
 } RaftRule;
 
@@ -245,7 +248,11 @@ enum
   STEP (AWAIT_COMMIT, "await-commit", N_("answers no read until it has committed an entry of term {a}"), .quiet = TRUE) \
   STEP (ANSWER_READS, "answer-reads", \
         N_("has a majority for request {a}, and answers from its commit index {b}"), .quiet = TRUE, \
-        .brief = N_("has a majority for request {a}"))
+        .brief = N_("has a majority for request {a}")) \
+  STEP (AWAIT_CATCH_UP, "await-catch-up", \
+        N_("holds read {a} until it has caught up with the cluster"), .quiet = TRUE) \
+  STEP (ANSWER_HELD_READS, "answer-held-reads", \
+        N_("has caught up, and answers from its commit index {a}"), .quiet = TRUE)
 
 typedef enum
 {
@@ -277,12 +284,14 @@ typedef struct
   guint8 role;        /* ElectorRole */
   guint8 lease : 1;   /* it has heard a leader less than the shortest election timeout ago */
   guint8 has_drawn : 1; /* keeps-timeout: it has drawn an election timeout since its term or role last changed */
+  guint8 holds_reads : 1; /* reads-after-catch-up: reads wait until it has caught up */
   ElectorNodeId leader; /* whom it believes to lead this term, or 0 */
   ElectorNodeId successor; /* leader: to whom it is handing over, or 0 */
   guint32 first;  /* leader: where its own entries begin */
   guint32 commit; /* commitIndex; in the model checker, only a leader has one without log-repair */
   guint32 request;  /* leader: the number of its last ReadIndex */
   guint32 answered; /* leader: it has answered the reads up to this request */
+  guint32 awaited;  /* reads-after-catch-up: the commit index at which it has caught up; 0 while that is unknown */
   /* transfer-on-shutdown, leader: of the followers with the highest matchIndex, the one that answered last; or 0 */
   ElectorNodeId best;
   guint16 padding;

@@ -139,7 +139,7 @@ read_preset (const char *id)
     .algorithm = get_text (keys, "preset", "algorithm"),
     .vocabulary = get_text (keys, "preset", "vocabulary"),
     .rules = get_list (keys, "preset", "rules", ""),
-    .added_rules = get_list (keys, "preset", "added-rules", ""),
+    .added_rules = g_key_file_get_keys (keys, "added-rules", NULL, NULL),
     .delay = get_text (keys, "preset", "delay"),
     .connection_timeout = get_duration (keys, "preset", "connection-timeout"),
     .n_servers = (guint) g_key_file_get_integer (keys, "preset", "servers", NULL),
@@ -454,6 +454,13 @@ elector_preset_list_read_rules (const ElectorSystemPreset *self, const ElectorPr
     if (protocol->rules[i].is_for_reads && has_rule (self, protocol->rules[i].id))
       rules |= 1U << i;
   return rules;
+}
+
+/* Returns the ELECTOR_SIMULATOR_REVISION in which the preset gained one of its added_rules. */
+guint
+elector_preset_get_rule_revision (const ElectorSystemPreset *self, const char *id)
+{
+  return (guint) g_key_file_get_integer (self->keys, "added-rules", id, NULL);
 }
 
 /* Whether a setting concerns only reads, and so has no bearing on outages. */

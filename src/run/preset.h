@@ -63,7 +63,7 @@ typedef struct
   const char *algorithm;
   const char *vocabulary; /* or NULL */
   GStrv rules;
-  GStrv added_rules; /* those of them that runs saved with an older ELECTOR_SIMULATOR_REVISION lack */
+  GStrv added_rules; /* those of them that runs saved with an older ELECTOR_SIMULATOR_REVISION lack; or NULL */
   const char *delay;
   ElectorTime connection_timeout; /* after which the product replaces a silent connection; 0 if that is unknown */
   guint n_servers;
@@ -132,6 +132,7 @@ gboolean elector_preset_counts_members (const ElectorSystemPreset *self, const c
 gboolean elector_preset_weighs_members (const ElectorSystemPreset *self, const char *name);
 
 guint32 elector_preset_list_read_rules (const ElectorSystemPreset *self, const ElectorProtocol *protocol);
+guint elector_preset_get_rule_revision (const ElectorSystemPreset *self, const char *id);
 gboolean elector_preset_is_for_reads (const ElectorSystemPreset *self, guint setting);
 
 int elector_preset_find_setting (const ElectorSystemPreset *self, const char *name);

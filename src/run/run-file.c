@@ -28,6 +28,7 @@ typedef struct
 {
   ElectorKeyReader keys;
   ElectorScenario *scenario;
+  ElectorScenario *as_saved; /* without the rules that its preset has gained since; NULL if there are none */
   GPtrArray *branches; /* of ElectorBranch, by number */
   int current;         /* the number of the one that says so, or -1 */
   ElectorIntervention *last; /* of the branch that is read, owned, or NULL */
@@ -257,6 +258,17 @@ has_packet_loss (ElectorScenario *scenario, const ElectorIntervention *last)
   return elector_scenario_has_loss (scenario, ELECTOR_FAULT_PACKET_LOSS);
 }
 
+/* Returns the last time about which a saved branch makes a claim. */
+static ElectorTime
+find_end (ElectorScenario *scenario, ElectorBranch *branch)
+{
+  const ElectorIntervention *last = elector_branch_get_last (branch);
+  ElectorTime end = MAX (elector_branch_get_time (branch), last != NULL ? last->fault.time : 0);
+  ElectorTime until = elector_scenario_get_until (scenario);
+
+  return until != ELECTOR_NEVER ? MAX (end, until) : end;
+}
+
 /* Whether packet loss stalls a message for as long as the connection timeout, or as the longest retransmission timeout.
  * Until then, a run is the same as before ELECTOR_SIMULATOR_REVISION 1. */
 static gboolean
@@ -265,15 +277,13 @@ has_long_stall (ElectorScenario *scenario, ElectorBranch *branch)
   ElectorIntervention *last = elector_branch_get_last (branch);
   ElectorTime timeout = elector_scenario_get_network (scenario)->connection_timeout;
   ElectorTime stall = timeout > 0 ? timeout : ELECTOR_RETRANSMISSION_MAX;
-  ElectorTime until = MAX (elector_branch_get_time (branch), last != NULL ? last->fault.time : 0);
+  ElectorTime until = find_end (scenario, branch);
   g_autoptr (ElectorRun) run = NULL;
   ElectorTrace *trace = NULL;
   guint position = 0;
 
   if (!has_packet_loss (scenario, last))
     return FALSE;
-  if (elector_scenario_get_until (scenario) != ELECTOR_NEVER)
-    until = MAX (until, elector_scenario_get_until (scenario));
   run = elector_run_new_planned (scenario, last);
   trace = elector_run_get_trace (run);
   while (elector_run_step (run, until))
@@ -307,32 +317,88 @@ is_saved_run (Reader *self)
          && version == ELECTOR_RUN_VERSION;
 }
 
-/* A saved run lists its rules, so it lacks those that its preset has gained since. Adds them, except for one that
- * refines a rule which the user had turned off. Returns whether it has added any. */
-static gboolean
-add_preset_rules (Reader *self)
+/* Returns the rules that the preset of a saved run has gained since, except for one that refines a rule which the user
+ * had turned off. */
+static guint32
+list_added_rules (Reader *self)
 {
   const ElectorSystemPreset *preset = elector_scenario_get_preset (self->scenario)->preset;
   const ElectorConfig *config = elector_scenario_get_config (self->scenario);
-  guint32 rules = config->rules;
-  ElectorScenarioParts parts;
+  guint32 rules = 0;
 
-  if (preset == NULL || !elector_scenario_has_older_simulator (self->scenario, 1) || !is_saved_run (self))
-    return FALSE;
+  if (preset == NULL || preset->added_rules == NULL || !is_saved_run (self))
+    return 0;
   for (char **id = preset->added_rules; *id != NULL; id++)
     {
       int rule = elector_protocol_find_rule (config->protocol, *id);
+      gboolean is_newer =
+          elector_scenario_has_older_simulator (self->scenario, elector_preset_get_rule_revision (preset, *id));
 
-      if (rule >= 0 && (config->protocol->rules[rule].implies & ~config->rules) == 0)
+      if (is_newer && rule >= 0 && (config->protocol->rules[rule].implies & ~config->rules) == 0)
         rules |= 1u << rule;
     }
-  if (rules == config->rules)
-    return FALSE;
-  elector_scenario_parts_copy (&parts, self->scenario);
+  return rules;
+}
+
+static ElectorScenario *
+copy_with_rules (ElectorScenario *scenario, guint32 rules)
+{
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, scenario);
   parts.config.rules = rules;
+  return elector_scenario_new (&parts);
+}
+
+/* A saved run lists its rules, so it lacks those that its preset has gained since. */
+static void
+add_preset_rules (Reader *self)
+{
+  guint32 rules = elector_scenario_get_config (self->scenario)->rules;
+  guint32 added = list_added_rules (self);
+
+  if (added == 0)
+    return;
+  self->as_saved = copy_with_rules (self->scenario, rules & ~added);
   g_object_unref (self->scenario);
-  self->scenario = elector_scenario_new (&parts);
-  return TRUE;
+  self->scenario = copy_with_rules (self->as_saved, rules | added);
+}
+
+/* The code of a message holds its flags, which matter only through the steps that its receiver takes. */
+static gboolean
+is_same_record (const ElectorRecord *one, const ElectorRecord *other)
+{
+  gboolean is_other_step = one->kind == ELECTOR_RECORD_STEP && one->code != other->code;
+
+  return one->time == other->time && one->kind == other->kind && one->detail == other->detail
+         && one->node == other->node && one->peer == other->peer && one->a == other->a && one->b == other->b
+         && one->c == other->c && !is_other_step;
+}
+
+/* Whether a branch has other events with the rules that its preset has gained. */
+static gboolean
+changes_with_added_rules (const Reader *self, ElectorBranch *branch)
+{
+  ElectorTime until = find_end (self->scenario, branch);
+  g_autoptr (ElectorRun) before = elector_run_new_planned (self->as_saved, elector_branch_get_last (branch));
+  g_autoptr (ElectorRun) after = elector_run_new_planned (self->scenario, elector_branch_get_last (branch));
+  ElectorTrace *old_trace = elector_run_get_trace (before);
+  ElectorTrace *new_trace = elector_run_get_trace (after);
+  gboolean goes_on = TRUE;
+  guint position = 0;
+
+  while (goes_on)
+    {
+      goes_on = elector_run_step (before, until);
+      elector_run_step (after, until);
+      if (elector_trace_get_length (old_trace) != elector_trace_get_length (new_trace))
+        return TRUE;
+      for (; position < elector_trace_get_length (old_trace); position++)
+        if (!is_same_record (elector_trace_get_record (old_trace, position),
+                             elector_trace_get_record (new_trace, position)))
+          return TRUE;
+    }
+  return FALSE;
 }
 
 /* Whether the file is a saved run that a correction of its model may have changed. */
@@ -346,6 +412,9 @@ is_outdated (Reader *self)
       return TRUE;
   for (guint i = 0; i < self->branches->len && elector_scenario_has_older_simulator (self->scenario, 1); i++)
     if (has_long_stall (self->scenario, self->branches->pdata[i]))
+      return TRUE;
+  for (guint i = 0; i < self->branches->len && self->as_saved != NULL; i++)
+    if (changes_with_added_rules (self, self->branches->pdata[i]))
       return TRUE;
   if (!elector_scenario_has_other_revision (self->scenario))
     return FALSE;
@@ -398,13 +467,14 @@ parse (const char *data, gssize length, const char *name, const ElectorProtocol 
   self.branches = g_ptr_array_new_with_free_func (g_object_unref);
   if (elector_key_reader_init (&self.keys, data, length, name, error))
     self.scenario = elector_scenario_read (&self.keys, ELECTOR_RUN_VERSION, beyond, error);
-  is_migrated = self.scenario != NULL && add_preset_rules (&self);
+  if (self.scenario != NULL)
+    add_preset_rules (&self);
   if (self.scenario != NULL
       && elector_key_reader_read_numbered (&self.keys, ELECTOR_BRANCH_GROUP_PREFIX, read_branch, &self, error))
     {
       if (self.branches->len == 0)
         add_branch (&self, _("Original"), (ElectorPlace) { 0 });
-      is_migrated = is_migrated || is_outdated (&self);
+      is_migrated = is_outdated (&self);
       if (is_migrated)
         place_by_time (self.branches);
       branches = elector_branches_new_of (self.branches, (guint) MAX (self.current, 0));
@@ -413,6 +483,7 @@ parse (const char *data, gssize length, const char *name, const ElectorProtocol 
   elector_intervention_unref (self.last);
   g_ptr_array_unref (self.branches);
   g_clear_object (&self.scenario);
+  g_clear_object (&self.as_saved);
   elector_key_reader_clear (&self.keys);
   return branches;
 }
@@ -532,7 +603,7 @@ elector_run_file_format (ElectorBranches *branches)
   elector_scenario_write (scenario, keys, TRUE);
   elector_scenario_write_product (scenario, keys);
   elector_scenario_write_revision (scenario, keys);
-  if (preset != NULL && preset->added_rules[0] != NULL)
+  if (preset != NULL && preset->added_rules != NULL)
     elector_scenario_write_simulator_revision (scenario, keys);
   for (guint i = 0; i < elector_branches_get_n (branches); i++)
     if (has_packet_loss (scenario, elector_branch_get_last (elector_branches_get (branches, i)))

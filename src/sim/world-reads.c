@@ -162,8 +162,9 @@ elector_world_fail_reads (ElectorWorld *self, ElectorNodeId node, guint32 cause)
   for (guint place = 0; place < count_waiting (self);)
     {
       const ElectorWaitingRead *read = get_waiting (self, place);
+      gboolean needs_leader = read->ticket != 0 && read->ticket != ELECTOR_TICKET_ANY_ROLE;
 
-      if (read->node == node && !read->is_in_flight && (has_crashed || read->ticket != 0))
+      if (read->node == node && !read->is_in_flight && (has_crashed || needs_leader))
         refuse (self, read, node, has_crashed ? ELECTOR_REFUSAL_DOWN : ELECTOR_REFUSAL_DEPOSED, cause);
       else
         place++;

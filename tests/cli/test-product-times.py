@@ -263,13 +263,35 @@ class SavedRuns(Files):
         self.path.unlink(missing_ok=True)
         ask(f'run --no-outlook {line} -o {self.path}')
         self.assertNotIn(NOTICE, call('run', '--no-outlook', self.path)[2])
-        self.path.write_text(re.sub('(?m)^(simulator-revision|quorum-timeout)=.*\n', '', self.path.read_text()))
+        self.path.write_text(re.sub('(?m)^(simulator-revision|quorum-timeout|step-up)=.*\n', '', self.path.read_text()))
         return NOTICE in call('run', '--no-outlook', self.path)[2]
 
     def test_mongodb(self):
         self.assertTrue(self.has_notice_when_old('--preset=mongodb -f "2s isolate leader" -u 13s'))
         self.assertRegex(ask(f'run --no-outlook {self.path}'), r'0:11\.9.*steps down')
         self.assertFalse(self.has_notice_when_old('--preset=mongodb --no-rule check-quorum -u 1s'))
+
+    def open_as_release_1_12(self, line):
+        """Saves a run without the options of revision 2, and returns the output and the errors of playing it."""
+        self.path.unlink(missing_ok=True)
+        ask(f'run --no-outlook {line} -o {self.path}')
+        text = re.sub('(?m)^(step-up|reads-after-catch-up)=.*\n', '', self.path.read_text())
+        self.path.write_text(text.replace('simulator-revision=2', 'simulator-revision=1'))
+        return ask(f'run --no-outlook {self.path}'), call('run', '--no-outlook', self.path)[2]
+
+    def test_requested_elections(self):
+        output, errors = self.open_as_release_1_12('--preset=mongodb -f "3s isolate 1" -f "3.5s campaign 2" -u 5s')
+        self.assertIn(NOTICE, errors)
+        self.assertIn('term 2', output)
+        for options in '-f "3s crash 1" -f "13.1s campaign 2"', '--no-rule quorum-timeout -f "3s isolate 1"':
+            self.assertNotIn(NOTICE, self.open_as_release_1_12(f'--preset=mongodb {options} -u 15s')[1])
+
+    def test_reads_after_a_restart(self):
+        line = '--preset=etcd -f "1s write 1" -f "2s crash 2 for 1s" -u 5s'
+        serializable = f'{line} --set consistency=serializable'
+        self.assertIn(NOTICE, self.open_as_release_1_12(f'{serializable} -f "3s read 2"')[1])
+        for same in f'{serializable} -f "4s read 2"', f'{line} -f "3s read 2"', f'{line} -f "4s packet-loss 100%"':
+            self.assertNotIn(NOTICE, self.open_as_release_1_12(same)[1])
 
     def test_packet_loss(self):
         self.assertTrue(self.has_notice_when_old('--preset=etcd -f "1s packet-loss 100%" -u 2s'))

@@ -244,12 +244,46 @@ class Products(ReadCase):
         self.assertEqual(self.read_etcd('s', '2s isolate 2; 2.1s write 1; 2.2s read 2'), [1])
         self.assert_verdict('broken', 'node 2 returned x = 1, although x = 2')
 
+    def test_etcd_holds_reads_after_a_restart(self):
+        self.assertEqual(self.read_etcd('s', '2s crash 2; 2.5s write 1; 3s recover 2; 3s read 2'), [2])
+        alone = '2s crash 2; 2s isolate 2; 3s recover 2; 3s read 2; 9s read 2'
+        self.assertEqual(self.read_etcd('s', alone), [None, None])
+        self.assertEqual(self.read_etcd('s', alone + '; 10s heal'), [1, 1])
+        self.assertEqual(self.read_etcd('s', alone + '; 10s crash 2'), ['down', 'down'])
+
+    def test_etcd_waits_for_the_first_commit_after_a_restart_of_all(self):
+        outcomes = self.read_etcd('s', '2s crash 1,2,3; 3s recover 1,2,3; 3s campaign 2; 3s reads 1ms; 3.1s reads off')
+        self.assertEqual(set(outcomes), {1})
+
+    def test_local_reads_of_plain_raft_do_not_wait(self):
+        self.assertEqual(self.play('raft -n 3 --rule=local-reads -u 4s',
+                                   '1ms campaign 1; 1s write 1; 2s crash 2; 3s recover 2; 3s read 2'), [0])
+
+    def list_leaders(self, options, faults):
+        self.play(f'{options} -u 6s', '1ms campaign 1; ' + faults)
+        return [it['node'] for it in self.records if it['kind'] == 'role' and it['role'] == 'leader']
+
+    def test_mongodb_steps_up_on_request(self):
+        self.assertEqual(self.read_mongodb('local', '3s isolate 1; 3.5s campaign 2; 4s write 2; 5s read 1'), [1])
+        self.assert_verdict('broken', STALE)
+        self.assertEqual(self.list_leaders('mongodb -n 3', '3s isolate 1; 3.5s campaign 2'), [1, 2])
+        self.assertEqual(self.list_leaders('mongodb -n 5', '2s writes off; 3.5s campaign 4'), [1, 4])
+
+    def test_a_step_up_needs_a_majority_and_an_up_to_date_log(self):
+        self.assertEqual(self.list_leaders('mongodb -n 5', '3s partition 1,2,3|4,5; 3.5s campaign 4'), [1])
+        self.assertEqual(self.list_leaders('mongodb -n 3', '3s cut 1-2; 3.5s campaign 2'), [1])
+        self.assertEqual({it['term'] for it in self.records if it['kind'] == 'term'}, {1})
+
+    def test_only_mongodb_steps_up(self):
+        for options in 'etcd -n 3', 'raft -n 3 --rule=pre-vote':
+            self.assertEqual(self.list_leaders(options, '3.5s campaign 2'), [1])
+
     def test_mongodb_local(self):
         for concern in '', 'local':
             self.assertEqual(self.read_mongodb(concern, '1.5s read 2; 2s isolate 1; 3s read 1; 4s write 1; 5s read 1; '
                                                '13s read 1'), ['not-me', 1, 2, 'not-me'])
 
-    def test_mongodb_local_is_stale_only_if_frozen(self):
+    def test_mongodb_local_is_stale_after_a_timeout_only_if_frozen(self):
         for seed in range(1, 6):
             self.read_mongodb('local', '2s isolate 1; 10.5s writes 2ms; 10.5s reads 2ms; 13s writes off; 13s reads off',
                               seed)

@@ -236,6 +236,45 @@ test_option (gconstpointer rule)
   assert_caught (&elector_raft, 1U << GPOINTER_TO_UINT (rule));
 }
 
+/* Counts the answers from commit index 0, or from a lower one than their node has ever known. */
+static guint
+count_regressions (const ElectorFixture *fixture, guint *n_answers)
+{
+  guint32 known[ELECTOR_MAX_NODES + 1] = { 0 };
+  guint n = 0;
+
+  for (guint i = 1; i < fixture->records->len; i++)
+    {
+      const ElectorRecord *record = &g_array_index (fixture->records, ElectorRecord, i);
+
+      if (record->kind == ELECTOR_RECORD_COMMIT)
+        known[record->node] = MAX (known[record->node], record->a);
+      if (record->kind != ELECTOR_RECORD_ANSWER)
+        continue;
+      ++*n_answers;
+      n += record->c < MAX (known[record->node], 1);
+    }
+  return n;
+}
+
+static void
+test_catch_up (void)
+{
+  g_autoptr (ElectorFixture) plain = play (&elector_raft, RULE (LOCAL_READS), 1);
+  guint n_answers = 0;
+
+  g_assert_cmpuint (count_regressions (plain, &n_answers), >, 0);
+  for (guint64 seed = 1; seed <= n_runs / 2; seed++)
+    {
+      guint32 repair = seed % 2 == 0 ? RULE (LOG_REPAIR) : 0;
+      g_autoptr (ElectorFixture) fixture =
+          play (&elector_raft, RULE (LOCAL_READS) | RULE (READS_AFTER_CATCH_UP) | repair, seed);
+
+      g_assert_cmpuint (count_regressions (fixture, &n_answers), ==, 0);
+    }
+  g_assert_cmpuint (n_answers, >, 20 * n_runs);
+}
+
 /* Makes each reply of this term look like one to the newest request. */
 static void
 count_earlier_replies (gpointer state, const ElectorInput *input, ElectorEffects *effects)
@@ -269,6 +308,7 @@ main (int argc, char **argv)
   n_runs = read_number ("ELECTOR_TEST_RUNS", elector_test_get_stride () == 1 ? 20000 : 300);
   the_seed = read_number ("ELECTOR_TEST_SEED", 0);
   g_test_add_func ("/raft-reads/guarantee", test_guarantee);
+  g_test_add_func ("/raft-reads/catch-up", test_catch_up);
   g_test_add_func ("/raft-reads/earlier-reply", test_earlier_reply);
   for (guint rule = 0; rule < RAFT_N_RULES; rule++)
     if (((list_given_up () & ~RARE_BUGS) >> rule & 1) != 0)

@@ -1131,6 +1131,22 @@ test_read_options (void)
   tell (primary, client_read (2), "Node 3 answers read 2 at once, from the end of its log (length 7).\nindex 2 0 7\n");
 }
 
+/* A leader that has not yet committed an entry of its own term may not know all that is committed. */
+static void
+test_held_reads (void)
+{
+  g_autoptr (Subject) self = subject_new (1u << RAFT_RULE_LOCAL_READS | 1u << RAFT_RULE_READS_AFTER_CATCH_UP);
+
+  tell (self, client_read (1), "Node 3 holds read 1 until it has caught up with the cluster.\ndefer 1 4294967295 0\n");
+  become_leader (self);
+  tell (self, client_read (2), "Node 3 holds read 2 until it has caught up with the cluster.\ndefer 2 4294967295 0\n");
+  tell (self, success (1, 5, 7), "Node 3 learns that node 1 has 7 of 7 entries.\n");
+  tell (self, success (2, 5, 7),
+        "Node 3 learns that node 2 has 7 of 7 entries.\nNode 3 commits entry 7, which 3 of 5 nodes have confirmed.\n"
+        "commit 7\nNode 3 has caught up, and answers from its commit index 7.\nanswer-deferred 0 4294967295 7\n");
+  tell (self, client_read (3), "Node 3 answers read 3 at once, from its commit index 7.\nindex 3 0 7\n");
+}
+
 /* Runs last: every step has been seen. */
 static void
 test_all_steps (void)
@@ -1181,6 +1197,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/raft/snapshot-leader", test_snapshot_leader);
   g_test_add_func ("/raft/read-index", test_read_index);
   g_test_add_func ("/raft/read-options", test_read_options);
+  g_test_add_func ("/raft/held-reads", test_held_reads);
   g_test_add_func ("/raft/messages", test_messages);
   g_test_add_func ("/raft/all-steps", test_all_steps);
   return g_test_run ();

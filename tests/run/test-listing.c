@@ -95,13 +95,17 @@ test_is_the_file (void)
   g_assert_cmpstr (elector_listing_get_text (python), ==, stripped);
 }
 
-/* How often a step that the plain text lacks is found in the text that one rule switch adds it to. */
+/* How often a step that the plain text lacks is found in the text that one or two rule switches add it to. */
 static guint
 find_step_of_rule (const ElectorProtocol *protocol, ElectorListingLanguage language, guint step)
 {
-  for (guint rule = 0; rule < protocol->n_rules; rule++)
+  guint n = protocol->n_rules;
+
+  /* The first n pairs name one rule twice. */
+  for (guint pair = 0; pair < n * n; pair++)
     {
-      g_autoptr (ElectorListing) listing = elector_listing_new (protocol, language, 1u << rule);
+      guint32 rules = 1u << pair % n | 1u << (pair + pair / n) % n;
+      g_autoptr (ElectorListing) listing = elector_listing_new (protocol, language, rules);
       guint found = 0;
 
       for (guint line = 0; line < elector_listing_get_n_lines (listing); line++)

@@ -58,11 +58,29 @@ collect_reads (const ElectorConversion *self, const RaftState *state)
     {
       const ElectorWaitingRead *read = &g_array_index (reads, ElectorWaitingRead, i);
 
-      if (read->node == self->node && read->ticket > state->answered)
+      if (read->node == self->node && read->ticket > state->answered && read->ticket <= state->request)
         json_array_append_new (pairs, elector_conversion_tuple (
                                           json_pack ("[I,I]", (json_int_t) read->ticket, (json_int_t) read->number)));
     }
   return pairs;
+}
+
+/* Returns the reads that wait for a node to catch up, in the order of their arrival. */
+static json_t *
+collect_held_reads (const ElectorConversion *self, const RaftState *state)
+{
+  json_t *numbers = json_array ();
+
+  if (self->reads == NULL || !state->holds_reads)
+    return numbers;
+  for (guint i = 0; i < self->reads->len; i++)
+    {
+      const ElectorWaitingRead *read = &g_array_index (self->reads, ElectorWaitingRead, i);
+
+      if (read->node == self->node && read->ticket == ELECTOR_TICKET_ANY_ROLE)
+        json_array_append_new (numbers, json_integer (read->number));
+    }
+  return numbers;
 }
 
 /* The listing has an entry only for a follower that has confirmed a request. */
@@ -90,6 +108,11 @@ convert_options (const ElectorConversion *self, const RaftState *state, json_t *
     json_object_set_new (attributes, "lease", json_boolean (state->lease));
   if (has_rule (self, RAFT_RULE_KEEPS_TIMEOUT))
     json_object_set_new (attributes, "redraw", json_boolean (!state->has_drawn));
+  if (has_rule (self, RAFT_RULE_LOCAL_READS) && has_rule (self, RAFT_RULE_READS_AFTER_CATCH_UP))
+    {
+      json_object_set_new (attributes, "held", collect_held_reads (self, state));
+      json_object_set_new (attributes, "awaited", json_integer (state->awaited));
+    }
   if ((self->config->rules & RAFT_QUORUM_RULES) != 0 && leads)
     json_object_set_new (attributes, "active", collect_flagged (self, state, G_STRUCT_OFFSET (RaftPeer, active), TRUE));
   if (has_rule (self, RAFT_RULE_TRANSFER_ON_SHUTDOWN) && leads)
@@ -150,6 +173,8 @@ convert_message (const ElectorConversion *sender, const ElectorMessage *message,
   json_object_set_new (fields, "term", json_integer (message->values[RAFT_TERM]));
   if (message->type == RAFT_VOTE && has_rule (sender, RAFT_RULE_STICKINESS))
     json_object_set_new (fields, "forced", json_boolean ((message->flags & RAFT_FLAG_TRANSFER) != 0));
+  if (message->type == RAFT_PRE_VOTE && has_rule (sender, RAFT_RULE_STEP_UP))
+    json_object_set_new (fields, "requested", json_boolean ((message->flags & RAFT_FLAG_REQUESTED) != 0));
   if (message->type == RAFT_VOTE || message->type == RAFT_PRE_VOTE)
     json_object_set_new (
         fields, "tail",
