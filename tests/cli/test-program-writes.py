@@ -59,6 +59,36 @@ class Node:
         self.disk.value = value
 '''
 
+# A correct Raft whose log has another name, and whose client_write appends through a helper.
+UNSEEN_LOG = (Path(command.DATA, 'assignments', 'raft-log-reference.py').read_text(encoding='utf-8')
+              .replace('disk.log', 'disk.entries')
+              .replace('def client_write(self):', 'def client_write(self):\n        self.add()\n\n    def add(self):'))
+
+# The highest node leads, and commits each write in a log that it does not report.
+COMMITTING_COMMAND = """
+import json, sys
+for line in sys.stdin:
+    request = json.loads(line)
+    if request["type"] == "hello":
+        reply = {"type": "hello", "version": 1, "messages": [], "timers": [], "events": ["write"]}
+    else:
+        n = (request["state"] or 0) + (request["event"]["kind"] == "write")
+        reply = {"state": n, "disk": None, "leader": max(request["ring"]), MEMBER: n}
+    print(json.dumps(reply), flush=True)
+"""
+
+LESSON = """
+[lesson]
+
+[step 1]
+text=A client writes.
+ask=Is it so?
+answer=yes-no
+until=after 5s
+judge=JUDGE > 0
+because=it was measured.
+"""
+
 
 class WriteCase(Case):
     def setUp(self):
@@ -195,6 +225,68 @@ class Deferring(WriteCase):
             got, output, errors = call('check', *arguments)
             self.assertEqual(got, status, output + errors)
             self.assertEqual(b'lost' in output.splitlines()[1], True)
+
+
+class UnknownFate(WriteCase):
+    PARTITION = '0s writes 400ms; 3s isolate leader for 4s'
+    OPTIONS = '-n 3 -u 10s --no-outlook'
+    UNKNOWN = {'asked': 25, 'accepted': None, 'refused': None, 'lost': None}
+
+    def test_a_commit_index_without_a_log(self):
+        deferring = UNSEEN_LOG.replace('self.add()', 'self.add(); self.defer_write(); self.accept_deferred_write()')
+        for source in UNSEEN_LOG, UNSEEN_LOG.replace('self.commit_index', 'self.commitIndex'), deferring:
+            self.play(source, self.PARTITION, self.OPTIONS)
+            self.assertEqual(self.summary['writes'], self.UNKNOWN)
+            self.assertEqual(bool(self.select('accept')), source == deferring)
+            self.assertEqual(self.properties.keys() & {'writes', 'progress'}, set())
+        status, text = self.print_run(UNSEEN_LOG, self.PARTITION, self.OPTIONS)
+        self.assertEqual((status, 'a commit index, but no self.log' in text, 'lost' in text), (3, True, False))
+        self.assert_refused('fuzz', str(self.path), '-p', 'writes', words=['a commit index, but no self.log'])
+
+    def test_a_search_does_not_miss_the_commits(self):
+        status, output, _ = call('fuzz', *self.to_arguments(UNSEEN_LOG, '', '-n 3 --runs=1 --time=1s'))
+        self.assertEqual(status, 3, output)
+
+    def test_programs_that_look_alike_are_judged(self):
+        self.play(UNSEEN_LOG.replace('disk.entries', 'disk.log'), self.PARTITION, self.OPTIONS)
+        self.assertEqual((self.summary['writes']['lost'], self.properties['writes']), (0, 'holds'))
+        self.play(UNSEEN_LOG.replace('self.commit_index', 'self.level'), self.PARTITION, self.OPTIONS)
+        self.assertGreater(self.summary['writes']['lost'], 0)
+
+    def test_a_command(self):
+        saved = self.path.with_suffix('.elector')
+        for member, accepted in ('"commit"', None), ('"votes"', 1):
+            self.path.write_text(COMMITTING_COMMAND.replace('MEMBER', member), encoding='utf-8')
+            run = f'exec:{sys.executable} {self.path}', '-n', '2', '-f', '1s write 2', '-u', '2s', '-o', str(saved)
+            for arguments in run, [str(saved)]:
+                summary = command.parse(call('run', '--json', '--no-outlook', *arguments)[1])[-1]
+                self.assertEqual(summary['writes']['accepted'], accepted)
+
+    def play_lesson(self, source, judge):
+        """Returns the answer to a lesson's question, and why there is none."""
+        saved = self.path.with_suffix('.elector')
+        call('run', *self.to_arguments(source, '1s write 1; 3s write 1', f'-n 1 -u 6s --no-outlook -o {saved}'))
+        scenario = saved.read_text(encoding='utf-8').replace('version=2', 'version=1').partition('[branch 1]')[0]
+        lesson = self.path.with_suffix('.lesson')
+        lesson.write_text(scenario + LESSON.replace('JUDGE', judge), encoding='utf-8')
+        status, output, errors = call('lesson', '--json', str(lesson))
+        [step] = command.parse_object(output or errors)['steps']
+        self.assertEqual(status, 'problem' in step)
+        return step['value'], step.get('problem', '')
+
+    def test_a_lesson_gives_no_unknown_answer(self):
+        known = DEFERRING.replace('LATER', 'self.accept_deferred_write()')
+        queued = known.replace('self.log.append(self.term)', 'pass')
+        unseen = known.replace('self.log', 'self.entries')
+        for source, judge, cause in ((queued, 'writes-lost', 'does not know the log entry'),
+                                     (queued, 'breaks writes', 'does not know the log entry'),
+                                     (queued, 'breaks', 'does not know the log entry'),
+                                     (unseen, 'writes-accepted', 'a log that it does not report'),
+                                     (unseen, 'committed', 'a log that it does not report')):
+            value, problem = self.play_lesson(source, judge)
+            self.assertEqual((value, cause in problem), (None, True), problem)
+        self.assertEqual(self.play_lesson(known, 'writes-lost'), (0, ''))
+        self.assertEqual(self.play_lesson(queued, 'writes-accepted'), (1, ''))
 
 
 class Leaderless(WriteCase):

@@ -202,6 +202,65 @@ class Raft(ReadCase):
         self.assertNotIn(b'linearizable', call('check', 'raft', '-p', 'unknown')[2])
 
 
+class WritesAlone(ReadCase):
+    CAUSE = 'the option “writes-alone” allows no reads'
+
+    def test_commands_refuse_reads(self):
+        for read in '3s read 5', '3s reads 1s', '3s read leader':
+            self.assert_refused('run', *to_arguments('raft --rule writes-alone', read), words=[self.CAUSE])
+        self.assert_refused('run', 'stale-read', '-f', '1s read 1', '--rule=writes-alone', words=[self.CAUSE])
+        self.assert_refused('fuzz', 'raft', '--rule=writes-alone', '-p', 'linearizable', words=[self.CAUSE])
+
+    def test_a_stored_run_keeps_them_as_skipped(self):
+        old, new = self.folder / 'old.elector', self.folder / 'new.elector'
+        old.write_text('[elector]\nversion=2\n[run]\nalgorithm=raft\nuntil=4s\n[rules]\nwrites-alone=true\n'
+                       '[model]\nrevision=2\n[faults]\n1=0s campaign 5\n2=2s read leader\n'
+                       '[branch 1]\n1=1s write 5\n2=3s read 5\n', encoding='utf-8')
+        errors = call('run', str(old), '-o', str(new))[2].decode()
+        self.assertIn('model was corrected', errors)
+        self.assertRegex(new.read_text(encoding='utf-8'), r'(?s)2s skipped read leader\n.* skipped read 5\n')
+        self.assertEqual(call('run', str(new))[2].decode().partition(', because')[0],
+                         f'elector-cli: 2 actions are skipped: {self.CAUSE}')
+        self.assertEqual((self.play(str(new)), self.summary['writes']['accepted']), ([], 1))
+
+
+class Streams(ReadCase):
+    def list_visits(self, n_nodes, write_ms, read_ms):
+        """Returns, for each read of a stream, the node of the last write and that of the read."""
+        until = 1000 + read_ms * n_nodes * n_nodes
+        self.play(f'raft -n {n_nodes} -u {until}ms --no-outlook', f'1s writes {write_ms}ms; 1s reads {read_ms}ms')
+        visits, writer = [], None
+        for record in self.records:
+            if record['kind'] == 'write':
+                writer = record['node']
+            elif record['kind'] == 'read':
+                visits.append((writer, record['node']))
+        return visits
+
+    def test_reads_reach_other_nodes_at_any_interval(self):
+        """With 240 ms, a stream that skips one node in each round would follow the writes."""
+        for n_nodes, write_ms, read_ms in ((2, 200, 200), (3, 50, 200), (4, 200, 200), (5, 200, 200), (5, 200, 240),
+                                           (5, 40, 240), (5, 50, 200)):
+            with self.subTest(nodes=n_nodes, writes=write_ms, reads=read_ms):
+                visits = self.list_visits(n_nodes, write_ms, read_ms)
+                self.assertNotEqual(*visits[0])
+                self.assertEqual(len({(reader - writer) % n_nodes for writer, reader in visits}), n_nodes)
+                for first in range(0, len(visits), n_nodes):
+                    self.assertEqual(len({reader for _, reader in visits[first:first + n_nodes]}), n_nodes)
+
+    def test_a_partition_makes_copies_stale(self):
+        self.play('no-leader -u 10s', '1s writes 200ms; 1s reads 200ms; 1s partition 1,2|3,4,5')
+        self.assert_verdict('broken', 'had been accepted before the read was sent')
+
+    def test_only_an_old_run_with_both_streams_gets_a_notice(self):
+        path = self.folder / 'streams.elector'
+        for faults, changes in ('1s writes 1s; 1s reads 1s', True), ('1s write 1; 1s reads 1s', False):
+            call('run', *to_arguments(f'raft -u 3s -o {path}', faults))
+            self.assertEqual(call('run', str(path))[2], b'')
+            path.write_text(path.read_text(encoding='utf-8').replace('simulator-revision=2', ''), encoding='utf-8')
+            self.assertEqual(b'model was corrected' in call('run', str(path))[2], changes)
+
+
 class Checker(ReadCase):
     def count_states(self, *arguments):
         status, output, errors = call('check', '--format=json', '-p', 'leader-completeness', *arguments)
@@ -362,6 +421,11 @@ class Python(ReadCase):
             status, output, errors = call('run', *to_arguments(self.write(response), '1s read 1'))
             self.assertNotEqual(status, 0)
             self.assertIn(words, (output + errors).decode())
+
+    def test_the_error_about_gets_reads_names_the_missing_method(self):
+        path = self.folder / 'typo.py'
+        path.write_text('class Node:\n    def start(self):\n        print(self.gets_reads)\n', encoding='utf-8')
+        self.assertIn(b'Add `def client_read(self, read)`', call('run', str(path), '-u', '1ms')[2])
 
     def test_a_helper_of_that_name_gets_no_reads(self):
         path = self.folder / 'helper.py'

@@ -4,9 +4,11 @@
 
 #include "outlook/outlook.h"
 #include "protocols/registry.h"
+#include "run/actions.h"
 #include "run/elector-listing.h"
 #include "run/run-file.h"
 #include "session/draft-folder.h"
+#include "session/fault-tools.h"
 #include "session/node-errors.h"
 
 #include "editor-fixture.h"
@@ -109,6 +111,115 @@ test_same_run (Fixture *self, gconstpointer data)
   reread = elector_run_file_parse (saved, -1, "saved", &error);
   g_assert_no_error (error);
   g_assert_cmpuint (elector_branches_get_n (reread), ==, 2);
+}
+
+static void
+act (Fixture *self, ElectorTime time, const char *text)
+{
+  ElectorFault fault = { 0 };
+
+  g_assert_true (elector_fault_parse (&fault, text, get_config (self), NULL));
+  elector_simulation_seek_time (self->simulation, time);
+  g_assert_true (elector_simulation_intervene (self->simulation, &fault));
+}
+
+/* Returns the file of the run, after checking that it opens with the same text. */
+static char *
+save (Fixture *self)
+{
+  char *saved = elector_run_file_format (elector_simulation_get_branches (self->simulation));
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorBranches) reread = elector_run_file_parse (saved, -1, "saved", &error);
+  g_autofree char *again = NULL;
+
+  g_assert_no_error (error);
+  again = elector_run_file_format (reread);
+  g_assert_cmpstr (again, ==, saved);
+  return saved;
+}
+
+static guint
+count_in (const char *text, const char *pattern)
+{
+  g_auto (GStrv) parts = g_regex_split_simple (pattern, text, G_REGEX_MULTILINE, 0);
+
+  return g_strv_length (parts) - 1;
+}
+
+static void
+replay_with_seed (Fixture *self, guint64 seed)
+{
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, elector_simulation_get_scenario (self->simulation));
+  parts.seed = seed;
+  g_assert_cmpuint (elector_tools_repeat_with (self->simulation, &parts), ==, 0);
+  editor_fixture_settle (self->editor);
+}
+
+/* A typo removes the reads from the code, and the user acts before correcting it. */
+static void
+test_skipped_reads (Fixture *self, gconstpointer data)
+{
+  g_autofree char *broken = NULL;
+  g_autofree char *notice = NULL;
+  g_autofree char *repaired = NULL;
+
+  set_scenario (self, "[elector]\nversion=1\n[run]\nalgorithm=raft\nnodes=3\n[rules]\nlocal-reads=true\n"
+                      "[faults]\n1=0s campaign 3\n2=1s write 3\n3=1.5s read leader\n4=2s isolate 3\n");
+  act (self, 4 * ELECTOR_SEC, "write 1");
+  act (self, NOW, "read 3");
+  edit (self, "def client_read", "def client_raed");
+  act (self, 4500 * ELECTOR_MSEC, "write 2");
+  editor_fixture_settle (self->editor);
+  replay_with_seed (self, 1);
+  broken = save (self);
+  g_assert_cmpuint (count_in (broken, " skipped read (?:leader|3)$"), ==, 2);
+  notice = elector_actions_describe_skipped (elector_simulation_get_run (self->simulation));
+  g_assert_cmpstr (notice, ==, "1 action is skipped: the code has no method client_read(self, read)");
+
+  edit (self, "def client_raed", "def client_read");
+  repaired = save (self);
+  g_assert_cmpuint (count_in (repaired, "[0-9s] read (?:leader|3)$"), ==, 2);
+  elector_simulation_go_to_branch (self->simulation,
+                                   elector_branches_get (elector_simulation_get_branches (self->simulation), 0));
+  elector_simulation_seek_time (self->simulation, 6 * ELECTOR_SEC);
+  g_assert_true (elector_safety_has_wrong_read (&elector_simulation_get_state (self->simulation)->safety));
+}
+
+/* The same for a timer that the user has fired, and for the value of a parameter. */
+static void
+test_skipped_timer (Fixture *self, gconstpointer data)
+{
+  g_autofree char *broken = NULL;
+  g_autofree char *repaired = NULL;
+
+  set_scenario (self, SCENARIO "[bully]\nanswer-timeout=200ms\n");
+  edit (self, "class Node:", "class Node:\n    def tick(self): pass\n    def recover(self): self.after(9, self.tick)");
+  act (self, 3 * ELECTOR_SEC, "recover 5");
+  act (self, 4 * ELECTOR_SEC, "fire 5 tick");
+  type (self, "ANSWER_TIMEOUT = ", "ANSWER_TIMEOUT = abs(0.1)  # was ");
+  edit (self, "self.after(9, self.tick)", "pass");
+  act (self, NOW, "crash 1");
+  broken = save (self);
+  g_assert_cmpuint (count_in (broken, " skipped fire 5 tick$"), ==, 1);
+  g_assert_cmpuint (count_in (broken, "^answer-timeout="), ==, 0);
+
+  type (self, "abs(0.1)  # was ", "");
+  edit (self, "def recover(self): pass", "def recover(self): self.after(9, self.tick)");
+  repaired = save (self);
+  g_assert_cmpuint (count_in (repaired, "[0-9s] fire 5 tick$|^answer-timeout=200ms$| crash 1$"), ==, 3);
+}
+
+/* An edit gives the run more events, and the later action has not happened again when the run is saved. */
+static void
+test_save_before_replay (Fixture *self, gconstpointer data)
+{
+  act (self, 30 * ELECTOR_SEC, "crash 1");
+  act (self, 60 * ELECTOR_SEC, "crash 2");
+  elector_simulation_seek_time (self->simulation, 31 * ELECTOR_SEC);
+  edit (self, "HEARTBEAT = ", "HEARTBEAT = 0.05  # was ");
+  g_free (save (self));
 }
 
 /* The first difference comes with the election after the crash. An edited constant overrides the setting. */
@@ -484,6 +595,9 @@ main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add ("/editor/same-run", Fixture, NULL, set_up, test_same_run, tear_down);
+  g_test_add ("/editor/skipped-reads", Fixture, NULL, set_up, test_skipped_reads, tear_down);
+  g_test_add ("/editor/skipped-timer", Fixture, NULL, set_up, test_skipped_timer, tear_down);
+  g_test_add ("/editor/save-before-replay", Fixture, NULL, set_up, test_save_before_replay, tear_down);
   g_test_add ("/editor/difference", Fixture, NULL, set_up, test_difference, tear_down);
   g_test_add ("/editor/options", Fixture, NULL, set_up, test_options, tear_down);
   g_test_add ("/editor/syntax-error", Fixture, NULL, set_up, test_syntax_error, tear_down);
