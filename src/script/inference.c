@@ -85,16 +85,16 @@ apply_to_leader (Observer *self, ElectorFaultKind kind)
     elector_world_apply (&self->world, &fault);
 }
 
-/* Whether attributes of a Python program are known to hold its vote, and disk.voted_for is not among them. */
+/* Where the grants of a Python program are recognized, they show where it keeps its vote. Any other program must have
+ * reported a vote. */
 static gboolean
-keeps_vote_elsewhere (const ElectorScript *script)
+keeps_disk_vote (const ElectorScript *script, gboolean has_reported_vote)
 {
-  const ElectorVoting *voting = &script->inference.voting;
+  const ElectorInference *inference = &script->inference;
 
-  for (guint i = 0; i < voting->n_attributes; i++)
-    if (voting->attributes[i].is_on_disk && g_str_equal (voting->attributes[i].name, "voted_for"))
-      return FALSE;
-  return script->source != NULL && voting->n_attributes > 0;
+  if (script->source != NULL && inference->voting.is_known)
+    return inference->prescribed.disk_vote && inference->voting.is_in_voted_for;
+  return inference->reads_disk_vote && has_reported_vote;
 }
 
 /* --- Replies --- */
@@ -278,7 +278,7 @@ observe_run (ElectorScript *script)
     script->inference.routine_types = self.settled_types & ~self.election_types;
   if (script->inference.prescribed.term && !script->inference.prescribed.vote)
     self.has_vote |= observe_votes (script, self.settled_types | self.early_types);
-  script->inference.reads_disk_vote &= self.has_vote && !keeps_vote_elsewhere (script);
+  script->inference.reads_disk_vote = keeps_disk_vote (script, self.has_vote);
   script->inference.lacks_vote =
       script->inference.prescribed.vote ? !self.has_vote : !script->inference.reads_disk_vote;
   elector_world_clear (&self.world);

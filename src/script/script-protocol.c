@@ -69,7 +69,7 @@ get_shown_fields (const ElectorScript *self)
   if (!inference->prescribed.log)
     hidden |= 1U << ELECTOR_FIELD_LOG_LENGTH | 1U << ELECTOR_FIELD_LOG_TERM | 1U << ELECTOR_FIELD_COMMIT;
   if (inference->prescribed.vote || inference->reads_disk_vote)
-    return self->description.shows & ~hidden;
+    return (self->description.shows & ~hidden) | (guint32) inference->voting.is_known << ELECTOR_FIELD_VOTE;
   return (self->description.shows & ~(hidden | 1U << ELECTOR_FIELD_VOTE))
          | (guint32) inference->voting.is_known << ELECTOR_FIELD_VOTE;
 }

@@ -318,16 +318,22 @@ make_rival_request (const Learner *self, const ElectorVoteSample *sample)
   return make_delivery (readdress (self, &sample->request, rival, sample->request.to), sample->clock);
 }
 
-/* Whether the last voter grants a request of the first term from the node that it has not just voted for. */
+/* Returns a request of the first term to the last voter, from the node that it has not just voted for. */
+static ElectorInput
+make_stale_request (const Learner *self)
+{
+  ElectorInput input = make_rival_request (self, &self->samples[self->n_samples - 1]);
+
+  input.message = readdress (self, &self->samples[0].request, input.message.from, input.node);
+  return input;
+}
+
 static gboolean
 grants_stale_request (Learner *self)
 {
-  const ElectorVoteSample *last = &self->samples[self->n_samples - 1];
-  ElectorInput input = make_rival_request (self, last);
-  ElectorScriptState voter = last->after;
+  ElectorScriptState voter = self->samples[self->n_samples - 1].after;
 
-  input.message = readdress (self, &self->samples[0].request, input.message.from, input.node);
-  return try_step (self, &voter, input, TRUE);
+  return try_step (self, &voter, make_stale_request (self), TRUE);
 }
 
 static gboolean
@@ -442,6 +448,49 @@ learn_attributes (Learner *self, gboolean is_on_disk)
 }
 
 static gboolean
+has_stored_vote (const Learner *self, const ElectorScriptState *voter, ElectorNodeId candidate)
+{
+  g_autoptr (json_t) disk = parse_attributes (self, voter->node.disk);
+  g_autofree char *vote = format_attribute (disk, "voted_for");
+
+  return is_number (vote, elector_config_get_id (self->config, candidate));
+}
+
+static gboolean
+stores_rejected_candidate (Learner *self, ElectorScriptState voter, ElectorInput request)
+{
+  gboolean grants = try_step (self, &voter, request, TRUE);
+
+  return !grants && has_stored_vote (self, &voter, request.message.from);
+}
+
+static gboolean
+decides_by_voted_for (const ElectorVoting *voting)
+{
+  for (guint i = 0; i < voting->n_attributes; i++)
+    if (voting->attributes[i].is_on_disk && g_str_equal (voting->attributes[i].name, "voted_for"))
+      return TRUE;
+  return FALSE;
+}
+
+/* disk.voted_for holds the vote if a grant stores the candidate there. The program need not read the attribute: a node
+ * that votes only as it enters a term is kept from voting twice by its term alone. But an attribute that decides
+ * nothing, and that also stores rejected candidates, only names the last sender. */
+static gboolean
+keeps_vote_in_voted_for (Learner *self)
+{
+  const ElectorVoteSample *first = &self->samples[0];
+  const ElectorVoteSample *last = &self->samples[self->n_samples - 1];
+
+  if (!has_stored_vote (self, &first->after, first->request.from))
+    return FALSE;
+  if (decides_by_voted_for (&self->voting))
+    return TRUE;
+  return !stores_rejected_candidate (self, first->after, make_rival_request (self, first))
+         && !stores_rejected_candidate (self, last->after, make_stale_request (self));
+}
+
+static gboolean
 grants_rival_after_crash (Learner *self)
 {
   const ElectorVoteSample *sample = &self->samples[0];
@@ -482,6 +531,7 @@ elector_script_learn_voting (ElectorScript *script, const ElectorConfig *config,
   voting->is_lost_in_crash = !votes_twice && grants_rival_after_crash (&self);
   for (int is_on_disk = TRUE; is_on_disk >= FALSE && !votes_twice && !script->description.is_stateful; is_on_disk--)
     learn_attributes (&self, is_on_disk);
+  voting->is_in_voted_for = keeps_vote_in_voted_for (&self);
   script->inference.voting = *voting;
 }
 

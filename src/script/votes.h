@@ -44,6 +44,7 @@ typedef struct
 {
   gboolean is_known; /* If not, the rest has no meaning. */
   gboolean is_lost_in_crash;
+  gboolean is_in_voted_for; /* A grant stores the candidate in disk.voted_for, and a rejection does not. */
   ElectorMessageForm request;
   ElectorMessageForm grant;
   guint64 answer_types; /* of the grant and the rejections */

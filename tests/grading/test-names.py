@@ -8,6 +8,7 @@ assignment; ELECTOR_TEST_ASSIGNMENTS=raft,ring limits it, and ELECTOR_TEST_SEED 
 import json
 import os
 import pathlib
+import re
 import sys
 import tempfile
 
@@ -34,6 +35,19 @@ VOTE_SHAPES = {
              ("voted_for = sender", "cast[self.disk.term] = sender"),
              ("voted_for = self.id", "cast[self.disk.term] = self.id")],
     "no own id": [("voted_for = self.id", "voted_for = -1")],
+}
+
+# Correct programs that store each vote in disk.voted_for, but are kept from voting twice by something else.
+VOTE_GUARDS = {
+    "term": [(IS_FREE, "is_new"), ("on_request(self, sender, term):\n",
+                                   "on_request(self, sender, term):\n        is_new = term > self.disk.term\n")],
+    **{name: [(IS_FREE, f"{guard} != term"),
+              ("self.disk.voted_for = sender", f"self.disk.voted_for, {guard} = sender, term"),
+              ("self.disk.voted_for = self.id", f"self.disk.voted_for, {guard} = self.id, self.disk.term"), *start]
+       for name, guard, start in [
+           ("last-term", "self.disk.voted_in", []),
+           ("cached", "self.voted_in", [("def start(self):\n",
+                                         "def start(self):\n        self.voted_in = self.disk.term\n")])]},
 }
 
 
@@ -244,6 +258,19 @@ class Sample(Case):
             self.assertEqual(report(paths[0], paths[-1]).count(words), 1)
             for name in "text", "csv":
                 self.assertIn(words, report(paths[0], f"--format={name}"))
+
+    def test_a_vote_that_is_stored_but_never_read_gets_no_note(self):
+        reference = corpus.solutions("raft")["reference"]
+        stored = {name: corpus.edit(reference, edits) for name, edits in VOTE_GUARDS.items()}
+        others = {f"{name}-renamed": source.replace("voted_for", "choice") for name, source in stored.items()}
+        stored["setattr"] = re.sub(r"(self.disk).voted_for = (.*)", r"setattr(\1, 'voted_for', \2)", stored["term"])
+        others["own-id"] = corpus.edit(stored["term"], [("voted_for = sender", "voted_for = self.id")])
+        others["any-sender"] = corpus.edit(stored["term"], [("is_new = ", "self.disk.voted_for = sender; is_new = ")])
+        with tempfile.TemporaryDirectory() as folder:
+            paths = corpus.write(pathlib.Path(folder), {**stored, **others})
+            rows = json.loads(command.call("grade", "raft", "--check=4", "--effort=1%", "--format=json", *paths)[1])
+        self.assertCountEqual([row["student"] for row in rows if row["note"] is None], stored)
+        self.assertEqual([row["student"] for row in rows if not row["passed"]], [])
 
     def test_a_cleared_vote_is_marked_despite_pre_vote(self):
         check, = self.grade("raft", read_mistake("raft-prevote-clears-vote"), "--check=6")
