@@ -17,6 +17,12 @@ points_to_json (double points)
 }
 
 static json_t *
+earned_points_to_json (const ElectorStudent *student, double points)
+{
+  return elector_student_get_refusal (student) == NULL ? points_to_json (points) : json_null ();
+}
+
+static json_t *
 check_to_json (const ElectorStudent *student, guint k)
 {
   const ElectorCheckResult *result = elector_grade_get_result (student->grade, k);
@@ -34,7 +40,7 @@ check_to_json (const ElectorStudent *student, guint k)
   json_object_set_new (object, "work", elector_json_string (result->work));
   json_object_set_new (object, "number", json_integer (result->number));
   json_object_set_new (object, "hidden", json_boolean (result->is_hidden));
-  json_object_set_new (object, "points", points_to_json (result->points));
+  json_object_set_new (object, "points", earned_points_to_json (student, result->points));
   json_object_set_new (object, "max_points", points_to_json (result->max_points));
   json_object_set_new (object, "points_note", elector_json_string (result->points_note));
   json_object_set_new (object, "hint", elector_json_string (result->hint));
@@ -119,7 +125,7 @@ add_columns (Row *row, const ElectorStudent *student)
   add_column (row, IN_BOTH, "late", json_boolean (student->name.is_late));
   add_column (row, IN_BOTH, "status", elector_json_string (elector_hand_in_status_to_id (student->status)));
   add_column (row, IN_BOTH, "file", elector_json_string (elector_student_get_file (student)));
-  add_column (row, IN_BOTH, "points", points_to_json (elector_grade_get_points (grade)));
+  add_column (row, IN_BOTH, "points", earned_points_to_json (student, elector_grade_get_points (grade)));
   add_column (row, IN_BOTH, "max_points", points_to_json (elector_grade_get_max_points (grade)));
   add_column (row, IN_BOTH, "open_points", points_to_json (elector_grade_get_open_points (grade)));
   add_check_columns (row, checks, "points", TRUE);

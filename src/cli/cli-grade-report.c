@@ -218,7 +218,8 @@ print_member (const ElectorStudent *student)
     g_string_append (line, _ (", late"));
   if (get_inner_file (student) != NULL)
     g_string_append_printf (line, ", %s", get_inner_file (student));
-  g_string_append_printf (line, ": %s", points);
+  if (elector_student_get_refusal (student) == NULL)
+    g_string_append_printf (line, ": %s", points);
   print_line (2, "", line->str);
   for (guint i = 0; i < student->grade->results->len; i++)
     {

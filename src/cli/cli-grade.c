@@ -612,6 +612,24 @@ print_grades (Class *self)
     warn_of_interruption (self);
 }
 
+/* Names each submission that gets no score, and returns their number. */
+static guint
+warn_of_refusals (const Class *self)
+{
+  guint n_refused = 0;
+
+  for (guint i = 0; i < self->roster->students->len; i++)
+    {
+      const ElectorStudent *student = self->roster->students->pdata[i];
+
+      if (elector_student_get_refusal (student) == NULL)
+        continue;
+      warn_printf ("%s: %s", student->submission, elector_student_get_refusal (student));
+      n_refused++;
+    }
+  return n_refused;
+}
+
 /* Nearly every class has a student who fails, so that must not hide a doubt about who is who. */
 static int
 get_exit_status (const Class *self)
@@ -632,6 +650,7 @@ grade_and_print (Class *self, const Arguments *arguments, GError **error)
 {
   gboolean is_saved = TRUE;
   GPtrArray *students = NULL;
+  guint n_refused = 0;
 
   if (self->assignment != NULL && elector_consent_is_needed ())
     return elector_refuse (
@@ -643,8 +662,13 @@ grade_and_print (Class *self, const Arguments *arguments, GError **error)
       || !grade_class (self, error))
     return ELECTOR_CLI_USAGE;
 
-  /* The grades are printed even if a run cannot be saved. */
+  /* A refusal must not hold up the rest of a class. */
   students = self->roster->students;
+  n_refused = warn_of_refusals (self);
+  if (n_refused == students->len)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("nothing was graded"));
+
+  /* The grades are printed even if a run cannot be saved. */
   is_saved = arguments->folder == NULL || elector_cli_grade_save_runs (students, arguments->folder, error);
   print_grades (self);
   if (!is_saved || !elector_cli_finish_output (error))
@@ -655,7 +679,7 @@ grade_and_print (Class *self, const Arguments *arguments, GError **error)
   /* The saved grades are needed until the output is complete. */
   if (self->saved != NULL && !ferror (stdout))
     elector_saved_grades_discard (self->saved);
-  return get_exit_status (self);
+  return n_refused > 0 ? ELECTOR_CLI_STOPPED : get_exit_status (self);
 }
 
 static void

@@ -31,6 +31,12 @@ elector_process_start_isolated (const ElectorSpawnRequest *request, GError **err
   return refuse (error);
 }
 
+char *
+elector_platform_find_mixed_folder (const ElectorSpawnRequest *request)
+{
+  return NULL;
+}
+
 ElectorProcess *
 elector_process_start_isolated_compiler (const ElectorSpawnRequest *request, const char *build, const char *cache,
                                          GError **error)

@@ -261,7 +261,11 @@ GBytes *elector_platform_build_python_filter (GError **error);
  * is visible. */
 ElectorProcess *elector_process_start_isolated (const ElectorSpawnRequest *request, GError **error);
 
-/* The same for a compiler. Of the user's files it sees only build and cache, and may write to both. request->folder is
+/* Returns a folder from which that process would see only the files that it names, because the folder holds a secret;
+ * or NULL if its command uses no such folder. */
+char *elector_platform_find_mixed_folder (const ElectorSpawnRequest *request);
+
+/* Isolates a compiler. Of the user's files it sees only build and cache, and may write to both. request->folder is
  * a path inside the sandbox, and request->environment adds to the sandbox's variables. */
 ElectorProcess *elector_process_start_isolated_compiler (const ElectorSpawnRequest *request, const char *build,
                                                          const char *cache, GError **error);

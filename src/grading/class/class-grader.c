@@ -6,6 +6,7 @@
 #include "grading/hand-in.h"
 #include "platform/platform.h"
 #include "run/elector-library.h"
+#include "script/host/child.h"
 #include "script/script-error.h"
 
 #include <glib/gi18n-lib.h>
@@ -23,22 +24,15 @@ struct ElectorClassGrader
   GError *toolchain_errors[ELECTOR_N_LANGUAGES];
 };
 
-static GStrv
-list_teachers_files (const ElectorAssignment *assignment)
+/* name may be NULL. */
+static void
+add_teachers_file (GStrvBuilder *paths, const ElectorAssignment *assignment, const char *name)
 {
-  const char *const names[] = { assignment->reference_name, assignment->winner_name };
   g_autofree char *folder = g_path_get_dirname (assignment->path);
-  g_autoptr (GStrvBuilder) paths = g_strv_builder_new ();
+  g_autofree char *path = g_build_filename (folder, name, NULL);
 
-  g_strv_builder_add (paths, assignment->path);
-  for (gsize i = 0; i < G_N_ELEMENTS (names); i++)
-    {
-      g_autofree char *path = g_build_filename (folder, names[i], NULL);
-
-      if (names[i] != NULL)
-        g_strv_builder_add (paths, path);
-    }
-  return g_strv_builder_end (paths);
+  if (name != NULL)
+    g_strv_builder_add (paths, path);
 }
 
 /* Adds an entry of a download, and the folders or the archive that it came in. */
@@ -56,9 +50,16 @@ list_secrets (ElectorSecrets *secrets, const ElectorAssignment *assignment, GPtr
 {
   /* Saved runs contain programs, and so do saved grades. */
   static const char *const endings[] = { ELECTOR_ASSIGNMENT_ENDING, ".elector", ".grade", NULL };
+  g_autoptr (GStrvBuilder) originals = g_strv_builder_new ();
   g_autoptr (GStrvBuilder) paths = g_strv_builder_new ();
   g_autoptr (GStrvBuilder) commands = g_strv_builder_new ();
   g_autofree char *shipped = elector_library_get_folder ("assignments");
+
+  g_strv_builder_add (originals, assignment->path);
+  add_teachers_file (originals, assignment, assignment->reference_name);
+
+  /* The handout has the winner function, so a student's own folder may well hold a copy of it. */
+  add_teachers_file (paths, assignment, assignment->winner_name);
 
   /* The temporary folder has the builds of other submissions. */
   g_strv_builder_add_many (paths, shipped, g_get_tmp_dir (), NULL);
@@ -72,7 +73,7 @@ list_secrets (ElectorSecrets *secrets, const ElectorAssignment *assignment, GPtr
         add_disk_paths (paths, student->roots->pdata[k]);
     }
   *secrets = (ElectorSecrets) {
-    .originals = list_teachers_files (assignment),
+    .originals = g_strv_builder_end (originals),
     .paths = g_strv_builder_end (paths),
     .commands = g_strv_builder_end (commands),
     .endings = endings,
@@ -187,6 +188,54 @@ grade_compiled (ElectorClassGrader *self, ElectorStudent *student, GCancellable 
     elector_scratch_remove (folder);
 }
 
+/* Returns why the program has not loaded or has stopped with an error, or NULL. Java loads each class at its first use,
+ * and Python may import late, so a missing file can end any step. */
+static const char *
+find_program_error (const ElectorGrade *grade)
+{
+  if (has_not_loaded (grade))
+    return elector_grade_get_result (grade, 0)->reason;
+  for (guint i = 0; i < grade->results->len; i++)
+    if (elector_grade_get_result (grade, i)->is_error)
+      return elector_grade_get_result (grade, i)->reason;
+  return NULL;
+}
+
+static char *
+find_mixed_folder (const ElectorGraderOptions *options, const char *command)
+{
+  const ElectorChildOptions child = { .isolated = options->isolates, .secrets = options->secrets };
+  g_auto (GStrv) argv = elector_platform_split_command (command);
+
+  return argv != NULL ? elector_child_find_mixed_folder ((const char *const *) argv, &child) : NULL;
+}
+
+/* An error is not the student's fault if the sandbox has hidden a file that the program needs. */
+static void
+grade_command (ElectorClassGrader *self, ElectorStudent *student, GCancellable *cancellable, GError **error)
+{
+  ElectorGraderOptions options = self->options;
+  g_autofree char *mixed_folder = find_mixed_folder (&options, student->command);
+  g_autofree char *folder_name = NULL;
+  g_autofree char *reason = NULL;
+
+  /* No check may be reported before it is known that the grade stands. */
+  if (mixed_folder != NULL)
+    options.progress = NULL;
+  student->grade = elector_grader_grade_command (self->assignment, student->command, &options, cancellable, error);
+  if (student->grade == NULL || mixed_folder == NULL || find_program_error (student->grade) == NULL)
+    return;
+  folder_name = g_filename_display_name (mixed_folder);
+  /* Translators: a folder, and sentences that describe the error */
+  reason =
+      g_strdup_printf (_ ("Not graded, because the program may need a file that the sandbox hides. The folder “%s” "
+                          "holds the assignment, its reference or another submission, so the command sees only "
+                          "the files that it names there. Give the submission its own folder in the current "
+                          "folder, as in “exec:python3 ada/main.py” or “exec:java -cp ada Bully”. %s"),
+                       folder_name, find_program_error (student->grade));
+  reject (self, student, ELECTOR_HAND_IN_NO_OWN_FOLDER, reason);
+}
+
 static void
 grade_python (ElectorClassGrader *self, ElectorStudent *student, GCancellable *cancellable, GError **error)
 {
@@ -236,8 +285,7 @@ elector_class_grader_grade (ElectorClassGrader *self, ElectorStudent *student, G
                             GError **error)
 {
   if (student->command != NULL)
-    student->grade =
-        elector_grader_grade_command (self->assignment, student->command, &self->options, cancellable, error);
+    grade_command (self, student, cancellable, error);
   else if (student->files->main == NULL && self->assignment != NULL && is_python_file (student))
     {
       student->status = ELECTOR_HAND_IN_GRADED;

@@ -141,7 +141,7 @@ elector_moodle_set_feedback (ElectorGradebook *self, ElectorTableRow *row, const
   g_autofree char *precondition = elector_grade_explain_precondition (student->grade);
   g_autoptr (GString) html = g_string_new (SIGNATURE);
 
-  if (is_teachers || student->status == ELECTOR_HAND_IN_NOT_GRADED)
+  if (is_teachers || student->status == ELECTOR_HAND_IN_NOT_GRADED || elector_student_get_refusal (student) != NULL)
     return;
   if (student->status != ELECTOR_HAND_IN_GRADED)
     {

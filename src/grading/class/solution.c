@@ -33,7 +33,7 @@ elector_hand_in_status_to_id (ElectorHandInStatus status)
     [ELECTOR_HAND_IN_GRADED] = "graded",           [ELECTOR_HAND_IN_COMPILE_ERROR] = "compile-error",
     [ELECTOR_HAND_IN_NO_SOLUTION] = "no-solution", [ELECTOR_HAND_IN_SEVERAL_SOLUTIONS] = "several-solutions",
     [ELECTOR_HAND_IN_UNREADABLE] = "unreadable",   [ELECTOR_HAND_IN_NO_COMPILER] = "no-compiler",
-    [ELECTOR_HAND_IN_NOT_GRADED] = "not-graded",
+    [ELECTOR_HAND_IN_NOT_GRADED] = "not-graded",   [ELECTOR_HAND_IN_NO_OWN_FOLDER] = "no-own-folder",
   };
 
   return ids[status];

@@ -26,7 +26,8 @@ typedef enum
   ELECTOR_HAND_IN_SEVERAL_SOLUTIONS,
   ELECTOR_HAND_IN_UNREADABLE,
   ELECTOR_HAND_IN_NO_COMPILER,
-  ELECTOR_HAND_IN_NOT_GRADED, /* Grading was interrupted. */
+  ELECTOR_HAND_IN_NOT_GRADED,    /* Grading was interrupted. */
+  ELECTOR_HAND_IN_NO_OWN_FOLDER, /* A command has failed, and the sandbox may have hidden files that it needs. */
 } ElectorHandInStatus;
 
 const char *elector_hand_in_status_to_id (ElectorHandInStatus status);

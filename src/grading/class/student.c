@@ -100,6 +100,12 @@ elector_student_get_open_reason (const ElectorStudent *self)
 }
 
 const char *
+elector_student_get_refusal (const ElectorStudent *self)
+{
+  return self->status == ELECTOR_HAND_IN_NO_OWN_FOLDER ? elector_grade_get_result (self->grade, 0)->reason : NULL;
+}
+
+const char *
 elector_outcome_to_grade_id (ElectorFuzzOutcome outcome)
 {
   return outcome == ELECTOR_FUZZ_NOTHING_FOUND ? "pass" : outcome == ELECTOR_FUZZ_VIOLATED ? "fail" : "undecided";

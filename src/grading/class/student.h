@@ -66,5 +66,8 @@ double elector_student_get_open_points (const ElectorStudent *self);
 /* Why the grade is not final, or NULL. */
 const char *elector_student_get_open_reason (const ElectorStudent *self);
 
+/* Why Elector refuses to give the student any score, or NULL. Such a grade has no points to report, not even 0. */
+const char *elector_student_get_refusal (const ElectorStudent *self);
+
 /* "pass", "fail" or "undecided". */
 const char *elector_outcome_to_grade_id (ElectorFuzzOutcome outcome);

@@ -162,7 +162,8 @@ end_options (GStrvBuilder *command, gboolean is_tmp_limited)
 }
 
 GStrv
-elector_bubblewrap_build_command (const char *program, const ElectorSpawnRequest *request, GError **error)
+elector_bubblewrap_build_command (const char *program, const ElectorSpawnRequest *request, char **mixed_folder,
+                                  GError **error)
 {
   const char *const *argv = request->argv;
   g_autofree char *real_folder = request->folder != NULL ? elector_platform_resolve_path (request->folder) : NULL;
@@ -177,7 +178,8 @@ elector_bubblewrap_build_command (const char *program, const ElectorSpawnRequest
   if (real_folder != NULL)
     elector_command_files_init (&files, real_folder, argv);
   inner_program = add_toolchain (command, mounts, &files, program, strchr (argv[0], '/') == NULL, request->folder);
-  elector_sandbox_view_add (command, mounts, inner_program, real_folder != NULL ? &files : NULL, request->secrets);
+  elector_sandbox_view_add (command, mounts, inner_program, real_folder != NULL ? &files : NULL, request->secrets,
+                            mixed_folder);
   if (real_folder != NULL)
     g_strv_builder_add_many (command, "--chdir", real_folder, NULL);
   end_options (command, is_tmp_limited);
@@ -208,7 +210,7 @@ elector_bubblewrap_build_compilation (const char *compiler, const ElectorSpawnRe
   tools = g_build_filename (prefix, "pkg", "tool", NULL);
   if (!elector_path_is_shared (prefix) && g_file_test (tools, G_FILE_TEST_IS_DIR))
     add_read_only (command, mounts, prefix);
-  elector_sandbox_view_add (command, mounts, inner_compiler, NULL, request->secrets);
+  elector_sandbox_view_add (command, mounts, inner_compiler, NULL, request->secrets, NULL);
   g_strv_builder_add_many (command, "--bind", build, ELECTOR_SANDBOX_BUILD_FOLDER, "--bind", cache,
                            ELECTOR_SANDBOX_CACHE_FOLDER, "--chdir", request->folder, NULL);
   for (guint i = 0; request->environment != NULL && request->environment[i] != NULL; i++)

@@ -70,15 +70,22 @@ elector_command_files_add (ElectorCommandFiles *self, const char *path)
     add_unlinked_path (self, own);
 }
 
-/* Adds the folder of a package, as in "java ada.Bully" or "python3 -m ada.bully". */
+/* Adds the folders of a package, as in "java ada.Bully" or "python3 -m course.ada.bully". */
 static void
 add_package (ElectorCommandFiles *self, const char *word)
 {
-  g_autofree char *name = g_strndup (word, strcspn (word, "./"));
-  g_autofree char *path = g_build_filename (self->folder, name, NULL);
+  g_auto (GStrv) names = g_strsplit (word, ".", -1);
+  g_autoptr (GString) path = g_string_new (self->folder);
 
-  if (*name != '\0' && strchr (word, '/') == NULL && g_file_test (path, G_FILE_TEST_IS_DIR))
-    add_unlinked_path (self, path);
+  if (strchr (word, '/') != NULL)
+    return;
+  for (guint i = 0; names[i] != NULL && *names[i] != '\0'; i++)
+    {
+      g_string_append_printf (path, "/%s", names[i]);
+      if (!g_file_test (path->str, G_FILE_TEST_IS_DIR))
+        return;
+      add_unlinked_path (self, path->str);
+    }
 }
 
 /* An argument that is not a path may contain some: a class path, "--option=path", or a script for "sh -c". Such parts
@@ -118,10 +125,8 @@ add_module (ElectorCommandFiles *self, const char *folder, const char *module)
   while (entries != NULL && (name = g_dir_read_name (entries)) != NULL)
     {
       g_autofree char *stem = g_strndup (name, strcspn (name, ".$"));
-      gboolean is_module =
-          g_str_has_suffix (name, ".class") || g_str_has_suffix (name, ".java") || g_str_has_suffix (name, ".py");
 
-      if (is_module && g_str_equal (stem, module))
+      if (g_str_equal (stem, module))
         g_ptr_array_add (self->modules, g_build_filename (folder, name, NULL));
     }
 }

@@ -11,7 +11,7 @@ typedef struct
 {
   const char *folder;       /* The command's current folder; borrowed. */
   GPtrArray *paths;         /* What the command names, and the folder that each named file belongs to. */
-  GPtrArray *modules;       /* What it names without a path, as "java ada.Bully" names ada/Bully.class. */
+  GPtrArray *modules;       /* What its words may stand for, like ada/Bully.* for "ada.Bully". Not made visible. */
   gboolean names_file;      /* Whether it names a file directly in the folder, or the folder itself. */
   gboolean names_subfolder; /* Whether it names a subfolder, or something in one. */
 } ElectorCommandFiles;

@@ -14,10 +14,11 @@ typedef struct
   GPtrArray *mounts;
   const char *const *endings; /* may be NULL */
   GPtrArray *originals;       /* of GBytes */
-  GPtrArray *secret_paths;    /* without links */
+  GPtrArray *secret_paths;    /* without links, except as the last name */
   GHashTable *identities;     /* of those paths, so that a hard link is hidden too */
   GHashTable *added;          /* the paths that are in the sandbox */
   GPtrArray *covers;          /* the empty folders that lie over parts of the mounts */
+  char *mixed_folder;         /* the first one that the command uses, or NULL */
 } View;
 
 static void
@@ -28,6 +29,7 @@ view_clear (View *self)
   g_hash_table_unref (self->identities);
   g_hash_table_unref (self->added);
   g_ptr_array_unref (self->covers);
+  g_free (self->mixed_folder);
 }
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (View, view_clear)
@@ -44,12 +46,24 @@ contains (GPtrArray *paths, const char *path)
   return g_ptr_array_find_with_equal_func (paths, path, g_str_equal, NULL);
 }
 
+static gboolean
+is_within_any (const char *path, GPtrArray *folders)
+{
+  for (guint i = 0; i < folders->len; i++)
+    if (elector_path_is_within (path, folders->pdata[i]))
+      return TRUE;
+  return FALSE;
+}
+
 /* --- The system's folders --- */
 
 /* Lays an empty folder over a folder of the mounts. */
 static void
 cover (View *self, const char *folder)
 {
+  if (contains (self->covers, folder))
+    return;
+
   /* The covers below it can no longer be reached. */
   for (guint i = self->covers->len; i > 0; i--)
     if (elector_path_is_within (self->covers->pdata[i - 1], folder))
@@ -58,33 +72,28 @@ cover (View *self, const char *folder)
   g_strv_builder_add_many (self->command, "--tmpfs", folder, NULL);
 }
 
-/* The shipped assignments are installed in /usr, and containers often keep a course in /usr/src. A mount like /lib is a
- * link into /usr, and so shows the same file a second time. */
+/* The shipped assignments are installed in /usr, and containers often keep a course in /usr/src. A secret file takes
+ * its folder with it. A mount like /lib is a link into /usr, and so shows the same folder a second time. */
 static void
 mask_in_mounts (View *self, const char *secret)
 {
+  g_autofree char *folder = g_file_test (secret, G_FILE_TEST_IS_DIR) ? g_strdup (secret) : g_path_get_dirname (secret);
+
   for (guint i = 0; i < self->mounts->len; i++)
     {
-      g_autofree char *real = elector_platform_resolve_path (self->mounts->pdata[i]);
-      g_autofree char *inner = NULL;
+      const char *mount = self->mounts->pdata[i];
+      g_autofree char *real = elector_platform_resolve_path (mount);
 
-      if (!elector_path_is_within (secret, real))
-        continue;
-      inner = g_strconcat (self->mounts->pdata[i], secret + strlen (real), NULL);
-      if (g_file_test (secret, G_FILE_TEST_IS_DIR))
-        cover (self, inner);
-      else
-        g_strv_builder_add_many (self->command, "--ro-bind", "/dev/null", inner, NULL);
+      if (elector_path_is_within (folder, real))
+        {
+          g_autofree char *inner = g_strconcat (mount, folder + strlen (real), NULL);
+
+          if (!is_within_any (inner, self->covers))
+            cover (self, inner);
+        }
+      else if (g_str_equal (secret, real))
+        g_strv_builder_add_many (self->command, "--ro-bind", "/dev/null", mount, NULL);
     }
-}
-
-static gboolean
-is_in_mounts (const View *self, const char *path)
-{
-  for (guint i = 0; i < self->mounts->len; i++)
-    if (is_below (path, self->mounts->pdata[i]))
-      return TRUE;
-  return FALSE;
 }
 
 /* --- What is secret --- */
@@ -96,13 +105,30 @@ identify (const GStatBuf *status)
                           (guint64) status->st_ino);
 }
 
+/* Resolves all links in a path but the last name. */
+static char *
+locate (const char *path)
+{
+  g_autofree char *parent = g_path_get_dirname (path);
+  g_autofree char *real_parent = elector_platform_resolve_path (parent);
+  g_autofree char *name = g_path_get_basename (path);
+
+  return g_canonicalize_filename (name, real_parent);
+}
+
 static void
 add_secret (View *self, const char *path, gboolean masks_mounts)
 {
   g_autofree char *real = elector_platform_resolve_path (path);
   GStatBuf status;
 
-  if (g_stat (real, &status) != 0 || contains (self->secret_paths, real))
+  if (g_stat (real, &status) != 0)
+    return;
+
+  /* If the user gives the assignment as a link, the folder of that link holds the assignment too. */
+  if (elector_platform_is_link (path))
+    g_ptr_array_add (self->secret_paths, locate (path));
+  if (contains (self->secret_paths, real))
     return;
   if (masks_mounts)
     mask_in_mounts (self, real);
@@ -121,6 +147,18 @@ add_original (View *self, const char *path)
     g_ptr_array_add (self->originals, g_bytes_new_take (data, length));
 }
 
+static void
+add_other_path (View *self, const char *path, const char *current_folder)
+{
+  gboolean is_in_course = is_below (path, current_folder) && !elector_path_is_shared (current_folder);
+
+  /* Outside the current folder, a command may well name a part of the system, such as /usr/bin/node. */
+  gboolean is_system = !is_in_course && is_within_any (path, self->mounts);
+
+  if (!is_system && !g_str_equal (path, current_folder))
+    add_secret (self, path, is_in_course);
+}
+
 /* What both commands name is no secret: it is the same submission, or a library or a folder that they share. */
 static void
 add_other_command (View *self, const char *command, const char *folder, const ElectorCommandFiles *own)
@@ -135,17 +173,16 @@ add_other_command (View *self, const char *command, const char *folder, const El
   program = g_canonicalize_filename (argv[0], folder);
   if (strchr (argv[0], '/') != NULL)
     elector_command_files_add (&other, program);
-  g_ptr_array_extend_and_steal (other.paths, g_steal_pointer (&other.modules));
   for (guint i = 0; i < other.paths->len; i++)
+    if (own == NULL || !contains (own->paths, other.paths->pdata[i]))
+      add_other_path (self, other.paths->pdata[i], folder);
+  for (guint i = 0; i < other.modules->len; i++)
     {
-      const char *path = other.paths->pdata[i];
+      const char *path = other.modules->pdata[i];
       gboolean is_own = own != NULL && (contains (own->paths, path) || contains (own->modules, path));
 
-      /* Outside the current folder, a command may well name a part of the system, such as /usr/bin/node. */
-      gboolean masks_mounts = is_below (path, folder) && !elector_path_is_shared (folder);
-
-      if (!is_own && !g_str_equal (path, folder))
-        add_secret (self, path, masks_mounts);
+      if (!is_own)
+        add_other_path (self, path, folder);
     }
 }
 
@@ -199,13 +236,14 @@ is_secret (const View *self, const char *path, const GStatBuf *status)
   return is_copy_of_original (self, path, status);
 }
 
+/* /tmp is a secret only because of the builds in its subfolders, so that does not make it mixed. */
 static gboolean
 leads_to_secret (const View *self, const char *folder)
 {
   for (guint i = 0; i < self->secret_paths->len; i++)
     if (is_below (self->secret_paths->pdata[i], folder))
       return TRUE;
-  return FALSE;
+  return contains (self->secret_paths, folder) && !elector_path_is_shared (folder);
 }
 
 static gboolean
@@ -224,23 +262,6 @@ is_mixed (const View *self, const char *folder)
       GStatBuf status;
 
       if (g_lstat (path, &status) == 0 && is_copy_of_original (self, path, &status))
-        return TRUE;
-    }
-  return FALSE;
-}
-
-/* Editors keep earlier versions of a file beside it, as "solution.py~", "solution.py.bak" or "#solution.py#". */
-static gboolean
-is_backup_of_secret (const View *self, const char *path)
-{
-  const char *name = strrchr (path, '/') + 1;
-  g_autofree char *plain = g_strdup_printf ("%.*s%s", (int) (name - path), path, name + (*name == '#'));
-
-  for (guint i = 0; i < self->secret_paths->len; i++)
-    {
-      const char *secret = self->secret_paths->pdata[i];
-
-      if (g_str_has_prefix (plain, secret) && strchr ("~#.", plain[strlen (secret)]) != NULL)
         return TRUE;
     }
   return FALSE;
@@ -267,17 +288,24 @@ holds_secret (const View *self, const char *folder)
 
 /* --- The user's folders --- */
 
-/* In a mixed folder, hidden entries and Python's cache may have other versions of a secret: think of ".git". */
+/* Returns whether a folder that the command uses is mixed, and remembers the first such folder. */
 static gboolean
-is_safe_in_mixed_folder (const View *self, const char *path, const GStatBuf *status)
+withholds (View *self, const char *folder)
 {
-  const char *name = strrchr (path, '/') + 1;
-
-  if (*name == '.' || g_str_equal (name, "__pycache__"))
+  if (!is_mixed (self, folder))
     return FALSE;
-  if (S_ISREG (status->st_mode))
-    return elector_platform_is_code (path) && !is_backup_of_secret (self, path);
-  return !leads_to_secret (self, path);
+  if (self->mixed_folder == NULL)
+    self->mixed_folder = g_strdup (folder);
+  return TRUE;
+}
+
+static void
+add_empty_folder (View *self, const char *folder)
+{
+  if (is_within_any (folder, self->mounts))
+    cover (self, folder);
+  else
+    g_strv_builder_add_many (self->command, "--dir", folder, NULL);
 }
 
 static gboolean add_path (View *self, const char *path, const GStatBuf *status);
@@ -287,7 +315,6 @@ static void
 add_entries (View *self, const char *folder, gboolean only_plain_files)
 {
   g_autoptr (GDir) entries = g_dir_open (folder, 0, NULL);
-  gboolean is_mixed_folder = is_mixed (self, folder);
   const char *name = NULL;
   guint n_added = 0;
 
@@ -298,34 +325,73 @@ add_entries (View *self, const char *folder, gboolean only_plain_files)
 
       if (g_lstat (path, &status) != 0 || (only_plain_files && (*name == '.' || !S_ISREG (status.st_mode))))
         continue;
-      if (!is_mixed_folder || is_safe_in_mixed_folder (self, path, &status))
-        n_added += add_path (self, path, &status);
+      n_added += add_path (self, path, &status);
     }
+}
+
+static void
+add_folder (View *self, const char *folder)
+{
+  gboolean has_secrets = self->secret_paths->len > 0;
+
+  if (withholds (self, folder))
+    add_empty_folder (self, folder);
+  else if (has_secrets && holds_secret (self, folder))
+    {
+      add_empty_folder (self, folder);
+      add_entries (self, folder, FALSE);
+    }
+  else
+    g_strv_builder_add_many (self->command, "--ro-bind-try", folder, folder, NULL);
 }
 
 /* Returns whether it has added anything. */
 static gboolean
 add_path (View *self, const char *path, const GStatBuf *status)
 {
-  gboolean is_folder = S_ISDIR (status->st_mode);
-  gboolean has_secrets = self->secret_paths->len > 0;
   g_autofree char *target = S_ISLNK (status->st_mode) ? g_file_read_link (path, NULL) : NULL;
 
   if (is_secret (self, path, status) || !g_hash_table_add (self->added, g_strdup (path)))
     return FALSE;
-  if (is_folder && has_secrets && (leads_to_secret (self, path) || holds_secret (self, path)))
-    {
-      if (is_in_mounts (self, path) || contains (self->mounts, path))
-        cover (self, path);
-      else
-        g_strv_builder_add_many (self->command, "--dir", path, NULL);
-      add_entries (self, path, FALSE);
-    }
+  if (S_ISDIR (status->st_mode))
+    add_folder (self, path);
   else if (target != NULL)
     g_strv_builder_add_many (self->command, "--symlink", target, path, NULL);
-  else if (is_folder || S_ISREG (status->st_mode))
+  else if (S_ISREG (status->st_mode))
     g_strv_builder_add_many (self->command, "--ro-bind-try", path, path, NULL);
   return TRUE;
+}
+
+/* A file may need its neighbors, so the command uses the folder of each file that it names. */
+static void
+note_folder_of (View *self, const char *path)
+{
+  g_autofree char *folder = g_file_test (path, G_FILE_TEST_IS_DIR) ? g_strdup (path) : g_path_get_dirname (path);
+
+  withholds (self, folder);
+}
+
+static void
+add_named_path (View *self, const char *path)
+{
+  GStatBuf status;
+
+  note_folder_of (self, path);
+  if (g_lstat (path, &status) == 0)
+    add_path (self, path, &status);
+}
+
+/* A program in the mounts is visible already, unless a cover lies over it. */
+static void
+add_program (View *self, const char *program)
+{
+  note_folder_of (self, program);
+  for (guint i = 0; i < self->covers->len && !g_hash_table_contains (self->added, program); i++)
+    if (is_below (program, self->covers->pdata[i]))
+      {
+        withholds (self, self->covers->pdata[i]);
+        add_named_path (self, program);
+      }
 }
 
 static int
@@ -340,29 +406,26 @@ add_files (View *self, const ElectorCommandFiles *files, const char *program)
   g_autoptr (GPtrArray) paths = g_ptr_array_new ();
   gboolean holds_program = elector_path_is_within (program, files->folder) && !contains (files->paths, program);
 
-  if (is_in_mounts (self, files->folder) && is_mixed (self, files->folder) && !holds_program)
+  /* A command like "java Bully" finds its files without naming them. */
+  gboolean uses_current_folder = files->names_file || !files->names_subfolder;
+
+  if (is_within_any (files->folder, self->mounts) && is_mixed (self, files->folder) && !holds_program)
     cover (self, files->folder);
 
   /* A folder comes before its entries, so that it does not lie over them. */
   g_ptr_array_extend (paths, files->paths, NULL, NULL);
   g_ptr_array_sort (paths, compare_paths);
   for (guint i = 0; i < paths->len; i++)
-    {
-      GStatBuf status;
-
-      if (g_lstat (paths->pdata[i], &status) == 0)
-        add_path (self, paths->pdata[i], &status);
-    }
+    add_named_path (self, paths->pdata[i]);
   g_strv_builder_add_many (self->command, "--dir", files->folder, NULL);
-
-  /* A command like "java Bully" finds its files without naming them. */
-  if (files->names_file || !files->names_subfolder)
+  if (uses_current_folder && !withholds (self, files->folder))
     add_entries (self, files->folder, TRUE);
+  add_program (self, program);
 }
 
 void
 elector_sandbox_view_add (GStrvBuilder *command, GPtrArray *mounts, const char *program,
-                          const ElectorCommandFiles *files, const ElectorSecrets *secrets)
+                          const ElectorCommandFiles *files, const ElectorSecrets *secrets, char **mixed_folder)
 {
   g_auto (View) self = {
     .command = command,
@@ -382,4 +445,6 @@ elector_sandbox_view_add (GStrvBuilder *command, GPtrArray *mounts, const char *
   /* Files in a writable cover would take memory that no process is charged for. */
   for (guint i = 0; i < self.covers->len; i++)
     g_strv_builder_add_many (command, "--remount-ro", self.covers->pdata[i], NULL);
+  if (mixed_folder != NULL)
+    *mixed_folder = g_steal_pointer (&self.mixed_folder);
 }

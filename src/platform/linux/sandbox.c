@@ -54,9 +54,19 @@ ElectorProcess *
 elector_process_start_isolated (const ElectorSpawnRequest *request, GError **error)
 {
   g_autofree char *program = bypass_shim (request->program);
-  g_auto (GStrv) wrapped = elector_bubblewrap_build_command (program, request, error);
+  g_auto (GStrv) wrapped = elector_bubblewrap_build_command (program, request, NULL, error);
 
   return start_wrapped (wrapped, request->file_size_max, error);
+}
+
+char *
+elector_platform_find_mixed_folder (const ElectorSpawnRequest *request)
+{
+  g_autofree char *program = bypass_shim (request->program);
+  char *folder = NULL;
+
+  g_strfreev (elector_bubblewrap_build_command (program, request, &folder, NULL));
+  return folder;
 }
 
 ElectorProcess *

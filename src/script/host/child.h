@@ -23,6 +23,9 @@ typedef struct
 ElectorChild *elector_child_new_python (GError **error);
 ElectorChild *elector_child_new_command (const char *const *argv, const ElectorChildOptions *options, GError **error);
 
+/* Returns a folder from which the sandbox would show a command only the files that it names; or NULL. */
+char *elector_child_find_mixed_folder (const char *const *argv, const ElectorChildOptions *options);
+
 /* Kills the process, and all that it has started. */
 void elector_child_free (ElectorChild *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorChild, elector_child_free)

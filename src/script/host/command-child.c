@@ -190,6 +190,21 @@ elector_child_new_command (const char *const *argv, const ElectorChildOptions *o
   return start_command (&request, is_isolated, error);
 }
 
+char *
+elector_child_find_mixed_folder (const char *const *argv, const ElectorChildOptions *options)
+{
+  g_autofree char *folder = g_canonicalize_filename (options->folder != NULL ? options->folder : ".", NULL);
+  g_auto (GStrv) words = supply_python (argv);
+  g_autofree char *program = find_program (words[0], folder, NULL);
+  const ElectorSpawnRequest request = {
+    .argv = (const char *const *) words, .program = program, .folder = folder, .secrets = options->secrets
+  };
+
+  if (!options->isolated || program == NULL)
+    return NULL;
+  return elector_platform_find_mixed_folder (&request);
+}
+
 static gboolean
 try_to_isolate (GError **error)
 {
