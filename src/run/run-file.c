@@ -99,9 +99,12 @@ read_intervention (Reader *self, const char *key, GError **error)
   if (rest == NULL || !elector_fault_parse (&fault, rest, elector_scenario_get_config (self->scenario), error))
     return elector_key_reader_locate (&self->keys, key, error);
   fault.time = point.time;
-  if (last != NULL
-      && (last->fault.time > fault.time || (last->n_events > point.n_events && last->n_events != ELECTOR_ALL_EVENTS)))
+  if (last != NULL && last->fault.time > fault.time)
     return elector_key_reader_complain (&self->keys, key, error, _("this entry is earlier than the one above it"));
+  /* After an edit, an action that has not happened again keeps its number of events from the old code. That number may be
+   * lower than the one above it. */
+  if (last != NULL && last->fault.time == fault.time && last->n_events != ELECTOR_ALL_EVENTS)
+    point.n_events = MAX (point.n_events, last->n_events);
   self->last = elector_intervention_new (last, &fault, point.n_events);
   elector_intervention_unref (last);
   return TRUE;

@@ -234,7 +234,7 @@ class UnknownFate(WriteCase):
 
     def test_a_commit_index_without_a_log(self):
         deferring = UNSEEN_LOG.replace('self.add()', 'self.add(); self.defer_write(); self.accept_deferred_write()')
-        for source in UNSEEN_LOG, UNSEEN_LOG.replace('self.commit_index', 'self.commitIndex'), deferring:
+        for source in UNSEEN_LOG, UNSEEN_LOG.replace('commit_index', 'commitIndex'), deferring:
             self.play(source, self.PARTITION, self.OPTIONS)
             self.assertEqual(self.summary['writes'], self.UNKNOWN)
             self.assertEqual(bool(self.select('accept')), source == deferring)
@@ -250,7 +250,7 @@ class UnknownFate(WriteCase):
     def test_programs_that_look_alike_are_judged(self):
         self.play(UNSEEN_LOG.replace('disk.entries', 'disk.log'), self.PARTITION, self.OPTIONS)
         self.assertEqual((self.summary['writes']['lost'], self.properties['writes']), (0, 'holds'))
-        self.play(UNSEEN_LOG.replace('self.commit_index', 'self.level'), self.PARTITION, self.OPTIONS)
+        self.play(UNSEEN_LOG.replace('commit_index', 'level'), self.PARTITION, self.OPTIONS)
         self.assertGreater(self.summary['writes']['lost'], 0)
 
     def test_a_command(self):
@@ -266,11 +266,12 @@ class UnknownFate(WriteCase):
         """Returns the answer to a lesson's question, and why there is none."""
         saved = self.path.with_suffix('.elector')
         call('run', *self.to_arguments(source, '1s write 1; 3s write 1', f'-n 1 -u 6s --no-outlook -o {saved}'))
-        scenario = saved.read_text(encoding='utf-8').replace('version=2', 'version=1').partition('[branch 1]')[0]
+        scenario = saved.read_text(encoding='utf-8').partition('[branch 1]')[0].replace('version=2', 'version=1\ntitle=T')
         lesson = self.path.with_suffix('.lesson')
         lesson.write_text(scenario + LESSON.replace('JUDGE', judge), encoding='utf-8')
         status, output, errors = call('lesson', '--json', str(lesson))
-        [step] = command.parse_object(output or errors)['steps']
+        self.assertEqual(errors, b'')
+        [step] = command.parse_object(output)['steps']
         self.assertEqual(status, 'problem' in step)
         return step['value'], step.get('problem', '')
 

@@ -138,7 +138,6 @@ test_bad (void)
     { HEADER "[branch 1]\n1=2s crash 6\n", "test:4: there is no node 6: the nodes are 1 to 5" },
     { HEADER "[branch 1]\n1=2s #1\n", "test:4: write the time and what happens" },
     { HEADER "[branch 1]\n1=2s crash 5\n2=1s crash 4\n", "test:5: this entry is earlier than the one above it" },
-    { HEADER "[branch 1]\n1=2s #9 crash 5\n2=3s #8 crash 4\n", "test:5: this entry is earlier than the one above it" },
     { HEADER "[branch 1]\n1=2s #9 crash 5\n[branch 2]\nfrom=3s\n1=1s heal\n", "test:7: this entry is earlier" },
     { HEADER "[branch 1]\ncurrent=maybe\n", "test:4: “current” must be true or false" },
     { HEADER "[branch 1]\ncurrent=true\n[branch 2]\ncurrent=true\n", "test:6: another branch is already the current one" },

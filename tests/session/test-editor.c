@@ -182,7 +182,7 @@ test_skipped_reads (Fixture *self, gconstpointer data)
   repaired = save (self);
   g_assert_cmpuint (count_in (repaired, "[0-9s] read (?:leader|3)$"), ==, 2);
   elector_simulation_go_to_branch (self->simulation,
-                                   elector_branches_get (elector_simulation_get_branches (self->simulation), 0));
+                                   elector_branches_get (elector_simulation_get_branches (self->simulation), 1));
   elector_simulation_seek_time (self->simulation, 6 * ELECTOR_SEC);
   g_assert_true (elector_safety_has_wrong_read (&elector_simulation_get_state (self->simulation)->safety));
 }
@@ -195,20 +195,19 @@ test_skipped_timer (Fixture *self, gconstpointer data)
   g_autofree char *repaired = NULL;
 
   set_scenario (self, SCENARIO "[bully]\nanswer-timeout=200ms\n");
-  edit (self, "class Node:", "class Node:\n    def tick(self): pass\n    def recover(self): self.after(9, self.tick)");
-  act (self, 3 * ELECTOR_SEC, "recover 5");
-  act (self, 4 * ELECTOR_SEC, "fire 5 tick");
+  edit (self, "def start(self):", "def tick(self): pass\n    def start(self):\n        self.after(9, self.tick)");
+  act (self, NOW, "fire 2 tick");
   type (self, "ANSWER_TIMEOUT = ", "ANSWER_TIMEOUT = abs(0.1)  # was ");
-  edit (self, "self.after(9, self.tick)", "pass");
-  act (self, NOW, "crash 1");
+  edit (self, "self.after(9, self.tick)", "pass  # no timer");
+  act (self, NOW + ELECTOR_SEC, "crash 1");
   broken = save (self);
-  g_assert_cmpuint (count_in (broken, " skipped fire 5 tick$"), ==, 1);
+  g_assert_cmpuint (count_in (broken, " skipped fire 2 tick$"), ==, 1);
   g_assert_cmpuint (count_in (broken, "^answer-timeout="), ==, 0);
 
   type (self, "abs(0.1)  # was ", "");
-  edit (self, "def recover(self): pass", "def recover(self): self.after(9, self.tick)");
+  edit (self, "pass  # no timer", "self.after(9, self.tick)");
   repaired = save (self);
-  g_assert_cmpuint (count_in (repaired, "[0-9s] fire 5 tick$|^answer-timeout=200ms$| crash 1$"), ==, 3);
+  g_assert_cmpuint (count_in (repaired, "[0-9s] fire 2 tick$|^answer-timeout=200ms$| crash 1$"), ==, 3);
 }
 
 /* An edit gives the run more events, and the later action has not happened again when the run is saved. */
