@@ -188,8 +188,8 @@ N_("Minority and majority")
 N_("The leader is cut off with only one follower. The majority elects a new leader, and the old one "
    "steps down when the network heals.")
 /* Translators: point of the scenario majority-minority */
-N_("Node 3 leads term 2 with a majority. Node 5 remains in term 1 with a minority, so it can commit "
-   "nothing.")
+N_("Node 3 leads term 2 with a majority. Node 5 remains in term 1 with a minority, so it can commit no "
+   "new write.")
 /* Translators: title of the scenario message-storm */
 N_("Message storm")
 /* Translators: description of the scenario message-storm */
@@ -246,11 +246,11 @@ N_("Nodes 2 and 5 both lead, and both write to the resource. A write that node 2
 /* Translators: title of the scenario partition-raft */
 N_("Raft loses no writes in a partition")
 /* Translators: description of the scenario partition-raft */
-N_("Clients write to both sides of a partition. The minority commits nothing, so no accepted write is "
-   "lost.")
+N_("Clients write to both sides of a partition. The minority commits no new write, so no accepted write "
+   "is lost.")
 /* Translators: point of the scenario partition-raft */
 N_("Node 3 leads term 2 and commits writes. Node 5 remains in term 1 with a minority, so it can commit "
-   "nothing, and no write is lost.")
+   "no new write, and none is lost.")
 /* Translators: title of the scenario ping-pong */
 N_("Ping-pong")
 /* Translators: description of the scenario ping-pong */
@@ -265,8 +265,8 @@ N_("From Howard and Abraham: the leader reaches only node 2, which rejects every
    "commits. Unlike in their example, the links heal in the end. Check-quorum, in Setup’s Features, ends"
    " the deadlock.")
 /* Translators: point of the scenario pre-vote-deadlock */
-N_("Node 4 leads with a minority, so it can commit nothing. Node 2 still hears it, and has rejected "
-   "nodes 1 and 3.")
+N_("Node 4 leads with a minority, so it can commit no new write. Node 2 still hears it, and has rejected"
+   " nodes 1 and 3.")
 /* Translators: title of the scenario pre-vote */
 N_("A flaky follower, with pre-vote")
 /* Translators: description of the scenario pre-vote */
@@ -4547,6 +4547,9 @@ N_("Returns whether the count is more than half of all nodes. All configured nod
 N_("These methods hold a trial election, which changes no node’s term.")
 /* Translators: def-ask-pre-votes of the listing raft_election */
 N_("Asks the other nodes whether they would vote for this one.")
+/* Translators: def-ask-requested-pre-votes of the listing raft_election */
+N_("Asks the other nodes whether they would vote for this one. The election is requested if no election "
+   "timeout has caused it.")
 /* Translators: become-pre-candidate of the listing raft_election */
 N_("Makes this node a pre-candidate without a leader. A pre-candidate keeps its term and its vote.")
 /* Translators: own-pre-vote of the listing raft_election */
@@ -4562,11 +4565,17 @@ N_("Is the node’s own pre-vote already a majority?")
 N_("Starts the real election at once, because a cluster of one node need not wait for answers.")
 /* Translators: def-on-pre-vote of the listing raft_election */
 N_("Handles a pre-vote request. It changes nothing on this node, whatever the answer.")
+/* Translators: def-on-requested-pre-vote of the listing raft_election */
+N_("Handles a pre-vote request, which says whether the sender was told to start the election. It changes"
+   " nothing on this node, whatever the answer.")
 /* Translators: loyal of the listing raft_election */
 N_("Checks whether this node has a working leader. If so, it sees no need for an election.")
 /* Translators: not-loyal of the listing raft_election */
 N_("Disregards whether this node has a working leader. With priorities, a higher node must be able to "
    "replace a working leader.")
+/* Translators: loyal-unless-requested of the listing raft_election */
+N_("A working leader is no reason to reject a requested election. The sender still needs an up-to-date "
+   "log and a majority.")
 /* Translators: if-pre-vote-leader of the listing raft_election */
 N_("Does this node defend its leader?")
 /* Translators: pre-vote-leader of the listing raft_election */
@@ -4866,7 +4875,7 @@ N_("The leader still reaches a majority, so it carries on and starts a new perio
 N_("Too few followers have replied.")
 /* Translators: no-quorum of the listing raft_election */
 N_("Steps down, because the leader has not heard from a majority. A leader without a majority can commit"
-   " nothing, and may already have been replaced.")
+   " no new write, and may already have been replaced.")
 /* Translators: section-reads of the listing raft_election */
 N_("The cluster stores one variable, x, and write n sets x = n. A read is linearizable if it returns the"
    " newest write that was accepted before the read was sent, or a later one. Raft achieves that with "
@@ -4888,6 +4897,15 @@ N_("The last write in the log may not be committed yet, and a later leader can d
    " also lacks the writes of its successor. This is MongoDB’s read concern “local”.")
 /* Translators: return-uncommitted of the listing raft_election */
 N_("The read has its answer, and no other node was asked.")
+/* Translators: if-not-caught-up of the listing raft_election */
+N_("Has this node yet to catch up since it started?")
+/* Translators: await-catch-up of the listing raft_election */
+N_("The commit index is lost in a crash, so an answer now could be older than one that this node gave "
+   "before. etcd likewise serves no client until it has caught up.")
+/* Translators: limit-held of the listing raft_election */
+N_("Keeps at most 1000 reads. The client has given up on any older ones.")
+/* Translators: return-held of the listing raft_election */
+N_("The read gets its answer later.")
 /* Translators: read-locally of the listing raft_election */
 N_("This needs no message, and works without a majority. But the answer is stale if a write was "
    "committed that this node has not heard of. This is etcd’s serializable read.")
@@ -4901,12 +4919,34 @@ N_("Gives this read a new request number. Replies to earlier requests may have b
    " arrived, so they prove nothing about it.")
 /* Translators: hold-read of the listing raft_election */
 N_("The leader does not answer yet, because it may have been replaced without knowing it.")
-/* Translators: limit-reads of the listing raft_election */
-N_("Keeps at most 1000 reads. The client has given up on any older ones.")
 /* Translators: call-ask-read-index of the listing raft_election */
 N_("Finds out whether this node still leads.")
 /* Translators: answer-alone of the listing raft_election */
 N_("Tries to answer the read. That succeeds at once only in a cluster of one node.")
+/* Translators: def-has-caught-up of the listing raft_election */
+N_("Tells whether this node has caught up since it started.")
+/* Translators: return-caught-up of the listing raft_election */
+N_("Returns whether the node knows which entry it waits for, and knows that this entry is committed.")
+/* Translators: call-follow-catch-up of the listing raft_election */
+N_("The log or the commit index may have changed, so the node may have caught up.")
+/* Translators: def-follow-catch-up of the listing raft_election */
+N_("Chooses the entry that this node waits for, and answers the held reads once that entry is committed.")
+/* Translators: own-tail of the listing raft_election */
+N_("Reads the term and the index of the last entry.")
+/* Translators: if-old-tail of the listing raft_election */
+N_("Does the log still end with an entry of an earlier term?")
+/* Translators: return-old-tail of the listing raft_election */
+N_("The node has not yet received the leader’s own entries, so it may lack committed ones.")
+/* Translators: if-awaits of the listing raft_election */
+N_("Can a client read in this run? That is false only in the model checker.")
+/* Translators: set-awaited of the listing raft_election */
+N_("Waits for the end of the first log that this node shares with a leader. If a later leader shortens "
+   "the log, the node waits for the new end instead.")
+/* Translators: while-held of the listing raft_election */
+N_("Does a read still wait, although the node has caught up?")
+/* Translators: answer-held-reads of the listing raft_election */
+N_("The node now knows of every commit that it knew of before its restart, so x cannot go back to an "
+   "older value.")
 /* Translators: def-ask-read-index of the listing raft_election */
 N_("Asks the other nodes to confirm this node’s leadership.")
 /* Translators: ask-read-index of the listing raft_election */
@@ -4986,8 +5026,6 @@ N_("Clears the waiting reads and their confirmations.")
 N_("The next term numbers its requests from 1 again.")
 /* Translators: def-shared-commit of the listing raft_election */
 N_("Returns the commit index that the followers are told.")
-/* Translators: if-gets-reads of the listing raft_election */
-N_("Can a client read in this run? That is false only in the model checker.")
 /* Translators: share-commit of the listing raft_election */
 N_("From this index, the followers learn which entries are committed, and so which value they hold.")
 /* Translators: hide-commit of the listing raft_election */
@@ -5091,6 +5129,8 @@ N_("Starts with an empty matchIndex. Only a leader tracks how much of the log ea
 N_("Starts without waiting reads, and without confirmations for them.")
 /* Translators: no-request of the listing raft_election */
 N_("Starts the count of the requests for confirmation.")
+/* Translators: no-held-reads of the listing raft_election */
+N_("Starts without held reads. The node does not know yet which entry it has to wait for.")
 /* Translators: no-next of the listing raft_election */
 N_("Starts with an empty nextIndex. Only a leader tracks which entry each follower needs next.")
 /* Translators: first-lease of the listing raft_election */
@@ -5116,6 +5156,9 @@ N_("Runs when this node is asked to start an election without waiting for its ti
 N_("Sends a heartbeat at once. A leader has nothing to win, so it just asserts its leadership again.")
 /* Translators: campaign of the listing raft_election */
 N_("Starts an election at once.")
+/* Translators: campaign-requested of the listing raft_election */
+N_("Asks for pre-votes, which even a node with a working leader may grant. This is MongoDB’s command "
+   "replSetStepUp.")
 /* Translators: def-tail-of of the listing raft_election */
 N_("Summarizes how up to date a log is.")
 /* Translators: term-and-length of the listing raft_election */
