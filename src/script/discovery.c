@@ -105,6 +105,11 @@ elector_script_discover_commit (ElectorScript *self)
     return;
   begin_world (self, &world, N_NODES, NULL, NULL);
   run_phase (&world);
+
+  /* A reply may leave out a commit index of 0. */
+  for (ElectorNodeId node = 1; node <= N_NODES; node++)
+    elector_world_apply (&world, &(ElectorFault) { .kind = ELECTOR_FAULT_WRITE, .node = node });
+  run_phase (&world);
   elector_world_clear (&world);
 
   /* A saved run of a command is replayed without the program. */

@@ -504,9 +504,20 @@ elector_python_attributes_format_misnamed (const char *source)
 }
 
 static gboolean
-is_commit_index (gpointer name, gpointer unused_value, gpointer unused_data)
+matches (gpointer name, gpointer unused_value, gpointer pattern)
 {
-  return g_regex_match_simple (COMMIT_INDEX_PATTERN, strip_disk (name), G_REGEX_CASELESS, 0);
+  return g_regex_match_simple (pattern, strip_disk (name), G_REGEX_CASELESS, 0);
+}
+
+/* Elector would accept each write of this program at once, unless the program defers it. Whatever such a program calls
+ * committing happens out of Elector's sight, so any attribute, method or key with that word counts. */
+static gboolean
+has_commit_index (const Names *names, const char *source)
+{
+  if (g_hash_table_contains (names->read, "defer_write"))
+    return g_hash_table_find (names->defined, matches, (gpointer) COMMIT_INDEX_PATTERN) != NULL;
+  return g_hash_table_find (names->defined, matches, (gpointer) "commit") != NULL
+         || g_regex_match_simple ("\\[[\"']\\w*commit\\w*[\"']\\]", source, G_REGEX_RAW, 0);
 }
 
 /* A commit index counts the entries of a log, however the code keeps those. If the editor's warning has found the log,
@@ -529,10 +540,10 @@ elector_python_attributes_explain_unseen_log (const char *source, guint *line)
           return g_strdup_printf (_ ("Elector cannot follow writes into self.%s. Name it self.%s."), mention->name,
                                   g_str_has_prefix (mention->name, DISK) ? DISK "log" : "log");
         }
-      if (*line == 0 && is_commit_index (mention->name, NULL, NULL))
+      if (*line == 0 && matches (mention->name, NULL, (gpointer) "commit"))
         *line = mention->line;
     }
-  if (g_hash_table_find (names.defined, is_commit_index, NULL) == NULL)
+  if (!has_commit_index (&names, source))
     return NULL;
   return g_strdup (_ ("The program has a commit index, but no self.log, so Elector cannot follow its writes. Name its "
                       "log self.log or self.disk.log."));

@@ -73,7 +73,7 @@ for line in sys.stdin:
         reply = {"type": "hello", "version": 1, "messages": [], "timers": [], "events": ["write"]}
     else:
         n = (request["state"] or 0) + (request["event"]["kind"] == "write")
-        reply = {"state": n, "disk": None, "leader": max(request["ring"]), MEMBER: n}
+        reply = {"state": n, "disk": None, "leader": max(request["ring"]), **({MEMBER: n} if n else {})}
     print(json.dumps(reply), flush=True)
 """
 
@@ -234,7 +234,9 @@ class UnknownFate(WriteCase):
 
     def test_a_commit_index_without_a_log(self):
         deferring = UNSEEN_LOG.replace('self.add()', 'self.add(); self.defer_write(); self.accept_deferred_write()')
-        for source in UNSEEN_LOG, UNSEEN_LOG.replace('commit_index', 'commitIndex'), deferring:
+        in_dict = (UNSEEN_LOG.replace('commit_index = 0', '').replace('.commit_index', '.state["commit"]')
+                   .replace('def __init__(self):', 'def __init__(self):\n        self.state = {"commit": 0}'))
+        for source in UNSEEN_LOG, UNSEEN_LOG.replace('commit_index', 'lastCommitted'), in_dict, deferring:
             self.play(source, self.PARTITION, self.OPTIONS)
             self.assertEqual(self.summary['writes'], self.UNKNOWN)
             self.assertEqual(bool(self.select('accept')), source == deferring)
@@ -252,6 +254,9 @@ class UnknownFate(WriteCase):
         self.assertEqual((self.summary['writes']['lost'], self.properties['writes']), (0, 'holds'))
         self.play(UNSEEN_LOG.replace('commit_index', 'level'), self.PARTITION, self.OPTIONS)
         self.assertGreater(self.summary['writes']['lost'], 0)
+        backup = DEFERRING.replace('LATER', 'self.accept_deferred_write()').replace('self.log', 'self.items')
+        self.play(backup.replace('commit_index', 'committed'), '1s write 1', '-n 1 -u 3s --no-outlook')
+        self.assertEqual((self.summary['writes']['accepted'], self.summary['writes']['lost']), (1, 0))
 
     def test_a_command(self):
         saved = self.path.with_suffix('.elector')
