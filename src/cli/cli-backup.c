@@ -150,15 +150,23 @@ has_fingerprint (const char *path, goffset size, const char *fingerprint)
   return g_str_equal (actual, fingerprint);
 }
 
+/* Returns the path that a file has once it is written, even through a link whose target does not exist yet. */
+static char *
+find_destination (const char *path)
+{
+  g_autofree char *absolute = elector_platform_resolve_folder (path);
+  g_autofree char *folder = g_path_get_dirname (absolute);
+  g_autofree char *link = g_file_test (absolute, G_FILE_TEST_EXISTS) ? NULL : g_file_read_link (absolute, NULL);
+  g_autofree char *target = link != NULL ? g_canonicalize_filename (link, folder) : NULL;
+
+  return target != NULL ? elector_platform_resolve_folder (target) : elector_platform_resolve_path (absolute);
+}
+
 /* A fingerprint belongs to one path, because a user who copies or renames an output means to keep it. */
 static char *
 locate_fingerprint (const char *path)
 {
-  g_autofree char *parent = g_path_get_dirname (path);
-  g_autofree char *real_parent = elector_platform_resolve_path (parent);
-  g_autofree char *name = g_path_get_basename (path);
-  g_autofree char *absolute = g_build_filename (real_parent, name, NULL);
-  g_autofree char *real = elector_platform_resolve_path (absolute);
+  g_autofree char *real = find_destination (path);
   g_autofree char *key = g_compute_checksum_for_string (G_CHECKSUM_SHA256, real, -1);
   g_autofree char *folder = get_folder (&fingerprints);
 

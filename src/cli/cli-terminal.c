@@ -53,18 +53,14 @@ elector_cli_finish_output (GError **error)
 {
   const char *path = g_steal_pointer (&output_path);
   g_autoptr (GString) output = g_steal_pointer (&held_output);
-  g_autofree char *folder = NULL;
-  g_autofree char *real_folder = NULL;
-  g_autofree char *name = NULL;
+  g_autofree char *resolved = NULL;
   g_autoptr (GFile) file = NULL;
 
   if (output == NULL)
     return TRUE;
   /* GFile would take "link/.." for the folder of the link, unlike the system. */
-  folder = g_path_get_dirname (path);
-  real_folder = elector_platform_resolve_path (folder);
-  name = g_path_get_basename (path);
-  file = g_file_new_build_filename (real_folder, name, NULL);
+  resolved = elector_platform_resolve_folder (path);
+  file = g_file_new_for_path (resolved);
   if (elector_platform_replace_contents (file, output->str, output->len, error))
     return TRUE;
   g_prefix_error (error, _ ("cannot write %s: %s"), path, "");

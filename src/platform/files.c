@@ -119,6 +119,16 @@ elector_platform_replace_file (const char *path, const char *text, gboolean is_d
   return FALSE;
 }
 
+char *
+elector_platform_resolve_folder (const char *path)
+{
+  g_autofree char *folder = g_path_get_dirname (path);
+  g_autofree char *real_folder = elector_platform_resolve_path (folder);
+  g_autofree char *name = g_path_get_basename (path);
+
+  return g_build_filename (real_folder, name, NULL);
+}
+
 static ElectorOutputWatcher output_watcher;
 
 void

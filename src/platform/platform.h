@@ -84,6 +84,9 @@ void elector_platform_expand_wildcards (GStrv *paths);
 /* Returns the absolute path without links, or a copy of path if the file does not exist. */
 char *elector_platform_resolve_path (const char *path);
 
+/* Resolves all links in a path but its last name, which need not exist. */
+char *elector_platform_resolve_folder (const char *path);
+
 /* Whether path is a symbolic link, or on Windows a junction. */
 gboolean elector_platform_is_link (const char *path);
 

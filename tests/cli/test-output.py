@@ -275,6 +275,11 @@ class Copies(InFolder):
         self.assertEqual(self.works('list faults -o notes.txt'), '')
         self.assertEqual((self.folder / 'notes.txt').read_bytes(), call('list', 'faults')[1])
 
+    def test_a_link_whose_target_is_new(self):
+        os.symlink('new.txt', self.folder / 'link.txt')
+        self.saves('list faults -o link.txt')
+        self.saves('list algorithms -o link.txt')
+
     def test_links_and_odd_names(self):
         long_name = 'XXXXXX' + '选' * 78 + '.txt'
         for line in 'list faults', 'run raft -u 1s', 'draw raft -u 1s':

@@ -184,6 +184,12 @@ class Refusals(Sandboxed):
                 self.assertEqual((self.status, output), (2, ""))
                 self.assertRegex(self.errors, "own folder.*No module named 'helper'")
 
+    def test_a_link_beside_the_assignment(self):
+        self.write({"kim": {"main.py": IMPORTS, "helper.py": Link("../helper.py")}, "lee/main.py": Link("../alone.py")})
+        for name in "kim", "lee":
+            output = self.grade(f"exec:python3 -S {name}/main.py", may_refuse=True)
+            self.assertEqual((self.status, output, "own folder" in self.errors), (2, "", True))
+
     def test_other_commands_get_their_points(self):
         self.write({"wrong.py": ALONE.replace("max", "min")})
         self.assert_class([("exec:python3 -S alone.py", 1), ("exec:python3 -S wrong.py", 0),

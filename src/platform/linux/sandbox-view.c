@@ -105,17 +105,6 @@ identify (const GStatBuf *status)
                           (guint64) status->st_ino);
 }
 
-/* Resolves all links in a path but the last name. */
-static char *
-locate (const char *path)
-{
-  g_autofree char *parent = g_path_get_dirname (path);
-  g_autofree char *real_parent = elector_platform_resolve_path (parent);
-  g_autofree char *name = g_path_get_basename (path);
-
-  return g_canonicalize_filename (name, real_parent);
-}
-
 static void
 add_secret (View *self, const char *path, gboolean masks_mounts)
 {
@@ -127,7 +116,7 @@ add_secret (View *self, const char *path, gboolean masks_mounts)
 
   /* If the user gives the assignment as a link, the folder of that link holds the assignment too. */
   if (elector_platform_is_link (path))
-    g_ptr_array_add (self->secret_paths, locate (path));
+    g_ptr_array_add (self->secret_paths, elector_platform_resolve_folder (path));
   if (contains (self->secret_paths, real))
     return;
   if (masks_mounts)
@@ -299,6 +288,38 @@ withholds (View *self, const char *folder)
   return TRUE;
 }
 
+/* A file may need its neighbors, so the command uses the folder of each file that it names. */
+static void
+note_folder_of (View *self, const char *path)
+{
+  g_autofree char *folder = g_file_test (path, G_FILE_TEST_IS_DIR) ? g_strdup (path) : g_path_get_dirname (path);
+
+  withholds (self, folder);
+}
+
+/* The command also uses each folder into which a link in its own folder leads, as to a library beside the assignment. */
+static void
+note_links (View *self, const char *folder)
+{
+  g_autoptr (GDir) entries = g_dir_open (folder, 0, NULL);
+  const char *name = NULL;
+
+  while (entries != NULL && self->mixed_folder == NULL && (name = g_dir_read_name (entries)) != NULL)
+    {
+      g_autofree char *path = g_build_filename (folder, name, NULL);
+      g_autofree char *target = elector_platform_is_link (path) ? elector_platform_resolve_path (path) : NULL;
+
+      if (target == NULL && g_file_test (path, G_FILE_TEST_IS_DIR))
+        note_links (self, path);
+      else if (target != NULL && !is_within_any (target, self->mounts))
+        {
+          g_autofree char *parent = g_path_get_dirname (target);
+
+          withholds (self, parent);
+        }
+    }
+}
+
 static void
 add_empty_folder (View *self, const char *folder)
 {
@@ -362,23 +383,17 @@ add_path (View *self, const char *path, const GStatBuf *status)
   return TRUE;
 }
 
-/* A file may need its neighbors, so the command uses the folder of each file that it names. */
-static void
-note_folder_of (View *self, const char *path)
-{
-  g_autofree char *folder = g_file_test (path, G_FILE_TEST_IS_DIR) ? g_strdup (path) : g_path_get_dirname (path);
-
-  withholds (self, folder);
-}
-
 static void
 add_named_path (View *self, const char *path)
 {
   GStatBuf status;
 
   note_folder_of (self, path);
-  if (g_lstat (path, &status) == 0)
-    add_path (self, path, &status);
+  if (g_lstat (path, &status) != 0)
+    return;
+  add_path (self, path, &status);
+  if (S_ISDIR (status.st_mode) && self->secret_paths->len > 0)
+    note_links (self, path);
 }
 
 /* A program in the mounts is visible already, unless a cover lies over it. */
