@@ -522,7 +522,11 @@ count_excluded_reads (const ElectorScenarioParts *parts)
   guint n = 0;
 
   for (guint i = 0; i < parts->faults->len && elector_config_find_read_exclusion (&parts->config) != NULL; i++)
-    n += elector_fault_kind_is_read (g_array_index (parts->faults, ElectorFault, i).kind);
+    {
+      const ElectorFault *fault = &g_array_index (parts->faults, ElectorFault, i);
+
+      n += fault->kind == ELECTOR_FAULT_READ || (fault->kind == ELECTOR_FAULT_READS && fault->delay.low > 0);
+    }
   return n;
 }
 

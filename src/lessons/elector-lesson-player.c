@@ -162,6 +162,7 @@ judge (ElectorLessonPlayer *self)
     {
       g_free (self->failure);
       self->failure = g_strdup (error->message);
+      self->is_unmeasured = TRUE;
       return FALSE;
     }
   self->tried |= 1u << self->value;
@@ -474,6 +475,7 @@ begin_step (ElectorLessonPlayer *self, guint index)
   self->n_reached = MAX (self->n_reached, index + 1);
   self->answer = (ElectorLessonAnswer) { 0 };
   g_clear_pointer (&self->failure, g_free);
+  self->is_unmeasured = FALSE;
   self->idle_act = NULL;
   self->stop = ELECTOR_NEVER;
   if (step != NULL && get_scenario (self, step) != NULL)
@@ -721,6 +723,7 @@ copy_state (ElectorLessonPlayer *self, const ElectorLessonPlayer *other)
       elector_figure_part_set (&self->parts[i], other->parts[i].trace, other->parts[i].position, &other->parts[i].state);
     }
   self->failure = g_strdup (other->failure);
+  self->is_unmeasured = other->is_unmeasured;
   self->recalled = g_strdup (other->recalled);
   elector_intervention_ref (self->winning);
   elector_intervention_ref (self->solution);

@@ -65,6 +65,7 @@ struct _ElectorLessonPlayer
   ElectorFocus focus;    /* at the cursor; all zeros outside a step */
   const char *idle_act;  /* a fault of the step that has had no effect, or NULL */
   char *failure;         /* why the step cannot be played or measured, or NULL */
+  gboolean is_unmeasured; /* The step was played, and the failure is that of its measure. */
   guint n_reached;       /* how many steps have been begun */
   guint value;           /* which of the step's values its control has */
   guint32 tried;         /* bit i: the step has ended with value i, */

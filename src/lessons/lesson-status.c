@@ -195,6 +195,8 @@ format_miss (ElectorLessonPlayer *player, const ElectorLessonStep *step)
   const GError *error = elector_simulation_get_error (player->simulation);
   g_autofree char *goal = NULL, *limit = NULL;
 
+  if (player->failure != NULL && player->is_unmeasured && error == NULL)
+    return g_strdup_printf (_("The step’s result is unknown: %s."), player->failure);
   if (player->failure != NULL || error != NULL)
     return g_strdup_printf (_("The step cannot be played: %s."), error != NULL ? error->message : player->failure);
   goal = elector_goal_format (&step->until, elector_simulation_get_state (player->simulation)->config);

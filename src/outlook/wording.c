@@ -597,9 +597,9 @@ elector_findings_describe_working (const ElectorFindings *self, ElectorWorkingKi
   } sentences[] = {
     [ELECTOR_WORKS_NOW] = { N_ ("The cluster works."), N_ ("The leader accepts writes.") },
     [ELECTOR_WORKS_BUT_CANNOT_ELECT] = { N_ ("The cluster works, but only as long as it keeps this leader."),
-                                         N_ ("The leader accepts writes, but could not be replaced.") },
+                                         N_ ("The leader accepts writes, but no node could replace it.") },
     [ELECTOR_WORKS_BUT_CANNOT_APPOINT] = { N_ ("The cluster works, but cannot replace its leader."),
-                                           N_ ("The leader accepts writes, but could not be replaced.") },
+                                           N_ ("The leader accepts writes, but no node could replace it.") },
     [ELECTOR_WORKS_AT_RISK] = { N_ ("The cluster works, but is at risk."),
                                 N_ ("The leader accepts writes, but the cluster is at risk.") },
     [ELECTOR_WORKS_AFTER_ELECTION] = { N_ ("An election is coming. Then the cluster will work again."),
