@@ -24,7 +24,7 @@ typedef enum
 {
   ELECTOR_OUTLOOK_FAILURE_NONE,
   ELECTOR_OUTLOOK_FAILURE_STEP,  /* The program failed, or raised an error. */
-  ELECTOR_OUTLOOK_FAILURE_WRITE, /* It did so after it had got a write. */
+  ELECTOR_OUTLOOK_FAILURE_WRITE, /* It did so after it had got a write, or the write went to an unseen log. */
 } ElectorOutlookFailure;
 
 #define ELECTOR_YEAR (8766 * ELECTOR_HOUR)

@@ -751,6 +751,7 @@ elector_trial_find_writers (const ElectorOutlookTrial *self, ElectorNodeSet *wri
   Probe probe = { self->world.client.n_writes, self->leaders, writers, self->world.config.protocol->answers_writes,
                   receivers };
   ElectorWorld fork;
+  gboolean may_miss_acceptance = FALSE;
   gboolean is_decided;
 
   *writers = (ElectorNodeSet) { 0 };
@@ -769,7 +770,8 @@ elector_trial_find_writers (const ElectorOutlookTrial *self, ElectorNodeSet *wri
       while (probe.waiting.n > 0 && elector_allowance_step (self->allowance, &fork, until))
         ;
     }
-  is_decided = !has_failed (&fork) && (probe.waiting.n == 0 || !elector_allowance_is_spent (self->allowance));
+  may_miss_acceptance = elector_allowance_is_spent (self->allowance) || fork.config.protocol->has_unseen_log;
+  is_decided = !has_failed (&fork) && (probe.waiting.n == 0 || !may_miss_acceptance);
   elector_world_clear (&fork);
   if (writers->n == 1 && is_outdated (&self->world, elector_node_set_get_first (writers)))
     *writers = (ElectorNodeSet) { 0 };

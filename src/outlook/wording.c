@@ -1002,6 +1002,8 @@ say_failure (Writer *self)
 
   if (self->findings->has_hung)
     say (self, is_write ? _ ("The program did not answer a write.") : _ ("The program will stop answering."));
+  else if (is_write && self->config->protocol->has_unseen_log)
+    say (self, _ ("Whether writes are committed is unknown, because the program reports no log."));
   else
     say (self, is_write ? _ ("The program fails when it gets a write.") : _ ("The program will fail."));
 }

@@ -22,14 +22,14 @@
 #define MAX_DESCRIBED 12
 
 /* Without a log or with fencing, the resource decides the fate of a write. But it cannot show a read, or a write that
- * a program answers itself. A fence is worth more than reads, until one of them is wrong. */
+ * a program answers itself or keeps in an unseen log. A fence is worth more than reads, until one of them is wrong. */
 gboolean
 elector_client_strip_applies (const ElectorState *state, const ElectorFocus *focus)
 {
   const ElectorProtocol *protocol = state->config->protocol;
   gboolean has_log = protocol->has_log && elector_protocol_shows_log (protocol);
 
-  if (protocol->answers_writes)
+  if (protocol->answers_writes || protocol->has_unseen_log)
     return TRUE;
   if (focus != NULL && focus->has_resource)
     return FALSE;

@@ -99,6 +99,7 @@ elector_script_discover_commit (ElectorScript *self)
 {
   ElectorScriptTraits traits = self->traits;
   guint32 seen_fields = self->seen_fields;
+  gboolean has_terms = (self->protocol.fields >> ELECTOR_FIELD_TERM & 1) != 0;
   ElectorWorld world;
 
   if (!elector_script_takes_writes_without_log (self) || self->failure != NULL)
@@ -106,10 +107,14 @@ elector_script_discover_commit (ElectorScript *self)
   begin_world (self, &world, N_NODES, NULL, NULL);
   run_phase (&world);
 
-  /* A reply may leave out a commit index of 0. */
-  for (ElectorNodeId node = 1; node <= N_NODES; node++)
-    elector_world_apply (&world, &(ElectorFault) { .kind = ELECTOR_FAULT_WRITE, .node = node });
-  run_phase (&world);
+  /* A reply may leave out a commit index of 0. Only a program with terms gets a write here, because one that hangs on a
+   * write would delay every start. */
+  if (has_terms && !elector_script_has_reported_commit (self))
+    {
+      for (ElectorNodeId node = 1; node <= N_NODES; node++)
+        elector_world_apply (&world, &(ElectorFault) { .kind = ELECTOR_FAULT_WRITE, .node = node });
+      run_phase (&world);
+    }
   elector_world_clear (&world);
 
   /* A saved run of a command is replayed without the program. */

@@ -70,10 +70,10 @@ import json, sys
 for line in sys.stdin:
     request = json.loads(line)
     if request["type"] == "hello":
-        reply = {"type": "hello", "version": 1, "messages": [], "timers": [], "events": ["write"]}
+        reply = {"type": "hello", "version": 1, "messages": [], "timers": [], "events": ["write"], "shows": ["term"]}
     else:
         n = (request["state"] or 0) + (request["event"]["kind"] == "write")
-        reply = {"state": n, "disk": None, "leader": max(request["ring"]), **({MEMBER: n} if n else {})}
+        reply = {"state": n, "disk": None, "leader": max(request["ring"]), "term": 1, **({MEMBER: n} if n else {})}
     print(json.dumps(reply), flush=True)
 """
 
@@ -245,6 +245,11 @@ class UnknownFate(WriteCase):
         self.assertEqual((status, 'a commit index, but no self.log' in text, 'lost' in text), (3, True, False))
         self.assert_refused('fuzz', str(self.path), '-p', 'writes', words=['a commit index, but no self.log'])
 
+    def test_the_outlook_names_the_cause(self):
+        for faults in '', '3s isolate leader':
+            text = self.print_run(UNSEEN_LOG, faults, '-n 3 -u 6s')[1]
+            self.assertIn('Outlook: Whether writes are committed is unknown', text)
+
     def test_a_search_does_not_miss_the_commits(self):
         status, output, _ = call('fuzz', *self.to_arguments(UNSEEN_LOG, '', '-n 3 --runs=1 --time=1s'))
         self.assertEqual(status, 3, output)
@@ -252,7 +257,7 @@ class UnknownFate(WriteCase):
     def test_programs_that_look_alike_are_judged(self):
         self.play(UNSEEN_LOG.replace('disk.entries', 'disk.log'), self.PARTITION, self.OPTIONS)
         self.assertEqual((self.summary['writes']['lost'], self.properties['writes']), (0, 'holds'))
-        self.play(UNSEEN_LOG.replace('commit_index', 'level'), self.PARTITION, self.OPTIONS)
+        self.play(UNSEEN_LOG.replace('commit', 'level'), self.PARTITION, self.OPTIONS)
         self.assertGreater(self.summary['writes']['lost'], 0)
         backup = DEFERRING.replace('LATER', 'self.accept_deferred_write()').replace('self.log', 'self.items')
         self.play(backup.replace('commit_index', 'committed'), '1s write 1', '-n 1 -u 3s --no-outlook')
@@ -271,7 +276,8 @@ class UnknownFate(WriteCase):
         """Returns the answer to a lesson's question, and why there is none."""
         saved = self.path.with_suffix('.elector')
         call('run', *self.to_arguments(source, '1s write 1; 3s write 1', f'-n 1 -u 6s --no-outlook -o {saved}'))
-        scenario = saved.read_text(encoding='utf-8').partition('[branch 1]')[0].replace('version=2', 'version=1\ntitle=T')
+        scenario = saved.read_text(encoding='utf-8').partition('[branch 1]')[0]
+        scenario = scenario.replace('version=2', 'version=1\ntitle=Writes')
         lesson = self.path.with_suffix('.lesson')
         lesson.write_text(scenario + LESSON.replace('JUDGE', judge), encoding='utf-8')
         status, output, errors = call('lesson', '--json', str(lesson))

@@ -25,12 +25,13 @@ void
 elector_files_tell_notice (ElectorFiles *self, ElectorBranches *branches)
 {
   ElectorRun *run = elector_branch_get_run (elector_branches_get_current (branches));
-  g_autofree char *correction = elector_found_run_format_notice (branches);
+  g_autofree char *notice = elector_found_run_format_notice (branches);
   g_autofree char *skipped = elector_actions_describe_skipped (run);
-  g_autofree char *notice = correction != NULL ? g_strjoin (". ", correction, skipped, NULL) : g_strdup (skipped);
 
   if (notice != NULL)
     elector_window_tell_for (self->window, notice, NOTICE_SECONDS);
+  if (skipped != NULL)
+    elector_window_tell_for (self->window, skipped, NOTICE_SECONDS);
 }
 
 /* Reads the file of the open lesson again, and stays at its step. After an error, the lesson remains as it is. */
