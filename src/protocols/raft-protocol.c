@@ -198,8 +198,7 @@ static const ElectorRule rules[RAFT_N_RULES] = {
     N_("Adds: a restart does not make a node return an older value"),
     .title = N_("Local reads only after catching up"), .kind = ELECTOR_RULE_KIND_FEATURE, .is_for_reads = TRUE },
   [RAFT_RULE_STEP_UP] = { "step-up",
-    N_("having a leader is no reason to reject the pre-vote of a node that was told to start an election, as in "
-       "MongoDB"),
+    N_("having a leader is no reason to reject the pre-vote of a requested election, as in MongoDB"),
     N_("A node that has a leader also rejects the pre-vote of a requested election."),
     N_("Adds: a requested election can replace a working leader despite pre-vote"),
     .title = N_("Step-up on request"), .kind = ELECTOR_RULE_KIND_FEATURE },

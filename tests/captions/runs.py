@@ -89,7 +89,8 @@ def make_arguments(algorithm, option, seed):
         arguments += [f'--set=min-insync-replicas={1 + seed % 2}', '--set=rebalance-interval=45s',
                       '--set=fetch-wait=2s']
     times = sorted(rng.randint(0, 5000 * slowness) for _ in range(rng.randint(2, 12)))
-    return arguments + [f'--fault={time}ms {make_fault(rng, algorithm, size)}' for time in times]
+    faults = [f'--fault={time}ms {make_fault(rng, algorithm, size)}' for time in times]
+    return arguments + [fault for fault in faults if option != 'writes-alone' or ' read' not in fault]
 
 
 def find_foreign_words(records, captions):

@@ -12,6 +12,10 @@
 #define SWEEP_DEPTH 3
 #define MAX_ACTIONS 8
 
+/* Tests name the seeds of situations that have revealed bugs. Options beyond so many are drawn from a stream of their
+ * own, so that a new option leaves the faults of those situations alone. */
+#define N_PINNED_RULES 21
+
 typedef struct
 {
   guint stride;
@@ -253,7 +257,9 @@ elector_situations_draw (const ElectorProtocol *protocol, guint64 seed, ElectorS
   g_autoptr (GArray) faults = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
   ElectorSituation self;
   ElectorRng rng;
+  ElectorRng later_rules;
 
+  elector_rng_seed (&later_rules, seed, N_PINNED_RULES);
   elector_rng_seed (&rng, seed, 0);
   self = begin (protocol, 2 + (guint) elector_rng_below (&rng, MAX_NODES - 1), seed, faults);
   self.is_plain = seed % 3 == 0;
@@ -262,8 +268,11 @@ elector_situations_draw (const ElectorProtocol *protocol, guint64 seed, ElectorS
       self.config.parameters[i].low = self.config.parameters[i].high =
           (ElectorTime) (1 + elector_rng_below (&rng, 3)) * ELECTOR_PER_MILLION;
   for (guint i = 0; i < protocol->n_rules && !self.is_plain; i++)
-    self.config.rules |= (guint32) (elector_rng_below (&rng, elector_rule_is_bug (&protocol->rules[i]) ? 12 : 3) == 0)
-                         << i;
+    {
+      guint odds = elector_rule_is_bug (&protocol->rules[i]) ? 12 : 3;
+
+      self.config.rules |= (guint32) (elector_rng_below (i < N_PINNED_RULES ? &rng : &later_rules, odds) == 0) << i;
+    }
   self.time = draw_pause (&self, &rng);
   for (guint64 i = elector_rng_below (&rng, MAX_ACTIONS) + 1; i > 0; i--)
     {

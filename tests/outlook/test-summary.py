@@ -169,7 +169,7 @@ class Complaints(Case):
             ("bully -f '2s partition 1,2|3,4,5' -f '5s heal' -u 9s", lost, 'The cluster works.',
              'The leader accepts writes.'),
             (kafka, lost, 'The cluster works.', 'The leader accepts writes.'),
-            (f"{kafka} -f '59s crash 1'", lost, 'The cluster works, but cannot', 'but no node could replaced.'),
+            (f"{kafka} -f '59s crash 1'", lost, 'The cluster works, but cannot', 'but no node could replace it.'),
         ]:
             with self.subTest(run=run):
                 self.assertIn(usual, call('run', *shlex.split(run))[1].decode())

@@ -311,7 +311,7 @@ main (int argc, char **argv)
   g_test_add_func ("/raft-reads/catch-up", test_catch_up);
   g_test_add_func ("/raft-reads/earlier-reply", test_earlier_reply);
   for (guint rule = 0; rule < RAFT_N_RULES; rule++)
-    if (((list_given_up () & ~RARE_BUGS) >> rule & 1) != 0)
+    if (((list_given_up () & ~RARE_BUGS) >> rule & 1) != 0 && !elector_raft.rules[rule].excludes_reads)
       {
         g_autofree char *path = g_strconcat ("/raft-reads/option/", elector_raft.rules[rule].id, NULL);
 

@@ -235,7 +235,7 @@ test_same_as_alone (void)
     }
 }
 
-/* The same system, the same faults, but for what an algorithm knows nothing of. */
+/* The same system and the same faults. An algorithm skips those that it cannot take. */
 static void
 test_same_script (void)
 {
@@ -251,7 +251,8 @@ test_same_script (void)
       g_assert_true (config->protocol == elector_registry_get_protocol (i));
       g_assert_cmpuint (config->n_nodes, ==, 5);
       g_assert_cmpuint (elector_scenario_get_seed (part), ==, 1);
-      g_assert_cmpuint (n, ==, config->protocol->can_transfer ? 3 : 2);
+      g_assert_cmpuint (n, ==, 3);
+      g_assert_cmpint (elector_fault_is_skipped (&faults[2], config), ==, !config->protocol->can_transfer);
       g_assert_cmpint (faults[0].kind, ==, ELECTOR_FAULT_PARTITION);
       g_assert_cmpint (faults[1].kind, ==, ELECTOR_FAULT_HEAL);
     }

@@ -297,7 +297,7 @@ note_folder_of (View *self, const char *path)
   withholds (self, folder);
 }
 
-/* The command also uses each folder into which a link in its own folder leads, as to a library beside the assignment. */
+/* The command also uses the folder of each link's target, such as a library beside the assignment. */
 static void
 note_links (View *self, const char *folder)
 {
