@@ -208,7 +208,7 @@ is_commit_on_majority (const ElectorSafety *safety, ElectorNodeId node)
   return elector_is_majority (n, safety->n_nodes);
 }
 
-/* A majority commits only an entry of the leader's own term. The caption calls such an entry a new write. */
+/* A majority commits only an entry of the leader's own term. The caption about a majority is only for such an entry. */
 static gboolean
 commits_own_write (const ElectorSafety *safety, ElectorNodeId node)
 {

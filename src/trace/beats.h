@@ -136,7 +136,7 @@
   BEAT (NO_FENCING, .one = N_("Writes from old terms are accepted again."), .asserts = "record=fencing on=0") \
   BEAT (PASSES_ON, .one = N_("{Nodes} forwards the write to {peers}."), .asserts = "record=send message=WRITE") \
   BEAT (ACCEPTS, .one = N_("{Nodes} accepts a write."), .asserts = "record=accept") \
-  BEAT (ACCEPTS_SAFE, .one = N_("A majority has stored a new write, so {nodes} commits it."), \
+  BEAT (ACCEPTS_SAFE, .one = N_("A majority has stored the write, so {nodes} commits it."), \
         .asserts = "record=accept replicated") \
   BEAT (ACCEPTS_IN_SYNC, .one = N_("{Nodes} acknowledges a write: every in-sync replica has it."), \
         .asserts = "record=accept on-isr") \

@@ -75,7 +75,7 @@ class Captions(Case):
             texts = self.play(name)
             self.assertIn('Node 2 accepts a write without replicating it.', texts)
             self.assertNotIn('A majority has stored', ' '.join(texts))
-        self.assertIn('A majority has stored a new write, so node 5 commits it.', self.play('same-order'))
+        self.assertIn('A majority has stored the write, so node 5 commits it.', self.play('same-order'))
 
     def test_rejections_name_the_candidate(self):
         for arguments in ('-n', '50', '-u', '1s'), ('-f', '1.2s partition 5|1,2,3,4', '-u', '4s'):
@@ -289,7 +289,7 @@ class PlantedFaults(Case):
     def test_majority_has_it(self):
         self.play('no-fencing')
         caption = self.find('Node 2 accepts a write')
-        caption['text'] = 'A majority has stored a new write, so node 2 commits it.'
+        caption['text'] = 'A majority has stored the write, so node 2 commits it.'
         self.assert_found("needs one of ['replicated']")
         caption['assertions'] = {'record': 'accept', 'replicated': True}
         self.assert_found('replicated=True is false')
