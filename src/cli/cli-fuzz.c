@@ -190,8 +190,7 @@ check_properties (const ElectorConfig *config, guint32 properties, GError **erro
     if ((properties >> i & 1) != 0 && !elector_protocol_knows (protocol, (ElectorProperty) i))
       return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("--property: “%s” does not apply to %s"),
                              elector_property_to_id ((ElectorProperty) i), protocol->id);
-  return !needs_reads || elector_fault_check_support (&(ElectorFault) { .kind = ELECTOR_FAULT_READ }, config, error)
-         || elector_cli_blame ("--property", error);
+  return !needs_reads || elector_config_check_reads (config, error) || elector_cli_blame ("--property", error);
 }
 
 static gboolean

@@ -521,7 +521,9 @@ count_excluded_reads (const ElectorScenarioParts *parts)
 {
   guint n = 0;
 
-  for (guint i = 0; i < parts->faults->len && elector_config_find_read_exclusion (&parts->config) != NULL; i++)
+  if (elector_config_find_read_exclusion (&parts->config) == NULL)
+    return 0;
+  for (guint i = 0; i < parts->faults->len; i++)
     {
       const ElectorFault *fault = &g_array_index (parts->faults, ElectorFault, i);
 
@@ -571,7 +573,7 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
       return elector_cli_blame ("--fault", error);
   /* A file keeps such reads as skipped, but a command must not ask for both. */
   if (count_excluded_reads (parts) > n_stored_reads)
-    return elector_fault_check_support (&(ElectorFault) { .kind = ELECTOR_FAULT_READ }, &parts->config, error);
+    return elector_config_check_reads (&parts->config, error);
   if (options->until != NULL && strcmp (options->until, "point") != 0
       && !elector_parse_duration (options->until, &parts->until, error))
     return elector_cli_blame ("--until", error);

@@ -613,8 +613,9 @@ elector_fault_settle_isolation (ElectorFault *self, const ElectorNetwork *networ
   self->isolates = FALSE;
 }
 
-static gboolean
-check_reads (const ElectorConfig *config, GError **error)
+/* Like elector_fault_check_support(), for any read. */
+gboolean
+elector_config_check_reads (const ElectorConfig *config, GError **error)
 {
   const ElectorRule *exclusion = elector_config_find_read_exclusion (config);
 
@@ -641,7 +642,7 @@ elector_fault_check_support (const ElectorFault *self, const ElectorConfig *conf
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _("the algorithm has no message “%s”"), self->word);
   if (self->kind == ELECTOR_FAULT_TRANSFER && !protocol->can_transfer)
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _("the algorithm cannot transfer leadership"));
-  return !elector_fault_kind_is_read (self->kind) || check_reads (config, error);
+  return !elector_fault_kind_is_read (self->kind) || elector_config_check_reads (config, error);
 }
 
 gboolean

@@ -129,6 +129,7 @@ gboolean elector_fault_parse_timed (ElectorFault *fault, const char *text, const
                                     GError **error);
 int elector_fault_find_timer (const ElectorProtocol *protocol, const char *word);
 const char *elector_fault_text_skip_mark (const char *text);
+gboolean elector_config_check_reads (const ElectorConfig *config, GError **error);
 gboolean elector_fault_check_support (const ElectorFault *self, const ElectorConfig *config, GError **error);
 gboolean elector_fault_is_skipped (const ElectorFault *self, const ElectorConfig *config);
 void elector_fault_settle_isolation (ElectorFault *self, const ElectorNetwork *network);

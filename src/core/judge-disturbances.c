@@ -23,8 +23,7 @@
 static ElectorTime
 find_delay_bound (const ElectorConfig *config, guint32 slowest, guint32 fastest)
 {
-  ElectorConfig timing =
-      config->protocol->get_base_config != NULL ? config->protocol->get_base_config (config) : *config;
+  ElectorConfig timing = elector_config_get_base (config);
   const ElectorProtocol *protocol = timing.protocol;
   guint32 error = MAX (ELECTOR_PER_MILLION - slowest, fastest - ELECTOR_PER_MILLION);
 

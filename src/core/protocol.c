@@ -161,11 +161,18 @@ elector_config_find_sacrifice (const ElectorConfig *self, ElectorProperty proper
   return rules != 0 ? &self->protocol->rules[g_bit_nth_lsf (rules, -1)] : NULL;
 }
 
+/* Returns the configuration of the algorithm that a program is based on. Any other algorithm is its own base. */
+ElectorConfig
+elector_config_get_base (const ElectorConfig *self)
+{
+  return self->protocol->get_base_config != NULL ? self->protocol->get_base_config (self) : *self;
+}
+
 /* Returns the option that rules out reads, or NULL. A program has the options of the algorithm that it is based on. */
 const ElectorRule *
 elector_config_find_read_exclusion (const ElectorConfig *self)
 {
-  ElectorConfig base = self->protocol->get_base_config != NULL ? self->protocol->get_base_config (self) : *self;
+  ElectorConfig base = elector_config_get_base (self);
 
   for (guint i = 0; i < base.protocol->n_rules; i++)
     if (base.protocol->rules[i].excludes_reads && elector_config_has_rule (&base, i))

@@ -909,6 +909,7 @@ const char *elector_config_name_node (const ElectorConfig *self, guint node);
 char *elector_config_title_node (const ElectorConfig *self, guint node);
 char *elector_config_format_clock (const ElectorConfig *self, ElectorTime time);
 char *elector_config_format_seconds (const ElectorConfig *self, ElectorTime time);
+ElectorConfig elector_config_get_base (const ElectorConfig *self);
 const ElectorRule *elector_config_find_read_exclusion (const ElectorConfig *self);
 gboolean elector_config_takes_reads (const ElectorConfig *self);
 gboolean elector_protocol_knows (const ElectorProtocol *self, ElectorProperty property);

@@ -140,8 +140,7 @@ measure_reads (const ElectorGauge *self, ElectorTrace *trace, const ElectorStret
         returned = elector_trace_get_record (trace, i)->b;
       }
   *value = self->reads == ELECTOR_READ_MEASURE_ANSWERED ? n_answers : returned;
-  return elector_fault_check_support (&(ElectorFault) { .kind = ELECTOR_FAULT_READ }, elector_trace_get_config (trace),
-                                      error);
+  return elector_config_check_reads (elector_trace_get_config (trace), error);
 }
 
 static gboolean

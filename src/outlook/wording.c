@@ -681,8 +681,7 @@ static gboolean
 say_expiry (Writer *self)
 {
   const ElectorOutlookMeasurement *measurement = self->measurement;
-  const ElectorProtocol *protocol = self->config->protocol;
-  ElectorConfig base = protocol->get_base_config != NULL ? protocol->get_base_config (self->config) : *self->config;
+  ElectorConfig base = elector_config_get_base (self->config);
   int retry = elector_protocol_find_parameter (base.protocol, "retry-period");
   ElectorTime wait = measurement->first.ended - self->findings->world->time;
   g_autofree char *text = NULL;

@@ -415,7 +415,7 @@ get_need (const ElectorConfig *config)
 static void
 write_priority (const ElectorConfig *config, guint node, ElectorLabelValues *values)
 {
-  ElectorConfig raft = config->protocol->get_base_config != NULL ? config->protocol->get_base_config (config) : *config;
+  ElectorConfig raft = elector_config_get_base (config);
 
   if (elector_config_has_rule (&raft, RAFT_RULE_PRIORITIES))
     g_snprintf (values->lines[0], sizeof values->lines[0], _("priority %u"), node);
