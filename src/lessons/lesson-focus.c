@@ -560,8 +560,9 @@ elector_lesson_player_update_focus (ElectorLessonPlayer *self)
       if (!wanders)
         self->step_focus = step->focus;
       self->step_focus.hidden = self->lesson->hidden & ~(wanders ? ELECTOR_HIDE_TIMEOUTS : 0u);
+      /* Nearly every question depends on who leads or who is cut off, and its words do not reveal which do not. */
       if (self->state == ELECTOR_LESSON_ASKING)
-        self->step_focus.hidden |= step->spoilers;
+        self->step_focus.hidden |= step->spoilers | ELECTOR_HIDE_BELIEFS;
       if (!wanders && step->diagram.span.high > 0 && !step->focus.has_resource)
         self->step_focus.hidden |= ELECTOR_HIDE_RESOURCE; /* The diagram needs its room. */
       self->step_focus.takes_clicks = (self->state == ELECTOR_LESSON_WAITING && step->click[0] != NULL)

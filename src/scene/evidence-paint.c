@@ -33,6 +33,7 @@ elector_claim_evidence_measure_label (const ElectorClaimEvidence *self, ElectorS
   if (!elector_focus_hides (&self->focus, ELECTOR_HIDE_LABELS))
     return usual;
   usual.width = usual.line_width = (self->ending == ELECTOR_ENDING_WINS ? WINS_WIDTH : LABEL_WIDTH) * usual.line;
+  usual.belief_width = 0;
   usual.height = LABEL_HEIGHT * usual.line;
   return usual;
 }

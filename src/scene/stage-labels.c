@@ -5,6 +5,7 @@
 #include "scene/stage-paint.h"
 
 #include <math.h>
+#include <string.h>
 
 /* The gap between a label and the clearance of its node, or the edge of the stage. */
 #define GAP 1.0
@@ -340,6 +341,30 @@ elector_stage_labels_place (ElectorStageScene *self)
     if (self->labels[node].align < 0)
       return place_from (self, node);
   return worst;
+}
+
+/* Gives the labels the width and the further line that say whom a node follows, or one of the two. This uses only the
+ * room that the finished layout leaves, so no node moves or shrinks for it. */
+void
+elector_stage_labels_enlarge (ElectorStageScene *self)
+{
+  const ElectorPoint least = self->label_size;
+  double wide = MAX (least.x, self->label_need.belief_width * self->label_scale);
+  double high = least.y + self->label_need.line * self->label_scale;
+  const ElectorPoint sizes[] = { { wide, high }, { (least.x + wide) / 2, high }, { least.x, high }, { wide, least.y } };
+  g_autofree ElectorStageLabel *places = NULL;
+
+  if (!self->labels_all || self->label_need.belief_width <= 0 || self->n_nodes == 1)
+    return;
+  places = g_memdup2 (self->labels, self->n_nodes * sizeof *places);
+  for (guint i = 0; i < G_N_ELEMENTS (sizes); i++)
+    {
+      self->label_size = sizes[i];
+      if (elector_stage_labels_place (self) < COST_FAR - MAX_OUTWARD)
+        return;
+    }
+  self->label_size = least;
+  memcpy (self->labels, places, self->n_nodes * sizeof *places);
 }
 
 /* Whether a box lies on the stage, and covers no node, no label and no text of a zone. */

@@ -27,10 +27,14 @@ G_STATIC_ASSERT (MAX_PLACES <= ELECTOR_TALLY_N_ORDERED && ELECTOR_STAGE_MAX_LABE
 /* The mark of a value reaches this far beyond each end of its text. */
 #define MARK_PADDING 3
 
+/* A shorter wording is preferred to text below this share of its size. */
+#define MIN_SQUEEZE 0.9
+
 #define LONE_X_SCALE 1.5
 
-/* The size of the x on a node's edge, as a share of the radius. */
+/* The sizes of the x and of the leader on a node's edge, as shares of the radius. */
 #define EDGE_X_SHARE 0.66
+#define EDGE_BELIEF_SHARE 0.5
 
 /* So many lines count the nodes of a large cluster by their x. */
 #define MAX_X_COUNTS 3
@@ -153,6 +157,23 @@ read_lease (ElectorStageNode *self, const ElectorState *state, const ElectorNode
   self->is_stale = self->token != 0 && self->token < state->client.fence;
 }
 
+/* A system that has a word of its own for a follower without a leader needs no second line for that. */
+static void
+read_belief (ElectorStageNode *self, const ElectorState *state, const ElectorFocus *focus)
+{
+  const ElectorConfig *config = state->config;
+  /* The store's label names the holder, which "no holder" would contradict. */
+  gboolean is_lock = elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_LOCK;
+
+  if (is_crowded (state) || elector_focus_hides (focus, ELECTOR_HIDE_BELIEFS | ELECTOR_HIDE_LABELS))
+    return;
+  self->belief = (guint16) elector_node_read_belief (state, self->id);
+  if (self->belief >= ELECTOR_BELIEF_LEADER)
+    self->leader = elector_config_name_node (config, elector_state_get_node (state, self->id)->status.leader);
+  else if (self->belief == ELECTOR_BELIEF_NO_LEADER && elector_vocabulary_get_leaderless (config) == NULL)
+    self->no_leader = elector_vocabulary_get_word (config, is_lock ? _("knows no leader") : _("no leader"));
+}
+
 /* newest_term: of all leaders. Whether the node is selected, and its group, is not read. */
 void
 elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, const ElectorFocus *focus,
@@ -181,6 +202,7 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
   self->is_server = elector_config_is_server (state->config, id);
   self->pale = elector_focus_fades (focus, state, id);
   read_lease (self, state, node);
+  read_belief (self, state, focus);
   self->values = read_values (state, focus, id);
   self->x = ELECTOR_VALUE_UNKNOWN;
   if (!hides_x (focus) && (!is_crowded (state) || leads))
@@ -245,6 +267,7 @@ paint_selection (ElectorPen *pen, double radius)
 static const ElectorInk strong = { 0, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
 static const ElectorInk plain = { 0, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
 static const ElectorInk weak = { 0, FALSE, ELECTOR_COLOR_DIM, 1 };
+static const ElectorInk warning = { 0, FALSE, ELECTOR_COLOR_CUT, 1 };
 
 /* Writes one line of a label, and returns its width. A text that is too wide for the label is written smaller. */
 static double
@@ -367,6 +390,82 @@ measure_values (ElectorStageLabelSize *size, ElectorPen *pen, const ElectorConfi
     size->width += 2 * MARK_PADDING;
 }
 
+/* The ways to say whom a node follows, from the longest to the shortest. Members are NULL where there is nothing to say. */
+typedef struct
+{
+  char *title; /* "Follower of 5" */
+  char *note;  /* "5 is down", below the title */
+  char *brief; /* "→ 5 down", in place of both */
+  char *sign;  /* "→ 5 ×" */
+} BeliefWords;
+
+static void
+belief_words_clear (BeliefWords *self)
+{
+  g_free (self->title);
+  g_free (self->note);
+  g_free (self->brief);
+  g_free (self->sign);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (BeliefWords, belief_words_clear)
+
+static BeliefWords
+word_belief (const ElectorStageNode *node)
+{
+  BeliefWords words = { 0 };
+
+  if (node->no_leader != NULL)
+    /* Translators: beside a node that follows no leader, where space is short */
+    return (BeliefWords) { g_strdup (node->role_text), g_strdup (node->no_leader), g_strdup (_("→ none")) };
+  if (node->leader == NULL)
+    return words;
+  /* Translators: a role, and the node that it follows: "Follower of 5" */
+  words.title = g_strdup_printf (C_("role and leader", "%s of %s"), node->role_text, node->leader);
+  switch (node->belief)
+    {
+    case ELECTOR_BELIEF_LEADER_DOWN:
+      /* Translators: this and the next five stand beside a follower, and %s is its leader; keep them short */
+      words.note = g_strdup_printf (_("%s is down"), node->leader);
+      words.brief = g_strdup_printf (_("→ %s down"), node->leader);
+      break;
+    case ELECTOR_BELIEF_LEADER_PAUSED:
+      words.note = g_strdup_printf (_("%s is paused"), node->leader);
+      words.brief = g_strdup_printf (_("→ %s paused"), node->leader);
+      break;
+    case ELECTOR_BELIEF_LEADER_CUT_OFF:
+      words.note = g_strdup_printf (_("cut off from %s"), node->leader);
+      words.brief = g_strdup_printf (_("→ %s cut off"), node->leader);
+      break;
+    default:
+      words.brief = g_strconcat ("→ ", node->leader, NULL);
+      return words;
+    }
+  words.sign = g_strconcat ("→ ", node->leader, " ×", NULL);
+  return words;
+}
+
+static double
+measure_belief (ElectorPen *pen, const ElectorConfig *config, gboolean of_any)
+{
+  ElectorStageNode node = { .role_text = elector_role_to_text (ELECTOR_ROLE_FOLLOWER),
+                            .leader = elector_config_name_node (config, config->n_nodes) };
+  ElectorStageLabelSize size = { 0 };
+
+  if (config->protocol->is_leaderless && !of_any)
+    return 0;
+  if (!of_any)
+    node.role_text = elector_vocabulary_get_role (config, ELECTOR_NO_NODE, ELECTOR_ROLE_FOLLOWER);
+  for (node.belief = ELECTOR_BELIEF_LEADER_DOWN; node.belief <= ELECTOR_BELIEF_LEADER_CUT_OFF; node.belief++)
+    {
+      g_auto (BeliefWords) words = word_belief (&node);
+
+      widen (&size, pen, words.title, &strong);
+      widen (&size, pen, words.note, &plain);
+    }
+  return size.width;
+}
+
 /* How much room the words about a node of this system need, in the pen's font; or as much as those of any system.
  * is_narrow: the nodes share the stage with the log grid, so ballots are smaller. */
 ElectorStageLabelSize
@@ -385,6 +484,7 @@ elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gbool
       for (guint leader = ELECTOR_NO_NODE; leader <= 1; leader++)
         widen (&size, pen, elector_node_label_get_role (config, node, (ElectorRole) role, leader), &strong);
   size.line_width = size.width;
+  size.belief_width = measure_belief (pen, config, of_any);
   if (of_any || has_field (config->protocol, ELECTOR_FIELD_TERM))
     size.height += size.line;
   if (of_any || has_field (config->protocol, ELECTOR_FIELD_VOTE))
@@ -484,6 +584,41 @@ choose_lines (const ElectorStageNode *node, const ElectorStageLabel *label)
   return lines;
 }
 
+static gboolean
+fits (ElectorPen *pen, const char *text, const ElectorInk *look, const ElectorStageLabel *label)
+{
+  const ElectorInk ink = elector_pen_scale_ink (pen, look, label->scale);
+
+  return text == NULL || MIN_SQUEEZE * elector_pen_measure (pen, text, &ink, NULL) <= label->width;
+}
+
+/* Says whom a node follows, in the longest words that fit. They replace *title, or go into a spare line below it.
+ * Returns that line, or NULL. A name that is too long for any wording is left to the tooltip. */
+static const char *
+choose_belief (ElectorPen *pen, const BeliefWords *words, const ElectorStageLabel *label, gboolean has_spare_line,
+               const char **title)
+{
+  const ElectorInk *ink = has_spare_line ? &plain : &strong;
+  const char *brief = words->brief;
+
+  if (words->title == NULL)
+    return NULL;
+  if ((words->note == NULL || has_spare_line) && fits (pen, words->title, &strong, label)
+      && fits (pen, words->note, &plain, label))
+    {
+      *title = words->title;
+      return words->note;
+    }
+  if (words->sign != NULL && !fits (pen, brief, ink, label))
+    brief = words->sign;
+  if (!fits (pen, brief, ink, label))
+    return NULL;
+  if (has_spare_line)
+    return brief;
+  *title = brief;
+  return NULL;
+}
+
 /* An x that has the label to itself is larger. */
 static void
 paint_x (ElectorPen *pen, const ElectorStageNode *node, ElectorStageLabel label, double y, gboolean is_alone)
@@ -496,8 +631,8 @@ paint_x (ElectorPen *pen, const ElectorStageNode *node, ElectorStageLabel label,
   write_line (pen, text, &ink, &label, y);
 }
 
-/* Writes what the node is; its decisive value; its x; its term, a store's holder or its other value; and its ballot,
- * its token or its vote. */
+/* Writes what the node is, and whom it follows; its decisive value; its x; its term, a store's holder or its
+ * other value; and its ballot, its token or its vote. */
 static void
 paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label)
 {
@@ -507,14 +642,23 @@ paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
                        : elector_condition_to_text ((ElectorCondition) node->condition);
   g_autofree char *term = g_strdup_printf (elector_translate_format ("%u", node->term_text), node->term);
   g_autofree char *vote = lines.has_vote ? g_strdup_printf (_("voted for %s"), node->vote) : NULL;
-  double height = (lines.has_role + lines.has_value + lines.has_x + lines.has_term + lines.last_height) * label->line;
+  g_auto (BeliefWords) words = word_belief (node);
+  ElectorInk role_ink = node->pale || lines.has_value ? weak : strong;
+  gboolean is_outdated = words.sign != NULL && !node->pale;
+  double n_lines = lines.has_role + lines.has_value + lines.has_x + lines.has_term + lines.last_height;
+  const char *note = lines.has_role ? choose_belief (pen, &words, label, has_lines (label, n_lines + 1), &role) : NULL;
+  double height = (n_lines + (note != NULL)) * label->line;
   double y = label->y - (height + label->line) / 2;
 
-  if (label->align == 0.5) /* Above or below its node, it keeps close to that. */
-    y -= copysign (label->height - height, label->y) / 2;
+  y -= copysign (MIN (fabs (label->y), (label->height - height) / 2), label->y); /* It keeps close to its node. */
+  if (node->needs_term && !lines.has_term)
+    role = term;
+  if (is_outdated && (role == words.brief || role == words.sign))
+    role_ink.color = ELECTOR_COLOR_CUT;
   if (lines.has_role)
-    write_line (pen, node->needs_term && !lines.has_term ? term : role, node->pale || lines.has_value ? &weak : &strong,
-                label, y += label->line);
+    write_line (pen, role, &role_ink, label, y += label->line);
+  if (note != NULL)
+    write_line (pen, note, is_outdated ? &warning : &weak, label, y += label->line);
   if (lines.has_value)
     paint_value (pen, node, label, y += label->line);
   if (lines.has_x)
@@ -531,14 +675,15 @@ paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
     write_line (pen, vote, &plain, label, y);
 }
 
-/* A node without a label has a needed term or else its x on its lower edge, clear of its number. An x that would reach
- * the node's neighbors is left out. */
+/* A node without a label has a needed term, or else its x or its leader, on its lower edge, clear of its number. A text
+ * that would reach the node's neighbors is left out. */
 static void
 paint_edge (ElectorPen *pen, const ElectorStageNode *node, double radius)
 {
   gboolean has_term = node->needs_term && node->role != ELECTOR_ROLE_FOLLOWER;
-  const ElectorInk ink = { has_term ? pen->min_text_size : MAX (pen->min_text_size, round (radius * EDGE_X_SHARE)),
-                           !has_term, ELECTOR_COLOR_FOREGROUND, 1 };
+  ElectorInk ink = { has_term ? pen->min_text_size : MAX (pen->min_text_size, round (radius * EDGE_X_SHARE)),
+                     !has_term, ELECTOR_COLOR_FOREGROUND, 1 };
+  g_auto (BeliefWords) words = word_belief (node);
   g_autofree char *text = NULL;
   ElectorPoint size;
 
@@ -546,6 +691,11 @@ paint_edge (ElectorPen *pen, const ElectorStageNode *node, double radius)
     text = g_strdup_printf (elector_translate_format ("%u", node->term_text), node->term);
   else if (node->x != ELECTOR_VALUE_UNKNOWN && !node->is_crowded)
     text = g_strdup_printf (ELECTOR_X_PREFIX "%u", node->x);
+  else if (words.brief != NULL && radius >= ELECTOR_STAGE_LABEL_RADIUS)
+    {
+      text = g_strdup (words.sign != NULL ? words.sign : words.brief);
+      ink = (ElectorInk) { MAX (pen->min_text_size, round (radius * EDGE_BELIEF_SHARE)), FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
+    }
   else
     return;
   size = elector_pen_measure_pill (pen, text, &ink);

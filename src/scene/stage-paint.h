@@ -13,11 +13,13 @@
 /* What is painted of a node. Has no padding that differs: pictures are compared byte by byte. */
 typedef struct
 {
-  const char *name; /* interned, like the next four */
+  const char *name; /* interned, like the next six */
   const char *role_text;
   const char *term_text; /* a format, with its number */
   const char *vote;      /* the name of the node that it voted for, or NULL if that is not shown */
   const char *holder;    /* what a store says of its holder, or NULL */
+  const char *leader;    /* the name of the node that it follows, or NULL if that is not shown */
+  const char *no_leader; /* what it says instead if it knows none, or NULL */
   const struct ElectorNodeIds *ids; /* of its voters */
   ElectorNodeId id;
   guint8 role;
@@ -37,7 +39,8 @@ typedef struct
   guint16 x_color;       /* an ElectorColor */
   guint8 is_crowded;    /* It shows its x only in a label; see elector_stage_paint_x_counts(). */
   guint8 is_leaderless; /* It has no role, and its disc has the color of its x. */
-  guint32 is_stale; /* The resource has seen a higher one. */
+  guint16 is_stale; /* The resource has seen a higher one. */
+  guint16 belief;   /* an ElectorBelief */
   guint64 clock_rate; /* 0: its clock is right */
 } ElectorStageNode;
 
@@ -74,6 +77,7 @@ void elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *sce
 
 gboolean elector_stage_labels_set_form (ElectorStageScene *self, guint form);
 double elector_stage_labels_place (ElectorStageScene *self);
+void elector_stage_labels_enlarge (ElectorStageScene *self);
 gboolean elector_stage_labels_is_free (const ElectorStageScene *self, const ElectorState *state, ElectorPoint middle,
                                        ElectorPoint size);
 gboolean elector_segment_crosses (const ElectorSegment *self, ElectorPoint middle, ElectorPoint size);

@@ -82,6 +82,7 @@ typedef struct
   double line;      /* the height of one line of text */
   double min_scale; /* It may shrink to this share of its size. */
   double line_width; /* of its first line alone; 0: the same as width */
+  double belief_width; /* that "Follower of 5" takes where the layout has room to spare; 0: no node follows */
 } ElectorStageLabelSize;
 
 /* The height of a candidate's row of votes, in lines of text. */

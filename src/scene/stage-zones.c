@@ -898,6 +898,7 @@ elector_stage_zones_arrange (ElectorStageScene *scene, const ElectorState *state
       restore_ring (scene, scene->whole_label_form);
       place_node_labels (scene);
     }
+  elector_stage_labels_enlarge (scene);
   elector_stage_zones_read (scene, state);
   return memcmp (before, scene->nodes, size) != 0;
 }

@@ -131,7 +131,19 @@ format_belief (const ElectorState *state, ElectorNodeId id)
   leader = format_node (state, status->leader);
   if (is_server && !is_store)
     return g_strdup_printf (_ ("Has appointed %s."), leader);
-  return g_strdup_printf (is_store ? _ ("Has given the lease to %s.") : _ ("Follows %s."), leader);
+  if (is_store)
+    return g_strdup_printf (_ ("Has given the lease to %s."), leader);
+  switch ((int) elector_node_read_belief (state, id))
+    {
+    case ELECTOR_BELIEF_LEADER_DOWN:
+      return g_strdup_printf (_ ("Follows %s, which is down."), leader);
+    case ELECTOR_BELIEF_LEADER_PAUSED:
+      return g_strdup_printf (_ ("Follows %s, which is paused."), leader);
+    case ELECTOR_BELIEF_LEADER_CUT_OFF:
+      return g_strdup_printf (_ ("Follows %s, whose messages cannot reach it."), leader);
+    default:
+      return g_strdup_printf (_ ("Follows %s."), leader);
+    }
 }
 
 static char *

@@ -4,6 +4,7 @@
 
 #include "core/replicas.h"
 #include "session/description.h"
+#include "trace/node-labels.h"
 
 #include <string.h>
 
@@ -16,7 +17,7 @@ struct _ElectorNode
   const struct ElectorNodeIds *ids; /* by which its leader is named */
   const ElectorProtocol *protocol; /* only compared */
   ElectorStatus status;
-  guint32 values[6]; /* the others that the description has */
+  guint32 values[7]; /* the others that the description has */
   ElectorReplicas replicas; /* as the controller sees them */
   char *label;
   char *description;
@@ -103,7 +104,8 @@ elector_node_update (ElectorNode *self, const ElectorState *state)
   const ElectorStatus *status = &node->status, before = self->status;
   const char *name = elector_config_name_node (state->config, self->id);
   const guint32 values[G_N_ELEMENTS (self->values)] = { node->vote_term, node->vote, node->forgot_vote,
-                                                        node->log_length, node->log_term, node->commit };
+                                                        node->log_length, node->log_term, node->commit,
+                                                        elector_node_read_belief (state, self->id) };
   ElectorReplicas replicas =
     elector_config_read_replicas (state->config, elector_state_get_node (state, ELECTOR_CONTROLLER)->values);
 

@@ -94,6 +94,7 @@ typedef enum
   ELECTOR_HIDE_FLIGHTS = 1 << 6,  /* the messages in flight */
   ELECTOR_HIDE_VALUES = 1 << 7,   /* the deciding values beside the nodes */
   ELECTOR_HIDE_VERDICTS = 1 << 8, /* what each side of a partition can do */
+  ELECTOR_HIDE_BELIEFS = 1 << 9,  /* whom each node follows */
 } ElectorHidden;
 
 typedef struct
@@ -148,6 +149,7 @@ void elector_focus_follow_messages (ElectorFocus *self, ElectorTrace *trace, con
 void elector_focus_set_beat (ElectorFocus *self, const ElectorBeat *beat, ElectorTrace *trace,
                              const ElectorState *state, guint position);
 void elector_focus_set_event (ElectorFocus *self, ElectorTrace *trace, guint event);
+void elector_focus_add_hops (ElectorFocus *self, ElectorTrace *trace, const ElectorState *state, guint position);
 void elector_focus_find_majorities (ElectorFocus *self, ElectorTrace *trace, guint position);
 gboolean elector_protocol_is_vote (const ElectorProtocol *self, guint type);
 

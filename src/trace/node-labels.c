@@ -7,6 +7,7 @@
 #include "core/replicas.h"
 #include "core/stores.h"
 #include "core/vocabulary.h"
+#include "script/script.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -54,6 +55,60 @@ elector_node_label_get_legend (const ElectorConfig *config, guint node, ElectorR
   /* Translators: two labels that share a sign in the legend: "Follower or Looking" */
   both = g_strdup_printf (C_ ("roles", "%s or %s"), title, leaderless);
   return g_intern_string (both);
+}
+
+/* On a ring, and with a lock, news of the leader arrives through other nodes. One closed link does not stop that news.
+ */
+static gboolean
+is_cut_off (const ElectorTopology *topology, guint leader, guint node)
+{
+  const ElectorProtocol *protocol = topology->config->protocol;
+  gboolean is_relayed =
+      elector_protocol_is_ring (protocol) || elector_protocol_get_selection (protocol) == ELECTOR_SELECTION_LOCK;
+  gboolean can_send = FALSE;
+  gboolean can_receive = FALSE;
+
+  if (elector_topology_delivers (topology, leader, node))
+    return FALSE;
+  if (!is_relayed || !elector_topology_is_beside (topology, leader, node))
+    return TRUE;
+  for (guint other = 1; other <= topology->config->n_nodes; other++)
+    {
+      can_send |= other != leader && elector_topology_is_open (topology, leader, other);
+      can_receive |= other != node && elector_topology_is_open (topology, other, node);
+    }
+  return !can_send || !can_receive;
+}
+
+/* Whether a follower that names no leader really knows none. Logs need not name it, and a program's standby need not
+ * keep track of the lock's holder. */
+static gboolean
+always_names_leader (const ElectorConfig *config)
+{
+  gboolean is_lock = elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_LOCK;
+
+  return config->start == 0 && !(is_lock && config->protocol->script != NULL);
+}
+
+ElectorBelief
+elector_node_read_belief (const ElectorState *state, ElectorNodeId node)
+{
+  const ElectorTopology topology = elector_state_get_topology (state);
+  const ElectorConfig *config = state->config;
+  const ElectorStatus *status = elector_topology_get_status (&topology, node);
+  const ElectorStatus *leader = NULL;
+
+  if (status->role != ELECTOR_ROLE_FOLLOWER || !elector_status_is_up (status) || status->leader == node
+      || config->protocol->is_leaderless || elector_config_is_server (config, node))
+    return ELECTOR_BELIEF_NONE;
+  if (status->leader == ELECTOR_NO_NODE)
+    return always_names_leader (config) ? ELECTOR_BELIEF_NO_LEADER : ELECTOR_BELIEF_NONE;
+  leader = elector_topology_get_status (&topology, status->leader);
+  if (leader->condition == ELECTOR_CONDITION_CRASHED)
+    return ELECTOR_BELIEF_LEADER_DOWN;
+  if (leader->condition == ELECTOR_CONDITION_PAUSED)
+    return ELECTOR_BELIEF_LEADER_PAUSED;
+  return is_cut_off (&topology, status->leader, node) ? ELECTOR_BELIEF_LEADER_CUT_OFF : ELECTOR_BELIEF_LEADER;
 }
 
 /* A controller is no replica, so it has no log. Some values exist only on servers. */

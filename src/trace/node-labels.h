@@ -17,6 +17,19 @@ const char *elector_node_label_get_role (const ElectorConfig *config, guint node
  * the node's leader is not known, as in a legend. node may be ELECTOR_NO_NODE. */
 const char *elector_node_label_get_legend (const ElectorConfig *config, guint node, ElectorRole role);
 
+/* Whom a follower follows. A node's belief may be out of date, and the last three values say why. */
+typedef enum
+{
+  ELECTOR_BELIEF_NONE, /* The node is no running follower, or its belief is unknown. */
+  ELECTOR_BELIEF_NO_LEADER,
+  ELECTOR_BELIEF_LEADER,
+  ELECTOR_BELIEF_LEADER_DOWN,
+  ELECTOR_BELIEF_LEADER_PAUSED,
+  ELECTOR_BELIEF_LEADER_CUT_OFF, /* The leader's messages cannot reach the node. */
+} ElectorBelief;
+
+ElectorBelief elector_node_read_belief (const ElectorState *state, ElectorNodeId node);
+
 gboolean elector_node_has_field (const ElectorConfig *config, guint node, ElectorField field);
 
 /* Returns the lines that a label needs room for, besides the role and the term. */

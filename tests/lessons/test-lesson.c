@@ -83,8 +83,10 @@ do_step (const Walk *self, guint guess, gint64 frame)
   gboolean asks = step->answer != ELECTOR_ANSWER_NONE;
 
   g_assert_cmpint (asks, ==, get_state (self) == ELECTOR_LESSON_ASKING);
+  g_assert_cmpint (asks, ==, elector_focus_hides (&self->player->focus, ELECTOR_HIDE_BELIEFS));
   if (asks)
     elector_lesson_player_answer (self->player, guess);
+  g_assert_false (elector_focus_hides (&self->player->focus, ELECTOR_HIDE_BELIEFS));
   if (step->initial == ELECTOR_LESSON_NO_VALUE)
     {
       g_assert_cmpint (get_state (self), ==, ELECTOR_LESSON_WAITING);

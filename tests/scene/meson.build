@@ -12,6 +12,12 @@ foreach name : ['client-view', 'log-grid', 'plot-scene', 'resource-scene', 'sign
   )
 endforeach
 
+beliefs = executable('test-beliefs', 'test-beliefs.c',
+  dependencies: [fixture_dep, scene_dep],
+  link_with: [run_fixture_lib, stage_fixture_lib],
+)
+test('beliefs', beliefs, env: run_env, protocol: 'tap', suite: ['scene', 'quick'], timeout: test_timeout)
+
 test('contrast',
   executable('test-contrast', 'test-contrast.c',
     dependencies: [fixture_dep, export_dep],

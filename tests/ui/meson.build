@@ -170,6 +170,9 @@ foreach language : ['', 'de']
     suite: ['ui', 'ci'],
     timeout: test_timeout,
   )
+  if language != ''
+    test('beliefs-' + language, beliefs, env: narrow_env, protocol: 'tap', suite: ['scene', 'ci'], timeout: test_timeout)
+  endif
   test('-'.join(['explanations-fit', language]).strip('-'), xrun,
     args: ['-b', '-g', '1920x1080', explanations_fit, '--tap'],
     env: narrow_env,
