@@ -517,7 +517,10 @@ elector_picture_seek (ElectorLessonPicture *self, const ElectorBeat *beat, Elect
   elector_trace_seek (self->trace, &self->state, &self->position, elector_trace_find_time (self->trace, time), time);
   self->focus = (ElectorFocus) { 0 };
   if (beat != NULL && beat->messages != NULL && elector_beat_is_told (beat, time))
-    elector_focus_set_beat (&self->focus, beat, self->trace, &self->state, self->position);
+    {
+      elector_focus_set_beat (&self->focus, beat, self->trace, &self->state, self->position);
+      elector_focus_add_hops (&self->focus, self->trace, &self->state, self->position);
+    }
   /* The sentence stays after its messages have arrived, so its votes do too. */
   self->focus.shows_votes |= beat != NULL && elector_hand_out_is_about_votes (self->trace, beat);
   if (beat != NULL)

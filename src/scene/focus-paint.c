@@ -79,25 +79,17 @@ elector_focus_get_halo_sign (double inner, double width)
   };
 }
 
-/* Paints a halo around a node, outside the ring of its timer. Paint the node afterwards. */
+/* Paints a halo around each emphasized node, outside the ring of its timer. Paint the nodes afterwards. self may be
+ * NULL. */
 void
-elector_focus_paint_halo (ElectorPen *pen, const ElectorStageScene *scene, guint node, ElectorColor color)
+elector_focus_paint_halos (const ElectorFocus *self, ElectorPen *pen, const ElectorStageScene *scene)
 {
   double inner = scene->node_radius + elector_stage_get_margin (scene->node_radius) + 1;
   ElectorSign halo = elector_focus_get_halo_sign (inner, elector_stage_get_halo_width (scene->node_radius) * 0.7);
 
-  halo.color = color;
-  pen->sign (pen, &halo, elector_pen_snap (pen, scene->nodes[node - 1].x),
-             elector_pen_snap (pen, scene->nodes[node - 1].y));
-}
-
-/* Paints the halo of each emphasized node. self may be NULL. */
-void
-elector_focus_paint_halos (const ElectorFocus *self, ElectorPen *pen, const ElectorStageScene *scene)
-{
   for (guint i = 0; self != NULL && self->nodes.n > 0 && i < scene->n_nodes; i++)
     if (elector_node_set_has (&self->nodes, i + 1))
-      elector_focus_paint_halo (pen, scene, i + 1, ELECTOR_COLOR_FOCUS);
+      pen->sign (pen, &halo, elector_pen_snap (pen, scene->nodes[i].x), elector_pen_snap (pen, scene->nodes[i].y));
 }
 
 /* --- Majorities --- */

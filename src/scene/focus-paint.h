@@ -21,7 +21,6 @@ typedef struct
 double elector_focus_get_text_size (ElectorPen *pen);
 
 ElectorSign elector_focus_get_halo_sign (double inner, double width);
-void elector_focus_paint_halo (ElectorPen *pen, const ElectorStageScene *scene, guint node, ElectorColor color);
 void elector_focus_paint_halos (const ElectorFocus *self, ElectorPen *pen, const ElectorStageScene *scene);
 void elector_focus_draw_majorities (const ElectorFocus *self, cairo_t *cr, const ElectorStageScene *scene,
                                     const ElectorPalette *palette);

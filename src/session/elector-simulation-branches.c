@@ -76,7 +76,7 @@ intervene_in_past (ElectorSimulation *self, const ElectorFault *faults, guint n_
 static gboolean
 intervene (ElectorSimulation *self, const ElectorFault *faults, guint n_faults)
 {
-  gboolean had_chosen = self->has_chosen;
+  ElectorChoice choice = self->choice;
   gboolean awaits_user = elector_scenario_starts_at_point (elector_simulation_get_scenario (self))
                          && elector_simulation_is_at_point (self);
   gboolean happened;
@@ -86,7 +86,7 @@ intervene (ElectorSimulation *self, const ElectorFault *faults, guint n_faults)
   elector_simulation_update (self);
   happened = elector_simulation_is_at_end (self) ? intervene_at_end (self, faults, n_faults)
                                                  : intervene_in_past (self, faults, n_faults);
-  self->has_chosen = had_chosen; /* A user who steps goes on stepping in the new branch. */
+  self->choice = choice; /* A user who steps goes on stepping in the new branch. */
   if (happened)
     elector_simulation_schedule (self);
   if (happened && awaits_user)

@@ -15,17 +15,16 @@ get_landing (ElectorSimulation *self, guint position)
   return MIN (elector_trace_find_event_end (trace, position), elector_trace_find_time (trace, time));
 }
 
-/* Pauses, and puts the cursor after the first position records. is_chosen: the user asks for that very event, and not
- * for the key event or the change that it belongs to. */
+/* Pauses, and puts the cursor after the first position records. */
 static void
-seek (ElectorSimulation *self, guint position, gboolean is_chosen)
+seek (ElectorSimulation *self, guint position, ElectorChoice choice)
 {
   ElectorTrace *trace;
 
   elector_simulation_set_playing (self, FALSE);
   trace = elector_run_get_trace (self->run);
   position = CLAMP (position, elector_run_get_start (self->run), elector_trace_get_length (trace)) - 1;
-  self->has_chosen = is_chosen;
+  self->choice = choice;
   elector_simulation_move (self, get_landing (self, position), elector_trace_get_record (trace, position)->time);
   g_signal_emit_by_name (self, "event-chosen");
 }
@@ -36,17 +35,8 @@ seek_landmark (ElectorSimulation *self, const ElectorLandmark *landmark, guint f
   gboolean is_one_event = landmark->kind == ELECTOR_LANDMARK_ARRIVAL || landmark->kind == ELECTOR_LANDMARK_MESSAGE
                           || landmark->kind == ELECTOR_LANDMARK_STEP;
 
-  seek (self, elector_landmark_find_end (landmark, elector_run_get_trace (self->run), found) + 1, is_one_event);
-}
-
-/* Returns the position from which a step begins. That is the end of the event that is shown, which after a pause in a
- * calm cluster may lie well before the cursor. */
-static guint
-find_step_origin (ElectorSimulation *self)
-{
-  if (self->kept_event == ELECTOR_NO_RECORD || !elector_simulation_is_stepping (self))
-    return self->state_position;
-  return elector_trace_find_event_end (elector_run_get_trace (self->run), self->kept_event);
+  seek (self, elector_landmark_find_end (landmark, elector_run_get_trace (self->run), found) + 1,
+        is_one_event ? ELECTOR_CHOICE_EVENT : ELECTOR_CHOICE_KEY_EVENT);
 }
 
 static void
@@ -58,14 +48,14 @@ elector_simulation_step_forward (ElectorPlayer *player)
 
   elector_simulation_set_playing (self, FALSE);
   trace = elector_run_get_trace (self->run);
-  for (head = find_step_origin (self); head < elector_trace_get_length (trace); head++)
+  for (head = self->state_position; head < elector_trace_get_length (trace); head++)
     if (elector_record_is_head (elector_trace_get_record (trace, head)))
       {
         elector_simulation_seek (self, head + 1);
         return;
       }
   elector_run_step (self->run, ELECTOR_NEVER);
-  self->has_chosen = TRUE;
+  self->choice = ELECTOR_CHOICE_EVENT;
   elector_simulation_move (self, elector_trace_get_length (trace), elector_run_get_time (self->run));
   g_signal_emit_by_name (self, "event-chosen");
 }
@@ -82,24 +72,31 @@ static void
 elector_simulation_step_back (ElectorPlayer *player)
 {
   ElectorSimulation *self = ELECTOR_SIMULATION (player);
+  gboolean is_frozen = self->kept_event != ELECTOR_NO_RECORD;
+  ElectorTrace *trace;
+  guint last;
 
   elector_simulation_set_playing (self, FALSE); /* which may show another run: a lesson goes back to its question */
-  if (elector_simulation_can_step_back (self))
-    elector_simulation_seek (self, elector_trace_find_event (elector_run_get_trace (self->run),
-                                                             find_step_origin (self) - 1));
+  if (!elector_simulation_can_step_back (self))
+    return;
+  trace = elector_run_get_trace (self->run);
+  last = elector_trace_find_event (trace, self->state_position - 1);
+  /* After a pause between two events, the earlier one has not been shown yet. */
+  if (is_frozen && elector_trace_get_record (trace, last)->time < self->state.time)
+    elector_simulation_seek (self, last + 1);
+  else
+    elector_simulation_seek (self, last);
 }
 
 /* Puts the cursor after the first position records; pauses. Inside an event, after all of it that happened then. */
 void
 elector_simulation_seek (ElectorSimulation *self, guint position)
 {
-  seek (self, position, TRUE);
+  seek (self, position, ELECTOR_CHOICE_EVENT);
 }
 
-/* Puts the cursor after all that happens at a time, and runs on to it if that was not reached yet; pauses. A negative
- * time is the start, before anything happens. */
-void
-elector_simulation_seek_time (ElectorSimulation *self, ElectorTime time)
+static void
+seek_time (ElectorSimulation *self, ElectorTime time, ElectorChoice choice)
 {
   guint position;
 
@@ -109,8 +106,23 @@ elector_simulation_seek_time (ElectorSimulation *self, ElectorTime time)
   if (time >= elector_run_get_time (self->run))
     elector_run_advance (self->run, time);
   position = elector_trace_find_time (elector_run_get_trace (self->run), time);
-  self->has_chosen = FALSE;
+  self->choice = choice;
   elector_simulation_move (self, MAX (position, elector_run_get_start (self->run)), MAX (time, 0));
+}
+
+/* Puts the cursor after all that happens at a time, and runs on to it if that was not reached yet; pauses. A negative
+ * time is the start, before anything happens. */
+void
+elector_simulation_seek_time (ElectorSimulation *self, ElectorTime time)
+{
+  seek_time (self, time, ELECTOR_CHOICE_NONE);
+}
+
+/* The same, because the user asks for the key event that begins at that time. */
+void
+elector_simulation_seek_key_event (ElectorSimulation *self, ElectorTime time)
+{
+  seek_time (self, time, ELECTOR_CHOICE_KEY_EVENT);
 }
 
 static gboolean
@@ -168,7 +180,7 @@ elector_simulation_search (ElectorPlayer *player, const ElectorLandmark *landmar
       if (steps % ELECTOR_SIMULATION_BUDGET_STEPS == 0
           && self->clock (self->clock_data) - begin > ELECTOR_SIMULATION_BUDGET_USEC)
         {
-          seek (self, searched, FALSE);
+          seek (self, searched, ELECTOR_CHOICE_NONE);
           return ELECTOR_SEARCH_WORKING;
         }
     }

@@ -19,12 +19,12 @@
 /* The end of one stretch and the start of the next are sums that may be rounded differently; in seconds. */
 #define ROUNDING 1e-9
 
-/* A routine message is shown for at least so many seconds of real time. */
+/* A routine message is in flight for at least so many seconds of real time; see dwell(). */
 #define MIN_VISIBLE 0.2
 
-/* At most so many messages between two nodes are shown one after the other, and at most so many are slowed in all. */
-#define MAX_QUEUED 4
-#define MAX_SLOWED 200
+/* Seconds by which that may delay the next key event, and by which a run without one may fall behind. */
+#define MAX_LAG 0.6
+#define MAX_CALM_LAG 3.0
 
 /* Forgets what will happen: it will not. */
 void
@@ -33,6 +33,7 @@ elector_simulation_forget_ahead (ElectorSimulation *self)
   g_clear_object (&self->ahead);
   g_clear_pointer (&self->table, elector_pace_free);
   self->acted = TRUE;
+  self->lag = 0;
 }
 
 /* Far enough to see what an algorithm does that takes its time. */
@@ -162,47 +163,43 @@ is_routine (ElectorTrace *trace, guint event)
   return TRUE;
 }
 
-/* A key event that runs no code, like a write in bully, refers to the last code that ran before it. A pause keeps the
- * key event itself, or the next step would go back to before that event. */
-static guint
-find_kept_event (ElectorSimulation *self, const ElectorBeat *beat)
-{
-  guint position = beat->position;
-  gboolean is_event = !elector_beat_has_lasted (beat);
-  guint told = find_told_event (self);
-
-  if (is_event && position > told && position < self->state_position)
-    return elector_trace_find_event (elector_run_get_trace (self->run), position);
-  return told;
-}
-
-/* Pauses because the user wants a closer look. In a calm cluster, the key event that the user was reading stays shown.
- * The cursor does not go back to it, because a fault would then begin a branch in the past. */
+/* Pauses because the user wants a closer look. Nothing changes that is shown: the clock stays at the last frame, and
+ * the code stays that of the key event which the caption reports. */
 void
-elector_simulation_pause_at_event (ElectorSimulation *self)
+elector_simulation_freeze (ElectorSimulation *self)
 {
-  const ElectorBeat *beat;
+  guint told = elector_simulation_get_event (self);
 
-  if (!self->playing)
-    return;
-  elector_simulation_set_playing (self, FALSE);
-  if (self->group != NULL || is_in_lesson (self))
-    return;
-  beat = elector_simulation_get_beat (self);
-  if (beat != NULL && is_routine (elector_run_get_trace (self->run), find_last_event (self)))
-    self->kept_event = find_kept_event (self, beat);
-  /* A key event like "neither has stepped down" reports a state. No event could replace its caption. */
-  self->has_chosen = self->kept_event == ELECTOR_NO_RECORD || !elector_beat_has_lasted (beat);
-  g_signal_emit_by_name (self, "moved");
+  if (elector_simulation_halt (self) != NULL && self->group == NULL && !is_in_lesson (self))
+    self->kept_event = told;
 }
 
-/* Whether all views show the one event of elector_simulation_get_event(), and not the key event that it belongs to. A
- * Showdown, a lesson and the point of a scenario have captions of their own, and at the start nothing has happened. */
+/* Returns the event that the user has gone to, by itself or as part of a key event, or ELECTOR_NO_RECORD. A Showdown, a
+ * lesson and the point of a scenario have pictures of their own, and at the start nothing has happened. */
+guint
+elector_simulation_get_chosen_event (ElectorSimulation *self)
+{
+  ElectorTrace *trace = elector_run_get_trace (self->run);
+  guint event;
+
+  if (self->choice == ELECTOR_CHOICE_NONE || self->group != NULL || is_in_lesson (self)
+      || elector_simulation_is_at_point (self))
+    return ELECTOR_NO_RECORD;
+  event = elector_simulation_get_event (self);
+  if (event < elector_run_get_start (self->run))
+    return ELECTOR_NO_RECORD;
+  /* A key event like "neither has stepped down" reports a state, and no event belongs to it. */
+  if (self->choice == ELECTOR_CHOICE_KEY_EVENT
+      && (elector_trace_get_record (trace, event)->time < self->state.time || is_routine (trace, event)))
+    return ELECTOR_NO_RECORD;
+  return event;
+}
+
+/* Whether all views show the one event of elector_simulation_get_event(), and not the key event that it belongs to. */
 gboolean
 elector_simulation_is_stepping (ElectorSimulation *self)
 {
-  return self->has_chosen && self->group == NULL && !is_in_lesson (self) && !elector_simulation_is_at_point (self)
-         && elector_simulation_get_event (self) >= elector_run_get_start (self->run);
+  return self->choice == ELECTOR_CHOICE_EVENT && elector_simulation_get_chosen_event (self) != ELECTOR_NO_RECORD;
 }
 
 /* Returns the caption of that event. A fault that is a key event by itself has the fuller words of the key event. */
@@ -376,6 +373,98 @@ make_table (ElectorSimulation *self)
   return elector_pace_new_with_actions (elector_simulation_get_beats (self), elector_run_get_time (self->ahead), TRUE, times, n);
 }
 
+/* --- Heartbeats that are too fast to see ---
+ *
+ * A product's heartbeat takes 3 ms of its interval of 100 ms or more, which is a frame or two at the guided pace. The
+ * stage draws only what exists at the clock's time, so the clock itself slows down while such a message is in flight.
+ * The clock catches up in the silence afterwards, and so the run keeps its pace on average. */
+
+/* Only a run on a stage needs this, and it costs frames in low-power mode. */
+void
+elector_simulation_keep_heartbeats_visible (ElectorSimulation *self)
+{
+  self->dwells = TRUE;
+}
+
+/* Returns the playing time that a routine message may take. It shrinks gradually as the lag grows, so that messages
+ * which are too many for MIN_VISIBLE share the time evenly. */
+static double
+get_visible_time (ElectorSimulation *self)
+{
+  guint n_known = elector_beats_get_length (elector_simulation_get_beats (self));
+  gboolean is_calm = elector_simulation_count_beats (self) == n_known;
+  double unused = 1 - self->lag / self->pace / (is_calm ? MAX_CALM_LAG : MAX_LAG);
+
+  return MIN_VISIBLE * self->pace * MIN (1, 1.5 * unused);
+}
+
+/* Returns the share of the usual pace at which a message takes visible seconds of playing time, or 1 if it needs no
+ * slowing. A pause for reading at sent does not count. */
+static double
+get_visible_share (ElectorSimulation *self, guint type, ElectorTime sent, ElectorTime due, double visible)
+{
+  gboolean is_routine_message = (self->state.config->protocol->quiet_messages >> type & 1) != 0;
+  double length;
+
+  if (!is_routine_message || due <= sent + 1)
+    return 1;
+  length = elector_pace_get_playing_time (self->table, due) - elector_pace_get_playing_time (self->table, sent + 1);
+  return length > 0 && length < visible ? length / visible : 1;
+}
+
+/* Returns the playing time of the first sending of a message that needs slowing, or else end. */
+static double
+find_fast_send (ElectorSimulation *self, double end, double visible)
+{
+  ElectorTrace *trace = elector_beats_get_trace (elector_simulation_get_beats (self));
+  ElectorTime until = elector_pace_get_run_time (self->table, end);
+
+  for (guint i = MAX (self->state_position, elector_trace_get_first (trace)); i < elector_trace_get_length (trace); i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+
+      if (record->time > until)
+        break;
+      if (record->kind == ELECTOR_RECORD_SEND
+          && get_visible_share (self, record->detail, record->time, record->time + record->b, visible) < 1)
+        return MIN (end, elector_pace_get_playing_time (self->table, record->time + 1));
+    }
+  return end;
+}
+
+/* Returns the playing time that the cursor reaches from played, when the usual pace would advance it by seconds. */
+static double
+dwell (ElectorSimulation *self, double played, double seconds)
+{
+  const ElectorPaceStretch *stretch = elector_pace_find (self->table, played + ROUNDING);
+  gboolean is_reading = stretch == NULL || stretch->begin == stretch->end;
+  gboolean is_silent = TRUE;
+  double visible, share = 1, end;
+
+  /* A new caption begins without lag, because catching up would shorten the time to read it. */
+  if (is_reading)
+    {
+      self->lag = 0;
+      return played + seconds;
+    }
+  visible = get_visible_time (self);
+  for (guint i = 0; i < self->state.n_flights; i++)
+    {
+      const ElectorStateFlight *flight = &self->state.flights[i];
+
+      if (flight->from == ELECTOR_NO_NODE || flight->due <= self->state.time)
+        continue;
+      is_silent = FALSE;
+      share = MIN (share, get_visible_share (self, flight->type, flight->sent, flight->due, visible));
+    }
+  end = played + seconds * share;
+  if (is_silent)
+    end += MIN (self->lag, (ELECTOR_SIMULATION_CATCH_UP - 1) * seconds);
+  end = find_fast_send (self, end, visible);
+  self->lag = MAX (self->lag + seconds - (end - played), 0);
+  return end;
+}
+
 /* Finds where the cursor has to be when one has watched for some seconds more. Of several that are told together, the
  * slowest decides; where two stand still, the first is read first. Returns whether there is anything new to be seen. */
 gboolean
@@ -394,123 +483,17 @@ elector_simulation_follow_pace (ElectorSimulation *self, double seconds, Elector
   *time = ELECTOR_NEVER;
   for (guint i = 0; i < n; i++)
     {
+      double advance = *time > self->state.time ? seconds * self->pace : 0;
+
       look_ahead (group[i]);
       if (group[i]->table == NULL)
         group[i]->table = make_table (group[i]);
-      playing[i] = get_played (group[i]) + (*time > self->state.time ? seconds * self->pace : 0);
+      playing[i] = get_played (group[i]);
+      playing[i] = self->dwells && self->group == NULL ? dwell (self, playing[i], advance) : playing[i] + advance;
       *time = MIN (*time, elector_pace_get_run_time (group[i]->table, playing[i]));
     }
   *time = MAX (*time, self->state.time);
   for (guint i = 0; i < n; i++)
     changed |= stay (group[i], *time, playing[i]);
   return changed || *time > self->state.time;
-}
-
-/* --- Heartbeats that are too fast to see ---
- *
- * A product's heartbeat takes 3 ms of its interval of 100 ms or more, which is a frame or two at the guided pace. Slowing
- * the run down for each heartbeat would make every wait longer. So the run keeps its pace, and only the picture of such a
- * message takes MIN_VISIBLE for its way. Messages between two nodes take turns, so a reply still follows its request. */
-
-/* Asks for elector_simulation_list_shown_flights(), which costs frames in low-power mode. */
-void
-elector_simulation_keep_heartbeats_visible (ElectorSimulation *self)
-{
-  if (self->slowed == NULL)
-    self->slowed = g_array_new (FALSE, FALSE, sizeof (ElectorSlowedFlight));
-}
-
-/* Returns the playing time from sent to time, in multiples of MIN_VISIBLE. A pause for reading at sent does not count. */
-static double
-get_age (ElectorSimulation *self, ElectorTime sent, ElectorTime time)
-{
-  return (elector_pace_get_playing_time (self->table, MAX (time, sent + 1))
-          - elector_pace_get_playing_time (self->table, sent + 1))
-         / (MIN_VISIBLE * self->pace);
-}
-
-/* Slows the message that the record at position sends. This advances the state to the end of that event, because only
- * the state knows what a message means, and the next frame may come after its arrival. */
-static void
-slow_flight (ElectorSimulation *self, guint position)
-{
-  ElectorTrace *trace = elector_run_get_trace (self->run);
-  const ElectorRecord *send = elector_trace_get_record (trace, position);
-  ElectorSlowedFlight slowed = { .slot = send->a };
-
-  for (guint i = 0; i < self->slowed->len; i++)
-    {
-      const ElectorSlowedFlight *other = &g_array_index (self->slowed, ElectorSlowedFlight, i);
-
-      if ((other->flight.from == send->node && other->flight.to == send->peer)
-          || (other->flight.from == send->peer && other->flight.to == send->node))
-        slowed.lag = MAX (slowed.lag, other->lag + 1 - get_age (self, other->flight.sent, send->time));
-    }
-  if (slowed.lag > MAX_QUEUED - 1)
-    return;
-  elector_trace_seek (trace, &self->state, &self->state_position,
-                      MAX (elector_trace_find_event_end (trace, position), self->state_position), send->time);
-  slowed.flight = self->state.flights[slowed.slot];
-  g_array_append_val (self->slowed, slowed);
-}
-
-/* Updates the slowed messages before the cursor moves to position and time. Any other move than one of the guided pace
- * ends them. So do a fault and a change of role, after which an old message would contradict the nodes. */
-void
-elector_simulation_slow_flights (ElectorSimulation *self, guint position, ElectorTime time, gboolean is_paced)
-{
-  ElectorTrace *trace = elector_run_get_trace (self->run);
-
-  if (self->slowed == NULL)
-    return;
-  if (!is_paced || self->table == NULL || self->group != NULL)
-    {
-      g_array_set_size (self->slowed, 0);
-      return;
-    }
-  for (guint i = MAX (self->state_position, elector_trace_get_first (trace)); i < position; i++)
-    {
-      const ElectorRecord *record = elector_trace_get_record (trace, i);
-
-      if (elector_record_is_fault (record) || record->kind == ELECTOR_RECORD_ROLE)
-        g_array_set_size (self->slowed, 0);
-      else if (record->kind == ELECTOR_RECORD_SEND && self->slowed->len < MAX_SLOWED
-               && (self->state.config->protocol->quiet_messages >> record->detail & 1) != 0
-               && get_age (self, record->time, record->time + record->b) < 1)
-        slow_flight (self, i);
-    }
-  for (guint i = self->slowed->len; i-- > 0;)
-    {
-      ElectorSlowedFlight *slowed = &g_array_index (self->slowed, ElectorSlowedFlight, i);
-
-      slowed->progress = get_age (self, slowed->flight.sent, time) - slowed->lag;
-      if (slowed->progress >= 1)
-        g_array_remove_index (self->slowed, i);
-    }
-}
-
-/* Returns the ElectorStateFlight items to paint in place of those of the state, or NULL if they are the same. A slowed
- * message is due so late that its place at the cursor is right. A paused run shows only what is really in flight. */
-GArray *
-elector_simulation_list_shown_flights (ElectorSimulation *self)
-{
-  GArray *flights = NULL;
-
-  if (!self->playing || self->slowed == NULL || self->slowed->len == 0)
-    return NULL;
-  flights = g_array_new (FALSE, FALSE, sizeof (ElectorStateFlight));
-  g_array_append_vals (flights, self->state.flights, self->state.n_flights);
-  for (guint i = 0; i < self->slowed->len; i++)
-    {
-      const ElectorSlowedFlight *slowed = &g_array_index (self->slowed, ElectorSlowedFlight, i);
-      ElectorStateFlight *real = &g_array_index (flights, ElectorStateFlight, slowed->slot);
-      ElectorStateFlight shown = slowed->flight;
-
-      if (real->type == shown.type && real->number == shown.number)
-        real->from = ELECTOR_NO_NODE;
-      shown.due = shown.sent + 1 + (ElectorTime) ((double) (self->state.time - shown.sent) / MAX (slowed->progress, 0.001));
-      if (slowed->progress >= 0)
-        g_array_append_val (flights, shown);
-    }
-  return flights;
 }

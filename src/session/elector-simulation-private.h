@@ -13,6 +13,9 @@
 #define ELECTOR_SIMULATION_BUDGET_USEC 12000
 #define ELECTOR_SIMULATION_BUDGET_STEPS 64
 
+/* A clock that has slowed down for a heartbeat catches up at this multiple of the pace. */
+#define ELECTOR_SIMULATION_CATCH_UP 4.0
+
 /* The outlook at the cursor; see elector-simulation-outlook.c. */
 typedef struct
 {
@@ -27,14 +30,13 @@ typedef struct
   gboolean has_wrong_result;
 } ElectorLookahead;
 
-/* A routine message that the stage shows for longer than its flight lasts; see elector-simulation-pace.c. */
-typedef struct
+/* What the user has asked to see at the cursor. */
+typedef enum
 {
-  ElectorStateFlight flight;
-  guint slot;      /* that it has in the state while it is really in flight */
-  double lag;      /* how long it waits for earlier messages between the same nodes; its own way takes 1 */
-  double progress; /* at the cursor: below 1, and negative while it waits */
-} ElectorSlowedFlight;
+  ELECTOR_CHOICE_NONE,      /* a time */
+  ELECTOR_CHOICE_KEY_EVENT, /* a key event or a change, which ends with the event at the cursor */
+  ELECTOR_CHOICE_EVENT,     /* that very event */
+} ElectorChoice;
 
 struct _ElectorSimulation
 {
@@ -48,8 +50,8 @@ struct _ElectorSimulation
   /* What is the case at the cursor, which the current branch remembers. */
   ElectorState state;
   guint state_position;
-  gboolean has_chosen; /* The user has stepped to the event at the cursor, clicked it, or paused at it. */
-  guint kept_event;    /* the key event that stays shown after a pause among routine events, or ELECTOR_NO_RECORD */
+  ElectorChoice choice;
+  guint kept_event; /* the event whose code stays shown after a pause, or ELECTOR_NO_RECORD */
 
   /* While playing: at real time base_real the cursor was at base_time. */
   gboolean playing;
@@ -84,7 +86,8 @@ struct _ElectorSimulation
   guint told;             /* how many beats were told at told_time */
   ElectorTime told_time;
   double told_since;      /* for how many seconds time has stood still there */
-  GArray *slowed;         /* of ElectorSlowedFlight, the oldest first; NULL unless a view has asked for them */
+  gboolean dwells;        /* see elector_simulation_keep_heartbeats_visible() */
+  double lag;             /* the playing time by which heartbeats have held the clock back */
 
   ElectorRelay relay; /* or NULL */
   gpointer relay_data;
@@ -113,7 +116,6 @@ void elector_simulation_watch (ElectorSimulation *self);
 void elector_simulation_forget_ahead (ElectorSimulation *self);
 void elector_simulation_forget_outlook (ElectorSimulation *self);
 gboolean elector_simulation_follow_pace (ElectorSimulation *self, double seconds, ElectorTime *time);
-void elector_simulation_slow_flights (ElectorSimulation *self, guint position, ElectorTime time, gboolean is_paced);
 const ElectorRecord *elector_simulation_find_fault (ElectorSimulation *self, const ElectorBeat *beat);
 ElectorTime elector_simulation_find_pause (ElectorSimulation *self);
 gboolean elector_simulation_can_step_back (ElectorSimulation *self);

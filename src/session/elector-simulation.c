@@ -69,7 +69,6 @@ elector_simulation_dispose (GObject *object)
     g_signal_handlers_disconnect_by_data (self->branches, self);
   g_clear_object (&self->branches);
   g_clear_object (&self->nodes);
-  g_clear_pointer (&self->slowed, g_array_unref);
   elector_state_clear (&self->state);
   G_OBJECT_CLASS (elector_simulation_parent_class)->dispose (object);
 }
@@ -273,10 +272,9 @@ limit_time (ElectorSimulation *self, ElectorTime time)
 }
 
 /* Puts the cursor after the first position records, at time; both fit each other. When another branch has just become
- * the current one, and its run is not shown yet, the branch keeps its own cursor. is_paced: the guided pace has
- * led there. */
+ * the current one, and its run is not shown yet, the branch keeps its own cursor. */
 static void
-place (ElectorSimulation *self, guint position, ElectorTime time, gboolean is_paced)
+place (ElectorSimulation *self, guint position, ElectorTime time)
 {
   ElectorBranch *branch = elector_branches_get_current (self->branches);
   ElectorTrace *trace = elector_run_get_trace (self->run);
@@ -284,7 +282,6 @@ place (ElectorSimulation *self, guint position, ElectorTime time, gboolean is_pa
   gboolean could_step_back = elector_simulation_can_step_back (self);
 
   self->kept_event = ELECTOR_NO_RECORD;
-  elector_simulation_slow_flights (self, position, time, is_paced);
   elector_trace_seek (trace, &self->state, &self->state_position, position, limit_time (self, time));
   if (elector_branch_get_run (branch) == self->run)
     elector_branch_move (branch, self->state_position, self->state.time);
@@ -300,7 +297,7 @@ place (ElectorSimulation *self, guint position, ElectorTime time, gboolean is_pa
 void
 elector_simulation_move (ElectorSimulation *self, guint position, ElectorTime time)
 {
-  place (self, position, time, FALSE);
+  place (self, position, time);
   g_signal_emit_by_name (self, "moved");
 }
 
@@ -328,7 +325,7 @@ elector_simulation_show (ElectorSimulation *self, guint position, ElectorTime ti
   gboolean other_scenario = self->run == NULL || elector_run_get_scenario (self->run) != scenario;
 
   self->n_switches++;
-  self->has_chosen = FALSE;
+  self->choice = ELECTOR_CHOICE_NONE;
   self->kept_event = ELECTOR_NO_RECORD;
   g_set_object (&self->run, run);
   self->difference = ELECTOR_NEVER;
@@ -347,7 +344,7 @@ elector_simulation_show (ElectorSimulation *self, guint position, ElectorTime ti
   g_object_notify (G_OBJECT (self), "trace");
   note (self, &self->failed, FALSE, "error"); /* that was the error of another run */
   g_object_notify (G_OBJECT (self), "can-step-back");
-  place (self, position, time, FALSE);
+  place (self, position, time);
   g_object_thaw_notify (G_OBJECT (self));
   g_signal_emit_by_name (self, "context-changed");
   self->n_switches--;
@@ -535,13 +532,13 @@ get_paced_wait (ElectorSimulation *self, ElectorTime next)
 
   if (!self->low_power)
     return PACE_MSEC;
-  if (self->table == NULL || elector_state_count_flights (&self->state) > 0
-      || (self->slowed != NULL && self->slowed->len > 0))
+  if (self->table == NULL || elector_state_count_flights (&self->state) > 0)
     return LOW_POWER_MSEC_MIN;
   if (next == ELECTOR_NEVER)
     return LOW_POWER_MSEC_MAX;
   seconds = elector_pace_get_playing_time (self->table, next)
             - elector_pace_get_playing_time (self->table, self->state.time);
+  seconds = MAX (seconds - self->lag, seconds / ELECTOR_SIMULATION_CATCH_UP);
   return CLAMP (1000 * seconds / self->pace, LOW_POWER_MSEC_MIN, LOW_POWER_MSEC_MAX);
 }
 
@@ -605,7 +602,7 @@ change_playing (ElectorSimulation *self, gboolean playing)
 {
   elector_simulation_stir (self);
   self->playing = playing;
-  self->has_chosen = FALSE;
+  self->choice = ELECTOR_CHOICE_NONE;
   self->kept_event = ELECTOR_NO_RECORD;
   self->resumed = self->state.time;
   elector_simulation_rebase (self);
@@ -691,7 +688,7 @@ elector_simulation_update (ElectorSimulation *self)
       reached = came_to == target;
       target = came_to;
     }
-  place (self, elector_trace_find_time (elector_run_get_trace (self->run), target), target, get_steady_speed (self) == 0);
+  place (self, elector_trace_find_time (elector_run_get_trace (self->run), target), target);
   g_signal_emit_by_name (self, "moved");
   note_late (self, !reached);
   if (self->dozes)

@@ -59,7 +59,7 @@ GListModel *elector_simulation_get_nodes (ElectorSimulation *self); /* of Electo
 
 gboolean elector_simulation_get_playing (ElectorSimulation *self);
 void elector_simulation_set_playing (ElectorSimulation *self, gboolean playing);
-void elector_simulation_pause_at_event (ElectorSimulation *self);
+void elector_simulation_freeze (ElectorSimulation *self);
 ElectorSimulation *elector_simulation_halt (ElectorSimulation *self);
 double elector_simulation_get_speed (ElectorSimulation *self);
 void elector_simulation_set_speed (ElectorSimulation *self, double speed);
@@ -72,7 +72,6 @@ void elector_simulation_set_waits (ElectorSimulation *self, gboolean waits);
 gboolean elector_simulation_get_low_power (ElectorSimulation *self);
 void elector_simulation_set_low_power (ElectorSimulation *self, gboolean low_power);
 void elector_simulation_keep_heartbeats_visible (ElectorSimulation *self);
-GArray *elector_simulation_list_shown_flights (ElectorSimulation *self);
 void elector_simulation_set_dozes (ElectorSimulation *self, gboolean dozes);
 void elector_simulation_stir (ElectorSimulation *self);
 void elector_simulation_set_default_clock (ElectorClock clock);
@@ -91,6 +90,7 @@ guint elector_simulation_count_beats (ElectorSimulation *self);
 gboolean elector_simulation_has_next_beat (ElectorSimulation *self);
 const ElectorBeat *elector_simulation_get_beat (ElectorSimulation *self);
 guint elector_simulation_get_event (ElectorSimulation *self);
+guint elector_simulation_get_chosen_event (ElectorSimulation *self);
 gboolean elector_simulation_is_stepping (ElectorSimulation *self);
 char *elector_simulation_format_event (ElectorSimulation *self);
 guint elector_simulation_get_step (ElectorSimulation *self);
@@ -101,6 +101,7 @@ gboolean elector_simulation_is_switching (ElectorSimulation *self);
 void elector_simulation_set_unseen (ElectorSimulation *self, gboolean is_unseen);
 void elector_simulation_seek (ElectorSimulation *self, guint position);
 void elector_simulation_seek_time (ElectorSimulation *self, ElectorTime time);
+void elector_simulation_seek_key_event (ElectorSimulation *self, ElectorTime time);
 
 void elector_simulation_set_relay (ElectorSimulation *self, ElectorRelay relay, gpointer user_data);
 gboolean elector_simulation_intervene (ElectorSimulation *self, const ElectorFault *fault);

@@ -415,19 +415,24 @@ add_hops (ElectorFocus *self, ElectorTrace *trace, const ElectorState *state, co
     }
 }
 
+/* For a still picture, which cannot show how far a relayed message has traveled. */
+void
+elector_focus_add_hops (ElectorFocus *self, ElectorTrace *trace, const ElectorState *state, guint position)
+{
+  gboolean shows_hops = elector_protocol_has_message_values (state->config->protocol)
+                        && state->config->n_nodes <= ELECTOR_FOCUS_MAX_ARROWS;
+
+  for (guint i = 0; shows_hops && i < state->n_flights; i++)
+    if (state->flights[i].from != ELECTOR_NO_NODE)
+      add_hops (self, trace, state, &state->flights[i], position);
+}
+
 /* Makes it the focus of a key event. state is that at position. Without a trace, refusals have no reasons. */
 void
 elector_focus_set_beat (ElectorFocus *self, const ElectorBeat *beat, ElectorTrace *trace, const ElectorState *state,
                         guint position)
 {
-  gboolean shows_hops = trace != NULL && elector_protocol_has_message_values (state->config->protocol)
-                        && state->config->n_nodes <= ELECTOR_FOCUS_MAX_ARROWS;
-
   self->beat = beat;
-  self->n_arrows = 0;
-  for (guint i = 0; shows_hops && i < state->n_flights; i++)
-    if (state->flights[i].from != ELECTOR_NO_NODE)
-      add_hops (self, trace, state, &state->flights[i], position);
   self->shows_votes = beat->crowns && state->config->n_nodes <= ELECTOR_STATE_N_VOTERS;
   find_reasons (self, trace, state, position, beat->time);
 }

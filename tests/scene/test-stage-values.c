@@ -465,6 +465,8 @@ test_list_leaves_its_hops (void)
   elector_run_advance (run, 121 * ELECTOR_MSEC);
   elector_focus_set_beat (&focus, elector_beats_get (elector_trace_get_beats (trace), 0), trace,
                           elector_trace_get_end (trace), elector_trace_get_length (trace));
+  g_assert_cmpuint (focus.n_arrows, ==, 0); /* The window draws only what is in flight. */
+  elector_focus_add_hops (&focus, trace, elector_trace_get_end (trace), elector_trace_get_length (trace));
   texts = paint_messages (elector_trace_get_end (trace), &focus, 900);
   spoken = elector_describe_messages (elector_trace_get_end (trace));
   g_assert_true (g_pattern_match_simple ("*|7 30 2 9|*7 30 2|*7 30|*7|*", texts));

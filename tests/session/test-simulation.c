@@ -657,115 +657,60 @@ test_quality (void)
   g_assert_cmpuint (elector_network_get_config (network, 1, 2)->loss, ==, 200000);
 }
 
-/* Returns the one message that the stage shows on a link; its number is 0 if there is none. */
-static ElectorStateFlight
-find_shown (ElectorSimulation *simulation, ElectorNodeId from, ElectorNodeId to)
+/* In a healthy cluster, each message is in flight for min_frames of 20 ms, and the run is at most max_lag seconds of
+ * real time behind one that does not slow down. */
+static void
+check_visible_heartbeats (const char *preset, double pace, double max_lag, guint min_frames)
 {
+  g_autofree char *text = g_strdup_printf ("[run]\npreset=%s\n", preset);
+  g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
+  g_autoptr (ElectorSimulation) simulation = elector_simulation_new_manual (scenario);
+  g_autoptr (ElectorSimulation) plain = elector_simulation_new_manual (scenario);
+  ElectorSimulation *both[] = { simulation, plain };
   const ElectorState *state = elector_simulation_get_state (simulation);
-  g_autoptr (GArray) shown = elector_simulation_list_shown_flights (simulation);
-  const ElectorStateFlight *flights = shown != NULL ? (gpointer) shown->data : state->flights;
-  ElectorStateFlight found = { 0 };
+  guint64 before[ELECTOR_MAX_MESSAGE_TYPES], after[ELECTOR_MAX_MESSAGE_TYPES];
+  guint8 frames[ELECTOR_MAX_MESSAGE_TYPES][256] = { 0 };
+  ElectorTime earlier = 0;
+  guint fewest = G_MAXUINT;
 
-  for (guint i = 0; i < (shown != NULL ? shown->len : state->n_flights); i++)
-    if (flights[i].from == from && flights[i].to == to)
-      {
-        g_assert_cmpuint (found.number, ==, 0);
-        found = flights[i];
-      }
-  return found;
+  elector_simulation_keep_heartbeats_visible (simulation);
+  for (guint i = 0; i < 2; i++)
+    {
+      elector_simulation_seek_time (both[i], 30 * ELECTOR_SEC);
+      g_object_set (both[i], "pace", pace, "playing", TRUE, NULL);
+    }
+  memcpy (before, state->sent, sizeof before);
+  for (guint frame = 0; frame < 1000; frame++)
+    {
+      for (guint i = 0; i < 2; i++)
+        elector_simulation_pass_time (both[i], 20000);
+      for (const ElectorStateFlight *it = state->flights; it < state->flights + state->n_flights; it++)
+        if (it->from != ELECTOR_NO_NODE && it->number > before[it->type])
+          frames[it->type][it->number - before[it->type]]++;
+      if (frame == 950)
+        memcpy (after, state->sent, sizeof after);
+      if (frame == 1000 - (guint) (max_lag * 50))
+        earlier = elector_simulation_get_time (plain);
+    }
+  g_assert_cmpint (state->time, <=, elector_simulation_get_time (plain) + ELECTOR_MSEC);
+  g_assert_cmpint (state->time, >=, earlier);
+  g_assert_cmpint (memcmp (before, after, sizeof before), !=, 0);
+  for (guint type = 0; type < ELECTOR_MAX_MESSAGE_TYPES; type++)
+    for (guint64 k = 1; k <= after[type] - before[type]; k++)
+      fewest = MIN (fewest, frames[type][k]);
+  g_test_message ("%s at pace %g: %u frames", preset, pace, fewest);
+  g_assert_cmpuint (fewest, >=, min_frames);
 }
 
-/* Each heartbeat of etcd is shown for 0.2 s at any pace, and then its reply. The run is as fast as without that. */
+/* A message takes 0.2 s, less one frame for rounding. Kafka's followers fetch too often for that, so they share the time. */
 static void
 test_visible_heartbeats (void)
 {
-  g_autoptr (ElectorScenario) scenario = run_fixture_make ("[run]\npreset=etcd\n");
-
-  for (guint pace = 1; pace <= 2; pace++)
-    {
-      g_autoptr (ElectorSimulation) simulation = elector_simulation_new_manual (scenario);
-      g_autoptr (ElectorSimulation) plain = elector_simulation_new_manual (scenario);
-      ElectorSimulation *both[] = { simulation, plain };
-      const ElectorState *state = elector_simulation_get_state (simulation);
-      guint n_heartbeat_frames = 0;
-      guint n_reply_frames = 0;
-      double progress = 0;
-      ElectorNodeId leader;
-
-      elector_simulation_keep_heartbeats_visible (simulation);
-      for (guint i = 0; i < 2; i++)
-        {
-          elector_simulation_seek_time (both[i], 20 * ELECTOR_SEC);
-          g_object_set (both[i], "pace", (double) pace, "playing", TRUE, NULL);
-        }
-      g_assert_cmpuint (elector_state_find_leaders (state, &leader, 1), ==, 1);
-      for (guint frame = 0; frame < 300; frame++)
-        {
-          ElectorStateFlight heartbeat, reply;
-
-          for (guint i = 0; i < 2; i++)
-            elector_simulation_pass_time (both[i], 10000);
-          g_assert_cmpint (state->time, ==, elector_simulation_get_time (plain));
-          heartbeat = find_shown (simulation, leader, leader % 3 + 1);
-          reply = find_shown (simulation, leader % 3 + 1, leader);
-          g_assert_false (heartbeat.number != 0 && reply.number != 0);
-          n_heartbeat_frames += heartbeat.number != 0;
-          n_reply_frames += reply.number != 0;
-          if (heartbeat.number != 0)
-            g_assert_cmpfloat_with_epsilon ((double) (state->time - heartbeat.sent) / (double) (heartbeat.due - heartbeat.sent),
-                                            progress + 0.05, 0.051);
-          progress = heartbeat.number != 0 ? progress + 0.05 : 0;
-        }
-      g_assert_cmpuint (n_heartbeat_frames, >=, (3 * pace - 1) * 20);
-      g_assert_cmpuint (n_heartbeat_frames, <=, 3 * pace * 21);
-      g_assert_cmpuint (n_reply_frames, >=, (3 * pace - 1) * 20);
-
-      while (find_shown (simulation, leader, leader % 3 + 1).number == 0 || elector_state_count_flights (state) > 0)
-        elector_simulation_pass_time (simulation, 10000);
-      elector_simulation_toggle_crash (simulation, leader);
-      g_assert_null (elector_simulation_list_shown_flights (simulation));
-    }
-}
-
-/* In a healthy cluster, no message is shown for less than 0.2 s. MongoDB's client writes too often for that. */
-static void
-test_products_heartbeats (void)
-{
-  static const char *const presets[] = { "etcd", "kubernetes", "kafka", "kafka-partition" };
-
-  for (guint i = 0; i < G_N_ELEMENTS (presets); i++)
-    {
-      g_autofree char *text = g_strdup_printf ("[run]\npreset=%s\n", presets[i]);
-      g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
-      g_autoptr (ElectorSimulation) simulation = elector_simulation_new_manual (scenario);
-      const ElectorState *state = elector_simulation_get_state (simulation);
-      guint64 before[ELECTOR_MAX_MESSAGE_TYPES], after[ELECTOR_MAX_MESSAGE_TYPES];
-      guint8 frames[ELECTOR_MAX_MESSAGE_TYPES][128] = { 0 };
-
-      elector_simulation_keep_heartbeats_visible (simulation);
-      elector_simulation_seek_time (simulation, 30 * ELECTOR_SEC);
-      g_object_set (simulation, "pace", 1.0, "playing", TRUE, NULL);
-      memcpy (before, state->sent, sizeof before);
-      for (guint frame = 0; frame < 300; frame++)
-        {
-          g_autoptr (GArray) shown = NULL;
-          const ElectorStateFlight *flights = NULL;
-
-          elector_simulation_pass_time (simulation, 20000);
-          shown = elector_simulation_list_shown_flights (simulation);
-          flights = shown != NULL ? (gpointer) shown->data : state->flights;
-          for (guint k = 0; k < (shown != NULL ? shown->len : state->n_flights); k++)
-            if (flights[k].from != ELECTOR_NO_NODE && flights[k].number > before[flights[k].type])
-              frames[flights[k].type][flights[k].number - before[flights[k].type]]++;
-          if (frame == 250)
-            memcpy (after, state->sent, sizeof after);
-        }
-      g_test_message ("%s", presets[i]);
-      g_assert_cmpint (memcmp (before, after, sizeof before), !=, 0);
-      for (guint type = 0; type < ELECTOR_MAX_MESSAGE_TYPES; type++)
-        for (guint64 k = 1; k <= after[type] - before[type]; k++)
-          g_assert_cmpuint (frames[type][k], >=, 9); /* Rounding may cost one frame. */
-    }
+  check_visible_heartbeats ("etcd", 1, 0.5, 9);
+  check_visible_heartbeats ("etcd", 2, 3, 6);
+  check_visible_heartbeats ("kubernetes", 1, 3, 9);
+  check_visible_heartbeats ("kafka", 1, 3, 4);
+  check_visible_heartbeats ("kafka-partition", 1, 3, 4);
 }
 
 int
@@ -788,7 +733,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/simulation/nodes", test_nodes);
   g_test_add_func ("/simulation/quality", test_quality);
   g_test_add_func ("/simulation/visible-heartbeats", test_visible_heartbeats);
-  g_test_add_func ("/simulation/products-heartbeats", test_products_heartbeats);
   g_test_add_func ("/simulation/simultaneous", test_simultaneous);
   g_test_add_func ("/simulation/step-by-message", test_step_by_message);
   return g_test_run ();

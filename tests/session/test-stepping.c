@@ -204,7 +204,7 @@ play_and_pause (ElectorSimulation *simulation, ElectorTime duration, guint *read
   elector_simulation_set_playing (simulation, TRUE);
   elector_simulation_pass_time (simulation, duration);
   *read = elector_simulation_get_event (simulation);
-  elector_simulation_pause_at_event (simulation);
+  elector_simulation_freeze (simulation);
 }
 
 /* Whatever a caption leaves out, it says that a leader has been deposed, or that a node has won. */
@@ -238,33 +238,52 @@ static void
 test_pause (void)
 {
   g_autoptr (ElectorSimulation) simulation = simulate (CRASH, 0);
-  g_autoptr (ElectorSimulation) split = simulate ("[run]\nnodes=5\nseed=1\n[faults]\n1=1s partition 1,2|3,4,5\n", 0);
   ElectorTrace *trace = elector_simulation_get_trace (simulation);
-  guint read = 0;
+  ElectorTime pause = 10 * ELECTOR_SEC + 150 * ELECTOR_MSEC;
+  guint read = 0, position = 0;
 
-  play_and_pause (simulation, 10 * ELECTOR_SEC, &read);
-  g_assert_cmpint (elector_simulation_get_time (simulation), ==, 10 * ELECTOR_SEC);
+  play_and_pause (simulation, pause, &read);
+  position = elector_simulation_get_position (simulation);
+  g_assert_cmpint (elector_simulation_get_time (simulation), ==, pause);
   g_assert_cmpuint (elector_simulation_get_event (simulation), ==, read);
   g_assert_cmpint (elector_trace_get_record (trace, read)->time, <, 3 * ELECTOR_SEC);
-  g_assert_true (elector_simulation_is_stepping (simulation));
+  g_assert_cmpuint (elector_simulation_get_chosen_event (simulation), ==, ELECTOR_NO_RECORD);
 
-  /* A step goes on from the event that is shown, and not from the time of the pause. */
+  /* Steps go to the events just after and just before the time of the pause. */
   step (simulation);
-  g_assert_cmpuint (elector_simulation_get_event (simulation), ==, elector_trace_find_event_end (trace, read));
+  g_assert_cmpuint (elector_simulation_get_chosen_event (simulation), ==, position);
   elector_simulation_seek_time (simulation, 0);
-  play_and_pause (simulation, 10 * ELECTOR_SEC, &read);
+  play_and_pause (simulation, pause, &read);
   elector_player_step_back (ELECTOR_PLAYER (simulation));
-  g_assert_cmpuint (elector_simulation_get_event (simulation), ==, elector_trace_find_event (trace, read - 1));
+  g_assert_cmpuint (elector_simulation_get_chosen_event (simulation), ==,
+                    elector_trace_find_event (trace, position - 1));
 
-  /* In an election, the pause shows the event at the cursor. */
-  elector_simulation_seek_time (simulation, 0);
-  play_and_pause (simulation, elector_trace_get_record (trace, read)->time - 200 * ELECTOR_MSEC, &read);
-  g_free (check_event (simulation));
+  /* A key event is chosen together with its event, and a mere time is not. */
+  elector_simulation_seek_key_event (simulation, elector_trace_get_record (trace, read)->time);
+  g_assert_cmpuint (elector_simulation_get_chosen_event (simulation), ==, read);
+  g_assert_false (elector_simulation_is_stepping (simulation));
+  elector_simulation_seek_time (simulation, elector_trace_get_record (trace, read)->time);
+  g_assert_cmpuint (elector_simulation_get_chosen_event (simulation), ==, ELECTOR_NO_RECORD);
+}
 
-  /* "Neither has stepped down" is about no single event. */
-  play_and_pause (split, 10 * ELECTOR_SEC, &read);
-  g_assert_cmpuint (elector_simulation_get_event (split), ==, read);
-  g_assert_false (elector_simulation_is_stepping (split));
+static gint64
+read_clock (gpointer now)
+{
+  return *(gint64 *) now;
+}
+
+/* The real time since the last frame does not move the picture. */
+static void
+test_pause_between_frames (void)
+{
+  g_autoptr (ElectorSimulation) simulation = simulate (CRASH, ELECTOR_SEC);
+  gint64 now = 0;
+
+  elector_simulation_set_clock (simulation, read_clock, &now);
+  elector_simulation_set_playing (simulation, TRUE);
+  now += 50 * ELECTOR_MSEC;
+  elector_simulation_freeze (simulation);
+  g_assert_cmpint (elector_simulation_get_time (simulation), ==, ELECTOR_SEC);
 }
 
 /* A step is spoken once, also if it is a key event, and playback does not repeat it. */
@@ -292,21 +311,6 @@ test_speech (void)
   g_assert_null (elector_narrator_follow (&narrator, simulation));
 }
 
-/* The write runs no code of bully. A pause must not go back to the code that ran before it. */
-static void
-test_pause_after_write (void)
-{
-  g_autoptr (ElectorSimulation) simulation = simulate (CRASH, 5 * ELECTOR_SEC);
-  guint read = 0, written = 0;
-
-  elector_simulation_intervene (simulation, &(ElectorFault) { .kind = ELECTOR_FAULT_WRITE, .node = 4 });
-  written = elector_simulation_get_event (simulation);
-  g_assert_cmpuint (elector_trace_get_record (elector_simulation_get_trace (simulation), written)->kind, ==,
-                    ELECTOR_RECORD_WRITE);
-  play_and_pause (simulation, 2 * ELECTOR_SEC, &read);
-  g_assert_cmpuint (elector_simulation_get_event (simulation), ==, written);
-}
-
 int
 main (int argc, char **argv)
 {
@@ -327,7 +331,7 @@ main (int argc, char **argv)
   g_test_add_func ("/stepping/scope", test_scope);
   g_test_add_func ("/stepping/change-of-role", test_change_of_role);
   g_test_add_func ("/stepping/pause", test_pause);
-  g_test_add_func ("/stepping/pause-after-write", test_pause_after_write);
+  g_test_add_func ("/stepping/pause-between-frames", test_pause_between_frames);
   g_test_add_func ("/stepping/speech", test_speech);
   return g_test_run ();
 }

@@ -5,6 +5,7 @@
 #include "run-fixture.h"
 #include "size.h"
 #include "ui-fixture.h"
+#include "window-pixels.h"
 
 #include "core/node-text.h"
 #include "protocols/registry.h"
@@ -134,7 +135,7 @@ check_parts (Fixture *self)
   gboolean is_message = head->kind == ELECTOR_RECORD_DELIVER || head->kind == ELECTOR_RECORD_DROP;
 
   assert_names (get_text (self->headline, "sentence"), head, protocol);
-  assert_names (get_text (ui_fixture_get_child (self->code, "step_view"), "title"), head, protocol);
+  assert_names (strstr (get_text (ui_fixture_get_child (self->code, "step_view"), "title"), "Node"), head, protocol);
   assert_names (get_marked_text (self), head, protocol);
   g_assert_nonnull (focus);
   g_assert_cmpuint (focus->actor, ==, head->kind == ELECTOR_RECORD_DROP ? ELECTOR_NO_NODE : head->node);
@@ -256,14 +257,17 @@ test_controls (void)
   gtk_test_accessible_assert_property (ui_fixture_get_child (self.controls, "next_key"), GTK_ACCESSIBLE_PROPERTY_LABEL,
                                        "Next key event");
 
-  /* A key event has its own caption. */
+  /* A key event has its own caption, and the stage marks the event that it ends with. */
   click (&self, "next_key");
   g_assert_cmpstr (get_text (self.headline, "sentence"), ==,
                    elector_beat_get_sentence (elector_simulation_get_beat (self.simulation),
                                               elector_simulation_get_state (self.simulation)->config));
   g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (self.controls, "count")));
-  g_assert_null (elector_stage_get_event_focus (self.stage));
+  g_assert_nonnull (elector_stage_get_event_focus (self.stage));
   g_assert_null (get_marked_text (&self));
+
+  click (&self, "next_key");
+  g_assert_cmpuint (elector_stage_get_event_focus (self.stage)->n_arrows, ==, 1);
 
   /* When the one message is closed, no other follows it. */
   elector_simulation_seek_time (self.simulation, 5 * ELECTOR_SEC);
@@ -302,18 +306,45 @@ test_narrow (void)
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
-/* The button Pause keeps the key event among heartbeats, in all parts. */
 static void
-test_pause (void)
+check_pause (Fixture *self)
 {
-  Fixture self = open_window (CRASH, 1366, 768);
+  GtkWidget *const parts[] = { GTK_WIDGET (self->stage), self->headline, self->log, NULL };
+  g_auto (GStrv) before = NULL;
+  g_auto (GStrv) after = NULL;
 
-  elector_simulation_seek_time (self.simulation, 5 * ELECTOR_SEC);
-  click (&self, "play");
-  click (&self, "play");
-  g_assert_nonnull (strstr (get_text (self.headline, "sentence"), " receives VICTORY from node 4"));
-  g_assert_nonnull (strstr (get_marked_text (&self), " receives VICTORY from node 4"));
-  g_assert_cmpuint (elector_stage_get_event_focus (self.stage)->arrows[0].flight.from, ==, 4);
+  if (elector_run_has_outlook (elector_simulation_get_run (self->simulation)))
+    ui_fixture_wait_outlook (self->simulation, self->window);
+  before = window_pixels_hash (self->window, parts);
+  click (self, "play");
+  g_assert_false (elector_simulation_get_playing (self->simulation));
+  after = window_pixels_hash (self->window, parts);
+  g_assert_cmpstrv (after, before);
+  g_assert_null (elector_stage_get_event_focus (self->stage));
+}
+
+/* At random times, in calm and in elections, Pause changes no pixel of the stage, the caption or the log. */
+static void
+test_pause (gconstpointer line)
+{
+  g_autofree char *text = g_strdup_printf ("[run]\n%s\nseed=1\n", (const char *) line);
+  g_autoptr (GRand) random = g_rand_new_with_seed (g_str_hash (line));
+  Fixture self = open_window (text, 1100, 700);
+  const ElectorState *state = elector_simulation_get_state (self.simulation);
+
+  for (guint i = 0; i < elector_test_scale (16); i++)
+    {
+      ElectorNodeId leader = elector_state_find_agreed (state);
+
+      if (i % 4 == 2 && leader != ELECTOR_NO_NODE)
+        elector_simulation_toggle_crash (self.simulation, leader);
+      click (&self, "play");
+      ui_fixture_play_for (self.simulation, self.window, (guint) g_rand_int_range (random, 500, 7000));
+      /* Every other pause waits for a message, which a random time would rarely meet. */
+      for (guint k = 0; k < 200 && i % 2 == 1 && elector_state_count_flights (state) == 0; k++)
+        ui_fixture_play_for (self.simulation, self.window, 50);
+      check_pause (&self);
+    }
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
@@ -350,7 +381,9 @@ main (int argc, char **argv)
     {
       const ElectorProtocol *protocol = elector_registry_get_protocol (i);
       g_autofree char *path = g_strconcat ("/one-story/agreement/", protocol->id, NULL);
+      g_autofree char *pause = g_strconcat ("/one-story/pause/", protocol->id, NULL);
 
+      g_test_add_data_func_full (pause, g_strconcat ("algorithm=", protocol->id, NULL), test_pause, g_free);
       if (!protocol->is_leaderless) /* It has no failover. */
         g_test_add_data_func (path, protocol, test_agreement);
     }
@@ -358,7 +391,7 @@ main (int argc, char **argv)
   g_test_add_data_func ("/one-story/room/raft", "raft", test_room);
   g_test_add_func ("/one-story/controls", test_controls);
   g_test_add_func ("/one-story/narrow", test_narrow);
-  g_test_add_func ("/one-story/pause", test_pause);
+  g_test_add_data_func ("/one-story/pause/etcd", "preset=etcd", test_pause);
   g_test_add_func ("/one-story/third-line", test_third_line);
   return g_test_run ();
 }

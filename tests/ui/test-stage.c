@@ -620,29 +620,6 @@ test_paper (void)
   g_object_set (gtk_settings_get_default (), "gtk-enable-animations", FALSE, NULL);
 }
 
-/* A heartbeat of etcd is still painted after its arrival, but only while the run plays. */
-static void
-test_slowed_heartbeat (void)
-{
-  g_autoptr (Fixture) self = fixture_new ("[run]\npreset=etcd\n", 20 * ELECTOR_SEC, WIDTH, HEIGHT);
-  const ElectorState *state = elector_simulation_get_state (self->simulation);
-  guint position = elector_simulation_get_position (self->simulation);
-  cairo_surface_t *pictures[2];
-
-  g_object_set (self->simulation, "pace", 1.0, "playing", TRUE, NULL);
-  while (elector_simulation_get_position (self->simulation) == position || elector_state_count_flights (state) > 0)
-    ui_fixture_play_frame (self->simulation, self->stage);
-  for (guint i = 0; i < G_N_ELEMENTS (pictures); i++)
-    {
-      elector_simulation_set_playing (self->simulation, i == 0);
-      ui_fixture_wait_frame (self->stage);
-      pictures[i] = draw_widget (self->stage, CAIRO_FORMAT_ARGB32);
-    }
-  g_assert_cmpuint (compare (pictures[0], pictures[1]), >, 20);
-  cairo_surface_destroy (pictures[0]);
-  cairo_surface_destroy (pictures[1]);
-}
-
 /* --- Time --- */
 
 static void
@@ -760,7 +737,6 @@ main (int argc, char **argv)
   g_test_add_func ("/stage/glide", test_glide);
   g_test_add_func ("/stage/sides", test_sides);
   g_test_add_func ("/stage/paper", test_paper);
-  g_test_add_func ("/stage/slowed-heartbeat", test_slowed_heartbeat);
   g_test_add_func ("/stage/tick", test_tick);
   return g_test_run ();
 }

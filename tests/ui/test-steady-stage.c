@@ -100,7 +100,7 @@ test_one_moment (Fixture *self, gconstpointer data)
   g_assert_cmpuint (self->n_compared, >, 20);
 }
 
-/* While the run plays, This Step is of the current key event in every frame, and the stage marks its node. */
+/* While the run plays, This Step is of the current key event in every frame, under the time of its event. */
 static void
 painted_step_cb (Fixture *self)
 {
@@ -108,12 +108,12 @@ painted_step_cb (Fixture *self)
   ElectorTrace *trace = elector_simulation_get_trace (self->simulation);
   const ElectorBeat *beat = elector_simulation_get_beat (self->simulation);
   guint event = elector_trace_find_event (trace, beat->step != 0 ? beat->step : beat->position);
-  g_autofree char *title = elector_step_text_format_title (trace, event);
+  g_autofree char *what = elector_step_text_format_title (trace, event);
+  g_autofree char *title =
+      g_strdup_printf ("%.3f s · %s", (double) (elector_trace_get_record (trace, event)->time / 1000) / 1000, what);
 
   g_assert_cmpstr (gtk_label_get_text (ui_fixture_get_child (code->step_view, "title")), ==, title);
   g_assert_cmpint (gtk_widget_get_height (GTK_WIDGET (code->step_view)), ==, self->step_height);
-  if (beat->step != 0)
-    g_assert_cmpuint (code->actor, ==, elector_trace_get_record (trace, beat->step)->node);
   self->n_compared += beat->step != 0;
   if (++self->n_frames % 30 == 5)
     elector_simulation_toggle_crash (self->simulation, 5);

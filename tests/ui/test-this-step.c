@@ -83,7 +83,9 @@ get_text (Fixture *self, const char *id)
 static void
 step_to (Fixture *self, const char *title)
 {
-  for (guint i = 0; !g_pattern_match_simple (title, get_text (self, "title")); i++)
+  g_autofree char *pattern = g_strconcat ("* s · ", title, NULL);
+
+  for (guint i = 0; !g_pattern_match_simple (pattern, get_text (self, "title")); i++)
     {
       g_assert_cmpuint (i, <, 200);
       step (self);
@@ -186,14 +188,12 @@ test_values (Fixture *self, gconstpointer data)
   g_assert_true (find_deciding (self) == find_row (self, "*elif not higher_nodes:*"));
   g_assert_cmpstr (gtk_label_get_text (get_reason (find_deciding (self))), ==,
                    "Nodes 4 and 5 are higher, so node 3 must ask them.");
-  g_assert_cmpuint (self->code->actor, ==, 3);
 
   /* All Code lights the conditions too. */
   g_signal_emit_by_name (self->code->all_code, "clicked");
   settle (self);
   g_assert_nonnull (elector_code_lights_find (self->code->lights, 10));
   g_assert_null (elector_code_lights_find (self->code->lights, 11));
-  g_assert_cmpuint (self->code->actor, ==, 0);
 }
 
 /* Each labeled line of the event's own records is in the outline, and no other event's line is in the status. */
@@ -427,7 +427,6 @@ test_presentation (Fixture *self, gconstpointer data)
   g_assert_false (gtk_widget_get_mapped (self->code->bar));
   ui_fixture_act (self->window, "win.toggle-side-panel");
   g_assert_false (gtk_widget_get_mapped (GTK_WIDGET (self->code)));
-  g_assert_cmpuint (self->code->actor, ==, 0);
 }
 
 /* --- Lines --- */

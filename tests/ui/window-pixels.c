@@ -76,21 +76,52 @@ capture_frame (GtkWidget *window)
   return frame.node;
 }
 
+static cairo_surface_t *
+draw_area (GskRenderNode *node, const graphene_rect_t *area)
+{
+  cairo_surface_t *picture =
+      cairo_image_surface_create (CAIRO_FORMAT_RGB24, (int) area->size.width, (int) area->size.height);
+  cairo_t *cr = cairo_create (picture);
+
+  cairo_translate (cr, -(int) area->origin.x, -(int) area->origin.y);
+  gsk_render_node_draw (node, cr);
+  cairo_destroy (cr);
+  cairo_surface_flush (picture);
+  return picture;
+}
+
+GStrv
+window_pixels_hash (GtkWidget *window, GtkWidget *const *parts)
+{
+  g_autoptr (GskRenderNode) node = capture_frame (window);
+  g_autoptr (GStrvBuilder) hashes = g_strv_builder_new ();
+
+  for (; *parts != NULL; parts++)
+    {
+      g_autofree char *hash = NULL;
+      cairo_surface_t *picture;
+      graphene_rect_t area;
+
+      g_assert_true (gtk_widget_get_mapped (*parts) && gtk_widget_compute_bounds (*parts, window, &area));
+      picture = draw_area (node, &area);
+      hash = g_compute_checksum_for_data (G_CHECKSUM_MD5, cairo_image_surface_get_data (picture),
+                                          (gsize) cairo_image_surface_get_stride (picture) * (gsize) area.size.height);
+      g_strv_builder_add (hashes, hash);
+      cairo_surface_destroy (picture);
+    }
+  return g_strv_builder_end (hashes);
+}
+
 /* Finds the lines of text in a part of a frame. */
 static Ink
 find_ink (GskRenderNode *node, const graphene_rect_t *area)
 {
   int width = (int) area->size.width;
   int height = (int) area->size.height;
-  cairo_surface_t *picture = cairo_image_surface_create (CAIRO_FORMAT_RGB24, width, height);
-  cairo_t *cr = cairo_create (picture);
+  cairo_surface_t *picture = draw_area (node, area);
   gboolean was_text = FALSE;
   Ink ink = { 0, G_MAXINT };
 
-  cairo_translate (cr, -(int) area->origin.x, -(int) area->origin.y);
-  gsk_render_node_draw (node, cr);
-  cairo_destroy (cr);
-  cairo_surface_flush (picture);
   for (int y = 0; y < height; y++)
     {
       guint n_edges = 0;

@@ -10,3 +10,6 @@
 /* Asserts that the code pane shows text, and that the layout fits the window's width. Returns whether the code pane
  * was in view. */
 gboolean window_pixels_check (ElectorWindow *window);
+
+/* Returns a checksum of the pixels of each part of the window, in one frame. parts ends with NULL. */
+GStrv window_pixels_hash (GtkWidget *window, GtkWidget *const *parts);

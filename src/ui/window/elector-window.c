@@ -158,7 +158,7 @@ toggle_play_action (GtkWidget *widget, const char *name, GVariant *parameter)
   ElectorPlayer *player = elector_window_get_player (ELECTOR_WINDOW (widget));
 
   if (ELECTOR_IS_SIMULATION (player) && elector_player_get_playing (player))
-    elector_simulation_pause_at_event (ELECTOR_SIMULATION (player));
+    elector_simulation_freeze (ELECTOR_SIMULATION (player));
   else
     elector_player_set_playing (player, !elector_player_get_playing (player));
 }

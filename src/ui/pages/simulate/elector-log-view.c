@@ -458,7 +458,7 @@ activate_cb (ElectorLogView *self, guint index)
     return;
   item = get_item (row);
   if (GTK_IS_TREE_LIST_ROW (row) && gtk_tree_list_row_get_depth (GTK_TREE_LIST_ROW (row)) == 0)
-    elector_simulation_seek_time (simulation, item->record.time);
+    elector_simulation_seek_key_event (simulation, item->record.time);
   else
     elector_simulation_seek (simulation,
                              elector_trace_find_event_end (self->trace, item->position));

@@ -1221,8 +1221,6 @@ elector_simulate_page_set_editor (ElectorSimulatePage *self, ElectorEditor *edit
   for (guint i = 0; i < 2; i++)
     g_signal_connect_object (elector_side_panel_get_code (self->panel), i == 0 ? "map" : "unmap",
                              G_CALLBACK (code_mapped_cb), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (elector_side_panel_get_code (self->panel), "actor-changed",
-                           G_CALLBACK (elector_stage_set_actor), self->stage, G_CONNECT_SWAPPED);
   g_signal_connect_object (elector_side_panel_get_code (self->panel), "needs-room-changed",
                            G_CALLBACK (queue_place_panes), self, G_CONNECT_SWAPPED);
 }

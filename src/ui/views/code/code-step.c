@@ -38,15 +38,6 @@ offers_step (ElectorCodeView *self)
          && elector_step_probe_supports (elector_simulation_get_run (simulation));
 }
 
-static void
-set_actor (ElectorCodeView *self, ElectorNodeId actor)
-{
-  if (self->actor == actor)
-    return;
-  self->actor = actor;
-  g_signal_emit_by_name (self, "actor-changed", (guint) actor);
-}
-
 /* --- Choosing the view --- */
 
 void
@@ -68,8 +59,6 @@ elector_code_view_update_views (ElectorCodeView *self)
     gtk_widget_grab_focus (shows ? GTK_WIDGET (self->this_step) : GTK_WIDGET (self->view));
   if (shows)
     elector_code_text_set_typing (elector_code_view_get_text (self), FALSE);
-  else
-    set_actor (self, ELECTOR_NO_NODE);
   self->serial = 0;
   self->told = FALSE;
   self->is_at_top &= !shows;
@@ -221,7 +210,10 @@ show_event (ElectorCodeView *self, ElectorSimulation *simulation, ElectorStepOut
 {
   ElectorTrace *trace = elector_simulation_get_trace (simulation);
   guint event = elector_simulation_get_event (simulation);
-  g_autofree char *title = elector_step_text_format_title (trace, event);
+  g_autofree char *what = elector_step_text_format_title (trace, event);
+  g_autofree char *time =
+      elector_config_format_seconds (elector_trace_get_config (trace), elector_trace_get_record (trace, event)->time);
+  g_autofree char *title = g_strjoin (" · ", time, what, NULL); /* The clock may be past the event. */
   g_autofree char *notice = format_notice (self, outline, trace, event);
   int selected = elector_code_buffer_get_selected (self->buffer);
 
@@ -234,7 +226,6 @@ show_event (ElectorCodeView *self, ElectorSimulation *simulation, ElectorStepOut
                           });
   elector_step_view_select_line (self->step_view, selected);
   elector_code_view_update_outcome (self);
-  set_actor (self, outline->rows->len > 0 ? elector_trace_get_record (trace, event)->node : ELECTOR_NO_NODE);
 }
 
 /* A program reports each of its lines by itself. The first screen does not start Python. */
@@ -348,15 +339,12 @@ step_key_cb (ElectorCodeView *self, guint key, guint code, GdkModifierType state
 static void
 step_unmapped_cb (ElectorCodeView *self)
 {
-  set_actor (self, ELECTOR_NO_NODE);
   self->serial = 0;
 }
 
 void
 elector_code_view_install_step (GtkWidgetClass *klass)
 {
-  g_signal_new ("actor-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
-                G_TYPE_UINT);
   ELECTOR_BIND_CALLBACKS (klass, view_clicked_cb, step_line_selected_cb, edit_clicked_cb, step_key_cb, step_unmapped_cb,
                           elector_code_view_refit_step);
 }

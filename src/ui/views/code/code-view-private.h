@@ -102,10 +102,9 @@ struct _ElectorCodeView
   gboolean is_seeking_line; /* The card of the selected line is moving the cursor. */
   gboolean has_paused;      /* since the last frame, at the position paused_at */
   guint paused_at;
-  guint position;      /* of the cursor in the last frame */
-  guint event;         /* the position of the event that is told */
-  guint serial;        /* of the probe's outline that it shows, or 0 */
-  ElectorNodeId actor; /* the node whose code it shows, or 0 */
+  guint position; /* of the cursor in the last frame */
+  guint event;    /* the position of the event that is told */
+  guint serial;   /* of the probe's outline that it shows, or 0 */
 };
 
 static inline ElectorListing *

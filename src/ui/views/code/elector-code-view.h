@@ -2,9 +2,7 @@
 
 /* The program that runs, in two views. This Step has the lines of the current event with their values. All Code has the
  * whole text, in which those lines are highlighted and marked with their node. Below either view is an explanation of
- * the event or of the selected line. With an editor, the Python text can be changed.
- *
- * Signal "actor-changed" (guint node): This Step shows the code of another node; 0 stands for none. */
+ * the event or of the selected line. With an editor, the Python text can be changed. */
 
 #pragma once
 

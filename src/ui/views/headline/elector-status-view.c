@@ -230,7 +230,7 @@ option_cb (ElectorStatusView *self)
 static void
 incident_cb (ElectorStatusView *self)
 {
-  elector_simulation_seek_time (elector_view_get_simulation (self), self->incident_time);
+  elector_simulation_seek_key_event (elector_view_get_simulation (self), self->incident_time);
 }
 
 /* --- The widget --- */

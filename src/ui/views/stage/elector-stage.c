@@ -74,8 +74,7 @@ struct _ElectorStage
   gboolean is_tabbing; /* Tab is moving the focus */
   const ElectorFocus *step_focus; /* borrowed, or NULL */
   ElectorFocus beat_focus;
-  ElectorFocus event_focus; /* of the event that the user has stepped to, if it has is_event */
-  ElectorNodeId actor;      /* the node whose code is shown, or 0 */
+  ElectorFocus event_focus; /* of the event that the user has chosen, if it has is_event */
 
   ElectorStageScene scene; /* n_nodes is 0 before the first layout */
   GtkWidget *first;        /* the first of those beside each other, maybe this one; NULL: it is alone */
@@ -413,30 +412,37 @@ get_evidence (ElectorStage *self)
 static void
 update_event_focus (ElectorStage *self)
 {
+  guint event = elector_simulation_get_chosen_event (self->simulation);
+
   self->event_focus.is_event = FALSE;
-  if (!shows_step (self) && elector_simulation_is_stepping (self->simulation))
-    elector_focus_set_event (&self->event_focus, elector_simulation_get_trace (self->simulation),
-                             elector_simulation_get_event (self->simulation));
+  if (!shows_step (self) && event != ELECTOR_NO_RECORD)
+    elector_focus_set_event (&self->event_focus, elector_simulation_get_trace (self->simulation), event);
 }
 
-/* The focus of the lesson's step; or that of the event that the user has stepped to; or that of the current key event,
- * if messages are sent in it; or NULL. */
+/* The focus of the lesson's step; or that of the event that the user has chosen; or that of the current key event, if
+ * messages are sent in it; or NULL. A chosen key event keeps all of its messages, and gets the arrow of its event. */
 static const ElectorFocus *
 get_focus (ElectorStage *self)
 {
+  const ElectorFocus *event = elector_stage_get_event_focus (self);
   const ElectorBeat *beat;
+  gboolean has_messages;
 
   if (shows_step (self))
     return self->step_focus;
-  if (self->event_focus.is_event)
-    return &self->event_focus;
+  if (event != NULL && elector_simulation_is_stepping (self->simulation))
+    return event;
   beat = elector_simulation_get_beat (self->simulation);
-  if (beat == NULL || beat->messages == NULL
-      || !elector_beat_is_told (beat, elector_simulation_get_time (self->simulation)))
-    return NULL;
+  has_messages = beat != NULL && beat->messages != NULL
+                 && elector_beat_is_told (beat, elector_simulation_get_time (self->simulation));
+  if (!has_messages)
+    return event;
   elector_focus_set_beat (&self->beat_focus, beat, elector_simulation_get_trace (self->simulation),
                           elector_simulation_get_state (self->simulation),
                           elector_simulation_get_position (self->simulation));
+  self->beat_focus.is_event = event != NULL;
+  self->beat_focus.n_arrows = event != NULL ? event->n_arrows : 0;
+  self->beat_focus.arrows[0] = self->event_focus.arrows[0];
   return &self->beat_focus;
 }
 
@@ -519,7 +525,7 @@ static void
 narrate (ElectorStage *self)
 {
   g_autofree char *events = elector_narrator_follow (&self->narrator, self->simulation);
-  gboolean prompts = waits (self) && !self->event_focus.is_event;
+  gboolean prompts = waits (self) && !elector_simulation_is_stepping (self->simulation);
   g_autoptr (GString) text = NULL;
 
   if (events == NULL || self->narration == ELECTOR_NARRATION_NEVER || !gtk_widget_get_mapped (GTK_WIDGET (self))
@@ -971,21 +977,6 @@ paint_bands (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
 }
 
 static void
-paint_messages (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
-{
-  g_autoptr (GArray) flights = elector_simulation_list_shown_flights (self->simulation);
-  ElectorState shown = *state;
-
-  if (flights != NULL)
-    {
-      shown.flights = (ElectorStateFlight *) (gpointer) flights->data;
-      shown.n_flights = flights->len;
-    }
-  elector_stage_paint_messages (pen, &self->scene, &shown, get_focus (self), state->time,
-                                !elector_has_motion (GTK_WIDGET (self)));
-}
-
-static void
 elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 {
   ElectorStage *self = ELECTOR_STAGE (widget);
@@ -993,17 +984,15 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
   gboolean ready = state != NULL && state->config->n_nodes == self->scene.n_nodes;
   ElectorTime time = ready ? elector_simulation_get_time (self->simulation) : 0;
   ElectorPen *pen = elector_view_get_pen (self, snapshot);
-  ElectorNodeId actor = self->event_focus.is_event ? self->event_focus.actor : self->actor;
 
   if (ready)
     {
       append_links (self, snapshot, state, &pen->palette);
       elector_stage_pointer_snapshot_ground (&self->pointer, pen);
       elector_focus_paint_halos (self->step_focus, pen, &self->scene);
-      if (actor != ELECTOR_NO_NODE && actor <= self->scene.n_nodes)
-        elector_focus_paint_halo (pen, &self->scene, actor, ELECTOR_COLOR_SLATE);
+      elector_focus_paint_halos (elector_stage_get_event_focus (self), pen, &self->scene);
       elector_stage_paint_timers (pen, &self->scene, state, self->step_focus, time);
-      paint_messages (self, pen, state);
+      elector_stage_paint_messages (pen, &self->scene, state, get_focus (self), time, !elector_has_motion (widget));
       if (get_evidence (self) != NULL)
         elector_claim_evidence_paint (get_evidence (self), pen, &self->scene, state);
       elector_stage_zones_write (pen, &self->scene, state->config, self->step_focus);
@@ -1350,17 +1339,9 @@ elector_stage_extend_to (ElectorStage *self, GtkWidget *ancestor)
   elector_stage_pointer_add_drag (&self->pointer, ancestor);
 }
 
-/* Returns the focus of the event that the user has stepped to, or NULL. */
+/* Returns the focus of the event that the user has chosen, or NULL. */
 const ElectorFocus *
 elector_stage_get_event_focus (ElectorStage *self)
 {
   return self->event_focus.is_event ? &self->event_focus : NULL;
-}
-
-/* Marks the node whose code is shown; 0 marks none. While the user steps, the stage marks the acting node by itself. */
-void
-elector_stage_set_actor (ElectorStage *self, guint node)
-{
-  self->actor = (ElectorNodeId) node;
-  gtk_widget_queue_draw (GTK_WIDGET (self));
 }

@@ -49,4 +49,3 @@ const ElectorStageScene *elector_stage_get_scene (ElectorStage *self);
 void elector_stage_extend_to (ElectorStage *self, GtkWidget *ancestor);
 gboolean elector_stage_find_operation (ElectorStage *self, double x, double y, ElectorFateChange *operation);
 const ElectorFocus *elector_stage_get_event_focus (ElectorStage *self);
-void elector_stage_set_actor (ElectorStage *self, guint node);
