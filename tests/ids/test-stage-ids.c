@@ -208,7 +208,7 @@ test_failed (void)
   recovered = paint_node_after (&state, (ElectorRecord) { .kind = ELECTOR_RECORD_RECOVER, .node = 2 });
   crashed = paint_node_after (&state, (ElectorRecord) { .kind = ELECTOR_RECORD_CRASH, .node = 2 });
   g_assert_cmpstr (failed, ==, "|!|32|Stopped by|an error|");
-  g_assert_cmpstr (recovered, ==, "||32|Follower|");
+  g_assert_cmpstr (recovered, ==, "||32|Follower|no leader|");
   g_assert_cmpstr (crashed, ==, "||32|Down|");
   elector_state_clear (&state);
 }

@@ -58,7 +58,7 @@ test_faults (void)
   const ElectorState *state = elector_simulation_get_state (simulation);
   g_autofree char *later = NULL;
 
-  assert_text (elector_describe_node (state, 1), "Follows node 32.");
+  assert_text (elector_describe_node (state, 1), "Follows node 32, whose messages cannot reach it.");
   assert_text (elector_describe_standing (state, NULL),
                "Node 32 is in charge. Paused: node 8. The network is partitioned into 2 groups. "
                "Group A: nodes 3 and 5. Group B: nodes 8 and 32. No messages get from node 5 to node 3.");

@@ -109,8 +109,8 @@ painted_step_cb (Fixture *self)
   const ElectorBeat *beat = elector_simulation_get_beat (self->simulation);
   guint event = elector_trace_find_event (trace, beat->step != 0 ? beat->step : beat->position);
   g_autofree char *what = elector_step_text_format_title (trace, event);
-  g_autofree char *title =
-      g_strdup_printf ("%.3f s · %s", (double) (elector_trace_get_record (trace, event)->time / 1000) / 1000, what);
+  g_autofree char *time = elector_format_seconds (elector_trace_get_record (trace, event)->time);
+  g_autofree char *title = g_strconcat (time, " · ", what, NULL);
 
   g_assert_cmpstr (gtk_label_get_text (ui_fixture_get_child (code->step_view, "title")), ==, title);
   g_assert_cmpint (gtk_widget_get_height (GTK_WIDGET (code->step_view)), ==, self->step_height);
