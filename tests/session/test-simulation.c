@@ -625,6 +625,9 @@ test_nodes (void)
   elector_simulation_seek_time (simulation, 0);
   g_assert_cmpstr (elector_node_get_description (first), ==, "Knows no leader.");
   g_assert_cmpuint (n_descriptions, ==, 2);
+  elector_simulation_seek_time (simulation, ELECTOR_SEC);
+  elector_simulation_toggle_crash (simulation, 3); /* The node itself does not change. */
+  g_assert_cmpstr (elector_node_get_description (first), ==, "Follows node 3, which is down.");
   elector_player_reset (ELECTOR_PLAYER (simulation));
   g_assert_cmpuint (n_changes, ==, 0);
   g_assert_cmpuint (n_scenarios, ==, 0);
