@@ -6,6 +6,14 @@
 
 #include <string.h>
 
+/* Returns the position at which the records of beat i end: where the next beat begins, whether or
+ * not that beat has a row. The last of the n beats ends at last_end. */
+static guint
+find_end (const ElectorBeats *beats, guint i, guint n, guint last_end)
+{
+  return i + 1 < n ? elector_beats_get (beats, i + 1)->position : last_end;
+}
+
 /* Shows the first n beats of a trace, without the first n_skipped. n_told have begun, and the last of them is told now;
  * the others are still to come. One that has begun reports only the first position records. Only those that contain
  * text, whatever the case. What has not changed keeps its rows. */
@@ -17,6 +25,7 @@ elector_beat_rows_show (GListStore *rows, const ElectorBeats *beats, guint n_ski
   guint before = g_list_model_get_n_items (G_LIST_MODEL (rows)), kept = 0;
   g_autoptr (GPtrArray) added = g_ptr_array_new_with_free_func (g_object_unref); /* the newest first */
   g_autofree char *wanted = g_utf8_casefold (text, -1);
+  guint last_end = n > n_told ? elector_trace_get_length (trace) : position;
 
   for (guint i = n_skipped; i < n; i++)
     {
@@ -40,6 +49,7 @@ elector_beat_rows_show (GListStore *rows, const ElectorBeats *beats, guint n_ski
           item = elector_trace_item_new_for_beat (beat, trace);
           g_ptr_array_insert (added, 0, g_object_ref (item));
         }
+      elector_trace_item_set_end (item, find_end (beats, i, n, last_end));
       elector_trace_item_set_tense (item, i + 1 < n_told    ? ELECTOR_TENSE_PAST
                                           : i + 1 == n_told ? ELECTOR_TENSE_PRESENT
                                                             : ELECTOR_TENSE_FUTURE);
@@ -63,41 +73,46 @@ elector_beat_rows_show_only (GListStore *rows, GPtrArray *beats, ElectorTrace *t
     }
 }
 
-/* Returns the position at which the records of a row end, or 0 if there is no such row. */
-static guint
-find_end (GListStore *rows, ElectorTraceItem *item, ElectorTrace *trace)
+/* Lets log reach to the end of its row, and past mark unless that is ELECTOR_NO_RECORD. */
+static void
+fill (ElectorLog *log, ElectorTraceItem *item, guint mark)
 {
-  guint end = elector_trace_get_length (trace), row;
-  g_autoptr (ElectorTraceItem) next = NULL;
+  guint after_mark = mark != ELECTOR_NO_RECORD ? mark + 1 : 0;
 
-  if (!g_list_store_find (rows, item, &row))
-    return 0;
-  next = row > 0 ? g_list_model_get_item (G_LIST_MODEL (rows), row - 1) : NULL;
-  return next != NULL ? MIN (end, next->position) : end;
+  if (!log->only_mark)
+    elector_log_set_cursor (log, MAX (MAX (item->end, after_mark), item->position));
 }
 
-/* Returns the records of a row as an ElectorLog, or NULL if it has none. With only_mark, the log stays empty except for
- * the record that it marks. */
-GListModel *
-elector_beat_rows_open (GListStore *rows, ElectorTraceItem *item, ElectorTrace *trace, gboolean only_mark)
+static void
+follow_end (ElectorLog *log, ElectorTraceItem *item)
 {
-  ElectorLog *log = elector_log_new ();
+  fill (log, item, log->mark);
+}
+
+/* Returns the records of a row as an ElectorLog, or NULL if it has none. The log follows the end of
+ * the row, so that it never has the records of a later beat. With only_mark, the log stays empty
+ * except for the record that it marks. */
+GListModel *
+elector_beat_rows_open (ElectorTraceItem *item, ElectorTrace *trace, gboolean only_mark)
+{
+  g_autoptr (ElectorLog) log = elector_log_new ();
 
   log->trace = g_object_ref (trace);
   log->cursor = item->position;
   log->only_mark = only_mark;
-  elector_beat_rows_extend (rows, item, log, 0);
+  follow_end (log, item);
   if (g_list_model_get_n_items (G_LIST_MODEL (log)) == 0 && !only_mark)
-    g_clear_object (&log);
-  return (GListModel *) log;
+    return NULL;
+  g_signal_connect_object (item, "end-changed", G_CALLBACK (follow_end), log, G_CONNECT_SWAPPED);
+  return G_LIST_MODEL (g_steal_pointer (&log));
 }
 
-/* Adds what has been recorded since a row was opened as log, and at least the records before position. */
-void
-elector_beat_rows_extend (GListStore *rows, ElectorTraceItem *item, ElectorLog *log, guint position)
+/* Marks an event in the log of an open row. Returns its index in that log. */
+guint
+elector_beat_rows_mark (ElectorTraceItem *item, ElectorLog *log, guint event)
 {
-  if (!log->only_mark)
-    elector_log_set_cursor (log, MAX (MAX (find_end (rows, item, log->trace), position), item->position));
+  fill (log, item, event);
+  return elector_log_set_mark (log, event);
 }
 
 /* Returns the row that an event belongs to: the newest one that has begun with or before it. Returns G_MAXUINT if there

@@ -33,6 +33,8 @@ elector_trace_item_class_init (ElectorTraceItemClass *klass)
   g_object_class_install_property (object_class, 1,
                                    g_param_spec_uint ("tense", NULL, NULL, 0, ELECTOR_TENSE_FUTURE, 0,
                                                       G_PARAM_READABLE | G_PARAM_STATIC_STRINGS));
+  g_signal_new ("end-changed", ELECTOR_TYPE_TRACE_ITEM, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                G_TYPE_NONE, 0);
 }
 
 static void
@@ -71,6 +73,15 @@ elector_trace_item_new_for_beat (const ElectorBeat *beat, ElectorTrace *trace)
   self->time = elector_config_format_seconds (elector_trace_get_config (trace), beat->time);
   self->text = g_strdup (elector_beat_get_sentence (beat, elector_trace_get_config (trace)));
   return self;
+}
+
+void
+elector_trace_item_set_end (ElectorTraceItem *self, guint end)
+{
+  if (self->end == end)
+    return;
+  self->end = end;
+  g_signal_emit_by_name (self, "end-changed");
 }
 
 void

@@ -23,6 +23,7 @@ struct _ElectorTraceItem
 
   ElectorRecord record;
   guint position;
+  guint end;          /* of a beat: the position at which its records end; see "end-changed" */
   char *time;         /* "0:04.210" */
   char *text;         /* a sentence */
   char *details;      /* of a warning: its evidence and the conditions of the guarantee; otherwise NULL */
@@ -31,4 +32,5 @@ struct _ElectorTraceItem
 
 ElectorTraceItem *elector_trace_item_new (ElectorTrace *trace, guint position);
 ElectorTraceItem *elector_trace_item_new_for_beat (const ElectorBeat *beat, ElectorTrace *trace);
+void elector_trace_item_set_end (ElectorTraceItem *self, guint end);
 void elector_trace_item_set_tense (ElectorTraceItem *self, ElectorTense tense);

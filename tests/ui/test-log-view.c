@@ -482,6 +482,136 @@ test_start (void)
   g_assert_cmpuint (g_list_model_get_n_items (get_rows (self)), >, elector_simulation_count_beats (self->simulation));
 }
 
+/* --- The order of the rows --- */
+
+static void
+open_all (Fixture *self)
+{
+  for (guint i = 0; i < g_list_model_get_n_items (get_rows (self)); i++)
+    {
+      g_autoptr (GtkTreeListRow) row = g_list_model_get_item (get_rows (self), i);
+
+      gtk_tree_list_row_set_expanded (row, TRUE);
+    }
+}
+
+/* The times that the rows show never rise. The events of an open key event lie between its own
+ * time and that of the next key event, even if a search hides that one. */
+static void
+assert_newest_first (Fixture *self)
+{
+  const ElectorBeats *beats = elector_simulation_get_beats (self->simulation);
+  ElectorTime above = ELECTOR_NEVER;
+
+  elector_view_update (self->view);
+  for (guint i = 0; i < g_list_model_get_n_items (get_rows (self)); i++)
+    {
+      g_autoptr (GtkTreeListRow) row = g_list_model_get_item (get_rows (self), i);
+      g_autoptr (GtkTreeListRow) parent = gtk_tree_list_row_get_parent (row);
+      g_autoptr (ElectorTraceItem) item = gtk_tree_list_row_get_item (row);
+      g_autoptr (ElectorTraceItem) group = parent ? gtk_tree_list_row_get_item (parent) : NULL;
+
+      if (gtk_tree_list_row_get_expanded (row)) /* It shows no time; see test_open_group(). */
+        continue;
+      g_assert_cmpint (item->record.time, <=, above);
+      above = item->record.time;
+      if (group == NULL)
+        continue;
+      g_assert_cmpint (item->record.time, >=, group->record.time);
+      for (guint k = 0; k < elector_beats_get_length (beats); k++)
+        if (elector_beats_get (beats, k)->position > group->position)
+          g_assert_cmpint (item->record.time, <=, elector_beats_get (beats, k)->time);
+    }
+}
+
+static void
+search (Fixture *self, const char *text)
+{
+  gtk_editable_set_text (ui_fixture_get_child (self->view, "search"), text);
+  elector_view_update (self->view);
+}
+
+/* Groups are opened at every stage, so that later key events and a cleared search meet open ones. */
+static void
+test_newest_first (gconstpointer algorithm)
+{
+  g_autoptr (Fixture) self = fixture_new (0);
+
+  gtk_toggle_button_set_active (ui_fixture_get_child (self->view, "all"), FALSE);
+  gtk_list_view_set_factory (ui_fixture_get_child (self->view, "list"), NULL); /* It is slow. */
+  for (guint seed = 1; seed <= 2; seed++)
+    {
+      g_autoptr (GRand) random = g_rand_new_with_seed (seed);
+      g_autofree char *text = g_strdup_printf (
+        "[run]\nalgorithm=%s\nnodes=5\nseed=%u\n[network]\nloss=2%%\n[faults]\n1=2s crash 5\n"
+        "2=3s write\n3=4s partition 1,2|3,4,5\n4=6s recover 5\n5=9s heal\n",
+        (const char *) algorithm, seed);
+      g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
+
+      elector_simulation_set_scenario (self->simulation, scenario);
+      for (int i = 0; i < 12; i++)
+        {
+          ElectorTime time = (i * 1000 + g_rand_int_range (random, -1500, 1500)) * ELECTOR_MSEC;
+
+          elector_simulation_seek_time (self->simulation, MAX (time, 0));
+          assert_newest_first (self);
+          for (guint k = 0; k < 3; k++)
+            {
+              elector_player_step_forward (ELECTOR_PLAYER (self->simulation));
+              assert_newest_first (self);
+            }
+          search (self, i % 3 == 0 ? "crashes" : "");
+          open_all (self);
+          assert_newest_first (self);
+          search (self, "");
+          assert_newest_first (self);
+        }
+      for (guint node = 0; node <= 5; node++)
+        {
+          g_autoptr (GVariant) what = g_variant_ref_sink (g_variant_new ("(us)", node, ""));
+
+          elector_log_view_ask (ELECTOR_LOG_VIEW (self->view), what);
+          assert_newest_first (self);
+        }
+    }
+}
+
+/* An open key event is a heading: it neither shows nor speaks a time, and its text stays in place.
+ * A copy reads like a file, oldest first, and has the events of the open key events. */
+static void
+test_open_group (void)
+{
+  g_autoptr (Fixture) self = fixture_new (700 * ELECTOR_MSEC);
+  const char *crash = "Node 5, the leader, crashes.";
+  g_autoptr (GtkTreeListRow) group = NULL;
+  GtkWidget *row;
+  Clip clip = { 0 };
+  int width;
+
+  gtk_toggle_button_set_active (ui_fixture_get_child (self->view, "all"), FALSE);
+  ui_fixture_wait_frame (self->view);
+  group = g_list_model_get_item (get_rows (self), 0);
+  row = gtk_widget_get_ancestor (ui_fixture_find_label (self->view, crash), ELECTOR_TYPE_LOG_ROW);
+  width = gtk_widget_get_width (ui_fixture_get_child (row, "text"));
+  gtk_tree_list_row_set_expanded (group, TRUE);
+  ui_fixture_wait_frame (self->view);
+  g_assert_false (gtk_widget_get_mapped (ui_fixture_get_child (row, "time")));
+  g_assert_cmpint (gtk_widget_get_width (ui_fixture_get_child (row, "text")), ==, width);
+  gtk_test_accessible_assert_property (get_list_row (row), GTK_ACCESSIBLE_PROPERTY_LABEL, crash);
+
+  gtk_widget_activate_action (self->view, "log.copy", NULL);
+  gdk_clipboard_read_text_async (gtk_widget_get_clipboard (self->view), NULL, read_cb, &clip);
+  ui_fixture_wait_until (is_done, &clip);
+  g_assert_nonnull (strstr (clip.text, "0.600 s  Node 5, the leader, crashes.\n"
+                                       "  0.600 s  Node 5 crashes.\n"));
+  g_free (clip.text);
+
+  gtk_tree_list_row_set_expanded (group, FALSE);
+  ui_fixture_wait_frame (self->view);
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (row, "time")));
+  assert_spoken (self->view);
+}
+
 static void
 ask (Fixture *self, guint number, const char *text)
 {
@@ -607,8 +737,17 @@ test_below_tab (void)
 int
 main (int argc, char **argv)
 {
+  static const char *const algorithms[] = { "bully", "ring", "raft", "lease", "kraft" };
+
   ui_fixture_init (&argc, &argv);
 
+  for (gsize i = 0; i < G_N_ELEMENTS (algorithms); i++)
+    {
+      g_autofree char *path = g_strconcat ("/log-view/newest-first/", algorithms[i], NULL);
+
+      g_test_add_data_func (path, algorithms[i], test_newest_first);
+    }
+  g_test_add_func ("/log-view/open-group", test_open_group);
   g_test_add_func ("/log-view/beats", test_beats);
   g_test_add_func ("/log-view/start", test_start);
   g_test_add_func ("/log-view/why", test_why);

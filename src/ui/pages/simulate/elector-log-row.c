@@ -27,6 +27,7 @@ struct _ElectorLogRow
   GtkShortcut *why; /* the button does the same */
 
   ElectorTraceItem *item; /* owned, or NULL */
+  GtkTreeListRow *row;    /* owned, or NULL */
   const char *css_class; /* static; the look's, or NULL */
 };
 
@@ -36,6 +37,7 @@ static void
 elector_log_row_dispose (GObject *object)
 {
   g_clear_object (&ELECTOR_LOG_ROW (object)->item);
+  g_clear_object (&ELECTOR_LOG_ROW (object)->row);
   G_OBJECT_CLASS (elector_log_row_parent_class)->dispose (object);
 }
 
@@ -106,31 +108,49 @@ tense_cb (ElectorLogRow *self)
     gtk_widget_add_css_class (GTK_WIDGET (self), "keep-clear"); /* of toasts */
 }
 
+/* A key event has the time of its oldest event, but stands above the newest one. While it is open,
+ * it is therefore a heading without a time, so that all times fall from top to bottom. The hidden
+ * label keeps its room, so that the sentence does not move. */
+static void
+update_time (ElectorLogRow *self)
+{
+  gboolean is_heading = self->row != NULL && gtk_tree_list_row_get_expanded (self->row);
+  /* Translators: a row of the log as it is spoken: the time, then the sentence */
+  g_autofree char *dated = g_strdup_printf (_("%s: %s"), self->item->time, self->item->text);
+
+  gtk_label_set_label (self->time, self->item->time);
+  gtk_widget_set_child_visible (GTK_WIDGET (self->time), !is_heading);
+  set_spoken (self, is_heading ? self->item->text : dated);
+}
+
 /* row: its place in the tree, or NULL. A beat needs no mark, since its sentence says it all. */
 void
 elector_log_row_set_item (ElectorLogRow *self, ElectorTraceItem *item, GtkTreeListRow *row)
 {
-  const char *time = item->time, *text = item->text;
+  const char *text = item->text;
   gboolean is_beat = row != NULL && gtk_tree_list_row_get_depth (row) == 0;
   GVariant *what = g_variant_new ("(us)", item->position, text);
   Look look = is_beat ? (Look) { NULL, "log-beat" } : get_look (&item->record);
-  /* Translators: a row of the log as it is spoken: the time, then the sentence */
-  g_autofree char *spoken = g_strdup_printf (_("%s: %s"), time, text);
 
   if (self->item != NULL)
     g_signal_handlers_disconnect_by_func (self->item, tense_cb, self);
   g_set_object (&self->item, item);
   g_signal_connect_object (item, "notify::tense", G_CALLBACK (tense_cb), self, G_CONNECT_SWAPPED);
+  if (self->row != NULL)
+    g_signal_handlers_disconnect_by_func (self->row, update_time, self);
+  g_set_object (&self->row, row);
+  if (row != NULL)
+    g_signal_connect_object (row, "notify::expanded", G_CALLBACK (update_time), self,
+                             G_CONNECT_SWAPPED);
   self->css_class = look.css_class;
   tense_cb (self);
   gtk_image_set_from_icon_name (self->icon, look.icon_name);
   gtk_tree_expander_set_list_row (self->expander, row);
   gtk_shortcut_set_arguments (self->why, what);
   gtk_widget_set_visible (GTK_WIDGET (self->icon), !is_beat);
-  gtk_label_set_label (self->time, time);
   gtk_label_set_label (self->text, text);
   gtk_label_set_label (self->details, item->details != NULL ? item->details : "");
   gtk_expander_set_expanded (self->disclosure, FALSE);
   gtk_widget_set_visible (GTK_WIDGET (self->disclosure), item->details != NULL);
-  set_spoken (self, spoken);
+  update_time (self);
 }

@@ -227,8 +227,8 @@ mark_in_group (ElectorLogView *self, guint index, guint event)
   g_set_object (&self->group, group);
   row = open_group (self, index);
   g_set_object (&self->marked, ELECTOR_LOG (gtk_tree_list_row_get_children (row)));
-  elector_beat_rows_extend (self->beats, group, self->marked, event + 1);
-  return gtk_tree_list_row_get_position (row) + 1 + elector_log_set_mark (self->marked, event);
+  index = elector_beat_rows_mark (group, self->marked, event);
+  return gtk_tree_list_row_get_position (row) + 1 + index;
 }
 
 static void
@@ -425,7 +425,7 @@ open_cb (gpointer item, gpointer user_data)
 
   if (self->trace == NULL || gtk_widget_get_visible (GTK_WIDGET (self->question)))
     return NULL;
-  return elector_beat_rows_open (self->beats, item, self->trace, self->is_opening && item == self->group);
+  return elector_beat_rows_open (item, self->trace, self->is_opening && item == self->group);
 }
 
 static void
@@ -504,6 +504,24 @@ close_cb (ElectorLogView *self)
   elector_view_update (self);
 }
 
+/* Appends the rows of one level of the tree, the oldest first, each followed by its open events. */
+static void
+append_rows (ElectorLogView *self, GString *text, GListModel *items)
+{
+  gboolean is_top = items == G_LIST_MODEL (self->beats);
+
+  for (guint i = g_list_model_get_n_items (items); i > 0; i--)
+    {
+      g_autoptr (ElectorTraceItem) item = g_list_model_get_item (items, i - 1);
+      g_autoptr (GtkTreeListRow) row =
+        is_top ? gtk_tree_list_model_get_child_row (self->tree, i - 1) : NULL;
+
+      g_string_append_printf (text, "%s%s  %s\n", is_top ? "" : "  ", item->time, item->text);
+      if (row != NULL && gtk_tree_list_row_get_expanded (row))
+        append_rows (self, text, gtk_tree_list_row_get_children (row));
+    }
+}
+
 /* What is shown, the oldest first. */
 static char *
 format (ElectorLogView *self)
@@ -516,12 +534,7 @@ format (ElectorLogView *self)
       return elector_log_format (self->log, FALSE, 0, NULL, NULL);
     }
   text = g_string_new (NULL);
-  for (guint i = g_list_model_get_n_items (G_LIST_MODEL (self->beats)); i > 0; i--)
-    {
-      g_autoptr (ElectorTraceItem) item = g_list_model_get_item (G_LIST_MODEL (self->beats), i - 1);
-
-      g_string_append_printf (text, "%s  %s\n", item->time, item->text);
-    }
+  append_rows (self, text, G_LIST_MODEL (self->beats));
   return g_string_free (text, FALSE);
 }
 
