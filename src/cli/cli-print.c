@@ -963,7 +963,7 @@ print_property (const ElectorCliPrinter *self, ElectorProperty property)
   if (finding.verdict == ELECTOR_VERDICT_BROKEN)
     text = elector_warning_format_allowed (trace, property, &finding);
   if (text == NULL)
-    text = elector_finding_format (&finding, property, end->config);
+    text = elector_state_format_finding (end, &finding, property);
   print_escaped (elector_verdict_get_mark (vacuous != NULL ? ELECTOR_VERDICT_WAITING
                                                            : MIN (finding.verdict, ELECTOR_VERDICT_BROKEN)), " ",
                  vacuous != NULL ? vacuous : text);

@@ -39,6 +39,20 @@ name_conflict (ElectorConflictKind kind)
   return kind == ELECTOR_CONFLICT_UNWRITTEN ? _("A read of an unwritten value") : _("Two reads conflict");
 }
 
+/* A node may still lead meanwhile, if it is cut off from the majority, or from the server or the
+ * controller that chooses the leader. */
+static char *
+format_outage (const ElectorFinding *self, const ElectorConfig *config)
+{
+  double seconds = (double) (self->time - self->since) / (double) ELECTOR_SEC;
+
+  if (self->node != ELECTOR_NO_NODE)
+    return g_strdup_printf (_("No leader with a majority for %.1f s"), seconds);
+  if (!elector_protocol_elects (config->protocol))
+    return g_strdup_printf (_("No working leader for %.1f s"), seconds);
+  return g_strdup_printf (_("No leader for %.1f s"), seconds);
+}
+
 static char *
 format_words (const ElectorFinding *self, ElectorProperty property, const ElectorConfig *config)
 {
@@ -54,9 +68,7 @@ format_words (const ElectorFinding *self, ElectorProperty property, const Electo
       return g_strdup (self->verdict == ELECTOR_VERDICT_WAITING ? _("Not all nodes know the leader yet")
                                                                 : _("The nodes disagree about the leader"));
     case ELECTOR_PROPERTY_AVAILABILITY:
-      return g_strdup_printf (self->node != ELECTOR_NO_NODE ? _("No leader with a majority for %.1f s")
-                                                            : _("No leader for %.1f s"),
-                              (double) (self->time - self->since) / (double) ELECTOR_SEC);
+      return format_outage (self, config);
     case ELECTOR_PROPERTY_TERM_LEADER:
       return g_strdup_printf (_("Two leaders in term %u"), self->a);
     case ELECTOR_PROPERTY_TERM_VOTE:
@@ -324,6 +336,24 @@ char *
 elector_finding_format (const ElectorFinding *self, ElectorProperty property, const ElectorConfig *config)
 {
   return elector_vocabulary_reword (config, format (self, property, config));
+}
+
+/* Like elector_finding_format(), for a finding that is shown together with a state. Stability also
+ * holds while there is no leader or there are several, and then no leader can be called stable. */
+char *
+elector_state_format_finding (const ElectorState *self, const ElectorFinding *finding,
+                              ElectorProperty property)
+{
+  const ElectorStability *stability = &self->judge.stability;
+  gboolean has_healthy_leader = self->n_leaders == 1 && stability->leader != ELECTOR_NO_NODE;
+  const char *text = _("No healthy leader has been deposed.");
+
+  if (property != ELECTOR_PROPERTY_STABILITY || finding->verdict != ELECTOR_VERDICT_HOLDS
+      || has_healthy_leader)
+    return elector_finding_format (finding, property, self->config);
+  if (stability->n_deposed > 0)
+    text = _("No healthy leader has been deposed in the last minute.");
+  return elector_vocabulary_reword (self->config, g_strdup (text));
 }
 
 static gboolean

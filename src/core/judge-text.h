@@ -11,5 +11,8 @@ char *elector_config_format_sacrifices (const ElectorConfig *self, ElectorProper
 char *elector_finding_format_evidence (const ElectorFinding *self, ElectorProperty property,
                                        const ElectorConfig *config);
 
+char *elector_state_format_finding (const struct ElectorState *self, const ElectorFinding *finding,
+                                    ElectorProperty property);
+
 /* Returns the sign before the sentence of a verdict: ✓ holds, – is undecided, ! is allowed, and ✗ is not. */
 const char *elector_verdict_get_mark (ElectorVerdict self);

@@ -893,7 +893,7 @@ judge_header (const ElectorHeader *header, const Future *future, ElectorTrace *t
     *incident = '\0';
   if (is_kafka (future->world->config.protocol) && says (text, "majority"))
     return "the header counts a majority";
-  if (says (present, "deposed|No leader for| lost\\b(?<!are lost)"))
+  if (says (present, "deposed|No (working )?leader for| lost\\b(?<!are lost)"))
     return "the header names an event that is over";
   if (!names_leaders (present, leaders) || says (text, "^Nobody") != (leaders == 0)
       || (says (text, "^(Two|\\d+) (leaders|holders)") && count (leaders) < 2))

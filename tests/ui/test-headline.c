@@ -284,6 +284,90 @@ test_many (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+static gboolean
+has_line (const char *lines, const char *pattern)
+{
+  return g_regex_match_simple (pattern, lines, G_REGEX_MULTILINE, 0);
+}
+
+/* Compares the lines that describe the present with the roles of the nodes. */
+static void
+assert_true_lines (const char *lines, const ElectorState *state)
+{
+  const char *outage = strstr (lines, "No leader for");
+  ElectorTime since = state->judge.findings[ELECTOR_PROPERTY_AVAILABILITY].since;
+  guint n_leaders = 0;
+
+  for (guint i = 0; i < state->config->n_nodes; i++)
+    n_leaders += elector_status_leads (&state->nodes[i].status);
+  g_test_message ("%u leaders: %s", n_leaders, lines);
+  if (has_line (lines, "^✓ (The (leader|holder) is|All live nodes follow)"))
+    g_assert_cmpuint (n_leaders, ==, 1);
+  if (has_line (lines, "^✓ .* (has|have|is) a (leader|holder)"))
+    g_assert_cmpuint (n_leaders, >=, 1);
+  if (has_line (lines, "^✓ At most one (leader|holder) at a time"))
+    g_assert_cmpuint (n_leaders, <=, 1);
+  if (has_line (lines, "^. (No (leader|holder) for|No node has led|There is no leader)"))
+    g_assert_cmpuint (n_leaders, ==, 0);
+  if (has_line (lines, "^✓ No healthy (leader|holder) has been deposed\\.$"))
+    g_assert_cmpuint (state->judge.stability.n_deposed, ==, 0);
+  if (outage != NULL)
+    g_assert_cmpfloat_with_epsilon (g_ascii_strtod (outage + strlen ("No leader for"), NULL),
+                                    (double) (state->time - since) / ELECTOR_SEC, 0.051);
+  if (state->config->protocol->is_leaderless)
+    g_assert_false (has_line (lines, "leader"));
+}
+
+/* The run has times with no leader, with two leaders, and with no node that is up. */
+static void
+test_true_guarantees (gconstpointer algorithm)
+{
+  g_autofree char *text = g_strdup_printf (
+    "[run]\nalgorithm=%s\nnodes=5\n[faults]\n1=6s partition 1,2|3,4,5\n2=12s heal\n3=15s crash 5\n"
+    "4=18s recover 5\n5=19s write\n6=21s pause 5\n7=24s crash 2\n8=24s crash 3\n9=27s crash 4\n"
+    "10=30s crash 1\n11=33s crash 5\n",
+    (const char *) algorithm);
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate (text, 0);
+  GtkWidget *headline = g_object_new (ELECTOR_TYPE_HEADLINE, "simulation", simulation, NULL);
+  GtkWidget *window = ui_fixture_show (headline, 1200, 100);
+
+  for (ElectorTime time = 0; time < 36 * ELECTOR_SEC; time += 170 * ELECTOR_MSEC)
+    {
+      elector_simulation_seek_time (simulation, time);
+      elector_view_update (ui_fixture_get_child (headline, "guarantees"));
+      assert_true_lines (gtk_label_get_label (get_guarantees (headline, "sentences")),
+                         elector_simulation_get_state (simulation));
+    }
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* An open popover keeps its text while the run goes on, so its heading names the time of that text.
+ * The time without a leader grows even while no event happens. */
+static void
+test_dated_guarantees (void)
+{
+  g_autoptr (ElectorSimulation) simulation
+    = ui_fixture_simulate (SYSTEM "[faults]\n1=1s crash 5\n", 1400 * ELECTOR_MSEC);
+  GtkWidget *headline = g_object_new (ELECTOR_TYPE_HEADLINE, "simulation", simulation, NULL);
+  GtkWidget *window = ui_fixture_show (headline, 1200, 100);
+  GtkLabel *sentences = get_guarantees (headline, "sentences");
+
+  gtk_menu_button_popup (get_guarantees (headline, "button"));
+  elector_simulation_seek_time (simulation, 3 * ELECTOR_SEC);
+  ui_fixture_wait_frame (headline);
+  g_assert_cmpstr (gtk_label_get_label (sentences), ==,
+                   "– No leader for 0.4 s: 4 connected nodes are up, since 1.00 s.\n\n"
+                   "✓ At most one leader at a time.\n✓ No healthy leader has been deposed.");
+  g_assert_nonnull (ui_fixture_find_label (headline, "Guarantees at 1.400 s"));
+
+  gtk_menu_button_popdown (get_guarantees (headline, "button"));
+  ui_fixture_wait_frame (headline);
+  gtk_menu_button_popup (get_guarantees (headline, "button"));
+  g_assert_nonnull (ui_fixture_find_label (headline, "Guarantees at 3.000 s"));
+  g_assert_true (g_str_has_suffix (gtk_label_get_label (sentences), "✓ The leader is stable."));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 static const char *
 get_button_label (GtkWidget *headline, const char *id)
 {
@@ -490,8 +574,17 @@ test_no_simulation (void)
 int
 main (int argc, char **argv)
 {
+  static const char *const algorithms[] = { "bully", "ring", "raft", "lease", "kraft",
+                                            "kafka-partition", "no-leader" };
+
   ui_fixture_init (&argc, &argv);
 
+  for (guint i = 0; i < G_N_ELEMENTS (algorithms); i++)
+    {
+      g_autofree char *path = g_strconcat ("/headline/guarantees/", algorithms[i], NULL);
+
+      g_test_add_data_func (path, algorithms[i], test_true_guarantees);
+    }
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
       g_autofree char *path = g_strconcat ("/headline/moment/", cases[i].name, NULL);
@@ -502,6 +595,7 @@ main (int argc, char **argv)
   g_test_add_data_func ("/headline/follow/wide", GINT_TO_POINTER (900), test_follow);
   g_test_add_func ("/headline/incident", test_incident);
   g_test_add_func ("/headline/restored-write", test_restored_write);
+  g_test_add_func ("/headline/dated-guarantees", test_dated_guarantees);
   g_test_add_func ("/headline/many", test_many);
   g_test_add_func ("/headline/remedies", test_remedies);
   g_test_add_func ("/headline/unstable", test_unstable);

@@ -23,10 +23,12 @@ struct _ElectorGuaranteesButton
 
   ElectorTrace *trace; /* of the warnings, a weak pointer */
   Warning warnings[ELECTOR_N_PROPERTIES];
+  ElectorTime time; /* at which the sentences are true */
 
   /* Template children */
   GtkWidget *button;
   GtkPopover *popover;
+  GtkLabel *heading;
   GtkLabel *sentences;
   GtkWidget *disclosure;
   GtkLabel *details;
@@ -61,6 +63,16 @@ get_warning (ElectorGuaranteesButton *self, const ElectorState *state, ElectorPr
   return warning->text;
 }
 
+/* The monitor looks only when something changes, but an outage lasts until the present. */
+static char *
+format_finding (const ElectorState *state, ElectorProperty property)
+{
+  ElectorFinding finding = state->judge.findings[property];
+
+  finding.time = state->time;
+  return elector_state_format_finding (state, &finding, property);
+}
+
 /* Lists what the judge says, one property a line; what is wrong takes several, so it gets space between. The details of
  * warnings are appended to details. */
 static char *
@@ -72,7 +84,7 @@ format_sentences (ElectorGuaranteesButton *self, const ElectorState *state, cons
   for (guint i = 0; i < n; i++)
     {
       const ElectorFinding *finding = &state->judge.findings[listed[i]];
-      g_autofree char *sentence = elector_finding_format (finding, listed[i], state->config);
+      g_autofree char *sentence = format_finding (state, listed[i]);
       const char *warning = get_warning (self, state, listed[i]);
       const char *vacuous =
           finding->verdict == ELECTOR_VERDICT_HOLDS ? elector_state_explain_vacuous (state, listed[i]) : NULL;
@@ -103,6 +115,7 @@ elector_guarantees_button_update (ElectorView *view, ElectorSimulation *simulati
 
   if (gtk_widget_get_visible (GTK_WIDGET (self->popover)))
     return;
+  self->time = state->time;
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if (elector_state_judges (state, (ElectorProperty) i) && state->judge.findings[i].verdict == ELECTOR_VERDICT_HOLDS)
       listed[n++] = (ElectorProperty) i;
@@ -122,6 +135,28 @@ elector_guarantees_button_update (ElectorView *view, ElectorSimulation *simulati
   elector_speech_describe (self->button, sentences);
 }
 
+/* The run may go on while the popover keeps its text, so the heading names the time of that text. */
+static void
+show_cb (ElectorGuaranteesButton *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  g_autofree char *time = NULL;
+  g_autofree char *heading = NULL;
+
+  if (simulation == NULL)
+    return;
+  time = elector_config_format_seconds (elector_simulation_get_state (simulation)->config, self->time);
+  /* Translators: a time of the run, like "2.220 s" */
+  heading = g_strdup_printf (_ ("Guarantees at %s"), time);
+  gtk_label_set_label (self->heading, heading);
+}
+
+static void
+closed_cb (ElectorGuaranteesButton *self)
+{
+  elector_view_queue_update (self);
+}
+
 static void
 elector_guarantees_button_dispose (GObject *object)
 {
@@ -138,6 +173,7 @@ elector_guarantees_button_class_init (ElectorGuaranteesButtonClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_guarantees_button_dispose;
   ELECTOR_VIEW_CLASS (klass)->update = elector_guarantees_button_update;
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-guarantees-button.ui");
-  ELECTOR_BIND_CHILDREN (GTK_WIDGET_CLASS (klass), ElectorGuaranteesButton, button, popover, sentences, disclosure,
-                         details);
+  ELECTOR_BIND_CHILDREN (GTK_WIDGET_CLASS (klass), ElectorGuaranteesButton, button, popover, heading, sentences,
+                         disclosure, details);
+  ELECTOR_BIND_CALLBACKS (GTK_WIDGET_CLASS (klass), show_cb, closed_cb);
 }
