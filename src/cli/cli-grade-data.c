@@ -204,7 +204,7 @@ static json_t *
 test_to_json (const ElectorCheckResult *result)
 {
   gboolean is_undecided = result->outcome == ELECTOR_FUZZ_UNDECIDED;
-  gboolean has_earned = elector_check_result_has_passed (result) && result->points == result->max_points;
+  gboolean has_earned = elector_check_result_has_passed (result) && !elector_check_result_is_withheld (result);
   g_autofree char *name = g_strdup_printf (is_undecided ? _ ("%s (undecided)") : "%s", _ (result->name));
   g_autofree char *number = g_strdup_printf ("%u", result->number);
   g_autofree char *reference = g_strdup_printf (_ ("Same reason as check %u."), result->same_as);

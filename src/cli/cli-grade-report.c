@@ -50,8 +50,8 @@ print_check (const ElectorCheckResult *result)
   const char *words[] = { [ELECTOR_FUZZ_NOTHING_FOUND] = _ ("pass"),
                           [ELECTOR_FUZZ_VIOLATED] = _ ("FAIL"),
                           [ELECTOR_FUZZ_UNDECIDED] = _ ("undecided") };
-  g_autofree char *label =
-      g_strdup_printf (result->number > 0 ? "%s %2u. " : "%s     ", words[result->outcome], result->number);
+  const char *word = elector_check_result_is_withheld (result) ? _ ("not counted") : words[result->outcome];
+  g_autofree char *label = g_strdup_printf (result->number > 0 ? "%s %2u. " : "%s     ", word, result->number);
   guint indent = (guint) g_utf8_strlen (label, -1);
   g_autofree char *reference = g_strdup_printf (_ ("Same reason as check %u."), result->same_as);
   g_autofree char *name = format_name (result);
@@ -84,12 +84,18 @@ print_checklist (const ElectorStudent *student, const char *title, guint n_print
 {
   const ElectorGrade *grade = student->grade;
   guint n_undecided = elector_grade_count (grade, ELECTOR_FUZZ_UNDECIDED);
+  guint n_credited = elector_grade_count_credited (grade);
+  guint n_withheld = elector_grade_count_passed (grade) - n_credited;
   g_autoptr (GString) headline = g_string_new (NULL);
   g_autofree char *points = elector_grade_describe_points (grade);
 
   g_string_printf (headline,
                    ngettext ("%s: %s passes %u of %u check.", "%s: %s passes %u of %u checks.", grade->results->len),
-                   title, student->submission, elector_grade_count_passed (grade), grade->results->len);
+                   title, student->submission, n_credited, grade->results->len);
+  if (n_withheld > 0)
+    g_string_append_printf (g_string_append_c (headline, ' '),
+                            ngettext ("%u check does not count yet.", "%u checks do not count yet.", n_withheld),
+                            n_withheld);
   if (n_undecided > 0)
     g_string_append_printf (g_string_append_c (headline, ' '),
                             ngettext ("%u check is undecided.", "%u checks are undecided.", n_undecided), n_undecided);

@@ -439,6 +439,15 @@ show_progress (Class *self)
   elector_cli_show_status (text);
 }
 
+static gboolean
+has_condition (const ElectorAssignment *assignment)
+{
+  for (guint i = 0; assignment != NULL && i < assignment->checks->len; i++)
+    if (elector_assignment_get_check (assignment, i)->is_condition)
+      return TRUE;
+  return FALSE;
+}
+
 static void
 keep_finished_checks (const ElectorGrade *finished, gpointer data)
 {
@@ -447,6 +456,9 @@ keep_finished_checks (const ElectorGrade *finished, gpointer data)
   g_clear_pointer (&self->finished, elector_grade_free);
   self->finished = elector_grade_copy (finished);
   if (self->format != FORMAT_TEXT || !g_atomic_int_get (&self->is_trusted))
+    return;
+  /* Whether a check counts is known only once all conditions are decided. */
+  if (has_condition (self->assignment))
     return;
   g_mutex_lock (&self->mutex);
   elector_cli_show_status ("");

@@ -397,6 +397,16 @@ elector_grade_count (const ElectorGrade *self, ElectorFuzzOutcome outcome)
   return count;
 }
 
+guint
+elector_grade_count_credited (const ElectorGrade *self)
+{
+  guint count = elector_grade_count_passed (self);
+
+  for (guint i = 0; i < self->results->len; i++)
+    count -= elector_check_result_is_withheld (elector_grade_get_result (self, i));
+  return count;
+}
+
 ElectorFuzzOutcome
 elector_grade_get_outcome (const ElectorGrade *self)
 {

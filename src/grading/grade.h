@@ -93,6 +93,9 @@ char *elector_points_format (double points);
 
 guint elector_grade_count (const ElectorGrade *self, ElectorFuzzOutcome outcome);
 
+/* The checks that have passed and count, which are those that the student sees as passed. */
+guint elector_grade_count_credited (const ElectorGrade *self);
+
 /* Whether some points are lost however the searches that were not finished would have ended. */
 gboolean elector_grade_has_lost_points (const ElectorGrade *self);
 
@@ -115,6 +118,14 @@ static inline gboolean
 elector_check_result_has_passed (const ElectorCheckResult *self)
 {
   return self->outcome == ELECTOR_FUZZ_NOTHING_FOUND;
+}
+
+/* Whether a check has passed, but a condition or the precondition withholds its points. No text
+ * shows such a check as passed. */
+static inline gboolean
+elector_check_result_is_withheld (const ElectorCheckResult *self)
+{
+  return elector_check_result_has_passed (self) && self->points < self->max_points;
 }
 
 static inline const ElectorCheckResult *

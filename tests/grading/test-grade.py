@@ -376,8 +376,9 @@ class Conditions(Case):
     def test_failed_condition_in_every_format(self):
         arguments = "b.assignment", "good.py"
         self.assertRegex(self.grade(*arguments),
-                         r"(?s)FAIL  3. Ring <3> \(condition\).*"
-                         f"\n\nSmall: good.py passes 2 of 3 checks.\n0 of 3 points. {self.NOTE}\n$")
+                         r"(?s)^not counted  1\. .*FAIL  3. Ring <3> \(condition\).*"
+                         "\n\nSmall: good.py passes 0 of 3 checks. 2 checks do not count yet."
+                         f"\n0 of 3 points. {self.NOTE}\n$")
         self.assertIn(f"  good.py: 0 of 3 points. {self.NOTE}\n", self.grade(*arguments, "bad.py"))
         row, = self.grade_json(*arguments)
         self.assertEqual([(check["passed"], check["condition"], check["points"]) for check in row["checks"]],
@@ -433,7 +434,8 @@ class Conditions(Case):
         free = SMALL.replace("faults=none", "faults=none\npoints=0")
         for text, summary in [
             (free, "1 of 2 checks.\n0 of 1 point. Check 1 is worth no points."),
-            (SMALL + budget, "2 of 3 checks.\n1 of 3 points. Check 3 counts only if the precondition passes."),
+            (SMALL + budget, "1 of 3 checks. 1 check does not count yet.\n"
+                             "1 of 3 points. Check 3 counts only if the precondition passes."),
             (SMALL, "1 of 2 checks.\n1 of 2 points"),
         ]:
             self.write({"b.assignment": text})
@@ -455,9 +457,11 @@ class Marks(Case):
     def test_ignoring_the_ring_does_not_pay(self):
         options = "--effort=1%", "--check=1,2,6"
         self.assertRegex(self.grade("ring", MARKS / "ring-by-broadcast.py", *options),
-                         "\n\n.* passes 2 of 3 checks.\n0 of 3 points. Check 6, .*, fails")
+                         "\n\n.* passes 1 of 3 checks. 1 check does not count yet.\n"
+                         "0 of 3 points. Check 6, .*, fails")
         self.assertRegex(self.grade("ring", MARKS / "ring-one-bug.py", *options),
-                         "\n\n.* passes 2 of 3 checks.\n0 of 3 points. Checks? .* only if the precondition passes")
+                         "\n\n.* passes 1 of 3 checks. 1 check does not count yet.\n"
+                         "0 of 3 points. Checks? .* only if the precondition passes")
         self.write({"backwards.py": corpus.solutions("chang-roberts")["reference"].replace(".next", ".previous"),
                     "guess.py": "class Node:\n    def start(self): self.leader = 55 if self.id < 56 else None\n"})
         rows = self.grade_json("chang-roberts", "backwards.py", "guess.py", "--effort=1%")

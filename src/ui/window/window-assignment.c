@@ -84,14 +84,11 @@ static void
 update_tab_cb (GtkWidget *tab, ElectorCoursework *coursework)
 {
   const ElectorGrade *grade = elector_coursework_get_grade (coursework);
-  guint n_passed = 0;
   g_autofree char *title = NULL;
 
-  for (guint i = 0; grade != NULL && i < grade->results->len; i++)
-    n_passed += elector_check_result_has_passed (elector_grade_get_result (grade, i)) ? 1 : 0;
   if (grade != NULL)
     /* Translators: the title of a tab; the number of checks that pass, and of all checks */
-    title = g_strdup_printf (_ ("Checks %u/%u"), n_passed, grade->results->len);
+    title = g_strdup_printf (_ ("Checks %u/%u"), elector_grade_count_credited (grade), grade->results->len);
   gtk_stack_page_set_title (gtk_stack_get_page (GTK_STACK (gtk_widget_get_parent (tab)), tab),
                             title != NULL ? title : _ ("Checks"));
 }
@@ -133,7 +130,7 @@ say_result_cb (ElectorWindow *self, ElectorCoursework *coursework)
     return;
   text = g_strdup_printf (_ ("Checks that pass: %u of %u. F6 goes to the checks, Shift+F6 to the task, and "
                              "Ctrl+F6 to the code. Tab leads through the details of a check."),
-                          elector_grade_count_passed (grade), grade->results->len);
+                          elector_grade_count_credited (grade), grade->results->len);
   if (g_object_get_data (G_OBJECT (coursework), "said") == NULL)
     report_focus (self);
   if (g_strcmp0 (text, g_object_get_data (G_OBJECT (coursework), "said")) != 0)

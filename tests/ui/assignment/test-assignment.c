@@ -133,6 +133,14 @@ test_undecided (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+static void
+assert_status (GtkWidget *window, const char *name, const char *status)
+{
+  GtkWidget *row = gtk_widget_get_ancestor (ui_fixture_find_label (window, name), GTK_TYPE_GRID);
+
+  g_assert_cmpstr (gtk_widget_get_tooltip_text (gtk_widget_get_first_child (row)), ==, status);
+}
+
 /* The starter never replaces its leader, so it earns nothing for sending few messages. */
 static void
 test_precondition (void)
@@ -141,11 +149,20 @@ test_precondition (void)
                                            "[check 3]\nname=Any crash\nnodes=3\nrequire=highest-leader\nfaults=single\n"
                                            "[check 4]\nname=Few\nnodes=2\nmax-messages=9\nfaults=none\n");
   GtkWidget *widget = GTK_WIDGET (window);
+  GtkLabel *name = NULL;
 
   g_assert_nonnull (
       ui_fixture_find_label (widget, "Precondition: The nodes can elect a leader, and replace it after its crash"));
   g_assert_nonnull (ui_fixture_find_label (widget, "No points, because the precondition fails."));
   g_assert_nonnull (ui_fixture_find_label (widget, "1 of 4 points"));
+  g_assert_nonnull (ui_fixture_find_label (widget, "Checks 1/4"));
+  assert_status (widget, "1. Boot", "Passes");
+  assert_status (widget, "4. Few", "Does not count yet");
+
+  /* A closed row shows its whole name. */
+  name = GTK_LABEL (ui_fixture_find_label (widget, "4. Few"));
+  g_assert_true (gtk_label_get_wrap (name));
+  g_assert_cmpint (gtk_label_get_ellipsize (name), ==, PANGO_ELLIPSIZE_NONE);
   ui_fixture_close (GTK_WINDOW (window));
 }
 
@@ -221,7 +238,7 @@ find_row (GtkWidget *window, const char *name)
   return gtk_widget_get_ancestor (ui_fixture_find_label (window, name), GTK_TYPE_GRID);
 }
 
-/* On a laptop the nodes have room for their values, and a check is one line until it is opened. */
+/* On a laptop the nodes have room for their values, and a check shows only its name until it is opened. */
 static void
 test_room (void)
 {

@@ -176,6 +176,8 @@ new_status_icon (const ElectorCheckResult *result)
       label = _ ("Undecided");
       css_class = "warning";
     }
+  else if (result != NULL && elector_check_result_is_withheld (result))
+    label = _ ("Does not count yet");
   else if (result != NULL)
     {
       gboolean passed = elector_check_result_has_passed (result);
@@ -243,7 +245,7 @@ add_result (GtkBox *texts, const ElectorCheckResult *result)
     gtk_box_append (texts, new_expander (_ ("Hint"), new_text_label (result->hint)));
 }
 
-/* An open row has its whole name, and stays open when the code is graded again. */
+/* An open row stays open when the code is graded again. */
 static void
 expanded_cb (GtkExpander *expander, GParamSpec *pspec, Page *self)
 {
@@ -252,11 +254,9 @@ expanded_cb (GtkExpander *expander, GParamSpec *pspec, Page *self)
   gboolean is_open = gtk_expander_get_expanded (expander);
 
   self->opened = is_open ? self->opened | bit : self->opened & ~bit;
-  g_object_set (gtk_widget_get_next_sibling (GTK_WIDGET (expander)), "wrap", is_open, "ellipsize",
-                is_open ? PANGO_ELLIPSIZE_NONE : PANGO_ELLIPSIZE_END, NULL);
 }
 
-/* A row is one line until it is opened. For a screen reader it begins open. result may be NULL. */
+/* A row shows only its name until it is opened. For a screen reader it begins open. result may be NULL. */
 static GtkWidget *
 new_row (Page *self, const char *name, guint number, const ElectorCheckResult *result, guint index)
 {
@@ -272,7 +272,7 @@ new_row (Page *self, const char *name, guint number, const ElectorCheckResult *r
   GtkGesture *click = gtk_gesture_click_new ();
   GtkBox *texts = GTK_BOX (gtk_box_new (GTK_ORIENTATION_VERTICAL, 4));
 
-  g_object_set (label, "hexpand", TRUE, "tooltip-text", name, "margin-top", 2, NULL);
+  g_object_set (label, "hexpand", TRUE, "margin-top", 2, NULL);
   g_signal_connect_object (click, "released", G_CALLBACK (gtk_widget_activate), expander, G_CONNECT_SWAPPED);
   gtk_widget_add_controller (label, GTK_EVENT_CONTROLLER (click));
   gtk_widget_add_css_class (GTK_WIDGET (row), "readable");
@@ -318,7 +318,7 @@ format_summary (ElectorCoursework *coursework)
   if (grade == NULL)
     return g_strdup (_ ("Cannot check"));
   points = format_points (elector_grade_get_points (grade), elector_grade_get_max_points (grade));
-  if (elector_grade_has_passed (grade))
+  if (elector_grade_count_credited (grade) == grade->results->len)
     /* Translators: "6 of 6 points" */
     return g_strdup_printf (_ ("%s · all checks pass"), points);
   if (n_undecided > 0)
