@@ -302,12 +302,16 @@ explain_other_code (ElectorEditor *editor)
   return g_strdup (_ ("Nothing can be measured, because your code does not run."));
 }
 
-/* While a draft does not work, the stage runs older code, whose figures would appear under the draft's name. */
+/* While a draft does not work, the stage runs older code, whose figures would appear under the draft's name. All
+ * figures are about a leader, or begin with its election, so an algorithm without a leader has none. */
 static void
 editor_cb (ElectorSetupPanel *self, ElectorEditor *editor)
 {
+  const ElectorState *state = elector_simulation_get_state (elector_editor_get_simulation (editor));
   g_autofree char *reason = explain_other_code (editor);
 
+  if (reason == NULL && state->config->protocol->is_leaderless)
+    reason = g_strdup (_ ("This algorithm elects no leader, so there is no failover to measure."));
   elector_effect_view_withhold (self->effect, reason);
 }
 
