@@ -8,6 +8,7 @@
 #include "run/scenario-preset.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 /* If a fault sets a property of all links, applies it to network and returns which property. Otherwise returns 0. */
 static ElectorChosen
@@ -147,27 +148,40 @@ shows_plain_run (ElectorEditor *self)
          && !elector_scenario_has_hold (elector_simulation_get_scenario (self->simulation));
 }
 
-/* Opens a registered algorithm, unless the user's run has it already without a preset. */
+/* Whether the stage runs its algorithm with the default options and timeouts, and with no preset. */
+static gboolean
+runs_defaults (ElectorEditor *self)
+{
+  ElectorScenario *scenario = elector_simulation_get_scenario (self->simulation);
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  ElectorConfig defaults;
+
+  elector_config_init (&defaults, config->protocol, config->n_nodes);
+  return elector_scenario_get_preset (scenario)->preset == NULL && config->rules == defaults.rules
+         && memcmp (config->parameters, defaults.parameters, sizeof defaults.parameters) == 0;
+}
+
+/* Opens a registered algorithm with its defaults, unless the user's run has these already. */
 void
 elector_editor_choose (ElectorEditor *self, const ElectorProtocol *protocol)
 {
   g_autoptr (ElectorContext) context = elector_context_new ();
 
-  if (protocol != self->running || !shows_plain_run (self)
-      || elector_scenario_get_preset (elector_simulation_get_scenario (self->simulation))->preset != NULL)
+  if (protocol != self->running || !shows_plain_run (self) || !runs_defaults (self))
     elector_editor_start (self, protocol, context);
 }
 
-/* Opens a product with its preset, unless the user's run began as that. The run inherits nothing, because its figures
- * would otherwise be taken for those of the product. Errors: those of loading the preset's algorithm. */
+/* Opens a product with its preset, unless the user's run has that preset unchanged. The run inherits nothing, because
+ * its figures would otherwise be taken for those of the product. Errors: those of loading the preset's algorithm. */
 gboolean
 elector_editor_choose_product (ElectorEditor *self, const ElectorSystemPreset *preset, GError **error)
 {
   g_autoptr (ElectorContext) context = elector_context_new ();
+  ElectorScenario *shown = elector_simulation_get_scenario (self->simulation);
+  g_autoptr (ElectorScenario) restored = elector_scenario_new_with_defaults (shown);
   g_autoptr (ElectorScenario) scenario = NULL;
 
-  if (shows_plain_run (self)
-      && elector_scenario_get_product (elector_simulation_get_scenario (self->simulation)) == preset)
+  if (shows_plain_run (self) && elector_scenario_get_product (shown) == preset && restored == NULL)
     return TRUE;
   scenario = elector_scenario_new_preset (preset, ELECTOR_PRESET_MEMBERS, NULL, NULL, error);
   if (scenario != NULL)

@@ -496,6 +496,87 @@ test_preset (gpointer unused, gconstpointer data)
   assert_timeout (4900, 9900);
 }
 
+static void
+assert_button (const char *name, const char *options)
+{
+  GtkWidget *chooser = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_ALGORITHM_CHOOSER);
+  GtkMenuButton *button = ui_fixture_get_child (chooser, "button");
+  g_autofree char *label = g_strconcat ("Algorithm: ", name, NULL);
+
+  g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (chooser, "name")), ==, name);
+  gtk_test_accessible_assert_property (button, GTK_ACCESSIBLE_PROPERTY_LABEL, label);
+  gtk_menu_button_popup (button);
+  g_assert_cmpint (shows (chooser, "Changed Options"), ==, options != NULL);
+  if (options != NULL)
+    g_assert_nonnull (ui_fixture_find_label (ui_fixture_get_child (chooser, "list"), options));
+  gtk_menu_button_popdown (button);
+}
+
+/* The algorithm's button names the options that differ from the defaults. */
+static void
+test_named_options (gpointer unused, gconstpointer data)
+{
+  GtkWidget *chooser = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_ALGORITHM_CHOOSER);
+  int widths[2][2];
+
+  gtk_widget_measure (chooser, GTK_ORIENTATION_HORIZONTAL, -1, &widths[0][0], &widths[0][1], NULL, NULL);
+  turn ("Pre-vote", TRUE);
+  assert_button ("Raft + Pre-vote", "+ Pre-vote");
+  turn ("Vote not persisted", TRUE);
+  assert_button ("Raft + 2 options", "+ Pre-vote\n+ Vote not persisted (bug)");
+  choose ("raft");
+  assert_button ("Raft", NULL);
+  ui_fixture_act (window, "win.undo-run");
+  assert_button ("Raft + 2 options", "+ Pre-vote\n+ Vote not persisted (bug)");
+
+  choose_product ("etcd");
+  assert_button ("etcd", NULL);
+  turn ("Check quorum", FALSE);
+  assert_button ("etcd without Check quorum", "− Check quorum");
+  gtk_widget_measure (chooser, GTK_ORIENTATION_HORIZONTAL, -1, &widths[1][0], &widths[1][1], NULL, NULL);
+  g_assert_cmpmem (widths[0], sizeof widths[0], widths[1], sizeof widths[1]);
+  turn ("Log repair", TRUE);
+  assert_button ("etcd, 2 options changed", "− Check quorum\n+ Log repair");
+  choose_product ("etcd");
+  assert_button ("etcd", NULL);
+
+  gtk_widget_activate_action (panel, "win.show-scenario", "s", "stale-read");
+  assert_button ("Raft + Local reads", "+ Local reads");
+
+  /* The options become part of an edited program's code, where the user may remove them. */
+  elector_editor_set_text (elector_window_get_editor (window), "class Node:\n    def start(\n");
+  assert_button ("My raft", NULL);
+}
+
+/* Choosing the algorithm that runs resets its timeouts, and leaves a run with the defaults alone. */
+static void
+test_choose_again (gpointer unused, gconstpointer data)
+{
+  g_autoptr (ElectorScenario) before = g_object_ref (elector_simulation_get_scenario (simulation));
+
+  choose ("raft");
+  g_assert_true (elector_simulation_get_scenario (simulation) == before);
+  enter (TIMEOUT, "900ms");
+  choose ("raft");
+  assert_timeout (600, 1200);
+}
+
+static void
+test_leaderless (gpointer unused, gconstpointer data)
+{
+  const char *reason = "This algorithm elects no leader, so there is no failover to measure.";
+  GtkWidget *effect = ui_fixture_get_child (panel, "effect");
+
+  measure ();
+  g_assert_true (shows (effect, reason));
+  g_assert_false (gtk_widget_get_mapped (ui_fixture_find (effect, GTK_TYPE_GRID)));
+  choose ("raft");
+  await_figure ("80");
+  g_assert_false (shows (effect, reason));
+  ui_fixture_act (window, "win.undo-run");
+  g_assert_true (shows (effect, reason));
+}
+
 /* The faults move between a product and its algorithm, and the settings do not. */
 static void
 test_repeat_product (gpointer unused, gconstpointer data)
@@ -687,6 +768,9 @@ main (int argc, char **argv)
     { "/setup/undeclared", test_undeclared, SYSTEM },
     { "/setup/texts", test_texts, SYSTEM },
     { "/setup/preset", test_preset, SYSTEM },
+    { "/setup/named-options", test_named_options, RAFT },
+    { "/setup/choose-again", test_choose_again, RAFT },
+    { "/setup/leaderless", test_leaderless, "[run]\nalgorithm=no-leader\n" },
     { "/setup/repeat-product", test_repeat_product, RAFT },
     { "/setup/saved-product", test_saved_product, RAFT },
     { "/setup/past", test_past, RAFT },

@@ -4,6 +4,7 @@
 
 #include "protocols/registry.h"
 #include "run/scenario-preset.h"
+#include "script/script.h"
 #include "ui/widgets/file-names.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
@@ -52,6 +53,97 @@ static const Entry products[] = {
   { "etcd", N_ ("Raft") }, { "kubernetes", N_ ("Lease") }, { "mongodb", N_ ("Raft") },
   { "zookeeper" },         { "kafka", N_ ("KRaft") },      { "kafka-partition" },
 };
+
+/* --- The options that differ from the defaults --- */
+
+/* Bit i of each set is option i of the protocol. */
+typedef struct
+{
+  const ElectorProtocol *protocol;
+  guint32 added;
+  guint32 removed; /* Only a product has options that are on by default. */
+  guint32 bugs;
+} Options;
+
+/* Returns the options that the name leaves out, whether they are on or off. A program's own options
+ * are in its code. Of those that Elector offers for it, all but "Neighbors only" just make a run
+ * repeatable, and an assignment may prescribe any of them. */
+static guint32
+list_unnamed_options (ElectorEditor *editor, const ElectorProtocol *protocol)
+{
+  const ElectorContext *context = elector_simulation_get_context (elector_editor_get_simulation (editor));
+  guint32 unnamed = 0;
+
+  /* Until a draft has loaded, the stage runs another algorithm, whose options are not the draft's. */
+  if (elector_editor_get_draft (editor) != NULL && !elector_editor_is_running_draft (editor))
+    return G_MAXUINT32;
+  if (protocol->script != NULL)
+    unnamed |= ~(1U << ELECTOR_SCRIPT_RULE_NEIGHBORS_ONLY);
+  if (elector_editor_shows_solution (editor))
+    unnamed |= context->solution_rules;
+  return unnamed;
+}
+
+static Options
+find_options (ElectorEditor *editor)
+{
+  ElectorScenario *scenario = elector_simulation_get_scenario (elector_editor_get_simulation (editor));
+  const ElectorSystemPreset *preset = elector_scenario_get_preset (scenario)->preset;
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  g_auto (ElectorScenarioParts) defaults = { 0 };
+  guint32 changed = config->rules;
+
+  if (preset != NULL && elector_scenario_parts_init_preset (&defaults, preset, NULL)
+      && defaults.config.protocol == config->protocol)
+    changed ^= defaults.config.rules;
+  changed &= ~list_unnamed_options (editor, config->protocol);
+  return (Options) { config->protocol, changed & config->rules, changed & ~config->rules,
+                     elector_scenario_list_bugs (scenario) };
+}
+
+/* Returns a line for each option, like "+ Pre-vote", or NULL if there is none. */
+static char *
+format_options (const Options *options)
+{
+  g_autoptr (GString) lines = g_string_new (NULL);
+
+  for (guint i = 0; i < options->protocol->n_rules; i++)
+    {
+      const char *title = elector_rule_get_title (&options->protocol->rules[i]);
+
+      if (((options->added | options->removed) >> i & 1) == 0)
+        continue;
+      g_string_append (lines, lines->len > 0 ? "\n" : "");
+      g_string_append (lines, (options->added >> i & 1) != 0 ? "+ " : "− ");
+      /* Translators: the name of an option that breaks the algorithm on purpose */
+      g_string_append_printf (lines, (options->bugs >> i & 1) != 0 ? _ ("%s (bug)") : "%s", title);
+    }
+  return lines->len > 0 ? g_strdup (lines->str) : NULL;
+}
+
+static char *
+format_name (const char *algorithm, const Options *options)
+{
+  guint32 changed = options->added | options->removed;
+  guint n = (guint) __builtin_popcount (changed);
+  const char *title = NULL;
+
+  if (n == 0)
+    return g_strdup (algorithm);
+  title = elector_rule_get_title (&options->protocol->rules[g_bit_nth_lsf (changed, -1)]);
+  if (n == 1 && options->added != 0)
+    return g_strdup_printf ("%s + %s", algorithm, title);
+  if (n == 1)
+    /* Translators: a product, and an option that the user has turned off */
+    return g_strdup_printf (_ ("%s without %s"), algorithm, title);
+  if (options->removed == 0)
+    /* Translators: %s is an algorithm or a product */
+    return g_strdup_printf (ngettext ("%s + %u option", "%s + %u options", n), algorithm, n);
+  /* Translators: %s is a product */
+  return g_strdup_printf (ngettext ("%s, %u option changed", "%s, %u options changed", n), algorithm, n);
+}
+
+/* --- The menu --- */
 
 static void
 close_cb (ElectorAlgorithmChooser *self)
@@ -193,6 +285,22 @@ add_product (ElectorAlgorithmChooser *self, const ElectorSystemPreset *preset, c
             note);
 }
 
+static void
+add_options (ElectorAlgorithmChooser *self)
+{
+  Options options = find_options (self->editor);
+  g_autofree char *lines = format_options (&options);
+  GtkWidget *hint = NULL;
+
+  if (lines == NULL)
+    return;
+  hint = elector_label_new (_ ("Choosing an algorithm or a product gives its defaults."), "caption");
+  gtk_label_set_max_width_chars (GTK_LABEL (hint), LONG_NOTE);
+  add_heading (self, _ ("Changed Options"));
+  gtk_box_append (self->list, g_object_new (GTK_TYPE_LABEL, "label", lines, "xalign", 0.0, NULL));
+  gtk_box_append (self->list, hint);
+}
+
 /* The list is made when the popover opens: drafts may have come and gone in their folder. */
 static void
 fill_cb (GtkMenuButton *button, gpointer user_data)
@@ -202,6 +310,7 @@ fill_cb (GtkMenuButton *button, gpointer user_data)
   g_autoptr (GArray) drafts = elector_editor_list_drafts (self->editor);
 
   elector_children_remove (self->list);
+  add_options (self);
   add_heading (self, _ ("Algorithms"));
   for (gsize i = 0; i < G_N_ELEMENTS (algorithms); i++)
     {
@@ -240,19 +349,61 @@ fill_cb (GtkMenuButton *button, gpointer user_data)
     }
 }
 
+/* --- The button --- */
+
+/* Unlike a style class, an attribute leaves the minimum width of the label as it is. */
+static void
+show_name (ElectorAlgorithmChooser *self, const char *name)
+{
+  g_autoptr (PangoAttrList) attributes = pango_attr_list_new ();
+
+  if (g_utf8_strlen (name, -1) > LONG_TITLE)
+    pango_attr_list_insert (attributes, pango_attr_scale_new (PANGO_SCALE_SMALL));
+  gtk_label_set_label (self->name, name);
+  gtk_label_set_attributes (self->name, attributes);
+}
+
+static void
+name_button (ElectorAlgorithmChooser *self, ElectorEditor *editor)
+{
+  Options options = find_options (editor);
+  g_autofree char *algorithm = elector_editor_dup_title (editor);
+  g_autofree char *name = format_name (algorithm, &options);
+  g_autofree char *lines = format_options (&options);
+  /* Translators: the name of an algorithm */
+  g_autofree char *label = g_strdup_printf (_ ("Algorithm: %s"), name);
+  g_autofree char *tooltip = g_strjoin ("\n", label, lines, NULL);
+
+  if (g_strcmp0 (tooltip, gtk_widget_get_tooltip_text (self->button)) == 0)
+    return;
+  show_name (self, name);
+  gtk_widget_set_tooltip_text (self->button, tooltip);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->button), GTK_ACCESSIBLE_PROPERTY_LABEL, label,
+                                  GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, lines != NULL ? lines : "", -1);
+}
+
 static void
 update_name (ElectorAlgorithmChooser *self)
 {
-  g_autofree char *title = self->editor != NULL ? elector_editor_dup_title (self->editor) : NULL, *label = NULL;
+  if (self->editor != NULL)
+    name_button (self, self->editor);
+}
 
-  if (title == NULL || g_str_equal (title, gtk_label_get_label (self->name)))
-    return;
-  /* Translators: the name of an algorithm */
-  label = g_strdup_printf (_ ("Algorithm: %s"), title);
-  gtk_label_set_label (self->name, title);
-  elector_css_class_set (self->name, "caption", g_utf8_strlen (title, -1) > LONG_TITLE);
-  gtk_widget_set_tooltip_text (self->button, label);
-  gtk_accessible_update_property (GTK_ACCESSIBLE (self->button), GTK_ACCESSIBLE_PROPERTY_LABEL, label, -1);
+/* The button asks for twice its minimum width, which does not depend on the name. Another name
+ * therefore moves neither the button nor its neighbors. */
+static void
+measure (GtkWidget *widget, GtkOrientation orientation, int for_size, int *minimum, int *natural, int *minimum_baseline,
+         int *natural_baseline)
+{
+  gtk_widget_measure (ELECTOR_ALGORITHM_CHOOSER (widget)->button, orientation, for_size, minimum, natural, NULL, NULL);
+  if (orientation == GTK_ORIENTATION_HORIZONTAL)
+    *natural = 2 * *minimum;
+}
+
+static void
+allocate (GtkWidget *widget, int width, int height, int baseline)
+{
+  gtk_widget_allocate (ELECTOR_ALGORITHM_CHOOSER (widget)->button, width, height, -1, NULL);
 }
 
 static void
@@ -291,6 +442,7 @@ void
 elector_algorithm_chooser_set_editor (ElectorAlgorithmChooser *self, ElectorEditor *editor)
 {
   g_set_weak_pointer (&self->editor, editor);
+  gtk_widget_set_layout_manager (GTK_WIDGET (self), gtk_custom_layout_new (NULL, measure, allocate));
   g_signal_connect_object (editor, "changed", G_CALLBACK (update_name), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (elector_editor_get_simulation (editor), "notify::scenario", G_CALLBACK (update_name), self,
                            G_CONNECT_SWAPPED);

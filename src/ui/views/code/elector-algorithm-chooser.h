@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The button that names the algorithm or the product. Its popover lists all of them, the drafts, and the ways to get a
- * new one. It only activates the actions of window-editor.h. */
+/* The button that names the algorithm or the product, and the options that differ from its defaults. Its popover lists
+ * those options, all algorithms, the drafts, and the ways to get a new one. It only
+ * activates the actions of window-editor.h. */
 
 #pragma once
 
