@@ -540,6 +540,8 @@ test_named_options (gpointer unused, gconstpointer data)
   choose_product ("etcd");
   assert_button ("etcd", NULL);
 
+  gtk_widget_activate_action (panel, "win.show-scenario", "s", "mongodb");
+  assert_button ("MongoDB + Priority takeover", "+ Priority takeover");
   gtk_widget_activate_action (panel, "win.show-scenario", "s", "stale-read");
   assert_button ("Raft + Local reads", "+ Local reads");
 
