@@ -175,7 +175,11 @@ elector_pace_new_with_actions (const ElectorBeats *beats, ElectorTime end, gbool
   guint n_beats = elector_beats_get_length (beats);
 
   self->stretches = g_array_new (FALSE, FALSE, sizeof (ElectorPaceStretch));
-  add_motion (self, flights, 0, n_beats > 0 ? MIN (end, elector_beats_get (beats, 0)->time) : end, 0, 0);
+  /* Silence is hurried through only to reach a key event. A live run may never have one. */
+  if (n_beats > 0)
+    add_motion (self, flights, 0, MIN (end, elector_beats_get (beats, 0)->time), 0, 0);
+  else
+    add_motion (self, flights, 0, end, 0, live ? get_calm (config) : 0);
   for (guint i = 0; i < n_beats && elector_beats_get (beats, i)->time <= end; i++)
     {
       const ElectorBeat *beat = elector_beats_get (beats, i);

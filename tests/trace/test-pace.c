@@ -192,6 +192,17 @@ test_random (gconstpointer algorithm)
     }
 }
 
+/* Returns the seconds of run time that a calm cluster may take for one second of watching. */
+static double
+get_calm_speed (const ElectorProtocol *protocol)
+{
+  int heartbeat = elector_protocol_find_parameter (protocol, "heartbeat");
+
+  if (heartbeat < 0)
+    return 1;
+  return MAX (1, (double) protocol->parameters[heartbeat].standard.low / ELECTOR_SEC);
+}
+
 /* After the last key event has begun, the clock runs no faster than one heartbeat in a second, or than real time. That
  * holds also if the key event recurs. */
 static void
@@ -201,8 +212,7 @@ assert_calm (const ElectorProtocol *protocol, const char *rules, const char *fau
     g_strdup_printf ("[run]\nalgorithm=%s\nnodes=5\n[rules]\n%s\n[faults]\n1=3s %s\n", protocol->id, rules, fault);
   g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
   const ElectorTime until = 40 * ELECTOR_SEC, since = 30 * ELECTOR_SEC;
-  int heartbeat = elector_protocol_find_parameter (protocol, "heartbeat");
-  double speed = heartbeat >= 0 ? MAX (1, (double) protocol->parameters[heartbeat].standard.low / ELECTOR_SEC) : 1;
+  double speed = get_calm_speed (protocol);
   ElectorPace *live;
   Told told;
 
@@ -229,6 +239,47 @@ test_calm (void)
     }
   for (guint j = 0; j < G_N_ELEMENTS (faults); j++)
     assert_calm (elector_registry_find_protocol ("ring"), "repair-ring=true", faults[j]);
+}
+
+/* Returns how many seconds the clock advances while the user watches for a minute. */
+static double
+watch_minute (const char *text)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
+  g_autoptr (ElectorSimulation) simulation = elector_simulation_new_manual (scenario);
+
+  g_object_set (simulation, "pace", 1.0, "playing", TRUE, NULL);
+  for (guint frame = 0; frame < 600; frame++)
+    elector_simulation_pass_time (simulation, ELECTOR_SEC / 10);
+  g_test_message ("%s", text);
+  return (double) elector_simulation_get_time (simulation) / ELECTOR_SEC;
+}
+
+/* The clock does not run away if nothing ever happens, or nothing happens any more. The waits
+ * between the first key events are hurried through, for which a factor of 1.5 allows. */
+static void
+test_left_alone (void)
+{
+  static const char *const faults[] = {
+    "",
+    "1=0s crash 1\n2=0s crash 2\n3=0s crash 3",
+    "1=1s crash 2\n2=1s crash 3",
+    "1=1s pause 1\n2=1s pause 2\n3=1s pause 3",
+    "1=0s loss 100%",
+    "1=1s partition 1|2|3",
+    "1=1s hold on",
+  };
+
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    for (guint j = 0; j < G_N_ELEMENTS (faults); j++)
+      {
+        const ElectorProtocol *protocol = elector_registry_get_protocol (i);
+        g_autofree char *text = g_strdup_printf ("[run]\nalgorithm=%s\nnodes=3\n[faults]\n%s\n",
+                                                 protocol->id, faults[j]);
+
+        g_assert_cmpfloat (watch_minute (text), <=, 1.5 * 60 * get_calm_speed (protocol));
+      }
+  g_assert_cmpfloat_with_epsilon (watch_minute ("[run]\nalgorithm=no-leader\n"), 60, 0.2);
 }
 
 /* The third election is a repetition only if the user has not caused it. */
@@ -262,6 +313,7 @@ main (int argc, char **argv)
   g_test_add_func ("/pace/scenarios", test_scenarios);
   g_test_add_func ("/pace/actions", test_actions);
   g_test_add_func ("/pace/calm", test_calm);
+  g_test_add_func ("/pace/left-alone", test_left_alone);
   g_test_add_func ("/pace/waits", test_waits);
   g_test_add_data_func ("/pace/random/bully", "bully", test_random);
   g_test_add_data_func ("/pace/random/raft", "raft", test_random);
