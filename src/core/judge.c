@@ -431,7 +431,10 @@ note (ElectorJudge *self, ElectorProperty property, const ElectorFinding *found)
           || (found->verdict == worst->verdict
               && ((property == ELECTOR_PROPERTY_STABILITY && found->a > worst->a)
                   || (property == ELECTOR_PROPERTY_WRITES && found->b > worst->b)))))
-    *worst = *found;
+    {
+      *worst = *found;
+      self->worst_at[property] = found->time;
+    }
   if (property == ELECTOR_PROPERTY_AVAILABILITY && was_broken && finding->since == worst->since)
     {
       worst->time = found->time;
@@ -539,6 +542,28 @@ elector_state_judge (ElectorState *self)
       judge_holders (&self->judge, self);
     else
       judge (&self->judge, self, (ElectorProperty) i);
+}
+
+gboolean
+elector_judge_awaits_calm (const ElectorState *state, ElectorProperty property)
+{
+  gboolean is_calm = state->time - state->judge.disturbed >= state->judge.settle_time;
+
+  return is_liveness (property) && !is_calm && is_promised (state, property);
+}
+
+/* A cluster may lack a leader, or have two, for a while. Such a state becomes a violation only
+ * with the monitor's verdict, and so does a series of deposed leaders. Any other violation is
+ * a single event, even if its verdict changes afterwards. */
+ElectorFinding
+elector_judge_get_violation (const ElectorJudge *self, ElectorProperty property)
+{
+  ElectorFinding violation = self->worst[property];
+  gboolean is_event = (ELECTOR_SAFETY_PROPERTIES >> property & 1) != 0
+                      && property != ELECTOR_PROPERTY_SINGLE_LEADER;
+
+  violation.time = is_event ? violation.since : self->worst_at[property];
+  return violation;
 }
 
 /* When a verdict changes next if nothing else happens, or ELECTOR_NEVER. */

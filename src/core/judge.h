@@ -94,6 +94,7 @@ typedef struct
 {
   ElectorFinding findings[ELECTOR_N_PROPERTIES];
   ElectorFinding worst[ELECTOR_N_PROPERTIES]; /* the first of the worst breaks so far; HOLDS when there was none */
+  ElectorTime worst_at[ELECTOR_N_PROPERTIES]; /* when that break got its verdict */
   ElectorTime failing[ELECTOR_N_PROPERTIES];  /* since when the property fails, valid unless it holds */
   guint breaks[ELECTOR_N_PROPERTIES];         /* how often it broke */
   ElectorStability stability;
@@ -130,6 +131,10 @@ void elector_judge_find_long_pauses (struct ElectorState *state);
 ElectorTopology elector_judge_get_topology (const struct ElectorState *state);
 /* Whether fewer than a majority of the nodes are up. */
 gboolean elector_judge_sees_minority (const struct ElectorState *state);
+/* Whether a liveness property is violated, and lacks only a calm settle time to count as a violated guarantee. */
+gboolean elector_judge_awaits_calm (const struct ElectorState *state, ElectorProperty property);
+/* Returns the worst violation of a property. Its time is the date of the violation, which every text must use. */
+ElectorFinding elector_judge_get_violation (const ElectorJudge *self, ElectorProperty property);
 ElectorTime elector_judge_get_next_deadline (const ElectorJudge *self);
 guint elector_judge_take_changes (ElectorJudge *self);
 

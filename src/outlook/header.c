@@ -219,9 +219,9 @@ find_incident (const ElectorState *state)
 static void
 add_incident (ElectorHeader *self, GString *status, const ElectorState *state, ElectorProperty property)
 {
-  ElectorFinding finding = elector_state_get_worst (state, property);
+  ElectorFinding finding = elector_judge_get_violation (&state->judge, property);
   g_autofree char *words = elector_finding_format_words (&finding, property, state->config);
-  g_autofree char *time = elector_config_format_seconds (state->config, finding.since);
+  g_autofree char *time = elector_config_format_seconds (state->config, finding.time);
   /* Translators: a time, and a violation such as "2 accepted writes lost" */
   g_autofree char *sentence = g_strdup_printf (
       property == ELECTOR_PROPERTY_WRITES && finding.b > 1 ? _ ("Since %s: %s.") : _ ("At %s: %s."), time, words);
@@ -235,7 +235,7 @@ add_incident (ElectorHeader *self, GString *status, const ElectorState *state, E
   if (n > 0)
     elector_outlook_append_sentence (status, restored);
   self->tone = MAX (self->tone, finding.verdict);
-  self->incident = finding.since;
+  self->incident = finding.time;
 }
 
 /* Names the worst violation that lasts at present, unless the headline says it: that several nodes are in charge. */

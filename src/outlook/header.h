@@ -13,7 +13,7 @@ typedef struct
   ElectorVerdict tone;  /* HOLDS only if an outlook says that the cluster works */
   char *headline;       /* "Node 5 is in charge" */
   char *status;         /* what the headline and the tone leave unsaid; may be empty */
-  ElectorTime incident; /* when the lost write or broken guarantee that the status names began, or ELECTOR_NEVER */
+  ElectorTime incident; /* the date of the violation that the status names, or ELECTOR_NEVER */
 } ElectorHeader;
 
 /* outlook is that of the state, or NULL. Without one, the status names the violations that last at present, unless

@@ -26,7 +26,7 @@
 char *
 elector_execution_format_time (ElectorTime time)
 {
-  gint64 milliseconds = (time + ELECTOR_MSEC / 2) / ELECTOR_MSEC;
+  gint64 milliseconds = time / ELECTOR_MSEC;
   g_autofree char *digits =
       g_strdup_printf ("%" G_GINT64_FORMAT ".%03d", milliseconds / 1000, (int) (milliseconds % 1000));
   char *end = digits + strlen (digits);
@@ -49,6 +49,7 @@ stop (ElectorExecution *self, ElectorExecutionStatus status, guint criterion, ch
   self->status = status;
   self->criterion = criterion;
   self->reason = reason;
+  self->failed_at = self->world.time;
 }
 
 void
@@ -89,7 +90,7 @@ format_exception (const ElectorExecution *self, const ElectorRecord *record)
 {
   const ElectorConfig *config = &self->world.config;
   const char *text = config->protocol->get_text (config->protocol, record->a);
-  g_autofree char *time = elector_execution_format_time (self->world.time);
+  g_autofree char *time = elector_format_seconds (self->world.time);
   guint id = elector_config_get_id (config, record->node);
 
   if (text == NULL)
@@ -206,16 +207,20 @@ take_record (ElectorRecord *record, gpointer data)
 
 /* --- Inspection --- */
 
-char *
-elector_execution_format_finding (const ElectorExecution *self, ElectorProperty property, ElectorFinding finding)
+void
+elector_execution_fail_with_finding (ElectorExecution *self, ElectorProperty property,
+                                     ElectorFinding finding)
 {
-  gboolean is_overlap = property == ELECTOR_PROPERTY_SINGLE_LEADER && finding.since > 0;
-  g_autofree char *time = elector_execution_format_time (is_overlap ? finding.since : self->world.time);
+  gboolean had_ended = elector_execution_has_ended (self);
+  g_autofree char *time = elector_format_seconds (finding.time);
   g_autofree char *words = elector_finding_format_words (&finding, property, &self->world.config);
   g_autofree char *evidence = elector_finding_format_evidence (&finding, property, &self->world.config);
-
   /* Translators: a time, what is violated, and the evidence: "At 1.3 s: Two leaders in term 2 (nodes 1 and 3)." */
-  return g_strdup_printf (_ ("At %s: %s (%s)."), time, words, evidence);
+  char *reason = g_strdup_printf (_ ("At %s: %s (%s)."), time, words, evidence);
+
+  elector_execution_fail (self, property, reason);
+  if (!had_ended)
+    self->failed_at = finding.time;
 }
 
 static void
@@ -226,7 +231,8 @@ report_invariant (ElectorExecution *self, ElectorProperty property)
     .verdict = ELECTOR_VERDICT_BROKEN, .node = witness->node, .peer = witness->peer, .a = witness->a, .b = witness->b
   };
 
-  elector_execution_fail (self, property, elector_execution_format_finding (self, property, finding));
+  finding.time = self->world.time;
+  elector_execution_fail_with_finding (self, property, finding);
 }
 
 static void
@@ -265,7 +271,7 @@ check_load (ElectorExecution *self)
     }
   if (++self->load <= limit)
     return;
-  time = elector_execution_format_time (self->world.time);
+  time = elector_format_seconds (self->world.time);
   stop (self, ELECTOR_EXECUTION_FLOOD, ELECTOR_CRITERION_NO_FLOOD,
         g_strdup_printf (_ ("At %s, the nodes exceed the limit of %u messages and steps in one second; look for "
                             "messages that multiply, or a timer that restarts without delay."),

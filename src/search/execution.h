@@ -64,6 +64,7 @@ struct ElectorExecution
   ElectorExecutionStatus status; /* Once it has ended, the execution stays at that moment. */
   guint criterion;               /* the one that is violated */
   char *reason;                  /* A sentence, or NULL while it is running or if it was aborted. */
+  ElectorTime failed_at;         /* The reason's date. A deadline can pass before the next event. */
   guint32 exercised;             /* the criteria of which it has met the premise, like a commit for commit-majority */
 
   ElectorNodeId actor;  /* The node whose step in the last event was part of an election, or 0. */
@@ -135,17 +136,18 @@ guint elector_execution_tick (ElectorExecution *self, ElectorNodeId node, guint 
 /* Ends the execution with a violation, unless the criterion is not watched. Takes ownership of reason. */
 void elector_execution_fail (ElectorExecution *self, guint criterion, char *reason);
 
+/* Likewise, dated at the time of the finding, and with its evidence as the reason. */
+void elector_execution_fail_with_finding (ElectorExecution *self, ElectorProperty property,
+                                          ElectorFinding finding);
+
 /* Returns the run up to now. The execution must keep its faults. */
 ElectorScenario *elector_execution_make_scenario (const ElectorExecution *self, const char *title,
                                                   const char *description);
 
-/* Returns a sentence with the present time, what is violated, and the evidence. */
-char *elector_execution_format_finding (const ElectorExecution *self, ElectorProperty property, ElectorFinding finding);
-
 /* Whether a record is a message other than a routine one, or a new leader, role or term. */
 gboolean elector_execution_is_part_of_election (const ElectorExecution *self, const ElectorRecord *record);
 
-/* Formats a time to the millisecond, like "5 s" or "6.042 s". */
+/* Formats a time like "5 s" or "6.042 s". It rounds down, as the clock and the event log do. */
 char *elector_execution_format_time (ElectorTime time);
 
 static inline gboolean

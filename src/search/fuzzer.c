@@ -130,7 +130,7 @@ conclude (Fuzzer *self, ElectorExecution *execution)
   failure.criterion = owned->criterion;
   failure.status = owned->status;
   failure.reason = g_strdup (owned->reason);
-  failure.time = owned->world.time;
+  failure.time = owned->failed_at;
   if (owned->criterion < ELECTOR_CRITERION_CUSTOM)
     /* Translators: the title of a run; %s is the name of a property, like "term-leader" */
     title = g_strdup_printf (_ ("Violation of %s"), elector_criterion_to_id (owned->criterion));

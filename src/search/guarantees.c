@@ -327,8 +327,8 @@ inspect_progress (ElectorDeadlines *self, const ElectorState *state)
     self->exercised |= ELECTOR_CRITERION_BIT (PROGRESS);
   if (clause == NULL || (list_missing_fields (state->config->protocol) & FIELD (COMMIT)) != 0)
     return NULL;
-  now = elector_execution_format_time (state->time);
-  calm = elector_execution_format_time (self->disturbed);
+  now = elector_format_seconds (state->time);
+  calm = elector_format_seconds (self->disturbed);
   /* Translators: two times, and a clause like “node 2 lacks entry 3” */
   return g_strdup_printf (_ ("At %s, with a majority up, connected and undisturbed since %s, %s."), now, calm, clause);
 }
@@ -352,8 +352,8 @@ inspect_quorum (ElectorDeadlines *self, const ElectorState *state)
       self->quorum_due = MIN (self->quorum_due, window->since + limit);
       if (state->time - window->since <= limit)
         continue;
-      now = elector_execution_format_time (state->time);
-      since = elector_execution_format_time (window->since);
+      now = elector_format_seconds (state->time);
+      since = elector_format_seconds (window->since);
       return g_strdup_printf (_ ("At %s, node %u still leads, although it has not heard from a majority since %s. With "
                                  "check-quorum, it must step down."),
                               now, elector_config_get_id (state->config, node), since);
@@ -519,21 +519,18 @@ is_late_by_chance (const ElectorExecution *late, guint criterion)
   return n_late <= MAX_LATE_REDRAWS;
 }
 
-/* Takes over reason. A run that was late by chance goes on, but only for its other criteria. */
-static void
-report (const Monitor *self, ElectorExecution *execution, guint criterion, char *reason)
+/* Returns TRUE if the run was late by chance. It then goes on, but only for its other criteria. */
+static gboolean
+excuse_lateness (const Monitor *self, ElectorExecution *execution, guint criterion)
 {
   guint32 excusable = LIVENESS & execution->setup.criteria & ~self->unguaranteed;
 
   if ((excusable >> criterion & 1) == 0 || execution->is_replay || execution->faults == NULL
       || elector_execution_has_ended (execution) || !is_late_by_chance (execution, criterion))
-    {
-      elector_execution_fail (execution, criterion, reason);
-      return;
-    }
+    return FALSE;
   execution->setup.criteria &= ~excusable;
   execution->effort->n_late_runs += criterion != ELECTOR_CRITERION_STEADY_LEADER;
-  g_free (reason);
+  return TRUE;
 }
 
 static gboolean
@@ -594,7 +591,7 @@ inspect (gpointer data, ElectorExecution *execution)
   const ElectorJudge *judge = &self->state.judge;
   guint32 properties = execution->setup.criteria & execution->plan->monitored & ((1U << ELECTOR_N_PROPERTIES) - 1);
   guint criterion = 0;
-  char *reason = NULL;
+  g_autofree char *reason = NULL;
 
   advance (self, execution->world.time);
   if (self->state.time - judge->disturbed >= judge->settle_time)
@@ -605,16 +602,19 @@ inspect (gpointer data, ElectorExecution *execution)
   for (guint32 left = properties; left != 0; left &= left - 1)
     {
       ElectorProperty property = (ElectorProperty) __builtin_ctz (left);
-      const ElectorFinding *worst = &judge->worst[property];
+      ElectorVerdict verdict = judge->worst[property].verdict;
+      gboolean is_demanded = (self->unguaranteed >> property & 1) != 0;
+      gboolean fails = verdict == ELECTOR_VERDICT_BROKEN_PROMISE
+                       || (verdict == ELECTOR_VERDICT_BROKEN && is_demanded);
 
-      if (worst->verdict == ELECTOR_VERDICT_BROKEN_PROMISE
-          || (worst->verdict == ELECTOR_VERDICT_BROKEN && (self->unguaranteed >> property & 1) != 0))
-        report (self, execution, property, elector_execution_format_finding (execution, property, *worst));
+      if (fails && !excuse_lateness (self, execution, property))
+        elector_execution_fail_with_finding (execution, property,
+                                             elector_judge_get_violation (judge, property));
     }
   reason = elector_deadlines_inspect (&self->deadlines, &self->state, &criterion);
   execution->exercised |= self->deadlines.exercised;
-  if (reason != NULL)
-    report (self, execution, criterion, reason);
+  if (reason != NULL && !excuse_lateness (self, execution, criterion))
+    elector_execution_fail (execution, criterion, g_steal_pointer (&reason));
 }
 
 guint

@@ -74,15 +74,14 @@ fold_traffic (gpointer data, const ElectorExecution *execution, const ElectorRec
 static guint
 inspect_leaders (ElectorExecution *execution)
 {
-  ElectorFinding finding = { .verdict = ELECTOR_VERDICT_BROKEN };
+  ElectorFinding finding = { .time = execution->world.time, .verdict = ELECTOR_VERDICT_BROKEN };
   guint n_leaders = 0;
 
   for (guint node = 1; node <= execution->world.config.n_nodes && n_leaders < 2; node++)
     if (elector_status_leads (&execution->world.nodes[node - 1].status))
       *(n_leaders++ == 0 ? &finding.node : &finding.peer) = (ElectorNodeId) node;
   if (n_leaders > 1 && (execution->setup.criteria & SINGLE_LEADER) != 0)
-    elector_execution_fail (execution, ELECTOR_PROPERTY_SINGLE_LEADER,
-                            elector_execution_format_finding (execution, ELECTOR_PROPERTY_SINGLE_LEADER, finding));
+    elector_execution_fail_with_finding (execution, ELECTOR_PROPERTY_SINGLE_LEADER, finding);
   return n_leaders;
 }
 

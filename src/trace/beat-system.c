@@ -316,8 +316,39 @@ name_dissenters (const ElectorState *state, ElectorBeat *beat)
       elector_node_set_add (&beat->nodes, i + 1);
 }
 
-void
-elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, guint position)
+/* A violated guarantee has one date: see elector_judge_get_violation(). A violation that becomes
+ * one as soon as the last fault is old enough is therefore told only then. While lost or late
+ * messages disturb the cluster, that moment may never come. */
+static gboolean
+is_verdict_news (const ElectorBeats *self, const ElectorRecord *record)
+{
+  ElectorProperty property = (ElectorProperty) record->detail;
+  gboolean is_timed = property == ELECTOR_PROPERTY_AGREEMENT
+                      || property == ELECTOR_PROPERTY_AVAILABILITY
+                      || property == ELECTOR_PROPERTY_SINGLE_LEADER;
+  gboolean will_be_calm = self->state.judge.disturbed <= self->faulted;
+
+  if (record->code == ELECTOR_VERDICT_BROKEN_PROMISE && is_timed)
+    return TRUE;
+  if (record->code < ELECTOR_VERDICT_BROKEN || (self->broken >> property & 1) != 0)
+    return FALSE;
+  return !will_be_calm || !elector_judge_awaits_calm (&self->state, property);
+}
+
+/* Whether the next verdict of the same instant says that a majority has no leader. */
+static gboolean
+precedes_outage (const ElectorBeats *self, guint position)
+{
+  guint last = elector_trace_get_length (self->trace) - 1;
+  const ElectorRecord *next = elector_trace_get_record (self->trace, MIN (position + 1, last));
+
+  return next->kind == ELECTOR_RECORD_VERDICT && next->detail == ELECTOR_PROPERTY_AVAILABILITY
+         && next->time == self->state.time && next->code == ELECTOR_VERDICT_BROKEN_PROMISE;
+}
+
+/* Returns 0 if other key events say all about the verdict. */
+static ElectorCommonBeat
+choose_verdict (const ElectorBeats *self, const ElectorRecord *record, guint position)
 {
   static const ElectorCommonBeat kinds[ELECTOR_N_PROPERTIES] = {
     [ELECTOR_PROPERTY_AGREEMENT] = ELECTOR_BEAT_DISAGREE,
@@ -329,18 +360,33 @@ elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, gui
     [ELECTOR_PROPERTY_LEADER_COMPLETENESS] = ELECTOR_BEAT_INCOMPLETE_LEADER,
     [ELECTOR_PROPERTY_LOG_MATCHING] = ELECTOR_BEAT_LOG_MISMATCH,
   };
-  guint bit = 1u << record->detail, before = self->broken;
   ElectorCommonBeat kind = kinds[record->detail];
+  gboolean is_guaranteed = record->code == ELECTOR_VERDICT_BROKEN_PROMISE;
+  gboolean has_lasted = record->c > 0;
+
+  if (record->detail == ELECTOR_PROPERTY_SINGLE_LEADER)
+    return is_guaranteed && has_lasted ? ELECTOR_BEAT_LONG_OVERLAP : 0;
+  if (kind == ELECTOR_BEAT_DISAGREE && self->state.n_leaders != 1)
+    return is_guaranteed && !precedes_outage (self, position) ? ELECTOR_BEAT_NO_AGREEMENT : 0;
+  if (kind == ELECTOR_BEAT_NO_LEADER && elector_config_has_controller (self->state.config))
+    return ELECTOR_BEAT_NOT_APPOINTED;
+  if (kind == ELECTOR_BEAT_LOST_WRITE && record->b > 1)
+    return ELECTOR_BEAT_LOST_WRITES;
+  return kind;
+}
+
+void
+elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, guint position)
+{
+  guint bit = 1u << record->detail;
+  ElectorCommonBeat kind = 0;
   ElectorBeat *beat;
 
-  self->broken = record->code < ELECTOR_VERDICT_BROKEN ? before & ~bit : before | bit;
-  if ((self->broken & ~before) == 0 || kind == 0
-      || (record->detail == ELECTOR_PROPERTY_AGREEMENT && self->state.n_leaders != 1))
+  if (is_verdict_news (self, record))
+    kind = choose_verdict (self, record, position);
+  self->broken = record->code < ELECTOR_VERDICT_BROKEN ? self->broken & ~bit : self->broken | bit;
+  if (kind == 0)
     return;
-  if (kind == ELECTOR_BEAT_NO_LEADER && elector_config_has_controller (self->state.config))
-    kind = ELECTOR_BEAT_NOT_APPOINTED;
-  if (kind == ELECTOR_BEAT_LOST_WRITE && record->b > 1)
-    kind = ELECTOR_BEAT_LOST_WRITES;
   beat = elector_beats_tell (self, kind, position, ELECTOR_NO_NODE, ELECTOR_NO_NODE);
   if (kind == ELECTOR_BEAT_NOT_APPOINTED)
     elector_node_set_add (&beat->nodes, ELECTOR_CONTROLLER);
@@ -348,9 +394,10 @@ elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, gui
     name_majority (&self->state, beat);
   else if (kind == ELECTOR_BEAT_DISAGREE)
     name_dissenters (&self->state, beat);
-  else
+  else if (kind != ELECTOR_BEAT_NO_AGREEMENT)
     elector_node_set_add (&beat->nodes, record->detail == ELECTOR_PROPERTY_WRITES ? record->peer : record->node);
-  if (kind == ELECTOR_BEAT_TERM_WINNERS || kind == ELECTOR_BEAT_LOG_MISMATCH)
+  if (kind == ELECTOR_BEAT_TERM_WINNERS || kind == ELECTOR_BEAT_LOG_MISMATCH
+      || kind == ELECTOR_BEAT_LONG_OVERLAP)
     elector_node_set_add (&beat->nodes, record->peer);
 }
 

@@ -67,6 +67,7 @@ struct _ElectorBeats
   gboolean split_told;
   gboolean refusing;   /* the client was refused last */
   guint broken;        /* bit i: property i does not hold */
+  ElectorTime faulted; /* when the last fault happened */
   ElectorNodeSet accepted;  /* who has accepted a write since it began to lead */
   ElectorNodeSet unsafe;    /* who has stored one that it could not commit */
   ElectorNodeSet under_repair; /* whose log is being repaired */

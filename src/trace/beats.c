@@ -322,6 +322,8 @@ add_record (ElectorBeats *self, guint position)
     begin_event (self, record, position);
   self->state.time = record->time;
   elector_state_fold (&self->state, record);
+  if (elector_record_is_fault (record))
+    self->faulted = record->time;
   if ((elector_record_is_fault (record) && !self->event.fails) || record->kind == ELECTOR_RECORD_WRITES
       || record->kind == ELECTOR_RECORD_READS || record->kind == ELECTOR_RECORD_FENCING)
     elector_beats_tell_fault (self, record, position);

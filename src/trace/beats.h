@@ -223,7 +223,11 @@
         .asserts = "no-winner first-term={a} last-term={a}") \
   BEAT (TERM_ROUNDS, .one = N_("{Nodes} starts elections in terms {a} to {b}, but has not won."), \
         .many = N_("{Nodes} start elections in terms {a} to {b}; none has won."), \
-        .asserts = "no-winner first-term={a} last-term={b}")
+        .asserts = "no-winner first-term={a} last-term={b}") \
+  BEAT (NO_AGREEMENT, .one = N_("The nodes still do not agree on a working leader."), \
+        .asserts = "violation=agreement") \
+  BEAT (LONG_OVERLAP, .many = N_("{Nodes} have both been leaders for longer than is allowed."), \
+        .asserts = "violation=single-leader")
 
 typedef enum
 {

@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "mutation/line-trial.h"
+#include "outlook/header.h"
 #include "protocols/registry.h"
 #include "run/elector-listing.h"
 #include "run/elector-run.h"
@@ -54,6 +55,35 @@ find_line (ElectorScenario *scenario, const char *code)
   g_assert_not_reached ();
 }
 
+/* The card, the banner and the newest key event give a counterexample the same date. The banner
+ * does not report the violation before that date. The model checker's sentence counts steps. */
+static void
+assert_one_date (const ElectorLineTrial *trial)
+{
+  g_autoptr (ElectorRun) run = elector_run_new (trial->scenario);
+  const ElectorState *state = elector_trace_get_end (elector_run_get_trace (run));
+  g_autofree char *time = elector_format_seconds (trial->time);
+  g_autofree char *date = g_strdup_printf ("At %s", time);
+  g_auto (ElectorHeader) before = { 0 };
+  g_auto (ElectorHeader) header = { 0 };
+
+  if (g_str_has_prefix (trial->sentence, "Model checker"))
+    return;
+  g_assert_true (g_str_has_prefix (trial->sentence, date));
+  /* Only the search knows floods, so neither the banner nor a key event reports one. */
+  if (trial->steps->len == 0)
+    return;
+  elector_run_advance (run, trial->time - 1);
+  elector_header_init (&before, state, NULL, TRUE);
+  g_assert_cmpint (before.incident, ==, ELECTOR_NEVER);
+  elector_run_advance (run, trial->time);
+  elector_header_init (&header, state, NULL, TRUE);
+  g_assert_cmpint (header.incident, ==, trial->time);
+  g_assert_true (*header.status == '\0' || g_str_has_prefix (header.status, date));
+  g_assert_cmpint (g_array_index (trial->steps, ElectorLineStep, trial->steps->len - 1).time, ==,
+                   trial->time);
+}
+
 static ElectorLineTrial *
 try_mutation (ElectorMutation *mutation, GCancellable *cancellable, ElectorTrialProgress progress, gpointer user_data)
 {
@@ -81,6 +111,8 @@ try_without (ElectorScenario *scenario, const char *code, ElectorLineResult expe
   g_assert_true (elector_scenario_get_config (trial->scenario)->protocol
                  == elector_script_get_protocol (trial->script));
   g_assert_cmpint (trial->time, <=, elector_scenario_get_until (trial->scenario));
+  if (expected == ELECTOR_LINE_RESULT_COUNTEREXAMPLE)
+    assert_one_date (trial);
   return trial;
 }
 
@@ -157,6 +189,32 @@ test_wait_after_ok (void)
   g_assert_true (g_str_has_suffix (trial->headline, "the nodes do not agree on a leader"));
   g_assert_cmpint (play (run, trial->time)->judge.findings[ELECTOR_PROPERTY_AGREEMENT].verdict, ==,
                    ELECTOR_VERDICT_BROKEN_PROMISE);
+}
+
+/* The followers lose their leader when it is paused. Its crash restarts the settle time, and no key
+ * event dates the failure before that time is over. */
+static void
+test_second_fault (void)
+{
+  g_autoptr (ElectorScenario) scenario = make_bully (NULL);
+  g_autoptr (ElectorLineTrial) trial =
+      try_without (scenario, "self.watch_leader()", ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
+
+  g_assert_cmpuint (count_faults (trial->scenario), ==, 2);
+  for (guint i = 0; i + 1 < trial->steps->len; i++)
+    g_assert_null (strstr (g_array_index (trial->steps, ElectorLineStep, i).text, "still"));
+}
+
+/* Two nodes have led for a long time when their disagreement becomes a violation. */
+static void
+test_lasting_split (void)
+{
+  g_autoptr (ElectorScenario) scenario = make_bully (NULL);
+  g_autoptr (ElectorLineTrial) trial =
+      try_without (scenario, "broadcast(\"HEARTBEAT\")", ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
+
+  g_assert_cmpstr (g_array_index (trial->steps, ElectorLineStep, trial->steps->len - 1).text, ==,
+                   "The nodes still do not agree on a working leader.");
 }
 
 static void
@@ -517,6 +575,8 @@ main (int argc, char **argv)
   g_test_add_func ("/line-trial/changes", test_changes);
   g_test_add_func ("/line-trial/two-leaders", test_two_leaders);
   g_test_add_func ("/line-trial/wait-after-ok", test_wait_after_ok);
+  g_test_add_func ("/line-trial/second-fault", test_second_fault);
+  g_test_add_func ("/line-trial/lasting-split", test_lasting_split);
   g_test_add_func ("/line-trial/double-vote", test_double_vote);
   g_test_add_func ("/line-trial/figures", test_figures);
   g_test_add_func ("/line-trial/error", test_error);

@@ -95,17 +95,10 @@ put_on_stage (ElectorFailureView *self, ElectorScenario *found)
 
 /* --- The verdict --- */
 
-/* Rounds as the sentence of a finding does. */
-static char *
-format_time (ElectorTime time)
-{
-  return elector_format_seconds (time + ELECTOR_MSEC / 2);
-}
-
 static char *
 format_failure_time (ElectorFailureView *self)
 {
-  g_autofree char *time = format_time (self->time);
+  g_autofree char *time = elector_format_seconds (self->time);
 
   if (self->status == ELECTOR_BUGS_PARTIAL)
     return g_strdup_printf (_ ("This run has a note at %s"), time);
@@ -186,7 +179,7 @@ add_row (ElectorFailureView *self, ElectorAccountStep step, const char *text, co
 {
   gboolean has_time = step.time != ELECTOR_NEVER;
   g_autofree char *number = step.number > 0 ? g_strdup_printf ("%u.", step.number) : NULL;
-  g_autofree char *time = has_time ? format_time (step.time) : NULL;
+  g_autofree char *time = has_time ? elector_format_seconds (step.time) : NULL;
   g_autofree char *line = step.line > 0 ? g_strdup_printf (_ ("Line %d"), (int) step.line) : NULL;
   g_autofree char *markup = g_markup_printf_escaped (step.is_marked ? "<b>%s</b>%s%s" : "%s%s%s", text,
                                                      detail != NULL ? "\n" : "", detail != NULL ? detail : "");
