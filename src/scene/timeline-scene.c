@@ -40,7 +40,7 @@
 #define MAX_CLIENT_TRACKS 4
 
 /* That lane may take what rows of this height leave, or else this share of the height. Its first track and its links may
- * take up to half. */
+ * take up to half, and so may the tracks that the user's own operations need. */
 #define ROOMY_ROW_HEIGHT ROW_HEIGHT
 #define CLIENT_SHARE 0.27
 
@@ -160,13 +160,42 @@ elector_timeline_scene_choose_axis (ElectorTimelineScene *self, ElectorTrace *tr
   return TRUE;
 }
 
+/* Counts how many of the user's own operations overlap at most, up to MAX_CLIENT_TRACKS. It looks
+ * at the whole run, so that the rows keep their places while the picture scrolls. */
+static guint
+count_needed_tracks (ElectorTrace *trace)
+{
+  guint length = elector_trace_get_length (trace), n_operations = 0, n_tracks = 0;
+  ElectorNotableOperations notable = elector_trace_get_notable_operations (trace, length);
+  const ElectorClientOperation *all = elector_trace_get_operations (trace, length, &n_operations);
+  guint ends[MAX_CLIENT_TRACKS] = { 0 };
+
+  for (guint i = 0; i < notable.n_singles && n_tracks < MAX_CLIENT_TRACKS; i++)
+    {
+      const ElectorClientOperation *operation = &all[notable.singles[i]];
+      guint track = 0;
+
+      while (track < n_tracks && ends[track] > operation->sent)
+        track++;
+      ends[track] = operation->ended;
+      n_tracks = MAX (n_tracks, track + 1);
+    }
+  return n_tracks;
+}
+
 /* The client's lane appears with its first operation, and takes its height from the rows. */
 static void
-read_lanes (ElectorTimelineScene *self, const ElectorProtocol *protocol)
+read_lanes (ElectorTimelineScene *self, ElectorTrace *trace)
 {
-  if (self->has_client == elector_story_has_client (self->story) && self->is_leaderless == protocol->is_leaderless)
+  const ElectorProtocol *protocol = elector_trace_get_config (trace)->protocol;
+  gboolean has_client = elector_story_has_client (self->story);
+  guint n_needed = has_client ? count_needed_tracks (trace) : 0;
+
+  if (self->has_client == has_client && self->client.n_needed == n_needed
+      && self->is_leaderless == protocol->is_leaderless)
     return;
-  self->has_client = elector_story_has_client (self->story);
+  self->client.n_needed = n_needed;
+  self->has_client = has_client;
   self->is_leaderless = protocol->is_leaderless;
   stack_head (self);
   if (self->n_nodes > 0)
@@ -180,7 +209,7 @@ elector_timeline_scene_read (ElectorTimelineScene *self, ElectorTrace *trace)
   guint n;
 
   self->story = elector_story_get (trace, self->by_event);
-  read_lanes (self, elector_trace_get_config (trace)->protocol);
+  read_lanes (self, trace);
   self->end = elector_timeline_scene_place_moment (self, elector_trace_get_length (trace),
                                                    elector_trace_get_end (trace)->time + self->by_event);
   if (self->by_event && self->horizon != ELECTOR_NEVER)
@@ -371,7 +400,8 @@ elector_timeline_scene_fit_text (ElectorTimelineScene *self, const ElectorConfig
 double
 elector_timeline_scene_get_readable_height (const ElectorTimelineScene *self, guint n_nodes)
 {
-  double client = self->has_client ? LINK_ROW_HEIGHT + 2 * CLIENT_TRACK_HEIGHT + FOLDS_HEIGHT : 0;
+  double tracks = MAX (self->client.n_needed, 2) * CLIENT_TRACK_HEIGHT;
+  double client = self->has_client ? LINK_ROW_HEIGHT + tracks + FOLDS_HEIGHT : 0;
 
   return ELECTOR_TIMELINE_RULER_HEIGHT + ELECTOR_TIMELINE_MARKS_HEIGHT + ELECTOR_TIMELINE_REIGN_HEIGHT + GAP + client
          + n_nodes * (BAND_HEIGHT_MAX + ELECTOR_TIMELINE_TEXT_SIZE) + FOOT_HEIGHT;
@@ -387,7 +417,8 @@ fit_client (ElectorTimelineScene *self, double room)
 
   client->n_tracks = self->has_client ? client->max_tracks : 0;
   client->has_link_row = client->wants_link_row && get_client_height (self, 1, TRUE) <= utmost;
-  while (get_client_height (self, client->n_tracks, client->has_link_row) > (client->n_tracks > 1 ? spare : utmost))
+  while (get_client_height (self, client->n_tracks, client->has_link_row)
+         > (client->n_tracks > MAX (client->n_needed, 1) ? spare : utmost))
     client->n_tracks--;
   client->has_link_row &= client->n_tracks > 0;
   stack_head (self);

@@ -214,6 +214,7 @@ typedef struct
 {
   guint max_tracks; /* This and the next are what it gets if the height allows. */
   gboolean wants_link_row;
+  guint n_needed; /* tracks, so that each of the user's own operations has a bar */
   guint n_tracks; /* 0: there is no such lane */
   gboolean has_link_row;
   double top;

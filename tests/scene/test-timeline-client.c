@@ -465,6 +465,33 @@ test_crowd (void)
     }
 }
 
+/* Two writes and a read overlap. Each keeps its bar on a slide, whose text is as large as fits. */
+static void
+test_overlap (void)
+{
+  for (guint n_nodes = 3; n_nodes <= 5; n_nodes += 2)
+    for (double height = 260; height <= 480; height += 55)
+      {
+        g_autofree char *text = g_strdup_printf (
+            "[run]\nalgorithm=raft\nnodes=%u\nuntil=2s\n[rules]\nlocal-reads=true\n[faults]\n"
+            "1=0s campaign 3\n2=0.6s write 3\n3=1s write 1\n4=1.02s write 3\n5=1.06s read 2\n"
+            "6=1.5s read 2\n",
+            n_nodes);
+        g_autoptr (ElectorRun) run = play (text);
+        ElectorTrace *trace = elector_run_get_trace (run);
+        g_auto (Scene) scene = { 0 };
+        double scale = 1;
+
+        watch (&scene, trace, ELECTOR_TIMELINE_BY_EVENT, 1, height);
+        scale = MAX (height / elector_timeline_scene_get_readable_height (&scene, n_nodes), 1);
+        elector_timeline_scene_fit_text (&scene, elector_trace_get_config (trace), scale);
+        elector_timeline_scene_set_size (&scene, n_nodes, 1366, height);
+        elector_timeline_scene_update (&scene, elector_trace_get_history (trace));
+        g_assert_cmpuint (scene.bars->len, ==, 5);
+        g_assert_cmpuint (scene.folds->len, ==, 0);
+      }
+}
+
 /* An algorithm without x, and a run without operations, have no such lane. */
 static void
 test_absent (void)
@@ -537,6 +564,7 @@ main (int argc, char **argv)
   canvas.texts = g_ptr_array_new_with_free_func (g_free);
   g_test_add_func ("/timeline-client/stale-read", test_stale_read);
   g_test_add_func ("/timeline-client/read-index", test_read_index);
+  g_test_add_func ("/timeline-client/overlap", test_overlap);
   g_test_add_func ("/timeline-client/absent", test_absent);
   g_test_add_func ("/timeline-client/leaderless", test_leaderless);
   g_test_add_func ("/timeline-client/crowd", test_crowd);
