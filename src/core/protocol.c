@@ -357,6 +357,14 @@ elector_protocol_get_meaning (const ElectorProtocol *self, guint type, guint fla
   return meaning;
 }
 
+/* Whether a message says no, although its type can also say yes. */
+gboolean
+elector_protocol_is_refusal (const ElectorProtocol *self, guint type, guint flags)
+{
+  return elector_protocol_get_meaning (self, type, flags) == ELECTOR_MEANING_NO
+         && elector_protocol_get_meaning (self, type, ELECTOR_ALL_FLAGS) != ELECTOR_MEANING_NO;
+}
+
 /* The meaning of value i in messages of this type, or NULL when they have none. The extra values follow the others. */
 const ElectorValue *
 elector_protocol_get_content (const ElectorProtocol *self, guint type, guint i)
@@ -413,6 +421,24 @@ elector_config_format_message (const ElectorConfig *config, guint type, const gu
   if (n > 0)
     g_string_append_c (text, ')');
   return g_string_free (text, FALSE);
+}
+
+char *
+elector_config_format_reply (const ElectorConfig *config, guint type, guint flags,
+                             const guint32 *values, guint n_values)
+{
+  const ElectorProtocol *self = config->protocol;
+  g_autofree char *text = elector_config_format_message (config, type, values, n_values);
+  gboolean fields_say_it = get_script_fields (self, type, values, n_values) != NULL;
+  /* Translators: follows the values of a reply that says no, as in "Vote (term 5, refused)" */
+  const char *refused = C_("message", "refused");
+
+  if (fields_say_it || !elector_protocol_is_refusal (self, type, flags))
+    return g_steal_pointer (&text);
+  if (!g_str_has_suffix (text, ")"))
+    return g_strdup_printf ("%s (%s)", text, refused);
+  text[strlen (text) - 1] = '\0';
+  return g_strdup_printf ("%s, %s)", text, refused);
 }
 
 /* The same for the ids 1 .. n. */

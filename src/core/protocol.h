@@ -521,6 +521,7 @@ typedef struct
   gboolean quiet;           /* passes the time, or is told by what it does: not worth a row in the log */
   const char *brief; /* the reason in the caption of an event, which has named the message and its sender already;
                       * marked. NULL: the reason itself fits there. "": the caption leaves this step out */
+  const char *refusal; /* if the step sends a refusal: why, in a few words for its arrow; marked */
 } ElectorStep;
 
 /* A step in a list of them that also numbers them: its number, its label, its reason and, as members, what it is. */
@@ -931,6 +932,7 @@ char *elector_value_format (const ElectorValue *self, guint32 number);
 #define ELECTOR_ALL_FLAGS G_MAXUINT8
 
 ElectorMeaning elector_protocol_get_meaning (const ElectorProtocol *self, guint type, guint flags);
+gboolean elector_protocol_is_refusal (const ElectorProtocol *self, guint type, guint flags);
 const ElectorValue *elector_protocol_get_content (const ElectorProtocol *self, guint type, guint i);
 char *elector_protocol_format_message (const ElectorProtocol *self, guint type, const guint32 *values, guint n_values);
 const char *elector_protocol_get_timer_name (const ElectorProtocol *self, guint timer);

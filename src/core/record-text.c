@@ -203,6 +203,8 @@ append_value (GString *text, const char *name, gconstpointer data)
     value = elector_config_format_message (config, record->detail,
                                            (guint32[]) { 0, 0, 0, record->a, record->b, record->c },
                                            ELECTOR_MAX_MESSAGE_VALUES);
+  else if (g_str_has_prefix (name, "message") && record->kind == ELECTOR_RECORD_SEND)
+    value = elector_config_format_reply (config, record->detail, record->code, &record->c, 1);
   else if (g_str_has_prefix (name, "message"))
     value = record->kind == ELECTOR_RECORD_CONTENT
               ? elector_config_format_message (config, record->detail, (guint32[]) { 0, record->b, record->c }, 3)
@@ -282,6 +284,21 @@ elector_config_format_brief (const ElectorConfig *self, const ElectorRecord *ste
   if (brief == NULL)
     return elector_config_format_reason (self, step);
   return elector_fill_in (_(brief), append_value, &(Told) { step, self });
+}
+
+/* Why a step sends a refusal, translated; or NULL if the step does not say. */
+char *
+elector_config_format_refusal (const ElectorConfig *self, const ElectorRecord *step)
+{
+  const char *refusal = NULL;
+  Told told = { step, self };
+
+  g_return_val_if_fail (step->kind == ELECTOR_RECORD_STEP, NULL);
+
+  refusal = self->protocol->steps[step->code].refusal;
+  if (refusal == NULL)
+    return NULL;
+  return elector_vocabulary_reword (self, elector_fill_in (_(refusal), append_value, &told));
 }
 
 /* Why a step ran, for the ids 1 .. n. */

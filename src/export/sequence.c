@@ -130,7 +130,7 @@ append_message (Sequence *self, Arrow arrow, guint position)
 {
   const ElectorRecord *sent = elector_trace_get_record (self->trace, position);
   const guint32 values[] = { sent->c, elector_story_get_read_value (self->trace, position) };
-  g_autofree char *word = elector_story_format_message (self->config, sent, values, values[1] != 0 ? 2 : 1), *line = NULL;
+  g_autofree char *word = elector_story_format_message (self->trace, position, values, values[1] != 0 ? 2 : 1), *line = NULL;
 
   g_string_append_printf (self->text, "%sn%u%sn%u", self->language->indent, elector_config_get_id (self->config, sent->node),
                           self->language->arrows[arrow], elector_config_get_id (self->config, sent->peer));

@@ -92,13 +92,17 @@ typedef enum
   STEP (NO_CHANCE, "no-chance", N_("loses the pre-vote and waits again"), \
         .brief = N_("loses the pre-vote")) \
   STEP (OLD_CANDIDATE, "old-candidate", N_("rejects node {a}: epoch {b} is over"), \
-        .brief = N_("rejects it: epoch {b} is over")) \
+        .brief = N_("rejects it: epoch {b} is over"), \
+        .refusal = N_("epoch {b} is over")) \
   STEP (HAS_FETCHED, "has-fetched", N_("rejects the pre-vote of node {a}: its own leader has answered it"), \
-        .brief = N_("rejects it: it has a leader")) \
+        .brief = N_("rejects it: it has a leader"), \
+        .refusal = N_("has a leader")) \
   STEP (ALREADY_VOTED, "already-voted", N_("rejects node {a}: it has already voted or found a leader in epoch {b}"), \
-        .brief = N_("rejects it: it has voted or found a leader")) \
+        .brief = N_("rejects it: it has voted or found a leader"), \
+        .refusal = N_("has voted or has a leader")) \
   STEP (STALE_LOG, "stale-log", N_("rejects node {a}, whose log is out of date (length {b}, last epoch {c})"), \
-        .brief = N_("rejects it: its own log is newer")) \
+        .brief = N_("rejects it: its own log is newer"), \
+        .refusal = N_("own log is newer")) \
   STEP (GRANT_PRE_VOTE, "grant-pre-vote", N_("would vote for node {a}"), .brief = N_("grants its pre-vote")) \
   STEP (GRANT_VOTE, "grant-vote", N_("votes for node {a} in epoch {b}"), .brief = N_("grants its vote")) \
   STEP (LATE_VOTE, "late-vote", N_("ignores a late answer from node {a} for epoch {b}"), \

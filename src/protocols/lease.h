@@ -70,9 +70,11 @@ typedef enum
 #define ELECTOR_LEASE_STEPS(STEP) \
   STEP (SHOW, "show", N_("sends version {b} of the lease to node {a}"), .quiet = TRUE, \
         .brief = N_("replies with version {b} of the lease")) \
-  STEP (CONFLICT, "conflict", N_("denies the lease to node {a}, which has version {b}, not {c}")) \
+  STEP (CONFLICT, "conflict", N_("denies the lease to node {a}, which has version {b}, not {c}"), \
+        .refusal = N_("held by another node")) \
   STEP (OUTDATED, "outdated", N_("rejects the request from node {a}, which names version {b}, not {c}"), \
-        .brief = N_("rejects it: version {b} is out of date")) \
+        .brief = N_("rejects it: version {b} is out of date"), \
+        .refusal = N_("outdated version")) \
   STEP (CLEAR, "clear", N_("removes node {a} as the holder in version {b}")) \
   STEP (GRANT, "grant", N_("records node {a} as the holder in version {b}"), .quiet = TRUE) \
   STEP (RENEW, "renew", N_("renews version {a} of the lease"), .quiet = TRUE) \

@@ -724,7 +724,7 @@ receive_vote_reply (RaftState *self, const ElectorInput *input, ElectorEffects *
   peer->answered = elector_input_has_rule (input, RAFT_RULE_LIVE_MAJORITY);
   if ((message->flags & RAFT_FLAG_GRANTED) == 0)
     {
-      STEP (REFUSED, message->from, message->values[RAFT_TERM], 0);
+      STEP (REFUSED, message->from, 0, 0);
       return;
     }
   peer->granted = TRUE;

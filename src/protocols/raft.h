@@ -152,28 +152,34 @@ enum
   STEP (NO_MAJORITY, "no-majority", N_("has only {a} of {b} votes and tries again"), \
         .brief = N_("has only {a} of {b} votes")) \
   STEP (PRE_VOTE_LEADER, "pre-vote-leader", N_("rejects the pre-vote of node {a}: it has a leader"), \
-        .brief = N_("rejects it: it has a leader")) \
+        .brief = N_("rejects it: it has a leader"), \
+        .refusal = N_("has a leader")) \
   STEP (PRE_VOTE_TERM, "pre-vote-term", \
         N_("rejects the pre-vote of node {a} for term {b}: it is already in term {c}"), \
-        .brief = N_("rejects it: it is already in term {c}")) \
+        .brief = N_("rejects it: it is already in term {c}"), \
+        .refusal = N_("already in term {c}")) \
   STEP (PRE_VOTE_LOG, "pre-vote-log", \
         N_("rejects the pre-vote of node {a}, whose log is out of date (length {b}, last term {c})"), \
-        .brief = N_("rejects it: its own log is newer")) \
+        .brief = N_("rejects it: its own log is newer"), \
+        .refusal = N_("own log is newer")) \
   STEP (GRANT_PRE_VOTE, "grant-pre-vote", N_("would vote for node {a} in term {b}"), \
         .brief = N_("grants its pre-vote")) \
   STEP (STAND_BY_LEADER, "stand-by-leader", N_("ignores node {a}, because it is the leader or has recently heard " \
                                                "from one"), .brief = N_("ignores it: it has a leader")) \
   STEP (OLD_CANDIDATE, "old-candidate", N_("rejects node {a}: term {b} is over"), \
-        .brief = N_("rejects it: term {b} is over")) \
+        .brief = N_("rejects it: term {b} is over"), \
+        .refusal = N_("already in term {c}")) \
   STEP (ALREADY_VOTED, "already-voted", \
         N_("rejects node {a}: it already voted for node {b} in term {c}"), \
-        .brief = N_("rejects it: it already voted for node {b}")) \
+        .brief = N_("rejects it: it already voted for node {b}"), \
+        .refusal = N_("voted for {b}")) \
   STEP (STALE_LOG, "stale-log", N_("rejects node {a}, whose log is out of date (length {b}, last term {c})"), \
-        .brief = N_("rejects it: its own log is newer")) \
+        .brief = N_("rejects it: its own log is newer"), \
+        .refusal = N_("own log is newer")) \
   STEP (GRANT_VOTE, "grant-vote", N_("votes for node {a} in term {b}"), .brief = N_("grants its vote")) \
   STEP (LATE_VOTE, "late-vote", N_("ignores a late answer from node {a} for term {b}"), \
         .brief = N_("ignores this answer")) \
-  STEP (REFUSED, "refused", N_("is rejected by node {a}, which is in term {b}"), .brief = N_("is rejected")) \
+  STEP (REFUSED, "refused", N_("is rejected by node {a}"), .brief = N_("is rejected")) \
   STEP (COUNT_PRE_VOTE, "count-pre-vote", N_("receives a pre-vote from node {a} and has {b} of {c}"), \
         .brief = N_("has {b} of {c} pre-votes")) \
   STEP (PRE_MAJORITY, "pre-majority", N_("wins the pre-vote with {a} of {b} votes and starts term {c}"), \
@@ -182,7 +188,8 @@ enum
         .brief = N_("has {b} of {c} votes")) \
   STEP (MAJORITY, "majority", N_("has {a} of {b} votes in term {c}, which is a majority")) \
   STEP (OLD_LEADER, "old-leader", N_("rejects node {a}, the leader of term {b}, because term {c} has begun"), \
-        .brief = N_("rejects it: term {b} is over")) \
+        .brief = N_("rejects it: term {b} is over"), \
+        .refusal = N_("already in term {c}")) \
   STEP (FOLLOW, "follow", N_("follows node {a}, the leader of term {b}"), .brief = N_("follows it")) \
   STEP (HEAR_LEADER, "hear-leader", N_("receives a heartbeat from its leader, node {a}"), .quiet = TRUE, .brief = "") \
   STEP (COPY_LOG, "copy-log", N_("copies the log of node {a} (length {b})"), .brief = N_("copies its log")) \
@@ -211,9 +218,11 @@ enum
   STEP (IGNORE_LOG, "ignore-log", \
         N_("ignores that the log of node {a} is out of date (length {b}, last term {c})")) \
   STEP (MISSING_ENTRY, "missing-entry", N_("rejects AppendEntries from node {a}: it has no entry {b}"), \
-        .brief = N_("rejects it: it has no entry {b}")) \
+        .brief = N_("rejects it: it has no entry {b}"), \
+        .refusal = N_("no entry {b}")) \
   STEP (WRONG_TERM, "wrong-term", N_("rejects AppendEntries from node {a}: its entry {b} is not from term {c}"), \
-        .brief = N_("rejects it: its entry {b} differs")) \
+        .brief = N_("rejects it: its entry {b} differs"), \
+        .refusal = N_("entry {b} differs")) \
   STEP (DELETE_ENTRIES, "delete-entries", \
         N_("deletes its entries from index {b} on, which conflict with the log of node {a}"), \
         .brief = N_("deletes its entries from index {b} on")) \

@@ -459,14 +459,45 @@ offer_along (Placer *self, const ElectorTimelineArrow *arrow, double cost)
       }
 }
 
+/* Whether another refusal with another reason is in flight at the same time. A label may hide that
+ * arrow, whose course is not known yet, and would then seem to give its reason. */
+static gboolean
+has_rival_refusal (const Placer *self, const ElectorTimelineArrow *arrow)
+{
+  if (!elector_protocol_is_refusal (self->config->protocol, arrow->type, arrow->flags))
+    return FALSE;
+  for (guint i = 0; i < self->scene->arrows->len; i++)
+    {
+      const ElectorTimelineArrow *other = get_arrow (self, i);
+      gboolean is_concurrent = other->sent < arrow->end && other->end > arrow->sent;
+
+      if (is_concurrent && other->name == arrow->name
+          && !g_str_equal (other->values[0], arrow->values[0]))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Returns the name of a message with its value, or "" if it has none. */
+static char *
+format_arrow (const Placer *self, const ElectorTimelineArrow *arrow)
+{
+  if (arrow->values[0][0] == '\0')
+    return g_strdup ("");
+  if (!has_rival_refusal (self, arrow))
+    return g_strdup_printf ("%s (%s)", arrow->name, arrow->values[0]);
+  /* Translators: a node, and why it has refused a request, like "no entry 3" */
+  return g_strdup_printf (_ ("Refused by %s (%s)"),
+                          elector_config_name_node (self->config, arrow->sender), arrow->values[0]);
+}
+
 /* A broadcast has one label, on the arrow that has the best spot. A value says what it is, so it can stand alone. */
 static void
 label_arrow (Placer *self, guint index)
 {
   const ElectorTimelineArrow *arrow = get_arrow (self, index);
   ElectorSign sign = elector_timeline_get_arrow_sign (self->config->protocol, arrow->type, arrow->flags);
-  gboolean has_value = arrow->values[0][0] != '\0';
-  g_autofree char *full = has_value ? g_strdup_printf ("%s (%s)", arrow->name, arrow->values[0]) : g_strdup ("");
+  g_autofree char *full = format_arrow (self, arrow);
   const char *forms[] = { sign.hollow || (g_utf8_strlen (full, -1) <= MAX_NAME_LENGTH && !arrow->is_relayed) ? full
                                                                                                              : "",
                           sign.hollow ? "" : arrow->values[0], sign.hollow ? "" : arrow->values[1], arrow->name };

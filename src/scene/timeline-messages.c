@@ -95,15 +95,25 @@ name_arrow (ElectorTimelineArrow *arrow, ElectorTrace *trace)
   guint n = 0;
 
   arrow->name = elector_story_name_message (config->protocol, sent);
+  arrow->sender = sent->node;
   arrow->broadcast = is_routine && cause->kind == ELECTOR_RECORD_DELIVER && cause->peer == sent->peer
                          && (config->protocol->quiet_messages >> cause->detail & 1) != 0
                        ? elector_trace_get_record (trace, cause->cause)->cause
                        : sent->cause;
   arrow->is_relayed = cause->kind == ELECTOR_RECORD_DELIVER && cause->detail == sent->detail;
+  /* Any value beside "Refused" would read as the reason. */
+  if (elector_protocol_is_refusal (config->protocol, arrow->type, arrow->flags))
+    {
+      g_autofree char *reason = elector_story_explain_refusal (trace, arrow->sent);
+
+      if (reason != NULL && strlen (reason) < sizeof arrow->values[0])
+        g_strlcpy (arrow->values[0], reason, sizeof arrow->values[0]);
+      return;
+    }
   if (read != 0 && second != NULL)
     g_snprintf (arrow->values[n++], sizeof arrow->values[0], "%s %u", _(second->name),
                 elector_config_show_value (config, second, read));
-  /* A refusal may answer a routine message that is hidden. Its term then says why the receiver steps down. */
+  /* A type that always says no may answer a hidden routine message. Its term then says why. */
   if (is_routine && first != NULL && first->kind == ELECTOR_VALUE_TERM
       && elector_protocol_get_meaning (config->protocol, arrow->type, arrow->flags) == ELECTOR_MEANING_NO)
     g_snprintf (arrow->values[n++], sizeof arrow->values[0], "%s %u", _(first->name), sent->c);

@@ -103,6 +103,7 @@ typedef struct
   ElectorTimelineFate fate;
   ElectorSegment line; /* from the sender's lane or band to the receiver's, or to where it was lost */
   guint32 broadcast;   /* the position of the event that sent it; of a routine reply, that sent the request */
+  ElectorNodeId sender;
   gboolean is_relayed; /* A message of the same type caused it. */
   const char *name;    /* borrowed from the algorithm; NULL if it is faint */
   char values[2][64];  /* its deciding value, and a shorter form; each may be empty */

@@ -499,7 +499,7 @@ elector_history_format_message (const ElectorHistory *self, guint sent)
   const ElectorRecord *next = elector_trace_get_record (self->trace, MIN (sent + 2, length - 1));
   const ElectorRecord extra = has_more && next->kind == ELECTOR_RECORD_EXTRA ? *next : (ElectorRecord) { 0 };
   const guint32 values[] = { record->c, has_more ? content->b : 0, has_more ? content->c : 0, extra.a, extra.b, extra.c };
-  g_autofree char *id = elector_story_format_message (config, record, values, G_N_ELEMENTS (values));
+  g_autofree char *id = elector_story_format_message (self->trace, sent, values, G_N_ELEMENTS (values));
   g_autofree char *from = elector_format_seconds (record->time), *to = NULL;
   const char *text = N_("%s from node %s to node %s, sent at %s, in flight");
 

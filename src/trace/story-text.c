@@ -14,8 +14,7 @@
 const char *
 elector_story_name_message (const ElectorProtocol *protocol, const ElectorRecord *sent)
 {
-  if (elector_protocol_get_meaning (protocol, sent->detail, sent->code) == ELECTOR_MEANING_NO
-      && elector_protocol_get_meaning (protocol, sent->detail, ELECTOR_ALL_FLAGS) != ELECTOR_MEANING_NO)
+  if (elector_protocol_is_refusal (protocol, sent->detail, sent->code))
     /* Translators: the name of a reply that says no, on an arrow */
     return C_ ("message", "Refused");
   return elector_protocol_get_message_name (protocol, sent->detail);
@@ -33,13 +32,35 @@ elector_story_get_read_value (ElectorTrace *trace, guint sent)
 }
 
 char *
-elector_story_format_message (const ElectorConfig *config, const ElectorRecord *sent, const guint32 *values,
+elector_story_explain_refusal (ElectorTrace *trace, guint sent)
+{
+  guint event = elector_trace_find_event (trace, sent);
+  char *reason = NULL;
+
+  for (guint i = sent; i > event && reason == NULL; i--)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+
+      if (record->kind == ELECTOR_RECORD_STEP)
+        reason = elector_config_format_refusal (elector_trace_get_config (trace), record);
+    }
+  return reason;
+}
+
+char *
+elector_story_format_message (ElectorTrace *trace, guint sent, const guint32 *values,
                               guint n_values)
 {
-  g_autofree char *text = elector_config_format_message (config, sent->detail, values, n_values);
+  const ElectorConfig *config = elector_trace_get_config (trace);
+  const ElectorRecord *record = elector_trace_get_record (trace, sent);
+  g_autofree char *reason = NULL;
 
-  return g_strconcat (elector_story_name_message (config->protocol, sent),
-                      text + strlen (elector_protocol_get_message_name (config->protocol, sent->detail)), NULL);
+  if (elector_protocol_is_refusal (config->protocol, record->detail, record->code))
+    reason = elector_story_explain_refusal (trace, sent);
+  /* After the word "Refused", a value such as the term would read as the reason. */
+  if (reason == NULL)
+    return elector_config_format_reply (config, record->detail, record->code, values, n_values);
+  return g_strdup_printf ("%s (%s)", elector_story_name_message (config->protocol, record), reason);
 }
 
 static void

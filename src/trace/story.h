@@ -163,8 +163,12 @@ const char *elector_story_name_message (const ElectorProtocol *protocol, const E
 /* Returns the second value of a reply to a read, which is what was read, like the holder of a lease; otherwise 0. */
 guint32 elector_story_get_read_value (ElectorTrace *trace, guint sent);
 
-/* The name of a message with its values, like "Refused (term 2)". */
-char *elector_story_format_message (const ElectorConfig *config, const ElectorRecord *sent, const guint32 *values,
+/* Returns why the refusal with this SEND was sent, like "no entry 3". Returns NULL if no step of
+ * the sender declares that, as in a user's program. */
+char *elector_story_explain_refusal (ElectorTrace *trace, guint sent);
+
+/* A message with its values, like "Vote (term 2)"; or a refusal with its reason, if known. */
+char *elector_story_format_message (ElectorTrace *trace, guint sent, const guint32 *values,
                                     guint n_values);
 
 /* "Node 5 crashes", "Partition 1, 5 | 2, 3, 4" or "Link 2–3 cut", for the first record of a fault. */

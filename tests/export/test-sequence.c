@@ -115,7 +115,9 @@ test_refusals (void)
   g_autoptr (ElectorRun) run = make_run (scenario, UNTIL);
   g_autofree char *text = format (run, ELECTOR_SEQUENCE_MERMAID, 0, UNTIL, FALSE);
 
-  g_assert_nonnull (strstr (text, "n2->>n3: Refused (term 3)\n  n4->>n3: Refused (term 3)\n  n1->>n3: Refused (term 3)\n"));
+  g_assert_nonnull (strstr (text, "n2->>n3: Refused (own log is newer)\n"
+                                  "  n4->>n3: Refused (own log is newer)\n"
+                                  "  n1->>n3: Refused (own log is newer)\n"));
   g_assert_null (strstr (text, ": Vote (term 3)"));
   g_assert_nonnull (strstr (text, "Note over n1,n3: 1.000 s Partition 1, 2, 4, 5 | 3\n"));
 }

@@ -230,7 +230,7 @@ test_count_votes (void)
   tell (self, answer (RAFT_VOTE_REPLY, 1, 5, TRUE), "Node 3 receives a vote from node 1 and has 2 of 5.\n");
   tell (self, answer (RAFT_VOTE_REPLY, 2, 4, TRUE),
         "Node 3 ignores a late answer from node 2 for term 4.\n");
-  tell (self, answer (RAFT_VOTE_REPLY, 2, 5, FALSE), "Node 3 is rejected by node 2, which is in term 5.\n");
+  tell (self, answer (RAFT_VOTE_REPLY, 2, 5, FALSE), "Node 3 is rejected by node 2.\n");
   tell (self, answer (RAFT_VOTE_REPLY, 5, 4, FALSE),
         "Node 3 ignores a late answer from node 5 for term 4.\n");
   tell (self, answer (RAFT_VOTE_REPLY, 4, 5, TRUE),
@@ -328,8 +328,8 @@ test_pre_vote (void)
                   "PRE-VOTE>5 5\n");
   tell (self, answer (RAFT_PRE_VOTE_REPLY, 1, 5, TRUE), "Node 3 receives a pre-vote from node 1 and has 2 of 5.\n");
   /* A refusal names the term that the voter is in: it may lag behind. */
-  tell (self, answer (RAFT_PRE_VOTE_REPLY, 2, 4, FALSE), "Node 3 is rejected by node 2, which is in term 4.\n");
-  tell (self, answer (RAFT_PRE_VOTE_REPLY, 2, 3, FALSE), "Node 3 is rejected by node 2, which is in term 3.\n");
+  tell (self, answer (RAFT_PRE_VOTE_REPLY, 2, 4, FALSE), "Node 3 is rejected by node 2.\n");
+  tell (self, answer (RAFT_PRE_VOTE_REPLY, 2, 3, FALSE), "Node 3 is rejected by node 2.\n");
   tell (self, answer (RAFT_PRE_VOTE_REPLY, 5, 5, TRUE),
         "Node 3 receives a pre-vote from node 5 and has 3 of 5.\n"
         "Node 3 wins the pre-vote with 3 of 5 votes and starts term 5.\n"

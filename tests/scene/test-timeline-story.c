@@ -721,12 +721,65 @@ test_refusals (void)
   g_autoptr (ElectorRun) run = play (elector_library_load ("stale-log", NULL), &scene);
   g_autofree char *text = NULL;
 
-  g_assert_cmpuint (count_texts ("Refused"), ==, 3);
+  g_assert_cmpuint (count_texts ("Refused*"), ==, 3);
   scene.horizon = UNTIL;
   text = elector_timeline_scene_describe (&scene, elector_trace_get_history (elector_run_get_trace (run)));
-  g_assert_nonnull (strstr (text, "Refused (term 3) from node 2 to node 3"));
+  g_assert_nonnull (strstr (text, "Refused (own log is newer) from node 2 to node 3"));
   g_assert_null (strstr (text, "\nVote (term 3)"));
   g_assert_nonnull (strstr (text, "Partition 1, 2, 4, 5 | 3"));
+}
+
+/* Each refusal names the check that has failed, and not its term. */
+static void
+test_refusal_reasons (void)
+{
+  static const struct
+  {
+    const char *run;
+    const char *reason;
+  } cases[] = {
+    { "raft\nlogs=3 | 3 3 4 | 3 3 5\n[rules]\nlog-repair=true\n[faults]\n1=1ms campaign 3",
+      "no entry 3" },
+    { "raft\nlogs=3 | 3 3 4 | 3 3 5\n[rules]\nlog-repair=true\n[faults]\n1=1ms campaign 3",
+      "entry 3 differs" },
+    { "raft\n[faults]\n1=1ms campaign 3\n2=1ms campaign 1", "voted for 3" },
+    { "raft\nlogs=1 | 1 1 | 1 1\n[faults]\n1=1ms campaign 1", "own log is newer" },
+    { "raft\n[faults]\n1=0s crash 1\n2=1ms campaign 3\n3=300ms campaign 2\n4=600ms recover 1\n"
+      "5=600ms campaign 1",
+      "already in term 2" },
+    { "raft\n[rules]\npre-vote=true\n[faults]\n1=1ms campaign 3\n2=1s campaign 1",
+      "has a leader" },
+    { "kraft\n[faults]\n1=1ms campaign 3\n2=1ms campaign 1", "has voted or has a leader" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = g_strdup_printf ("[run]\nnodes=3\nuntil=3s\nalgorithm=%s\n",
+                                               cases[i].run);
+      g_autofree char *words = g_strdup_printf ("Refused (%s) from", cases[i].reason);
+      g_auto (Scene) scene = { 0 };
+      g_autoptr (ElectorRun) run = draw (&scene, text, ELECTOR_TIMELINE_BY_EVENT);
+      ElectorTrace *trace = elector_run_get_trace (run);
+      guint n_found = 0;
+
+      g_test_message ("%s", cases[i].reason);
+      for (guint k = 0; k < scene.arrows->len; k++)
+        {
+          const ElectorTimelineArrow *arrow = ITEM (scene.arrows, Arrow, k);
+          g_autofree char *tooltip = NULL;
+          g_autofree char *row = NULL;
+
+          if (!g_str_equal (arrow->values[0], cases[i].reason))
+            continue;
+          tooltip = elector_history_format_message (elector_trace_get_history (trace), arrow->sent);
+          row = elector_record_format (elector_trace_get_record (trace, arrow->sent),
+                                       elector_trace_get_config (trace));
+          g_assert_true (g_str_has_prefix (tooltip, words));
+          g_assert_nonnull (strstr (row, ", refused) to node"));
+          n_found++;
+        }
+      g_assert_cmpuint (n_found, >, 0);
+    }
 }
 
 /* Plays the election of node 3, which then repairs two logs. Returns the number of the rejections that are drawn. */
@@ -889,6 +942,7 @@ main (int argc, char **argv)
   canvas.texts = g_ptr_array_new_with_free_func (g_free);
   g_test_add_func ("/timeline-story/election", test_election);
   g_test_add_func ("/timeline-story/refusals", test_refusals);
+  g_test_add_func ("/timeline-story/refusal-reasons", test_refusal_reasons);
   g_test_add_func ("/timeline-story/repair", test_repair);
   g_test_add_func ("/timeline-story/walls", test_walls);
   g_test_add_func ("/timeline-story/writes", test_writes);
