@@ -293,8 +293,8 @@ show_messages (ElectorInspector *self, const ElectorState *state)
   for (guint i = 0; i < MIN (n, MAX_MESSAGES); i++)
     {
       const ElectorStateFlight *item = &g_array_index (self->inspection.inbox, ElectorStateFlight, i);
-      g_autofree char *type = elector_config_format_message (state->config, item->type, item->values,
-                                                             ELECTOR_MAX_MESSAGE_VALUES);
+      g_autofree char *type = elector_config_format_reply (state->config, item->type, item->flags,
+                                                           item->values, ELECTOR_MAX_MESSAGE_VALUES);
       g_autofree char *name = g_strdup_printf (_("%s from node %u"), type,
                                                elector_config_get_id (state->config, item->from));
       g_autofree char *left = format_left (MAX (0, item->due - state->time));

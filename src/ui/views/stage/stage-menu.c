@@ -222,7 +222,8 @@ create_messages (const ElectorState *state, ElectorNodeId node)
 
       if (flight->from == ELECTOR_NO_NODE || (flight->from != node && flight->to != node))
         continue;
-      name = elector_config_format_message (state->config, flight->type, flight->values, 1);
+      name = elector_config_format_reply (state->config, flight->type, flight->flags,
+                                          flight->values, 1);
       type = elector_text_escape_mnemonics (name);
       label = flight->from == node ? g_strdup_printf (_("%s to Node %u"), type, to)
                                    : g_strdup_printf (_("%s from Node %u"), type, from);
@@ -437,7 +438,8 @@ elector_stage_menu_popup_for_message (GtkWidget *stage, ElectorSimulation *simul
   const ElectorState *state = elector_simulation_get_state (simulation);
   const ElectorStateFlight *flight = &state->flights[slot];
   g_autoptr (GMenu) menu = g_menu_new (), acts = create_message_menu (state, slot);
-  g_autofree char *type = elector_config_format_message (state->config, flight->type, flight->values, 1);
+  g_autofree char *type = elector_config_format_reply (state->config, flight->type, flight->flags,
+                                                       flight->values, 1);
   g_autofree char *name = g_strdup_printf (_("%s from %u to %u"), type,
                                            elector_config_get_id (state->config, flight->from),
                                            elector_config_get_id (state->config, flight->to));

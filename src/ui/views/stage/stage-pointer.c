@@ -168,8 +168,8 @@ format_message_tooltip (ElectorStagePointer *self, guint slot)
 {
   const ElectorState *state = elector_simulation_get_state (self->simulation);
   const ElectorStateFlight *flight = &state->flights[slot];
-  g_autofree char *type = elector_config_format_message (state->config, flight->type, flight->values,
-                                                         ELECTOR_MAX_MESSAGE_VALUES);
+  g_autofree char *type = elector_config_format_reply (state->config, flight->type, flight->flags,
+                                                       flight->values, ELECTOR_MAX_MESSAGE_VALUES);
   guint32 from = elector_config_get_id (state->config, flight->from);
   guint32 to = elector_config_get_id (state->config, flight->to);
 
