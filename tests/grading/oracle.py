@@ -165,7 +165,7 @@ def confirm(assignment, number, reason, lines):
         return
     assert all(40_000 <= delay <= 70_000 for delay in run.delays), run.delays
     assert any(run.broken.get(rule) == run.end for rule in rules), (reason, run.broken, run.end)
-    assert abs(float(re.match(r"At ([\d.]+) s", reason)[1]) * SECOND - run.end) <= 500, (reason, run.end)
+    assert 0 <= run.end - round(float(re.match(r"At ([\d.]+) s", reason)[1]) * SECOND) < 1000, (reason, run.end)
     if "exception" in run.broken:
         return
     assert {int(node) for node in re.findall(r"node (\d+)", reason)} <= set(run.ring), (reason, run.ring)

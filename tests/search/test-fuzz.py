@@ -275,7 +275,7 @@ class Deadlines(Case):
                 "        self.leader = max(self.ring)\n")
         result = self.search("-a", self.write("x.py", slow), "-n", "3", "-p", "availability", "--runs=3", status=1)
         self.assertEqual(result["late_runs"], 0)
-        self.assertIn("At 10 s", result["failures"][0]["reason"])
+        self.assertIn("At 10.000 s", result["failures"][0]["reason"])
 
     def test_a_flood_fails_again(self):
         flood = ("class Node:\n    def start(self):\n        self.broadcast('PING')\n\n"

@@ -792,7 +792,7 @@ test_failing_run (Fixture *self, gconstpointer data)
   wait_for_text (self, "The program fails.*");
   gtk_widget_activate_action (card, "bugs.show", "u", 0);
   settle (self);
-  g_assert_true (shows_text (header, "This run fails at 0.666*s") && shows_text (card, "This run fails at 0.666*s"));
+  g_assert_true (shows_text (header, "This run fails at 0.665*s") && shows_text (card, "This run fails at 0.665*s"));
   g_assert_cmpint (elector_code_buffer_get_selected (ELECTOR_CODE_BUFFER (self->buffer)), ==, 28);
   assert_cell (table, 2, 1, "● None");
   wait_for_text (self, "*29 *voted_for*→ None*");
@@ -809,16 +809,16 @@ test_failing_run (Fixture *self, gconstpointer data)
   g_assert_false (shows_text (header, "This run*"));
   gtk_widget_activate (GTK_WIDGET (gtk_list_box_get_row_at_index (steps, 9)));
   settle (self);
-  g_assert_true (shows_text (header, "At 0.666 s: Node 1 voted twice*"));
+  g_assert_true (shows_text (header, "At 0.665 s: Node 1 voted twice*"));
   assert_cell (table, 2, 1, "● 3");
 
   elector_code_view_show_step (ELECTOR_CODE_VIEW (self->code), FALSE);
   replace_all (self, "0.5, 1.0", "0.501, 1.001");
   wait_for_text (self, "This run still fails*");
-  g_assert_true (shows_text (header, "This run fails at 0.667*s"));
+  g_assert_true (shows_text (header, "This run fails at 0.666*s"));
   ui_fixture_act (self->code, "win.find-bugs");
   wait_for_text (self, "The program fails.*");
-  g_assert_true (shows_text (card, "At 0.667 s: *") && gtk_widget_get_mapped (table));
+  g_assert_true (shows_text (card, "At 0.666 s: *") && gtk_widget_get_mapped (table));
   gtk_widget_activate_action (card, "bugs.show", "u", 0);
   ui_fixture_act (self->code, "win.focus-code");
   ui_fixture_act (self->code, "win.undo");
