@@ -18,8 +18,8 @@ guint32 elector_config_show_value (const ElectorConfig *self, const ElectorValue
 char *elector_config_format_value (const ElectorConfig *self, const ElectorValue *value, guint32 number);
 char *elector_config_format_message (const ElectorConfig *config, guint type, const guint32 *values, guint n_values);
 /* Likewise, and says if the flags make it a refusal: "Vote (term 5, refused)". */
-char *elector_config_format_reply (const ElectorConfig *config, guint type, guint flags,
-                                   const guint32 *values, guint n_values);
+char *elector_config_format_reply (const ElectorConfig *config, guint type, guint flags, const guint32 *values,
+                                   guint n_values);
 char *elector_config_format_refusal (const ElectorConfig *self, const ElectorRecord *step);
 char *elector_config_format_reason (const ElectorConfig *self, const ElectorRecord *step);
 char *elector_config_format_brief (const ElectorConfig *self, const ElectorRecord *step);

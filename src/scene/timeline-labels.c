@@ -471,8 +471,7 @@ has_rival_refusal (const Placer *self, const ElectorTimelineArrow *arrow)
       const ElectorTimelineArrow *other = get_arrow (self, i);
       gboolean is_concurrent = other->sent < arrow->end && other->end > arrow->sent;
 
-      if (is_concurrent && other->name == arrow->name
-          && !g_str_equal (other->values[0], arrow->values[0]))
+      if (is_concurrent && other->name == arrow->name && !g_str_equal (other->values[0], arrow->values[0]))
         return TRUE;
     }
   return FALSE;
@@ -487,8 +486,8 @@ format_arrow (const Placer *self, const ElectorTimelineArrow *arrow)
   if (!has_rival_refusal (self, arrow))
     return g_strdup_printf ("%s (%s)", arrow->name, arrow->values[0]);
   /* Translators: a node, and why it has refused a request, like "no entry 3" */
-  return g_strdup_printf (_ ("Refused by %s (%s)"),
-                          elector_config_name_node (self->config, arrow->sender), arrow->values[0]);
+  return g_strdup_printf (_ ("Refused by %s (%s)"), elector_config_name_node (self->config, arrow->sender),
+                          arrow->values[0]);
 }
 
 /* A broadcast has one label, on the arrow that has the best spot. A value says what it is, so it can stand alone. */

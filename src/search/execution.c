@@ -208,8 +208,7 @@ take_record (ElectorRecord *record, gpointer data)
 /* --- Inspection --- */
 
 void
-elector_execution_fail_with_finding (ElectorExecution *self, ElectorProperty property,
-                                     ElectorFinding finding)
+elector_execution_fail_with_finding (ElectorExecution *self, ElectorProperty property, ElectorFinding finding)
 {
   gboolean had_ended = elector_execution_has_ended (self);
   g_autofree char *time = elector_format_seconds (finding.time);

@@ -137,8 +137,7 @@ guint elector_execution_tick (ElectorExecution *self, ElectorNodeId node, guint 
 void elector_execution_fail (ElectorExecution *self, guint criterion, char *reason);
 
 /* Likewise, dated at the time of the finding, and with its evidence as the reason. */
-void elector_execution_fail_with_finding (ElectorExecution *self, ElectorProperty property,
-                                          ElectorFinding finding);
+void elector_execution_fail_with_finding (ElectorExecution *self, ElectorProperty property, ElectorFinding finding);
 
 /* Returns the run up to now. The execution must keep its faults. */
 ElectorScenario *elector_execution_make_scenario (const ElectorExecution *self, const char *title,

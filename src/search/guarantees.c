@@ -604,12 +604,10 @@ inspect (gpointer data, ElectorExecution *execution)
       ElectorProperty property = (ElectorProperty) __builtin_ctz (left);
       ElectorVerdict verdict = judge->worst[property].verdict;
       gboolean is_demanded = (self->unguaranteed >> property & 1) != 0;
-      gboolean fails = verdict == ELECTOR_VERDICT_BROKEN_PROMISE
-                       || (verdict == ELECTOR_VERDICT_BROKEN && is_demanded);
+      gboolean fails = verdict == ELECTOR_VERDICT_BROKEN_PROMISE || (verdict == ELECTOR_VERDICT_BROKEN && is_demanded);
 
       if (fails && !excuse_lateness (self, execution, property))
-        elector_execution_fail_with_finding (execution, property,
-                                             elector_judge_get_violation (judge, property));
+        elector_execution_fail_with_finding (execution, property, elector_judge_get_violation (judge, property));
     }
   reason = elector_deadlines_inspect (&self->deadlines, &self->state, &criterion);
   execution->exercised |= self->deadlines.exercised;

@@ -48,8 +48,7 @@ elector_story_explain_refusal (ElectorTrace *trace, guint sent)
 }
 
 char *
-elector_story_format_message (ElectorTrace *trace, guint sent, const guint32 *values,
-                              guint n_values)
+elector_story_format_message (ElectorTrace *trace, guint sent, const guint32 *values, guint n_values)
 {
   const ElectorConfig *config = elector_trace_get_config (trace);
   const ElectorRecord *record = elector_trace_get_record (trace, sent);

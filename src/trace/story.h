@@ -168,8 +168,7 @@ guint32 elector_story_get_read_value (ElectorTrace *trace, guint sent);
 char *elector_story_explain_refusal (ElectorTrace *trace, guint sent);
 
 /* A message with its values, like "Vote (term 2)"; or a refusal with its reason, if known. */
-char *elector_story_format_message (ElectorTrace *trace, guint sent, const guint32 *values,
-                                    guint n_values);
+char *elector_story_format_message (ElectorTrace *trace, guint sent, const guint32 *values, guint n_values);
 
 /* "Node 5 crashes", "Partition 1, 5 | 2, 3, 4" or "Link 2–3 cut", for the first record of a fault. */
 char *elector_story_format_fault (const ElectorStory *story, ElectorTrace *trace, guint position);

@@ -80,8 +80,7 @@ assert_one_date (const ElectorLineTrial *trial)
   elector_header_init (&header, state, NULL, TRUE);
   g_assert_cmpint (header.incident, ==, trial->time);
   g_assert_true (*header.status == '\0' || g_str_has_prefix (header.status, date));
-  g_assert_cmpint (g_array_index (trial->steps, ElectorLineStep, trial->steps->len - 1).time, ==,
-                   trial->time);
+  g_assert_cmpint (g_array_index (trial->steps, ElectorLineStep, trial->steps->len - 1).time, ==, trial->time);
 }
 
 static ElectorLineTrial *

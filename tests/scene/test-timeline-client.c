@@ -472,11 +472,11 @@ test_overlap (void)
   for (guint n_nodes = 3; n_nodes <= 5; n_nodes += 2)
     for (double height = 260; height <= 480; height += 55)
       {
-        g_autofree char *text = g_strdup_printf (
-            "[run]\nalgorithm=raft\nnodes=%u\nuntil=2s\n[rules]\nlocal-reads=true\n[faults]\n"
-            "1=0s campaign 3\n2=0.6s write 3\n3=1s write 1\n4=1.02s write 3\n5=1.06s read 2\n"
-            "6=1.5s read 2\n",
-            n_nodes);
+        g_autofree char *text =
+            g_strdup_printf ("[run]\nalgorithm=raft\nnodes=%u\nuntil=2s\n[rules]\nlocal-reads=true\n[faults]\n"
+                             "1=0s campaign 3\n2=0.6s write 3\n3=1s write 1\n4=1.02s write 3\n5=1.06s read 2\n"
+                             "6=1.5s read 2\n",
+                             n_nodes);
         g_autoptr (ElectorRun) run = play (text);
         ElectorTrace *trace = elector_run_get_trace (run);
         g_auto (Scene) scene = { 0 };

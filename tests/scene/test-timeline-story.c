@@ -738,24 +738,20 @@ test_refusal_reasons (void)
     const char *run;
     const char *reason;
   } cases[] = {
-    { "raft\nlogs=3 | 3 3 4 | 3 3 5\n[rules]\nlog-repair=true\n[faults]\n1=1ms campaign 3",
-      "no entry 3" },
-    { "raft\nlogs=3 | 3 3 4 | 3 3 5\n[rules]\nlog-repair=true\n[faults]\n1=1ms campaign 3",
-      "entry 3 differs" },
+    { "raft\nlogs=3 | 3 3 4 | 3 3 5\n[rules]\nlog-repair=true\n[faults]\n1=1ms campaign 3", "no entry 3" },
+    { "raft\nlogs=3 | 3 3 4 | 3 3 5\n[rules]\nlog-repair=true\n[faults]\n1=1ms campaign 3", "entry 3 differs" },
     { "raft\n[faults]\n1=1ms campaign 3\n2=1ms campaign 1", "voted for 3" },
     { "raft\nlogs=1 | 1 1 | 1 1\n[faults]\n1=1ms campaign 1", "own log is newer" },
     { "raft\n[faults]\n1=0s crash 1\n2=1ms campaign 3\n3=300ms campaign 2\n4=600ms recover 1\n"
       "5=600ms campaign 1",
       "already in term 2" },
-    { "raft\n[rules]\npre-vote=true\n[faults]\n1=1ms campaign 3\n2=1s campaign 1",
-      "has a leader" },
+    { "raft\n[rules]\npre-vote=true\n[faults]\n1=1ms campaign 3\n2=1s campaign 1", "has a leader" },
     { "kraft\n[faults]\n1=1ms campaign 3\n2=1ms campaign 1", "has voted or has a leader" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      g_autofree char *text = g_strdup_printf ("[run]\nnodes=3\nuntil=3s\nalgorithm=%s\n",
-                                               cases[i].run);
+      g_autofree char *text = g_strdup_printf ("[run]\nnodes=3\nuntil=3s\nalgorithm=%s\n", cases[i].run);
       g_autofree char *words = g_strdup_printf ("Refused (%s) from", cases[i].reason);
       g_auto (Scene) scene = { 0 };
       g_autoptr (ElectorRun) run = draw (&scene, text, ELECTOR_TIMELINE_BY_EVENT);
@@ -772,8 +768,7 @@ test_refusal_reasons (void)
           if (!g_str_equal (arrow->values[0], cases[i].reason))
             continue;
           tooltip = elector_history_format_message (elector_trace_get_history (trace), arrow->sent);
-          row = elector_record_format (elector_trace_get_record (trace, arrow->sent),
-                                       elector_trace_get_config (trace));
+          row = elector_record_format (elector_trace_get_record (trace, arrow->sent), elector_trace_get_config (trace));
           g_assert_true (g_str_has_prefix (tooltip, words));
           g_assert_nonnull (strstr (row, ", refused) to node"));
           n_found++;
