@@ -11,6 +11,7 @@
 #include "run/elector-library.h"
 #include "search/faults.h"
 #include "search/setups.h"
+#include "trace/beats.h"
 
 #include <string.h>
 
@@ -198,10 +199,29 @@ test_second_fault (void)
   g_autoptr (ElectorScenario) scenario = make_bully (NULL);
   g_autoptr (ElectorLineTrial) trial =
       try_without (scenario, "self.watch_leader()", ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
+  const ElectorFault faults[] = {
+    { .time = 100 * ELECTOR_MSEC, .kind = ELECTOR_FAULT_PAUSE, .node = 3 },
+    { .time = 2 * ELECTOR_SEC, .kind = ELECTOR_FAULT_CRASH, .node = 3 },
+  };
+  g_autoptr (ElectorScenario) paused = NULL;
+  g_autoptr (ElectorRun) run = NULL;
+  g_auto (ElectorHeader) header = { 0 };
+  const ElectorBeats *beats = NULL;
+  guint n = 0;
+  ElectorScenarioParts parts;
 
-  g_assert_cmpuint (count_faults (trial->scenario), ==, 2);
-  for (guint i = 0; i + 1 < trial->steps->len; i++)
-    g_assert_null (strstr (g_array_index (trial->steps, ElectorLineStep, i).text, "still"));
+  elector_scenario_parts_copy (&parts, trial->scenario);
+  g_array_append_vals (g_array_set_size (parts.faults, 0), faults, G_N_ELEMENTS (faults));
+  parts.until = 10 * ELECTOR_SEC;
+  paused = elector_scenario_new (&parts);
+  run = elector_run_new (paused);
+  elector_header_init (&header, play (run, 10 * ELECTOR_SEC), NULL, TRUE);
+  beats = elector_trace_get_beats (elector_run_get_trace (run));
+  n = elector_beats_get_length (beats);
+  g_assert_cmpint (header.incident, ==,
+                   faults[1].time + elector_config_get_settle_time (elector_scenario_get_config (paused)));
+  g_assert_cmpint (elector_beats_get (beats, n - 1)->time, ==, header.incident);
+  g_assert_cmpint (elector_beats_get (beats, n - 2)->time, ==, faults[1].time);
 }
 
 /* Two nodes have led for a long time when their disagreement becomes a violation. */
