@@ -278,7 +278,7 @@ static const char *const small_texts[][2] = {
   { "^election-cost-(09|10)-b[^1]", "^[×\\d, ]+$" },
   /* Beside the logs: the labels of nodes, the key, overwritten entries, and the parts of the figure. */
   { "^(who-may-lead|repairing-logs|figure-8)",
-    "^(Follower|Candidate|Leader|Down|x = \\d|term \\d|voted for \\d|t?\\d+)$" },
+    "^(Follower|→ .*|Candidate|Leader|Down|x = \\d|term \\d|voted for \\d|t?\\d+)$" },
   { "^kafka", "^t1$" },
   /* Notes and tags that have no room beside the logs. */
   { "^figure-8-(06|12)", "^Entry" },
