@@ -72,6 +72,7 @@ struct _ElectorSimulation
   guint timer;
   guint idle;          /* pending if the main loop has not been idle since the last tick */
   gboolean is_unseen;  /* Ticks do nothing, because no frame has shown the run yet. */
+  guint n_holds;       /* see elector_simulation_hold() */
   gint64 yields_until; /* the real time up to which ticks wait for that, or 0 */
   ElectorClock clock;
   gpointer clock_data;

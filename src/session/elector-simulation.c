@@ -642,6 +642,16 @@ get_end (ElectorSimulation *self)
   return end;
 }
 
+/* Simulations that are told together share their time, so a hold of one holds all. */
+static gboolean
+is_held (ElectorSimulation *self)
+{
+  for (guint i = 0; self->group != NULL && i < self->group->len; i++)
+    if (ELECTOR_SIMULATION (self->group->pdata[i])->n_holds > 0)
+      return TRUE;
+  return self->n_holds > 0;
+}
+
 /* Moves on by the real time that has passed, if it is playing. */
 void
 elector_simulation_update (ElectorSimulation *self)
@@ -652,7 +662,7 @@ elector_simulation_update (ElectorSimulation *self)
 
   if (self->playing && self->failed)
     change_playing (self, FALSE);
-  if (!self->playing)
+  if (!self->playing || is_held (self))
     return;
   passed = (double) (self->clock (self->clock_data) - self->base_real);
   if (get_steady_speed (self) == 0)
@@ -726,6 +736,23 @@ elector_simulation_halt (ElectorSimulation *self)
     return NULL;
   change_playing (timekeeper, FALSE);
   return timekeeper;
+}
+
+/* Stops time until elector_simulation_release(), while the user chooses from a menu. A hold is no
+ * pause: "playing" keeps its value, so no view changes. */
+void
+elector_simulation_hold (ElectorSimulation *self)
+{
+  self->n_holds++;
+}
+
+void
+elector_simulation_release (ElectorSimulation *self)
+{
+  g_return_if_fail (self->n_holds > 0);
+
+  self->n_holds--;
+  elector_simulation_rebase (self->group != NULL ? self->group->pdata[0] : self);
 }
 
 double

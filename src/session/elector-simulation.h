@@ -61,6 +61,8 @@ gboolean elector_simulation_get_playing (ElectorSimulation *self);
 void elector_simulation_set_playing (ElectorSimulation *self, gboolean playing);
 void elector_simulation_freeze (ElectorSimulation *self);
 ElectorSimulation *elector_simulation_halt (ElectorSimulation *self);
+void elector_simulation_hold (ElectorSimulation *self);
+void elector_simulation_release (ElectorSimulation *self);
 double elector_simulation_get_speed (ElectorSimulation *self);
 void elector_simulation_set_speed (ElectorSimulation *self, double speed);
 void elector_simulation_set_guided_speed (ElectorSimulation *self, double speed);

@@ -690,15 +690,20 @@ test_menu (void)
   ElectorShowdown *showdown;
   GtkWidget *page = show_page (&showdown, 1280), *view, *menu;
   ElectorSimulation *timekeeper = elector_showdown_get_timekeeper (showdown);
+  ElectorTime time;
 
   view = gtk_widget_get_first_child (ui_fixture_find (get_contestant (page, 1), ELECTOR_TYPE_STAGE));
   elector_simulation_set_playing (timekeeper, TRUE);
   ui_fixture_act (view, "node.menu");
   menu = gtk_widget_get_first_child (view);
   g_assert_true (GTK_IS_POPOVER_MENU (menu));
-  g_assert_false (elector_simulation_get_playing (timekeeper));
-  gtk_popover_popdown (GTK_POPOVER (menu));
+  time = elector_simulation_get_time (timekeeper);
+  ui_fixture_play_for (timekeeper, page, 5000);
+  g_assert_cmpint (elector_simulation_get_time (timekeeper), ==, time);
   g_assert_true (elector_simulation_get_playing (timekeeper));
+  gtk_popover_popdown (GTK_POPOVER (menu));
+  ui_fixture_play_for (timekeeper, page, 5000);
+  g_assert_cmpint (elector_simulation_get_time (timekeeper), >, time);
   close_page (page, showdown);
 }
 

@@ -623,7 +623,8 @@ test_click_message (void)
   place = elector_stage_scene_get_packet (self->scene, flight, elector_simulation_get_time (self->simulation));
   elector_simulation_set_playing (self->simulation, TRUE);
   drag (self, place.x, place.y, 1, 1);
-  g_assert_false (elector_simulation_get_playing (self->simulation));
+  ui_fixture_play_for (self->simulation, self->stage, 2000); /* The menu holds playback. */
+  g_assert_true (elector_simulation_get_playing (self->simulation));
   menu = gtk_widget_get_last_child (self->stage);
   g_assert_true (GTK_IS_POPOVER_MENU (menu));
   gtk_test_accessible_assert_property (GTK_ACCESSIBLE (menu), GTK_ACCESSIBLE_PROPERTY_LABEL, "ELECTION from 1 to 3");

@@ -56,12 +56,6 @@ append_submenu (GMenu *menu, const char *label, GMenu *submenu)
   g_object_unref (submenu);
 }
 
-static void
-resume_cb (ElectorSimulation *simulation)
-{
-  elector_simulation_set_playing (simulation, TRUE);
-}
-
 /* GTK 4.8 never frees a popover that had the focus, and crashes at the next layout if the pointer was over it. Once the
  * popover is disposed of, GTK no longer looks for the pointer there. */
 static gboolean
@@ -135,11 +129,11 @@ key_cb (GtkEventController *keys, guint key, guint code, GdkModifierType state, 
 
 /* Opens a menu at parent, whose last children are its menus. rect may be NULL: the menu then points to all of parent.
  * Time stands still while one chooses: what the menu names stays what it is. Returns the menu, borrowed. */
-static GtkWidget *
-open_menu (GtkWidget *parent, GMenu *model, ElectorSimulation *simulation, const GdkRectangle *rect, const char *name)
+GtkWidget *
+elector_stage_menu_open (GtkWidget *parent, GMenu *model, ElectorSimulation *simulation,
+                         const GdkRectangle *rect, GtkPositionType side, const char *name)
 {
   GtkWidget *menu = gtk_popover_menu_new_from_model (G_MENU_MODEL (model));
-  ElectorSimulation *halted = elector_simulation_halt (simulation);
   GtkEventController *keys = gtk_event_controller_key_new ();
 
   g_signal_connect (keys, "key-pressed", G_CALLBACK (key_cb), menu);
@@ -147,14 +141,22 @@ open_menu (GtkWidget *parent, GMenu *model, ElectorSimulation *simulation, const
   gtk_widget_add_controller (menu, keys);
   gtk_accessible_update_property (GTK_ACCESSIBLE (menu), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
   gtk_widget_set_parent (menu, parent);
-  gtk_popover_set_position (GTK_POPOVER (menu), choose_side (parent));
+  gtk_popover_set_position (GTK_POPOVER (menu), side);
   gtk_popover_set_pointing_to (GTK_POPOVER (menu), rect);
   g_signal_connect (menu, "closed", G_CALLBACK (closed_cb), NULL);
   g_signal_connect_object (parent, "unrealize", G_CALLBACK (closed_cb), menu, G_CONNECT_SWAPPED); /* a node may go */
-  if (halted != NULL)
-    g_signal_connect_object (menu, "closed", G_CALLBACK (resume_cb), halted, G_CONNECT_SWAPPED);
+  g_signal_connect_object (menu, "map", G_CALLBACK (elector_simulation_hold), simulation,
+                           G_CONNECT_SWAPPED);
+  g_signal_connect_object (menu, "unmap", G_CALLBACK (elector_simulation_release), simulation,
+                           G_CONNECT_SWAPPED);
   gtk_popover_popup (GTK_POPOVER (menu));
   return menu;
+}
+
+static GtkWidget *
+open_menu (GtkWidget *parent, GMenu *model, ElectorSimulation *simulation, const GdkRectangle *rect, const char *name)
+{
+  return elector_stage_menu_open (parent, model, simulation, rect, choose_side (parent), name);
 }
 
 /* What the parent of a menu has to do when it is given its size. */

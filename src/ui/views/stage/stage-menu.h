@@ -8,6 +8,9 @@
 #include "session/elector-simulation.h"
 #include "elector-node-disc.h"
 
+GtkWidget *elector_stage_menu_open (GtkWidget *parent, GMenu *model, ElectorSimulation *simulation,
+                                    const GdkRectangle *rect, GtkPositionType side,
+                                    const char *name);
 void elector_stage_menu_allocate (GtkWidget *parent);
 gboolean elector_stage_menu_is_outside (GtkEventController *controller);
 void elector_stage_menu_popup_for_node (ElectorNodeDisc *view, ElectorSimulation *simulation, gboolean can_isolate);
