@@ -268,7 +268,7 @@ test_small_screen (void)
 static void
 test_small_client (void)
 {
-  static const char *const ids[] = { "write", "write_other", "write_menu", "read", "read_other", "read_menu" };
+  static const char *const ids[] = { "write", "read" };
   ElectorWindow *window = open_window ("simulate");
   GtkWidget *stage = ui_fixture_get_child (get_page (window), "stage");
   GtkWidget *troubles = ui_fixture_get_child (get_page (window), "troubles");
@@ -308,7 +308,7 @@ test_small_client (void)
         g_assert_false (pango_layout_is_ellipsized (gtk_label_get_layout (label)));
         n_shown++;
       }
-  g_assert_true (n_shown == 2 || n_shown == 4);
+  g_assert_cmpuint (n_shown, ==, 2);
   ui_fixture_close (GTK_WINDOW (window));
 }
 

@@ -840,15 +840,12 @@ assert_log_tells_the_past (ElectorSimulation *simulation)
                    elector_beat_get_sentence (elector_simulation_get_beat (simulation), elector_trace_get_config (trace)));
 }
 
-/* With several leaders, a menu may take the place of the button. */
 static graphene_rect_t
 find_write_button (void)
 {
   graphene_rect_t bounds = { 0 };
   GtkWidget *button = ui_fixture_get_child (find_in_page (ELECTOR_TYPE_TROUBLES), "write");
 
-  if (!gtk_widget_get_visible (button))
-    button = ui_fixture_get_child (find_in_page (ELECTOR_TYPE_TROUBLES), "write_menu");
   g_assert_true (!gtk_widget_get_mapped (button) || gtk_widget_compute_bounds (button, GTK_WIDGET (window), &bounds));
   return bounds;
 }

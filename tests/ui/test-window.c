@@ -1009,12 +1009,12 @@ test_steady_controls (void)
       g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (ui_fixture_get_child (window, "branch_button"), "button")));
       g_assert_cmpstr (branched, ==, first);
 
-      /* A second leader changes the fault buttons, but moves nothing else. */
+      /* Nor does a second leader. */
       ui_fixture_do (simulation, "partition 1,2|3,4,5");
       elector_simulation_seek_time (simulation, 5 * ELECTOR_SEC);
       g_assert_cmpuint (elector_simulation_get_state (simulation)->n_leaders, ==, 2);
       split = list_places (window);
-      g_assert_cmpstr (strstr (split, "; 4: "), ==, strstr (first, "; 4: "));
+      g_assert_cmpstr (split, ==, first);
       ui_fixture_close (GTK_WINDOW (window));
     }
   g_settings_reset (elector_settings_get (), "has-crashed-node");

@@ -79,7 +79,6 @@ typedef struct
   int row;
   int buttons; /* as they are folded now */
   int legend;  /* with its entries */
-  int wanted; /* by the buttons, which is more while they name two leaders */
 } ToolWidths;
 
 struct _ElectorSimulatePage
@@ -101,7 +100,6 @@ struct _ElectorSimulatePage
   guint panes_idle;             /* gives them their sizes once they know how much there is */
   gint64 placed_frame;          /* the last frame in whose layout they were placed */
   ToolWidths tool_widths;       /* for which the row below the stage was folded */
-  int legend_height; /* while the buttons name no leaders */
 
   /* Template children */
   ElectorFold *fold;
@@ -361,21 +359,18 @@ measure_tools (ElectorSimulatePage *self)
 {
   ToolWidths widths = { gtk_widget_get_width (self->tools), 0, elector_legend_measure (self->legend, FALSE) };
 
-  gtk_widget_measure (self->troubles, GTK_ORIENTATION_HORIZONTAL, -1, &widths.buttons, &widths.wanted, NULL, NULL);
+  gtk_widget_measure (self->troubles, GTK_ORIENTATION_HORIZONTAL, -1, &widths.buttons, NULL, NULL, NULL);
   return widths;
 }
 
 /* A second row below the stage would take its height from the nodes. So first the legend folds into one word, and then
- * the buttons lose their labels. The legend also gives way to the buttons for two leaders, if those fit then. */
+ * the buttons lose their labels. */
 static void
 fold_tools (ElectorSimulatePage *self)
 {
   ToolWidths widths = measure_tools (self);
-  int room = widths.row, spacing = 0, legend_wanted = 0;
-  gboolean gives_way = FALSE;
+  int room = widths.row, spacing = 0;
 
-  if (widths.wanted == widths.buttons)
-    self->legend_height = gtk_widget_get_allocated_height (GTK_WIDGET (self->legend));
   if (widths.row == 0 || memcmp (&widths, &self->tool_widths, sizeof widths) == 0)
     return;
   if (widths.buttons > 0 && widths.legend > 0)
@@ -383,17 +378,7 @@ fold_tools (ElectorSimulatePage *self)
   if (widths.buttons > 0)
     room -= spacing + elector_troubles_fit (ELECTOR_TROUBLES (self->troubles),
                                             room - spacing - elector_legend_measure (self->legend, TRUE));
-  if (widths.wanted > widths.buttons)
-    {
-      int left = widths.row - spacing - widths.wanted;
-
-      elector_legend_set_folded (self->legend, FALSE);
-      gtk_widget_measure (GTK_WIDGET (self->legend), GTK_ORIENTATION_HORIZONTAL, -1, NULL, &legend_wanted, NULL, NULL);
-      gives_way = legend_wanted > left && elector_legend_measure (self->legend, TRUE) <= left;
-    }
-  /* Two lines of entries are higher than the buttons, and the nodes must not move when those go. */
-  gtk_widget_set_size_request (GTK_WIDGET (self->legend), -1, gives_way ? self->legend_height : -1);
-  elector_legend_set_folded (self->legend, widths.legend > room || gives_way);
+  elector_legend_set_folded (self->legend, widths.legend > room);
   self->tool_widths = measure_tools (self);
 }
 

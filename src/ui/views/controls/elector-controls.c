@@ -41,6 +41,7 @@ struct _ElectorControls
   GtkWidget *row;
   GtkButton *play;
   GtkImage *play_icon;
+  GtkStack *play_words;
   GtkLabel *play_label;
   GtkWidget *reset;
   GtkWidget *reset_label;
@@ -232,8 +233,20 @@ elector_controls_class_init (ElectorControlsClass *klass)
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-controls.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorControls, fold, row, play, play_icon, play_label, speed, go, go_popover,
                          go_label, clock, count, late, seed, nodes, heal, diagram, previous, next, next_key,
-                         reset, reset_label, more, rest, setup, troubles);
+                         play_words, reset, reset_label, more, rest, setup, troubles);
   ELECTOR_BIND_CALLBACKS (widget_class, speed_selected_cb, nodes_changed_cb, heal_cb, level_cb, elector_quality_apply);
+}
+
+/* The button that plays keeps its width when its word changes. */
+static void
+reserve_play_words (ElectorControls *self)
+{
+  const char *words[] = { _("Pause"), _("Again"), _("Resume"), _("Start") };
+
+  for (guint i = 0; i < G_N_ELEMENTS (words); i++)
+    gtk_stack_add_child (self->play_words,
+                         g_object_new (GTK_TYPE_LABEL, "label", words[i], "accessible-role",
+                                       GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL));
 }
 
 static void
@@ -242,6 +255,7 @@ elector_controls_init (ElectorControls *self)
   g_autoptr (GtkStringList) speeds = gtk_string_list_new (NULL);
 
   gtk_widget_init_template (GTK_WIDGET (self));
+  reserve_play_words (self);
   for (guint i = 0; i < ELECTOR_N_SPEEDS; i++)
     gtk_string_list_append (speeds, elector_player_get_speed_name (i));
   gtk_drop_down_set_model (self->speed, G_LIST_MODEL (speeds));

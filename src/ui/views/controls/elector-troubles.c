@@ -6,6 +6,7 @@
 #include "core/stores.h"
 #include "session/fault-tools.h"
 #include "ui/views/setup/elector-network-rows.h"
+#include "ui/views/stage/stage-menu.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 #include "elector-client-box.h"
@@ -15,23 +16,11 @@
 /* A menu of nodes lists at most so many. Each node's own menu can send to it too. */
 #define MAX_LISTED_NODES 20
 
-/* The buttons that send one kind of request. */
-typedef struct
-{
-  ElectorFaultKind kind;
-  GtkWidget *pair[2]; /* The first one is also for a single leader, or none. */
-  GtkMenuButton *menu;
-} Requests;
-
 struct _ElectorTroubles
 {
   ElectorView parent_instance;
 
-  Requests requests[2];     /* writes, and reads */
-  ElectorNodeId targets[2]; /* the leaders that a pair of buttons names, or zeros */
-  gboolean is_cramped; /* The buttons of two leaders have not had room for their labels. */
-  gboolean is_folded;  /* A button that has an icon has no label. */
-  int width;           /* of the row when it was last fitted */
+  gboolean has_menus; /* as screen readers were last told of Write and Read */
 
   /* Template children */
   GtkWidget *split; /* Partition, or Heal */
@@ -39,11 +28,7 @@ struct _ElectorTroubles
   GtkWidget *partition_label;
   GtkWidget *heal_label;
   GtkWidget *write;
-  GtkWidget *write_other;
-  GtkMenuButton *write_menu;
   GtkWidget *read;
-  GtkWidget *read_other;
-  GtkMenuButton *read_menu;
   GtkWidget *quality_label;
   GtkMenuButton *client;
   ElectorClientBox *client_box;
@@ -121,115 +106,102 @@ send_action (GtkWidget *widget, const char *name, GVariant *parameter)
         g_variant_get_uint32 (parameter));
 }
 
-static void
-send_cb (ElectorTroubles *self, GtkWidget *button)
+/* Whether the user has to say which node gets a request. */
+static gboolean
+has_several_targets (const ElectorState *state)
 {
-  ElectorSimulation *simulation = elector_view_get_simulation (self);
-  const Requests *requests = &self->requests[button == self->read || button == self->read_other];
-  ElectorNodeId node = self->targets[button == requests->pair[1]];
-
-  if (node != ELECTOR_NO_NODE || elector_state_find_leaders (elector_simulation_get_state (simulation), &node, 1) > 0)
-    send_request (self, requests->kind, node);
-  else
-    elector_tools_request (simulation, requests->kind);
+  return state->n_leaders > 1 || state->config->protocol->is_leaderless;
 }
 
 static char *
-format_request (ElectorFaultKind kind, const ElectorConfig *config, guint node)
+format_request (ElectorFaultKind kind, const ElectorState *state, guint node)
 {
-  gboolean is_read = kind == ELECTOR_FAULT_READ;
+  const ElectorStatus *status = &state->nodes[node - 1].status;
+  gboolean is_old = elector_status_is_old_leader (status, elector_state_get_newest_term (state));
+  guint id = elector_config_get_id (state->config, node);
+  g_autofree char *request = NULL;
 
-  if (node == ELECTOR_NO_NODE)
-    return g_strdup (is_read ? _("Read") : _("Write"));
-  /* Translators: buttons that send a read or a write to the node with this id; keep them short */
-  return g_strdup_printf (is_read ? _("Read at %u") : _("Write to %u"), elector_config_get_id (config, node));
+  /* Translators: menu items that send a read or a write to the node with this id */
+  request = g_strdup_printf (kind == ELECTOR_FAULT_READ ? _("Read at %u") : _("Write to %u"), id);
+  if (!is_old)
+    return g_steal_pointer (&request);
+  return g_strjoin (" · ", request, elector_vocabulary_get_word (state->config, _("Old leader")),
+                    NULL);
 }
 
 /* Lists the leaders, or the nodes of a program that has none. */
-static void
-fill_menu (GtkMenuButton *button, gpointer user_data)
+static GMenu *
+list_targets (ElectorFaultKind kind, const ElectorState *state)
 {
-  ElectorTroubles *self = user_data;
-  const ElectorState *state = elector_simulation_get_state (elector_view_get_simulation (self));
-  gboolean is_read = button == self->read_menu;
-  g_autoptr (GMenu) menu = g_menu_new ();
+  const char *verb = kind == ELECTOR_FAULT_READ ? "read" : "write";
+  gboolean lists_all = state->config->protocol->is_leaderless;
+  GMenu *menu = g_menu_new ();
   guint n = 0;
 
   for (guint node = 1; node <= state->config->n_nodes && n < MAX_LISTED_NODES; node++)
-    if (state->config->protocol->is_leaderless || elector_status_leads (&state->nodes[node - 1].status))
+    if (lists_all || elector_status_leads (&state->nodes[node - 1].status))
       {
-        g_autofree char *label = format_request (self->requests[is_read].kind, state->config, node);
-        g_autofree char *action = g_strdup_printf ("troubles.%s(uint32 %u)", is_read ? "read" : "write", node);
+        g_autofree char *label = format_request (kind, state, node);
+        g_autofree char *action = g_strdup_printf ("troubles.%s(uint32 %u)", verb, node);
 
         g_menu_append (menu, label, action);
         n++;
       }
-  gtk_menu_button_set_menu_model (button, G_MENU_MODEL (menu));
-}
-
-static gboolean
-is_in_menu (ElectorTroubles *self)
-{
-  return gtk_widget_get_ancestor (GTK_WIDGET (self), GTK_TYPE_POPOVER) != NULL;
-}
-
-static GtkLabel *
-get_label (GtkWidget *button)
-{
-  return GTK_LABEL (gtk_button_get_child (GTK_BUTTON (button)));
-}
-
-static gboolean
-is_cut_short (GtkWidget *button)
-{
-  return gtk_widget_get_mapped (button) && gtk_widget_get_width (button) > 0
-         && pango_layout_is_ellipsized (gtk_label_get_layout (get_label (button)));
-}
-
-static gboolean
-lacks_room_for_pair (ElectorTroubles *self)
-{
-  return is_cut_short (self->write) || is_cut_short (self->write_other) || is_cut_short (self->read)
-         || is_cut_short (self->read_other);
+  return menu;
 }
 
 static void
-show_requests (ElectorTroubles *self, const Requests *requests, const ElectorState *state)
+open_targets (ElectorTroubles *self, GtkWidget *button, ElectorFaultKind kind)
 {
-  const ElectorProtocol *protocol = state->config->protocol;
-  gboolean is_offered = requests->kind != ELECTOR_FAULT_READ || elector_config_takes_reads (state->config);
-  gboolean has_pair = self->targets[0] != ELECTOR_NO_NODE;
-  gboolean has_menu = protocol->is_leaderless || (state->n_leaders >= 2 && !has_pair);
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  g_autoptr (GMenu) targets = list_targets (kind, elector_simulation_get_state (simulation));
+  GtkWidget *focus = gtk_root_get_focus (gtk_widget_get_root (button));
+  GtkWidget *menu = NULL;
+  graphene_rect_t bounds;
+  GdkRectangle rect;
 
-  for (guint i = 0; i < G_N_ELEMENTS (requests->pair); i++)
-    {
-      GtkWidget *button = requests->pair[i];
-      g_autofree char *label = format_request (requests->kind, state->config, self->targets[i]);
-
-      if (g_strcmp0 (label, gtk_button_get_label (GTK_BUTTON (button))) != 0)
-        gtk_button_set_label (GTK_BUTTON (button), label);
-      gtk_label_set_ellipsize (get_label (button), has_pair ? PANGO_ELLIPSIZE_END : PANGO_ELLIPSIZE_NONE);
-      gtk_widget_set_visible (button, is_offered && !has_menu && (i == 0 || has_pair));
-    }
-  gtk_widget_set_visible (GTK_WIDGET (requests->menu), is_offered && has_menu);
+  if (!gtk_widget_compute_bounds (button, GTK_WIDGET (self), &bounds))
+    return;
+  rect = (GdkRectangle) { (int) bounds.origin.x, (int) bounds.origin.y, (int) bounds.size.width,
+                          (int) bounds.size.height };
+  /* Below the button, its tooltip would cover the first item. */
+  menu = elector_stage_menu_open (GTK_WIDGET (self), targets, simulation, &rect, GTK_POS_TOP,
+                                  gtk_button_get_label (GTK_BUTTON (button)));
+  /* GTK would give the focus to another button, which Space would then press. */
+  if (focus != NULL)
+    g_signal_connect_object (menu, "closed", G_CALLBACK (gtk_widget_grab_focus), focus,
+                             G_CONNECT_SWAPPED);
 }
 
-/* Two leaders have a button each, and more have a menu. The second buttons take the room of the label "Delay and Loss".
- * A pair does not raise the row's minimum width, which could fold the legend and move the nodes: if a pair lacks room,
- * menus replace both. */
+static void
+send_cb (ElectorTroubles *self, GtkWidget *button)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  ElectorFaultKind kind = button == self->read ? ELECTOR_FAULT_READ : ELECTOR_FAULT_WRITE;
+  ElectorNodeId leader = ELECTOR_NO_NODE;
+
+  if (has_several_targets (state))
+    open_targets (self, button, kind);
+  else if (elector_state_find_leaders (state, &leader, 1) > 0)
+    send_request (self, kind, leader);
+  else
+    elector_tools_request (simulation, kind);
+}
+
+/* Only screen readers are told of the menu, because an arrow would change a button's width. */
 static void
 update_requests (ElectorTroubles *self, const ElectorState *state)
 {
-  gboolean has_pair = FALSE;
+  GtkWidget *buttons[] = { self->write, self->read };
 
-  self->is_cramped = state->n_leaders == 2 && (self->is_cramped || lacks_room_for_pair (self));
-  has_pair = state->n_leaders == 2 && !self->is_cramped && !state->config->protocol->is_leaderless;
-  self->targets[0] = self->targets[1] = ELECTOR_NO_NODE;
-  if (has_pair)
-    elector_state_find_leaders (state, self->targets, 2);
-  for (guint i = 0; i < G_N_ELEMENTS (self->requests); i++)
-    show_requests (self, &self->requests[i], state);
-  gtk_widget_set_visible (self->quality_label, !self->is_folded && (!has_pair || is_in_menu (self)));
+  gtk_widget_set_visible (self->read, elector_config_takes_reads (state->config));
+  if (self->has_menus == has_several_targets (state))
+    return;
+  self->has_menus = has_several_targets (state);
+  for (guint i = 0; i < G_N_ELEMENTS (buttons); i++)
+    gtk_accessible_update_property (GTK_ACCESSIBLE (buttons[i]), GTK_ACCESSIBLE_PROPERTY_HAS_POPUP,
+                                    self->has_menus, -1);
 }
 
 /* --- The widget --- */
@@ -259,28 +231,16 @@ elector_troubles_update (ElectorView *view, ElectorSimulation *simulation)
   elector_client_box_set_has_fencing (self->client_box, has_terms || state->client.fencing);
 }
 
-/* The row may shrink while the run is paused. With a layout manager, the widget gets no size_allocate(). */
-static void
-elector_troubles_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
-{
-  ElectorTroubles *self = ELECTOR_TROUBLES (widget);
-
-  GTK_WIDGET_CLASS (elector_troubles_parent_class)->snapshot (widget, snapshot);
-  if (lacks_room_for_pair (self))
-    elector_view_queue_update (self);
-}
-
 static void
 elector_troubles_class_init (ElectorTroublesClass *klass)
 {
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
-  widget_class->snapshot = elector_troubles_snapshot;
   ELECTOR_VIEW_CLASS (klass)->update = elector_troubles_update;
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLIENT_BOX, ELECTOR_TYPE_NETWORK_ROWS);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-troubles.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, faces, write, client, client_box, quality,
-                         write_other, write_menu, read, read_other, read_menu, quality_label, partition_label, heal_label);
+                         read, quality_label, partition_label, heal_label);
   gtk_widget_class_install_action (widget_class, "troubles.write", "u", send_action);
   gtk_widget_class_install_action (widget_class, "troubles.read", "u", send_action);
   ELECTOR_BIND_CALLBACKS (widget_class, split_cb, send_cb);
@@ -291,10 +251,6 @@ elector_troubles_init (ElectorTroubles *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
   set_heals (self, FALSE);
-  self->requests[0] = (Requests) { ELECTOR_FAULT_WRITE, { self->write, self->write_other }, self->write_menu };
-  self->requests[1] = (Requests) { ELECTOR_FAULT_READ, { self->read, self->read_other }, self->read_menu };
-  gtk_menu_button_set_create_popup_func (self->write_menu, fill_menu, self, NULL);
-  gtk_menu_button_set_create_popup_func (self->read_menu, fill_menu, self, NULL);
 }
 
 /* Leaves only the partition and single writes and reads. */
@@ -310,7 +266,6 @@ fold (ElectorTroubles *self, gboolean is_folded)
 {
   int width;
 
-  self->is_folded = is_folded;
   gtk_widget_set_visible (self->partition_label, !is_folded);
   gtk_widget_set_visible (self->heal_label, !is_folded);
   gtk_widget_set_visible (self->quality_label, !is_folded);
@@ -322,14 +277,7 @@ fold (ElectorTroubles *self, gboolean is_folded)
 int
 elector_troubles_fit (ElectorTroubles *self, int room)
 {
-  int width;
+  int width = fold (self, FALSE);
 
-  /* A second leader must not change how the row folds, so the row keeps the width that it had with one. */
-  if (self->targets[0] != ELECTOR_NO_NODE && self->width > 0 && (self->width <= room || self->is_folded))
-    return self->width;
-  width = fold (self, FALSE);
-  self->width = width <= room ? width : fold (self, TRUE);
-  if (self->targets[0] != ELECTOR_NO_NODE)
-    elector_view_update (self);
-  return self->width;
+  return width <= room ? width : fold (self, TRUE);
 }
