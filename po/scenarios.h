@@ -332,8 +332,7 @@ N_("A stale read")
 N_("Every node answers reads from its own copy. Write, partition the network, write to the new leader, "
    "and then read at the old leader.")
 /* Translators: point of the scenario stale-read */
-N_("Node 5 leads. Write, partition the network, write to the new leader, and then read at the old "
-   "leader.")
+N_("Write, partition the network, write to the new leader, and then read at the old leader.")
 /* Translators: title of the scenario three-sites */
 N_("Three sites survive the loss of one")
 /* Translators: description of the scenario three-sites */

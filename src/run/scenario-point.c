@@ -39,6 +39,7 @@ typedef struct
   ElectorNodeSet listed; /* whose events are notes */
   int timer;             /* of the chart, or -1 */
   gboolean is_start;
+  int aim; /* the ElectorProperty that the user is to violate, or -1 */
 } Point;
 
 /* --- The parts of a focus --- */
@@ -150,7 +151,22 @@ parse_shown (Point *self, char *item, const ElectorConfig *config, GError **erro
   return TRUE;
 }
 
-/* A condition; "start"; or "show" or "hide" with a list. */
+/* "break linearizable", after the word "until" */
+static gboolean
+parse_aim (Point *self, const char *text, const ElectorConfig *config, GError **error)
+{
+  ElectorGoal goal;
+
+  if (!elector_goal_parse (&goal, text, config, error))
+    return FALSE;
+  if (goal.kind != ELECTOR_GOAL_LANDMARK || goal.landmark.kind != ELECTOR_LANDMARK_BREAK || goal.landmark.type == 0)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("an instruction ends with a violation, like “%s”"),
+                           "until break linearizable");
+  self->aim = (int) goal.landmark.type - 1;
+  return TRUE;
+}
+
+/* A condition; "start"; "until" with a violation; or "show" or "hide" with a list. */
 static gboolean
 parse_item (Point *self, const char *text, const ElectorConfig *config, GError **error)
 {
@@ -165,6 +181,8 @@ parse_item (Point *self, const char *text, const ElectorConfig *config, GError *
       self->is_start = TRUE;
       return TRUE;
     }
+  if (g_str_has_prefix (item, "until "))
+    return parse_aim (self, elector_split_word (item), config, error);
   shows = g_str_has_prefix (item, "show ");
   if (!shows && !g_str_has_prefix (item, "hide "))
     return self->n_goals < MAX_CONDITIONS
@@ -184,7 +202,7 @@ parse_point (Point *self, const char *text, const ElectorConfig *config, GError 
   g_autofree char *head = g_strstrip (g_strndup (text, strcspn (text, ":")));
   g_auto (GStrv) items = g_strsplit (head, ";", -1);
 
-  *self = (Point) { .focus.is_step = TRUE, .timer = -1 };
+  *self = (Point) { .focus.is_step = TRUE, .timer = -1, .aim = -1 };
   for (guint i = 0; items[i] != NULL && *get_sentence (text) != '\0'; i++)
     if (!parse_item (self, items[i], config, error))
       return FALSE;
@@ -230,6 +248,12 @@ gboolean
 elector_scenario_starts_at_point (ElectorScenario *self)
 {
   return elector_scenario_get_point (self, NULL) != NULL && get_point (self).is_start;
+}
+
+int
+elector_scenario_get_aim (ElectorScenario *self)
+{
+  return elector_scenario_get_point (self, NULL) != NULL ? get_point (self).aim : -1;
 }
 
 /* --- The time --- */

@@ -22,6 +22,10 @@ const char *elector_scenario_get_point_text (ElectorScenario *self);
 /* Whether the point has the item "start": the window opens the scenario there, and waits for the user to act. */
 gboolean elector_scenario_starts_at_point (ElectorScenario *self);
 
+/* With the item "until break PROPERTY", the sentence is an instruction to violate that property.
+ * Returns the ElectorProperty, or -1 without that item. */
+int elector_scenario_get_aim (ElectorScenario *self);
+
 /* Returns the time of the point. ELECTOR_NEVER: the scenario has none; or the run ends before it, and error is set. The
  * first call plays the scenario. */
 ElectorTime elector_scenario_find_point (ElectorScenario *self, GError **error);

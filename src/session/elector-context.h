@@ -28,6 +28,10 @@ typedef struct
   gboolean is_recovered;     /* It was restored or pasted, and so is unsaved work from the start. */
   gboolean was_shown;
 
+  /* The headline sets these. */
+  const char *point_text; /* interned: the sentence for which the caption keeps room, or NULL */
+  gboolean is_instruction_closed;
+
   /* The editor sets these when it first sees the document. */
   gboolean is_program_checked;
   const ElectorProtocol *own_program; /* the program that the run came with, if no draft may replace it; or NULL */

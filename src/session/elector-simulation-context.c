@@ -4,6 +4,8 @@
 
 #include "session/elector-simulation-private.h"
 
+#include "run/scenario-point.h"
+
 /* Borrowed, and not to be modified. */
 ElectorContext *
 elector_simulation_get_context (ElectorSimulation *self)
@@ -193,4 +195,21 @@ elector_simulation_go_back (ElectorSimulation *self)
     }
   elector_simulation_open (self, branches, context);
   elector_simulation_set_playing (self, left->visit->was_playing);
+}
+
+/* Returns what the scenario asks the user to do. Returns NULL if that is carried out at the cursor,
+ * or the user has closed the instruction. A visit and a Showdown are not the user's own run. */
+const char *
+elector_simulation_get_instruction (ElectorSimulation *self)
+{
+  const ElectorContext *context = elector_simulation_get_context (self);
+  ElectorScenario *scenario = elector_simulation_get_scenario (self);
+  int aim = -1;
+
+  if (context->visit != NULL || self->group != NULL || context->document->is_instruction_closed)
+    return NULL;
+  aim = elector_scenario_get_aim (scenario);
+  if (aim < 0 || self->state.judge.breaks[aim] > 0)
+    return NULL;
+  return elector_scenario_get_point_text (scenario);
 }

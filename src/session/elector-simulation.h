@@ -69,6 +69,7 @@ void elector_simulation_set_guided_speed (ElectorSimulation *self, double speed)
 gboolean elector_simulation_has_told_all (ElectorSimulation *self);
 ElectorTime elector_simulation_get_point (ElectorSimulation *self);
 gboolean elector_simulation_is_at_point (ElectorSimulation *self);
+const char *elector_simulation_get_instruction (ElectorSimulation *self);
 void elector_simulation_set_stop (ElectorSimulation *self, ElectorTime stop);
 void elector_simulation_set_waits (ElectorSimulation *self, gboolean waits);
 gboolean elector_simulation_get_low_power (ElectorSimulation *self);

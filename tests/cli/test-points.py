@@ -283,6 +283,8 @@ class Own(Case):
     def test_bad_picture_names_its_line(self):
         for item in 'show', 'show timer', 'show timer egg', 'show events 9', 'show HELLO', 'hide sun', 'hide logs,':
             self.assert_refused('run', self.write(f'leader 4; {item}: Text.'), words=['own.elector:3:'])
+        for item in 'until', 'until leader 4', 'until break', 'until break sun':
+            self.assert_refused('run', self.write(f'leader 4; {item}: Text.'), words=['own.elector:3:'])
         self.assert_refused('run', self.write('hide logs: Text.'), words=['write a condition'])
 
     def test_changed_run_has_no_point(self):

@@ -24,6 +24,7 @@ typedef struct
   const char *sample;
   double scale;       /* of the label's text */
   GtkWidget *buttons; /* or NULL */
+  GtkWidget *heading; /* or NULL */
   void (*resized) (GtkWidget *slot);
   int width; /* the last that was allocated */
 } Slot;
@@ -115,6 +116,19 @@ get_buttons_width (const Slot *self)
   return width;
 }
 
+static int
+get_heading_height (const Slot *self, int width)
+{
+  int needed = 0;
+  int height = 0;
+
+  if (self->heading == NULL || !gtk_widget_get_visible (self->heading))
+    return 0;
+  gtk_widget_measure (self->heading, GTK_ORIENTATION_HORIZONTAL, -1, &needed, NULL, NULL, NULL);
+  gtk_widget_measure (self->heading, GTK_ORIENTATION_VERTICAL, MAX (width, needed), &height, NULL, NULL, NULL);
+  return height;
+}
+
 /* Enlarged text leaves little room for what lies below, so it then gives up some of its size for the buttons. */
 static int
 get_reserved_height (const Slot *self, int width)
@@ -165,7 +179,11 @@ measure (GtkWidget *widget, GtkOrientation orientation, int for_size, int *minim
     }
   *minimum = get_reserved_height (self, for_size);
   if (self->buttons != NULL && for_size >= 0)
-    *minimum = MAX (*minimum, fit (self, for_size, *minimum).height);
+    {
+      int above = get_heading_height (self, for_size);
+
+      *minimum = MAX (*minimum, above + fit (self, for_size, *minimum - above).height);
+    }
   *natural = *minimum;
 }
 
@@ -185,13 +203,15 @@ place (GtkWidget *child, int x, int y, int width, int height)
 }
 
 static void
-allocate (GtkWidget *widget, int width, int height, int baseline)
+allocate (GtkWidget *widget, int width, int whole_height, int baseline)
 {
   Slot *self = get_slot (widget);
+  int above = get_heading_height (self, width);
+  int height = whole_height - above;
   Arrangement chosen = fit (self, width, height);
   int buttons_width = MIN (get_buttons_width (self), width);
   int text_height = chosen.n_lines * chosen.line_height;
-  int top = (height - chosen.height) / 2;
+  int top = above + (height - chosen.height) / 2;
 
   if (chosen.scale != self->scale)
     {
@@ -207,6 +227,8 @@ allocate (GtkWidget *widget, int width, int height, int baseline)
                                                                  ? gtk_label_get_text (self->label)
                                                                  : NULL);
     }
+  if (above > 0)
+    place (self->heading, 0, 0, width, above);
   if (buttons_width > 0 && chosen.text_width == width)
     {
       place (GTK_WIDGET (self->label), 0, top, width, text_height);
@@ -214,9 +236,9 @@ allocate (GtkWidget *widget, int width, int height, int baseline)
     }
   else
     {
-      place (GTK_WIDGET (self->label), 0, 0, chosen.text_width, height);
+      place (GTK_WIDGET (self->label), 0, above, chosen.text_width, height);
       if (self->buttons != NULL && gtk_widget_get_visible (self->buttons))
-        place (self->buttons, width - buttons_width, 0, buttons_width, height);
+        place (self->buttons, width - buttons_width, above, buttons_width, height);
     }
   if (self->width != width && self->resized != NULL)
     self->resized (widget);
@@ -250,4 +272,20 @@ elector_text_slot_add_buttons (gpointer slot, GtkWidget *buttons, void (*resized
   self->resized = resized;
   gtk_label_set_lines (self->label, -1);
   gtk_label_set_ellipsize (self->label, PANGO_ELLIPSIZE_NONE);
+}
+
+void
+elector_text_slot_add_heading (gpointer slot, GtkWidget *heading)
+{
+  get_slot (slot)->heading = heading;
+}
+
+gboolean
+elector_text_slot_fits (gpointer slot)
+{
+  const Slot *self = get_slot (slot);
+  int width = gtk_widget_get_width (slot);
+  int room = get_reserved_height (self, width) - get_heading_height (self, width);
+
+  return get_buttons_width (self) <= width && fit (self, width, room).height <= room;
 }

@@ -15,3 +15,10 @@ void elector_text_slot_reserve (gpointer slot, GtkLabel *label, const char *samp
  * visible. The text is then never ellipsized: the slot grows for one that does not fit in the smallest size. resized is
  * called during the allocation of a new width. */
 void elector_text_slot_add_buttons (gpointer slot, GtkWidget *buttons, void (*resized) (GtkWidget *slot));
+
+/* Puts a further child of a slot with buttons above the text. No room is kept for that child: while
+ * it is visible, the text has less. */
+void elector_text_slot_add_heading (gpointer slot, GtkWidget *heading);
+
+/* Whether the text and the buttons fit into the room that the slot keeps at its present width. */
+gboolean elector_text_slot_fits (gpointer slot);

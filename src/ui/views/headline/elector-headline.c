@@ -153,6 +153,31 @@ show_tone (ElectorHeadline *self, ElectorVerdict tone)
                                   -1);
 }
 
+/* Returns the sentence of the scenario's point, or NULL. An instruction is no caption. */
+static const char *
+get_point_caption (ElectorSimulation *simulation)
+{
+  ElectorScenario *scenario = elector_simulation_get_scenario (simulation);
+
+  if (elector_scenario_get_aim (scenario) >= 0)
+    return NULL;
+  return elector_scenario_get_point_text (scenario);
+}
+
+/* A change of the settings drops the point. Its room stays, or that change would move the nodes. */
+static const char *
+find_point_sample (ElectorSimulation *simulation)
+{
+  const ElectorContext *context = elector_simulation_get_context (simulation);
+  const char *text = g_intern_string (get_point_caption (simulation));
+
+  if (context->visit != NULL)
+    return text;
+  if (text != NULL)
+    context->document->point_text = text;
+  return context->document->point_text;
+}
+
 /* The stage lies below the header, so the header's height must not depend on what it says. Only the summary of logs
  * takes the room that it needs. */
 static void
@@ -160,10 +185,10 @@ reserve_room (ElectorHeadline *self, ElectorSimulation *simulation, gboolean is_
 {
   /* Translators: never shown. The caption is as high as this text needs, so make it as long as a long caption. */
   const char *sample = _("Nodes 1, 3 and 4 time out and send ELECTION to the nodes with higher ids.");
-  const char *point = elector_scenario_get_point_text (elector_simulation_get_scenario (simulation));
+  const char *point = find_point_sample (simulation);
 
   if (point != NULL && strlen (point) > strlen (sample))
-    sample = g_intern_string (point);
+    sample = point;
   elector_text_slot_reserve (self->answer_slot, self->answer, is_summary ? NULL : "");
   elector_text_slot_reserve (self->sentence_slot, self->sentence, is_summary ? NULL : sample);
 }
@@ -203,7 +228,8 @@ elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
   gboolean looks_ahead = has_status && elector_status_mode_looks_ahead (self->mode, simulation);
   const ElectorOutlook *outlook = looks_ahead ? elector_simulation_get_outlook (simulation) : NULL;
   gboolean is_summary = tell_sum (self, simulation);
-  gboolean is_at_point = elector_simulation_is_at_point (simulation);
+  gboolean is_at_point = elector_simulation_is_at_point (simulation)
+                         && get_point_caption (simulation) != NULL;
   gboolean is_stepping = elector_simulation_is_stepping (simulation);
   g_auto (ElectorHeader) header = { 0 };
 
@@ -227,7 +253,7 @@ elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
   if (self->is_silent)
     tell_algorithm (self, &header, simulation);
   else if (is_at_point)
-    set_caption (self, &header, elector_scenario_get_point_text (elector_simulation_get_scenario (simulation)));
+    set_caption (self, &header, get_point_caption (simulation));
   else if (is_stepping)
     tell_event (self, &header, simulation);
   else if (!tell_error (self, simulation))

@@ -27,6 +27,9 @@ struct _ElectorStatusView
 
   /* Template children */
   GtkWidget *slot;
+  GtkWidget *instruction_row;
+  GtkLabel *instruction;
+  GtkButton *close_instruction;
   GtkLabel *words;
   GtkWidget *buttons;
   GtkButton *remedy;
@@ -36,13 +39,20 @@ struct _ElectorStatusView
 
 G_DEFINE_FINAL_TYPE (ElectorStatusView, elector_status_view, ELECTOR_TYPE_VIEW)
 
-/* Shows a button, or hides it if name is NULL. A button that goes away passes the focus on. Returns whether its name
- * has changed. */
+/* For a button that goes away. */
+static void
+pass_focus_on (ElectorStatusView *self, GtkButton *button)
+{
+  if (gtk_widget_is_focus (GTK_WIDGET (button)))
+    gtk_widget_child_focus (GTK_WIDGET (gtk_widget_get_root (GTK_WIDGET (self))), GTK_DIR_TAB_BACKWARD);
+}
+
+/* Shows a button, or hides it if name is NULL. Returns whether its name has changed. */
 static gboolean
 show_button (ElectorStatusView *self, GtkButton *button, const char *name)
 {
-  if (name == NULL && gtk_widget_is_focus (GTK_WIDGET (button)))
-    gtk_widget_child_focus (GTK_WIDGET (gtk_widget_get_root (GTK_WIDGET (self))), GTK_DIR_TAB_BACKWARD);
+  if (name == NULL)
+    pass_focus_on (self, button);
   gtk_widget_set_visible (GTK_WIDGET (button), name != NULL);
   if (g_strcmp0 (gtk_widget_get_tooltip_text (GTK_WIDGET (button)), name) == 0)
     return FALSE;
@@ -58,25 +68,17 @@ set_label (GtkButton *button, const char *label)
   gtk_label_set_label (GTK_LABEL (gtk_button_get_child (button)), label != NULL ? label : "");
 }
 
-static gboolean
-buttons_fit (ElectorStatusView *self)
-{
-  int width = 0;
-
-  gtk_widget_measure (self->buttons, GTK_ORIENTATION_HORIZONTAL, -1, NULL, &width, NULL, NULL);
-  return width <= gtk_widget_get_width (self->slot);
-}
-
-/* The buttons share one line. Where their names are too long for that, only their tooltips have them. */
+/* The buttons share one line, and a higher status would move the nodes. Where their names are too
+ * long for that, only their tooltips have them. */
 static void
 label_buttons (ElectorStatusView *self)
 {
   set_label (self->remedy, gtk_widget_get_tooltip_text (GTK_WIDGET (self->remedy)));
   set_label (self->option, gtk_widget_get_tooltip_text (GTK_WIDGET (self->option)));
   set_label (self->incident, _ ("Show"));
-  if (!buttons_fit (self))
+  if (!elector_text_slot_fits (self->slot))
     set_label (self->option, _ ("Replay…"));
-  if (!buttons_fit (self))
+  if (!elector_text_slot_fits (self->slot))
     set_label (self->remedy, _ ("Undo Faults"));
 }
 
@@ -99,11 +101,12 @@ only_heals (const ElectorOutlook *outlook)
   return outlook->remedy->len == 1 && g_array_index (outlook->remedy, ElectorFault, 0).kind == ELECTOR_FAULT_HEAL;
 }
 
-static void
+/* Returns whether a name has changed. */
+static gboolean
 show_buttons (ElectorStatusView *self, const ElectorHeader *header, const ElectorOutlook *outlook,
               const ElectorConfig *config)
 {
-  gboolean offers = self->mode == ELECTOR_STATUS_REMEDIES;
+  gboolean offers = self->mode == ELECTOR_STATUS_REMEDIES && !gtk_widget_get_visible (self->instruction_row);
   gboolean offers_remedy = offers && outlook != NULL && !(self->has_heal_nearby && only_heals (outlook));
   ElectorTime now = elector_simulation_get_time (elector_view_get_simulation (self));
   g_autofree char *remedy = offers_remedy ? elector_outlook_format_remedy (outlook, config) : NULL;
@@ -112,7 +115,7 @@ show_buttons (ElectorStatusView *self, const ElectorHeader *header, const Electo
   g_autofree char *incident = NULL;
   gboolean changed = FALSE;
 
-  if (offers && header->incident != ELECTOR_NEVER && header->incident != now)
+  if (offers && header->incident != ELECTOR_NEVER)
     {
       g_autofree char *time = elector_config_format_seconds (config, header->incident);
 
@@ -121,9 +124,26 @@ show_buttons (ElectorStatusView *self, const ElectorHeader *header, const Electo
   changed |= show_button (self, self->remedy, remedy);
   changed |= show_button (self, self->option, option);
   changed |= show_button (self, self->incident, incident);
-  if (changed)
-    label_buttons (self);
+  /* At the incident, Show keeps its room, so that no other button slides under the pointer. */
+  if (header->incident == now)
+    pass_focus_on (self, self->incident);
+  elector_widget_set_shown (self->incident, header->incident != now);
   self->incident_time = header->incident;
+  return changed;
+}
+
+/* An instruction takes the room that is kept for the buttons. So it hides neither the caption nor
+ * the status, and takes no height from the nodes. */
+static void
+show_instruction (ElectorStatusView *self)
+{
+  const char *text = elector_simulation_get_instruction (elector_view_get_simulation (self));
+
+  if (text == NULL)
+    pass_focus_on (self, self->close_instruction);
+  else
+    gtk_label_set_label (self->instruction, text);
+  gtk_widget_set_visible (self->instruction_row, text != NULL);
 }
 
 static void
@@ -172,6 +192,7 @@ elector_status_view_show (ElectorStatusView *self, const ElectorHeader *header, 
 {
   const ElectorConfig *config = elector_simulation_get_state (elector_view_get_simulation (self))->config;
   const char *words = header->status;
+  gboolean has_new_words = FALSE;
 
   if (outlook != NULL || !elector_status_mode_looks_ahead (self->mode, elector_view_get_simulation (self)))
     {
@@ -185,9 +206,12 @@ elector_status_view_show (ElectorStatusView *self, const ElectorHeader *header, 
     words = "";
   else if (*words == '\0' && self->has_run_out)
     words = _ ("Looking ahead…");
+  has_new_words = !g_str_equal (words, gtk_label_get_label (self->words));
   gtk_label_set_label (self->words, words);
   elector_css_class_set (self, "empty", self->is_wordless || *header->status == '\0');
-  show_buttons (self, header, outlook, config);
+  show_instruction (self);
+  if (show_buttons (self, header, outlook, config) || has_new_words)
+    label_buttons (self);
   if (outlook != NULL && !outlook->is_preliminary && self->mode == ELECTOR_STATUS_REMEDIES
       && gtk_widget_get_mapped (GTK_WIDGET (self)))
     speak (self, header, outlook, config);
@@ -233,6 +257,17 @@ incident_cb (ElectorStatusView *self)
   elector_simulation_seek_key_event (elector_view_get_simulation (self), self->incident_time);
 }
 
+/* The headline that contains this view shows it anew. */
+static void
+close_instruction_cb (ElectorStatusView *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  GtkWidget *parent = gtk_widget_get_parent (GTK_WIDGET (self));
+
+  elector_simulation_get_context (simulation)->document->is_instruction_closed = TRUE;
+  elector_view_update (gtk_widget_get_ancestor (parent, ELECTOR_TYPE_VIEW));
+}
+
 /* --- The widget --- */
 
 static void
@@ -253,7 +288,8 @@ elector_status_view_class_init (ElectorStatusViewClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_status_view_dispose;
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-status-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorStatusView, slot, words, buttons, remedy, option, incident);
-  ELECTOR_BIND_CALLBACKS (widget_class, remedy_cb, option_cb, incident_cb);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorStatusView, instruction_row, instruction, close_instruction);
+  ELECTOR_BIND_CALLBACKS (widget_class, remedy_cb, option_cb, incident_cb, close_instruction_cb);
 }
 
 static void
@@ -266,6 +302,7 @@ elector_status_view_init (ElectorStatusView *self)
   gtk_widget_init_template (GTK_WIDGET (self));
   elector_text_slot_reserve (self->slot, self->words, sample);
   elector_text_slot_add_buttons (self->slot, self->buttons, resized_cb);
+  elector_text_slot_add_heading (self->slot, self->instruction_row);
 }
 
 void

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The status of a header (outlook/header.h), with buttons for what would help and for going to an incident. */
+/* The status of a header (outlook/header.h), with buttons for what would help and for going to an incident.
+ * A scenario's instruction stands above it. */
 
 #pragma once
 
