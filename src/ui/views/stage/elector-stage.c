@@ -560,6 +560,8 @@ elector_stage_describe (ElectorStage *self, gboolean in_full)
 
   if (elector_simulation_is_at_point (self->simulation))
     elector_speech_append (text, elector_scenario_get_point_text (elector_simulation_get_scenario (self->simulation)));
+  else
+    elector_speech_append (text, elector_simulation_get_instruction (self->simulation));
   elector_speech_append (text, elector_simulation_get_verdict (self->simulation, NULL));
   elector_speech_append (text, words);
   if (in_full && !shows_step (self) && elector_state_count_operations (state) > 0
