@@ -8,7 +8,7 @@
 #include "ui/pages/simulate/elector-side-panel.h"
 #include "ui/views/code/elector-algorithm-chooser.h"
 #include "ui/views/code/elector-code-text.h"
-#include "ui/views/controls/elector-troubles.h"
+#include "ui/views/headline/elector-headline.h"
 #include "ui/views/lesson/elector-lesson-bar.h"
 #include "ui/views/setup/elector-setup-panel.h"
 #include "ui/views/stage/elector-node-disc.h"
@@ -29,6 +29,10 @@
 static GtkWidget *window;
 static ElectorSimulation *simulation;
 static gboolean shows_code; /* in the last frame that was checked */
+
+/* During a walkthrough of the README: the first graphene_rect_t of each button, or else NULL. */
+static GHashTable *button_places;
+static GHashTable *node_places; /* as text, for the whole and for the partitioned network */
 
 /* --- What the user sees --- */
 
@@ -57,9 +61,81 @@ is_editor_idle (gpointer unused)
 }
 
 static gboolean
-shows (gpointer text)
+shows (const char *text)
 {
   return real_input_find_text (window, text) != NULL;
+}
+
+static gboolean
+shows_cb (gpointer text)
+{
+  return shows (text);
+}
+
+static graphene_rect_t
+locate (GtkWidget *widget)
+{
+  graphene_rect_t bounds;
+
+  g_assert_true (gtk_widget_compute_bounds (widget, window, &bounds));
+  return bounds;
+}
+
+/* Menus come and go, and the side panel's contents scroll. */
+static void
+note_buttons (GtkWidget *widget)
+{
+  if (!gtk_widget_get_mapped (widget) || GTK_IS_POPOVER (widget) || ELECTOR_IS_SIDE_PANEL (widget))
+    return;
+  if (GTK_IS_BUTTON (widget) && !g_hash_table_contains (button_places, widget))
+    {
+      graphene_rect_t bounds = locate (widget);
+
+      g_hash_table_insert (button_places, g_object_ref (widget), g_memdup2 (&bounds, sizeof bounds));
+    }
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    note_buttons (child);
+}
+
+/* A button of the headline goes with its message. Any other button stays once it has appeared. */
+static void
+assert_button_stays (gpointer button, gpointer place, gpointer unused)
+{
+  GtkWidget *label = ui_fixture_find (button, GTK_TYPE_LABEL);
+  const char *name = label != NULL ? gtk_label_get_text (GTK_LABEL (label)) : gtk_widget_get_tooltip_text (button);
+  const graphene_rect_t *first = place;
+  graphene_rect_t now;
+
+  if (!gtk_widget_get_mapped (button))
+    {
+      if (gtk_widget_get_ancestor (button, ELECTOR_TYPE_HEADLINE) == NULL)
+        g_error ("“%s” is gone", name);
+      return;
+    }
+  now = locate (button);
+  if (!graphene_rect_equal (first, &now))
+    g_error ("“%s” has moved from %g, %g to %g, %g; its width was %g, and is %g", name, first->origin.x,
+             first->origin.y, now.origin.x, now.origin.y, first->size.width, now.size.width);
+}
+
+/* Only a partition moves the nodes, to its sides. */
+static void
+assert_nodes_stay (void)
+{
+  gpointer key = GINT_TO_POINTER (elector_simulation_get_network (simulation)->partitioned);
+  GString *places = g_string_new (NULL);
+
+  for (GtkWidget *disc = gtk_widget_get_first_child (find (ELECTOR_TYPE_STAGE)); ELECTOR_IS_NODE_DISC (disc);
+       disc = gtk_widget_get_next_sibling (disc))
+    {
+      graphene_rect_t bounds = locate (disc);
+
+      g_string_append_printf (places, "%g at %g, %g; ", bounds.size.width, bounds.origin.x, bounds.origin.y);
+    }
+  if (g_hash_table_contains (node_places, key))
+    g_assert_cmpstr (places->str, ==, g_hash_table_lookup (node_places, key));
+  g_hash_table_insert (node_places, key, g_string_free (places, FALSE));
 }
 
 static void
@@ -67,6 +143,27 @@ look (void)
 {
   ui_fixture_wait_until (is_editor_idle, NULL);
   shows_code = window_pixels_check (ELECTOR_WINDOW (window));
+  if (button_places == NULL)
+    return;
+  note_buttons (window);
+  g_hash_table_foreach (button_places, assert_button_stays, NULL);
+  assert_nodes_stay ();
+}
+
+/* From here to end_walkthrough(), each look also asserts that no button and no node has moved. */
+static void
+begin_walkthrough (void)
+{
+  button_places = g_hash_table_new_full (NULL, NULL, g_object_unref, g_free);
+  node_places = g_hash_table_new_full (NULL, NULL, NULL, g_free);
+  look ();
+}
+
+static void
+end_walkthrough (void)
+{
+  g_clear_pointer (&button_places, g_hash_table_unref);
+  g_clear_pointer (&node_places, g_hash_table_unref);
 }
 
 /* Waits for work in the background, while the run stands still. */
@@ -74,7 +171,7 @@ static void
 wait_for (const char *text)
 {
   g_test_message ("wait for %s", text);
-  ui_fixture_wait_until (shows, (gpointer) text);
+  ui_fixture_wait_until (shows_cb, (gpointer) text);
   look ();
 }
 
@@ -202,6 +299,7 @@ watch_an_election (void)
   guint position = 0;
 
   click_text ("Simulate");
+  begin_walkthrough ();
   watch (1500);
   click_node (5);
   watch (2000);
@@ -217,19 +315,52 @@ watch_an_election (void)
   act ("key space");
   watch_until_leaders (1);
   wait_for ("Node 4 is in charge");
+  end_walkthrough ();
+}
+
+/* The menu holds playback, which is no pause. Afterwards, the focus is where it was. */
+static void
+choose_target (const char *button, const char *item, ElectorNodeId node)
+{
+  GtkWidget *focus = gtk_root_get_focus (GTK_ROOT (window));
+  ElectorTime time = elector_simulation_get_time (simulation);
+
+  click_text (button);
+  g_test_message ("choose %s", item);
+  g_assert_true (shows (item));
+  watch (GLANCE_MSEC);
+  g_assert_cmpint (elector_simulation_get_time (simulation), ==, time);
+  g_assert_true (shows ("Pause"));
+  click_text (item);
+  g_assert_cmpint (elector_simulation_get_time (simulation), ==, time);
+  g_assert_true (elector_simulation_get_playing (simulation));
+  g_assert_true (gtk_root_get_focus (GTK_ROOT (window)) == focus);
+  g_assert_cmpuint (elector_run_get_last (elector_simulation_get_run (simulation))->fault.node, ==, node);
+}
+
+static void
+write_to_leader (gboolean is_old)
+{
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  g_autofree char *item = NULL;
+  ElectorNodeId leaders[2] = { 0 };
+  ElectorNodeId node = ELECTOR_NO_NODE;
+
+  g_assert_cmpuint (elector_state_find_leaders (state, leaders, 2), ==, 2);
+  node = leaders[elector_state_is_old_leader (state, leaders[0], leaders[1]) == is_old ? 0 : 1];
+  item = g_strdup_printf (is_old ? "Write to %u · Old leader" : "Write to %u", node);
+  choose_target ("Write", item, node);
 }
 
 static void
 write_to_two_leaders (void)
 {
-  GtkWidget *troubles = find (ELECTOR_TYPE_TROUBLES);
-
   choose_algorithm ("Raft");
   watch_until_leaders (1);
   click_text ("Partition");
   watch_until_leaders (2);
-  click (ui_fixture_get_child (troubles, "write"));
-  click (ui_fixture_get_child (troubles, "write_other"));
+  write_to_leader (FALSE);
+  write_to_leader (TRUE);
   watch (1000);
   click_text ("Heal");
   watch_until_leaders (1);
@@ -255,25 +386,37 @@ assert_strip_says (const char *words)
     g_error ("“%s” is not in: %s", words, text);
 }
 
-/* The new leader has the lower id, and so the first button of each pair. */
 static void
 make_a_stale_read (void)
 {
+  const char *instruction = "Write, partition the network, write to the new leader, and then read "
+                            "at the old leader.";
+
   click_text ("Scenarios");
   click_text ("A stale read");
   wait_for ("Node 5 is in charge");
+  begin_walkthrough ();
   click_text ("Write");
   g_assert_true (elector_simulation_get_playing (simulation));
   watch_until_accepted (1);
   click_text ("Partition");
   watch_until_leaders (2);
-  click (ui_fixture_get_child (find (ELECTOR_TYPE_TROUBLES), "write"));
+  write_to_leader (FALSE);
   watch_until_accepted (2);
-  click_text ("Read at 5");
+  g_assert_true (shows (instruction));
+  g_assert_true (shows (elector_beat_get_sentence (elector_simulation_get_beat (simulation),
+                                                   elector_simulation_get_state (simulation)->config)));
+  choose_target ("Read", "Read at 5 · Old leader", 5);
+  g_assert_false (shows (instruction));
+  wait_for ("Replay Without “Local reads”");
+  for (guint i = 0; i < MAX_GLANCES && !shows ("Show"); i++)
+    watch (GLANCE_MSEC);
+  g_assert_true (shows ("Show"));
   assert_strip_says ("read at node 5: x = 1, stale");
   click_text ("Replay Without “Local reads”");
   watch (1000);
   assert_strip_says (": accepted; read at node 5: waiting");
+  end_walkthrough ();
 }
 
 static void

@@ -184,6 +184,25 @@ press (Fixture *self, const char *id, guint seconds)
   pass (self, seconds);
 }
 
+/* Presses Write, and chooses one of several leaders, which are counted in the order of their ids. */
+static void
+write_to (Fixture *self, guint index, const char *remark)
+{
+  g_autofree char *item = NULL;
+  ElectorNodeId leaders[3] = { 0 };
+  GtkWidget *label = NULL;
+
+  elector_state_find_leaders (elector_simulation_get_state (self->simulation), leaders, 3);
+  item = g_strdup_printf ("Write to %u%s", leaders[index], remark);
+  press (self, "write", 0);
+  label = ui_fixture_find_label (ui_fixture_get_child (self->page, "troubles"), item);
+  g_assert_nonnull (label);
+  g_signal_emit_by_name (gtk_widget_get_parent (label), "clicked");
+  g_assert_cmpuint (elector_run_get_last (elector_simulation_get_run (self->simulation))->fault.node, ==,
+                    leaders[index]);
+  pass (self, 1);
+}
+
 static void
 drag (GtkWidget *widget, double x, double y, double dx, double dy)
 {
@@ -208,9 +227,8 @@ test_discarded_write (Fixture *self, gconstpointer data)
   node = ui_fixture_find (self->stage, ELECTOR_TYPE_NODE_DISC);
   g_assert_true (gtk_widget_compute_bounds (node, self->window, &before));
   pass (self, 5);
-  g_assert_nonnull (ui_fixture_find_label (self->page, "Write to 5"));
-  press (self, "write", 1);
-  press (self, "write_other", 1);
+  write_to (self, 0, "");
+  write_to (self, 1, " · Old leader");
   elector_simulation_set_playing (self->simulation, FALSE);
   pass (self, 0);
   g_assert_true (gtk_widget_compute_bounds (node, self->window, &after));
@@ -230,19 +248,105 @@ test_discarded_write (Fixture *self, gconstpointer data)
 static void
 test_write_targets (Fixture *self, gconstpointer data)
 {
-  GtkWidget *troubles = ui_fixture_get_child (self->page, "troubles");
-
   show (self, "[run]\nalgorithm=bully\n");
   press (self, "write", 0);
   g_assert_cmpuint (elector_run_get_last (elector_simulation_get_run (self->simulation))->fault.node, ==, 5);
   press (self, "split", 3);
-  press (self, "write", 1);
-  press (self, "write_other", 1);
+  write_to (self, 0, "");
+  write_to (self, 1, "");
   g_assert_cmpuint (elector_simulation_get_state (self->simulation)->client.lost, ==, 1);
   ui_fixture_do (self->simulation, "partition 1,5|2|3,4");
   pass (self, 3);
-  g_assert_false (gtk_widget_get_mapped (ui_fixture_get_child (troubles, "write")));
-  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (troubles, "write_menu")));
+  write_to (self, 2, "");
+}
+
+/* An instruction follows the cursor until it is closed, and never moves the nodes. */
+static void
+test_instruction (Fixture *self, gconstpointer data)
+{
+  static const char *const actions[] = { "write 5", "partition 1,5|2,3,4", "write 4", "read 5" };
+  GtkWidget *headline = ui_fixture_get_child (self->page, "headline");
+  GtkWidget *instruction = ui_fixture_get_child (ui_fixture_get_child (headline, "status"), "instruction");
+  graphene_rect_t before, after;
+
+  gtk_widget_activate_action (self->window, "win.show-scenario", "s", "stale-read");
+  before = locate_first_node (self);
+  g_assert_cmpstr (gtk_label_get_text (ui_fixture_get_child (headline, "sentence")), ==, "All nodes follow node 5.");
+  for (guint i = 0; i < G_N_ELEMENTS (actions); i++)
+    {
+      g_assert_true (gtk_widget_get_mapped (instruction));
+      ui_fixture_do (self->simulation, actions[i]);
+      pass (self, 3);
+    }
+  g_assert_false (gtk_widget_get_mapped (instruction));
+  ui_fixture_act (self->window, "win.reset");
+  pass (self, 1);
+  g_assert_true (gtk_widget_get_mapped (instruction));
+  g_signal_emit_by_name (gtk_widget_get_next_sibling (instruction), "clicked");
+  press (self, "write", 1);
+  g_assert_false (gtk_widget_get_mapped (instruction));
+  after = locate_first_node (self);
+  g_assert_true (graphene_rect_equal (&before, &after));
+  gtk_widget_activate_action (self->window, "win.show-scenario", "s", "stale-read");
+  pass (self, 0);
+  g_assert_true (gtk_widget_get_mapped (instruction));
+}
+
+/* Other settings drop a scenario's point, whose long sentence has more room than a caption. */
+static void
+test_dropped_point (Fixture *self, gconstpointer data)
+{
+  graphene_rect_t before, after;
+  ElectorScenarioParts parts;
+
+  gtk_widget_activate_action (self->window, "win.show-scenario", "s", "slow-network");
+  before = locate_first_node (self);
+  elector_scenario_parts_copy (&parts, elector_simulation_get_scenario (self->simulation));
+  parts.seed++;
+  elector_tools_repeat_with (self->simulation, &parts);
+  g_assert_cmpint (elector_simulation_get_point (self->simulation), ==, ELECTOR_NEVER);
+  after = locate_first_node (self);
+  g_assert_true (graphene_rect_equal (&before, &after));
+}
+
+/* This status has four sentences and three buttons. */
+static void
+test_long_status (Fixture *self, gconstpointer data)
+{
+  static const char *const actions[] = { "write 5", "partition 1,5|2,3,4", "write 4", "write 5", "heal" };
+  GtkWidget *status = ui_fixture_get_child (ui_fixture_get_child (self->page, "headline"), "status");
+  int height = 0;
+
+  gtk_window_set_default_size (GTK_WINDOW (self->window), 1260, 768);
+  show (self, "[run]\nalgorithm=bully\n");
+  height = gtk_widget_get_height (self->stage);
+  for (guint i = 0; i < G_N_ELEMENTS (actions); i++)
+    {
+      ui_fixture_do (self->simulation, actions[i]);
+      pass (self, 3);
+    }
+  ui_fixture_do (self->simulation, "loss 50%");
+  ui_fixture_wait_outlook (self->simulation, self->window);
+  pass (self, 0);
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (status, "option")));
+  ui_fixture_assert_whole_status (status);
+  g_assert_cmpint (gtk_widget_get_height (self->stage), ==, height);
+}
+
+/* With a larger font, "Resume" is wider than the least width of its button. */
+static void
+test_play_button (Fixture *self, gconstpointer data)
+{
+  GtkWidget *play = ui_fixture_get_child (ui_fixture_get_child (self->page, "controls"), "play");
+  int width = 0;
+
+  g_object_set (gtk_settings_get_default (), "gtk-xft-dpi", 144 * 1024, NULL);
+  show (self, "[run]\nalgorithm=bully\n");
+  width = gtk_widget_get_width (play);
+  elector_simulation_set_playing (self->simulation, !elector_simulation_get_playing (self->simulation));
+  pass (self, 0);
+  g_assert_cmpint (gtk_widget_get_width (play), ==, width);
+  gtk_settings_reset_property (gtk_settings_get_default (), "gtk-xft-dpi");
 }
 
 static void
@@ -371,6 +475,10 @@ main (int argc, char *argv[])
   g_test_add ("/steady-stage/this-step", Fixture, NULL, set_up, test_this_step, tear_down);
   g_test_add ("/steady-stage/discarded-write", Fixture, NULL, set_up, test_discarded_write, tear_down);
   g_test_add ("/steady-stage/write-targets", Fixture, NULL, set_up, test_write_targets, tear_down);
+  g_test_add ("/steady-stage/instruction", Fixture, NULL, set_up, test_instruction, tear_down);
+  g_test_add ("/steady-stage/dropped-point", Fixture, NULL, set_up, test_dropped_point, tear_down);
+  g_test_add ("/steady-stage/long-status", Fixture, NULL, set_up, test_long_status, tear_down);
+  g_test_add ("/steady-stage/play-button", Fixture, NULL, set_up, test_play_button, tear_down);
   g_test_add ("/steady-stage/line-from-the-header", Fixture, NULL, set_up, test_line_from_the_header, tear_down);
   g_test_add ("/steady-stage/forecast-hides-logs", Fixture, NULL, set_up, test_forecast_hides_logs, tear_down);
   g_test_add ("/steady-stage/log-room", Fixture, NULL, set_up, test_log_room, tear_down);
