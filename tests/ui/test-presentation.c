@@ -4,6 +4,7 @@
 
 #include "ui-fixture.h"
 #include "run/scenario-point.h"
+#include "ui/views/headline/elector-status-view.h"
 #include "ui/views/lesson/elector-lesson-bar.h"
 #include "ui/views/stage/elector-node-disc.h"
 #include "ui/views/stage/elector-stage.h"
@@ -419,6 +420,41 @@ test_point (void)
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
+/* A lecturer can answer a stale read without leaving presentation mode. */
+static void
+test_replay_without (void)
+{
+  static const char *const actions[] = { "write 5", "partition 1,5|2,3,4", "write 3", "read 5" };
+  static const guint milliseconds[] = { 1000, 1200, 2400, 2700 };
+  const ElectorConfig *config = NULL;
+  GtkWidget *button = NULL;
+  guint rule = 0;
+  Fixture self;
+
+  open_window (&self, 1366, 768);
+  g_assert_true (gtk_widget_activate_action (self.window, "win.show-scenario", "s", "stale-read"));
+  ui_fixture_act (self.window, "win.hall");
+  for (guint i = 0; i < G_N_ELEMENTS (actions); i++)
+    {
+      elector_simulation_seek_time (self.simulation, milliseconds[i] * ELECTOR_MSEC);
+      ui_fixture_do (self.simulation, actions[i]);
+    }
+  elector_simulation_set_playing (self.simulation, FALSE);
+  elector_simulation_seek_time (self.simulation, 3 * ELECTOR_SEC);
+  ui_fixture_wait_outlook (self.simulation, self.page);
+  settle (&self);
+  button = ui_fixture_get_child (ui_fixture_find (self.page, ELECTOR_TYPE_STATUS_VIEW), "option");
+  g_assert_true (gtk_widget_get_mapped (button));
+  g_assert_cmpstr (gtk_widget_get_tooltip_text (button), ==, "Replay Without “Local reads”");
+  g_signal_emit_by_name (button, "clicked");
+  config = elector_simulation_get_state (self.simulation)->config;
+  rule = (guint) elector_protocol_find_rule (config->protocol, "local-reads");
+  g_assert_false (elector_config_has_rule (config, rule));
+  g_assert_true (gtk_widget_has_css_class (self.window, "hall"));
+  ui_fixture_act (self.window, "win.hall");
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
 /* The chart of timeouts is there only at the point, and etcd's options are not called bugs. */
 static void
 test_point_of_wait (void)
@@ -700,6 +736,7 @@ main (int argc, char *argv[])
   g_test_add_data_func ("/presentation/counterexample/f11", "win.hall", test_counterexample);
   g_test_add_data_func ("/presentation/counterexample/f5", "win.present", test_counterexample);
   g_test_add_func ("/presentation/no-tooltips", test_no_tooltips);
+  g_test_add_func ("/presentation/replay-without", test_replay_without);
   g_test_add_func ("/presentation/small", test_small);
   g_test_add_func ("/presentation/no-focus-on-handle", test_no_focus_on_handle);
   g_test_add_func ("/presentation/diagram/size", test_diagram_size);

@@ -539,7 +539,7 @@ update_tools (ElectorSimulatePage *self)
   elector_headline_set_status (self->headline, shows_failovers (self)               ? ELECTOR_STATUS_HIDDEN
                                                : lesson && (is_small || self->hall) ? ELECTOR_STATUS_HIDDEN
                                                : lesson && !wanders                 ? ELECTOR_STATUS_VIOLATIONS
-                                               : lesson || self->hall               ? ELECTOR_STATUS_OUTLOOK
+                                               : lesson                             ? ELECTOR_STATUS_OUTLOOK
                                                                                     : ELECTOR_STATUS_REMEDIES);
   elector_stage_set_narration (self->stage, elector_lesson_bar_narrates_alone (self->lesson_bar)
                                               ? ELECTOR_NARRATION_NEVER : ELECTOR_NARRATION_ALWAYS);
