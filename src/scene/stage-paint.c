@@ -426,7 +426,7 @@ word_belief (const ElectorStageNode *node)
     {
     case ELECTOR_BELIEF_LEADER_DOWN:
       /* Translators: this and the next five stand beside a follower, and %s is its leader; keep them short */
-      words.note = g_strdup_printf (_("%s is down"), node->leader);
+      words.note = g_strdup_printf (C_("beside a follower", "%s is down"), node->leader);
       words.brief = g_strdup_printf (_("→ %s down"), node->leader);
       break;
     case ELECTOR_BELIEF_LEADER_PAUSED:

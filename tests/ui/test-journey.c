@@ -307,7 +307,7 @@ watch_an_election (void)
   g_assert_false (elector_simulation_get_playing (simulation));
   position = elector_simulation_get_position (simulation);
   act ("key Left");
-  g_assert_cmpuint (elector_simulation_get_position (simulation), <, position);
+  g_assert_cmpuint (elector_simulation_get_chosen_event (simulation), <, position);
   act ("key Right");
   g_assert_true (shows_code);
   click_text ("All Code");
