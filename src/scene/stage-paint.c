@@ -644,6 +644,7 @@ paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
   g_autofree char *vote = lines.has_vote ? g_strdup_printf (_("voted for %s"), node->vote) : NULL;
   g_auto (BeliefWords) words = word_belief (node);
   ElectorInk role_ink = node->pale || lines.has_value ? weak : strong;
+  const ElectorInk *note_ink = node->pale || node->leader == NULL ? &weak : &plain;
   gboolean is_outdated = words.sign != NULL && !node->pale;
   double n_lines = lines.has_role + lines.has_value + lines.has_x + lines.has_term + lines.last_height;
   const char *note = lines.has_role ? choose_belief (pen, &words, label, has_lines (label, n_lines + 1), &role) : NULL;
@@ -658,7 +659,7 @@ paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
   if (lines.has_role)
     write_line (pen, role, &role_ink, label, y += label->line);
   if (note != NULL)
-    write_line (pen, note, is_outdated ? &warning : &weak, label, y += label->line);
+    write_line (pen, note, is_outdated ? &warning : note_ink, label, y += label->line);
   if (lines.has_value)
     paint_value (pen, node, label, y += label->line);
   if (lines.has_x)
