@@ -395,7 +395,7 @@ typedef struct
 {
   char *title; /* "Follower of 5" */
   char *note;  /* "5 is down", below the title */
-  char *brief; /* "→ 5 down", in place of both */
+  char *brief; /* "→ 5 (down)", in place of both */
   char *sign;  /* "→ 5 ×" */
 } BeliefWords;
 
@@ -427,15 +427,15 @@ word_belief (const ElectorStageNode *node)
     case ELECTOR_BELIEF_LEADER_DOWN:
       /* Translators: this and the next five stand beside a follower, and %s is its leader; keep them short */
       words.note = g_strdup_printf (C_("beside a follower", "%s is down"), node->leader);
-      words.brief = g_strdup_printf (_("→ %s down"), node->leader);
+      words.brief = g_strdup_printf (_("→ %s (down)"), node->leader);
       break;
     case ELECTOR_BELIEF_LEADER_PAUSED:
       words.note = g_strdup_printf (_("%s is paused"), node->leader);
-      words.brief = g_strdup_printf (_("→ %s paused"), node->leader);
+      words.brief = g_strdup_printf (_("→ %s (paused)"), node->leader);
       break;
     case ELECTOR_BELIEF_LEADER_CUT_OFF:
       words.note = g_strdup_printf (_("cut off from %s"), node->leader);
-      words.brief = g_strdup_printf (_("→ %s cut off"), node->leader);
+      words.brief = g_strdup_printf (_("→ %s (cut off)"), node->leader);
       break;
     default:
       words.brief = g_strconcat ("→ ", node->leader, NULL);
