@@ -34,7 +34,7 @@ G_STATIC_ASSERT (MAX_PLACES <= ELECTOR_TALLY_N_ORDERED && ELECTOR_STAGE_MAX_LABE
 
 /* The sizes of the x and of the leader on a node's edge, as shares of the radius. */
 #define EDGE_X_SHARE 0.66
-#define EDGE_BELIEF_SHARE 0.5
+#define EDGE_BELIEF_SHARE 0.58
 
 /* So many lines count the nodes of a large cluster by their x. */
 #define MAX_X_COUNTS 3
@@ -396,7 +396,7 @@ typedef struct
   char *title; /* "Follower of 5" */
   char *note;  /* "5 is down", below the title */
   char *brief; /* "→ 5 (down)", in place of both */
-  char *sign;  /* "→ 5 ×" */
+  char *sign;  /* "→ 5 (!)" */
 } BeliefWords;
 
 static void
@@ -441,7 +441,7 @@ word_belief (const ElectorStageNode *node)
       words.brief = g_strconcat ("→ ", node->leader, NULL);
       return words;
     }
-  words.sign = g_strconcat ("→ ", node->leader, " ×", NULL);
+  words.sign = g_strconcat ("→ ", node->leader, " (!)", NULL);
   return words;
 }
 

@@ -282,7 +282,7 @@ test_small_stages (gconstpointer language)
       {
         g_autoptr (ElectorRun) run = play (runs[i / 2], faults[i % 2], 5.001);
         guint follower = get_end (run)->nodes[1].status.leader != ELECTOR_NO_NODE ? 2 : 3;
-        g_autofree char *pattern = g_strdup_printf ("[ |]%u (×|%s)", get_end (run)->nodes[follower - 1].status.leader,
+        g_autofree char *pattern = g_strdup_printf ("[ |]%u (\\(!\\)|%s)", get_end (run)->nodes[follower - 1].status.leader,
                                                     language != NULL ? "\\(?aus" : "is down|\\(down");
         g_auto (Page) page;
 
