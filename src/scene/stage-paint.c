@@ -684,7 +684,7 @@ paint_edge (ElectorPen *pen, const ElectorStageNode *node, double radius)
   gboolean has_term = node->needs_term && node->role != ELECTOR_ROLE_FOLLOWER;
   ElectorInk ink = { has_term ? pen->min_text_size : MAX (pen->min_text_size, round (radius * EDGE_X_SHARE)),
                      !has_term, ELECTOR_COLOR_FOREGROUND, 1 };
-  g_auto (BeliefWords) words = word_belief (node);
+  double room = 2 * elector_stage_get_clearance (radius);
   g_autofree char *text = NULL;
   ElectorPoint size;
 
@@ -692,15 +692,17 @@ paint_edge (ElectorPen *pen, const ElectorStageNode *node, double radius)
     text = g_strdup_printf (elector_translate_format ("%u", node->term_text), node->term);
   else if (node->x != ELECTOR_VALUE_UNKNOWN && !node->is_crowded)
     text = g_strdup_printf (ELECTOR_X_PREFIX "%u", node->x);
-  else if (words.brief != NULL && radius >= ELECTOR_STAGE_LABEL_RADIUS)
+  else if (node->leader != NULL && radius >= ELECTOR_STAGE_LABEL_RADIUS)
     {
-      text = g_strdup (words.sign != NULL ? words.sign : words.brief);
-      ink = (ElectorInk) { MAX (pen->min_text_size, round (radius * EDGE_BELIEF_SHARE)), FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
+      text = g_strconcat ("→", node->leader, node->belief != ELECTOR_BELIEF_LEADER ? "!" : "", NULL);
+      room = 2 * (radius + elector_stage_get_margin (radius) / 2); /* All nodes have one, and they may be close. */
+      ink.size = MAX (pen->min_text_size, round (radius * EDGE_BELIEF_SHARE));
+      ink.bold = FALSE;
     }
   else
     return;
   size = elector_pen_measure_pill (pen, text, &ink);
-  if (has_term || size.x <= 2 * elector_stage_get_clearance (radius))
+  if (has_term || size.x <= room)
     elector_pen_write_pill (pen, text, &ink, ELECTOR_COLOR_BACKGROUND, 0, (radius + size.y) / 2);
 }
 

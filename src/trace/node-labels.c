@@ -3,11 +3,11 @@
 #include "trace/node-labels.h"
 
 #include "base/text-template.h"
+#include "core/node-ids.h"
 #include "core/node-text.h"
 #include "core/replicas.h"
 #include "core/stores.h"
 #include "core/vocabulary.h"
-#include "script/script.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -57,27 +57,51 @@ elector_node_label_get_legend (const ElectorConfig *config, guint node, ElectorR
   return g_intern_string (both);
 }
 
-/* On a ring, and with a lock, news of the leader arrives through other nodes. One closed link does not stop that news.
- */
+/* The leader's heartbeat goes from each node to the next. Unless the algorithm needs the whole ring, it skips a node
+ * that it cannot reach. */
 static gboolean
-is_cut_off (const ElectorTopology *topology, guint leader, guint node)
+ring_delivers (const ElectorTopology *topology, guint leader, guint node)
 {
-  const ElectorProtocol *protocol = topology->config->protocol;
-  gboolean is_relayed =
-      elector_protocol_is_ring (protocol) || elector_protocol_get_selection (protocol) == ELECTOR_SELECTION_LOCK;
-  gboolean can_send = FALSE;
-  gboolean can_receive = FALSE;
+  const ElectorConfig *config = topology->config;
+  gboolean skips = elector_config_get_need (config) != ELECTOR_NEED_RING;
+  guint position = 0;
+  guint sender = leader;
 
-  if (elector_topology_delivers (topology, leader, node))
-    return FALSE;
-  if (!is_relayed || !elector_topology_is_beside (topology, leader, node))
-    return TRUE;
-  for (guint other = 1; other <= topology->config->n_nodes; other++)
+  while (elector_config_get_ring_node (config, position) != leader)
+    position++;
+  for (;;)
     {
-      can_send |= other != leader && elector_topology_is_open (topology, leader, other);
-      can_receive |= other != node && elector_topology_is_open (topology, other, node);
+      guint next = elector_config_get_ring_node (config, ++position % config->n_nodes);
+      gboolean arrives = elector_topology_delivers (topology, sender, next);
+
+      if (next == node || (!arrives && !skips))
+        return arrives;
+      if (arrives)
+        sender = next;
     }
-  return !can_send || !can_receive;
+}
+
+/* Whether news of the leader can reach a node, on the path that the algorithm uses. The holder of a lock sends nothing
+ * to the other nodes, which learn of it from a store. */
+static gboolean
+hears_leader (const ElectorTopology *topology, guint leader, guint node)
+{
+  const ElectorConfig *config = topology->config;
+  gboolean is_built_in_ring = config->protocol->is_ring && config->protocol->script == NULL;
+  ElectorNodeSet stores = { 0 };
+
+  /* A ring program that can do without the whole ring may broadcast its heartbeats. */
+  if (is_built_in_ring || elector_config_get_need (config) == ELECTOR_NEED_RING)
+    return ring_delivers (topology, leader, node);
+  if (elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_LOCK)
+    stores = elector_config_list_servers (config);
+  if (stores.n == 0)
+    return elector_topology_delivers (topology, leader, node);
+  for (guint store = 1; store <= config->n_nodes; store++)
+    if (elector_node_set_has (&stores, store) && elector_topology_delivers (topology, leader, store)
+        && elector_topology_connects (topology, store, node))
+      return TRUE;
+  return FALSE;
 }
 
 /* Whether a follower that names no leader really knows none. Logs need not name it, and a program's standby need not
@@ -108,7 +132,7 @@ elector_node_read_belief (const ElectorState *state, ElectorNodeId node)
     return ELECTOR_BELIEF_LEADER_DOWN;
   if (leader->condition == ELECTOR_CONDITION_PAUSED)
     return ELECTOR_BELIEF_LEADER_PAUSED;
-  return is_cut_off (&topology, status->leader, node) ? ELECTOR_BELIEF_LEADER_CUT_OFF : ELECTOR_BELIEF_LEADER;
+  return hears_leader (&topology, status->leader, node) ? ELECTOR_BELIEF_LEADER : ELECTOR_BELIEF_LEADER_CUT_OFF;
 }
 
 /* A controller is no replica, so it has no log. Some values exist only on servers. */

@@ -148,6 +148,13 @@ test_words (void)
     /* The heartbeat of a ring never takes the link from node 5 to node 3. */
     { "algorithm=ring", "1=2s cut 5-3", 2.1, 3, "3|Follower of 5|", "Follows node 5." },
     { "algorithm=ring", "1=2s partition 3|1,2,4,5", 2.1, 3, "3|Follower of 5|cut off from 5|", "*reach it." },
+    { "algorithm=ring", "1=2s cut 2-3", 2.1, 2, "2|Follower of 5|", "Follows node 5." },
+    { "algorithm=ring", "1=2s cut 2-3", 2.1, 4, "4|Follower of 5|cut off from 5|", "*reach it." },
+    { "algorithm=ring", "1=2s crash 2", 2.1, 4, "4|Follower of 5|cut off from 5|", "*reach it." },
+    { "algorithm=ring\n[rules]\nrepair-ring=true", "1=2s cut 2-3", 2.1, 3, "3|Follower of 5|cut off from 5|", "*" },
+    { "algorithm=ring\n[rules]\nrepair-ring=true", "1=2s cut 2-3", 2.1, 4, "4|Follower of 5|", "*" },
+    /* This ring algorithm broadcasts its heartbeats. */
+    { "algorithm=ring-list", "1=2s cut 5-3", 2.1, 3, "3|Follower of 5|cut off from 5|*", "*" },
     { "algorithm=zookeeper", "", 2, 1, "1|Follower of 5|zxid*", "*" },
     { "algorithm=no-leader", "", 1, 1, "1|", "" },
     { "preset=mongodb", "", 5, 2, "2|Secondary of 1|*", "*Follows node 1.*" },
@@ -155,6 +162,8 @@ test_words (void)
     { "preset=kubernetes", "", 0.001, 3, "3|Follower|knows no holder|", "*" },
     { "preset=kubernetes", "", 5, 1, "1|API server|holder: node 2|", "*" },
     { "preset=kubernetes", "1=5s cut 2-3", 6, 3, "3|Follower of 2|", "Follows node 2." },
+    { "preset=kubernetes", "1=5s cut 1-2", 6, 3, "3|Follower of 2|cut off from 2|", "*" },
+    { "preset=kubernetes", "1=5s partition 1,3|2,4", 6, 4, "4|Follower of 2|cut off from 2|", "*" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
@@ -282,8 +291,9 @@ test_small_stages (gconstpointer language)
       {
         g_autoptr (ElectorRun) run = play (runs[i / 2], faults[i % 2], 5.001);
         guint follower = get_end (run)->nodes[1].status.leader != ELECTOR_NO_NODE ? 2 : 3;
-        g_autofree char *pattern = g_strdup_printf ("[ |]%u (\\(!\\)|%s)", get_end (run)->nodes[follower - 1].status.leader,
-                                                    language != NULL ? "\\(?aus" : "is down|\\(down");
+        g_autofree char *pattern =
+            g_strdup_printf ("[ |→]%u ?(\\(?!|%s)", get_end (run)->nodes[follower - 1].status.leader,
+                             language != NULL ? "\\(?aus" : "is down|\\(down");
         g_auto (Page) page;
 
         page_paint (&page, get_end (run), NULL, sizes[k]);
@@ -291,6 +301,25 @@ test_small_stages (gconstpointer language)
         assert_apart (page.inks);
         g_assert_true (g_regex_match_simple (pattern, page.texts[follower]->str, 0, 0));
       }
+}
+
+/* Twelve nodes may be too small for any words, but no stage lets words overlap. */
+static void
+test_no_overlap (void)
+{
+  g_autoptr (GRand) random = g_rand_new_with_seed (1);
+  g_autoptr (ElectorRun) crash = play ("nodes=12", "1=5s crash leader", 5.001);
+  g_autoptr (ElectorRun) split = play ("nodes=12", "1=5s partition 1,2,3,4,12", 5.001);
+
+  for (guint i = 0; i < elector_test_scale (400); i++)
+    {
+      ElectorPoint size = { g_rand_int_range (random, 250, 700), g_rand_int_range (random, 160, 400) };
+      g_auto (Page) page;
+
+      g_test_message ("%u: %g by %g", i, size.x, size.y);
+      page_paint (&page, get_end (i % 2 == 0 ? crash : split), NULL, size);
+      assert_apart (page.inks);
+    }
 }
 
 int
@@ -307,6 +336,7 @@ main (int argc, char **argv)
       return g_test_run ();
     }
   g_test_add_func ("/beliefs/words", test_words);
+  g_test_add_func ("/beliefs/no-overlap", test_no_overlap);
   g_test_add_func ("/beliefs/hidden", test_hidden);
   g_test_add_data_func ("/beliefs/small-stages", NULL, test_small_stages);
   for (guint i = 0; i < elector_registry_get_n_protocols (); i++)

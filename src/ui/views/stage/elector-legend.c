@@ -254,7 +254,7 @@ add_roles (AdwPreferencesGroup *group, const ElectorConfig *config)
              elector_vocabulary_get_word (config, _("Old leader")), _("It does not know yet that it was replaced"));
   add_role (group, config, ELECTOR_ROLE_FOLLOWER,
             has_controller ? _("Its label is the controller’s view. A “last resort” leads only if no other can")
-                           : _("“→ 5” means that it follows node 5, and (!) that it cannot hear that node"));
+                           : _("“→ 5” means that it follows node 5, and “!” that it cannot hear that node"));
   if (!has_controller)
     add_role (group, config, ELECTOR_ROLE_CANDIDATE,
               has_field (config, ELECTOR_FIELD_VOTE) ? _("The line in its row of votes marks a majority") : NULL);
