@@ -8,6 +8,7 @@
 #include "ui/pages/simulate/elector-log-row.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
+#include "window-pixels.h"
 #include "ui/widgets/helpers.h"
 
 #include <string.h>
@@ -586,6 +587,9 @@ test_open_group (void)
   g_autoptr (GtkTreeListRow) group = NULL;
   GtkWidget *row;
   Clip clip = { 0 };
+  g_auto (GStrv) before = NULL;
+  g_auto (GStrv) after = NULL;
+  GtkWidget *parts[2] = { NULL };
   int width;
 
   gtk_toggle_button_set_active (ui_fixture_get_child (self->view, "all"), FALSE);
@@ -593,6 +597,8 @@ test_open_group (void)
   group = g_list_model_get_item (get_rows (self), 0);
   row = gtk_widget_get_ancestor (ui_fixture_find_label (self->view, crash), ELECTOR_TYPE_LOG_ROW);
   width = gtk_widget_get_width (ui_fixture_get_child (row, "text"));
+  parts[0] = ui_fixture_get_child (row, "time");
+  before = window_pixels_hash (GTK_WIDGET (gtk_widget_get_root (row)), parts);
   gtk_tree_list_row_set_expanded (group, TRUE);
   ui_fixture_wait_frame (self->view);
   g_assert_false (gtk_widget_get_mapped (ui_fixture_get_child (row, "time")));
@@ -608,7 +614,8 @@ test_open_group (void)
 
   gtk_tree_list_row_set_expanded (group, FALSE);
   ui_fixture_wait_frame (self->view);
-  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (row, "time")));
+  after = window_pixels_hash (GTK_WIDGET (gtk_widget_get_root (row)), parts);
+  g_assert_cmpstrv (after, before); /* A label can be mapped and yet not be drawn. */
   assert_spoken (self->view);
 }
 

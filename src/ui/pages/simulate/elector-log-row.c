@@ -3,6 +3,7 @@
 #include "elector-log-row.h"
 
 #include "core/judge.h"
+#include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n-lib.h>
@@ -119,7 +120,7 @@ update_time (ElectorLogRow *self)
   g_autofree char *dated = g_strdup_printf (_("%s: %s"), self->item->time, self->item->text);
 
   gtk_label_set_label (self->time, self->item->time);
-  gtk_widget_set_child_visible (GTK_WIDGET (self->time), !is_heading);
+  elector_widget_set_shown (self->time, !is_heading);
   set_spoken (self, is_heading ? self->item->text : dated);
 }
 
