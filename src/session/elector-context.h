@@ -29,7 +29,9 @@ typedef struct
   gboolean was_shown;
 
   /* The headline sets these. */
-  const char *point_text; /* interned: the sentence for which the caption keeps room, or NULL */
+  const char *point_text;  /* interned: the sentence for which the caption keeps room, or NULL */
+  const char *instruction; /* interned, or NULL; see elector_simulation_get_instruction() */
+  ElectorProperty aim;     /* whose violation carries the instruction out */
   gboolean is_instruction_closed;
 
   /* The editor sets these when it first sees the document. */

@@ -204,12 +204,18 @@ elector_simulation_get_instruction (ElectorSimulation *self)
 {
   const ElectorContext *context = elector_simulation_get_context (self);
   ElectorScenario *scenario = elector_simulation_get_scenario (self);
-  int aim = -1;
+  ElectorDocumentState *document = context->document;
+  int aim = elector_scenario_get_aim (scenario);
 
-  if (context->visit != NULL || self->group != NULL || context->document->is_instruction_closed)
+  if (context->visit != NULL || self->group != NULL || document->is_instruction_closed)
     return NULL;
-  aim = elector_scenario_get_aim (scenario);
-  if (aim < 0 || self->state.judge.breaks[aim] > 0)
-    return NULL;
-  return elector_scenario_get_point_text (scenario);
+  /* A change of the settings drops the point, so the document keeps an instruction that is open. */
+  if (aim >= 0)
+    {
+      document->instruction = g_intern_string (elector_scenario_get_point_text (scenario));
+      document->aim = (ElectorProperty) aim;
+    }
+  if (self->state.judge.breaks[document->aim] > 0)
+    document->instruction = NULL;
+  return document->instruction;
 }

@@ -268,6 +268,7 @@ test_instruction (Fixture *self, gconstpointer data)
   GtkWidget *headline = ui_fixture_get_child (self->page, "headline");
   GtkWidget *instruction = ui_fixture_get_child (ui_fixture_get_child (headline, "status"), "instruction");
   graphene_rect_t before, after;
+  ElectorScenarioParts parts;
 
   gtk_widget_activate_action (self->window, "win.show-scenario", "s", "stale-read");
   before = locate_first_node (self);
@@ -289,6 +290,11 @@ test_instruction (Fixture *self, gconstpointer data)
   g_assert_true (graphene_rect_equal (&before, &after));
   gtk_widget_activate_action (self->window, "win.show-scenario", "s", "stale-read");
   pass (self, 0);
+  g_assert_true (gtk_widget_get_mapped (instruction));
+  elector_scenario_parts_copy (&parts, elector_simulation_get_scenario (self->simulation));
+  parts.seed++;
+  elector_tools_repeat_with (self->simulation, &parts);
+  pass (self, 1);
   g_assert_true (gtk_widget_get_mapped (instruction));
 }
 
