@@ -118,7 +118,7 @@ elector_simulation_seek_time (ElectorSimulation *self, ElectorTime time)
   seek_time (self, time, ELECTOR_CHOICE_NONE);
 }
 
-/* The same, because the user asks for the key event that begins at that time. */
+/* The same, because the user asks for a key event at that time. */
 void
 elector_simulation_seek_key_event (ElectorSimulation *self, ElectorTime time)
 {

@@ -148,8 +148,8 @@ step_cb (ElectorTrialView *self, GObject *picture)
 
   gtk_widget_grab_focus (GTK_WIDGET (self->overview));
   gtk_toggle_button_set_active (self->overview, FALSE);
-  elector_simulation_seek_time (elector_view_get_simulation (self),
-                                g_array_index (self->trial->steps, ElectorLineStep, index).time);
+  elector_simulation_seek_key_event (elector_view_get_simulation (self),
+                                     g_array_index (self->trial->steps, ElectorLineStep, index).time);
 }
 
 static void
