@@ -1896,7 +1896,7 @@ N_("Now nodes 1 and 3 each forward a WRITE at the same moment. Which comes first
 N_("A crash is silent")
 /* Translators: text of [step 5] in the lesson why-a-leader */
 N_("But everything now depends on node 5. If it crashes, it simply falls silent: no message tells the "
-   "others.")
+   "others. You will see that it is down, but they will not.")
 /* Translators: title of [step 6] in the lesson why-a-leader */
 N_("A write after the crash")
 /* Translators: text of [step 6] in the lesson why-a-leader */
