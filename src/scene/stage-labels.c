@@ -351,7 +351,9 @@ elector_stage_labels_enlarge (ElectorStageScene *self)
   const ElectorPoint least = self->label_size;
   double wide = MAX (least.x, self->label_need.belief_width * self->label_scale);
   double high = least.y + self->label_need.line * self->label_scale;
-  const ElectorPoint sizes[] = { { wide, high }, { (least.x + wide) / 2, high }, { least.x, high }, { wide, least.y } };
+  double medium = (least.x + wide) / 2;
+  const ElectorPoint sizes[] = { { wide, high }, { medium, high }, { wide, least.y }, { medium, least.y },
+                                 { least.x, high } };
   g_autofree ElectorStageLabel *places = NULL;
 
   if (!self->labels_all || self->label_need.belief_width <= 0 || self->n_nodes == 1)
