@@ -64,13 +64,19 @@ elector_stage_callout_paint (ElectorPen *pen, const ElectorStageScene *scene, co
     covers |= hypot (scene->nodes[i].x - CLAMP (scene->nodes[i].x, x, x + width),
                      scene->nodes[i].y - CLAMP (scene->nodes[i].y, y, y + all)) < scene->node_radius;
   label = elector_stage_scene_get_label (scene, &state->nodes[id - 1].status, id);
-  if (label != NULL && label->y < 0) /* It rises above a label at the node's upper corner, if there is room. */
+  /* It rises above a label at the node's upper corner, and rather loses its question than its place. */
+  if (label != NULL && label->y < 0 && label->align != 0.5)
     {
       double raised = MIN (y, node.y + label->y - label->height / 2 - all - 1);
 
       if (elector_stage_labels_is_free (scene, state, (ElectorPoint) { x + width / 2, raised + all / 2 },
                                         (ElectorPoint) { width, all }))
         y = raised;
+      else if (*question != '\0')
+        {
+          elector_stage_callout_paint (pen, scene, state, id, text, "");
+          return;
+        }
     }
   if (y < 0 || covers || (label != NULL && label->align == 0.5 && label->y < 0)) /* below, and outwards */
     {
