@@ -588,8 +588,10 @@ static gboolean
 fits (ElectorPen *pen, const char *text, const ElectorInk *look, const ElectorStageLabel *label)
 {
   const ElectorInk ink = elector_pen_scale_ink (pen, look, label->scale);
+  gboolean may_shrink = MIN_SQUEEZE * label->scale * elector_pen_get_font_size (pen) >= pen->min_text_size;
+  double squeeze = may_shrink ? MIN_SQUEEZE : 1;
 
-  return text == NULL || MIN_SQUEEZE * elector_pen_measure (pen, text, &ink, NULL) <= label->width;
+  return text == NULL || squeeze * elector_pen_measure (pen, text, &ink, NULL) <= label->width;
 }
 
 /* Says whom a node follows, in the longest words that fit. They replace *title, or go into a spare line below it.
