@@ -646,7 +646,7 @@ def date_agreement(judge, failure, text):
 
 def date_availability(judge, failure, text):
     """The times are those of the whole failure. The nodes are counted at the verdict."""
-    match = re.fullmatch(r'No \w+ (with a majority )?for ([\d.]+) s: (\d+) connected nodes? \w+ up'
+    match = re.fullmatch(r'No (?:working )?\w+ (with a majority )?for ([\d.]+) s: (\d+) connected nodes? \w+ up'
                          r'(?:, and node (\d+) led a minority of (\d+))?', text)
     until = judge.time if failure.until is None else failure.until
     is_true = (match and is_rounded(match[2], until - failure.since)
