@@ -64,11 +64,12 @@ ring_delivers (const ElectorTopology *topology, guint leader, guint node)
 {
   const ElectorConfig *config = topology->config;
   gboolean skips = elector_config_get_need (config) != ELECTOR_NEED_RING;
-  guint position = 0;
+  guint position = elector_config_get_ring_position (config, leader);
   guint sender = leader;
 
-  while (elector_config_get_ring_node (config, position) != leader)
-    position++;
+  /* Every node asks after every event, so a large ring without faults is not walked. */
+  if (elector_topology_is_whole (topology) && elector_topology_count_up (topology, ELECTOR_NO_NODE) == config->n_nodes)
+    return TRUE;
   for (;;)
     {
       guint next = elector_config_get_ring_node (config, ++position % config->n_nodes);
